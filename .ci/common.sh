@@ -1,0 +1,25 @@
+# What the scripts in this folder share. They source it from the top of the clone.
+
+export CARGO_TARGET_DIR="${CARGO_TARGET_DIR:-$HOME/.cache/millrace-ci-target}"
+export CARGO_TERM_COLOR="${CARGO_TERM_COLOR:-never}"
+# Incremental artefacts only help the next edit; here they cost time and space.
+export CARGO_INCREMENTAL=0
+# Panics name their file and line without debug information, too.
+export CARGO_PROFILE_DEV_DEBUG=false CARGO_PROFILE_RELEASE_DEBUG=false
+# No check measures speed. `Cargo.toml` says what this saves.
+export CARGO_PROFILE_RELEASE_LTO=off
+
+as_root() {
+    if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi
+}
+
+install_packages() {
+    as_root apt-get update -qq
+    as_root apt-get install -y -qq --no-install-recommends "$@"
+}
+
+# The simulation and `millrace` in one build. Apart, they have different features, and each crate
+# is optimised twice. This `millrace` has the simulation's features: it is not for users.
+build_optimised() {
+    cargo build --release --locked -p sim-tests -p node
+}
