@@ -63,7 +63,7 @@ pub(super) struct Record {
     pub(super) text: String,
 }
 
-/// A call that was refused.
+/// A call that was refused, or a subscription that an error ended.
 #[derive(Clone, Debug)]
 pub(super) struct Refusal {
     pub(super) call: usize,

@@ -19,7 +19,7 @@ pub(in crate::services::kinesis) fn of(history: &History) -> BTreeMap<String, Fa
     let mut iterators: BTreeMap<String, Position> = BTreeMap::new();
     for call in history.of(KINESIS.name) {
         let facts = all.entry(call.resource.label.clone()).or_default();
-        if let Outcome::Refused(error) = &call.outcome {
+        if let Some(error) = error(call) {
             facts.refusals.push(Refusal {
                 call: call.number,
                 operation: call.operation,
@@ -41,6 +41,15 @@ pub(in crate::services::kinesis) fn of(history: &History) -> BTreeMap<String, Fa
         }
     }
     all
+}
+
+/// The error that refused a call, or that ended its events.
+fn error(call: &Call) -> Option<&Value> {
+    match &call.outcome {
+        Outcome::Refused(error) => Some(error),
+        Outcome::Done(reply) => reply.get("Error"),
+        Outcome::Unknown(_) => None,
+    }
 }
 
 fn puts(call: &Call) -> impl Iterator<Item = Put> + '_ {
@@ -208,6 +217,14 @@ mod tests {
         assert_eq!(after, [Some("3"), Some("7")]);
         assert_eq!((reads[0].records.len(), &reads[0].children), (1, &None));
         assert_eq!(reads[1].children, Some(vec!["b".to_owned()]));
+    }
+
+    #[test]
+    fn an_error_that_ends_a_subscription_is_a_refusal() {
+        let reply = json!({"Events": [], "Error": {"__type": "ResourceNotFoundException"}});
+        let ended = call(0, "SubscribeToShard", json!({}), Outcome::Done(reply));
+        let refusals = of(&History(vec![ended])).remove("s").unwrap().refusals;
+        assert_eq!(refusals[0].code, "ResourceNotFoundException");
     }
 
     #[test]

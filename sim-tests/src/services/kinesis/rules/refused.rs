@@ -15,6 +15,8 @@ const REASONABLE: &[(&str, &str)] = &[
     ("MergeShards", "InvalidArgumentException"),
     // A subscription counts for five seconds, even if its connection has broken.
     ("SubscribeToShard", "ResourceInUseException"),
+    // The shard lost its leader after the first event. Before it, the status is 503.
+    ("SubscribeToShard", "ServiceUnavailable"),
     // It was kept for more than five minutes.
     ("GetRecords", "ExpiredIteratorException"),
 ];
