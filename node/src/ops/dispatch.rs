@@ -33,13 +33,16 @@ pub(crate) fn may_wait(operation: Operation) -> bool {
 }
 
 /// Decodes a call's input, does the operation, and encodes what it answered.
+///
+/// The operation is boxed. Otherwise each request's future would be as large as that of the largest
+/// operation, and it is copied several times before it runs.
 macro_rules! answer {
     ($context:ident, $operation:path) => {{
         let input = $context.input();
         let context: &Context<'_> = $context;
         let (call, request_id) = (&context.call, context.request_id);
         match input {
-            Ok(input) => match $operation(context, input).await {
+            Ok(input) => match futures::FutureExt::boxed($operation(context, input)).await {
                 Ok(output) => call.reply(&output, request_id),
                 Err(error) => call.fail(&error, request_id),
             },

@@ -4,7 +4,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use bytes::Bytes;
-use futures::future::{BoxFuture, Either, FutureExt};
+use futures::future::{BoxFuture, Either, FutureExt, TryFutureExt};
 use raft::group::{Group, ProposeError, propose_error_to};
 use raft::groups::Groups;
 use raft::machine::{MachineKind, Reply};
@@ -114,16 +114,13 @@ impl Local {
             let done = Ok(Done::at_once(reply));
             return Either::Left(Either::Right(std::future::ready(done)));
         }
-        Either::Right(match receive {
-            None if group.id() == GroupId::CATALOG => {
-                // In a box, because the whole call would be a type too deep for the compiler.
-                Either::Left(Either::Left(to_catalog(group, command).boxed()))
-            }
-            None => Either::Left(Either::Right(
-                group.propose(command).map(|reply| reply.map(Done::at_once)),
-            )),
-            Some(wait) => Either::Right(self.clone().receive(group, command, wait)),
-        })
+        // All but the plain proposal are boxed, so that its future stays small.
+        let boxed = match receive {
+            Some(wait) => self.clone().receive(group, command, wait).boxed(),
+            None if group.id() == GroupId::CATALOG => to_catalog(group, command).boxed(),
+            None => return Either::Right(group.propose(command).map_ok(Done::at_once)),
+        };
+        Either::Left(Either::Left(boxed))
     }
 
     /// Executes a command on a parked group. Who is asked first is to lead it.

@@ -19,10 +19,11 @@ impl ReplicaService for Group {
             let is_question = matches!(message, Body::ReadIndex(_));
             let answer = match message {
                 Body::Append(append) => self.append(append).await,
-                Body::Vote(ballot) => self.vote(ballot).await,
-                Body::PreVote(ballot) => self.pre_vote(ballot).await,
-                Body::Transfer(transfer) => self.transfer(transfer).await,
-                Body::ReadIndex(_) => Ok(self.read_index_reply().await),
+                // Boxed, so that the future of an append is not as large as theirs.
+                Body::Vote(ballot) => self.vote(ballot).boxed().await,
+                Body::PreVote(ballot) => self.pre_vote(ballot).boxed().await,
+                Body::Transfer(transfer) => self.transfer(transfer).boxed().await,
+                Body::ReadIndex(_) => Ok(self.read_index_reply().boxed().await),
                 _ => Err(io::Error::new(
                     io::ErrorKind::Unsupported,
                     "this call is unknown here",

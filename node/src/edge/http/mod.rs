@@ -47,6 +47,7 @@ pub(crate) struct Frontend {
     bodies: Room,
 }
 
+#[warn(clippy::large_futures, reason = "each request copies these futures")]
 impl Frontend {
     /// A frontend that nobody is connected to.
     pub(crate) fn new(

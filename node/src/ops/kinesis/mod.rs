@@ -65,7 +65,7 @@ pub(super) async fn dispatch(context: &mut Context<'_>, operation: Operation) ->
         Operation::SplitShard => answer!(context, resharding::split),
         Operation::StartStreamEncryption => answer!(context, settings::encrypt),
         Operation::StopStreamEncryption => answer!(context, settings::do_not_encrypt),
-        Operation::SubscribeToShard => subscribe::subscribe(context).await,
+        Operation::SubscribeToShard => Box::pin(subscribe::subscribe(context)).await,
         Operation::TagResource => answer!(context, tags::tag),
         Operation::UntagResource => answer!(context, tags::untag),
         Operation::UpdateAccountSettings => answer!(context, account::set),

@@ -148,7 +148,8 @@ impl<'a> Call<'a> {
             }
             let puts = by_shard.into_iter().filter_map(|(shard, numbers)| {
                 let (shard, partition) = view.shard(shard)?;
-                Some(self.put_to(&view, shard, partition?, numbers))
+                // Boxed: on its way into `join_all` a future is copied four times.
+                Some(Box::pin(self.put_to(&view, shard, partition?, numbers)))
             });
             let puts: Vec<_> = puts.collect();
             places.extend(join_all(puts).await.into_iter().flatten());

@@ -5,6 +5,7 @@ use api::sqs::send_message::{Input, Output};
 
 use super::{Context, Result, send_to_partitions, unexpected_reply};
 
+#[warn(clippy::large_futures, reason = "each send copies these futures")]
 pub(super) async fn send(context: &Context<'_>, input: Input) -> Result<Output> {
     let queue = context.queue(&input.queue).await?;
     let message = input.message.traced(context.call.trace.as_deref());

@@ -43,7 +43,8 @@ impl CatalogView {
             }
         };
         let asked = Instant::now();
-        let done = tokio::time::timeout(patience, caught_up).await;
+        // Boxed: each send may come here and hardly any does, but all would carry its 4 KiB.
+        let done = tokio::time::timeout(patience, Box::pin(caught_up)).await;
         done.unwrap_or(Err(ProposeError::NotLeader(None)))?;
         let mut confirmed = self.confirmed.lock();
         *confirmed = asked.max(*confirmed);

@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use api::endpoint::Scheme;
 use bytes::Bytes;
+use futures::FutureExt;
 use http::{Request, Response};
 use hyper::body::{Body, Frame, Incoming, SizeHint};
 use hyper::service::service_fn;
@@ -84,14 +85,13 @@ where
     let under_way = Arc::new(AtomicUsize::new(0));
     let service = service_fn(|request| {
         let counted = Counted::new(&under_way);
-        let answer = answer(request);
-        async move {
-            let answer = answer.await;
+        // An `async` block would hold the future twice: as its capture, and while it awaits it.
+        answer(request).map(move |answer| {
             Ok::<_, Infallible>(answer.map(|body| Held {
                 body,
                 _counted: counted,
             }))
-        }
+        })
     });
     let mut server = auto::Builder::new(TokioExecutor::new());
     server.http1().timer(TokioTimer::new()).pipeline_flush(true);
@@ -111,12 +111,13 @@ where
     };
     let mut idling = pin!(idle(IDLE_TIMEOUT));
     let (mut is_idle, mut is_ending) = (true, false);
+    let (mut end, mut drain) = (pin!(stop.end.cancelled()), pin!(stop.drain.cancelled()));
     let ended = loop {
         tokio::select! {
             // The connection comes first: only then is it known whether it is idle.
             biased;
             ended = connection.as_mut() => break ended,
-            () = stop.end.cancelled() => return,
+            () = end.as_mut() => return,
             () = becomes(&under_way, !is_idle) => {
                 is_idle = !is_idle;
                 if is_idle {
@@ -131,7 +132,7 @@ where
                 connection.as_mut().graceful_shutdown();
                 idling.set(idle(GOODBYE_TIMEOUT));
             }
-            () = stop.drain.cancelled(), if !is_ending => {
+            () = drain.as_mut(), if !is_ending => {
                 is_ending = true;
                 connection.as_mut().graceful_shutdown();
             }
