@@ -22,5 +22,6 @@ mod quiet;
 mod reads;
 mod space;
 mod store;
+mod thrift;
 mod verify;
 mod wakes;

@@ -71,7 +71,7 @@ async fn a_quiet_group_keeps_its_leader_takes_entries_and_gets_over_the_end_of_a
 }
 
 /// On a busy machine another replica may be elected first. That one hands over.
-async fn make_lead(group: &Group, others: &[Arc<Group>]) {
+pub(crate) async fn make_lead(group: &Group, others: &[Arc<Group>]) {
     let led = async {
         while !group.leads_with_lease() {
             if let Some(elected) = leader(others) {

@@ -12,7 +12,7 @@ use openraft::raft::{
 };
 use openraft::{AnyError, OptionalSend, RPCTypes};
 
-use super::{APPEND_DEADLINE, Connection, RpcError, network, unexpected_reply};
+use super::{APPEND_DEADLINE, Connection, RpcError, network, thrift, unexpected_reply};
 use crate::group::state_machine::Rows;
 use crate::group::types::{TypeConfig, Vote};
 use crate::group::{snapshot, wire};
@@ -65,6 +65,9 @@ impl RaftNetworkV2<TypeConfig> for Connection {
     {
         Box::pin(async move {
             let this: &'s Connection = self;
+            // A new stream may follow an error or a snapshot: earlier answers say nothing about it.
+            this.is_spare.send_replace(false);
+            let input = thrift::paced(input, this.is_spare.subscribe());
             // `append_in_order` sends at once, so requests leave in order; replies are awaited in
             // order too.
             let replies = this

@@ -13,7 +13,7 @@ use super::acks::{Acks, Pledged};
 use super::epoch;
 use super::reverted::Repair;
 use super::stir::Stir;
-use super::types::{TypeConfig, Vote};
+use super::types::{LeaderId, TypeConfig, Vote};
 use super::wire;
 use crate::env::Uptime;
 use crate::peers::pb::frame::Body;
@@ -23,10 +23,12 @@ use crate::types::{GroupId, NodeId};
 mod commit_news;
 mod follower_leases;
 mod messages;
+mod thrift;
 
 pub(super) use commit_news::Untold;
 pub(super) use follower_leases::FollowerLeases;
 use follower_leases::Urgency;
+pub(super) use thrift::Thrift;
 
 /// A follower that has not answered an append for this long is asked again. It is far longer than
 /// an fdatasync on a busy disk; a broken connection is noticed sooner by the connection.
@@ -43,6 +45,7 @@ pub(super) struct Network {
     pub(super) repair: Arc<Repair>,
     pub(super) uptime: Arc<dyn Uptime>,
     pub(super) stir: Arc<Stir>,
+    pub(super) thrift: Thrift,
     /// See [`super::Group::superseded`].
     pub(super) superseded: watch::Sender<u64>,
 }
@@ -60,6 +63,9 @@ impl RaftNetworkFactory<TypeConfig> for Network {
             repair: self.repair.clone(),
             uptime: self.uptime.clone(),
             stir: self.stir.clone(),
+            // Clients wait for all nodes to apply the catalog's changes.
+            thrift: (self.group != GroupId::CATALOG).then(|| self.thrift.clone()),
+            is_spare: watch::Sender::new(false),
             superseded: self.superseded.clone(),
         }
     }
@@ -75,6 +81,9 @@ pub(super) struct Connection {
     repair: Arc<Repair>,
     uptime: Arc<dyn Uptime>,
     stir: Arc<Stir>,
+    thrift: Option<Thrift>,
+    /// Whether a majority had its last entries before it.
+    is_spare: watch::Sender<bool>,
     superseded: watch::Sender<u64>,
 }
 
@@ -153,33 +162,46 @@ impl Connection {
 
     /// The same within a stream, whose answers come in the order of the requests. A redundant
     /// heartbeat is answered locally.
-    fn append_in_order(
-        &self,
+    fn append_in_order<'s>(
+        &'s self,
         request: &AppendEntriesRequest<TypeConfig>,
         urgency: Urgency,
-    ) -> impl Future<Output = Result<StreamAppendResult<TypeConfig>, RpcError>> + Send + use<> {
-        let (acks, repair) = (self.acks.clone(), self.repair.clone());
-        let (group, target, term) = (self.group, self.target, request.vote.leader_id.term);
-        let (stir, previous) = (self.stir.clone(), request.prev_log_id);
+    ) -> impl Future<Output = Result<StreamAppendResult<TypeConfig>, RpcError>> + Send + use<'s>
+    {
+        let (leader, previous) = (request.vote.leader_id, request.prev_log_id);
         let reply = (urgency != Urgency::Redundant)
             .then(|| self.append(request, APPEND_DEADLINE, urgency == Urgency::Deferrable));
         async move {
             let Some(reply) = reply else {
                 return Ok(Ok(previous));
             };
-            stir.note();
+            self.stir.note();
             let reply = reply.await?;
             match &reply {
-                Ok(Some(last)) => acks.matches(term, target, last.index),
+                Ok(Some(last)) => {
+                    self.acks.matches(leader.term, self.target, last.index);
+                    if Some(*last) != previous {
+                        self.note_appended(leader, last.index);
+                    }
+                }
                 Err(StreamAppendError::Conflict(at)) => {
-                    if let Some(lost) = acks.lacks(term, target, at.index) {
-                        repair.found(group, target, lost, at.index).await;
+                    if let Some(lost) = self.acks.lacks(leader.term, self.target, at.index) {
+                        // Boxed: it is rare, and would enlarge each append's future.
+                        Box::pin(self.repair.found(self.group, self.target, lost, at.index)).await;
                     }
                 }
                 Ok(None) | Err(StreamAppendError::HigherVote(_)) => {}
             }
             Ok(reply)
         }
+    }
+
+    /// The follower has appended entries up to `index`. Notes whether their commit needed that.
+    fn note_appended(&self, leader: LeaderId, index: u64) {
+        let Some(thrift) = &self.thrift else { return };
+        let is_spare = thrift.spares(&self.acks, leader, self.target, index);
+        self.is_spare
+            .send_if_modified(|was| std::mem::replace(was, is_spare) != is_spare);
     }
 
     async fn ballot(

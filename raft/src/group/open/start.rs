@@ -12,7 +12,7 @@ use tokio_util::sync::CancellationToken;
 use super::{Closed, OpenError, Opening, Timing};
 use crate::group::acks::Acks;
 use crate::group::log::LogStore;
-use crate::group::network::{FollowerLeases, Network, Untold};
+use crate::group::network::{FollowerLeases, Network, Thrift, Untold};
 use crate::group::proposer::Proposer;
 use crate::group::replica::Replica;
 use crate::group::reverted::Repair;
@@ -41,6 +41,7 @@ impl Opening<'_> {
         let lease = Duration::from_millis(deps.timing.election_max_ms);
         let leases = Arc::new(FollowerLeases::new(self.id, deps, acks.clone(), lease));
         let stir = Stir::new(self.id, deps.stirred.clone());
+        let thrift = Thrift::default();
         let network = Network {
             group: self.id,
             peers: deps.peers.clone(),
@@ -49,18 +50,12 @@ impl Opening<'_> {
             repair: repair.clone(),
             uptime: deps.env.uptime.clone(),
             stir: stir.clone(),
+            thrift: thrift.clone(),
             superseded: superseded.clone(),
         };
         let raft = self.start_raft(log, &replica, network).await?;
         repair.open(&raft);
-        let proposer = Proposer::start(
-            raft.clone(),
-            replica.clone(),
-            deps.env.clone(),
-            prelude,
-            deps.in_flight.clone(),
-            deps.memory.clone(),
-        );
+        let proposer = Proposer::start(raft.clone(), replica.clone(), deps, prelude, thrift);
         let closing = CancellationToken::new();
         let now = deps.env.uptime.uptime();
         let promised_until = self.promised_until(vote, now, lease);

@@ -1,13 +1,17 @@
 //! Gathers the commands that wait into the next batch.
 
+use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
+use bytes::Bytes;
 use futures::stream::{FuturesUnordered, StreamExt};
+use openraft::async_runtime::WatchReceiver;
 use tokio::sync::mpsc;
 
 use super::{Gatherer, Proposal, Unread, Waiting};
 use crate::command::{Batch, need};
 use crate::group::ProposeError;
+use crate::group::types::StoredMembership;
 use crate::level::Level;
 use crate::machine::Reply;
 use crate::planted::{Bug, planted};
@@ -21,6 +25,8 @@ const BATCHES_IN_FLIGHT_MAX: usize = 2;
 /// A group has a second batch in flight only if its node has fewer than these: where several groups
 /// have work, they hide each other's ways, and fewer batches that are larger cost less.
 const NODE_IN_FLIGHT_MAX: usize = 2;
+/// Below this size, most of a batch's cost is fixed: messages, syncs and task switches.
+const SMALL_BATCH_BYTES: usize = 256 << 10;
 /// Replies of a group that may wait for the disk; beyond them no further batch begins.
 const UNREAD_MAX: usize = 4096;
 
@@ -30,6 +36,7 @@ impl Gatherer {
         // Apart from those in flight: a slow disk must not keep the next batches from the log.
         let mut reading = FuturesUnordered::new();
         let mut unread = 0;
+        let mut is_thrifty = false;
         loop {
             tokio::select! {
                 // Finished batches first: their callers have waited longest.
@@ -42,7 +49,7 @@ impl Gatherer {
                     }
                 }
                 Some(read) = reading.next(), if !reading.is_empty() => unread -= read,
-                first = proposals.recv(), if self.may_begin(in_flight.len(), unread) => {
+                first = proposals.recv(), if self.may_begin(in_flight.len(), unread, is_thrifty) => {
                     let Some(first) = first else { break };
                     let Some(now) = self.env.clock.stamp() else {
                         // Another node may know the time, and lead.
@@ -52,6 +59,8 @@ impl Gatherer {
                     let (batch, level, waiting) = self.gather(now, first, &mut proposals);
                     // Empty if all that came was refused.
                     if !batch.commands.is_empty() {
+                        is_thrifty = calls_for_thrift(&batch, waiting.len());
+                        self.thrift.set(is_thrifty.then(|| self.members()));
                         in_flight.push(self.write(batch, level, waiting));
                     }
                 }
@@ -63,11 +72,20 @@ impl Gatherer {
         while reading.next().await.is_some() {}
     }
 
-    fn may_begin(&self, own: usize, unread: usize) -> bool {
+    fn may_begin(&self, own: usize, unread: usize, is_thrifty: bool) -> bool {
         if unread >= UNREAD_MAX {
             return false;
         }
-        own == 0 || (own < BATCHES_IN_FLIGHT_MAX && self.of_node.count() < NODE_IN_FLIGHT_MAX)
+        let has_room = own < BATCHES_IN_FLIGHT_MAX && self.of_node.count() < NODE_IN_FLIGHT_MAX;
+        own == 0 || (has_room && !is_thrifty)
+    }
+
+    fn members(&self) -> Arc<StoredMembership> {
+        self.raft
+            .server_metrics()
+            .borrow_watched()
+            .membership_config
+            .clone()
     }
 
     fn gather(
@@ -133,4 +151,12 @@ impl Gatherer {
         };
         (batch, stamped, waiting)
     }
+}
+
+/// Whether commands queue up although batches are small. Then the group saves fixed costs: it has
+/// one batch in flight, which only a majority gets at once (`network/thrift.rs`). A single caller
+/// gets the lowest latency instead, and large batches get the full pipeline.
+fn calls_for_thrift(batch: &Batch, callers: usize) -> bool {
+    let bytes: usize = batch.commands.iter().map(Bytes::len).sum();
+    (2..BATCH_COMMANDS_MAX).contains(&callers) && bytes < SMALL_BATCH_BYTES
 }

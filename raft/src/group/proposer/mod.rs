@@ -8,8 +8,9 @@ use bytes::Bytes;
 use tokio::sync::{mpsc, oneshot};
 
 use super::memory::Memory;
+use super::network::Thrift;
 use super::replica::Replica;
-use super::{Prelude, ProposeError, RaftHandle};
+use super::{GroupDeps, Prelude, ProposeError, RaftHandle};
 use crate::env::Env;
 use crate::machine::{PendingReply, Reply};
 
@@ -67,27 +68,27 @@ impl Proposer {
     pub(super) fn start(
         raft: RaftHandle,
         replica: Arc<Replica>,
-        env: Env,
+        deps: &GroupDeps,
         prelude: Option<Arc<Prelude>>,
-        of_node: InFlight,
-        memory: Memory,
+        thrift: Thrift,
     ) -> Proposer {
         let (queue, proposals) = mpsc::channel(QUEUE_COMMANDS_MAX);
         let meter = Arc::<Meter>::default();
         let gatherer = Gatherer {
             raft,
             replica,
-            env,
+            env: deps.env.clone(),
             prelude,
             meter: meter.clone(),
-            of_node: of_node.clone(),
-            memory,
+            of_node: deps.in_flight.clone(),
+            memory: deps.memory.clone(),
+            thrift,
         };
         tokio::spawn(gatherer.run(proposals));
         Proposer {
             queue,
             meter,
-            of_node,
+            of_node: deps.in_flight.clone(),
         }
     }
 
@@ -138,6 +139,7 @@ struct Gatherer {
     meter: Arc<Meter>,
     of_node: InFlight,
     memory: Memory,
+    thrift: Thrift,
 }
 
 /// Who waits for the reply to a command. The command counts as unanswered until this is dropped.

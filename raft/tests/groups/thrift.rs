@@ -1,0 +1,55 @@
+//! A busy group sends entries at once only to a majority. The spare can take over at any time.
+
+use std::sync::Arc;
+
+use futures::future::join_all;
+use raft::group::Group;
+use raft::store::MemoryStore;
+
+use crate::cluster::{NODES, caught_up, introduce, open, start, stop};
+use crate::node::{PATIENCE, configure, send};
+use crate::quiet::make_lead;
+
+const CALLERS: u64 = 4;
+const BATCHES: u64 = 50;
+
+/// Gives the group small batches of several commands, one after the other.
+async fn keep_busy(leader: &Group) -> u64 {
+    for _ in 0..BATCHES {
+        let batch = join_all((0..CALLERS).map(|_| send(leader, 100)));
+        tokio::time::timeout(PATIENCE, batch).await.unwrap();
+    }
+    BATCHES * CALLERS
+}
+
+#[tokio::test]
+async fn a_spare_syncs_less_often_gets_all_entries_and_replaces_a_lost_follower() {
+    let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
+    let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
+    let (one, two, three) = tokio::join!(node(0), node(1), node(2));
+    introduce(&[&one, &two, &three]);
+    let (leader, second, third) = tokio::join!(open(&one), open(&two), open(&three));
+    let (leader, followers) = (leader.unwrap(), [second.unwrap(), third.unwrap()]);
+    make_lead(&leader, &followers).await;
+    configure(&leader).await;
+
+    // Without a spare, the followers have two syncs for each batch. A stalled machine has them with
+    // a spare, too, so there are several rounds.
+    let syncs = || [&two, &three].map(|node| node.groups.wal().stats().batches);
+    let mut sent = 0;
+    let mut rounds = 0..40;
+    let spare = loop {
+        let before = syncs();
+        sent += keep_busy(&leader).await;
+        let [of_two, of_three] = [0, 1].map(|at| syncs()[at] - before[at]);
+        if of_two + of_three < BATCHES * 3 / 2 {
+            break usize::from(of_three < of_two);
+        }
+        assert!(rounds.next().is_some(), "{of_two} and {of_three} syncs");
+    };
+
+    let needed = if spare == 0 { three } else { two };
+    let (more, ()) = tokio::join!(keep_busy(&leader), stop(needed));
+    sent += more + keep_busy(&leader).await;
+    caught_up(&followers[spare], &leader, sent).await;
+}
