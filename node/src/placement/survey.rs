@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::Machine;
+use raft::machine::{Machine, ParkedMessages};
 use raft::peers::pb::{self, frame::Body};
 use raft::peers::{CallError, Peers};
 use raft::types::{GroupId, NodeId};
@@ -43,21 +43,32 @@ struct Report {
     is_parked: bool,
 }
 
+/// A group that this node reports.
+enum Here {
+    Led(Arc<Group>),
+    Parked(ParkedMessages),
+}
+
 /// What one node tells: the groups that it leads, and those that are parked there.
 pub(crate) fn tell(groups: &Groups, stalls: &Stalls, asked: &pb::Sizes) -> pb::SizesReply {
     let now = Instant::now();
-    let led = groups.list().into_iter().filter(|group| group.leads_with_all());
-    let led = led.map(|group| (group.id().0, Some(group)));
-    let parked = groups.parked().into_iter().map(|id| (id.0, None));
-    let all: BTreeMap<u64, Option<Arc<Group>>> = parked.chain(led).collect();
-    let mut asked_for = all.range(asked.after + 1..);
+    // One more than fits shows that another page follows.
+    let (after, count) = (GroupId(asked.after), GROUPS_MAX + 1);
+    let led = groups.list().into_iter();
+    let led = led.filter(|group| group.id() > after && group.leads_with_all());
+    let led = led.take(count).map(|group| (group.id(), Here::Led(group)));
+    let parked = groups.parked_after(after, count).into_iter();
+    let parked = parked.map(|(id, messages)| (id, Here::Parked(messages)));
+    let mut asked_for = parked.chain(led).collect::<BTreeMap<_, _>>().into_iter();
     let mut reply = pb::SizesReply::default();
-    for (id, group) in asked_for.by_ref().take(GROUPS_MAX) {
-        let Some(group) = group else {
-            let messages = groups.parked_messages(GroupId(*id)).unwrap_or_default();
-            reply.parked.push(*id);
-            reply.parked_bytes.push(messages.bytes);
-            continue;
+    for (id, here) in asked_for.by_ref().take(GROUPS_MAX) {
+        let group = match here {
+            Here::Led(group) => group,
+            Here::Parked(messages) => {
+                reply.parked.push(id.0);
+                reply.parked_bytes.push(messages.bytes);
+                continue;
+            }
         };
         reply.groups.push(group.id().0);
         reply.bytes.push(group.replica().read(Machine::message_bytes));
@@ -241,6 +252,7 @@ fn in_words(reply: pb::SizesReply) -> impl Iterator<Item = Report> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::workers::testing;
 
     fn reply(groups: &[u64], more: bool) -> pb::SizesReply {
         pb::SizesReply {
@@ -272,6 +284,25 @@ mod tests {
         assert_eq!(answer.await.unwrap(), expected);
         let stuck = all(|_| std::future::ready(Ok(reply(&[1], true))));
         assert_eq!(stuck.await.unwrap(), [report(1, 100)]);
+    }
+
+    #[tokio::test]
+    async fn pages_name_each_led_and_each_parked_group_once() {
+        let dir = tempfile::tempdir().unwrap();
+        let (_, groups) = testing::start(dir.path());
+        let page = GROUPS_MAX as u64;
+        let (ids, led) = (1..=3 * page + 1, [1, page, page + 1]);
+        for id in ids.clone() {
+            match led.contains(&id) {
+                true => drop(testing::open(&groups, id, None).await),
+                false => groups.park_unused(GroupId(id)),
+            }
+        }
+        let stalls = Stalls::default();
+        let reports = all(|asked| std::future::ready(Ok(tell(&groups, &stalls, &asked))));
+        let reports = reports.await.unwrap();
+        let told = reports.iter().map(|report| (report.group, report.is_parked));
+        assert!(told.eq(ids.map(|id| (id, !led.contains(&id)))));
     }
 
     #[test]

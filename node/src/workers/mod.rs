@@ -12,6 +12,6 @@ pub(crate) mod resharding;
 pub(crate) mod shard_scaling;
 mod status_log;
 #[cfg(test)]
-mod testing;
+pub(crate) mod testing;
 pub(crate) mod topics;
 pub mod verify;

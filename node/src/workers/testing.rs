@@ -28,7 +28,7 @@ pub(super) const RETENTION_MS: u64 = 60_000;
 pub(super) const PATIENCE: Duration = Duration::from_secs(20);
 
 /// A clock that is moved by hand. Begins at 1 s.
-pub(super) struct Hand(AtomicU64);
+pub(crate) struct Hand(AtomicU64);
 
 impl Hand {
     pub(super) fn set(&self, now_ms: u64) {
@@ -43,7 +43,7 @@ impl Clock for Hand {
 }
 
 /// A node's groups, of which there are none yet.
-pub(super) fn start(dir: &Path) -> (Arc<Hand>, Arc<Groups>) {
+pub(crate) fn start(dir: &Path) -> (Arc<Hand>, Arc<Groups>) {
     let clock = Arc::new(Hand(AtomicU64::new(1_000)));
     let env = Env {
         clock: clock.clone(),
@@ -70,7 +70,7 @@ pub(super) fn start(dir: &Path) -> (Arc<Hand>, Arc<Groups>) {
 }
 
 /// A queue's only partition, led here, at a level.
-pub(super) async fn open(groups: &Arc<Groups>, id: u64, level: Option<u32>) -> Arc<Group> {
+pub(crate) async fn open(groups: &Arc<Groups>, id: u64, level: Option<u32>) -> Arc<Group> {
     let initial = InitialMembers {
         members: BTreeSet::from([ME]),
         first: true,

@@ -13,6 +13,7 @@
 //! are opened and closed in one place, which follows the catalog; [`Wish`] is what it is asked for.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Bound;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -169,6 +170,17 @@ impl Groups {
     /// The groups whose replicas here are parked.
     pub fn parked(&self) -> Vec<GroupId> {
         self.parked.places.read().of_groups.keys().copied().collect()
+    }
+
+    /// The next `count` parked groups after `after`, by their ids, with their messages.
+    pub fn parked_after(&self, after: GroupId, count: usize) -> Vec<(GroupId, ParkedMessages)> {
+        let now = self.deps.env.clock.now();
+        let places = self.parked.places.read();
+        let page = places
+            .of_groups
+            .range((Bound::Excluded(after), Bound::Unbounded))
+            .take(count);
+        page.map(|(id, place)| (*id, place.messages.at(now))).collect()
     }
 
     /// The messages of a parked group, as far as this node knows. None if it is not parked here.
