@@ -1,4 +1,4 @@
-# What the scripts in this folder share. They source it from the top of the clone.
+# Settings and functions that the scripts of CI source.
 
 export CARGO_TARGET_DIR="${CARGO_TARGET_DIR:-$HOME/.cache/millrace-ci-target}"
 export CARGO_TERM_COLOR="${CARGO_TERM_COLOR:-never}"
