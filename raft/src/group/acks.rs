@@ -92,6 +92,15 @@ impl Acks {
             .retain(|follower, _| of.is_some_and(|of| of != *follower));
     }
 
+    /// Drops the pledges of followers that know of fewer committed entries. The others keep up the
+    /// lease.
+    pub(super) fn forget_pledges_before(&self, committed: u64) {
+        self.0
+            .lock()
+            .pledged
+            .retain(|_, pledged| pledged.committed >= committed);
+    }
+
     /// A follower has everything up to an entry.
     pub(super) fn matches(&self, term: u64, follower: NodeId, index: u64) {
         let mut known = self.0.lock();
@@ -171,6 +180,27 @@ mod tests {
 
     fn unpledged(_: NodeId, _: u64) -> Option<Duration> {
         None
+    }
+
+    #[test]
+    fn a_follower_that_lacks_the_commit_index_loses_only_its_own_pledge() {
+        let acks = Acks::default();
+        for (node, committed) in [(2, 4), (3, 5)] {
+            acks.record(3, NodeId(node), at(10));
+            acks.record_pledge(
+                3,
+                NodeId(node),
+                Pledged {
+                    epoch: 8,
+                    committed,
+                },
+            );
+        }
+        acks.forget_pledges_before(5);
+        assert_eq!(
+            [2, 3].map(|node| acks.pledged(3, NodeId(node)).is_some()),
+            [false, true]
+        );
     }
 
     #[test]

@@ -134,8 +134,8 @@ impl Group {
             Known::Leader => {
                 let is_overdue = self.untold.is_overdue(last, self.deps.env.uptime.uptime());
                 if is_overdue {
-                    // Only who has not pledged gets a heartbeat that is not put off.
-                    self.acks.forget_pledges(None);
+                    // A heartbeat is sent at once only to a follower without a pledge.
+                    self.acks.forget_pledges_before(last);
                 }
                 is_overdue
             }
