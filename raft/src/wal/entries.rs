@@ -19,7 +19,7 @@ impl Location {
     /// In the segment field: not on disk yet.
     const PENDING: u64 = u64::MAX;
 
-    fn is_pending(&self) -> bool {
+    pub(super) fn is_pending(&self) -> bool {
         self.segment == Location::PENDING
     }
 }

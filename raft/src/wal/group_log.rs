@@ -201,6 +201,12 @@ impl GroupLog {
         (!range.is_empty()).then(|| LogIndex(range.end - 1))
     }
 
+    /// Whether the log has this entry, and has synced it.
+    pub(crate) fn is_durable(&self, index: LogIndex) -> bool {
+        let location = self.group.state.lock().entries.location(index.0);
+        location.is_some_and(|location| !location.is_pending())
+    }
+
     /// Bytes of the entries that were not purged: what a checkpoint would free.
     pub fn bytes_since_purge(&self) -> u64 {
         self.group.state.lock().entries.live_bytes()

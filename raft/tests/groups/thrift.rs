@@ -24,7 +24,8 @@ async fn keep_busy(leader: &Group) -> u64 {
 
 #[tokio::test]
 async fn a_spare_syncs_less_often_gets_all_entries_and_replaces_a_lost_follower() {
-    let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
+    // In memory: on a slow disk, a pause is too short to gather several batches.
+    let dirs = NODES.map(|_| tempfile::tempdir_in("/dev/shm").unwrap());
     let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
     let (one, two, three) = tokio::join!(node(0), node(1), node(2));
     introduce(&[&one, &two, &three]);
@@ -33,8 +34,8 @@ async fn a_spare_syncs_less_often_gets_all_entries_and_replaces_a_lost_follower(
     make_lead(&leader, &followers).await;
     configure(&leader).await;
 
-    // Without a spare, the followers have two syncs for each batch. A stalled machine has them with
-    // a spare, too, so there are several rounds.
+    // Without a spare, each follower has a sync for each batch. On a stalled machine a spare has
+    // as many, so there are several rounds.
     let syncs = || [&two, &three].map(|node| node.groups.wal().stats().batches);
     let mut sent = 0;
     let mut rounds = 0..40;
@@ -42,7 +43,7 @@ async fn a_spare_syncs_less_often_gets_all_entries_and_replaces_a_lost_follower(
         let before = syncs();
         sent += keep_busy(&leader).await;
         let [of_two, of_three] = [0, 1].map(|at| syncs()[at] - before[at]);
-        if of_two + of_three < BATCHES * 3 / 2 {
+        if of_two.min(of_three) < BATCHES * 2 / 3 {
             break usize::from(of_three < of_two);
         }
         assert!(rounds.next().is_some(), "{of_two} and {of_three} syncs");

@@ -18,7 +18,8 @@ use super::wire;
 use crate::env::Uptime;
 use crate::peers::pb::frame::Body;
 use crate::peers::{CallError, Peers};
-use crate::types::{GroupId, NodeId};
+use crate::types::{GroupId, LogIndex, NodeId};
+use crate::wal::GroupLog;
 
 mod commit_news;
 mod follower_leases;
@@ -45,6 +46,7 @@ pub(super) struct Network {
     pub(super) repair: Arc<Repair>,
     pub(super) uptime: Arc<dyn Uptime>,
     pub(super) stir: Arc<Stir>,
+    pub(super) log: GroupLog,
     pub(super) thrift: Thrift,
     /// See [`super::Group::superseded`].
     pub(super) superseded: watch::Sender<u64>,
@@ -63,6 +65,7 @@ impl RaftNetworkFactory<TypeConfig> for Network {
             repair: self.repair.clone(),
             uptime: self.uptime.clone(),
             stir: self.stir.clone(),
+            log: self.log.clone(),
             // Clients wait for all nodes to apply the catalog's changes.
             thrift: (self.group != GroupId::CATALOG).then(|| self.thrift.clone()),
             is_spare: watch::Sender::new(false),
@@ -81,6 +84,7 @@ pub(super) struct Connection {
     repair: Arc<Repair>,
     uptime: Arc<dyn Uptime>,
     stir: Arc<Stir>,
+    log: GroupLog,
     thrift: Option<Thrift>,
     /// Whether a majority had its last entries before it.
     is_spare: watch::Sender<bool>,
@@ -179,10 +183,11 @@ impl Connection {
             let reply = reply.await?;
             match &reply {
                 Ok(Some(last)) => {
-                    self.acks.matches(leader.term, self.target, last.index);
+                    // In this order: otherwise two followers could each take the other for first.
                     if Some(*last) != previous {
                         self.note_appended(leader, last.index);
                     }
+                    self.acks.matches(leader.term, self.target, last.index);
                 }
                 Err(StreamAppendError::Conflict(at)) => {
                     if let Some(lost) = self.acks.lacks(leader.term, self.target, at.index) {
@@ -199,7 +204,10 @@ impl Connection {
     /// The follower has appended entries up to `index`. Notes whether their commit needed that.
     fn note_appended(&self, leader: LeaderId, index: u64) {
         let Some(thrift) = &self.thrift else { return };
-        let is_spare = thrift.spares(&self.acks, leader, self.target, index);
+        let is_spare = thrift.spares(self.target, |node| match node == leader.voted_for {
+            true => self.log.is_durable(LogIndex(index)),
+            false => self.acks.has(leader.term, node, index),
+        });
         self.is_spare
             .send_if_modified(|was| std::mem::replace(was, is_spare) != is_spare);
     }

@@ -2,8 +2,8 @@
 //!
 //! Each append costs a follower a read, a sync and a reply, however small it is. A follower is a
 //! **spare** if a majority had its last entries before it. A spare gets all new entries in one
-//! append after a pause. If another follower stalls, the spare answers first and takes its place.
-//! So a stall delays commits by one pause at most.
+//! append after a pause. If a voter of that majority stalls, the spare overtakes it and takes its
+//! place. So a stall delays commits by one pause at most.
 //!
 //! This only delays messages: Raft's rules for commits are untouched. The term is from Moraru,
 //! Andersen and Kaminsky, "There Is More Consensus in Egalitarian Parliaments", 2013.
@@ -18,8 +18,7 @@ use openraft::raft::AppendEntriesRequest;
 use parking_lot::Mutex;
 use tokio::sync::watch;
 
-use crate::group::acks::Acks;
-use crate::group::types::{LeaderId, StoredMembership, TypeConfig};
+use crate::group::types::{StoredMembership, TypeConfig};
 use crate::types::NodeId;
 
 /// Entries that a pause is meant to gather. More would save little, and leadership is not
@@ -41,21 +40,13 @@ impl Thrift {
         *self.0.lock() = members;
     }
 
-    /// Whether the entry at `index` is committed without `follower`, once the leader has synced it.
-    /// A learner is never a spare: it has to catch up.
-    pub(super) fn spares(
-        &self,
-        acks: &Acks,
-        leader: LeaderId,
-        follower: NodeId,
-        index: u64,
-    ) -> bool {
+    /// Whether a majority without `follower` has synced an entry. A learner is never a spare: it
+    /// has to catch up.
+    pub(super) fn spares(&self, follower: NodeId, has_synced: impl Fn(NodeId) -> bool) -> bool {
         let Some(members) = self.0.lock().clone() else {
             return false;
         };
-        let has_entry = |node: NodeId| {
-            node == leader.voted_for || (node != follower && acks.has(leader.term, node, index))
-        };
+        let has_entry = |node: NodeId| node != follower && has_synced(node);
         let spares = |voters: &BTreeSet<NodeId>| {
             let others = voters.iter().filter(|node| has_entry(**node)).count();
             voters.contains(&follower) && others > voters.len() / 2
@@ -105,15 +96,11 @@ mod tests {
     use super::*;
     use crate::group::types::{Entry, Membership, log_id};
 
-    /// Node 1 leads. Followers acknowledge an entry in this order; gives those that are spares.
+    /// Nodes sync an entry in this order; gives those that are spares.
     fn spares(thrift: &Thrift, order: &[u64]) -> Vec<u64> {
-        let (acks, leader) = (Acks::default(), heartbeat(TERM, 1).vote.leader_id);
-        let is_spare = |node: &u64| {
-            acks.record(TERM, NodeId(*node), Duration::ZERO);
-            acks.matches(TERM, NodeId(*node), 7);
-            thrift.spares(&acks, leader, NodeId(*node), 7)
-        };
-        order.iter().copied().filter(is_spare).collect()
+        let is_spare =
+            |at: &usize| thrift.spares(NodeId(order[*at]), |node| order[..=*at].contains(&node.0));
+        (0..order.len()).filter(is_spare).map(|at| order[at]).collect()
     }
 
     fn among(voters: &[&[u64]]) -> Thrift {
@@ -136,11 +123,15 @@ mod tests {
 
     #[test]
     fn spares_are_the_voters_that_answer_after_a_majority() {
-        assert_eq!(spares(&among(&[&[1, 2, 3]]), &[3, 2]), [2]);
-        assert_eq!(spares(&among(&[&[1, 2, 3, 4, 5]]), &[2, 5, 3, 4]), [3, 4]);
-        assert_eq!(spares(&among(&[&[1, 2, 3]]), &[8, 2, 3, 9]), [3], "learners");
-        assert!(spares(&among(&[&[1, 2, 3], &[1, 2, 4]]), &[3, 2, 4]).is_empty());
-        assert!(spares(&Thrift::default(), &[3, 2]).is_empty());
+        assert_eq!(spares(&among(&[&[1, 2, 3]]), &[1, 3, 2]), [2]);
+        assert_eq!(spares(&among(&[&[1, 2, 3, 4, 5]]), &[1, 2, 5, 3, 4]), [3, 4]);
+        assert_eq!(spares(&among(&[&[1, 2, 3]]), &[1, 8, 2, 3, 9]), [3], "learners");
+        assert!(spares(&among(&[&[1, 2, 3], &[1, 2, 4]]), &[1, 3, 2, 4]).is_empty());
+        assert!(
+            spares(&among(&[&[1, 2, 3]]), &[3, 2]).is_empty(),
+            "the leader is slow"
+        );
+        assert!(spares(&Thrift::default(), &[1, 3, 2]).is_empty());
     }
 
     #[test]

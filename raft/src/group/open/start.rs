@@ -50,6 +50,7 @@ impl Opening<'_> {
             repair: repair.clone(),
             uptime: deps.env.uptime.clone(),
             stir: stir.clone(),
+            log: wal.clone(),
             thrift: thrift.clone(),
             superseded: superseded.clone(),
         };
