@@ -49,7 +49,8 @@ impl Gatherer {
                     }
                 }
                 Some(read) = reading.next(), if !reading.is_empty() => unread -= read,
-                first = proposals.recv(), if self.may_begin(in_flight.len(), unread, is_thrifty) => {
+                first = proposals.recv(),
+                    if self.may_begin(in_flight.len(), unread, is_thrifty) => {
                     let Some(first) = first else { break };
                     let Some(now) = self.env.clock.stamp() else {
                         // Another node may know the time, and lead.
