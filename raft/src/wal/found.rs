@@ -17,9 +17,21 @@ pub(super) struct FreeFile {
     pub(super) path: PathBuf,
     pub(super) file: Arc<dyn DiskFile>,
     pub(super) bytes: u64,
+    /// See [`Segment::is_recycled`].
+    pub(super) is_recycled: bool,
 }
 
 impl FreeFile {
+    /// A file whose space may only be reserved.
+    pub(super) fn new(path: PathBuf, file: Arc<dyn DiskFile>, bytes: u64) -> FreeFile {
+        FreeFile {
+            path,
+            file,
+            bytes,
+            is_recycled: false,
+        }
+    }
+
     /// Writes the header of segment `sequence`; it is durable when this returns.
     pub(super) fn into_segment(
         self,
@@ -33,6 +45,7 @@ impl FreeFile {
             capacity,
             path: self.path,
             file: self.file,
+            is_recycled: self.is_recycled,
         };
         let header = SegmentHeader {
             log,
@@ -98,9 +111,10 @@ impl Found {
                 capacity: header.capacity,
                 path,
                 file,
+                is_recycled: false,
             }),
             Some(_) => return Err(WalError::damaged(&path, 0, "it belongs to another folder")),
-            None => self.free.push_back(FreeFile { path, file, bytes }),
+            None => self.free.push_back(FreeFile::new(path, file, bytes)),
         }
         Ok(())
     }
@@ -153,6 +167,7 @@ impl Found {
                 capacity: free.bytes,
                 path: free.path.clone(),
                 file: free.file.clone(),
+                is_recycled: false,
             };
             if let Some(batch) = Scanner::new(&segment)?.later_batch(SEGMENT_HEADER_BYTES)? {
                 let reason = format!(

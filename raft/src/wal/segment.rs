@@ -16,6 +16,8 @@ pub(super) struct Segment {
     pub(super) capacity: u64,
     pub(super) path: PathBuf,
     pub(super) file: Arc<dyn DiskFile>,
+    /// Whether its file is known to have been another segment before.
+    pub(super) is_recycled: bool,
 }
 
 impl Segment {

@@ -1,9 +1,7 @@
 //! Files for new segments, made ahead of their use by a worker of their own.
 //!
-//! A spare is as long as a segment and full of zeros that were *written*. A sync of a file whose
-//! space is only reserved commits the file system's journal, which costs several times the bytes of
-//! a small batch. A sync of a file that was written before does not. Files that segments have left
-//! are as good, and are used first.
+//! A spare is as long as a segment, and its space is reserved. Files that segments have left are
+//! used first: they need no zeros (`writer/zeros.rs`).
 //!
 //! ```text
 //! 00000007.new     in the making; removed at the next opening
@@ -19,34 +17,17 @@ use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
-use std::time::Duration;
 
 use parking_lot::Mutex;
-use tokio::time::Instant;
 
 use super::error::WalError;
 use super::found::FreeFile;
-use crate::env::{Disk, DiskFile, is_no_space};
+use crate::env::{Disk, is_no_space};
 
 /// Files that only an emergency may use.
 pub(super) const RESERVE_FILES: usize = 2;
 pub(super) const SPARE_SUFFIX: &str = "spare";
 pub(super) const NEW_SUFFIX: &str = "new";
-
-/// Zeros that are written without waiting for the disk: more would keep the log waiting for it.
-const UNSYNCED_BYTES_MAX: u64 = 512 * 1024;
-/// Zeros that one step writes at most.
-const STEP_BYTES_MAX: u64 = 1024 * 1024;
-/// What is written. It takes no memory: nothing ever writes to it.
-static ZEROS: [u8; 256 * 1024] = [0; 256 * 1024];
-/// Zeros that one step may always write.
-const STEP_BYTES_MIN: u64 = 64 * 1024;
-/// Zeros for each second since the last step, so that they do not slow the log. Until there are
-/// enough spares, the log takes files whose space is only reserved.
-const BYTES_PER_SECOND: u64 = 4 * 1024 * 1024;
-/// The log's writer wakes the worker once for each so many bytes that it has written. While it
-/// writes more than 16 MiB a second, the zeros are a quarter of that.
-pub(super) const LOG_BYTES_PER_STEP: u64 = 4 * STEP_BYTES_MIN;
 
 /// What the worker, the writer and the log's handle share.
 #[derive(Default)]
@@ -115,25 +96,7 @@ impl Spares {
     }
 }
 
-/// A file in the making.
-struct Making {
-    path: PathBuf,
-    file: Arc<dyn DiskFile>,
-    zeroed: u64,
-    /// So many of these bytes may not be on the disk yet.
-    unsynced: u64,
-}
-
-impl Making {
-    fn sync(&mut self) -> Result<(), WalError> {
-        let synced = self.file.sync_data();
-        synced.map_err(|error| WalError::io("sync", &self.path, error))?;
-        self.unsynced = 0;
-        Ok(())
-    }
-}
-
-/// Makes spares; each step does a little.
+/// Makes spares, one at each step.
 pub(super) struct Maker {
     spares: Arc<Spares>,
     disk: Arc<dyn Disk>,
@@ -141,8 +104,6 @@ pub(super) struct Maker {
     segment_bytes: u64,
     /// The number in the next name; no file has it that is there already.
     next_name: u64,
-    making: Option<Making>,
-    last_step: Instant,
 }
 
 impl Maker {
@@ -159,118 +120,44 @@ impl Maker {
             folder,
             segment_bytes,
             next_name,
-            making: None,
-            last_step: Instant::now(),
         }
     }
 
-    /// Writes some zeros, if files are wanted.
+    /// Makes a file, if one is wanted.
     pub(super) fn step(&mut self) {
         let spares = self.spares.clone();
         let has_ended = spares.has_ended.lock();
         if *has_ended || spares.failure().is_some() {
             return;
         }
-        if self.making.is_none() && !self.spares.are_wanted() {
+        if !self.spares.are_wanted() {
             self.spares.set_disk_full(false);
             return;
         }
-        if let Err(error) = self.make() {
-            *self.spares.failure.lock() = Some(error);
-        }
-    }
-
-    fn make(&mut self) -> Result<(), WalError> {
-        if self.making.is_none() && !self.begin()? {
-            return Ok(());
-        }
-        let elapsed = std::mem::replace(&mut self.last_step, Instant::now()).elapsed();
-        let Some(making) = &mut self.making else {
-            return Ok(());
-        };
-        let end = making.zeroed + step_bytes(elapsed);
-        let end = end.min(self.segment_bytes);
-        while making.zeroed < end {
-            let length = (end - making.zeroed).min(ZEROS.len() as u64);
-            match making.file.write_all_at(&ZEROS[..length as usize], making.zeroed) {
-                Ok(()) => {
-                    making.unsynced += length;
-                    making.zeroed += length;
-                    if making.unsynced >= UNSYNCED_BYTES_MAX {
-                        making.sync()?;
-                    }
-                }
-                Err(error) if is_no_space(&error) => return self.give_up(),
-                Err(error) => return Err(WalError::io("write", &making.path, error)),
+        match self.make() {
+            Ok(file) => {
+                spares.set_disk_full(false);
+                spares.add(file);
             }
+            Err(WalError::Io { source, .. }) if is_no_space(&source) => spares.set_disk_full(true),
+            Err(error) => *spares.failure.lock() = Some(error),
         }
-        if end == self.segment_bytes {
-            self.finish()?;
-        }
-        Ok(())
     }
 
-    /// False if there is no space.
-    fn begin(&mut self) -> Result<bool, WalError> {
-        let path = self.folder.join(format!("{:08}.{NEW_SUFFIX}", self.next_name));
+    fn make(&mut self) -> Result<FreeFile, WalError> {
+        let new = self.folder.join(format!("{:08}.{NEW_SUFFIX}", self.next_name));
         self.next_name += 1;
-        let file = match self.disk.open(&path, true) {
-            Ok(file) => file,
-            Err(error) if is_no_space(&error) => {
-                self.spares.set_disk_full(true);
-                return Ok(false);
+        let (path, bytes) = (new.with_extension(SPARE_SUFFIX), self.segment_bytes);
+        let file = self.disk.open(&new, true);
+        let file = file.map_err(|error| WalError::io("create", &new, error))?;
+        let reserved = file.allocate(bytes).and_then(|()| file.sync_data());
+        if let Err(error) = reserved.and_then(|()| self.disk.rename(&new, &path)) {
+            if is_no_space(&error) {
+                let removed = self.disk.remove_file(&new);
+                removed.map_err(|error| WalError::io("remove", &new, error))?;
             }
-            Err(error) => return Err(WalError::io("create", &path, error)),
-        };
-        let reserved = file.allocate(self.segment_bytes);
-        self.making = Some(Making {
-            path: path.clone(),
-            file,
-            zeroed: 0,
-            unsynced: 0,
-        });
-        match reserved {
-            Ok(()) => Ok(true),
-            Err(error) if is_no_space(&error) => self.give_up().map(|()| false),
-            Err(error) => Err(WalError::io("reserve space for", &path, error)),
+            return Err(WalError::io("reserve space for", &new, error));
         }
+        Ok(FreeFile::new(path, file, bytes))
     }
-
-    /// Gives back what the file in the making has taken.
-    fn give_up(&mut self) -> Result<(), WalError> {
-        self.spares.set_disk_full(true);
-        let Some(making) = self.making.take() else {
-            return Ok(());
-        };
-        self.disk
-            .remove_file(&making.path)
-            .map_err(|error| WalError::io("remove", &making.path, error))
-    }
-
-    fn finish(&mut self) -> Result<(), WalError> {
-        let Some(mut making) = self.making.take() else {
-            return Ok(());
-        };
-        making.sync()?;
-        let Making {
-            path: new, file, ..
-        } = making;
-        let path = new.with_extension(SPARE_SUFFIX);
-        self.disk
-            .rename(&new, &path)
-            .map_err(|error| WalError::io("rename", &new, error))?;
-        self.spares.set_disk_full(false);
-        self.spares.add(FreeFile {
-            path,
-            file,
-            bytes: self.segment_bytes,
-        });
-        Ok(())
-    }
-}
-
-fn step_bytes(elapsed: Duration) -> u64 {
-    let allowed = elapsed.as_micros() * u128::from(BYTES_PER_SECOND) / 1_000_000;
-    let allowed = u64::try_from(allowed).unwrap_or(u64::MAX);
-    allowed.clamp(STEP_BYTES_MIN, STEP_BYTES_MAX)
 }

@@ -19,6 +19,7 @@ pub(crate) struct Faults {
     pub(crate) sync: bool,
     /// Writes and syncs that came while a fault was on, the failed one included.
     pub(crate) tried: u64,
+    pub(crate) written_bytes: usize,
 }
 
 impl Faults {
@@ -96,6 +97,7 @@ impl DiskFile for TestFile {
         if self.2 {
             faults.check(|faults| faults.write, ENOSPC)?;
         }
+        faults.written_bytes += buf.len();
         self.0.write_all_at(buf, offset)
     }
     fn sync_data(&self) -> io::Result<()> {

@@ -10,5 +10,5 @@ mod disk;
 mod faults;
 mod model;
 mod space;
-mod spares;
 mod support;
+mod zeros;

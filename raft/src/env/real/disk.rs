@@ -3,6 +3,7 @@
 use std::any::Any;
 use std::fs::{File, OpenOptions, TryLockError};
 use std::io;
+use std::ops::Range;
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -71,6 +72,16 @@ fn open_read_write(path: &Path, create: bool) -> io::Result<File> {
 
 struct StdFile(File);
 
+impl StdFile {
+    fn zero(&self, range: Range<u64>) -> io::Result<()> {
+        static ZEROS: [u8; 256 << 10] = [0; 256 << 10];
+        range.clone().step_by(ZEROS.len()).try_for_each(|offset| {
+            let length = (range.end - offset).min(ZEROS.len() as u64);
+            self.0.write_all_at(&ZEROS[..length as usize], offset)
+        })
+    }
+}
+
 impl DiskFile for StdFile {
     fn read_exact_at(&self, buf: &mut [u8], offset: u64) -> io::Result<()> {
         self.0.read_exact_at(buf, offset)
@@ -85,12 +96,13 @@ impl DiskFile for StdFile {
     }
 
     fn allocate(&self, len: u64) -> io::Result<()> {
+        let before = self.len()?;
         // Shorten or lengthen first: fallocate alone never shortens.
         self.0.set_len(len)?;
         match rustix::fs::fallocate(&self.0, FallocateFlags::empty(), 0, len) {
             Ok(()) => Ok(()),
-            // Some file systems cannot reserve; a sparse file is then the best there is.
-            Err(rustix::io::Errno::OPNOTSUPP | rustix::io::Errno::NOSYS) => Ok(()),
+            // Some file systems give space only to what is written.
+            Err(rustix::io::Errno::OPNOTSUPP | rustix::io::Errno::NOSYS) => self.zero(before..len),
             Err(error) => Err(error.into()),
         }
     }

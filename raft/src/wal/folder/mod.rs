@@ -161,7 +161,7 @@ fn find_spares(disk: &dyn Disk, names: &[PathBuf], segment_bytes: u64) -> Result
         let bytes = file.len().map_err(|error| WalError::io("measure", path, error))?;
         if bytes == segment_bytes && spares.available() <= RESERVE_FILES {
             let path = path.clone();
-            spares.add(FreeFile { path, file, bytes });
+            spares.add(FreeFile::new(path, file, bytes));
         } else {
             remove_file(disk, path)?;
         }

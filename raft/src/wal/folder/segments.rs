@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::{Folder, Need, SEGMENT_SUFFIX, remove_file, write_durably};
+use super::{Folder, Need, SEGMENT_SUFFIX, remove_file};
 use crate::env::is_no_space;
 use crate::wal::error::WalError;
 use crate::wal::found::FreeFile;
@@ -29,12 +29,10 @@ impl Folder {
         self.give_sequence(file, sequence).map(Some)
     }
 
-    /// Makes the first segment of an empty log. It is short, so that it can be filled with zeros at
-    /// once: see `spares.rs`.
+    /// Makes the first segment of an empty log. It is short: a node with little to write has
+    /// little to read when it starts.
     pub(in crate::wal) fn prepare_first(&mut self, sequence: u64) -> Result<Segment, WalError> {
         let file = self.create(self.first_bytes())?;
-        let zeros = vec![0; file.bytes as usize];
-        write_durably(&*file.file, &file.path, &zeros, 0)?;
         self.give_sequence(file, sequence)
     }
 
@@ -88,7 +86,7 @@ impl Folder {
             .open(&path, false)
             .map_err(|error| WalError::io("open", &path, error))?;
         let bytes = spare.bytes;
-        Ok(Some(FreeFile { path, file, bytes }))
+        Ok(Some(FreeFile::new(path, file, bytes)))
     }
 
     /// A new file whose space is reserved. If there is none, nothing is left of it.
@@ -105,7 +103,7 @@ impl Folder {
             return Err(WalError::io("reserve space for", &path, error));
         }
         self.sync()?;
-        Ok(FreeFile { path, file, bytes })
+        Ok(FreeFile::new(path, file, bytes))
     }
 
     fn new_path(&mut self) -> PathBuf {
@@ -135,6 +133,7 @@ impl Folder {
             path: segment.path.clone(),
             file: segment.file.clone(),
             bytes: segment.capacity,
+            is_recycled: true,
         });
         self.spares.set_recycled(self.free.len());
         while self.spares.available() > FREE_FILES_MAX

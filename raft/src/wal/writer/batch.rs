@@ -87,6 +87,8 @@ impl Writer {
         self.buffer[..BATCH_HEADER_BYTES].copy_from_slice(&header.encode(segment.salt));
         self.buffer.resize(aligned(self.buffer.len()), 0);
         let started = Instant::now();
+        let end = self.tail.position + self.buffer.len() as u64;
+        self.zeros.write_after(segment, self.tail.position..end)?;
         if planted(Bug::VoteUnsynced) && self.in_flight.iter().all(is_vote) {
             segment.write_unsynced(&self.buffer, self.tail.position)?;
         } else {
@@ -101,8 +103,7 @@ impl Writer {
         if let Some(observer) = &self.shared.options.observer {
             observer(stats);
         }
-        self.bytes_since_wake += self.buffer.len() as u64;
-        self.tail.position += self.buffer.len() as u64;
+        self.tail.position = end;
         self.tail.next_batch += 1;
         self.buffer.truncate(BATCH_HEADER_BYTES);
         self.records = 0;

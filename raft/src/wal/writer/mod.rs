@@ -15,7 +15,6 @@ use super::format::{BATCH_HEADER_BYTES, RECORD_HEADER_BYTES};
 use super::live::Live;
 use super::segment::Segment;
 use super::shared::{Op, Shared};
-use super::spares::LOG_BYTES_PER_STEP;
 use super::window::CacheWindow;
 use crate::env::Waker;
 
@@ -23,8 +22,10 @@ mod batch;
 mod end;
 mod publish;
 mod segments;
+mod zeros;
 
 pub(super) use batch::aligned;
+use zeros::Zeros;
 
 /// A batch closes at this size, so that the first of a long queue do not wait for the last.
 const BATCH_BYTES_MAX: usize = 4 * 1024 * 1024;
@@ -59,8 +60,7 @@ pub(super) struct Writer {
     window: CacheWindow,
     /// Of the worker that makes spares.
     maker: Waker,
-    /// What was written since `maker` was woken.
-    bytes_since_wake: u64,
+    zeros: Zeros,
 }
 
 impl Writer {
@@ -85,7 +85,7 @@ impl Writer {
             placed: Vec::new(),
             window,
             maker,
-            bytes_since_wake: 0,
+            zeros: Zeros::default(),
         };
         writer.report_segments();
         writer
@@ -114,10 +114,6 @@ impl Writer {
         }
         let has_written = self.write_batch()?;
         let has_freed = self.tidy()?;
-        if self.bytes_since_wake >= LOG_BYTES_PER_STEP && self.shared.spares.are_wanted() {
-            self.bytes_since_wake = 0;
-            self.maker.wake();
-        }
         Ok(has_written || has_freed)
     }
 

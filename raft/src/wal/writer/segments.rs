@@ -37,6 +37,7 @@ impl Writer {
         self.shared.segments.write().insert(next.sequence, next.clone());
         self.live.advance(next);
         self.tail.position = SEGMENT_HEADER_BYTES;
+        self.maker.wake();
         self.report_segments();
         Ok(())
     }
