@@ -2,11 +2,13 @@
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
+use std::time::Duration;
 
 use bytes::Bytes;
 use futures::stream::{FuturesUnordered, StreamExt};
 use openraft::async_runtime::WatchReceiver;
 use tokio::sync::mpsc;
+use tokio::time::Instant;
 
 use super::{Gatherer, Proposal, Unread, Waiting};
 use crate::command::{Batch, need};
@@ -27,6 +29,9 @@ const BATCHES_IN_FLIGHT_MAX: usize = 2;
 const NODE_IN_FLIGHT_MAX: usize = 2;
 /// Below this size, most of a batch's cost is fixed: messages, syncs and task switches.
 const SMALL_BATCH_BYTES: usize = 256 << 10;
+/// If small batches follow each other within this time, only a majority gets each of them at once
+/// (`network/thrift.rs`), even with a single caller.
+const BUSY_GAP_MAX: Duration = Duration::from_millis(5);
 /// Replies of a group that may wait for the disk; beyond them no further batch begins.
 const UNREAD_MAX: usize = 4096;
 
@@ -36,7 +41,10 @@ impl Gatherer {
         // Apart from those in flight: a slow disk must not keep the next batches from the log.
         let mut reading = FuturesUnordered::new();
         let mut unread = 0;
-        let mut is_thrifty = false;
+        // Whether commands queue up although batches are small. Then the group saves fixed costs:
+        // it has one batch in flight, and lingers. Large batches get the full pipeline instead.
+        let mut is_crowded = false;
+        let mut busy_until = Instant::now();
         loop {
             tokio::select! {
                 // Finished batches first: their callers have waited longest.
@@ -49,8 +57,8 @@ impl Gatherer {
                     }
                 }
                 Some(read) = reading.next(), if !reading.is_empty() => unread -= read,
-                first = proposals.recv(),
-                    if self.may_begin(in_flight.len(), unread, is_thrifty) => {
+                first = self.first(&mut proposals, is_crowded),
+                    if self.may_begin(in_flight.len(), unread, is_crowded) => {
                     let Some(first) = first else { break };
                     let Some(now) = self.env.clock.stamp() else {
                         // Another node may know the time, and lead.
@@ -60,7 +68,10 @@ impl Gatherer {
                     let (batch, level, waiting) = self.gather(now, first, &mut proposals);
                     // Empty if all that came was refused.
                     if !batch.commands.is_empty() {
-                        is_thrifty = calls_for_thrift(&batch, waiting.len());
+                        let (is_small, begun) = (is_small(&batch), Instant::now());
+                        is_crowded = is_small && waiting.len() > 1;
+                        let is_thrifty = is_crowded || (is_small && begun < busy_until);
+                        busy_until = begun + BUSY_GAP_MAX;
                         self.thrift.set(is_thrifty.then(|| self.members()));
                         in_flight.push(self.write(batch, level, waiting));
                     }
@@ -73,12 +84,24 @@ impl Gatherer {
         while reading.next().await.is_some() {}
     }
 
-    fn may_begin(&self, own: usize, unread: usize, is_thrifty: bool) -> bool {
+    /// The first command of the next batch. It is safe to cancel.
+    async fn first(
+        &self,
+        proposals: &mut mpsc::Receiver<Proposal>,
+        may_linger: bool,
+    ) -> Option<Proposal> {
+        if may_linger {
+            self.meter.linger.until_due(|| proposals.len()).await;
+        }
+        proposals.recv().await
+    }
+
+    fn may_begin(&self, own: usize, unread: usize, is_crowded: bool) -> bool {
         if unread >= UNREAD_MAX {
             return false;
         }
         let has_room = own < BATCHES_IN_FLIGHT_MAX && self.of_node.count() < NODE_IN_FLIGHT_MAX;
-        own == 0 || (has_room && !is_thrifty)
+        own == 0 || (has_room && !is_crowded)
     }
 
     fn members(&self) -> Arc<StoredMembership> {
@@ -154,10 +177,7 @@ impl Gatherer {
     }
 }
 
-/// Whether commands queue up although batches are small. Then the group saves fixed costs: it has
-/// one batch in flight, which only a majority gets at once (`network/thrift.rs`). A single caller
-/// gets the lowest latency instead, and large batches get the full pipeline.
-fn calls_for_thrift(batch: &Batch, callers: usize) -> bool {
+fn is_small(batch: &Batch) -> bool {
     let bytes: usize = batch.commands.iter().map(Bytes::len).sum();
-    (2..BATCH_COMMANDS_MAX).contains(&callers) && bytes < SMALL_BATCH_BYTES
+    batch.commands.len() < BATCH_COMMANDS_MAX && bytes < SMALL_BATCH_BYTES
 }

@@ -1,5 +1,6 @@
 //! Gathers commands into batches. While a batch is on its way through the log, commands that
-//! arrive wait for the next one; an idle group sends the first at once. There is no timer.
+//! arrive wait for the next one; an idle group sends the first at once. Only a group with many
+//! callers waits longer (`linger.rs`).
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
@@ -16,10 +17,12 @@ use crate::machine::{PendingReply, Reply};
 
 mod gather;
 mod in_flight;
+mod linger;
 mod write;
 
 pub(crate) use in_flight::InFlight;
 pub use in_flight::Proposals;
+use linger::Linger;
 pub(super) use write::{append, with_lease};
 
 /// Commands that may wait; beyond them the group is busy.
@@ -57,6 +60,7 @@ struct Meter {
     batches: AtomicU64,
     full: AtomicU64,
     unanswered: AtomicUsize,
+    linger: Linger,
 }
 
 struct Proposal {
@@ -121,6 +125,7 @@ impl Proposer {
         if matches!(queued, Err(mpsc::error::TrySendError::Full(_))) {
             self.of_node.refuse();
         }
+        self.meter.linger.note_queued(self.waiting());
         async move {
             match queued {
                 Ok(()) => reply.await.unwrap_or(Err(ProposeError::Stopped)),

@@ -1,5 +1,6 @@
 //! Writes a batch to the log and answers those who wait for its commands.
 
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use futures::stream::StreamExt;
@@ -26,8 +27,11 @@ impl Gatherer {
     /// Answers what can be answered at once, and gives back the rest.
     pub(super) async fn write(&self, batch: Batch, level: Level, waiting: Waiting) -> Unread {
         let flight = self.of_node.begin(waiting.len());
+        let begun = tokio::time::Instant::now();
         let appended = append(&self.raft, &self.replica, Payload::formed(batch, level)).await;
         drop(flight);
+        let callers = self.meter.unanswered.load(Ordering::Relaxed);
+        self.meter.linger.note_applied(callers, begun.elapsed());
         match appended {
             Ok(Replies(mut replies)) => {
                 // The prelude's replies come first and interest nobody.
