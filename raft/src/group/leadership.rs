@@ -183,7 +183,9 @@ impl Group {
     /// [`ProposeError::NotLeader`] if there is no leader after `patience`. [`ProposeError::Stopped`]
     /// if the replica has stopped.
     pub async fn lead_or_follow(&self, patience: Duration) -> Result<(), ProposeError> {
-        if !self.leads_with_all() {
+        // A second campaign could depose the winner of the first. Its voters would then elect no
+        // other leader for one lease. If the first fails, `groups/elections.rs` tries again.
+        if !self.has_had_election.swap(true, Ordering::AcqRel) {
             self.campaign().await?;
         }
         self.until_led(patience).await

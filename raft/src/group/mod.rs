@@ -130,6 +130,8 @@ pub struct Group {
     heard_ms: AtomicU64,
     /// Whether a leader was heard since it was opened.
     has_heard: AtomicBool,
+    /// Whether a command has begun an election, or a vote was asked for, since it was opened.
+    has_had_election: AtomicBool,
     /// Its members are closing their replicas. A heartbeat would open them again.
     is_parking: AtomicBool,
     /// The term that it had voted in when it was opened.

@@ -95,6 +95,7 @@ impl Group {
         let Some(_ballot) = self.begin_ballot(&request) else {
             return Ok(self.refusal());
         };
+        self.has_had_election.store(true, Ordering::Release);
         let response = self.raft.vote(request).await.map_err(io::Error::other)?;
         if response.vote_granted {
             self.note_leader();

@@ -1,4 +1,4 @@
-//! Elections of many groups at once.
+//! Elections of many groups at once, and of groups that commands wake.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -7,6 +7,8 @@ use std::time::Duration;
 use raft::group::Group;
 use raft::groups::{InitialMembers, Origin};
 use raft::machine::MachineKind;
+use raft::peers::pb::{self, frame::Body};
+use raft::peers::server::ReplicaService;
 use raft::store::MemoryStore;
 use raft::types::GroupId;
 
@@ -33,7 +35,7 @@ async fn open(node: &Node, first: bool, ids: std::ops::Range<u64>) -> Vec<Arc<Gr
     futures::future::join_all(open).await
 }
 
-async fn until(what: &str, reached: impl Fn() -> bool) {
+pub(crate) async fn until(what: &str, reached: impl Fn() -> bool) {
     let waited = async {
         while !reached() {
             tokio::time::sleep(Duration::from_millis(20)).await;
@@ -67,4 +69,31 @@ async fn groups_that_can_elect_nobody_do_not_keep_others_from_it() {
         others.iter().zip(&thirds).all(is_led_again)
     })
     .await;
+}
+
+#[tokio::test]
+async fn a_command_begins_no_election_against_the_candidate_that_its_replica_voted_for() {
+    let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
+    let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
+    let (two, three) = tokio::join!(node(1), node(2));
+    introduce(&[&two, &three]);
+    until("no connection", || two.peers.is_connected(NODES[2])).await;
+    open(&three, false, 1..3).await;
+    let groups = open(&two, false, 1..3).await;
+    let (voted, free) = (&groups[0], &groups[1]);
+    let ballot = pb::Ballot {
+        vote: Some(pb::Vote {
+            term: 1,
+            node: NODES[0].0,
+            committed: false,
+        }),
+        last: Some(pb::LogId::default()),
+        leadership_transfer: false,
+    };
+    voted.clone().answer(Body::Vote(ballot)).await;
+
+    voted.lead_or_follow(Duration::ZERO).await.unwrap_err();
+    // An election that began before this one would have raised its term by the end.
+    free.lead_or_follow(PATIENCE).await.unwrap();
+    assert_eq!(voted.leadership().term, 1);
 }

@@ -71,6 +71,7 @@ impl Opening<'_> {
             pledge: leases.pledge.clone(),
             heard_ms: AtomicU64::new(now.as_millis() as u64),
             has_heard: AtomicBool::new(false),
+            has_had_election: AtomicBool::new(false),
             is_parking: AtomicBool::new(false),
             opened_term: vote.map_or(0, |vote| vote.leader_id.term),
             given_up: leases.given_up.clone(),
