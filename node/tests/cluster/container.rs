@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use crate::harness::{Cluster, MILLRACE, poll};
+use crate::harness::{Cluster, millrace_command, poll};
 
 /// How long a node may take to notice that it is alone.
 const ALONE_LIMIT: Duration = Duration::from_secs(30);
@@ -13,10 +13,7 @@ const CLOSED_LIMIT: Duration = Duration::from_secs(30);
 
 /// Runs the binary to its end; what it printed, or why it failed.
 fn run(arguments: &[&str]) -> Result<String, String> {
-    let out = std::process::Command::new(MILLRACE)
-        .args(arguments)
-        .output()
-        .unwrap();
+    let out = millrace_command().args(arguments).output().unwrap();
     let text = |bytes| String::from_utf8_lossy(bytes).into_owned();
     match out.status.code() {
         Some(0) => Ok(text(&out.stdout)),

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use rustix::process::{Pid, Signal, kill_process};
 
-use crate::harness::{MILLRACE, Ports, client, first_call, poll, run, venv};
+use crate::harness::{Ports, client, first_call, millrace_command, poll, run, venv};
 use crate::recovery::addresses::rounds;
 use crate::recovery::{create, receive_exactly, send_each};
 
@@ -26,7 +26,7 @@ impl Dev {
     fn start(folder: &Path, port: u16, arguments: &[&str]) -> (Dev, String) {
         let printed = folder.join("printed");
         let log = File::options().create(true).append(true).open(folder.join("log"));
-        let child = Command::new(MILLRACE)
+        let child = millrace_command()
             .args(["dev", "--port", &port.to_string()])
             .args(arguments)
             .current_dir(folder)

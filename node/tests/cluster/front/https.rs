@@ -19,7 +19,9 @@ use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName};
 use tokio_rustls::rustls::{ClientConfig, RootCertStore};
 
-use crate::harness::{Authority, Cluster, INSECURE, MILLRACE, poll, raw, run, send_raw, venv};
+use crate::harness::{
+    Authority, Cluster, INSECURE, millrace_command, poll, raw, run, send_raw, venv,
+};
 
 const LIMIT: Duration = Duration::from_secs(60);
 const HOST: &str = "127.0.0.1";
@@ -161,7 +163,7 @@ async fn silent_clients_and_broken_handshakes_lock_nobody_out() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn plain_http_can_be_refused() {
-    let mut server = Command::new(MILLRACE);
+    let mut server = millrace_command();
     server
         .envs([INSECURE])
         .args(["server", "--node-id", "1", "--data-dir", "/nowhere"]);

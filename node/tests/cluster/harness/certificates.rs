@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use super::cluster::Cluster;
-use super::process::MILLRACE;
+use super::process::millrace_command;
 
 /// The authority of a cluster, as `millrace certs` makes it.
 pub(crate) struct Authority {
@@ -46,7 +46,7 @@ impl Authority {
 
 /// `millrace certs`: what it prints, or why it fails.
 pub(crate) fn certs(folder: &Path, arguments: &[&str]) -> Result<String, String> {
-    let mut command = Command::new(MILLRACE);
+    let mut command = millrace_command();
     command.arg("certs").args(arguments).arg("--dir").arg(folder);
     run(&mut command)
 }

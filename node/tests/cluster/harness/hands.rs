@@ -2,7 +2,7 @@
 
 use std::net::SocketAddr;
 use std::path::Path;
-use std::process::{Command, ExitStatus};
+use std::process::ExitStatus;
 use std::time::Duration;
 
 use raft::level::Level;
@@ -11,7 +11,7 @@ use serde_json::Value;
 
 use super::cluster::Cluster;
 use super::poll;
-use super::process::{MILLRACE, Process, Release};
+use super::process::{Process, Release, millrace_command};
 
 /// How long a restarted replica may take to have everything.
 const CATCH_UP_LIMIT: Duration = Duration::from_secs(60);
@@ -163,7 +163,7 @@ impl Cluster {
     /// Asks node `i` with `millrace cluster`. What the command prints, or says why it failed.
     pub(crate) fn operate(&self, i: usize, arguments: &[&str]) -> Result<Value, String> {
         let server = self.nodes[i].peer.to_string();
-        let out = Command::new(MILLRACE)
+        let out = millrace_command()
             .args(["cluster", "--output", "json", "--server", &server])
             .args(arguments)
             .output()
@@ -178,7 +178,7 @@ impl Cluster {
     /// `millrace status` of node `i`, with further flags.
     pub(crate) fn status_text(&self, i: usize, flags: &[&str]) -> String {
         let admin = self.nodes[i].admin.to_string();
-        let mut command = Command::new(MILLRACE);
+        let mut command = millrace_command();
         command.args(["status", "--admin", &admin]).args(flags);
         let out = command.output().expect("the binary can be started");
         let errors = String::from_utf8_lossy(&out.stderr);

@@ -28,7 +28,7 @@ pub(crate) use certificates::{Authority, certs, run};
 pub(crate) use client::{client, client_within};
 pub(crate) use cluster::Cluster;
 pub(crate) use ports::Ports;
-pub(crate) use process::{INSECURE, MILLRACE, Release};
+pub(crate) use process::{INSECURE, Release, millrace_command};
 pub(crate) use raw::{Answer, raw, send_raw};
 pub(crate) use script::{all_pass, passes, passes_with};
 pub(crate) use tls_proxy::TlsProxy;

@@ -13,7 +13,23 @@ use rustix::process::{Pid, Resource, Rlimit, Signal, getrlimit, prlimit};
 use super::poll;
 
 /// The binary under test.
-pub(crate) const MILLRACE: &str = env!("CARGO_BIN_EXE_millrace");
+const MILLRACE: &str = env!("CARGO_BIN_EXE_millrace");
+
+/// Runs the binary under test.
+pub(crate) fn millrace_command() -> Command {
+    without_settings(MILLRACE)
+}
+
+/// A command that inherits no setting of Millrace from the shell, except what is logged.
+fn without_settings(program: &str) -> Command {
+    let mut command = Command::new(program);
+    for (name, _) in std::env::vars_os() {
+        if name.as_encoded_bytes().starts_with(b"MILLRACE_") && name != "MILLRACE_LOG" {
+            command.env_remove(name);
+        }
+    }
+    command
+}
 
 /// Which version of Millrace a node runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -188,9 +204,9 @@ impl Process {
     /// may mount there as the root of a user namespace.
     fn shell(&self) -> Command {
         if self.disk_bytes.is_none() {
-            return Command::new("sh");
+            return without_settings("sh");
         }
-        let mut command = Command::new("unshare");
+        let mut command = without_settings("unshare");
         command.arg("--mount");
         if !rustix::process::geteuid().is_root() {
             command.arg("--map-root-user");

@@ -1,11 +1,10 @@
 //! What `millrace status` says, as far as tests use it. This is the only place that knows its JSON.
 
 use std::net::SocketAddr;
-use std::process::Command;
 
 use serde_json::Value;
 
-use super::process::MILLRACE;
+use super::process::millrace_command;
 use super::raw;
 
 /// Who leads a queue's group.
@@ -19,7 +18,7 @@ pub(crate) enum Leader {
 
 /// Who leads `queue`'s group, as the node behind `admin` sees it; none if nobody is known to.
 pub(crate) fn leader_of(admin: SocketAddr, queue: &str) -> Option<Leader> {
-    let out = Command::new(MILLRACE)
+    let out = millrace_command()
         .args(["status", "--output", "json", "--admin", &admin.to_string()])
         .output()
         .ok()?;

@@ -1,15 +1,15 @@
 //! What an operator is told in trouble: by `millrace status`, its exit code, and the nodes' logs.
 
-use std::process::{Command, Output, Stdio};
+use std::process::{Output, Stdio};
 use std::time::Duration;
 
 use super::create;
-use crate::harness::{Cluster, MILLRACE, client, poll};
+use crate::harness::{Cluster, client, millrace_command, poll};
 
 const LIMIT: Duration = Duration::from_secs(60);
 
 fn millrace(arguments: &[&str]) -> Output {
-    Command::new(MILLRACE).args(arguments).output().unwrap()
+    millrace_command().args(arguments).output().unwrap()
 }
 
 fn errors(out: &Output) -> String {
@@ -54,7 +54,7 @@ async fn a_lost_majority_is_said_by_status_and_the_log() {
 fn status_waits_for_a_cluster_that_only_starts() {
     let mut cluster = Cluster::describe_only(3);
     let server = cluster.peer(0).to_string();
-    let waiting = Command::new(MILLRACE)
+    let waiting = millrace_command()
         .args(["status", "--server", &server, "--wait"])
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())

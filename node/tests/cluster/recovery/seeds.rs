@@ -1,10 +1,9 @@
 //! Seeds that are silent, late, wrong, or another cluster's. A node never founds a second cluster
 //! because of them, and says what it waits for.
 
-use std::process::Command;
 use std::time::Duration;
 
-use crate::harness::{Cluster, MILLRACE, poll};
+use crate::harness::{Cluster, millrace_command, poll};
 
 const LIMIT: Duration = Duration::from_secs(60);
 
@@ -97,7 +96,7 @@ fn what_cluster_add_prints_joins_the_cluster() {
     let mut cluster = Cluster::start(1);
     let new = cluster.add(&[]);
     let server = cluster.peer(0).to_string();
-    let out = Command::new(MILLRACE)
+    let out = millrace_command()
         .args(["cluster", "add", "--server", &server])
         .output()
         .unwrap();

@@ -3,10 +3,10 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 use std::time::{Duration, Instant};
 
-use crate::harness::{Cluster, INSECURE, MILLRACE};
+use crate::harness::{Cluster, INSECURE, millrace_command};
 
 const REFUSAL_LIMIT: Duration = Duration::from_secs(10);
 
@@ -214,7 +214,7 @@ fn refused_in_place(cluster: &Cluster) -> String {
 
 /// Runs the binary, which must end with a failure; gives what it says on standard error.
 fn refused<S: AsRef<std::ffi::OsStr>>(arguments: &[S]) -> String {
-    let mut child = Command::new(MILLRACE)
+    let mut child = millrace_command()
         .args(arguments)
         .envs([INSECURE])
         .stdin(Stdio::null())

@@ -1,13 +1,12 @@
 //! Queues and a catalog whose majority is lost for good: what a survivor had is there, and nodes
 //! that come back are fenced.
 
-use std::process::Command;
 use std::time::Duration;
 
 use serde_json::Value;
 
 use super::{create, receive_exactly, send_each};
-use crate::harness::{Cluster, MILLRACE, client, client_within, poll};
+use crate::harness::{Cluster, client, client_within, millrace_command, poll};
 
 /// How long a group may take until it has all its replicas again.
 const WHOLE_LIMIT: Duration = Duration::from_secs(90);
@@ -101,7 +100,7 @@ async fn a_queue_goes_on_with_the_only_replica_that_is_left() {
 /// Says whether `unsafe-recover catalog` of a stopped node went well, and what it said.
 fn recover_catalog(cluster: &Cluster, node: usize, flag: &str) -> (bool, String) {
     let data = cluster.data(node).display().to_string();
-    let mut command = Command::new(MILLRACE);
+    let mut command = millrace_command();
     command.args(["cluster", "unsafe-recover", "catalog", "--data-dir", &data, flag]);
     let out = command.output().unwrap();
     let said = String::from_utf8_lossy(&out.stderr).into_owned();

@@ -4,13 +4,12 @@
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::ops::Range;
-use std::process::Command;
 use std::time::Duration;
 
 use serde_json::{Value, json};
 
 use super::{STREAM, call};
-use crate::harness::{Cluster, MILLRACE, poll, run};
+use crate::harness::{Cluster, millrace_command, poll, run};
 
 const LIMIT: Duration = Duration::from_secs(120);
 /// Shards that such a stream begins with, and that it keeps.
@@ -53,7 +52,7 @@ fn shards_follow_the_load() {
 
     let put = put_some(BATCH);
     let endpoint = format!("http://{}", nodes[0]);
-    let mut tail = Command::new(MILLRACE);
+    let mut tail = millrace_command();
     tail.args(["stream", "--endpoint", &endpoint, "tail", STREAM]);
     let printed = run(tail.args(["--from-beginning", "--count", &put.to_string()])).unwrap();
     let mut numbers: BTreeMap<&str, Vec<usize>> = BTreeMap::new();

@@ -1,10 +1,9 @@
 //! `millrace certs`, and starts without what it makes.
 
 use std::os::unix::fs::PermissionsExt;
-use std::process::Command;
 
 use super::NAME;
-use crate::harness::{MILLRACE, certs, run};
+use crate::harness::{certs, millrace_command, run};
 
 #[test]
 fn keys_are_secret_and_nothing_is_overwritten() {
@@ -44,7 +43,7 @@ fn a_server_needs_certificates_or_the_word_that_it_does_without() {
     let folder = tempfile::tempdir().unwrap();
     let data = folder.path().join("data");
     let server = || {
-        let mut command = Command::new(MILLRACE);
+        let mut command = millrace_command();
         command
             .args(["server", "--node-id", "1", "--data-dir"])
             .arg(&data);

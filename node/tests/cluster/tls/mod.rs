@@ -1,10 +1,9 @@
 //! Certificates between nodes, by real processes on three loopback addresses.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
 use std::time::Duration;
 
-use crate::harness::{Authority, Cluster, MILLRACE, poll, run};
+use crate::harness::{Authority, Cluster, millrace_command, poll, run};
 
 mod certs;
 mod change;
@@ -65,14 +64,14 @@ impl Secure {
 
 /// Runs a command with an operator's certificate.
 fn millrace(arguments: &[&str], certificate: &Path) -> Result<String, String> {
-    let mut command = Command::new(MILLRACE);
+    let mut command = millrace_command();
     run(command.args(arguments).arg("--tls-dir").arg(certificate))
 }
 
 /// A message through the cluster.
 fn smoke(cluster: &Cluster, i: usize) {
     let endpoint = cluster.endpoint(i);
-    run(Command::new(MILLRACE).args(["smoke", "--endpoint", &endpoint])).unwrap();
+    run(millrace_command().args(["smoke", "--endpoint", &endpoint])).unwrap();
 }
 
 #[test]
@@ -109,7 +108,7 @@ fn a_cluster_with_certificates_works_and_obeys_operators() {
     millrace(&["status", "--admin", &admin], &secure.operator).unwrap();
 
     // Without a certificate there is no answer, and the reason helps.
-    let refused = run(Command::new(MILLRACE).args(["status", "--server", &server])).unwrap_err();
+    let refused = run(millrace_command().args(["status", "--server", &server])).unwrap_err();
     assert!(refused.contains("--tls-dir"), "{refused}");
 
     secure.cluster.kill(2);
