@@ -4,6 +4,7 @@
 //! state machines that groups replicate, their checkpoints, and the transport between nodes.
 //! Nothing here speaks HTTP or an AWS protocol.
 
+pub mod cadence;
 pub mod command;
 pub mod env;
 pub mod group;

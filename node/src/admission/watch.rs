@@ -1,6 +1,6 @@
 //! Watches this node's disk and memory.
 //!
-//! A log that cannot be purged needs no mark of its own. Its files, spares included, are written to
+//! A log that cannot be purged needs no mark of its own. Its files, spares included, take space for
 //! their full length and lie on the watched disk, so that they reach its high mark as all else
 //! does. Which group keeps the log from shrinking is a metric
 //! (`millrace_raft_group_log_holds_bytes`).
@@ -14,7 +14,6 @@ use raft::env::{Env, Space};
 use raft::groups::Groups;
 use raft::machine::Machine;
 use raft::types::NodeId;
-use tokio::time::MissedTickBehavior;
 use tokio_util::sync::CancellationToken;
 
 use super::marks::{self, Gauge, Marks};
@@ -22,9 +21,9 @@ use super::{Admission, Full};
 
 /// How often the disk is looked at. Until the next look it must not fill from the high mark to the
 /// last byte.
-const INTERVAL: Duration = Duration::from_millis(100);
+const INTERVAL: Duration = Duration::from_millis(150);
 /// Looks after which memory is looked at, too: that asks each replica.
-const MEMORY_LOOKS: u32 = 10;
+const MEMORY_LOOKS: u32 = 6;
 /// Replicas that are looked at before others of this thread have their turn.
 const GROUPS_AT_ONCE: usize = 64;
 
@@ -70,8 +69,7 @@ pub async fn watch(
         found.0.lock().space = space;
     };
     let worker = env.workers.run("free space", Box::new(look));
-    let mut interval = tokio::time::interval(INTERVAL);
-    interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let mut interval = groups.cadence().every(INTERVAL);
     let (mut disk, mut memory, mut looks) = (Gauge::default(), Gauge::default(), 0_u32);
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         worker.wake();

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use raft::groups::Groups;
 use raft::types::{GroupId, NodeId};
-use tokio::time::{Instant, MissedTickBehavior};
+use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use crate::routing::catalog::CatalogView;
@@ -22,8 +22,7 @@ const NAMES_MAX: usize = 5;
 
 /// Looks until `end`.
 pub(crate) async fn watch(catalog: Arc<CatalogView>, groups: Arc<Groups>, end: CancellationToken) {
-    let mut interval = tokio::time::interval(INTERVAL);
-    interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let mut interval = groups.cadence().every(INTERVAL);
     let mut silences = Silences::default();
     let mut leaders = Leaders::default();
     while end.run_until_cancelled(interval.tick()).await.is_some() {

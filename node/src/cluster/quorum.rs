@@ -13,13 +13,13 @@ use raft::group::Group;
 use raft::groups::Groups;
 use raft::peers::Peers;
 use raft::types::GroupId;
-use tokio::time::{Instant, MissedTickBehavior};
+use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use crate::placement::leader_transfer;
 
 /// How often leaders are looked at.
-const INTERVAL: Duration = Duration::from_millis(100);
+const INTERVAL: Duration = Duration::from_millis(150);
 /// Groups that are given up at one look. If a whole node is slow, another leader for all its groups
 /// at once would be no help.
 const AT_ONCE_MAX: usize = 4;
@@ -37,8 +37,7 @@ pub async fn watch(
     peers: Arc<Peers>,
     stop: CancellationToken,
 ) -> anyhow::Result<()> {
-    let mut interval = tokio::time::interval(INTERVAL);
-    interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let mut interval = groups.cadence().every(INTERVAL);
     let mut watched: BTreeMap<GroupId, Watched> = BTreeMap::new();
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         let now = Instant::now();
@@ -117,7 +116,7 @@ mod tests {
 
     const LEASE: Duration = Duration::from_millis(600);
 
-    /// Looks each 100 ms for so many of them; `is_confirmed` says what each finds. Gives the looks
+    /// Looks `count` times; `is_confirmed` says what each finds. Gives the looks
     /// at which it gave up.
     fn looks(
         watched: &mut Watched,
@@ -142,10 +141,10 @@ mod tests {
         let mut watched = Watched::default();
         let begin = Instant::now();
         let gave_up = looks(&mut watched, begin, 190, |_| false);
-        assert_eq!(gave_up, [6, 19, 44, 93, 142]);
+        assert_eq!(gave_up, [4, 13, 30, 63, 96, 129, 162]);
         // A minute later it is as it was.
         let later = begin + INTERVAL * 190 + FORGOTTEN;
-        assert_eq!(looks(&mut watched, later, 9, |n| n == 0), [7]);
+        assert_eq!(looks(&mut watched, later, 9, |n| n == 0), [5]);
         watched.given_up = None;
         watched.gives_up(1, true, LEASE);
         assert!(!watched.is_worth_keeping(later));
@@ -155,15 +154,15 @@ mod tests {
     fn a_majority_that_answers_now_and_then_is_enough() {
         let mut watched = Watched::default();
         let begin = Instant::now();
-        assert_eq!(looks(&mut watched, begin, 500, |n| n % 7 == 0), [0; 0]);
-        assert_eq!(looks(&mut watched, begin, 9, |n| n == 0), [7]);
+        assert_eq!(looks(&mut watched, begin, 500, |n| n % 5 == 0), [0; 0]);
+        assert_eq!(looks(&mut watched, begin, 9, |n| n == 0), [5]);
     }
 
     #[test]
     fn what_was_so_in_another_term_does_not_count() {
         let mut watched = Watched::default();
         for term in 1..20 {
-            for _ in 0..6 {
+            for _ in 0..4 {
                 assert!(!watched.gives_up(term, false, LEASE), "term {term}");
             }
         }

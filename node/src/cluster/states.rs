@@ -71,7 +71,10 @@ pub async fn keep(
                     asking.spawn(ask(peers.clone(), node));
                 }
                 let is_known = clock.standing().offset_ms.is_some();
-                next = now + if is_known { INTERVAL } else { INTERVAL_UNKNOWN };
+                next = match is_known {
+                    true => groups.cadence().within(INTERVAL),
+                    false => now + INTERVAL_UNKNOWN,
+                };
             }
         }
     }

@@ -18,7 +18,7 @@ use raft::machine::Wake;
 use raft::peers::Peers;
 use raft::types::{GroupId, NodeId};
 use tokio::task::JoinSet;
-use tokio::time::{Instant, MissedTickBehavior};
+use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use super::give_back::There;
@@ -74,8 +74,7 @@ enum Step {
 /// None; it is a part of a node like others.
 pub(crate) async fn run(moves: Moves, stop: CancellationToken) -> anyhow::Result<()> {
     let moves = Arc::new(moves);
-    let mut interval = tokio::time::interval(INTERVAL);
-    interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let mut interval = moves.groups.cadence().every(INTERVAL);
     let hears = |wake| matches!(wake, Wake::NewLeader | Wake::Placement(_));
     let mut listener = moves.groups.listen(hears);
     let (mut steps, mut under_way) = (JoinSet::new(), BTreeSet::new());

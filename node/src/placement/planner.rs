@@ -12,7 +12,7 @@ use raft::command::cluster::{EnterEpoch, MoveGroup};
 use raft::groups::Groups;
 use raft::peers::Peers;
 use raft::types::NodeId;
-use tokio::time::{Instant, MissedTickBehavior};
+use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use super::liveness::Liveness;
@@ -145,8 +145,7 @@ impl Cluster {
 /// # Errors
 /// None; it is a part of a node like others.
 pub(crate) async fn run(planner: Planner, stop: CancellationToken) -> anyhow::Result<()> {
-    let mut interval = tokio::time::interval(INTERVAL);
-    interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let mut interval = planner.groups.cadence().every(INTERVAL);
     let (mut watch, mut stuck) = (None, BTreeMap::new());
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         if !planner.catalog.group().leads_with_lease() {
@@ -163,7 +162,7 @@ pub(crate) async fn run(planner: Planner, stop: CancellationToken) -> anyhow::Re
         cluster.report(&stuck);
         stuck.clone_from(&cluster.stuck);
         let changes = cluster.plan(planner.policy.bounds());
-        interval.reset_after(INTERVAL.max(began.elapsed() * PAUSE_FACTOR));
+        interval.postpone(began.elapsed() * PAUSE_FACTOR);
         *planner.outlook.0.lock() = Some(cluster);
         stop.run_until_cancelled(planner.tell(changes)).await;
     }

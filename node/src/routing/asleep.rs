@@ -1,6 +1,6 @@
 //! Receives at partitions that are parked. One with messages is opened. An empty one stays parked
 //! until somebody has a message for it. So a consumer that waits costs a place in a map, and two
-//! small questions to another node.
+//! small questions to the other nodes. A long wait sends them together with heartbeats.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,7 +13,7 @@ use raft::group::{Group, ProposeError};
 use raft::peers::pb::frame::Body;
 use raft::peers::pb::{Counts, CountsReply};
 use raft::types::{GroupId, NodeId};
-use tokio::time::Instant;
+use tokio::time::{Instant, timeout_at};
 
 use super::local::{Done, Local, WAKE_MAX};
 use super::long_polls::nothing;
@@ -23,6 +23,8 @@ const ANSWER_MAX: Duration = Duration::from_secs(2);
 /// How long the others may take to hear of a new queue, and the pause before they are asked again.
 const NEWS_MAX: Duration = Duration::from_millis(500);
 const NEWS_PAUSE: Duration = Duration::from_millis(50);
+/// A wait of at least this number of heartbeats is long.
+const LONG_WAIT_BEATS: u32 = 20;
 
 /// What the replicas of a group do.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -86,31 +88,47 @@ impl Local {
         received.boxed()
     }
 
-    /// Whether there is no message for so long.
+    /// Whether the partition has no message until `wait` is over.
     async fn stays_asleep(&self, id: GroupId, wait: Duration) -> Result<bool, ProposeError> {
-        let begun = Instant::now();
-        // Nodes hear of a new queue one after the other.
-        let mut all = self.all(id).await;
-        while all == All::Unknown && begun.elapsed() < wait.min(NEWS_MAX) {
-            tokio::time::sleep(NEWS_PAUSE).await;
-            all = self.all(id).await;
-        }
-        if all != All::Empty {
+        let (end, cadence) = (Instant::now() + wait, self.groups.cadence());
+        let sleeps_until = async |at| timeout_at(at, self.groups.until_woken(id)).await.is_err();
+        // The others have a message only if this node has missed a wake. That is rare.
+        let is_long = wait >= cadence.spacing() * LONG_WAIT_BEATS;
+        if self.has_messages(id) || (is_long && !sleeps_until(cadence.next()).await) {
             return Ok(false);
         }
-        let left = wait.saturating_sub(begun.elapsed());
-        if left.is_zero() {
+        if !self.is_empty(id, wait.min(NEWS_MAX)).await {
+            return Ok(false);
+        }
+        if Instant::now() >= end {
             return Ok(true);
         }
         let _place = self.polls.place()?;
-        let woken = tokio::time::timeout(left, self.groups.until_woken(id)).await;
         // Others may have been woken by somebody who does not reach this node.
-        Ok(woken.is_err() && self.all(id).await == All::Empty)
+        let last_look = if is_long { cadence.last_by(end) } else { end };
+        Ok(sleeps_until(last_look).await
+            && self.all(id).await == All::Empty
+            && sleeps_until(end).await)
+    }
+
+    /// Asks until a majority answers, within `patience`: nodes hear of a new queue one by one.
+    async fn is_empty(&self, id: GroupId, patience: Duration) -> bool {
+        let begun = Instant::now();
+        loop {
+            match self.all(id).await {
+                All::Unknown if begun.elapsed() < patience => tokio::time::sleep(NEWS_PAUSE).await,
+                all => return all == All::Empty,
+            }
+        }
+    }
+
+    fn has_messages(&self, id: GroupId) -> bool {
+        self.groups.parked_messages(id).unwrap_or_default().count > 0
     }
 
     /// What the replicas of a group do, this one with them.
     async fn all(&self, id: GroupId) -> All {
-        if self.groups.parked_messages(id).unwrap_or_default().count > 0 {
+        if self.has_messages(id) {
             return All::InUse;
         }
         let replicas = self.catalog.get().and_then(|catalog| {

@@ -12,7 +12,6 @@ use raft::groups::Groups;
 use raft::machine::{Machine, MachineKind};
 use raft::peers::Peers;
 use raft::types::{GroupId, Millis};
-use tokio::time::MissedTickBehavior;
 use tokio_util::sync::CancellationToken;
 
 use crate::placement::parked::{has_work, rank};
@@ -46,8 +45,7 @@ pub(crate) struct Parking {
 /// # Errors
 /// None; it is a part of a node like others.
 pub(crate) async fn run(parking: Parking, stop: CancellationToken) -> anyhow::Result<()> {
-    let mut interval = tokio::time::interval(INTERVAL);
-    interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let mut interval = parking.groups.cadence().every(INTERVAL);
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         for id in parking.overdue() {
             // It drops what is too old once it has a leader.

@@ -16,7 +16,6 @@ use raft::command::queue::QueueOp;
 use raft::group::{Group, Load};
 use raft::groups::Groups;
 use raft::types::{GroupId, Millis};
-use tokio::time::MissedTickBehavior;
 use tokio_util::sync::CancellationToken;
 
 use crate::config::Partitions;
@@ -57,8 +56,7 @@ struct Seen {
 /// # Errors
 /// None; it is a part of a node like others.
 pub(crate) async fn run(scaling: PartitionScaling, stop: CancellationToken) -> anyhow::Result<()> {
-    let mut interval = tokio::time::interval(INTERVAL);
-    interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let mut interval = scaling.groups.cadence().every(INTERVAL);
     let mut seen = BTreeMap::new();
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         let due = scaling.look(&mut seen);

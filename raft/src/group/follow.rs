@@ -13,6 +13,7 @@ use openraft::async_runtime::WatchReceiver;
 
 use super::Group;
 use super::types::LeaderId;
+use crate::cadence::Cadence;
 use crate::planted::{Bug, planted};
 use crate::support::{Mark, PledgedTo};
 use crate::types::NodeId;
@@ -46,6 +47,11 @@ pub(super) struct Heartbeat {
 }
 
 impl Group {
+    /// When this node sends heartbeats.
+    pub fn cadence(&self) -> Cadence {
+        self.deps.cadence
+    }
+
     /// To be called before a message without entries is handled. None if nothing is to be pledged.
     pub(super) fn heartbeat(&self) -> Option<Heartbeat> {
         let mark = self.pledge.mark()?;
@@ -79,6 +85,7 @@ impl Group {
     /// is for it again, unless it is quiet.
     pub(crate) fn tend(&self) -> Role {
         self.stir.begin_look();
+        self.trim_cache();
         let (role, is_quiet) = match self.leads_in() {
             Some(term) => (Role::Leads(term), !self.owes_heartbeat(term)),
             None if self.lacks_leader() => (Role::Stranded, false),

@@ -5,6 +5,9 @@
 //! word: the log's segments fall free from the oldest on, so that one group that lets nothing go
 //! would keep those of all others.
 
+use openraft::LogIdOptionExt;
+use openraft::async_runtime::WatchReceiver;
+
 use super::{Group, ProposeError};
 use crate::types::LogIndex;
 
@@ -44,6 +47,17 @@ impl Group {
             .snapshot()
             .await
             .map_err(|_| ProposeError::Stopped)
+    }
+
+    /// Frees the memory of entries that are applied here and, on a leader, that all followers have.
+    /// The machine has its own copy of their messages.
+    pub(super) fn trim_cache(&self) {
+        let end = {
+            let metrics = self.metrics.borrow_watched();
+            let matched = metrics.replication.iter().flatten().map(|(_, last)| *last);
+            matched.fold(metrics.last_applied, Ord::min).next_index()
+        };
+        self.log.uncache_before(LogIndex(end));
     }
 
     /// Lets go of the entries that a durable checkpoint covers, except for the last `keep_bytes` of

@@ -9,6 +9,7 @@ use tokio::time::Instant;
 
 use super::Groups;
 use super::elections::Elections;
+use crate::cadence::Cadence;
 use crate::group::{Group, Role};
 use crate::peers::pb::{self, frame::Body};
 use crate::support::Received;
@@ -50,16 +51,18 @@ type Answer = (NodeId, Duration, pb::NodeHeartbeatReply);
 
 /// Sends heartbeats to the other nodes, and has groups elect a leader that have none, as long as
 /// the node's groups are there.
-pub(super) async fn send(groups: Weak<Groups>, interval: Duration) {
-    let step = interval / STEPS as u32;
+pub(super) async fn send(groups: Weak<Groups>, cadence: Cadence) {
+    let step = cadence.spacing() / STEPS as u32;
     let mut seen = Seen::default();
     let mut answers = FuturesUnordered::new();
     let (mut now, mut next_beat, mut next_forget) = (0, 0, 0);
     loop {
         // Nobody needs the steps in between while all have a leader.
-        let steps = if seen.elections.is_empty() { STEPS } else { 1 };
+        let (steps, next) = match seen.elections.is_empty() {
+            true => (STEPS, cadence.next()),
+            false => (1, Instant::now() + step),
+        };
         now += steps;
-        let next = Instant::now() + step * steps as u32;
         loop {
             let answer = tokio::select! {
                 // Leases are renewed first.
@@ -87,6 +90,11 @@ pub(super) async fn send(groups: Weak<Groups>, interval: Duration) {
 }
 
 impl Groups {
+    /// When this node sends heartbeats.
+    pub fn cadence(&self) -> Cadence {
+        self.deps.cadence
+    }
+
     /// Looks at the replicas at which something has happened, or at all of them if something has
     /// happened between nodes. Leaders send heartbeats of their own where they are needed.
     fn look(&self, seen: &mut Seen, now: u64) {

@@ -38,7 +38,7 @@ impl Groups {
     /// vote nor let its part of the log go, and its disk is not to be trusted: the node must end.
     /// So must its life if the catalog's replica is broken.
     pub async fn maintain(&self, stop: CancellationToken) -> Result<(), GroupFault> {
-        let mut interval = tokio::time::interval(MAINTENANCE_INTERVAL);
+        let mut interval = self.cadence().every(MAINTENANCE_INTERVAL);
         let mut sweeping: Option<JoinHandle<()>> = None;
         let mut remembering = Remembering::default();
         while stop.run_until_cancelled(interval.tick()).await.is_some() {

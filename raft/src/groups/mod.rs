@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use parking_lot::RwLock;
 
+use crate::cadence::Cadence;
 use crate::env::Env;
 use crate::group::epoch::{self, OnDisk};
 use crate::group::{
@@ -139,6 +140,7 @@ impl Groups {
             checkpointer,
             peers,
             timing,
+            cadence: Cadence::new(Duration::from_millis(timing.heartbeat_ms)),
             front: blobs.front,
             in_flight: InFlight::default(),
             memory: Memory::default(),
@@ -161,8 +163,7 @@ impl Groups {
             looks: AtomicU32::new(0),
             ended: AtomicBool::new(false),
         });
-        let interval = Duration::from_millis(timing.heartbeat_ms);
-        tokio::spawn(heartbeats::send(Arc::downgrade(&groups), interval));
+        tokio::spawn(heartbeats::send(Arc::downgrade(&groups), groups.cadence()));
         Ok(groups)
     }
 

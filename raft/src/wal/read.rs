@@ -26,7 +26,7 @@ enum Source {
 
 impl GroupLog {
     /// What [`GroupLog::read`] gives, if it needs nothing from the disk.
-    pub(crate) fn read_from_memory(&self, range: Range<u64>, max_bytes: usize) -> Option<Run> {
+    pub fn read_from_memory(&self, range: Range<u64>, max_bytes: usize) -> Option<Run> {
         let (first, sources) = self.find(range, max_bytes);
         let bodies = sources.into_iter().map(|source| match source {
             Source::Memory(body) => Some(body),
@@ -37,6 +37,13 @@ impl GroupLog {
             first,
             bodies: bodies.collect::<Option<_>>()?,
         })
+    }
+
+    /// Frees the memory of durable entries before `end`. Later reads of them go to the disk.
+    pub(crate) fn uncache_before(&self, end: LogIndex) {
+        if let Some(last) = end.0.checked_sub(1) {
+            self.group.state.lock().entries.evict_through(last);
+        }
     }
 
     /// The entries of `range` that exist, as many as fit into `max_bytes` and at least one. Reads

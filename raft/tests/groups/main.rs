@@ -4,6 +4,7 @@
 
 mod ahead;
 mod aside;
+mod cache;
 mod cluster;
 mod elections;
 mod epochs;

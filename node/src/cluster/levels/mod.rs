@@ -18,7 +18,6 @@ use raft::groups::Groups;
 use raft::level::{Level, NodeVersion};
 use raft::peers::Peers;
 use raft::types::NodeId;
-use tokio::time::MissedTickBehavior;
 use tokio_util::sync::CancellationToken;
 
 use super::identity::{Identity, when_there_is_room};
@@ -59,8 +58,7 @@ pub struct Levels {
 /// # Errors
 /// If the data folder's level cannot be written.
 pub async fn run(levels: Levels, stop: CancellationToken) -> anyhow::Result<()> {
-    let mut interval = tokio::time::interval(INTERVAL);
-    interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let mut interval = levels.internal.catalog.group().cadence().every(INTERVAL);
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         let level = levels.internal.catalog.read(|c| c.level());
         let kept = when_there_is_room(|| levels.identity.lock().raise_level(level));

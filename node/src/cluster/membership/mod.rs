@@ -27,7 +27,7 @@ const MIN_KEPT: usize = 3;
 /// Takes nodes in and lets them go, whenever this one leads the catalog, until `stop`. A node that
 /// was not heard of for `replace_after` votes no more if another one can in its place.
 pub async fn keep(catalog: Arc<CatalogView>, replace_after: Duration, stop: CancellationToken) {
-    let mut interval = tokio::time::interval(INTERVAL);
+    let mut interval = catalog.group().cadence().every(INTERVAL);
     let mut liveness = Liveness::default();
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         if !catalog.group().leadership().leads {

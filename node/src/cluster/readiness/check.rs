@@ -19,8 +19,7 @@ pub(super) async fn check<F: Future<Output = anyhow::Result<()>>>(
     find_members: impl Fn() -> F,
 ) {
     let me = catalog.group().me().0;
-    let mut interval = tokio::time::interval(CHECK_INTERVAL);
-    interval.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    let mut interval = catalog.group().cadence().every(CHECK_INTERVAL);
     let mut failures = 0;
     loop {
         interval.tick().await;

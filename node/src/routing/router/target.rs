@@ -64,6 +64,14 @@ impl Router {
         hints.insert(group, leader);
     }
 
+    /// A long poll on an empty, parked partition needs no leader (`asleep.rs`).
+    fn can_wait_here(&self, command: &Command) -> bool {
+        let parked = self.groups.parked_messages(command.group);
+        command.receive.is_some_and(|wait| !wait.is_zero())
+            && parked.is_some_and(|messages| messages.count == 0)
+            && !self.local.is_shard(command.group)
+    }
+
     /// Which node to ask: the hinted one, the leader that this replica knows, or a replica in turn.
     pub(super) fn target(
         &self,
@@ -80,6 +88,9 @@ impl Router {
             if leader.is_some() || group.votes() {
                 return leader;
             }
+        }
+        if attempt == 0 && self.can_wait_here(command) {
+            return Some(self.peers.me());
         }
         if let Some(known) = self.hints.lock().get(&command.group) {
             return Some(*known);

@@ -18,6 +18,7 @@ use super::snapshot::Fetches;
 use super::types::LogId;
 use super::wakes::Wakes;
 use super::{Group, Prelude, Stirred, epoch};
+use crate::cadence::Cadence;
 use crate::env::Env;
 use crate::machine::MachineKind;
 use crate::peers::snapshot::SnapshotOptions;
@@ -88,6 +89,8 @@ pub(crate) struct GroupDeps {
     pub(crate) checkpointer: Checkpointer,
     pub(crate) peers: Arc<Peers>,
     pub(crate) timing: Timing,
+    /// When the node sends heartbeats.
+    pub(crate) cadence: Cadence,
     /// See [`crate::store::BlobOptions`].
     pub(crate) front: u64,
     /// What all groups have in flight.

@@ -1,0 +1,115 @@
+//! The moments at which a node sends heartbeats. Its other periodic work shares them.
+//!
+//! On an idle node, waking a thread costs more than the work that it wakes for. Timers that end at
+//! the same moment wake it once. Calls that they make share a message with the heartbeat.
+
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+/// Evenly spaced moments, called beats.
+#[derive(Clone, Copy, Debug)]
+pub struct Cadence {
+    first: Instant,
+    spacing: Duration,
+}
+
+impl Cadence {
+    /// The first beat is now.
+    pub(crate) fn new(spacing: Duration) -> Cadence {
+        let first = Instant::now();
+        Cadence { first, spacing }
+    }
+
+    /// The time from one beat to the next.
+    pub fn spacing(self) -> Duration {
+        self.spacing
+    }
+
+    /// The last beat at or before `moment`.
+    pub fn last_by(self, moment: Instant) -> Instant {
+        let since = moment.duration_since(self.first).as_nanos();
+        moment - Duration::from_nanos((since % self.spacing.as_nanos().max(1)) as u64)
+    }
+
+    /// The first beat after now.
+    pub fn next(self) -> Instant {
+        self.last_by(Instant::now()) + self.spacing
+    }
+
+    /// The last beat within `wait` from now, or the end of `wait` if it has no beat.
+    pub fn within(self, wait: Duration) -> Instant {
+        let now = Instant::now();
+        let beat = self.last_by(now + wait);
+        if beat > now { beat } else { now + wait }
+    }
+
+    /// A timer whose first tick is at once. The others are `period` apart on average. They fall on
+    /// beats, unless beats are further apart than that.
+    pub fn every(self, period: Duration) -> Ticks {
+        Ticks {
+            cadence: self,
+            period,
+            due: Instant::now(),
+        }
+    }
+}
+
+/// See [`Cadence::every`].
+pub struct Ticks {
+    cadence: Cadence,
+    period: Duration,
+    due: Instant,
+}
+
+impl Ticks {
+    /// Waits for the next tick. Ticks that were missed count as one. It is safe to cancel.
+    pub async fn tick(&mut self) {
+        let at = match self.period >= self.cadence.spacing {
+            true => self.cadence.last_by(self.due),
+            false => self.due,
+        };
+        tokio::time::sleep_until(at).await;
+        self.due = self.due.max(Instant::now()) + self.period;
+    }
+
+    /// The next tick is not due before `pause` has passed.
+    pub fn postpone(&mut self, pause: Duration) {
+        self.due = self.due.max(Instant::now() + pause);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// When a timer ticks that is made 40 ms after the first beat, in ms. Work follows each tick.
+    async fn ticks(period_ms: u64, work_ms: &[u64]) -> Vec<u128> {
+        let cadence = Cadence::new(Duration::from_millis(150));
+        tokio::time::sleep(Duration::from_millis(40)).await;
+        let mut ticks = cadence.every(Duration::from_millis(period_ms));
+        let mut times = Vec::new();
+        for work in work_ms {
+            ticks.tick().await;
+            times.push(cadence.first.elapsed().as_millis());
+            tokio::time::sleep(Duration::from_millis(*work)).await;
+        }
+        times
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn ticks_fall_on_beats_and_keep_their_period_on_average() {
+        assert_eq!(ticks(500, &[5; 5]).await, [40, 450, 900, 1500, 1950]);
+        assert_eq!(ticks(150, &[5; 4]).await, [40, 150, 300, 450]);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn slow_heartbeats_do_not_slow_a_timer() {
+        assert_eq!(ticks(100, &[5; 3]).await, [40, 140, 240]);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn missed_ticks_count_as_one() {
+        assert_eq!(ticks(150, &[1000, 0, 0, 0]).await, [40, 1040, 1050, 1200]);
+    }
+}
