@@ -117,6 +117,11 @@ pub trait DiskFile: Send + Sync {
     /// Reserves space for `len` bytes and sets the length to it; contents past the old end read as
     /// zeros.
     fn allocate(&self, len: u64) -> std::io::Result<()>;
+    /// The same for an empty file that must have its space. It is slow on a file system that gives
+    /// space only to what is written.
+    fn reserve(&self, len: u64) -> std::io::Result<()> {
+        self.allocate(len)
+    }
     /// Length in bytes.
     fn len(&self) -> std::io::Result<u64>;
     /// Whether the file has no bytes.

@@ -150,7 +150,7 @@ impl Maker {
         let (path, bytes) = (new.with_extension(SPARE_SUFFIX), self.segment_bytes);
         let file = self.disk.open(&new, true);
         let file = file.map_err(|error| WalError::io("create", &new, error))?;
-        let reserved = file.allocate(bytes).and_then(|()| file.sync_data());
+        let reserved = file.reserve(bytes).and_then(|()| file.sync_data());
         if let Err(error) = reserved.and_then(|()| self.disk.rename(&new, &path)) {
             if is_no_space(&error) {
                 let removed = self.disk.remove_file(&new);

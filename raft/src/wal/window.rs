@@ -1,4 +1,4 @@
-//! The node-wide bound on entries kept in memory: what was written last, over all groups, stays.
+//! The node-wide bound on entries kept in memory: what was written first, in any group, goes.
 
 use std::collections::VecDeque;
 use std::sync::Arc;

@@ -3,8 +3,7 @@
 use std::any::Any;
 use std::fs::{File, OpenOptions, TryLockError};
 use std::io;
-use std::ops::Range;
-use std::os::unix::fs::FileExt;
+use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -72,16 +71,6 @@ fn open_read_write(path: &Path, create: bool) -> io::Result<File> {
 
 struct StdFile(File);
 
-impl StdFile {
-    fn zero(&self, range: Range<u64>) -> io::Result<()> {
-        static ZEROS: [u8; 256 << 10] = [0; 256 << 10];
-        range.clone().step_by(ZEROS.len()).try_for_each(|offset| {
-            let length = (range.end - offset).min(ZEROS.len() as u64);
-            self.0.write_all_at(&ZEROS[..length as usize], offset)
-        })
-    }
-}
-
 impl DiskFile for StdFile {
     fn read_exact_at(&self, buf: &mut [u8], offset: u64) -> io::Result<()> {
         self.0.read_exact_at(buf, offset)
@@ -96,15 +85,26 @@ impl DiskFile for StdFile {
     }
 
     fn allocate(&self, len: u64) -> io::Result<()> {
-        let before = self.len()?;
         // Shorten or lengthen first: fallocate alone never shortens.
         self.0.set_len(len)?;
         match rustix::fs::fallocate(&self.0, FallocateFlags::empty(), 0, len) {
             Ok(()) => Ok(()),
-            // Some file systems give space only to what is written.
-            Err(rustix::io::Errno::OPNOTSUPP | rustix::io::Errno::NOSYS) => self.zero(before..len),
+            // Some file systems cannot reserve; a sparse file is then the best there is.
+            Err(rustix::io::Errno::OPNOTSUPP | rustix::io::Errno::NOSYS) => Ok(()),
             Err(error) => Err(error.into()),
         }
+    }
+
+    fn reserve(&self, len: u64) -> io::Result<()> {
+        static ZEROS: [u8; 256 << 10] = [0; 256 << 10];
+        self.allocate(len)?;
+        if self.0.metadata()?.blocks() * 512 >= len {
+            return Ok(());
+        }
+        (0..len).step_by(ZEROS.len()).try_for_each(|offset| {
+            let length = (len - offset).min(ZEROS.len() as u64);
+            self.0.write_all_at(&ZEROS[..length as usize], offset)
+        })
     }
 
     fn len(&self) -> io::Result<u64> {

@@ -136,8 +136,9 @@ impl Folder {
             is_recycled: true,
         });
         self.spares.set_recycled(self.free.len());
+        // Spares go first: a file that was written before needs no zeros.
         while self.spares.available() > FREE_FILES_MAX
-            && let Some(free) = self.free.pop_front()
+            && let Some(free) = self.spares.take().or_else(|| self.free.pop_front())
         {
             self.spares.set_recycled(self.free.len());
             self.remove(&free.path)?;
