@@ -171,13 +171,14 @@ impl Group {
         let Some(_ballot) = self.pledge.begin_ballot(&self.deps.support, None) else {
             return Ok(());
         };
+        self.has_had_election.store(true, Ordering::Release);
         let asked = self.raft.trigger().elect(true).await;
         self.stir.note();
         asked.map_err(|_| ProposeError::Stopped)
     }
 
-    /// Has a group that was parked get a leader: this node, if the others agree. Returns once it
-    /// can serve, or follows another one.
+    /// Has a group that was parked get a leader: this node, unless an election has begun already.
+    /// Returns once it can serve, or follows another one.
     ///
     /// # Errors
     /// [`ProposeError::NotLeader`] if there is no leader after `patience`. [`ProposeError::Stopped`]
@@ -201,6 +202,7 @@ impl Group {
             let mut applied = self.replica.applied();
             loop {
                 applied.mark_unchanged();
+                let heard = self.first_heard.notified();
                 let seen = self.leadership();
                 // Its log names the leader of the last term, which may be no more.
                 let is_known =
@@ -212,8 +214,9 @@ impl Group {
                     return;
                 }
                 tokio::select! {
-                    // The order does not matter: both only make it look again.
+                    // The order does not matter: all only make it look again.
                     biased;
+                    () = heard => {}
                     _ = applied.changed() => {}
                     () = self.leadership_changed(seen) => {}
                 }

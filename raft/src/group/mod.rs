@@ -35,7 +35,7 @@ use bytes::Bytes;
 use openraft::RaftMetrics;
 use openraft::type_config::alias::WatchReceiverOf;
 use parking_lot::Mutex;
-use tokio::sync::watch;
+use tokio::sync::{Notify, watch};
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
@@ -130,7 +130,9 @@ pub struct Group {
     heard_ms: AtomicU64,
     /// Whether a leader was heard since it was opened.
     has_heard: AtomicBool,
-    /// Whether a command has begun an election, or a vote was asked for, since it was opened.
+    /// Notified when `has_heard` is set.
+    first_heard: Notify,
+    /// Whether it has campaigned, or was asked for its vote, since it was opened.
     has_had_election: AtomicBool,
     /// Its members are closing their replicas. A heartbeat would open them again.
     is_parking: AtomicBool,

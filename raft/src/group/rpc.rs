@@ -78,7 +78,9 @@ impl Group {
         let result = response.into_stream_result(previous, last);
         if !matches!(result, Err(StreamAppendError::HigherVote(_))) {
             self.note_leader();
-            self.has_heard.store(true, Ordering::Relaxed);
+            if !self.has_heard.swap(true, Ordering::Relaxed) {
+                self.first_heard.notify_waiters();
+            }
         }
         let epoch = match (heartbeat, &result) {
             (Some(heartbeat), Ok(_)) => self.follow(heartbeat, leader),

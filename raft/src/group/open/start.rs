@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use openraft::SnapshotPolicy;
 use parking_lot::Mutex;
-use tokio::sync::watch;
+use tokio::sync::{Notify, watch};
 use tokio_util::sync::CancellationToken;
 
 use super::{Closed, OpenError, Opening, Timing};
@@ -71,6 +71,7 @@ impl Opening<'_> {
             pledge: leases.pledge.clone(),
             heard_ms: AtomicU64::new(now.as_millis() as u64),
             has_heard: AtomicBool::new(false),
+            first_heard: Notify::new(),
             has_had_election: AtomicBool::new(false),
             is_parking: AtomicBool::new(false),
             opened_term: vote.map_or(0, |vote| vote.leader_id.term),
