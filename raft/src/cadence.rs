@@ -65,15 +65,21 @@ pub struct Ticks {
 impl Ticks {
     /// Waits for the next tick. Ticks that were missed count as one. It is safe to cancel.
     pub async fn tick(&mut self) {
-        let at = match self.period >= self.cadence.spacing {
+        let is_on_beats = self.period >= self.cadence.spacing;
+        let at = match is_on_beats {
             true => self.cadence.last_by(self.due),
             false => self.due,
         };
         tokio::time::sleep_until(at).await;
-        self.due = self.due.max(Instant::now()) + self.period;
+        // Some callers count ticks as time: after a late tick, a whole period passes.
+        let from = match is_on_beats && at.elapsed() >= self.cadence.spacing {
+            true => self.cadence.next(),
+            false => self.due.max(Instant::now()),
+        };
+        self.due = from + self.period;
     }
 
-    /// The next tick is not due before `pause` has passed.
+    /// The next tick comes no earlier than the last beat within `pause`.
     pub fn postpone(&mut self, pause: Duration) {
         self.due = self.due.max(Instant::now() + pause);
     }
@@ -110,6 +116,6 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn missed_ticks_count_as_one() {
-        assert_eq!(ticks(150, &[1000, 0, 0, 0]).await, [40, 1040, 1050, 1200]);
+        assert_eq!(ticks(150, &[1000, 0, 0, 0]).await, [40, 1040, 1200, 1350]);
     }
 }

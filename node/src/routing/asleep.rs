@@ -25,6 +25,8 @@ const NEWS_MAX: Duration = Duration::from_millis(500);
 const NEWS_PAUSE: Duration = Duration::from_millis(50);
 /// A wait of at least this number of heartbeats is long.
 const LONG_WAIT_BEATS: u32 = 20;
+/// Polls whose questions wait for heartbeats. All of them at once must not fill a link's queue.
+const ON_BEATS_MAX: usize = 2_048;
 
 /// What the replicas of a group do.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -92,9 +94,11 @@ impl Local {
     async fn stays_asleep(&self, id: GroupId, wait: Duration) -> Result<bool, ProposeError> {
         let (end, cadence) = (Instant::now() + wait, self.groups.cadence());
         let sleeps_until = async |at| timeout_at(at, self.groups.until_woken(id)).await.is_err();
-        // The others have a message only if this node has missed a wake. That is rare.
+        let place = (!wait.is_zero()).then(|| self.polls.place()).transpose();
         let is_long = wait >= cadence.spacing() * LONG_WAIT_BEATS;
-        if self.has_messages(id) || (is_long && !sleeps_until(cadence.next()).await) {
+        let asks_on_beats = is_long && place.is_ok() && self.polls.waiting() <= ON_BEATS_MAX;
+        // The others have a message only if this node has missed a wake. That is rare.
+        if self.has_messages(id) || (asks_on_beats && !sleeps_until(cadence.next()).await) {
             return Ok(false);
         }
         if !self.is_empty(id, wait.min(NEWS_MAX)).await {
@@ -103,9 +107,9 @@ impl Local {
         if Instant::now() >= end {
             return Ok(true);
         }
-        let _place = self.polls.place()?;
+        let _place = place?;
         // Others may have been woken by somebody who does not reach this node.
-        let last_look = if is_long { cadence.last_by(end) } else { end };
+        let last_look = if asks_on_beats { cadence.last_by(end) } else { end };
         Ok(sleeps_until(last_look).await
             && self.all(id).await == All::Empty
             && sleeps_until(end).await)

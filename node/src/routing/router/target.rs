@@ -73,6 +73,7 @@ impl Router {
     }
 
     /// Which node to ask: the hinted one, the leader that this replica knows, or a replica in turn.
+    /// A long poll stays here if it can.
     pub(super) fn target(
         &self,
         command: &Command,
