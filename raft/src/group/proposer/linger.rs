@@ -17,7 +17,7 @@ const CALLERS_MIN: usize = 8;
 /// A batch with this number of commands is worth its fixed cost.
 const ENOUGH_COMMANDS: usize = 32;
 /// A group lingers for at most this multiple of its last batch's time in the log.
-const COMMIT_TIMES_MAX: u32 = 3;
+const COMMIT_TIMES_MAX: u32 = 2;
 /// The longest wait, however slow the log is.
 const LINGER_MAX: Duration = Duration::from_millis(10);
 
@@ -96,7 +96,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn the_wait_for_callers_that_stay_away_is_bounded() {
-        assert_eq!(lingers(20, 1, 0).await, 3);
+        assert_eq!(lingers(20, 1, 0).await, 2);
         assert_eq!(lingers(20, 500, 0).await, 10);
     }
 }
