@@ -13,6 +13,7 @@ use node::telemetry::watchdog::Reporter;
 use raft::env::Env;
 use raft::env::real::{LinuxHost, Watchdog};
 use raft::level::Level;
+use tokio::runtime::{Builder, Runtime, RuntimeFlavor};
 use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 
@@ -25,7 +26,11 @@ fn main() -> ExitCode {
     let mut wrong = Mistakes::default();
     node::telemetry::start(cli.log_format, &mut wrong);
     let threads = cli.threads(&mut wrong).unwrap_or_else(worker_threads);
-    let mut builder = tokio::runtime::Builder::new_multi_thread();
+    let mut builder = match threads {
+        // Without work stealing, one thread serves about 4 % more requests.
+        1 => Builder::new_current_thread(),
+        _ => Builder::new_multi_thread(),
+    };
     let watchdog = Watchdog::install(builder.worker_threads(threads).enable_all());
     let mut reporter = Reporter::default();
     if let Err(error) = watchdog.start(move |still| reporter.tell(&still)) {
@@ -39,13 +44,31 @@ fn main() -> ExitCode {
         }
     };
     let descriptors = raise_descriptor_limit();
-    match runtime.block_on(execute(cli.command, wrong, descriptors, watchdog)) {
+    match block_on(&runtime, execute(cli.command, wrong, descriptors, watchdog)) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("millrace: {error:#}");
             ExitCode::from(look::exit_code(&error))
         }
     }
+}
+
+/// Runs `command` on this thread, and tasks on other threads. A command may block, for instance
+/// while it reads the log: signals and health checks are served meanwhile.
+fn block_on(
+    runtime: &Runtime,
+    command: impl Future<Output = anyhow::Result<()>>,
+) -> anyhow::Result<()> {
+    let ended = CancellationToken::new();
+    std::thread::scope(|scope| {
+        let _guard = ended.clone().drop_guard();
+        if runtime.handle().runtime_flavor() == RuntimeFlavor::CurrentThread {
+            let worker = std::thread::Builder::new().name("tokio-rt-worker".to_owned());
+            let worker = worker.spawn_scoped(scope, || runtime.block_on(ended.cancelled()));
+            worker.context("cannot start the runtime's thread")?;
+        }
+        runtime.handle().block_on(command)
+    })
 }
 
 /// Half of the processors: the log and the kernel's network code want theirs, and on two processors

@@ -63,8 +63,7 @@ thread_local! {
 }
 
 impl Watchdog {
-    /// Watches the threads of the runtime that is being built, which must be one of several
-    /// threads: only those are its own.
+    /// Watches the threads of the runtime that is being built. They must serve no other runtime.
     pub fn install(builder: &mut Builder) -> Arc<Watchdog> {
         let watchdog = Arc::<Watchdog>::default();
         let (spawning, beginning) = (watchdog.clone(), watchdog.clone());
