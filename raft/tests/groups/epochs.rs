@@ -121,6 +121,8 @@ async fn one_replica_goes_on_and_those_of_the_old_epoch_are_fenced() {
     let old = elected.await;
     send(&old, 100).await;
     assert_eq!((old.epoch(), messages(&old)), (Some(0), 6));
+    // A follower applies late, and its leader is about to leave.
+    caught_up(&second, &old, 6).await;
     send(&third, 100).await;
     assert_eq!((third.epoch(), messages(&third)), (Some(1), 9));
     assert!(third.leads_with_all(), "an old leader has made it follow");

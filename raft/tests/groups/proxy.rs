@@ -29,7 +29,9 @@ impl Proxy {
                 if closed.load(Ordering::SeqCst) {
                     continue;
                 }
-                let far = TcpStream::connect(&target).await.unwrap();
+                let Ok(far) = TcpStream::connect(&target).await else {
+                    continue;
+                };
                 tokio::spawn(pass(near, far, counter.clone(), cut.clone()));
             }
         });

@@ -7,6 +7,7 @@ use raft::group::{Group, OpenError};
 use raft::groups::GroupsOptions;
 use raft::peers::snapshot::SnapshotOptions;
 use raft::store::MemoryStore;
+use raft::wal::WalOptions;
 
 use super::{GROUP, NODES, Node, caught_up, fill, introduce, open, start, start_with, stop};
 use crate::node::{PATIENCE, configure, options, send};
@@ -141,6 +142,11 @@ fn slow() -> GroupsOptions {
         snapshots: SnapshotOptions {
             bytes_per_second: SLOW,
             ..SnapshotOptions::default()
+        },
+        // A log with twice its budget drops what follows the state. Then a second state is sent.
+        wal: WalOptions {
+            live_segments_budget: 256,
+            ..options().wal
         },
         ..options()
     }
