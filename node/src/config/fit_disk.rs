@@ -8,7 +8,7 @@ use super::Config;
 /// Segments of the log that a disk holds at least. The log uses 16, and up to twice as many for a
 /// while.
 const SEGMENTS_PER_DISK: u64 = 64;
-/// The least bytes of a segment: a batch must fit.
+/// The least bytes of a segment: several full batches fit.
 const SEGMENT_BYTES_MIN: u64 = 4 << 20;
 /// A group's log may grow by this part of the disk before its state is written to a checkpoint.
 const CHECKPOINTS_PER_DISK: u64 = 16;

@@ -10,6 +10,7 @@ use super::entries::Entries;
 use super::error::WalError;
 use super::format::RecordKind;
 use super::hint::Hints;
+use super::options::WalOptions;
 use super::shared::{Action, Done, Op, Shared};
 use crate::env::Waker;
 use crate::types::{GroupId, LogIndex};
@@ -75,7 +76,7 @@ impl GroupLog {
     pub fn append(&self, first: LogIndex, bodies: Vec<Bytes>, done: Done) -> Result<(), WalError> {
         if let Some(body) = bodies
             .iter()
-            .find(|body| body.len() > self.shared.options.body_bytes_max())
+            .find(|body| body.len() > WalOptions::ENTRY_BYTES_MAX)
         {
             return Err(WalError::TooLarge { bytes: body.len() });
         }

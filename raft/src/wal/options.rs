@@ -9,7 +9,8 @@ use super::stats::BatchObserver;
 /// Sizes and bounds.
 #[derive(Clone)]
 pub struct WalOptions {
-    /// Bytes of a segment file: at least [`WalOptions::SEGMENT_BYTES_MIN`], at most 2 GiB.
+    /// Bytes of a segment file: at least [`WalOptions::SEGMENT_BYTES_MIN`], at most 2 GiB. An
+    /// entry that exceeds it gets an oversize segment.
     pub segment_bytes: u64,
     /// With more segments than this in use, [`Wal::pressure`](super::Wal::pressure) names groups.
     pub live_segments_budget: usize,
@@ -28,19 +29,21 @@ impl WalOptions {
     pub const SEGMENT_BYTES_MIN: u64 = 16 * 1024;
     /// Offsets within a segment have 32 bits.
     pub(crate) const SEGMENT_BYTES_MAX: u64 = 2 * 1024 * 1024 * 1024;
+    /// The longest entry.
+    pub const ENTRY_BYTES_MAX: usize = 1024 * 1024 * 1024;
 
-    /// How many of the bodies fit into an empty segment together; at least the first one does.
+    /// How many of the bodies go into an empty segment together. One that exceeds it goes alone.
     pub(super) fn bodies_of_segment(&self, bodies: &[Bytes]) -> usize {
         let mut left = self.body_bytes_max() + RECORD_HEADER_BYTES;
         let fits = |body: &&Bytes| {
             let rest = left.checked_sub(RECORD_HEADER_BYTES + body.len());
             rest.map(|rest| left = rest).is_some()
         };
-        bodies.iter().take_while(fits).count()
+        bodies.iter().take_while(fits).count().max(1).min(bodies.len())
     }
 
-    /// The longest entry, vote or description that a segment can hold.
-    pub(super) fn body_bytes_max(&self) -> usize {
+    /// The longest entry that a segment of the usual size holds.
+    fn body_bytes_max(&self) -> usize {
         let headers = SEGMENT_HEADER_BYTES as usize + BATCH_HEADER_BYTES + RECORD_HEADER_BYTES;
         self.segment_bytes as usize - headers - format::BATCH_ALIGNMENT
     }

@@ -6,6 +6,7 @@ use rustc_hash::FxHashSet;
 
 use super::error::WalError;
 use super::folder::Need;
+use super::format::{BATCH_HEADER_BYTES, SEGMENT_HEADER_BYTES};
 use super::shared::{Action, Op};
 use super::writer::{Writer, aligned};
 
@@ -25,18 +26,26 @@ impl Writer {
 
     /// Whether records of so many bytes can be placed, in the next segment if need be.
     pub(super) fn has_room(&mut self, record_bytes: usize, margin: u64) -> Result<bool, WalError> {
-        if self.fits(record_bytes, margin) || self.tail.next.is_some() {
+        if self.fits(record_bytes, margin) {
             return Ok(true);
         }
         // A segment is made only once all before it is written.
         self.flush()?;
-        self.prepare(Need::Now)?;
-        Ok(self.tail.next.is_some())
+        let capacity = capacity_for(record_bytes);
+        if capacity <= self.shared.options.segment_bytes {
+            self.prepare(Need::Now)?;
+        } else {
+            self.prepare_oversize((capacity + margin).next_multiple_of(SEGMENT_HEADER_BYTES))?;
+        }
+        Ok(self.fits(record_bytes, margin))
     }
 
+    /// Whether the active segment holds records of so many bytes, or else the prepared one.
     fn fits(&self, record_bytes: usize, margin: u64) -> bool {
         let end = self.tail.position + aligned(self.buffer.len() + record_bytes) as u64;
+        let next = self.tail.next.as_ref();
         end + margin <= self.live.active().capacity
+            || next.is_some_and(|next| capacity_for(record_bytes) <= next.capacity)
     }
 
     /// Places what frees space or was promised to others, ahead of the entries that find no room.
@@ -76,4 +85,9 @@ impl Writer {
         }
         Ok(bytes)
     }
+}
+
+/// Bytes of the shortest segment that holds records of so many bytes.
+fn capacity_for(record_bytes: usize) -> u64 {
+    SEGMENT_HEADER_BYTES + aligned(BATCH_HEADER_BYTES + record_bytes) as u64
 }

@@ -132,8 +132,10 @@ async fn what_cannot_be_appended_is_refused() {
     append(&log, 4, &["a"]);
     let gap = log.append(LogIndex(6), vec![Bytes::new()], done().0);
     assert!(matches!(gap, Err(WalError::Gap { .. })));
-    let large = log.append(LogIndex(5), vec![Bytes::from(vec![0; 20_000])], done().0);
-    assert!(matches!(large, Err(WalError::TooLarge { bytes: 20_000 })));
+    // Its pages are never touched.
+    let body = Bytes::from(vec![0; raft::wal::WalOptions::ENTRY_BYTES_MAX + 1]);
+    let large = log.append(LogIndex(5), vec![body], done().0);
+    assert!(matches!(large, Err(WalError::TooLarge { .. })));
     append(&log, 5, &["b"]);
     wal.forget(GroupId(1)).await.unwrap();
     let forgotten = log.append(LogIndex(6), vec![Bytes::new()], done().0);
@@ -145,4 +147,20 @@ async fn what_cannot_be_appended_is_refused() {
         .append(LogIndex(2), vec![Bytes::new()], done().0);
     assert!(matches!(closed, Err(WalError::Closed)));
     assert_eq!(entries(&open(dir.path()), 1), [(1, "another life".into())]);
+}
+
+#[tokio::test]
+async fn entries_may_exceed_a_segment() {
+    let dir = tempfile::tempdir().unwrap();
+    // The first finds the log empty. Others end around the last byte of a usual segment.
+    let lengths = [50_000, 1, 20_000, 20_000]
+        .into_iter()
+        .chain((11_600..12_400).step_by(40));
+    let bodies: Vec<String> = lengths.map(|length| "x".repeat(length)).collect();
+    let wal = open(dir.path());
+    let texts: Vec<&str> = bodies.iter().map(String::as_str).collect();
+    append(&wal.group(GroupId(1)), 1, &texts);
+    wal.close().await.unwrap();
+    let expected: Vec<(u64, String)> = (1..).zip(bodies).collect();
+    assert!(entries(&open(dir.path()), 1) == expected);
 }

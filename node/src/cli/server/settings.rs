@@ -23,7 +23,7 @@ use crate::config::{
 
 /// More partitions than a queue needs on any cluster of today.
 const PARTITIONS_MAX: u32 = 64;
-/// From the largest batch of commands, twice: an entry must fit into a file of the log.
+/// From several full batches of commands: an entry that exceeds a segment needs a new file.
 const SEGMENT_BYTES: RangeInclusive<u64> = 4 << 20..=1 << 30;
 /// With less, a node could store next to nothing.
 const MEMORY_BYTES_MIN: u64 = 64 << 20;

@@ -36,6 +36,33 @@ impl Folder {
         self.give_sequence(file, sequence)
     }
 
+    /// Makes a segment for an entry that exceeds the usual ones. It replaces `prepared`, which is
+    /// empty. None if the disk lacks the space: then `prepared` stays.
+    pub(in crate::wal) fn prepare_oversize(
+        &mut self,
+        sequence: u64,
+        bytes: u64,
+        prepared: Option<&Segment>,
+    ) -> Result<Option<Segment>, WalError> {
+        let file = loop {
+            match self.create(bytes) {
+                Ok(file) => break file,
+                Err(WalError::Io { source, .. }) if is_no_space(&source) => {
+                    // The reserve cannot hold the entry, but its space can. Without this, a purge
+                    // would not help: the files that it frees are kept.
+                    if !self.remove_unused()? {
+                        return Ok(None);
+                    }
+                }
+                Err(error) => return Err(error),
+            }
+        };
+        if let Some(prepared) = prepared {
+            self.discard(prepared)?;
+        }
+        self.give_sequence(file, sequence).map(Some)
+    }
+
     fn give_sequence(&mut self, file: FreeFile, sequence: u64) -> Result<Segment, WalError> {
         let bytes = file.bytes;
         let segment = file.into_segment(self.log, sequence, bytes)?;
@@ -66,7 +93,7 @@ impl Folder {
     fn take_made(&mut self) -> Result<Option<FreeFile>, WalError> {
         while let Some(free) = self.free.pop_front() {
             self.spares.set_recycled(self.free.len());
-            // Of another size: made under another configuration, or cut off.
+            // Of another size: oversize, made under another configuration, or cut off.
             if free.bytes == self.segment_bytes {
                 return Ok(Some(free));
             }
@@ -121,7 +148,7 @@ impl Folder {
         segment.capacity == self.segment_bytes || segment.capacity == self.first_bytes()
     }
 
-    /// Removes an empty segment that was made under another configuration.
+    /// Removes an empty segment that has the wrong size.
     pub(in crate::wal) fn discard(&mut self, segment: &Segment) -> Result<(), WalError> {
         self.manifest.prepare(segment.sequence.saturating_sub(1))?;
         self.remove(&segment.path)
@@ -136,14 +163,18 @@ impl Folder {
             is_recycled: true,
         });
         self.spares.set_recycled(self.free.len());
-        // Spares go first: a file that was written before needs no zeros.
-        while self.spares.available() > FREE_FILES_MAX
-            && let Some(free) = self.spares.take().or_else(|| self.free.pop_front())
-        {
-            self.spares.set_recycled(self.free.len());
-            self.remove(&free.path)?;
-        }
+        while self.spares.available() > FREE_FILES_MAX && self.remove_unused()? {}
         Ok(())
+    }
+
+    /// Removes a file that is no segment. False if there is none.
+    fn remove_unused(&mut self) -> Result<bool, WalError> {
+        // Spares go first: a file that was written before needs no zeros.
+        let Some(free) = self.spares.take().or_else(|| self.free.pop_front()) else {
+            return Ok(false);
+        };
+        self.spares.set_recycled(self.free.len());
+        self.remove(&free.path).map(|()| true)
     }
 
     /// Synced at once: a removed file that came back after a crash would leave a hole in the

@@ -27,8 +27,7 @@ impl Writer {
     pub(super) fn rotate(&mut self) -> Result<(), WalError> {
         self.prepare(Need::Now)?;
         let Some(next) = self.tail.next.take() else {
-            // Operations are placed only if there is room. What is left are more marks to carry
-            // than a segment holds.
+            // Records are placed only if there is room.
             let full = io::Error::from(io::ErrorKind::StorageFull);
             let path = &self.live.active().path;
             return Err(WalError::io("go on after", path, full));
@@ -48,6 +47,17 @@ impl Writer {
         {
             let sequence = self.live.active().sequence + 1;
             self.tail.next = folder.prepare(sequence, need)?;
+        }
+        Ok(())
+    }
+
+    /// Makes the next segment so long, if the disk has the space.
+    pub(in crate::wal) fn prepare_oversize(&mut self, bytes: u64) -> Result<(), WalError> {
+        let sequence = self.live.active().sequence + 1;
+        if let Some(folder) = &mut self.folder
+            && let Some(next) = folder.prepare_oversize(sequence, bytes, self.tail.next.as_ref())?
+        {
+            self.tail.next = Some(next);
         }
         Ok(())
     }

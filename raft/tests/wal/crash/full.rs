@@ -43,6 +43,10 @@ impl Filling {
     }
 
     fn append(&mut self) {
+        self.append_bytes(3_000);
+    }
+
+    fn append_bytes(&mut self, bytes: usize) {
         let (durable, index) = (self.durable.clone(), self.next);
         let done = move |result: Result<(), _>| {
             // Those that still wait when the process ends.
@@ -51,7 +55,7 @@ impl Filling {
             }
             assert_eq!(durable.swap(index, Ordering::Relaxed) + 1, index, "in order");
         };
-        let body = Bytes::from(vec![index as u8; 3_000]);
+        let body = Bytes::from(vec![index as u8; bytes]);
         let log = self.process.wal.group(FILLED);
         log.append(LogIndex(index), vec![body], Box::new(done)).unwrap();
         self.next += 1;
@@ -191,4 +195,23 @@ fn a_log_opens_on_a_full_disk() {
     }
     assert_ne!(process.wal.space(), LogSpace::Full);
     assert!(process.wal.failed().is_none());
+}
+
+#[test]
+fn an_entry_that_exceeds_a_segment_waits_for_a_purge_on_a_full_disk() {
+    // With the active segment at each level, and with or without a prepared one.
+    for entries in 20..30 {
+        let mut filling = Filling::start(12);
+        (0..entries).for_each(|_| filling.append());
+        filling.append_bytes(8 * SEGMENT);
+        assert_eq!(filling.process.wal.space(), LogSpace::Full);
+        assert_eq!(filling.durable(), entries);
+        assert!(filling.vote(FILLED, "passes"));
+
+        let log = filling.process.wal.group(FILLED);
+        log.purge(LogIndex(entries), Bytes::new()).unwrap();
+        filling.work();
+        assert_eq!(filling.durable(), entries + 1);
+        filling.check_crash(entries, &[(FILLED, "passes")]);
+    }
 }

@@ -114,7 +114,9 @@ impl Script {
         let first = last(said).map_or(0, |last| last + 1);
         let mut bodies = Vec::new();
         for index in first..=first + self.dice.below(3) {
-            let payload = vec![self.dice.below(256) as u8; self.dice.below(3_000) as usize];
+            // A few exceed a segment. Each sync begins more operations, so many would never end.
+            let least = if index == 5 * group { 16_000 } else { 0 };
+            let payload = vec![self.dice.below(256) as u8; least + self.dice.below(3_000) as usize];
             bodies.push(encode_entry(&Entry {
                 log_id: log_id(self.term, index),
                 payload: EntryPayload::Normal(Payload::new(Bytes::from(payload), Level::ZERO)),
