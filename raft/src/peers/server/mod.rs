@@ -22,10 +22,12 @@ use crate::types::{GroupId, NodeId};
 
 mod callers;
 mod frames;
+mod prefix;
 
 pub use callers::caller_of;
 use callers::{check_address, check_number, node_of};
 use frames::read_frames;
+use prefix::PrefixFirst;
 
 /// Connections of peers and operators: some for each node of a large cluster.
 const CONNECTIONS_MAX: usize = 1024;
@@ -113,7 +115,7 @@ pub async fn serve(
         .max_concurrent_streams(STREAMS_MAX)
         .tcp_nodelay(true)
         .add_routes(more)
-        .add_service(service)
+        .add_service(PrefixFirst(service))
         .serve_with_incoming_shutdown(incoming, stop.cancelled_owned())
         .await
 }
