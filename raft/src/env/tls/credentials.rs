@@ -9,7 +9,7 @@ use tokio_rustls::rustls::crypto::{CryptoProvider, ring};
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer, UnixTime};
 use tokio_rustls::rustls::server::danger::ClientCertVerifier;
 use tokio_rustls::rustls::version::TLS13;
-use tokio_rustls::rustls::{ClientConfig, Error, RootCertStore, ServerConfig};
+use tokio_rustls::rustls::{CipherSuite, ClientConfig, Error, RootCertStore, ServerConfig};
 
 use super::files::{Files, certificates};
 use super::verify::{Clients, Nodes};
@@ -55,7 +55,7 @@ impl Credentials {
     /// # Errors
     /// If others would refuse them: better now than at the first connection.
     pub(super) fn new(files: &Files, side: &Side) -> Result<Credentials, CredentialsError> {
-        let provider = Arc::new(ring::default_provider());
+        let provider = Arc::new(provider());
         let mut roots = RootCertStore::empty();
         for certificate in certificates(&files.authority)? {
             roots.add(certificate)?;
@@ -85,6 +85,14 @@ impl Credentials {
             own,
         })
     }
+}
+
+/// Prefers AES-128, which has 10 rounds instead of 14. The key exchange is no stronger than that.
+fn provider() -> CryptoProvider {
+    let mut provider = ring::default_provider();
+    let suites = &mut provider.cipher_suites;
+    suites.sort_by_key(|suite| suite.suite() != CipherSuite::TLS13_AES_128_GCM_SHA256);
+    provider
 }
 
 /// Sessions are not resumed on either side: connections last long, and each is to be checked anew.
