@@ -132,14 +132,14 @@ impl<'a> Call<'a> {
 
     /// Puts the records. Returns what became of each.
     async fn put(&self, mut view: Arc<StreamView>) -> Result<Vec<Result<Place>>> {
-        let mut places: BTreeMap<usize, Result<Place>> = BTreeMap::new();
+        let mut places = vec![None; self.records.len()];
         let mut may_be_there = self.context.may_be_retry() || self.may_be_late(&view);
         let until = Instant::now() + self.context.backend.limits.patience;
         loop {
             if may_be_there && !planted(Bug::ParentUnasked) {
-                places.extend(self.recall(&view).await?);
+                fill(&mut places, self.recall(&view).await?);
             }
-            let left = (0..self.records.len()).filter(|number| !places.contains_key(number));
+            let left = (0..self.records.len()).filter(|number| places[*number].is_none());
             let mut by_shard: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
             for number in left {
                 if let Some((shard, _)) = view.shard_of(self.records[number].0) {
@@ -152,18 +152,14 @@ impl<'a> Call<'a> {
                 Some(Box::pin(self.put_to(&view, shard, partition?, numbers)))
             });
             let puts: Vec<_> = puts.collect();
-            places.extend(join_all(puts).await.into_iter().flatten());
-            if places.len() == self.records.len() {
-                return Ok(places.into_values().collect());
-            }
-            // The others belong to shards that are about to open.
-            if !self.context.until_other(&view, until).await {
-                let missing = (0..self.records.len()).map(|number| {
-                    places
-                        .remove(&number)
-                        .unwrap_or_else(|| Err(error::service_unavailable()))
-                });
-                return Ok(missing.collect());
+            fill(&mut places, join_all(puts).await.into_iter().flatten());
+            // Records without a place belong to shards that are about to open.
+            if places.iter().all(Option::is_some) || !self.context.until_other(&view, until).await {
+                let missing = || Err(error::service_unavailable());
+                return Ok(places
+                    .into_iter()
+                    .map(|place| place.unwrap_or_else(missing))
+                    .collect());
             }
             view = self.context.stream(self.stream).await?;
             // Meanwhile another attempt may have put them to a shard that has closed since.
@@ -177,7 +173,7 @@ impl<'a> Call<'a> {
         view: &StreamView,
         shard: &ShardRecord,
         partition: &Partition,
-        numbers: Vec<usize>,
+        mut numbers: Vec<usize>,
     ) -> Vec<(usize, Result<Place>)> {
         let entry = |number: &usize| {
             let record = &self.records[*number].1;
@@ -200,15 +196,14 @@ impl<'a> Call<'a> {
         match answer {
             Ok(Some(ShardAnswer::Placed(placed))) => {
                 self.count(view, shard, &numbers, &placed);
-                let mut places: BTreeMap<usize, Result<Place>> = places_of(shard, &placed)
-                    .map(|(number, place)| (number, Ok(place)))
-                    .collect();
-                for number in numbers {
-                    places.entry(number).or_insert_with(|| {
-                        Err(errors::throughput_exceeded(ShardId(shard.number), self.stream))
-                    });
-                }
-                places.into_iter().collect()
+                let mut places: Vec<_> = places_of(shard, &placed).collect();
+                places.sort_by_key(|(number, _)| *number);
+                let is_placed =
+                    |number: &usize| places.binary_search_by_key(number, |(n, _)| *n).is_ok();
+                numbers.retain(|number| !is_placed(number));
+                let throttled = || errors::throughput_exceeded(ShardId(shard.number), self.stream);
+                places.extend(numbers.into_iter().map(|number| (number, Err(throttled()))));
+                places
             }
             Ok(Some(ShardAnswer::Refused(_))) => Vec::new(),
             Ok(Some(other)) => of_all(unexpected_reply(&other)),
@@ -242,7 +237,7 @@ impl<'a> Call<'a> {
     }
 
     /// What another attempt of the call has put to shards that have closed since.
-    async fn recall(&self, view: &StreamView) -> Result<BTreeMap<usize, Result<Place>>> {
+    async fn recall(&self, view: &StreamView) -> Result<Vec<(usize, Result<Place>)>> {
         let now = self.context.backend.catalog.time();
         let closed = view.content().shards.iter().filter(|shard| {
             shard.closed_ms != 0
@@ -255,32 +250,42 @@ impl<'a> Call<'a> {
             Some(async move { (shard, self.context.shard_answer(partition, recall).await) })
         });
         let asked: Vec<_> = asked.collect();
-        let mut places = BTreeMap::new();
+        let mut places = Vec::new();
         for (shard, answer) in join_all(asked).await {
             if let Some(ShardAnswer::Placed(placed)) = answer? {
-                let known = places_of(shard, &placed);
-                places.extend(known.map(|(number, place)| (number, Ok(place))));
+                places.extend(places_of(shard, &placed));
             }
         }
         Ok(places)
     }
 }
 
+/// Notes what became of records, by their numbers in the call.
+fn fill(
+    places: &mut [Option<Result<Place>>],
+    found: impl IntoIterator<Item = (usize, Result<Place>)>,
+) {
+    for (number, place) in found {
+        if let Some(slot) = places.get_mut(number) {
+            *slot = Some(place);
+        }
+    }
+}
+
 /// Where records were put, by their numbers in the call.
-fn places_of(shard: &ShardRecord, placed: &Placed) -> impl Iterator<Item = (usize, Place)> {
+fn places_of(shard: &ShardRecord, placed: &Placed) -> impl Iterator<Item = (usize, Result<Place>)> {
     let Placed {
         first, arrived_ms, ..
     } = *placed;
     let (number, born_seconds) = (shard.number, shard.born_seconds);
-    let numbers: Vec<u32> = placed.numbers.clone();
-    numbers.into_iter().zip(first..).map(move |(of_call, index)| {
+    placed.numbers.iter().zip(first..).map(move |(of_call, index)| {
         let sequence_number = SequenceNumber {
             born_seconds,
             index,
             arrived_seconds: arrived_ms / 1000,
             shard: number,
         };
-        (of_call as usize, (ShardId(number), sequence_number))
+        (*of_call as usize, Ok((ShardId(number), sequence_number)))
     })
 }
 

@@ -9,7 +9,9 @@ pub(super) async fn send(context: &Context<'_>, input: Input) -> Result<Output> 
     let queue = context.queue(&input.queue).await?;
     let name = input.queue.clone();
     let mut output = Output::default();
-    let (mut taken, mut messages) = (Vec::new(), Vec::new());
+    let count = input.entries.len();
+    output.successful.reserve(count);
+    let (mut taken, mut messages) = (Vec::with_capacity(count), Vec::with_capacity(count));
     for Entry { id, content } in input.prepare(&queue.settings, context.call.trace.as_deref())? {
         match content {
             Ok(message) => {
