@@ -86,7 +86,7 @@ pub async fn watch(
                 );
             }
             // What the log holds may have to be written once more before the log can let it go.
-            let log = groups.wal().stats().live_segments * segment;
+            let log = groups.wal().used_bytes();
             groups.press(used.saturating_add(log) >= bounds.low);
         }
         if looks.is_multiple_of(MEMORY_LOOKS) {

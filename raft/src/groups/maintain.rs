@@ -69,7 +69,7 @@ impl Groups {
             true => Pressure::Disk,
             false => Pressure::None,
         };
-        let in_use = wal.stats().live_segments * wal.segment_bytes();
+        let in_use = wal.used_bytes();
         let is_short = wal.space() != LogSpace::Ample;
         let pressure = match is_short || in_use > 2 * wal.budget_bytes() {
             true => Pressure::Dire,

@@ -31,11 +31,11 @@ impl Writer {
         }
         // A segment is made only once all before it is written.
         self.flush()?;
-        let capacity = capacity_for(record_bytes);
-        if capacity <= self.shared.options.segment_bytes {
-            self.prepare(Need::Now)?;
-        } else {
-            self.prepare_oversize((capacity + margin).next_multiple_of(SEGMENT_HEADER_BYTES))?;
+        // A usual one comes first. If there is no space for more, it takes the purges.
+        self.prepare(Need::Now)?;
+        if !self.fits(record_bytes, margin) {
+            let bytes = capacity_for(record_bytes) + margin;
+            self.enlarge_next(bytes.next_multiple_of(SEGMENT_HEADER_BYTES))?;
         }
         Ok(self.fits(record_bytes, margin))
     }

@@ -1,5 +1,6 @@
 //! How much space the log takes, has left, and gets back when groups purge.
 
+use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
 
 use super::Wal;
@@ -26,12 +27,9 @@ impl Wal {
     /// than the budget allows: the caller should checkpoint and purge them. A disk without space
     /// allows none but the one that is written.
     pub fn pressure(&self) -> Vec<GroupId> {
-        let (oldest, in_use) = {
-            let segments = self.shared.segments.read();
-            let oldest = segments.keys().copied().min().unwrap_or(0);
-            (oldest, segments.len())
-        };
-        let Some(excess) = in_use.checked_sub(self.budget()) else {
+        let allowed = self.budget() as u64 * self.segment_bytes();
+        let Some((excess, _)) = self.bytes_from().into_iter().rfind(|(_, bytes)| *bytes > allowed)
+        else {
             return Vec::new();
         };
         let mut pinning: Vec<(u64, GroupId)> = self
@@ -41,7 +39,7 @@ impl Wal {
             .values()
             .filter_map(|group| {
                 let first = group.state.lock().entries.oldest_segment()?;
-                (first < oldest + excess as u64).then_some((first, group.id))
+                (first <= excess).then_some((first, group.id))
             })
             .collect();
         pinning.sort_unstable();
@@ -52,16 +50,35 @@ impl Wal {
     /// that of its oldest entry to the last one. None of them can be used again before the group
     /// purges.
     pub fn holds(&self) -> Vec<(GroupId, u64)> {
-        let newest = self.shared.segments.read().keys().copied().max().unwrap_or(0);
+        let bytes_from = self.bytes_from();
         let groups = self.shared.groups.read();
         let holds = groups.values().filter_map(|group| {
             let oldest = group.state.lock().entries.oldest_segment()?;
-            Some((
-                group.id,
-                (newest + 1).saturating_sub(oldest) * self.segment_bytes(),
-            ))
+            // Its segment may have been begun just now.
+            Some((group.id, bytes_from.get(&oldest).copied().unwrap_or(0)))
         });
         holds.collect()
+    }
+
+    /// Bytes of the segments in use.
+    pub fn used_bytes(&self) -> u64 {
+        self.bytes_from().into_values().next().unwrap_or(0)
+    }
+
+    /// For each segment in use, its bytes and those of all newer ones. A short one counts with the
+    /// usual size. So does the active one, because no purge frees it.
+    fn bytes_from(&self) -> BTreeMap<u64, u64> {
+        let segments = self.shared.segments.read();
+        let mut sizes: BTreeMap<u64, u64> = segments
+            .values()
+            .map(|segment| (segment.sequence, segment.capacity))
+            .collect();
+        let (usual, mut sum) = (self.segment_bytes(), 0);
+        for (age, bytes) in sizes.values_mut().rev().enumerate() {
+            sum += if age == 0 { usual } else { usual.max(*bytes) };
+            *bytes = sum;
+        }
+        sizes
     }
 
     /// Bytes of a group's entries that were not purged.

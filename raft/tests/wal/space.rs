@@ -164,3 +164,20 @@ async fn entries_may_exceed_a_segment() {
     let expected: Vec<(u64, String)> = (1..).zip(bodies).collect();
     assert!(entries(&open(dir.path()), 1) == expected);
 }
+
+#[tokio::test]
+async fn an_oversize_segment_counts_by_its_size_and_is_not_kept() {
+    let dir = tempfile::tempdir().unwrap();
+    let wal = open(dir.path());
+    append(&wal.group(GroupId(1)), 1, &[&"x".repeat(100_000)]);
+    append(&wal.group(GroupId(2)), 1, &[&"y".repeat(10_000)]);
+    assert!(wal.used_bytes() > 100_000);
+    assert_eq!(wal.pressure(), [GroupId(1)]);
+    purge(&wal, 1, 1);
+    append(&wal.group(GroupId(2)), 2, &["z"]);
+    wal.close().await.unwrap();
+    for file in segments(dir.path()) {
+        assert_eq!(file.metadata().unwrap().len(), wal.segment_bytes());
+    }
+    assert_eq!(entries(&open(dir.path()), 2).len(), 2);
+}

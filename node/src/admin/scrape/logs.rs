@@ -17,7 +17,7 @@ use crate::metrics::{
 pub(super) fn collect(groups: &Groups, page: &mut Page) {
     let wal = groups.wal();
     log(&wal.stats(), &wal.batches(), page);
-    page.gauge(&WAL_NEEDED, [], wal.stats().live_segments * wal.segment_bytes());
+    page.gauge(&WAL_NEEDED, [], wal.used_bytes());
     page.gauge(&WAL_BUDGET, [], wal.budget_bytes());
     let without_space = match wal.space() {
         LogSpace::Ample => 0_u64,

@@ -36,14 +36,13 @@ impl Folder {
         self.give_sequence(file, sequence)
     }
 
-    /// Makes a segment for an entry that exceeds the usual ones. It replaces `prepared`, which is
-    /// empty. None if the disk lacks the space: then `prepared` stays.
-    pub(in crate::wal) fn prepare_oversize(
+    /// Replaces an empty segment by a longer one, for an entry that exceeds it. If the disk lacks
+    /// the space, it stays as it is.
+    pub(in crate::wal) fn enlarge(
         &mut self,
-        sequence: u64,
+        empty: &mut Segment,
         bytes: u64,
-        prepared: Option<&Segment>,
-    ) -> Result<Option<Segment>, WalError> {
+    ) -> Result<(), WalError> {
         let file = loop {
             match self.create(bytes) {
                 Ok(file) => break file,
@@ -51,16 +50,15 @@ impl Folder {
                     // The reserve cannot hold the entry, but its space can. Without this, a purge
                     // would not help: the files that it frees are kept.
                     if !self.remove_unused()? {
-                        return Ok(None);
+                        return Ok(());
                     }
                 }
                 Err(error) => return Err(error),
             }
         };
-        if let Some(prepared) = prepared {
-            self.discard(prepared)?;
-        }
-        self.give_sequence(file, sequence).map(Some)
+        self.discard(empty)?;
+        *empty = self.give_sequence(file, empty.sequence)?;
+        Ok(())
     }
 
     fn give_sequence(&mut self, file: FreeFile, sequence: u64) -> Result<Segment, WalError> {
@@ -93,7 +91,7 @@ impl Folder {
     fn take_made(&mut self) -> Result<Option<FreeFile>, WalError> {
         while let Some(free) = self.free.pop_front() {
             self.spares.set_recycled(self.free.len());
-            // Of another size: oversize, made under another configuration, or cut off.
+            // Of another size: made under another configuration, or cut off.
             if free.bytes == self.segment_bytes {
                 return Ok(Some(free));
             }
@@ -123,7 +121,14 @@ impl Folder {
             .disk
             .open(&path, true)
             .map_err(|error| WalError::io("create", &path, error))?;
-        if let Err(error) = file.allocate(bytes) {
+        // No spare stands in for an oversize file, so its space has to be certain.
+        let is_oversize = bytes > self.segment_bytes;
+        let reserved = if is_oversize {
+            file.reserve(bytes)
+        } else {
+            file.allocate(bytes)
+        };
+        if let Err(error) = reserved {
             if is_no_space(&error) {
                 self.remove(&path)?;
             }
@@ -162,6 +167,13 @@ impl Folder {
             bytes: segment.capacity,
             is_recycled: true,
         });
+        // An oversize file is never used again. Older files go before it, or they would be followed
+        // by a hole.
+        if segment.capacity > self.segment_bytes {
+            while let Some(free) = self.free.pop_front() {
+                self.remove(&free.path)?;
+            }
+        }
         self.spares.set_recycled(self.free.len());
         while self.spares.available() > FREE_FILES_MAX && self.remove_unused()? {}
         Ok(())

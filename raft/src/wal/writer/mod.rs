@@ -41,7 +41,7 @@ pub(super) struct Tail {
 }
 
 pub(super) struct Writer {
-    pub(super) shared: Arc<Shared>,
+    shared: Arc<Shared>,
     /// None once the log is closed, which lets go of the folder's lock.
     folder: Option<Folder>,
     pub(super) live: Live,

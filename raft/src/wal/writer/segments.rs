@@ -51,15 +51,12 @@ impl Writer {
         Ok(())
     }
 
-    /// Makes the next segment so long, if the disk has the space.
-    pub(in crate::wal) fn prepare_oversize(&mut self, bytes: u64) -> Result<(), WalError> {
-        let sequence = self.live.active().sequence + 1;
-        if let Some(folder) = &mut self.folder
-            && let Some(next) = folder.prepare_oversize(sequence, bytes, self.tail.next.as_ref())?
-        {
-            self.tail.next = Some(next);
+    /// Makes the prepared segment so long, if the disk has the space.
+    pub(in crate::wal) fn enlarge_next(&mut self, bytes: u64) -> Result<(), WalError> {
+        match (&mut self.folder, &mut self.tail.next) {
+            (Some(folder), Some(next)) => folder.enlarge(next, bytes),
+            _ => Ok(()),
         }
-        Ok(())
     }
 
     /// Frees what is not needed and prepares what will be, after the callers have their answers.
