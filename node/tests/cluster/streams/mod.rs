@@ -3,6 +3,7 @@
 
 mod application;
 mod history;
+mod large;
 mod leaders;
 mod libraries;
 mod on_demand;

@@ -1,0 +1,33 @@
+//! A record may be longer than a segment of the log, as it is on a small disk.
+
+use serde_json::json;
+
+use super::{STREAM, call, until_active};
+use crate::harness::Cluster;
+
+#[test]
+fn a_record_that_exceeds_a_segment_outlasts_all_nodes() {
+    let flags = ["--segment-bytes=4194304", "--unlimited-shards"];
+    let mut cluster = Cluster::start_with(3, &flags);
+    let node = cluster.addresses()[0];
+    let stream = json!({"StreamName": STREAM, "ShardCount": 1, "MaxRecordSizeInKiB": 10_240});
+    call(node, "CreateStream", &stream);
+    until_active(node);
+    // 6 MiB in Base64.
+    let data = "YWJj".repeat(2 << 20);
+    let put = call(
+        node,
+        "PutRecord",
+        &json!({"StreamName": STREAM, "PartitionKey": "k", "Data": data}),
+    );
+
+    (0..3).for_each(|node| cluster.kill(node));
+    cluster.restart(&[0, 1, 2]);
+    let start = json!({
+        "StreamName": STREAM,
+        "ShardId": put["ShardId"],
+        "ShardIteratorType": "TRIM_HORIZON",
+    });
+    let read = call(node, "GetRecords", &call(node, "GetShardIterator", &start));
+    assert!(read["Records"][0]["Data"] == data);
+}
