@@ -74,6 +74,15 @@ pub fn framing_of(head: &Parts) -> Framing {
     protocol::framing_of(SERVICES, head)
 }
 
+/// Whether a request is `PutRecord` or `PutRecords` of Kinesis. They have the longest bodies.
+pub fn puts_records(head: &Parts) -> bool {
+    let target = head.headers.get("x-amz-target");
+    let operation = target.and_then(|name| name.as_bytes().strip_prefix(KINESIS_TARGET.as_bytes()));
+    matches!(operation, Some(b".PutRecord" | b".PutRecords"))
+}
+
+const KINESIS_TARGET: &str = "Kinesis_20131202";
+
 /// All services. The first one gets the requests that name none.
 static SERVICES: &[Entry<Operation>] = &[
     Entry {
@@ -126,7 +135,7 @@ static SERVICES: &[Entry<Operation>] = &[
         service: Service {
             title: "Amazon Kinesis",
             signing_name: "kinesis",
-            target_prefix: "Kinesis_20131202",
+            target_prefix: KINESIS_TARGET,
             protocols: &[AwsJson11, Cbor],
             ..Service::UNKNOWN
         },

@@ -237,6 +237,8 @@ pub struct Limits {
     pub polls: usize,
     /// Bytes of a request body. The largest batch is 1 MiB of content, which escapes may triple.
     pub body_bytes: usize,
+    /// Bytes of a body that puts records to a stream: 10 MiB in Base64, with room for escapes.
+    pub records_body_bytes: usize,
     /// Bytes that have come of all bodies together that are being read or worked on.
     pub bodies_bytes: usize,
     /// How long a request may look for a leader before it is answered with an error. Less if others
@@ -272,6 +274,7 @@ impl Default for Limits {
             requests: 8_192,
             polls: 50_000,
             body_bytes: 6 << 20,
+            records_body_bytes: 16 << 20,
             bodies_bytes: 512 << 20,
             patience: Duration::from_secs(10),
         }

@@ -120,12 +120,12 @@ impl Frontend {
             return refuse(head, body, &error::https_required(), request_id);
         }
         let mut share = self.bodies.share();
-        let unread = match body::read(&mut body, self.backend.limits.body_bytes, &mut share).await {
+        let unread = match body::read(&mut body, self.body_bytes_max(head), &mut share).await {
             Ok(whole) => return self.answer_whole(head, whole, share, request_id).await,
             Err(unread) => unread,
         };
         let error = match unread {
-            Unread::TooLong => error::request_too_large(self.backend.limits.body_bytes),
+            Unread::TooLong => error::request_too_large(self.body_bytes_max(head)),
             Unread::TooSlow => error::request_timeout(),
             Unread::NoRoom => {
                 self.metrics.refused();
@@ -133,6 +133,13 @@ impl Frontend {
             }
         };
         refuse(head, body, &error, request_id)
+    }
+
+    fn body_bytes_max(&self, head: &Parts) -> usize {
+        match services::puts_records(head) {
+            true => self.backend.limits.records_body_bytes,
+            false => self.backend.limits.body_bytes,
+        }
     }
 
     async fn answer_whole(
@@ -143,7 +150,7 @@ impl Frontend {
         request_id: &str,
     ) -> Answered {
         let sent = body.len();
-        let body = match services::plain_body(head, body, self.backend.limits.body_bytes) {
+        let body = match services::plain_body(head, body, self.body_bytes_max(head)) {
             Ok(body) => body,
             Err(refused) => return Answered::unknown(refused.respond(request_id)),
         };

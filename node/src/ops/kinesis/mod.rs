@@ -22,6 +22,7 @@ mod consumers;
 mod create_stream;
 mod delete_stream;
 mod describe;
+mod places;
 mod put;
 mod reading;
 mod resharding;

@@ -12,8 +12,8 @@ use api::error;
 use api::kinesis::errors;
 use api::kinesis::put_records::Outcome;
 use api::kinesis::{
-    EncryptionType, Entry, HashKey, RecordDistributionStrategy, SequenceNumber, ShardId, StreamRef,
-    put_record, put_records,
+    EncryptionType, Entry, HashKey, RecordDistributionStrategy, ShardId, StreamRef, put_record,
+    put_records,
 };
 use api::sigv4::signed_at;
 use futures::future::join_all;
@@ -24,6 +24,7 @@ use raft::types::Millis;
 use tokio::time::Instant;
 
 use super::Result;
+use super::places::{Place, fill, places_of};
 use crate::ops::Context;
 use crate::ops::client::unexpected_reply;
 use crate::routing::catalog::{Partition, StreamView, range_of};
@@ -34,9 +35,6 @@ const REPEATED: Millis = Millis(10 * 60 * 1000);
 
 /// How far a client's clock may be ahead of the cluster's.
 const CLOCKS_APART: Millis = Millis(5_000);
-
-/// The shard that has a record, and the record's place.
-type Place = (ShardId, SequenceNumber);
 
 pub(super) async fn one(
     context: &Context<'_>,
@@ -258,35 +256,6 @@ impl<'a> Call<'a> {
         }
         Ok(places)
     }
-}
-
-/// Notes what became of records, by their numbers in the call.
-fn fill(
-    places: &mut [Option<Result<Place>>],
-    found: impl IntoIterator<Item = (usize, Result<Place>)>,
-) {
-    for (number, place) in found {
-        if let Some(slot) = places.get_mut(number) {
-            *slot = Some(place);
-        }
-    }
-}
-
-/// Where records were put, by their numbers in the call.
-fn places_of(shard: &ShardRecord, placed: &Placed) -> impl Iterator<Item = (usize, Result<Place>)> {
-    let Placed {
-        first, arrived_ms, ..
-    } = *placed;
-    let (number, born_seconds) = (shard.number, shard.born_seconds);
-    placed.numbers.iter().zip(first..).map(move |(of_call, index)| {
-        let sequence_number = SequenceNumber {
-            born_seconds,
-            index,
-            arrived_seconds: arrived_ms / 1000,
-            shard: number,
-        };
-        (*of_call as usize, Ok((ShardId(number), sequence_number)))
-    })
 }
 
 impl Context<'_> {

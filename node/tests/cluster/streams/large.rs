@@ -1,4 +1,4 @@
-//! A record may be longer than a segment of the log, as it is on a small disk.
+//! The largest record. It is longer than a segment of the log on a small disk.
 
 use serde_json::json;
 
@@ -13,8 +13,8 @@ fn a_record_that_exceeds_a_segment_outlasts_all_nodes() {
     let stream = json!({"StreamName": STREAM, "ShardCount": 1, "MaxRecordSizeInKiB": 10_240});
     call(node, "CreateStream", &stream);
     until_active(node);
-    // 6 MiB in Base64.
-    let data = "YWJj".repeat(2 << 20);
+    // With its key, it has exactly 10 MiB.
+    let data = "YWJj".repeat((10 << 20) / 3);
     let put = call(
         node,
         "PutRecord",
