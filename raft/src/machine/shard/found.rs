@@ -11,6 +11,9 @@ use crate::machine::FromFiles;
 use crate::machine::base::payload::{Packed, Payload, Stored};
 use crate::types::Millis;
 
+/// The record that reaches the wanted bytes must not take an answer beyond this, as in AWS.
+const ANSWER_BYTES_MAX: u64 = 10 << 20;
+
 /// Records that were found. They are picked out of their blocks when these are read.
 pub struct FoundRecords {
     wanted: Wanted,
@@ -147,7 +150,9 @@ impl FromFiles for FoundRecords {
                 if index < wanted.from || place.arrived < wanted.since {
                     continue;
                 }
-                if wanted.is_met(found.records.len() as u64, bytes) {
+                let is_too_long =
+                    bytes > 0 && bytes + place.bytes() > ANSWER_BYTES_MAX.max(wanted.bytes_max);
+                if is_too_long || wanted.is_met(found.records.len() as u64, bytes) {
                     found.next = index;
                     found.next_arrived_ms = place.arrived.0;
                     return Ok(found);

@@ -85,3 +85,19 @@ fn a_large_record_fills_a_block() {
     let mut shard = reloaded(&shard);
     assert_eq!(put(&mut shard, 10, &[1]).first, 3);
 }
+
+#[test]
+fn large_records_take_no_answer_beyond_ten_mebibytes() {
+    let mut shard = shard(1_000_000);
+    put(&mut shard, 10, &[4 << 20, 4 << 20, 4 << 20, 10 << 20]);
+    let next = |from| {
+        let question = ReadRecords {
+            from,
+            records_max: 10,
+            bytes_max: 9 << 20,
+            ..ReadRecords::default()
+        };
+        read(&shard, 10, question).next
+    };
+    assert_eq!([0, 2, 3].map(next), [2, 3, 4]);
+}
