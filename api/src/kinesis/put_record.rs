@@ -187,7 +187,10 @@ mod tests {
 
     #[test]
     fn records_come_after_earlier_ones_only() {
-        let earlier = SequenceNumber::first(ShardId(1), 1_700_000_000);
+        let earlier = SequenceNumber {
+            arrived_seconds: 1_700_000_000,
+            ..SequenceNumber::first(ShardId(1), 1_700_000_000)
+        };
         let order = |number: String| put(json!({ "SequenceNumberForOrdering": number }));
         let input: Input = input(order(earlier.to_string())).unwrap();
         assert_eq!(input.after, Some(earlier));

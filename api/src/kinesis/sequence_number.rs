@@ -8,6 +8,9 @@
 //! ```
 //!
 //! where times are seconds since 1970. 9 digits are enough for 2100 years.
+//!
+//! Some numbers lie between records. Their time of arrival is one that no record has: 0 for the
+//! place before the record with their index, and the greatest time for the place behind it.
 
 use std::fmt;
 
@@ -39,14 +42,36 @@ pub struct SequenceNumber {
 }
 
 impl SequenceNumber {
-    /// Where a shard begins: its `StartingSequenceNumber`.
+    /// Where a shard begins: its `StartingSequenceNumber`, which is before all its records.
     pub fn first(shard: ShardId, born_seconds: u64) -> SequenceNumber {
         SequenceNumber {
             born_seconds,
             index: 0,
-            arrived_seconds: born_seconds,
+            arrived_seconds: 0,
             shard: shard.0,
         }
+    }
+
+    /// A `ContinuationSequenceNumber`. Reading at it and after it both begin with index `next`.
+    pub fn continuation(shard: ShardId, born_seconds: u64, next: u64) -> SequenceNumber {
+        let first = SequenceNumber::first(shard, born_seconds);
+        // It names the record before `next`, because older nodes look at the index only.
+        next.checked_sub(1).map_or(first, |index| SequenceNumber {
+            index,
+            arrived_seconds: SECONDS,
+            ..first
+        })
+    }
+
+    /// The index of the first record whose number is this one or greater.
+    pub fn index_at(self) -> u64 {
+        self.index
+            .saturating_add(u64::from(self.arrived_seconds == SECONDS))
+    }
+
+    /// The index of the first record whose number is greater.
+    pub fn index_after(self) -> u64 {
+        self.index.saturating_add(u64::from(self.arrived_seconds != 0))
     }
 
     /// Where a closed shard ends: its `EndingSequenceNumber`, which is behind all its records. Open
@@ -189,6 +214,22 @@ mod tests {
             ..first
         };
         assert!(first < record && record < last);
+    }
+
+    #[test]
+    fn a_continuation_lies_between_two_records() {
+        let before = |next| SequenceNumber::continuation(ShardId(3), 1_700_000_000, next);
+        for index in 0..3 {
+            let record = SequenceNumber {
+                index,
+                arrived_seconds: 1_700_000_000,
+                ..before(0)
+            };
+            assert!(before(index) < record && record < before(index + 1));
+            assert_eq!((record.index_at(), record.index_after()), (index, index + 1));
+            let read = SequenceNumber::read(&before(index).to_string()).unwrap();
+            assert_eq!((read.index_at(), read.index_after()), (index, index));
+        }
     }
 
     #[test]

@@ -2,24 +2,29 @@
 
 use api::kinesis::shape::{Consumer, ConsumerStatus};
 use api::kinesis::{
-    ConsumerId, ConsumerRef, Done, StreamRef, deregister_stream_consumer, describe_stream_consumer,
-    errors, list_stream_consumers, register_stream_consumer,
+    CommitmentStatus, ConsumerId, ConsumerRef, Done, StreamMode, StreamRef,
+    deregister_stream_consumer, describe_account_settings, describe_stream_consumer, errors,
+    list_stream_consumers, register_stream_consumer,
 };
 use raft::command::catalog::ConsumerRecord;
 
-use super::Result;
 use super::change::Change;
+use super::{Result, account};
 use crate::ops::Context;
 use crate::routing::catalog::StreamView;
 
 /// Consumers that a stream may have.
 const CONSUMERS_MAX: usize = 20;
+/// The same for a stream on demand whose account has a commitment: "On-demand Advantage".
+const ADVANTAGE_CONSUMERS_MAX: usize = 50;
 
 pub(super) async fn register(
     context: &Context<'_>,
     input: register_stream_consumer::Input,
 ) -> Result<register_stream_consumer::Output> {
     let register_stream_consumer::Input { stream, name, tags } = input;
+    let account = account::settings(context, describe_account_settings::Input {}).await?;
+    let commitment = account.minimum_throughput_billing_commitment.status;
     let work_out = |view: &StreamView, now: raft::types::Millis| {
         let mut content = view.content().clone();
         let place = content
@@ -28,8 +33,12 @@ pub(super) async fn register(
         let Err(place) = place else {
             return Err(errors::consumer_exists(&name, &stream));
         };
-        if content.consumers.len() >= CONSUMERS_MAX {
-            return Err(errors::too_many_consumers(&stream, CONSUMERS_MAX));
+        let max = match (view.settings.mode, commitment) {
+            (StreamMode::OnDemand, CommitmentStatus::Enabled) => ADVANTAGE_CONSUMERS_MAX,
+            _ => CONSUMERS_MAX,
+        };
+        if content.consumers.len() >= max {
+            return Err(errors::too_many_consumers(&stream, max));
         }
         let consumer = ConsumerRecord {
             name: name.clone(),

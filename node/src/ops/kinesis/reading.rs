@@ -166,17 +166,17 @@ impl Context<'_> {
     ) -> Result<(u64, u64)> {
         let found = view.shard(id.0);
         let (shard, partition) = found.ok_or_else(|| errors::shard_not_found(id, stream))?;
-        let index = |number: SequenceNumber| match number.born_seconds == shard.born_seconds {
-            true => Ok(number.index),
+        let own = |number: SequenceNumber| match number.born_seconds == shard.born_seconds {
+            true => Ok(number),
             false => Err(errors::foreign_starting_number(number, id, stream)),
         };
         Ok(match position {
             StartingPosition::TrimHorizon => (0, 0),
             StartingPosition::AtTimestamp(time) => (0, time.as_millis()),
-            StartingPosition::AtSequenceNumber(number) => (index(number)?, 0),
+            StartingPosition::AtSequenceNumber(number) => (own(number)?.index_at(), 0),
             StartingPosition::AfterSequenceNumber(number) => {
-                let next = u64::from(!planted(Bug::ReadAgain));
-                (index(number)?.saturating_add(next), 0)
+                let again = u64::from(planted(Bug::ReadAgain));
+                (own(number)?.index_after().saturating_sub(again), 0)
             }
             StartingPosition::Latest => match partition {
                 Some(partition) => {

@@ -80,7 +80,10 @@ pub(super) async fn mode(context: &Context<'_>, input: update_stream_mode::Input
         let mut settings = view.settings.clone();
         settings.warm_throughput_mibps = input.warm_throughput_mibps;
         if settings.mode == input.mode {
-            return Ok(Change::default());
+            return Ok(Change {
+                content: None,
+                settings: input.warm_throughput_mibps.map(|_| settings),
+            });
         }
         settings.mode = input.mode;
         let mut content = view.content().clone();

@@ -65,8 +65,9 @@ struct Subscription {
     /// What it was given in the last second, if that has a limit.
     given: Option<Bucket>,
     until: Instant,
-    /// The place behind the last record that was sent.
-    continuation: SequenceNumber,
+    /// How long the next event waits for records. The first one does not: a consumer that begins
+    /// at `LATEST` cannot resume without a gap before it has an event.
+    silence: Duration,
     has_ended: bool,
 }
 
@@ -98,7 +99,7 @@ async fn begin(context: &Context<'_>, input: Input) -> Result<Subscription> {
         consumer: input.consumer,
         partition: partition.cloned(),
         given: backend.limits_shards.then(Bucket::new),
-        continuation: place(shard, from, shard.born_seconds),
+        silence: Duration::ZERO,
         shard: shard.clone(),
         question: ReadRecords {
             from,
@@ -119,19 +120,6 @@ async fn begin(context: &Context<'_>, input: Input) -> Result<Subscription> {
 fn number(consumer: &ConsumerRef) -> u64 {
     let name = crc32c::crc32c(consumer.name.as_bytes());
     u64::from(name) << 32 | consumer.created_seconds & u64::from(u32::MAX)
-}
-
-/// The number of the last record before an index.
-fn place(shard: &ShardRecord, next: u64, arrived_seconds: u64) -> SequenceNumber {
-    match next.checked_sub(1) {
-        Some(index) => SequenceNumber {
-            born_seconds: shard.born_seconds,
-            index,
-            arrived_seconds,
-            shard: shard.number,
-        },
-        None => SequenceNumber::first(ShardId(shard.number), shard.born_seconds),
-    }
 }
 
 fn events(
@@ -177,7 +165,7 @@ impl Subscription {
             return Ok(Some(self.end(&view)));
         };
         for _ in 0..TRIES {
-            let wait = left.min(SILENCE_MAX);
+            let wait = left.min(self.silence);
             match self.client.records(partition, self.question, wait).await {
                 Ok(Ok(read)) => return self.event(read).await.map(Some),
                 Ok(Err(_)) => return Err(self.is_another()),
@@ -201,9 +189,8 @@ impl Subscription {
         let shard = ShardId(self.shard.number);
         reading::count(&self.streams, Some(&stream), shard, &read, behind);
         self.question.from = read.next + u64::from(planted(Bug::RecordUnsent));
-        if let Some(last) = read.records.last() {
-            self.continuation = place(&self.shard, last.index + 1, last.arrived_ms / 1000);
-        }
+        self.silence = SILENCE_MAX;
+        let continuation = SequenceNumber::continuation(shard, self.shard.born_seconds, read.next);
         self.has_ended = span.is_closed && read.next >= span.end;
         if self.has_ended {
             // This node may not have heard of its children.
@@ -217,7 +204,7 @@ impl Subscription {
         };
         Ok(SubscribeToShardEvent {
             records: reading::shown(&view, &self.shard, read),
-            continuation_sequence_number: (!self.has_ended).then_some(self.continuation),
+            continuation_sequence_number: (!self.has_ended).then_some(continuation),
             millis_behind_latest: behind,
             child_shards,
         })

@@ -99,3 +99,40 @@ def a_consumer_has_one_subscription_to_a_shard(cluster):
         except cluster[1].exceptions.ResourceInUseException:
             time.sleep(0.02)
     raise AssertionError("a subscription that has ended still counts")
+
+
+@check
+def a_subscription_resumes_without_gap_or_repeat(cluster):
+    """at and after a continuation, also one from before the first record"""
+    name = cluster.stream()
+    arn = cluster.until_active(name)["StreamARN"]
+    names = iter("abcdefgh")
+
+    def first_event(**position):
+        made = cluster[0].register_stream_consumer(StreamARN=arn, ConsumerName=next(names))
+        begin = {"ConsumerARN": made["Consumer"]["ConsumerARN"], "ShardId": FIRST}
+        events = cluster[1].subscribe_to_shard(StartingPosition=position, **begin)["EventStream"]
+        event = next(iter(events))["SubscribeToShardEvent"]
+        events.close()
+        return [record["Data"] for record in event["Records"]], event["ContinuationSequenceNumber"]
+
+    _, number = first_event(Type="LATEST")
+    for data in (b"first", b"second"):
+        cluster[2].put_record(StreamName=name, PartitionKey="k", Data=data)
+        for kind in ("AFTER_SEQUENCE_NUMBER", "AT_SEQUENCE_NUMBER"):
+            found, following = first_event(Type=kind, SequenceNumber=number)
+            equal(found, [data], kind)
+        number = following
+
+
+@check
+def a_commitment_allows_more_consumers(cluster):
+    """a stream on demand has 20 without one, and 50 with one"""
+    arn = cluster.until_active(cluster.stream())["StreamARN"]
+    cluster[0].update_stream_mode(StreamARN=arn, StreamModeDetails={"StreamMode": "ON_DEMAND"})
+    register = cluster[1].register_stream_consumer
+    for status, numbers in (("DISABLED", range(20)), ("ENABLED", range(20, 50))):
+        cluster[0].update_account_settings(MinimumThroughputBillingCommitment={"Status": status})
+        for number in numbers:
+            register(StreamARN=arn, ConsumerName=f"reader-{number}")
+        refused("LimitExceededException", register, StreamARN=arn, ConsumerName="more")

@@ -35,6 +35,9 @@ def settings_are_changed_and_shown(cluster):
     equal(found, [48, "KMS", 2048], "settings")
     equal(shown["EnhancedMonitoring"], [{"ShardLevelMetrics": ["IncomingBytes"]}], "metrics")
     equal(shown["StreamModeDetails"], {"StreamMode": "ON_DEMAND"}, "mode")
+    same = {"StreamModeDetails": shown["StreamModeDetails"]}
+    cluster[0].update_stream_mode(StreamARN=arn, WarmThroughputMiBps=20, **same)
+    equal(cluster.until_active(name)["WarmThroughput"]["TargetMiBps"], 20, "warm throughput")
 
 
 @check
