@@ -10,9 +10,12 @@ use raft::machine::catalog::Catalog;
 use raft::planted::{Bug, planted};
 use raft::types::Millis;
 
+mod openings;
 pub(crate) mod scaling;
 #[cfg(test)]
 mod tests;
+
+pub(crate) use openings::openings;
 
 /// Shards that a stream may have, with those that are closed.
 pub(crate) const SHARDS_MAX: usize = 1_000;

@@ -103,3 +103,29 @@ fn closed_shards_go_with_their_last_records() {
     assert_eq!(left(Millis(3_999).after(DAY)), 3);
     assert_eq!(left(Millis(4_000).after(DAY)), 2);
 }
+
+#[test]
+fn each_hash_key_had_one_shard_at_any_time() {
+    let (mut stream, mut now) = (placed(first_shards(8, Millis(0))), 0);
+    for target in [4, 7, 5] {
+        stream = scaled(&stream, target, Millis(now));
+        for number in numbers(&stream, ShardPhase::Closing) {
+            now += 2;
+            stream = close(&stream, u64::from(number) + 100, &span(1), Millis(now));
+        }
+    }
+    let openings = openings(&stream);
+    for ms in 0..=now {
+        let open = stream.shards.iter().filter(|shard| {
+            let opening = openings[&shard.number];
+            (opening.opened_ms..opening.closed_ms.unwrap_or(u64::MAX)).contains(&ms)
+        });
+        let mut ranges: Vec<HashRange> = open.map(crate::routing::catalog::range_of).collect();
+        ranges.sort_by_key(|range| range.first.0);
+        assert!(
+            ranges.windows(2).all(|two| two[0].ends_before(&two[1])),
+            "at {ms}"
+        );
+        assert_eq!((ranges[0].first.0, ranges.last().unwrap().last.0), (0, u128::MAX));
+    }
+}

@@ -2,7 +2,7 @@
 
 use api::kinesis::shape::{self, SequenceNumberRange, StreamState, StreamStatus, StreamSummary};
 use api::kinesis::{
-    Opening, SequenceNumber, ShardId, StreamName, StreamRef, StreamSettings, describe_stream,
+    SequenceNumber, ShardId, StreamName, StreamRef, StreamSettings, describe_stream,
     describe_stream_summary, list_shards, list_streams,
 };
 use api::timestamp::Timestamp;
@@ -48,11 +48,9 @@ pub(super) async fn list_shards(
     let now = context.backend.catalog.time();
     let horizon = now.0.saturating_sub(view.retention().0);
     let horizon = horizon.max(view.record.created_ms);
+    let openings = streams::openings(view.content());
     let is_listed = |shard: &&ShardRecord| {
-        let opening = Opening {
-            opened_ms: opened_ms(&view, shard),
-            closed_ms: (!streams::is_open(view.content(), shard)).then_some(shard.closed_ms),
-        };
+        let opening = openings[&shard.number];
         let filter = input.filter.as_ref();
         filter.is_none_or(|filter| filter.has(ShardId(shard.number), opening, horizon))
     };
@@ -131,14 +129,6 @@ fn shards(
             && streams::has_opened(content, shard)
             && !streams::has_expired(shard, retention, now)
     })
-}
-
-/// A shard opens when the last of its parents closes.
-fn opened_ms(view: &StreamView, shard: &ShardRecord) -> u64 {
-    let parents = view.content().shards.iter();
-    let parents = parents.filter(|other| shard.parents.contains(&other.number));
-    let closed = parents.map(|parent| parent.closed_ms).max();
-    closed.unwrap_or(shard.born_seconds * 1000)
 }
 
 fn shown(view: &StreamView, shard: &ShardRecord) -> shape::Shard {
