@@ -82,6 +82,7 @@ pub enum Work {
     /// Sends, receives and deletes.
     RoundTrip,
     /// Puts records into a stream of Kinesis.
+    #[value(alias = "kinesis")]
     KinesisPut,
     /// Reads a stream from its beginning. The cluster must run with `--unlimited-shards`: otherwise
     /// a shard gives 2 MiB a second.

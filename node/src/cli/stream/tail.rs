@@ -37,21 +37,11 @@ pub(super) async fn run(client: &mut Client, tail: &Tail) -> anyhow::Result<()> 
         false => "LATEST",
     };
     let mut iterators = VecDeque::new();
-    for shard in client.shards(&tail.stream).await? {
-        // The children of closed shards come with their last records.
-        let is_child = !shard["ParentShardId"].is_null();
-        let is_closed = !shard["SequenceNumberRange"]["EndingSequenceNumber"].is_null();
-        if if tail.from_beginning {
-            !is_child
-        } else {
-            !is_closed
-        } {
-            let iterator = client.iterator(&tail.stream, text(&shard["ShardId"]), position);
-            iterators.push_back(iterator.await?);
-        }
+    let shards = client.shards(&tail.stream).await?;
+    let (first, mut ended) = beginning(&shards, tail.from_beginning);
+    for shard in first {
+        iterators.push_back(client.iterator(&tail.stream, shard, position).await?);
     }
-    // How many parents of a shard have been read to their end.
-    let mut ended: BTreeMap<String, usize> = BTreeMap::new();
     let mut left = tail.count.unwrap_or(usize::MAX);
     loop {
         let mut is_quiet = true;
@@ -93,6 +83,25 @@ pub(super) async fn run(client: &mut Client, tail: &Tail) -> anyhow::Result<()> 
     }
 }
 
+/// The shards to read first, and how many parents of each shard need no reading. Other shards
+/// follow the last records of their parents. Parents that have expired are not listed.
+fn beginning(shards: &[Value], from_beginning: bool) -> (Vec<&str>, BTreeMap<String, usize>) {
+    let is_listed = |id: &&str| shards.iter().any(|shard| shard["ShardId"] == *id);
+    let (mut first, mut ended) = (Vec::new(), BTreeMap::new());
+    for shard in shards {
+        let parents = ["ParentShardId", "AdjacentParentShardId"].map(|name| shard[name].as_str());
+        let (listed, expired): (Vec<&str>, _) = parents.into_iter().flatten().partition(is_listed);
+        let is_first = match from_beginning {
+            true => listed.is_empty(),
+            false => shard["SequenceNumberRange"]["EndingSequenceNumber"].is_null(),
+        };
+        let id = text(&shard["ShardId"]);
+        first.extend(is_first.then_some(id));
+        ended.insert(id.to_owned(), expired.len());
+    }
+    (first, ended)
+}
+
 fn print(record: &Value) -> anyhow::Result<()> {
     let data = STANDARD
         .decode(text(&record["Data"]))
@@ -119,5 +128,20 @@ impl Client {
         });
         let iterator = self.call("GetShardIterator", &get).await?;
         Ok(text(&iterator["ShardIterator"]).to_owned())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_shard_waits_for_a_parent_that_has_expired() {
+        let shards = [
+            json!({"ShardId": "c", "ParentShardId": "a"}),
+            json!({"ShardId": "d", "ParentShardId": "b", "AdjacentParentShardId": "c"}),
+        ];
+        let (first, ended) = beginning(&shards, true);
+        assert_eq!((first, ended["d"]), (vec!["c"], 1));
     }
 }
