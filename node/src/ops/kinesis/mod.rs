@@ -26,6 +26,7 @@ mod places;
 mod put;
 mod reading;
 mod resharding;
+mod retention;
 mod settings;
 mod subscribe;
 mod tags;
@@ -37,7 +38,7 @@ pub(super) async fn dispatch(context: &mut Context<'_>, operation: Operation) ->
     match operation {
         Operation::AddTagsToStream => answer!(context, tags::add),
         Operation::CreateStream => answer!(context, create_stream::create),
-        Operation::DecreaseStreamRetentionPeriod => answer!(context, settings::keep_shorter),
+        Operation::DecreaseStreamRetentionPeriod => answer!(context, retention::keep_shorter),
         Operation::DeleteResourcePolicy => answer!(context, tags::delete_policy),
         Operation::DeleteStream => answer!(context, delete_stream::delete),
         Operation::DeregisterStreamConsumer => answer!(context, consumers::deregister),
@@ -51,7 +52,7 @@ pub(super) async fn dispatch(context: &mut Context<'_>, operation: Operation) ->
         Operation::GetRecords => answer!(context, reading::records),
         Operation::GetResourcePolicy => answer!(context, tags::policy),
         Operation::GetShardIterator => answer!(context, reading::iterator),
-        Operation::IncreaseStreamRetentionPeriod => answer!(context, settings::keep_longer),
+        Operation::IncreaseStreamRetentionPeriod => answer!(context, retention::keep_longer),
         Operation::ListShards => answer!(context, describe::list_shards),
         Operation::ListStreamConsumers => answer!(context, consumers::list),
         Operation::ListStreams => answer!(context, describe::list_streams),

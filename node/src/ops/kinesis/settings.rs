@@ -2,10 +2,9 @@
 
 use api::kinesis::{
     Done, EncryptionType, ShardLevelMetric, StreamMode, StreamRef, StreamSettings,
-    decrease_stream_retention_period, disable_enhanced_monitoring, enable_enhanced_monitoring,
-    errors, increase_stream_retention_period, start_stream_encryption, stop_stream_encryption,
-    update_max_record_size, update_stream_mode, update_stream_record_distribution_strategy,
-    update_stream_warm_throughput,
+    disable_enhanced_monitoring, enable_enhanced_monitoring, errors, start_stream_encryption,
+    stop_stream_encryption, update_max_record_size, update_stream_mode,
+    update_stream_record_distribution_strategy, update_stream_warm_throughput,
 };
 use raft::types::Millis;
 
@@ -36,30 +35,6 @@ impl Context<'_> {
         };
         self.change_stream(stream, work_out).await.map(|_| Done {})
     }
-}
-
-pub(super) async fn keep_longer(
-    context: &Context<'_>,
-    input: increase_stream_retention_period::Input,
-) -> Result<Done> {
-    let change = |settings: &mut StreamSettings| {
-        input.check_existing(settings.retention_hours)?;
-        settings.retention_hours = input.hours;
-        Ok(())
-    };
-    context.change_settings(&input.stream, change).await
-}
-
-pub(super) async fn keep_shorter(
-    context: &Context<'_>,
-    input: decrease_stream_retention_period::Input,
-) -> Result<Done> {
-    let change = |settings: &mut StreamSettings| {
-        input.check_existing(settings.retention_hours)?;
-        settings.retention_hours = input.hours;
-        Ok(())
-    };
-    context.change_settings(&input.stream, change).await
 }
 
 pub(super) async fn max_record_size(

@@ -9,6 +9,7 @@ mod libraries;
 mod on_demand;
 mod producer;
 mod program;
+mod retention;
 mod rules;
 mod stage;
 mod takeover;

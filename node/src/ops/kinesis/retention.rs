@@ -1,0 +1,60 @@
+//! Changes of how long a stream keeps its records.
+
+use api::kinesis::{
+    Done, StreamRef, StreamSettings, decrease_stream_retention_period,
+    increase_stream_retention_period,
+};
+use futures::future::join_all;
+use raft::command::shard::ShardOp;
+
+use super::Result;
+use crate::ops::Context;
+
+/// Shards that are configured at a time. Most of them may have to be woken.
+const AT_ONCE_MAX: usize = 64;
+
+pub(super) async fn keep_longer(
+    context: &Context<'_>,
+    input: increase_stream_retention_period::Input,
+) -> Result<Done> {
+    let change = |settings: &mut StreamSettings| {
+        input.check_existing(settings.retention_hours)?;
+        settings.retention_hours = input.hours;
+        Ok(())
+    };
+    context.change_settings(&input.stream, change).await?;
+    configure_shards(context, &input.stream).await
+}
+
+pub(super) async fn keep_shorter(
+    context: &Context<'_>,
+    input: decrease_stream_retention_period::Input,
+) -> Result<Done> {
+    let change = |settings: &mut StreamSettings| {
+        input.check_existing(settings.retention_hours)?;
+        settings.retention_hours = input.hours;
+        Ok(())
+    };
+    context.change_settings(&input.stream, change).await?;
+    configure_shards(context, &input.stream).await
+}
+
+/// Gives all shards the stream's settings. Otherwise a shard gets them with its next command. For a
+/// quiet or closed one, that is the command that drops its records by the old retention.
+///
+/// The call fails if a shard does not answer. It can be repeated with the same hours.
+async fn configure_shards(context: &Context<'_>, stream: &StreamRef) -> Result<Done> {
+    let view = context.stream_now(stream).await?;
+    let mut result = Ok(Done {});
+    for shards in view.content().shards.chunks(AT_ONCE_MAX) {
+        let calls = shards.iter().filter_map(|shard| {
+            let configure = ShardOp::Configure(view.configure(context.backend.limits_shards));
+            Some(context.shard_answer(view.shard(shard.number)?.1?, configure))
+        });
+        let calls: Vec<_> = calls.collect();
+        for answer in join_all(calls).await {
+            result = answer.and(result);
+        }
+    }
+    result
+}
