@@ -2,7 +2,7 @@
 
 use api::sns::endpoint::Protocol;
 use api::sns::set_topic_attributes::{Input, Output};
-use raft::command::topic::List;
+use raft::command::topic::{List, TopicOp};
 
 use super::{Context, Result, change_topic};
 
@@ -27,5 +27,11 @@ pub(super) async fn set(context: &Context<'_>, input: Input) -> Result<Output> {
         change.against(&topic.record.attributes, subscribed.iter().copied())
     })
     .await?;
+    // Otherwise a quiet topic would get a longer period with the batch that drops its archive.
+    let topic = context.topic_now(&input.topic).await?;
+    let settings = topic.configure();
+    if settings.archive_ms > 0 {
+        context.topic_answer(&topic, TopicOp::Configure(settings)).await?;
+    }
     Ok(Output {})
 }

@@ -1,17 +1,15 @@
-//! A new retention reaches shards that get no records.
+//! A new retention reaches shards that get no records, and the archives of quiet topics.
 
 use std::fs;
 
 use serde_json::json;
 
 use super::{STREAM, call, create_stream};
-use crate::harness::Cluster;
+use crate::harness::{Cluster, raw};
 
-/// No test can wait for a day, so this one looks for the shard's command in the log. The catalog
-/// has the retention in hours, and only shards have it in milliseconds.
 #[test]
 fn a_quiet_shard_has_a_new_retention_when_the_call_returns() {
-    let mut cluster = Cluster::start(1);
+    let cluster = Cluster::start(1);
     let node = cluster.addresses()[0];
     create_stream(node, 1);
     call(
@@ -21,10 +19,37 @@ fn a_quiet_shard_has_a_new_retention_when_the_call_returns() {
     );
     let longer = json!({"StreamName": STREAM, "RetentionPeriodHours": 777});
     call(node, "IncreaseStreamRetentionPeriod", &longer);
-    cluster.kill(0);
+    assert_is_logged(cluster, 777);
+}
 
+#[test]
+fn a_quiet_topic_has_a_new_archive_period_when_the_call_returns() {
+    let cluster = Cluster::start(1);
+    let forms = [
+        "CreateTopic&Name=t.fifo&Attributes.entry.1.key=FifoTopic&Attributes.entry.1.value=true",
+        "SetTopicAttributes&TopicArn=arn:aws:sns:us-east-1:000000000000:t.fifo\
+         &AttributeName=ArchivePolicy&AttributeValue={\"MessageRetentionPeriod\":77}",
+    ];
+    let signed = "AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/sns/aws4_request, \
+                  SignedHeaders=host, Signature=00";
+    let headers = [
+        ("content-type", "application/x-www-form-urlencoded"),
+        ("authorization", signed),
+    ];
+    for form in forms {
+        let form = format!("Version=2010-03-31&Action={form}");
+        let answer = raw(cluster.addresses()[0], "POST", "/", &headers, form.as_bytes()).unwrap();
+        assert_eq!(answer.status, 200, "{answer:?}");
+    }
+    assert_is_logged(cluster, 77 * 24);
+}
+
+/// No test can wait for days, so this looks for the group's command in the log. Only that has the
+/// period in milliseconds.
+fn assert_is_logged(mut cluster: Cluster, hours: u64) {
+    cluster.kill(0);
     let mut retention_ms = Vec::new();
-    prost::encoding::encode_varint(777 * 3_600_000, &mut retention_ms);
+    prost::encoding::encode_varint(hours * 3_600_000, &mut retention_ms);
     let log = fs::read(cluster.folder().join("node-1/wal/00000001.wal")).unwrap();
     assert!(log.windows(retention_ms.len()).any(|bytes| bytes == retention_ms));
 }
