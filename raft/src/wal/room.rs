@@ -40,7 +40,7 @@ impl Writer {
         Ok(self.fits(record_bytes, margin))
     }
 
-    /// Whether the active segment holds records of so many bytes, or else the prepared one.
+    /// Whether `record_bytes` fit into the active segment or the prepared one.
     fn fits(&self, record_bytes: usize, margin: u64) -> bool {
         let end = self.tail.position + aligned(self.buffer.len() + record_bytes) as u64;
         let next = self.tail.next.as_ref();
@@ -87,7 +87,7 @@ impl Writer {
     }
 }
 
-/// Bytes of the shortest segment that holds records of so many bytes.
+/// The smallest segment capacity that holds `record_bytes`.
 fn capacity_for(record_bytes: usize) -> u64 {
     SEGMENT_HEADER_BYTES + aligned(BATCH_HEADER_BYTES + record_bytes) as u64
 }

@@ -179,7 +179,7 @@ impl Folder {
         Ok(())
     }
 
-    /// Removes a file that is no segment. False if there is none.
+    /// Removes a spare or recycled file. False if there is none.
     fn remove_unused(&mut self) -> Result<bool, WalError> {
         // Spares go first: a file that was written before needs no zeros.
         let Some(free) = self.spares.take().or_else(|| self.free.pop_front()) else {

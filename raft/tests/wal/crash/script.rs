@@ -114,7 +114,7 @@ impl Script {
         let first = last(said).map_or(0, |last| last + 1);
         let mut bodies = Vec::new();
         for index in first..=first + self.dice.below(3) {
-            // A few exceed a segment. Each sync begins more operations, so many would never end.
+            // Only a few exceed a segment: they add syncs, and each sync queues more operations.
             let least = if index == 5 * group { 16_000 } else { 0 };
             let payload = vec![self.dice.below(256) as u8; least + self.dice.below(3_000) as usize];
             bodies.push(encode_entry(&Entry {
