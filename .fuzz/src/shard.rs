@@ -36,6 +36,7 @@ fn op(recipe: &mut Recipe) -> ShardOp {
             retention_ms: span(recipe),
             records_per_second: recipe.small_number(),
             bytes_per_second: recipe.number(),
+            kept_since_ms: recipe.number(),
         }),
         4 => ShardOp::Read(question(recipe)),
         5 => ShardOp::Put(PutRecords {

@@ -58,6 +58,7 @@ choices! {
 pub type Attributes = BTreeMap<String, String>;
 
 const RETENTION_HOURS: &str = "RetentionHours";
+const KEPT_SINCE_MS: &str = "KeptSinceMs";
 const MODE: &str = "Mode";
 const MAX_RECORD_SIZE_KIB: &str = "MaxRecordSizeKiB";
 const ENCRYPTION_TYPE: &str = "EncryptionType";
@@ -72,6 +73,9 @@ const POLICY: &str = "Policy";
 pub struct StreamSettings {
     /// How long records are kept.
     pub retention_hours: u32,
+    /// Records that arrived before this time were too old when the retention last grew, and stay
+    /// so. In milliseconds since the Unix epoch.
+    pub kept_since_ms: u64,
     /// Who says how many shards there are.
     pub mode: StreamMode,
     /// The greatest record, with its partition key.
@@ -94,6 +98,7 @@ impl Default for StreamSettings {
     fn default() -> StreamSettings {
         StreamSettings {
             retention_hours: 24,
+            kept_since_ms: 0,
             mode: StreamMode::Provisioned,
             max_record_size_kib: 1024,
             encryption_type: EncryptionType::None,
@@ -115,6 +120,7 @@ impl StreamSettings {
         let metrics = text(SHARD_LEVEL_METRICS).map_or("", |list| list.as_str());
         StreamSettings {
             retention_hours: number(RETENTION_HOURS).unwrap_or(default.retention_hours),
+            kept_since_ms: text(KEPT_SINCE_MS).and_then(|ms| ms.parse().ok()).unwrap_or(0),
             mode: choice(text(MODE), default.mode),
             max_record_size_kib: number(MAX_RECORD_SIZE_KIB).unwrap_or(default.max_record_size_kib),
             encryption_type: choice(text(ENCRYPTION_TYPE), default.encryption_type),
@@ -127,6 +133,11 @@ impl StreamSettings {
             ),
             policy: text(POLICY).cloned(),
         }
+    }
+
+    /// How long records are kept, in milliseconds.
+    pub fn retention_ms(&self) -> u64 {
+        u64::from(self.retention_hours) * 60 * 60 * 1000
     }
 
     /// The attributes that stand for these settings. What is as by default has none.
@@ -151,7 +162,7 @@ impl StreamSettings {
         changes
     }
 
-    fn all(&self) -> [(&'static str, String); 9] {
+    fn all(&self) -> [(&'static str, String); 10] {
         let metrics = self.shard_level_metrics.iter().map(|metric| metric.as_str());
         let mut metrics: Vec<&str> = metrics.collect();
         metrics.sort_unstable();
@@ -159,6 +170,7 @@ impl StreamSettings {
         let strategy = self.record_distribution_strategy;
         [
             (RETENTION_HOURS, self.retention_hours.to_string()),
+            (KEPT_SINCE_MS, self.kept_since_ms.to_string()),
             (MODE, self.mode.to_string()),
             (MAX_RECORD_SIZE_KIB, self.max_record_size_kib.to_string()),
             (ENCRYPTION_TYPE, self.encryption_type.to_string()),
@@ -182,6 +194,7 @@ mod tests {
     fn all_set() -> StreamSettings {
         StreamSettings {
             retention_hours: 48,
+            kept_since_ms: 1_700_000_000_000,
             mode: StreamMode::OnDemand,
             max_record_size_kib: 2048,
             encryption_type: EncryptionType::Kms,
@@ -200,7 +213,7 @@ mod tests {
         assert_eq!(default.attributes(), Attributes::new());
         assert_eq!(StreamSettings::of(&Attributes::new()), default);
         let attributes = all_set().attributes();
-        assert_eq!(attributes.len(), 9);
+        assert_eq!(attributes.len(), 10);
         assert_eq!(attributes[SHARD_LEVEL_METRICS], "IncomingBytes,OutgoingBytes");
         assert_eq!(attributes[MODE], "ON_DEMAND");
         assert_eq!(StreamSettings::of(&attributes), all_set());

@@ -1,4 +1,4 @@
-//! Reads records at their shard's leader, from its state. Nothing of that goes through the log.
+//! Reads records at their shard's leader, from its state. No read goes through the log.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use prost::Message;
-use raft::command::shard::{ReadRecords, Records, ShardAnswer, ShardCommand, ShardOp, ShardReply};
+use raft::command::shard::{Expire, ReadRecords, Records, ShardAnswer, ShardCommand, ShardOp, ShardReply};
 use raft::group::{Group, ProposeError};
 use raft::machine::{MachineKind, Reply};
 use raft::types::{GroupId, Millis};
@@ -51,6 +51,10 @@ impl Local {
                 && let Err(refusal) = local.readers.admit(id, &question)
             {
                 return Ok(Done::at_once(reply(ShardAnswer::Refused(refusal.into()))));
+            }
+            // By an older retention, the reader would pass over records that are still kept.
+            if group.leadership().leads && group.has_prelude() {
+                group.propose(ShardCommand::own(ShardOp::Expire(Expire {}))).await?;
             }
             let (records, waited) = read_soon(&group, &question, begun + wait).await?;
             let answer = match local.readers.give(id, &question, &records) {

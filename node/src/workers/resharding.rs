@@ -126,6 +126,5 @@ fn shard_of(stream: &StreamRecord, id: GroupId) -> Option<&ShardRecord> {
 }
 
 fn retention(record: &ResourceRecord) -> Millis {
-    let hours = Stream::parse(record).settings.retention_hours;
-    Millis(u64::from(hours) * 60 * 60 * 1000)
+    Millis(Stream::parse(record).settings.retention_ms())
 }

@@ -18,7 +18,7 @@ mod set_level;
 pub mod shard;
 pub mod topic;
 
-pub(crate) use need::{need, without_newer};
+pub(crate) use need::{Need, need, operation_tag, without_newer};
 pub use set_level::set_level;
 
 /// The payload of one normal log entry: commands that were gathered while the previous append was

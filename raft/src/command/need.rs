@@ -90,6 +90,11 @@ pub(crate) fn without_newer(kind: MachineKind, batch: Batch, known: Level) -> Ba
     }
 }
 
+/// The tag of a command's operation.
+pub(crate) fn operation_tag(command: &[u8]) -> Option<u32> {
+    operation(command).map(|(tag, _)| tag)
+}
+
 /// The tag and the bytes of a command's operation: of the first field that is not the invocation.
 fn operation(mut command: &[u8]) -> Option<(u32, &[u8])> {
     while command.has_remaining() {

@@ -40,16 +40,22 @@ struct Model {
 }
 
 impl Model {
-    fn begin(&mut self, now: u64) {
-        self.now = self.now.max(now);
+    fn begin(&mut self, batch: &Batch) {
+        self.now = self.now.max(batch.now_ms);
         let now = self.now;
         self.answers.retain(|_, (_, at)| *at + REMEMBERED_MS > now);
+        // Settings right after the level come before the expiry.
+        let first = ShardCommand::decode(batch.commands[1].clone()).expect("a command");
+        if matches!(first.op, Some(ShardOp::Configure(_))) {
+            self.apply(first);
+        }
         self.hide();
     }
 
     fn is_too_old(&self, record: &Record, now: u64) -> bool {
         let retention = self.settings.retention_ms;
-        retention > 0 && record.arrived_ms + retention <= now
+        record.arrived_ms < self.settings.kept_since_ms
+            || retention > 0 && record.arrived_ms + retention <= now
     }
 
     fn hide(&mut self) {
@@ -255,7 +261,7 @@ fn a_shard_answers_as_a_list_of_records_does() {
         let (mut replica, mut model) = (Replica::new(dir.path()), Model::default());
         for step in 0..150 {
             let batch = history.next_batch();
-            model.begin(batch.now_ms);
+            model.begin(&batch);
             let replies = replica.machine.apply(&batch);
             replica.log.push(batch.clone());
             for (command, reply) in batch.commands.iter().zip(&replies).skip(1) {

@@ -81,6 +81,7 @@ impl Interpreter for Script {
                 retention_ms: line.value("retention").map_or(0, span),
                 records_per_second: line.number("records").unwrap_or(0) as u32,
                 bytes_per_second: line.number("bytes").unwrap_or(0),
+                ..Configure::default()
             }),
             "put" => ShardOp::Put(PutRecords {
                 entries: entries(&line),

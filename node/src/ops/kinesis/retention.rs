@@ -19,6 +19,11 @@ pub(super) async fn keep_longer(
 ) -> Result<Done> {
     let change = |settings: &mut StreamSettings| {
         input.check_existing(settings.retention_hours)?;
+        if input.hours > settings.retention_hours {
+            let now = context.backend.catalog.time();
+            let kept_since_ms = now.0.saturating_sub(settings.retention_ms());
+            settings.kept_since_ms = settings.kept_since_ms.max(kept_since_ms);
+        }
         settings.retention_hours = input.hours;
         Ok(())
     };
@@ -39,8 +44,8 @@ pub(super) async fn keep_shorter(
     configure_shards(context, &input.stream).await
 }
 
-/// Gives all shards the stream's settings. Otherwise a shard gets them with its next command. For a
-/// quiet or closed one, that is the command that drops its records by the old retention.
+/// Gives all shards the stream's settings. Otherwise a shard gets them with its next command, from
+/// its leader's replica of the catalog. That replica may be behind when the old retention ends.
 ///
 /// The call fails if a shard does not answer. It can be repeated with the same hours.
 async fn configure_shards(context: &Context<'_>, stream: &StreamRef) -> Result<Done> {

@@ -73,7 +73,7 @@ impl View<Stream> {
 
     /// How long records are kept.
     pub(crate) fn retention(&self) -> Millis {
-        Millis(u64::from(self.settings.retention_hours) * 60 * 60 * 1000)
+        Millis(self.settings.retention_ms())
     }
 
     /// The shard of a number, and its partition if it has one.
@@ -97,6 +97,7 @@ impl View<Stream> {
             retention_ms: self.retention().0,
             records_per_second: records,
             bytes_per_second: bytes,
+            kept_since_ms: self.settings.kept_since_ms,
         }
     }
 }

@@ -25,6 +25,9 @@ pub struct ShardCommand {
 }
 
 impl ShardCommand {
+    /// The tag of [`ShardOp::Configure`].
+    pub(crate) const CONFIGURE: u32 = 6;
+
     /// A node's own command, as it is proposed.
     pub fn own(op: ShardOp) -> Bytes {
         let command = ShardCommand {
@@ -92,4 +95,8 @@ pub struct Configure {
     /// How many bytes of data and partition keys it takes in a second; 0 for any number.
     #[prost(uint64, tag = "4")]
     pub bytes_per_second: u64,
+    /// Records that arrived before this time were too old when the retention last grew. In
+    /// milliseconds since the Unix epoch. From level 8 on.
+    #[prost(uint64, tag = "5")]
+    pub kept_since_ms: u64,
 }

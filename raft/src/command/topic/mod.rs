@@ -32,6 +32,9 @@ pub struct TopicCommand {
 }
 
 impl TopicCommand {
+    /// The tag of [`TopicOp::Configure`].
+    pub(crate) const CONFIGURE: u32 = 9;
+
     /// A node's own command, as it is proposed.
     pub fn own(op: TopicOp) -> Bytes {
         let command = TopicCommand {

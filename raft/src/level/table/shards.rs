@@ -1,12 +1,13 @@
 //! What shards and their commands are made of, and what the catalog has of streams.
 
 use super::{SET_LEVEL, Tags, tags};
+use crate::level::Level;
 
 /// The operations of a shard. The type of the resource has a level, and so they need none.
 pub(super) const SHARD_OPS: Tags =
     tags("command::shard::ShardOp", &[2..=7, SET_LEVEL..=SET_LEVEL], &[]);
 
-/// They need no levels: a cluster has streams from level 7 on.
+/// Most need no levels: a cluster has streams from level 7 on.
 pub(super) const SHARDS: &[Tags] = &[
     tags("command::catalog::StreamRecord", &[1..=5], &[]),
     tags("command::catalog::ShardRecord", &[1..=10], &[]),
@@ -14,7 +15,7 @@ pub(super) const SHARDS: &[Tags] = &[
     tags("command::catalog::ConsumerRecord", &[1..=4], &[]),
     tags("command::catalog::SetStream", &[1..=6], &[]),
     tags("command::shard::ShardCommand", &[1..=1], &[]),
-    tags("command::shard::Configure", &[1..=4], &[]),
+    tags("command::shard::Configure", &[1..=4], &[(5, Level::EIGHT)]),
     tags("command::shard::PutRecords", &[1..=1], &[]),
     tags("command::shard::RecordEntry", &[1..=3], &[]),
     tags("command::shard::Record", &[1..=4], &[]),

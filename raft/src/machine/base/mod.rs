@@ -10,4 +10,5 @@ pub(super) mod message_id;
 pub(super) mod outbox;
 pub(super) mod payload;
 pub(super) mod ring;
+pub(super) mod settings;
 pub(super) mod window;

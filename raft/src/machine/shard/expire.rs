@@ -1,15 +1,32 @@
 //! Retention: records that are too old.
 //!
 //! They are hidden at once, and dropped with their block once all of that is too old. What was too
-//! old stays so: a longer retention brings nothing back.
+//! old stays so: a longer retention brings nothing back. A quiet shard may hear of that retention
+//! much later, so the settings say what was too old when it came.
 
 use super::Shard;
+use crate::command::shard::Configure;
+use crate::level::Level;
 use crate::types::Millis;
 
 /// Blocks that are dropped with one batch.
 const EXPIRED_MAX: usize = 64;
 
 impl Shard {
+    /// Adopts settings that are newer than its own.
+    pub(super) fn configure(&mut self, now: Millis, mut settings: Configure) {
+        if settings.version <= self.settings.version {
+            return;
+        }
+        // Not kept among the settings: below level 8, replicas of older versions would differ.
+        let kept_since = Millis(std::mem::take(&mut settings.kept_since_ms));
+        if self.level >= Level::EIGHT {
+            self.kept_since = self.kept_since.max(kept_since.min(now));
+        }
+        self.settings = settings;
+        self.kept_since = self.kept_since_at(now);
+    }
+
     /// Hides what is too old at `now`, and drops blocks.
     pub(super) fn expire(&mut self, now: Millis) {
         self.kept_since = self.kept_since_at(now);

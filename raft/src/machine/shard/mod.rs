@@ -18,6 +18,7 @@ use prost::Message as _;
 
 use super::base::clock::Clock;
 use super::base::idempotency;
+use super::base::settings::split_leading;
 use super::base::window::Window;
 use super::{MachineKind, Reply};
 use crate::command::shard::{Configure, Done, ShardAnswer, ShardCommand, ShardOp, ShardReply};
@@ -93,9 +94,13 @@ impl Shard {
         self.invocations
             .limit(idempotency::queue(Level::LATEST, remember_bytes));
         self.invocations.expire(now);
+        let (kind, configure) = (MachineKind::Shard, ShardCommand::CONFIGURE);
+        let (leading, others) = split_leading(kind, self.level, &batch.commands, configure);
+        let mut replies = Vec::with_capacity(batch.commands.len());
+        replies.extend(leading.iter().map(|command| self.reply(now, command)));
         self.expire(now);
-        let commands = batch.commands.iter();
-        commands.map(|command| self.reply(now, command)).collect()
+        replies.extend(others.iter().map(|command| self.reply(now, command)));
+        replies
     }
 
     fn reply(&mut self, now: Millis, command: &Bytes) -> Reply {
@@ -124,10 +129,7 @@ impl Shard {
             // What is too old was dropped with the batch.
             ShardOp::Expire(_) => ShardAnswer::Done(Done {}),
             ShardOp::Configure(configure) => {
-                if configure.version > self.settings.version {
-                    self.settings = configure;
-                    self.kept_since = self.kept_since_at(now);
-                }
+                self.configure(now, configure);
                 ShardAnswer::Done(Done {})
             }
             ShardOp::SetLevel(set) => {

@@ -1,6 +1,7 @@
 //! How much a shard takes in a second.
 
 use crate::command::shard::Configure;
+use crate::level::Level;
 use crate::types::Millis;
 
 const SECOND_MS: u64 = 1_000;
@@ -44,11 +45,12 @@ impl Throughput {
     }
 
     /// Takes a record of so many bytes, if there is room for it. One that is larger than the limit
-    /// has room in a second in which nothing else was taken.
-    pub(super) fn take(&mut self, bytes: u64, limits: &Configure) -> bool {
+    /// has room in any second that is not used up. Below level 8, that second must be idle.
+    pub(super) fn take(&mut self, bytes: u64, limits: &Configure, level: Level) -> bool {
         let after = self.bytes.saturating_add(bytes);
         let is_too_much = match limits.bytes_per_second {
             0 => false,
+            limit if bytes > limit && level >= Level::EIGHT => false,
             limit => self.bytes > 0 && after > limit,
         };
         if is_too_much || self.is_full(limits) {

@@ -20,6 +20,7 @@ use prost::Message as _;
 use super::base::clock::Clock;
 use super::base::dedup::{self, Deduplication};
 use super::base::idempotency;
+use super::base::settings::split_leading;
 use super::base::window::Window;
 use super::{MachineKind, Reply, Wake};
 use crate::command::topic::{Configure, Done, TopicAnswer, TopicCommand, TopicOp, TopicReply};
@@ -100,14 +101,17 @@ impl Topic {
         self.deduplication.limit(dedup::limits(Level::LATEST));
         self.invocations.expire(now);
         self.deduplication.expire(now);
-        self.log.expire(now, Millis(self.settings.archive_ms));
-        self.drop_unconfirmed(now);
         let context = ApplyContext {
             now,
             seed: batch.seed,
         };
-        let commands = batch.commands.iter();
-        let replies = commands.map(|command| self.reply(context, command)).collect();
+        let (kind, configure) = (MachineKind::Topic, TopicCommand::CONFIGURE);
+        let (leading, others) = split_leading(kind, self.level, &batch.commands, configure);
+        let mut replies = Vec::with_capacity(batch.commands.len());
+        replies.extend(leading.iter().map(|command| self.reply(context, command)));
+        self.log.expire(now, Millis(self.settings.archive_ms));
+        self.drop_unconfirmed(now);
+        replies.extend(others.iter().map(|command| self.reply(context, command)));
         self.trim(now);
         if self.has_undelivered() {
             self.wakes.insert(Wake::Published);

@@ -205,6 +205,23 @@ fn messages_that_are_too_old_go() {
 }
 
 #[test]
+fn a_longer_archive_period_saves_messages_even_if_it_comes_with_the_batch_that_ends_them() {
+    const DAY_MS: u64 = 86_400_000;
+    let archive = |version, days: u64| {
+        TopicOp::Configure(Configure {
+            version,
+            archive_ms: days * DAY_MS,
+            ..Configure::default()
+        })
+    };
+    let mut topic = Machine::new(MachineKind::Topic);
+    apply(&mut topic, 1_000, b"", archive(1, 30));
+    publish(&mut topic, 2_000, &["a"]);
+    apply(&mut topic, 31 * DAY_MS, b"", archive(2, 60));
+    assert_eq!(after(&topic, 0), ["a"]);
+}
+
+#[test]
 fn an_archive_keeps_messages_and_replays_them() {
     let mut topic = Machine::new(MachineKind::Topic);
     let configure = Configure {

@@ -64,6 +64,40 @@ fn a_longer_retention_brings_nothing_back() {
     assert_eq!(indexes(&shard, 5_000, 0), [1]);
 }
 
+/// The records that a quiet shard of a level keeps if it hears at 5,000 of a longer retention. That
+/// came at 1,200.
+fn kept_after_late_settings(level: Level) -> Vec<u64> {
+    let mut shard = Machine::new(MachineKind::Shard);
+    let settings = |version, retention_ms, kept_since_ms| {
+        ShardOp::Configure(Configure {
+            version,
+            retention_ms,
+            kept_since_ms,
+            ..Configure::default()
+        })
+    };
+    let history = [
+        (0, settings(1, 1_000, 0)),
+        (10, ShardOp::Put(records_of(&[1]))),
+        (500, ShardOp::Put(records_of(&[1]))),
+        (5_000, settings(2, 100_000, 201)),
+    ];
+    for (now_ms, op) in history {
+        shard.apply(&Batch {
+            now_ms,
+            commands: vec![set_level(level), ShardCommand::own(op)],
+            ..Batch::default()
+        });
+    }
+    indexes(&reloaded(&shard), 5_000, 0)
+}
+
+#[test]
+fn a_longer_retention_counts_from_its_change_even_if_a_shard_hears_of_it_late() {
+    assert_eq!(kept_after_late_settings(Level::EIGHT), [1]);
+    assert!(kept_after_late_settings(Level::SEVEN).is_empty(), "as older versions do");
+}
+
 #[test]
 fn a_batch_drops_a_bounded_number_of_blocks() {
     let mut shard = shard(1_000);

@@ -9,6 +9,7 @@ fn limited(records_per_second: u32, bytes_per_second: u64) -> Machine {
         retention_ms: 1_000_000,
         records_per_second,
         bytes_per_second,
+        ..Configure::default()
     };
     apply(&mut shard, 0, b"", ShardOp::Configure(settings));
     shard
@@ -63,4 +64,11 @@ fn a_call_that_found_no_room_may_find_some_later() {
     assert_eq!(put(&mut shard, 5_000, &[2; 16]), 0);
     assert_eq!(put(&mut shard, 6_000, &[2; 16]), 1);
     assert_eq!(span(&shard, 6_000).end, 2);
+}
+
+#[test]
+fn small_records_do_not_starve_one_that_exceeds_the_limit() {
+    let mut shard = limited(0, 10);
+    assert_eq!(put(&mut shard, 5_000, &[1, 24, 1]).numbers, [0, 1]);
+    assert!(put(&mut shard, 6_000, &[24]).numbers.is_empty(), "its excess counts");
 }

@@ -1,0 +1,30 @@
+//! New settings take effect before a batch drops what is too old.
+//!
+//! A leader puts the catalog's newer settings at the front of its next batch. For a quiet group,
+//! that may be the very batch that would drop its data by the old retention.
+
+use bytes::Bytes;
+
+use crate::command::{Need, need, operation_tag};
+use crate::level::Level;
+use crate::types::MachineKind;
+
+/// Splits a batch's commands into those that come before the expiry, and the others. The first part
+/// is empty, or ends with the settings. `level` is the machine's level before the batch.
+pub(in crate::machine) fn split_leading(
+    kind: MachineKind,
+    mut level: Level,
+    commands: &[Bytes],
+    configure_tag: u32,
+) -> (&[Bytes], &[Bytes]) {
+    for (place, command) in commands.iter().enumerate() {
+        match need(kind, command) {
+            Need::Raise(to) => level = level.max(to),
+            _ if level >= Level::EIGHT && operation_tag(command) == Some(configure_tag) => {
+                return commands.split_at(place + 1);
+            }
+            _ => break,
+        }
+    }
+    commands.split_at(0)
+}
