@@ -97,6 +97,14 @@ pub(crate) fn close(before: &StreamRecord, group: u64, span: &Span, now: Millis)
             shard.set_phase(ShardPhase::Open);
         }
     }
+    // A shard's retention counts from when its children take its place.
+    let ends_now = |(was, is): (&ShardRecord, &ShardRecord)| {
+        has_ended(&stream, is) && !has_ended(before, was)
+    };
+    let ending: Vec<bool> = before.shards.iter().zip(&stream.shards).map(ends_now).collect();
+    for (shard, _) in stream.shards.iter_mut().zip(ending).filter(|(_, ends)| *ends) {
+        shard.closed_ms = now.0;
+    }
     stream
 }
 
@@ -119,31 +127,28 @@ pub(crate) fn has_opened(stream: &StreamRecord, shard: &ShardRecord) -> bool {
     }
 }
 
-/// Whether clients see a shard as open. One that has closed before the others that are merged with
-/// it counts as open until their child opens: each hash key has an open shard at any time. The
-/// Kinesis Producer Library would give the keys in a gap to the next shard, and the Kinesis Client
-/// Library does not take them there.
+/// Whether clients see a shard as open. A closed one counts as open until its children open, so
+/// each hash key has exactly one open shard at any time. The Kinesis Producer Library would give
+/// the keys in a gap to the next shard, and the Kinesis Client Library does not take them there.
 pub(crate) fn is_open(stream: &StreamRecord, shard: &ShardRecord) -> bool {
-    match shard.phase() {
-        ShardPhase::Open | ShardPhase::Closing => true,
-        ShardPhase::Awaited => false,
-        ShardPhase::Closed => shard.group != 0 && is_followed_by_awaited(stream, shard),
-    }
+    has_opened(stream, shard) && !has_ended(stream, shard)
 }
 
-fn is_followed_by_awaited(stream: &StreamRecord, shard: &ShardRecord) -> bool {
+/// Whether a shard is closed, and its children have taken its place.
+fn has_ended(stream: &StreamRecord, shard: &ShardRecord) -> bool {
     let shards = stream.shards.iter();
     let mut children = shards.filter(|child| child.parents.contains(&shard.number));
-    children.any(|child| {
-        let stands_between = child.phase() == ShardPhase::Closed && child.group == 0;
-        child.phase() == ShardPhase::Awaited
-            || stands_between && is_followed_by_awaited(stream, child)
-    })
+    shard.phase() == ShardPhase::Closed && children.all(|child| has_opened(stream, child))
 }
 
-/// Whether a shard is closed and its records are all too old.
-pub(crate) fn has_expired(shard: &ShardRecord, retention: Millis, now: Millis) -> bool {
-    shard.phase() == ShardPhase::Closed && Millis(shard.closed_ms).after(retention) <= now
+/// Whether a shard has ended and its records are all too old.
+pub(crate) fn has_expired(
+    stream: &StreamRecord,
+    shard: &ShardRecord,
+    retention: Millis,
+    now: Millis,
+) -> bool {
+    Millis(shard.closed_ms).after(retention) <= now && has_ended(stream, shard)
 }
 
 /// Leaves out the shards that have expired.
@@ -153,7 +158,7 @@ pub(crate) fn without_expired(
     now: Millis,
 ) -> StreamRecord {
     let mut stream = before.clone();
-    stream.shards.retain(|shard| !has_expired(shard, retention, now));
+    stream.shards.retain(|shard| !has_expired(before, shard, retention, now));
     stream
 }
 

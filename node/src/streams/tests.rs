@@ -56,7 +56,7 @@ fn a_child_opens_once_all_its_parents_are_closed() {
     assert_eq!(numbers(&whole, ShardPhase::Open), [2]);
     assert_eq!(open_for_clients(&whole), [2]);
     assert!(!is_resharding(&whole));
-    assert_eq!((whole.shards[0].records, whole.shards[0].closed_ms), (7, 2_000));
+    assert_eq!((whole.shards[0].records, whole.shards[0].closed_ms), (7, 2_001));
     // To say it again changes nothing.
     assert_eq!(close(&whole, 100, &span(9), Millis(5_000)), whole);
 }
@@ -104,28 +104,43 @@ fn closed_shards_go_with_their_last_records() {
     assert_eq!(left(Millis(4_000).after(DAY)), 2);
 }
 
+fn assert_each_key_once<'a>(shards: impl Iterator<Item = &'a ShardRecord>, ms: u64) {
+    let mut ranges: Vec<HashRange> = shards.map(crate::routing::catalog::range_of).collect();
+    ranges.sort_by_key(|range| range.first.0);
+    let are_adjacent = ranges.windows(2).all(|two| two[0].ends_before(&two[1]));
+    assert!(are_adjacent, "at {ms}");
+    assert_eq!((ranges[0].first.0, ranges.last().unwrap().last.0), (0, u128::MAX));
+}
+
 #[test]
-fn each_hash_key_had_one_shard_at_any_time() {
+fn each_hash_key_has_one_shard_at_any_time() {
     let (mut stream, mut now) = (placed(first_shards(8, Millis(0))), 0);
     for target in [4, 7, 5] {
         stream = scaled(&stream, target, Millis(now));
         for number in numbers(&stream, ShardPhase::Closing) {
             now += 2;
             stream = close(&stream, u64::from(number) + 100, &span(1), Millis(now));
+            assert_each_key_once(stream.shards.iter().filter(|shard| is_open(&stream, shard)), now);
         }
     }
-    let openings = openings(&stream);
     for ms in 0..=now {
-        let open = stream.shards.iter().filter(|shard| {
-            let opening = openings[&shard.number];
-            (opening.opened_ms..opening.closed_ms.unwrap_or(u64::MAX)).contains(&ms)
-        });
-        let mut ranges: Vec<HashRange> = open.map(crate::routing::catalog::range_of).collect();
-        ranges.sort_by_key(|range| range.first.0);
-        assert!(
-            ranges.windows(2).all(|two| two[0].ends_before(&two[1])),
-            "at {ms}"
-        );
-        assert_eq!((ranges[0].first.0, ranges.last().unwrap().last.0), (0, u128::MAX));
+        // Also at the trim horizon, when older shards have left.
+        for stream in [&stream, &without_expired(&stream, DAY, Millis(ms).after(DAY))] {
+            let openings = openings(stream);
+            let open = stream.shards.iter().filter(|shard| {
+                let opening = openings[&shard.number];
+                (opening.opened_ms..opening.closed_ms.unwrap_or(u64::MAX)).contains(&ms)
+            });
+            assert_each_key_once(open, ms);
+        }
     }
+}
+
+#[test]
+fn no_shard_expires_while_its_children_wait() {
+    let scaled = scaled(&placed(first_shards(2, Millis(0))), 3, Millis(0));
+    let half = close(&scaled, 100, &span(1), Millis(1));
+    let left = without_expired(&half, DAY, Millis(2).after(DAY));
+    let kept: Vec<u32> = left.shards.iter().map(|shard| shard.number).collect();
+    assert_eq!(kept, [1, 2, 3, 4, 5, 6]);
 }

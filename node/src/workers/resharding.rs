@@ -87,11 +87,11 @@ impl Resharding {
     fn change(&self, id: GroupId) -> Option<(ResourceRecord, Change)> {
         let catalog = &self.internal.catalog;
         let record = catalog.read(|c| c.resource(c.group(id)?.resource.as_ref()?).cloned())?;
-        let shard = shard_of(record.stream.as_ref()?, id)?;
-        let now = catalog.time();
+        let stream = record.stream.as_ref()?;
+        let (shard, now) = (shard_of(stream, id)?, catalog.time());
         let change = match shard.phase() {
             ShardPhase::Closing => Change::Close,
-            ShardPhase::Closed if streams::has_expired(shard, retention(&record), now) => {
+            ShardPhase::Closed if streams::has_expired(stream, shard, retention(&record), now) => {
                 Change::Leave
             }
             _ => return None,

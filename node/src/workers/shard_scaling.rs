@@ -24,7 +24,7 @@ use tokio_util::sync::CancellationToken;
 use crate::config;
 use crate::routing::catalog::{Stream, StreamView};
 use crate::routing::internal_client::InternalClient;
-use crate::streams::scaling;
+use crate::streams::{scaling, without_expired};
 
 /// How often shards are looked at, at most and at least.
 const INTERVALS: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(10)];
@@ -74,7 +74,9 @@ impl ShardScaling {
         if view.settings.mode != StreamMode::OnDemand {
             return None;
         }
-        let (stream, now) = (view.content(), catalog.time());
+        let now = catalog.time();
+        // Expired shards that are parked leave with the next change. They take no room from it.
+        let stream = &without_expired(view.content(), view.retention(), now);
         let mut shards = stream.shards.iter();
         let shard = shards.find(|shard| shard.group == group.id().0)?;
         if shard.phase() != ShardPhase::Open {

@@ -127,7 +127,7 @@ fn shards(
     content.shards.iter().filter(move |shard| {
         after.is_none_or(|after| ShardId(shard.number) > after)
             && streams::has_opened(content, shard)
-            && !streams::has_expired(shard, retention, now)
+            && !streams::has_expired(content, shard, retention, now)
     })
 }
 

@@ -66,7 +66,7 @@ pub(super) async fn scale(
     input: update_shard_count::Input,
 ) -> Result<update_shard_count::Output> {
     let stream = &input.stream;
-    let before = context.stream(stream).await?;
+    let before = context.stream_now(stream).await?;
     let work_out = |view: &StreamView, now: Millis| {
         check_changeable(view, stream)?;
         let open: Vec<&ShardRecord> = open_shards(view).collect();

@@ -56,7 +56,8 @@ pub struct ShardRecord {
     /// Once it is closed: how many records it ever had.
     #[prost(uint64, tag = "8")]
     pub records: u64,
-    /// Once it is closed: when, in milliseconds since the Unix epoch.
+    /// Once it is closed: when, in milliseconds since the Unix epoch. If its children open later,
+    /// it becomes that time.
     #[prost(uint64, tag = "9")]
     pub closed_ms: u64,
     /// Once it is closed: when its last record arrived, in milliseconds since the Unix epoch. 0 if
