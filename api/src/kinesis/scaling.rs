@@ -5,7 +5,12 @@
 //! where the wanted ones begin, and the pieces of each wanted one are merged. What comes between
 //! takes no records: it only stands in the lineage.
 
+use super::hash_key::HashKey;
 use super::hash_range::HashRange;
+
+/// Boundaries that are this close count as the same. Rounding moves one by less than a key for each
+/// shard before it.
+const ROUNDING_KEYS_MAX: u128 = 10_000;
 
 /// A shard to be made.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,7 +36,7 @@ pub enum Parent {
 /// shards have each hash key once, in any order. Those that are right as they are stay open: they
 /// are nobody's parents.
 pub fn plan(open: &[HashRange], target: usize) -> Vec<NewShard> {
-    let wanted = HashRange::evenly(target);
+    let wanted = nearly_even(open, target);
     let mut steps = Steps::default();
     let mut places: Vec<usize> = (0..open.len()).collect();
     places.sort_by_key(|place| open[*place].first);
@@ -59,6 +64,21 @@ pub fn plan(open: &[HashRange], target: usize) -> Vec<NewShard> {
         }
     }
     steps.new
+}
+
+/// Even ranges, but for boundaries that nearly exist already. Divisions are rounded: three even
+/// ranges end a few keys from where six do. Each such difference would cost a split and a merge.
+fn nearly_even(open: &[HashRange], target: usize) -> Vec<HashRange> {
+    let mut ranges = HashRange::evenly(target);
+    for place in 1..ranges.len() {
+        let distance = |range: &&HashRange| range.first.0.abs_diff(ranges[place].first.0);
+        let nearest = open.iter().min_by_key(distance);
+        if let Some(nearest) = nearest.filter(|nearest| distance(nearest) <= ROUNDING_KEYS_MAX) {
+            ranges[place].first = nearest.first;
+            ranges[place - 1].last = HashKey(nearest.first.0 - 1);
+        }
+    }
+    ranges
 }
 
 /// What has been planned so far.
@@ -118,7 +138,6 @@ fn hull(ranges: &[HashRange]) -> Option<HashRange> {
 mod tests {
     use super::*;
     use crate::kinesis::example::Random;
-    use crate::kinesis::hash_key::HashKey;
 
     /// All hash keys in ranges of any width, in any order.
     fn any(random: &mut Random) -> Vec<HashRange> {
@@ -183,7 +202,12 @@ mod tests {
             .chain(taking.map(|(_, shard)| shard.range))
             .collect();
         left.sort_unstable();
-        assert_eq!(left, HashRange::evenly(target));
+        assert_eq!(left.len(), target);
+        assert!(left.windows(2).all(|two| two[0].ends_before(&two[1])));
+        for (range, even) in left.iter().zip(HashRange::evenly(target)) {
+            assert!(range.first.0.abs_diff(even.first.0) <= ROUNDING_KEYS_MAX);
+        }
+        assert_eq!((left[0].first, left[target - 1].last), (HashKey::MIN, HashKey::MAX));
         let counted = parents.chunk_by(|one, other| one == other);
         counted.map(|same| (same[0], same.len())).collect()
     }
@@ -202,7 +226,7 @@ mod tests {
 
     #[test]
     fn doubling_splits_and_halving_merges_each_shard_once() {
-        for (from, to) in [(2, 4), (4, 2), (16, 8), (8, 16)] {
+        for (from, to) in [(2, 4), (4, 2), (16, 8), (3, 6), (10, 5), (250, 500)] {
             let open = HashRange::evenly(from);
             let new = plan(&open, to);
             assert_eq!(new.len(), to);
