@@ -85,6 +85,11 @@ impl SequenceNumber {
         }
     }
 
+    /// Whether a shard that has had `records` records can have given out this number.
+    pub fn is_within(self, records: u64) -> bool {
+        self.index == INDEX_MAX || self.index_after() <= records
+    }
+
     /// Reads the digits. None if they have another form than those made here.
     pub fn read(text: &str) -> Option<SequenceNumber> {
         let is_number = text.len() == DIGITS && text.bytes().all(|digit| digit.is_ascii_digit());

@@ -4,7 +4,7 @@ use serde::Deserialize;
 
 use super::errors;
 use super::stream_ref::StreamRef;
-use super::stream_settings::StreamMode;
+use super::stream_settings::{RecordDistributionStrategy, StreamMode};
 use super::violations::Violations;
 use super::wire;
 use crate::arn::Arn;
@@ -22,6 +22,21 @@ pub struct Input {
     pub mode: StreamMode,
     /// The traffic that it is to be ready for, if it becomes an on-demand stream.
     pub warm_throughput_mibps: Option<u32>,
+}
+
+impl Input {
+    /// Checks the new mode against the stream's strategy.
+    ///
+    /// # Errors
+    /// If the stream is to be provisioned, and ignores partition keys.
+    pub fn check_existing(&self, strategy: RecordDistributionStrategy) -> Result<(), ApiError> {
+        match (self.mode, strategy) {
+            (StreamMode::Provisioned, RecordDistributionStrategy::Auto) => {
+                Err(errors::not_in_mode("RecordDistributionStrategy AUTO", self.mode))
+            }
+            _ => Ok(()),
+        }
+    }
 }
 
 /// The request as it comes.

@@ -88,7 +88,7 @@ pub(in crate::kinesis) fn invalid_starting_number(
 }
 
 /// [`INVALID_ARGUMENT`]: the sequence number is that of a shard which another stream of this name
-/// had.
+/// had, or lies beyond the shard's records.
 pub fn foreign_starting_number(
     number: SequenceNumber,
     shard: ShardId,

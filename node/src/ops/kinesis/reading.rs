@@ -166,27 +166,27 @@ impl Context<'_> {
     ) -> Result<(u64, u64)> {
         let found = view.shard(id.0);
         let (shard, partition) = found.ok_or_else(|| errors::shard_not_found(id, stream))?;
-        let own = |number: SequenceNumber| match number.born_seconds == shard.born_seconds {
-            true => Ok(number),
-            false => Err(errors::foreign_starting_number(number, id, stream)),
+        let end = || async {
+            let Some(partition) = partition else { return Ok(0) };
+            let only_span = ReadRecords::default();
+            let read = self.read(stream, (id, partition), only_span).await;
+            read.map(|read| read.span.unwrap_or_default().end)
         };
-        Ok(match position {
-            StartingPosition::TrimHorizon => (0, 0),
-            StartingPosition::AtTimestamp(time) => (0, time.as_millis()),
-            StartingPosition::AtSequenceNumber(number) => (own(number)?.index_at(), 0),
+        let (number, from) = match position {
+            StartingPosition::TrimHorizon => return Ok((0, 0)),
+            StartingPosition::AtTimestamp(time) => return Ok((0, time.as_millis())),
+            StartingPosition::Latest => return Ok((end().await?, 0)),
+            StartingPosition::AtSequenceNumber(number) => (number, number.index_at()),
             StartingPosition::AfterSequenceNumber(number) => {
                 let again = u64::from(planted(Bug::ReadAgain));
-                (own(number)?.index_after().saturating_sub(again), 0)
+                (number, number.index_after().saturating_sub(again))
             }
-            StartingPosition::Latest => match partition {
-                Some(partition) => {
-                    let only_span = ReadRecords::default();
-                    let read = self.read(stream, (id, partition), only_span).await?;
-                    (read.span.unwrap_or_default().end, 0)
-                }
-                None => (0, 0),
-            },
-        })
+        };
+        // From beyond the end, a reader would pass over the next records without a word.
+        match number.born_seconds == shard.born_seconds && number.is_within(end().await?) {
+            true => Ok((from, 0)),
+            false => Err(errors::foreign_starting_number(number, id, stream)),
+        }
     }
 
     /// Reads records of a shard, as many as there are now.

@@ -60,6 +60,7 @@ pub(super) async fn mode(context: &Context<'_>, input: update_stream_mode::Input
                 settings: input.warm_throughput_mibps.map(|_| settings),
             });
         }
+        input.check_existing(settings.record_distribution_strategy)?;
         settings.mode = input.mode;
         let mut content = view.content().clone();
         content.mode_changed_ms.retain(|at| Millis(*at).after(DAY) > now);

@@ -70,6 +70,29 @@ def reading_begins_where_an_iterator_says(cluster):
 
 
 @check
+def a_sequence_number_beyond_the_last_record_is_refused(cluster):
+    """a reader would pass over the records that come until then"""
+    name = cluster.stream()
+    put = cluster[0].put_record(StreamName=name, PartitionKey="k", Data=b"x")
+    begin = {"StreamName": name, "ShardId": put["ShardId"], "ShardIteratorType": "AFTER_SEQUENCE_NUMBER"}
+    cluster[1].get_shard_iterator(StartingSequenceNumber=put["SequenceNumber"], **begin)
+    # The record's index begins at this bit.
+    beyond = str(int(put["SequenceNumber"]) + (1 << 80))
+    refused("InvalidArgumentException", cluster[2].get_shard_iterator, StartingSequenceNumber=beyond, **begin)
+
+
+@check
+def a_stream_that_ignores_partition_keys_stays_on_demand(cluster):
+    """once provisioned, it could not go back to partition keys"""
+    name = cluster.stream()
+    arn = cluster[0].describe_stream_summary(StreamName=name)["StreamDescriptionSummary"]["StreamARN"]
+    cluster[0].update_stream_mode(StreamARN=arn, StreamModeDetails={"StreamMode": "ON_DEMAND"})
+    cluster[1].update_stream_record_distribution_strategy(StreamARN=arn, RecordDistributionStrategy="AUTO")
+    provisioned = {"StreamARN": arn, "StreamModeDetails": {"StreamMode": "PROVISIONED"}}
+    refused("InvalidArgumentException", cluster[2].update_stream_mode, **provisioned)
+
+
+@check
 def a_limit_cuts_an_answer_and_the_next_one_goes_on(cluster):
     """every record is read once, whatever the limit is"""
     name = cluster.stream()
