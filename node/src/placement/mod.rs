@@ -50,8 +50,7 @@ pub(crate) struct Placement {
     catalog: Arc<CatalogView>,
     groups: Arc<Groups>,
     polls: Arc<Polls>,
-    /// What an earlier run left, and what this one has parked. Of what is open, the list of open
-    /// groups tells.
+    /// Groups with a replica on this disk: an earlier run left it, or this one has opened it.
     left: BTreeSet<GroupId>,
     /// Since a queue was deleted, or a group moved, an earlier run may have forgotten its replica,
     /// and this replica of the catalog the reason: until it is up to date, nothing is opened that
@@ -128,8 +127,8 @@ pub(crate) async fn follow(
                 if placement.waiting.is_empty() {
                     placement.report_closed();
                 } else {
-                    placement.waiting.clear();
-                    placement.change(None).await?;
+                    let waiting = std::mem::take(&mut placement.waiting);
+                    placement.change(Some(waiting)).await?;
                 }
             }
             // At first, and again and again, this is any group.

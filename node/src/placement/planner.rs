@@ -24,8 +24,10 @@ use crate::routing::internal_client::InternalClient;
 
 /// How often it looks.
 const INTERVAL: Duration = Duration::from_secs(1);
-/// A look at very many groups takes long. The pause after it is at least so many times as long.
+/// A look at very many groups takes long. While no group moves, the pause is this multiple.
 const PAUSE_FACTOR: u32 = 300;
+/// The longest such pause: a stall during one look must not stop the planner for minutes.
+const PAUSE_MAX: Duration = Duration::from_secs(30);
 /// Groups that may be on their way at a time, however large they are.
 const MOVES_FEW: usize = 4;
 /// More may as long as all together have no more bytes than a node may send in this time,
@@ -162,7 +164,10 @@ pub(crate) async fn run(planner: Planner, stop: CancellationToken) -> anyhow::Re
         cluster.report(&stuck);
         stuck.clone_from(&cluster.stuck);
         let changes = cluster.plan(planner.policy.bounds());
-        interval.postpone(began.elapsed() * PAUSE_FACTOR);
+        let is_moving = |group: &Placed| !group.is_settled && !group.is_stuck;
+        if changes.is_empty() && !cluster.groups.iter().any(is_moving) {
+            interval.postpone((began.elapsed() * PAUSE_FACTOR).min(PAUSE_MAX));
+        }
         *planner.outlook.0.lock() = Some(cluster);
         stop.run_until_cancelled(planner.tell(changes)).await;
     }

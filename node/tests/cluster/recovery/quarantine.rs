@@ -83,6 +83,26 @@ async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
     assert_eq!(quarantined(&cluster, 0), [Value::Null; 0]);
 }
 
+/// The queue has been open since its creation: no restart and no parking has told of its replica.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_retry_opens_a_queue_that_was_created_in_this_run() {
+    let mut cluster = Cluster::start(1);
+    cluster.kill(0);
+    cluster.set_environment(&PLANTED);
+    cluster.restart(&[0]);
+    let any = client(&cluster.endpoint(0));
+    let poisoned = create(&any, "poisoned", 30).await;
+    send(&any, &poisoned, "before").await;
+    refused(&cluster, 0, &poisoned).await;
+    let is_quarantined = || quarantined(&cluster, 0).pop();
+    poll::until(TOLD_LIMIT, "the quarantine", is_quarantined).unwrap();
+
+    // The replica meets the entry again. It does not pass for an empty queue.
+    let retried = tokio::task::block_in_place(|| cluster.operate(0, &["retry", "poisoned"]));
+    assert!(retried.is_err(), "{retried:?}");
+    poll::until(TOLD_LIMIT, "the next quarantine", is_quarantined).unwrap();
+}
+
 /// The quarantine of the catalog lies in the node's folder. A file that cannot be read counts, too.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_quarantined_catalog_keeps_its_node_out_of_service_until_a_retry() {
