@@ -128,6 +128,11 @@ impl Groups {
             .collect()
     }
 
+    /// Whether a node has stopped answering heartbeats. Its connections may still look alive.
+    pub fn is_silent(&self, node: NodeId) -> bool {
+        self.deps.support.is_silent(node)
+    }
+
     /// The groups whose leader, if it is here, may have lost its majority: those at which something
     /// happens, or all of them when another node has just fallen silent.
     pub fn in_doubt(&self) -> Vec<Arc<Group>> {

@@ -141,6 +141,12 @@ impl Support {
         sent.map(|sent| now.saturating_sub(sent)).collect()
     }
 
+    /// Whether a node has answered heartbeats before, and none for one lease.
+    pub(crate) fn is_silent(&self, node: NodeId) -> bool {
+        let last = self.received.read().get(&node).map(|by| by.sent);
+        last.is_some_and(|sent| self.uptime.uptime() >= sent + self.lease)
+    }
+
     /// What this node's replica of a group has pledged.
     pub(crate) fn pledge(&self, group: GroupId) -> Arc<Pledge> {
         self.pledges.lock().entry(group).or_default().clone()

@@ -115,8 +115,16 @@ impl Router {
         done(reply)
     }
 
-    /// Returns when this node's replica of the group follows another leader than `node`.
+    /// Returns when this node's replica of the group follows another leader than `node`. A parked
+    /// replica follows none: then it returns when `node` falls silent.
     async fn leader_changed_from(&self, group: GroupId, node: NodeId) {
+        let is_parked = || self.groups.get(group).is_none() && self.groups.is_parked(group);
+        while node != self.peers.me() && is_parked() {
+            Box::pin(tokio::time::sleep_until(self.groups.cadence().next())).await;
+            if self.groups.is_silent(node) {
+                return;
+            }
+        }
         let Some(group) = self.groups.get(group) else {
             return std::future::pending().await;
         };

@@ -17,6 +17,7 @@ impl Router {
         let mut parked = BTreeMap::new();
         for attempt in 0.. {
             let known = self.groups.get(group).and_then(|g| g.leadership().leader);
+            let known = known.filter(|leader| !parked.contains_key(leader));
             let target =
                 known.or_else(|| replicas.get(attempt % replicas.len().max(1)).copied())?;
             let counts = if target == self.peers.me() {
@@ -28,13 +29,15 @@ impl Router {
                 return Some(counts);
             }
             if let Some(counts) = counts.filter(|c| c.parked) {
-                parked.insert(target, counts);
+                let is_new = parked.insert(target, counts).is_none();
                 // Without a majority, nothing can have changed since. One of them may have been
                 // away when the group was parked the last time.
                 if parked.len() > replicas.len() / 2 {
                     return parked.into_values().max_by_key(|c| c.last);
                 }
-                continue;
+                if is_new {
+                    continue;
+                }
             }
             if begun.elapsed() > self.patience || self.was_deleted(group) {
                 break;

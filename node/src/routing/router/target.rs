@@ -98,12 +98,15 @@ impl Router {
         }
         // The first one is to lead. One that is parked here can be woken.
         let is_closed = !self.groups.is_parked(command.group);
-        let asked: Vec<NodeId> = command
+        let mut asked: Vec<NodeId> = command
             .replicas
             .iter()
             .copied()
             .filter(|node| *node != self.peers.me() || !is_closed)
             .collect();
+        if !asked.iter().all(|node| self.groups.is_silent(*node)) {
+            asked.retain(|node| !self.groups.is_silent(*node));
+        }
         (!asked.is_empty()).then(|| asked[attempt % asked.len()])
     }
 }
