@@ -3,8 +3,8 @@
 use std::sync::{Arc, OnceLock};
 
 use axum::extract::State;
-use axum::http::StatusCode;
 use axum::http::header::CONTENT_TYPE;
+use axum::http::{StatusCode, Uri};
 use axum::response::IntoResponse;
 use axum::routing::get;
 use axum::{Extension, Json, Router};
@@ -129,8 +129,13 @@ async fn metrics_of_groups(State(admin): State<Admin>) -> impl IntoResponse {
     ([(CONTENT_TYPE, metrics::CONTENT_TYPE)], page.render())
 }
 
-async fn node_status(State(admin): State<Admin>) -> Json<NodeStatus> {
-    Json(status::of_node(&admin, admin.catalog.get()).await)
+async fn node_status(
+    State(admin): State<Admin>,
+    uri: Uri,
+) -> Result<Json<NodeStatus>, (StatusCode, String)> {
+    let page = uri.query().unwrap_or_default().parse();
+    let page = page.map_err(|reason| (StatusCode::BAD_REQUEST, reason))?;
+    Ok(Json(status::of_node(&admin, admin.catalog.get(), page).await))
 }
 
 /// The admin protocol (`proto/admin.proto`).

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use aws_sdk_sqs::Client;
 use aws_sdk_sqs::types::QueueAttributeName;
+use futures::{StreamExt, stream};
 use serde_json::Value;
 
 use crate::harness::{Cluster, client, poll};
@@ -116,6 +117,35 @@ async fn a_queue_that_nobody_uses_is_parked_and_there_with_the_next_call() {
     clients[1].delete_queue().queue_url(&new).send().await.unwrap();
     cluster.restart(&[0]);
     await_parked(&cluster, 2);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn pages_of_the_status_list_each_replica_once() {
+    let cluster = Cluster::start(1);
+    let client = client(&cluster.endpoint(0));
+    // More than `cluster status` asks for at a time.
+    let creates = (0..2_100).map(|number| {
+        let client = client.clone();
+        async move { create(&client, &format!("queue-{number}"), &[]).await }
+    });
+    let urls: Vec<String> = stream::iter(creates).buffered(32).collect().await;
+    let open = client.send_message().queue_url(&urls[3]).message_body("open");
+    open.send().await.unwrap();
+    let has_all = || (cluster.status(0)["groups"].as_array()?.len() == 2_101).then_some(());
+    poll::until(PARK_LIMIT, "all groups in the status", has_all).unwrap();
+
+    let (mut from, mut groups) = (Some(0), Vec::new());
+    while let Some(group) = from {
+        let (_, text) = cluster.admin_says(0, &format!("/status?from={group}&limit=700"));
+        let page: Value = serde_json::from_str(&text).unwrap();
+        let replicas = page["replicas"].as_array().unwrap();
+        assert!(replicas.len() <= 700);
+        groups.extend(replicas.iter().map(|replica| replica["group"].as_u64().unwrap()));
+        from = page["next"].as_u64();
+    }
+    assert_eq!(groups.len(), 2_101);
+    assert!(groups.is_sorted_by(|one, next| one < next));
+    assert_eq!(cluster.admin_says(0, "/status?limit=all").0, 400);
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -8,25 +8,27 @@ use raft::env::Env;
 use raft::level::NodeVersion;
 
 use super::unserved::unserved;
-use super::{Member, NodeStatus, Replica};
+use super::{Member, NodeStatus, Page, Replica};
 use crate::admin::fetch;
 use crate::admin::pb;
 use crate::cluster::greeting::plain;
 
-/// How long one node may take to tell.
+/// How long one node may take for one page.
 const ASK_TIMEOUT: Duration = Duration::from_secs(2);
+/// Replicas that are asked for at a time. A node's thread does nothing else while it lists them.
+const PAGE_REPLICAS: usize = 2_000;
 
 /// Asks the node whose admin listener is at `address`, and the members that it names.
 ///
 /// # Errors
 /// If that node does not answer.
 pub(crate) async fn of_cluster(env: &Env, address: &str) -> anyhow::Result<pb::ClusterStatus> {
-    let first = ask(env, address)
+    let first = ask_all(env, address)
         .await
         .with_context(|| format!("no status from {address}"))?;
     let others = first.members.iter().filter(|member| member.id != first.node);
     let asked = others.map(async |member| {
-        let status = ask(env, &member.admin).await.ok()?;
+        let status = ask_all(env, &member.admin).await.ok()?;
         // Another node may have its address by now.
         (status.node == member.id).then_some((member.id, status))
     });
@@ -164,15 +166,31 @@ pub async fn is_ready(env: &Env, address: &str) -> bool {
     ask(env, address).await.is_ok_and(|status| status.ready)
 }
 
-/// Asks one node.
+/// Asks one node about itself, without its replicas.
 ///
 /// # Errors
 /// If it does not answer.
 pub(crate) async fn ask(env: &Env, address: &str) -> anyhow::Result<NodeStatus> {
+    ask_page(env, address, Page::first(0)).await
+}
+
+/// The same with all its replicas. A node of an older version lists them on the first page.
+async fn ask_all(env: &Env, address: &str) -> anyhow::Result<NodeStatus> {
+    let first = Page::first(PAGE_REPLICAS);
+    let mut status = ask_page(env, address, first).await?;
+    while let Some(from) = status.next {
+        let page = ask_page(env, address, Page { from, ..first }).await?;
+        status.replicas.extend(page.replicas);
+        status.next = page.next.filter(|next| *next > from);
+    }
+    Ok(status)
+}
+
+async fn ask_page(env: &Env, address: &str, page: Page) -> anyhow::Result<NodeStatus> {
     let asking = async {
         let stream = env.net.connect_node(address).await;
         let stream = stream.map_err(|error| anyhow::anyhow!(plain(&error)))?;
-        let answer = fetch::fetch(stream, fetch::get(address, "/status")?).await;
+        let answer = fetch::fetch(stream, fetch::get(address, &page.path())?).await;
         let answer = answer.ok().filter(|answer| answer.status().is_success());
         let status = answer.and_then(|answer| serde_json::from_slice(answer.body()).ok());
         status.context(

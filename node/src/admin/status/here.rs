@@ -1,6 +1,6 @@
 //! What one node tells about itself.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use raft::machine::{Machine, MachineKind};
 use raft::quarantine::Quarantine;
 use raft::types::{GroupId, NodeId};
 
-use super::{Member, NodeStatus, QuarantinedReplica, Replica};
+use super::{Member, NodeStatus, Page, QuarantinedReplica, Replica};
 use crate::admin::Admin;
 use crate::admin::pb;
 use crate::routing::catalog::CatalogView;
@@ -21,15 +21,20 @@ use crate::routing::catalog::CatalogView;
 const DISK_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// What this node tells.
-pub async fn of_node(admin: &Admin, catalog: Option<&Arc<CatalogView>>) -> NodeStatus {
+pub(crate) async fn of_node(
+    admin: &Admin,
+    catalog: Option<&Arc<CatalogView>>,
+    page: Page,
+) -> NodeStatus {
     let members = catalog.map_or_else(Vec::new, |catalog| members(catalog));
+    let is_first = page.from == 0 && page.limit > 0;
     // Before the open ones: what is opened meanwhile must not be missing in both.
-    let on_disk = on_disk(&admin.node.groups).await;
+    let on_disk = match is_first {
+        true => on_disk(&admin.node.groups).await,
+        false => None,
+    };
     let closed = on_disk.map(|on_disk| closed(admin, catalog, on_disk));
-    let groups = admin.node.groups.list();
-    let me = admin.node.me.node_id;
-    let open = groups.iter().map(|group| replica(me, group, catalog));
-    let parked = catalog.map_or_else(Vec::new, |catalog| parked(&admin.node.groups, catalog));
+    let (replicas, next) = replicas(&admin.node.groups, catalog, page);
     let clock = admin.node.clock.standing();
     let full = admin.node.admission.own();
     NodeStatus {
@@ -39,12 +44,13 @@ pub async fn of_node(admin: &Admin, catalog: Option<&Arc<CatalogView>>) -> NodeS
         waits: admin.node.readiness.waits().reason().unwrap_or_default(),
         strangers: admin.node.readiness.strangers(),
         members,
-        replicas: open.chain(parked).collect(),
+        replicas,
+        next,
         clock_offset_ms: clock.offset_ms,
         clock_agreed: clock.agreed,
         disk_full: full.disk,
         memory_full: full.memory,
-        planned: admin.node.outlook.planned(),
+        planned: is_first.then(|| admin.node.outlook.planned()).flatten(),
         stuck: admin.node.outlook.stuck(),
         quarantined: quarantined(&admin.node.groups, catalog),
         put_aside: put_aside(&admin.node.groups),
@@ -53,13 +59,30 @@ pub async fn of_node(admin: &Admin, catalog: Option<&Arc<CatalogView>>) -> NodeS
     }
 }
 
-/// The replicas that are closed because nobody uses their groups.
-fn parked(groups: &Groups, catalog: &CatalogView) -> Vec<Replica> {
-    let parked = groups.parked();
+/// The replicas of a page, and the first group of the next one.
+fn replicas(
+    groups: &Groups,
+    catalog: Option<&Arc<CatalogView>>,
+    page: Page,
+) -> (Vec<Replica>, Option<u64>) {
+    let count = page.limit.saturating_add(1);
+    // The catalog, group 0, is never parked.
+    let asleep = groups.parked_after(GroupId(page.from.saturating_sub(1)), count);
+    let open = groups.list().into_iter().filter(|group| group.id().0 >= page.from);
+    let mut listed: BTreeMap<_, _> = asleep.into_iter().map(|(id, _)| (id, None)).collect();
+    listed.extend(open.take(count).map(|group| (group.id(), Some(group))));
+    let next = listed.keys().nth(page.limit).map(|id| id.0);
+    let replicas = listed.into_iter().take(page.limit).filter_map(|(id, open)| match open {
+        Some(group) => Some(replica(groups.me().0, &group, catalog)),
+        None => parked(groups, catalog?, id),
+    });
+    (replicas.collect(), next)
+}
+
+/// A replica that is closed because its group is not used.
+fn parked(groups: &Groups, catalog: &CatalogView, id: GroupId) -> Option<Replica> {
     catalog.read(|c| {
-        let records = parked.iter().filter_map(|id| c.group(*id));
         let replica = |record: &GroupRecord| {
-            let id = GroupId(record.group_id);
             let last = groups.last_parked(id);
             let end = last.map_or(0, |last| last.index + 1);
             Replica {
@@ -79,7 +102,7 @@ fn parked(groups: &Groups, catalog: &CatalogView) -> Vec<Replica> {
                 ..Replica::default()
             }
         };
-        records.map(replica).collect()
+        c.group(id).map(replica)
     })
 }
 

@@ -11,14 +11,16 @@ use super::pb;
 mod gather;
 mod here;
 mod levels;
+mod page;
 mod table;
 mod unserved;
 
 pub(crate) use gather::ask;
 pub use gather::is_ready;
 pub(crate) use gather::of_cluster;
-pub use here::of_node;
+pub(crate) use here::of_node;
 pub use levels::levels;
+pub(crate) use page::Page;
 pub use table::table;
 
 /// What one node knows.
@@ -38,8 +40,11 @@ pub struct NodeStatus {
     pub strangers: Vec<String>,
     /// The members, from its catalog.
     pub members: Vec<Member>,
-    /// Its replicas.
+    /// Its replicas, as far as the page goes.
     pub replicas: Vec<Replica>,
+    /// The group with which the next page begins, if there is one.
+    #[serde(default)]
+    pub next: Option<u64>,
     /// How far its clock is ahead of the agreed time, in milliseconds, unless that is unknown.
     #[serde(default)]
     pub clock_offset_ms: Option<i64>,
@@ -52,7 +57,8 @@ pub struct NodeStatus {
     /// Whether its memory is full.
     #[serde(default)]
     pub memory_full: bool,
-    /// If it leads the catalog: how many groups should be placed elsewhere next.
+    /// If it leads the catalog: how many groups should be placed elsewhere next. Only on the first
+    /// page.
     #[serde(default)]
     pub planned: Option<u64>,
     /// If it leads the catalog: groups that make no progress on their way, and why.
@@ -68,7 +74,7 @@ pub struct NodeStatus {
     #[serde(default)]
     pub level: u32,
     /// Groups of which it has something on its disk, or is a founder, and that it has neither open
-    /// nor quarantined; none if that could not be found out in time.
+    /// nor quarantined; none if that could not be found out in time. Only on the first page.
     #[serde(default)]
     pub closed: Option<Vec<u64>>,
 }

@@ -15,6 +15,8 @@ use crate::config::mistakes::host_and_port;
 pub(super) const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// How long one question may take.
 const ASK_TIMEOUT: Duration = Duration::from_secs(30);
+/// A cluster's status has about 150 bytes for each group. tonic's own limit is 4 MiB.
+const STATUS_BYTES_MAX: usize = 256 << 20;
 
 /// A connection to a node that answers for its cluster.
 pub(super) struct Asker(pub(super) AdminClient<Channel>);
@@ -25,7 +27,8 @@ impl Asker {
         let channel = raft::peers::connect(env.net.clone(), server).await;
         let channel = channel
             .map_err(|error| anyhow::anyhow!("no node at {server}: {}", greeting::plain(&error)))?;
-        Ok(Asker(AdminClient::new(channel)))
+        let client = AdminClient::new(channel).max_decoding_message_size(STATUS_BYTES_MAX);
+        Ok(Asker(client))
     }
 
     pub(super) async fn remove(&mut self, node: u64) -> anyhow::Result<()> {
