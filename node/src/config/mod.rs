@@ -244,6 +244,8 @@ pub struct Limits {
     /// How long a request may look for a leader before it is answered with an error. Less if others
     /// looked for it in vain before.
     pub patience: Duration,
+    /// Queues that have metrics of their own.
+    pub queues_in_metrics: usize,
 }
 
 /// File descriptors that clients' connections leave to the node itself: log, checkpoints, peers.
@@ -277,6 +279,7 @@ impl Default for Limits {
             records_body_bytes: 16 << 20,
             bodies_bytes: 512 << 20,
             patience: Duration::from_secs(10),
+            queues_in_metrics: 1_000,
         }
     }
 }

@@ -12,7 +12,8 @@ a test from their declaration in `node/src/metrics/mod.rs`; `dashboard.json` and
 `deploy/helm/millrace/files` use no others.
 
 A value may be summed over nodes unless its text says otherwise. What concerns a queue or a group is
-told by the leader alone. A node shows no more than 1,000 queues, those with the most messages;
+told by the leader alone. A node shows up to 1,000 queues: the busiest and the deepest.
+`--queues-in-metrics` sets another number, or 0 for all.
 `millrace_queues_left_out` says how many more there are, and `millrace_messages` and
 `millrace_oldest_message_age_seconds` leave none out.
 ";

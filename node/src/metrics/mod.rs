@@ -74,7 +74,7 @@ declare! {
     QUEUES_SHOWN: Gauge One [] "millrace_queues_shown"
         "Queues with lines of their own on this page.";
     QUEUES_LEFT_OUT: Gauge One [] "millrace_queues_left_out"
-        "Queues without lines of their own, because there are more than are shown. Those with the most messages are shown.";
+        "Queues without lines of their own, because there are more than are shown. The busiest and the deepest are shown.";
     MESSAGES: Gauge One ["state"] "millrace_messages"
         "Messages of all queues, those that are left out above included, by state: visible, in_flight or delayed.";
     MESSAGES_EXPIRED: Gauge One [] "millrace_expired_messages"

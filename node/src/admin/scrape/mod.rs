@@ -117,7 +117,7 @@ impl Sources {
             queues.add_parked(&self.groups, catalog, |node| self.peers.is_connected(node));
         }
         state.collect(&self.live.seen, &mut page);
-        queues.collect(now, &mut page);
+        queues.collect(now, self.limits.queues_in_metrics, &mut page);
         self.live.requests.collect(&self.limits, &mut page);
         self.live.deliveries.collect(&mut page);
         page.gauge(&POLLS_WAITING, [], self.polls.waiting());

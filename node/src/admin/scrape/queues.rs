@@ -2,10 +2,11 @@
 //!
 //! A node tells of the partitions that it leads. Numbers of messages can be summed over nodes, of
 //! ages the greatest counts. A scrape reads each partition once, at a cost that does not grow with
-//! its backlog, and lets others have their turn in between. However many queues there are, no more
-//! than [`QUEUES_MAX`] have lines of their own: those with the most messages, since what has none
-//! needs nobody's attention. The sums over all queues leave none out.
+//! its backlog, and lets others have their turn in between. However many queues there are, only a
+//! bounded number have lines of their own: the busiest and the deepest. The sums over all queues
+//! leave none out.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use raft::command::catalog::{ResourceKey, ResourceType};
@@ -23,8 +24,6 @@ use crate::metrics::{
 use crate::placement::parked::rank;
 use crate::routing::catalog::CatalogView;
 
-/// Queues with lines of their own: about ten lines each.
-pub(super) const QUEUES_MAX: usize = 1_000;
 /// Messages of a partition whose time has come since its last batch that a scrape looks at; see
 /// [`raft::machine::queue::Queue::figures`].
 const CHANGES_MAX: usize = 10_000;
@@ -44,6 +43,12 @@ struct Queue {
 impl Queue {
     fn messages(&self) -> u64 {
         self.counts.visible + self.counts.in_flight + self.counts.delayed
+    }
+
+    /// Messages sent and received since its partitions were opened.
+    fn traffic(&self) -> u64 {
+        let totals = self.partitions.iter();
+        totals.map(|(_, totals)| totals.sent + totals.received).sum()
     }
 
     fn age_seconds(&self, now: Millis) -> f64 {
@@ -108,7 +113,8 @@ impl Queues {
         queue.partitions.push((partition, stats.totals));
     }
 
-    pub(super) fn collect(self, now: Millis, page: &mut Page) {
+    /// Up to `queues_max` queues get lines of their own.
+    pub(super) fn collect(self, now: Millis, queues_max: usize, page: &mut Page) {
         let sum = |count: fn(&MessageCounts) -> u64| {
             self.0.values().map(|queue| count(&queue.counts)).sum::<u64>()
         };
@@ -123,15 +129,17 @@ impl Queues {
         let ages = self.0.values().map(|queue| queue.age_seconds(now));
         page.gauge(&OLDEST_AGE, [], ages.fold(0.0, f64::max));
 
-        let left_out = self.0.len().saturating_sub(QUEUES_MAX);
+        let left_out = self.0.len().saturating_sub(queues_max);
         page.gauge(&QUEUES_SHOWN, [], self.0.len() - left_out);
         page.gauge(&QUEUES_LEFT_OUT, [], left_out);
         let mut shown: Vec<_> = self.0.into_iter().collect();
         if left_out > 0 {
-            // A stable sort: among equals the names decide, so that the same ones are shown each
-            // time.
-            shown.sort_by_key(|(_, queue)| std::cmp::Reverse(queue.messages()));
-            shown.truncate(QUEUES_MAX);
+            // Stable sorts: among equals the names decide, so the same ones are shown each time.
+            shown.sort_by_key(|(_, queue)| Reverse(queue.traffic()));
+            let busy = shown.partition_point(|(_, queue)| queue.traffic() > 0);
+            let others = &mut shown[busy.min(queues_max / 2)..];
+            others.sort_by_key(|(_, queue)| Reverse(queue.messages()));
+            shown.truncate(queues_max);
         }
         for (key, queue) in shown {
             show(&key, &queue, now, page);
@@ -174,6 +182,7 @@ mod tests {
     use crate::metrics::ALL;
 
     const NOW: Millis = Millis(100_000);
+    const QUEUES_MAX: usize = 1_000;
 
     fn key(name: &str) -> ResourceKey {
         ResourceKey {
@@ -204,7 +213,7 @@ mod tests {
 
     fn page(queues: Queues) -> Page {
         let mut page = Page::new(ALL);
-        queues.collect(NOW, &mut page);
+        queues.collect(NOW, QUEUES_MAX, &mut page);
         page
     }
 
@@ -248,20 +257,24 @@ mod tests {
     }
 
     #[test]
-    fn of_too_many_queues_the_fullest_are_shown() {
+    fn of_too_many_queues_the_busiest_and_the_deepest_are_shown() {
         let mut queues = Queues::default();
         for n in 0..QUEUES_MAX as u64 + 10 {
             queues.add(key(&format!("queue-{n:05}")), GroupId(n + 1), &stats(n % 7, None));
         }
         queues.add(key("z"), GroupId(9_999), &stats(1_000, None));
+        let mut busy = stats(0, None);
+        busy.totals.received = 1_000;
+        queues.add(key("y"), GroupId(9_998), &busy);
         let text = page(queues).render();
+        assert!(text.contains("queue=\"y\"} 0\n"), "the busiest");
         let count = |start: &str| text.lines().filter(|line| line.starts_with(start)).count();
         assert_eq!(count("millrace_queue_messages_visible{"), QUEUES_MAX);
         assert_eq!(count("millrace_queue_messages_sent_total{"), QUEUES_MAX);
         assert!(text.contains("queue=\"z\"} 1000\n"), "the fullest");
         assert!(!text.contains("queue=\"queue-01001\"} 0\n"), "an empty one");
-        assert!(text.contains("millrace_queues_left_out 11\n"));
+        assert!(text.contains("millrace_queues_left_out 12\n"));
         assert!(text.contains("millrace_queues_shown 1000\n"));
-        assert!(text.contains("millrace_messages{state=\"in_flight\"} 1011\n"));
+        assert!(text.contains("millrace_messages{state=\"in_flight\"} 1012\n"));
     }
 }

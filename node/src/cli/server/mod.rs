@@ -57,6 +57,10 @@ pub struct Server {
     /// Show metrics also to clients without a certificate [default: false].
     #[arg(long, env = "MILLRACE_OPEN_METRICS", num_args = 0..=1, default_missing_value = "true")]
     pub open_metrics: Option<bool>,
+    /// How many queues have metrics of their own on this node: the busiest and the deepest. Each
+    /// has about ten series. 0 shows all queues [default: 1000].
+    #[arg(long, env = "MILLRACE_QUEUES_IN_METRICS")]
+    pub queues_in_metrics: Option<usize>,
     /// Peer addresses of some nodes of the cluster, as `host:port`, separated by commas.
     #[arg(long, env = "MILLRACE_SEEDS", value_delimiter = ',')]
     pub seeds: Option<Vec<String>>,

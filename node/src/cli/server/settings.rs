@@ -236,6 +236,10 @@ fn limits(given: &Server, wrong: &mut Mistakes) -> Limits {
         connections: within("--max-connections", given.max_connections, usual.connections),
         requests: within("--max-requests", given.max_requests, usual.requests),
         polls: within("--max-polls", given.max_polls, usual.polls),
+        queues_in_metrics: match given.queues_in_metrics {
+            Some(0) => usize::MAX,
+            given => given.unwrap_or(usual.queues_in_metrics),
+        },
         ..usual
     }
 }
