@@ -122,6 +122,8 @@ pub trait DiskFile: Send + Sync {
     fn reserve(&self, len: u64) -> std::io::Result<()> {
         self.allocate(len)
     }
+    /// Says that this range is durable and will not be read soon. The page cache may drop it.
+    fn uncache(&self, _range: std::ops::Range<u64>) {}
     /// Length in bytes.
     fn len(&self) -> std::io::Result<u64>;
     /// Whether the file has no bytes.

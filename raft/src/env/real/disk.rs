@@ -3,11 +3,13 @@
 use std::any::Any;
 use std::fs::{File, OpenOptions, TryLockError};
 use std::io;
+use std::num::NonZeroU64;
+use std::ops::Range;
 use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use rustix::fs::FallocateFlags;
+use rustix::fs::{Advice, FallocateFlags};
 
 use crate::env::{Disk, DiskFile};
 
@@ -105,6 +107,15 @@ impl DiskFile for StdFile {
             let length = (len - offset).min(ZEROS.len() as u64);
             self.0.write_all_at(&ZEROS[..length as usize], offset)
         })
+    }
+
+    fn uncache(&self, range: Range<u64>) {
+        // Without a length, the advice would reach to the end of the file.
+        let Some(length) = NonZeroU64::new(range.end.saturating_sub(range.start)) else {
+            return;
+        };
+        // It is only advice.
+        let _ = rustix::fs::fadvise(&self.0, range.start, Some(length), Advice::DontNeed);
     }
 
     fn len(&self) -> io::Result<u64> {

@@ -2,7 +2,7 @@
 
 use tokio::time::Instant;
 
-use super::Writer;
+use super::{Writer, page_cache};
 use crate::planted::{Bug, planted};
 use crate::types::GroupId;
 use crate::wal::entries::Location;
@@ -88,7 +88,9 @@ impl Writer {
         self.buffer.resize(aligned(self.buffer.len()), 0);
         let started = Instant::now();
         let end = self.tail.position + self.buffer.len() as u64;
-        self.zeros.write_after(segment, self.tail.position..end)?;
+        let padded = page_cache::padded_end(segment, end);
+        self.buffer.resize((padded - self.tail.position) as usize, 0);
+        self.zeros.write_after(segment, self.tail.position..end, padded)?;
         if planted(Bug::VoteUnsynced) && self.in_flight.iter().all(is_vote) {
             segment.write_unsynced(&self.buffer, self.tail.position)?;
         } else {
@@ -96,13 +98,14 @@ impl Writer {
         }
         let stats = BatchStats {
             records: u64::from(self.records),
-            bytes: self.buffer.len() as u64,
+            bytes: end - self.tail.position,
             took: started.elapsed(),
         };
         self.shared.counters.count(stats);
         if let Some(observer) = &self.shared.options.observer {
             observer(stats);
         }
+        page_cache::drop_behind(segment, self.tail.position..end);
         self.tail.position = end;
         self.tail.next_batch += 1;
         self.buffer.truncate(BATCH_HEADER_BYTES);

@@ -20,6 +20,7 @@ use crate::env::Waker;
 
 mod batch;
 mod end;
+mod page_cache;
 mod publish;
 mod segments;
 mod zeros;

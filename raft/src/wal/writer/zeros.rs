@@ -25,11 +25,13 @@ pub(super) struct Zeros {
 }
 
 impl Zeros {
-    /// Writes zeros after the place of the next batch, if they are due. Its sync covers them.
+    /// Writes zeros after the place of the next batch, if they are due. Its sync covers them. The
+    /// batch's own write reaches to `padded`.
     pub(super) fn write_after(
         &mut self,
         segment: &Segment,
         batch: Range<u64>,
+        padded: u64,
     ) -> Result<(), WalError> {
         self.mean_batch_bytes = (7 * self.mean_batch_bytes + batch.end - batch.start) / 8;
         let was_written = segment.is_recycled || (segment.sequence, batch.end) <= self.end;
@@ -38,9 +40,9 @@ impl Zeros {
         }
         let end = batch.end.next_multiple_of(STRETCH_BYTES).min(segment.capacity);
         self.end = (segment.sequence, end);
-        match end.saturating_sub(batch.end) as usize {
+        match end.saturating_sub(padded) as usize {
             0 => Ok(()),
-            length => segment.write_unsynced(&ZEROS[..length], batch.end),
+            length => segment.write_unsynced(&ZEROS[..length], padded),
         }
     }
 }
