@@ -34,6 +34,9 @@ pub(super) use thrift::Thrift;
 /// A follower that has not answered an append for this long is asked again. It is far longer than
 /// an fdatasync on a busy disk; a broken connection is noticed sooner by the connection.
 const APPEND_DEADLINE: Duration = Duration::from_secs(3);
+/// An append gets more time for its entries, as if they travelled at this speed. Otherwise a slow
+/// link would be sent a large entry again and again.
+const APPEND_BYTES_PER_MS: u64 = 1 << 10;
 
 type RpcError = RPCError<TypeConfig>;
 
@@ -139,11 +142,10 @@ impl Connection {
         let known = request.prev_log_id.min(request.leader_commit);
         let committed = known.map_or(0, |last| last.index + 1);
         let sent = self.uptime.uptime();
-        let call = self.call(
-            RPCTypes::AppendEntries,
-            Body::Append(wire::append_to(request, deferrable)),
-            deadline,
-        );
+        let append = wire::append_to(request, deferrable);
+        let bytes: usize = append.entries.iter().map(|entry| entry.len()).sum();
+        let deadline = deadline + Duration::from_millis(bytes as u64 / APPEND_BYTES_PER_MS);
+        let call = self.call(RPCTypes::AppendEntries, Body::Append(append), deadline);
         async move {
             let Body::AppendReply(reply) = call.await? else {
                 return Err(unexpected_reply());
