@@ -9,7 +9,7 @@ use openraft::LogIdOptionExt;
 use openraft::async_runtime::WatchReceiver;
 
 use super::{Group, ProposeError};
-use crate::types::LogIndex;
+use crate::types::{LogIndex, MachineKind};
 
 /// Entries that a checkpoint covers stay for followers that are a little behind, but not more
 /// bytes of them than this.
@@ -18,6 +18,10 @@ const KEPT_BYTES_MAX: u64 = 8 << 20;
 /// While the disk is nearly full, a group whose log has so much without a checkpoint gets one.
 /// Payloads of fewer bytes would stay with the rows, and be written more than once.
 const DISK_BYTES_MAX: u64 = 4 << 20;
+
+/// A shard gets a checkpoint after this much of its log, at the latest. Its records all go to files
+/// in the end, while most messages of a queue are deleted first. To wait would only take memory.
+const SHARD_BYTES_MAX: u64 = 32 << 20;
 
 /// How much the log needs the space of a group's oldest entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,6 +46,7 @@ impl Group {
         if !has_news || self.replica.is_checkpointing() || !self.replica.may_have_space() {
             return Ok(());
         }
+        self.replica.note_role(!self.leadership().leads);
         self.raft
             .trigger()
             .snapshot()
@@ -113,6 +118,10 @@ impl Group {
             self.purge_checkpointed(0, pressure == Pressure::Dire).await?;
             return self.checkpoint().await;
         }
+        let checkpoint_bytes = match self.kind {
+            MachineKind::Shard => checkpoint_bytes.min(SHARD_BYTES_MAX),
+            _ => checkpoint_bytes,
+        };
         let keep_bytes = KEPT_BYTES_MAX.min(checkpoint_bytes);
         let bytes = self.log.bytes_since_purge();
         if bytes <= keep_bytes {

@@ -3,6 +3,7 @@
 
 use std::any::Any;
 use std::io;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -20,6 +21,8 @@ pub(crate) struct Faults {
     /// Writes and syncs that came while a fault was on, the failed one included.
     pub(crate) tried: u64,
     pub(crate) written_bytes: usize,
+    /// Ranges that were dropped from the page cache.
+    pub(crate) uncached: Vec<Range<u64>>,
 }
 
 impl Faults {
@@ -110,6 +113,12 @@ impl DiskFile for TestFile {
     fn allocate(&self, len: u64) -> io::Result<()> {
         let _guard = self.1.lock();
         self.0.allocate(len)
+    }
+    fn uncache(&self, range: Range<u64>) {
+        self.0.uncache(range.clone());
+        if !range.is_empty() {
+            self.1.lock().uncached.push(range);
+        }
     }
     fn len(&self) -> io::Result<u64> {
         self.0.len()

@@ -9,6 +9,7 @@ mod damage;
 mod disk;
 mod faults;
 mod model;
+mod page_cache;
 mod space;
 mod support;
 mod zeros;

@@ -117,7 +117,8 @@ pub struct Server {
     /// Longest such time, and the length of a lease, in milliseconds [default: 600].
     #[arg(long, env = "MILLRACE_ELECTION_MAX_MS")]
     pub election_max_ms: Option<u64>,
-    /// Bytes of log after which a group writes a checkpoint [default: 268435456].
+    /// Bytes of log after which a group writes a checkpoint. A shard writes one after 32 MiB at the
+    /// latest [default: 268435456].
     #[arg(long, env = "MILLRACE_CHECKPOINT_BYTES")]
     pub checkpoint_bytes: Option<u64>,
     /// Size of a log file in bytes, at least 4194304. A node uses up to 16 files, and reserves

@@ -41,6 +41,16 @@ impl Replica {
             .is_none_or(|until| Instant::now() >= until)
     }
 
+    /// Notes this node's role, before it asks for a checkpoint.
+    pub(in crate::group) fn note_role(&self, follows: bool) {
+        self.follows.store(follows, Ordering::Relaxed);
+    }
+
+    /// Whether the payloads of a checkpoint are worth the page cache. Only a leader reads them.
+    pub(in crate::group) fn reads_payloads(&self) -> bool {
+        !self.follows.load(Ordering::Relaxed)
+    }
+
     /// Whether a checkpoint is being written.
     pub(in crate::group) fn is_checkpointing(&self) -> bool {
         self.checkpoints_under_way.load(Ordering::Relaxed) > 0

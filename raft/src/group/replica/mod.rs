@@ -31,6 +31,8 @@ pub struct Replica {
     /// Until when no checkpoint is tried, because there was no space for one.
     no_space_until: Mutex<Option<Instant>>,
     no_space_times: AtomicU32,
+    /// Whether this node followed when it last asked for a checkpoint.
+    follows: AtomicBool,
     unwritten: Mutex<Unwritten>,
     has_ended: AtomicBool,
     broken: OnceLock<Broken>,
@@ -75,6 +77,7 @@ impl Replica {
             checkpoints_under_way: AtomicUsize::new(0),
             no_space_until: Mutex::new(None),
             no_space_times: AtomicU32::new(0),
+            follows: AtomicBool::new(false),
             unwritten: Mutex::default(),
             has_ended: AtomicBool::new(false),
             broken: OnceLock::new(),

@@ -79,6 +79,12 @@ impl CheckpointBuilder {
 
     /// A checkpoint is durable.
     async fn count(&self, meta: &SnapshotMeta, stored: Vec<(u64, Stored)>) -> io::Result<()> {
+        if !self.replica.reads_payloads() && !stored.is_empty() {
+            let spans = Stored::spans(stored.iter().map(|(_, stored)| stored));
+            let uncache = move || spans.into_iter().for_each(|(file, span)| file.uncache(span));
+            // If it cannot run, the kernel drops them when it needs the memory.
+            let _ = self.io.run(uncache).await;
+        }
         self.release(stored).await?;
         self.replica.set_checkpointed(meta);
         Ok(())

@@ -182,6 +182,22 @@ impl Stored {
         Ok(packed)
     }
 
+    /// For each run of payloads in one file: the file, and the range that has them.
+    pub(crate) fn spans<'a>(
+        payloads: impl Iterator<Item = &'a Stored>,
+    ) -> Vec<(Arc<dyn DiskFile>, Range<u64>)> {
+        let mut spans: Vec<(Arc<dyn DiskFile>, Range<u64>)> = Vec::new();
+        for payload in payloads {
+            let start = u64::from(payload.at);
+            let end = start + u64::from(payload.length);
+            match spans.last_mut().filter(|(file, _)| Arc::ptr_eq(file, &payload.file)) {
+                Some((_, span)) => *span = span.start.min(start)..span.end.max(end),
+                None => spans.push((payload.file.clone(), start..end)),
+            }
+        }
+        spans
+    }
+
     fn is_followed_by(&self, next: &Stored) -> bool {
         Arc::ptr_eq(&self.file, &next.file) && self.at.checked_add(self.length) == Some(next.at)
     }
