@@ -34,6 +34,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a panic is how a test reports")]
 
+mod bench;
 mod clients;
 mod clocks;
 mod container;

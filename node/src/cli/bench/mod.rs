@@ -56,8 +56,8 @@ pub struct Flags {
     /// Shards of the stream. Connections are spread over them.
     #[arg(long, default_value_t = 4)]
     pub shards: usize,
-    /// Records that are in the stream before it is read.
-    #[arg(long, default_value_t = 100_000)]
+    /// Records that are in the stream before it is read, or messages in the queues.
+    #[arg(long, visible_alias = "messages", default_value_t = 100_000)]
     pub records: usize,
     /// Bytes of a message, or of a record's data.
     #[arg(long, default_value_t = 1024)]
@@ -79,6 +79,8 @@ pub enum Work {
     /// Sends.
     #[default]
     Send,
+    /// Receives and deletes, until the queues are empty. They are filled first.
+    Receive,
     /// Sends, receives and deletes.
     RoundTrip,
     /// Puts records into a stream of Kinesis.
@@ -94,7 +96,7 @@ pub enum Work {
 
 impl Work {
     fn is_on_stream(self) -> bool {
-        !matches!(self, Work::Send | Work::RoundTrip)
+        !matches!(self, Work::Send | Work::Receive | Work::RoundTrip)
     }
 }
 
@@ -155,10 +157,17 @@ async fn bench(env: &Env, flags: &Flags, stop: CancellationToken) -> anyhow::Res
         false => format!("{run}-{n}"),
     });
     let queues = try_join_all(names.map(|name| create(env, flags, name))).await?;
-    let measured = measure(env, flags, &queues, stop).await;
+    let measured = async {
+        if flags.work == Work::Receive {
+            let filled = try_join_all(workers(env, flags, &queues).map(Worker::fill));
+            stop.run_until_cancelled(filled).await.transpose()?;
+        }
+        Ok(measure(env, flags, &queues, stop).await)
+    };
+    let measured: anyhow::Result<_> = measured.await;
     // Queues go even if nothing could be measured.
     join_all(queues.iter().map(|queue| delete(env, flags, queue))).await;
-    let (measures, took) = measured;
+    let (measures, took) = measured?;
     told(flags, &measures, took)
 }
 
@@ -195,6 +204,12 @@ async fn delete(env: &Env, flags: &Flags, queue: &str) {
     }
 }
 
+/// One for each connection.
+fn workers(env: &Env, flags: &Flags, queues: &[String]) -> impl Iterator<Item = Worker> {
+    let queues = queues.iter().cycle().take(flags.connections).enumerate();
+    queues.map(|(number, queue)| Worker::new(env.clone(), flags.clone(), queue.clone(), number))
+}
+
 /// What all connections measured together, and in which time.
 async fn measure(
     env: &Env,
@@ -204,12 +219,8 @@ async fn measure(
 ) -> (Measures, Duration) {
     let begun = Instant::now();
     let end = begun + Duration::from_secs(flags.seconds);
-    let workers = (0..flags.connections).map(|number| {
-        let queue = queues[number % queues.len()].clone();
-        let worker = Worker::new(env.clone(), flags.clone(), queue, number);
-        tokio::spawn(worker.work(end, stop.clone()))
-    });
-    let workers: Vec<_> = workers.collect();
+    let start = |worker: Worker| tokio::spawn(worker.work(end, stop.clone()));
+    let workers: Vec<_> = workers(env, flags, queues).map(start).collect();
     let progress = ProgressBar::new(flags.seconds);
     let style = ProgressStyle::with_template("{bar:40} {pos} of {len} s");
     progress.set_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()));

@@ -14,7 +14,7 @@ use crate::cli::sqs::Connection;
 
 /// Pause after a failure, before the next connection.
 const PAUSE: Duration = Duration::from_millis(100);
-/// How long a receive waits for a message, in seconds.
+/// How long the receive of a round trip waits for a message, in seconds.
 const WAIT_SECONDS: u32 = 1;
 
 pub(super) struct Worker {
@@ -54,7 +54,17 @@ impl Worker {
         worker
     }
 
-    /// Works until `end`, or until `stop`.
+    /// Sends this connection's share of the messages that are to be received.
+    pub(super) async fn fill(mut self) -> anyhow::Result<()> {
+        let mut connection = self.flags.target.connect(&self.env).await?;
+        let calls = self.flags.records.div_ceil(self.flags.batch);
+        for _ in (self.number..calls).step_by(self.flags.connections) {
+            self.send(&mut connection).await?;
+        }
+        Ok(())
+    }
+
+    /// Works until `end`, until `stop`, or until there is nothing left to receive.
     pub(super) async fn work(mut self, end: Instant, stop: CancellationToken) -> Measures {
         let over = async {
             tokio::select! {
@@ -75,20 +85,22 @@ impl Worker {
 
     async fn connect_again_and_again(&mut self) {
         loop {
-            let failed = match self.flags.target.connect(&self.env).await {
+            let ended = match self.flags.target.connect(&self.env).await {
                 Ok(mut connection) => self.call_again_and_again(&mut connection).await,
-                Err(error) => error,
+                Err(error) => Err(error),
             };
+            let Err(failed) = ended else { return };
             self.measures.failed(&failed);
             tokio::time::sleep(PAUSE).await;
         }
     }
 
-    /// Returns with the first failure.
-    async fn call_again_and_again(&mut self, connection: &mut Connection) -> anyhow::Error {
+    /// Returns with the first failure, or when the work is done.
+    async fn call_again_and_again(&mut self, connection: &mut Connection) -> anyhow::Result<()> {
         loop {
             let done = match self.flags.work {
                 Work::Send => self.send(connection).await,
+                Work::Receive => self.receive(connection, 0).await,
                 Work::RoundTrip => self.round_trip(connection).await,
                 Work::KinesisPut => self.put(connection).await,
                 Work::KinesisGet => self.get(connection).await,
@@ -97,9 +109,9 @@ impl Worker {
                 }
                 Work::KinesisFanOut => self.put_dated(connection).await,
             };
-            match done {
-                Ok(messages) => self.measures.messages += messages,
-                Err(error) => return error,
+            match done? {
+                0 if self.flags.work == Work::Receive => return Ok(()),
+                messages => self.measures.messages += messages,
             }
         }
     }
@@ -120,10 +132,19 @@ impl Worker {
 
     async fn round_trip(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
         self.send(connection).await?;
+        self.receive(connection, WAIT_SECONDS).await
+    }
+
+    /// Receives and deletes. Gives the number of messages.
+    async fn receive(
+        &mut self,
+        connection: &mut Connection,
+        wait_seconds: u32,
+    ) -> anyhow::Result<u64> {
         let input = json!({
             "QueueUrl": self.queue,
             "MaxNumberOfMessages": self.flags.batch,
-            "WaitTimeSeconds": WAIT_SECONDS,
+            "WaitTimeSeconds": wait_seconds,
         });
         let input = input.to_string().into();
         let answer = self.timed(connection, "ReceiveMessage", input).await?;
