@@ -14,6 +14,9 @@ use tokio::time::{Instant, timeout_at};
 
 /// A group with fewer callers never lingers.
 const CALLERS_MIN: usize = 8;
+/// The share of its callers that a group waits for. Callers of a stream move between shards: to wait
+/// for nearly all of them leaves the shards waiting for each other.
+const RETURNING_PERCENT: usize = 70;
 /// A batch with this number of commands is worth its fixed cost.
 const ENOUGH_COMMANDS: usize = 32;
 /// A group lingers for at most this multiple of its last batch's time in the log.
@@ -34,7 +37,7 @@ pub(super) struct Linger {
 impl Linger {
     /// A batch was applied after `took`. `callers` counts its commands and those behind it.
     pub(super) fn note_applied(&self, callers: usize, took: Duration) {
-        let commands = (callers * 9 / 10).min(ENOUGH_COMMANDS);
+        let commands = (callers * RETURNING_PERCENT / 100).min(ENOUGH_COMMANDS);
         let until = Instant::now() + (took * COMMIT_TIMES_MAX).min(LINGER_MAX);
         *self.expected.lock() = (callers >= CALLERS_MIN).then_some((commands, until));
     }
@@ -85,7 +88,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_batch_goes_when_most_callers_are_back_or_it_has_enough() {
-        assert_eq!(lingers(20, 5, 6).await, 3);
+        assert_eq!(lingers(20, 5, 4).await, 4);
         assert_eq!(lingers(1_000, 5, 8).await, 4);
     }
 
