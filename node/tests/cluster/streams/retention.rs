@@ -2,10 +2,12 @@
 
 use std::fs;
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::{STREAM, call, create_stream};
 use crate::harness::{Cluster, raw};
+
+const TOPIC: &str = "TopicArn=arn:aws:sns:us-east-1:000000000000:t.fifo";
 
 #[test]
 fn a_quiet_shard_has_a_new_retention_when_the_call_returns() {
@@ -22,26 +24,72 @@ fn a_quiet_shard_has_a_new_retention_when_the_call_returns() {
     assert_is_logged(cluster, 777);
 }
 
+/// The call changes the catalog only, as a change of the retention does that fails halfway.
+#[test]
+fn a_read_brings_a_shard_the_settings_that_it_lacks() {
+    let cluster = Cluster::start(1);
+    let node = cluster.addresses()[0];
+    create_stream(node, 1);
+    let latest = json!({"StreamName": STREAM, "ShardId": "shardId-000000000000",
+                        "ShardIteratorType": "LATEST"});
+    let entries_after_read = || {
+        call(node, "GetShardIterator", &latest);
+        only_group(&cluster, "shard")["last"].as_u64().unwrap()
+    };
+    let before = entries_after_read();
+    assert_eq!(entries_after_read(), before);
+    let metrics = json!({"StreamName": STREAM, "ShardLevelMetrics": ["ALL"]});
+    call(node, "EnableEnhancedMonitoring", &metrics);
+    assert_eq!(entries_after_read(), before + 1);
+}
+
 #[test]
 fn a_quiet_topic_has_a_new_archive_period_when_the_call_returns() {
     let cluster = Cluster::start(1);
-    let forms = [
-        "CreateTopic&Name=t.fifo&Attributes.entry.1.key=FifoTopic&Attributes.entry.1.value=true",
-        "SetTopicAttributes&TopicArn=arn:aws:sns:us-east-1:000000000000:t.fifo\
-         &AttributeName=ArchivePolicy&AttributeValue={\"MessageRetentionPeriod\":77}",
-    ];
+    create_archive(&cluster);
+    assert_is_logged(cluster, 77 * 24);
+}
+
+#[test]
+fn a_quiet_topic_drops_an_archive_that_is_switched_off() {
+    let cluster = Cluster::start(1);
+    create_archive(&cluster);
+    let message = "Message=m&MessageGroupId=g&MessageDeduplicationId=d";
+    notify(&cluster, &format!("Publish&{TOPIC}&{message}"));
+    assert_ne!(only_group(&cluster, "topic")["bytes"], 0);
+    set_archive(&cluster, "{}");
+    assert_eq!(only_group(&cluster, "topic")["bytes"], 0);
+}
+
+/// The node's replica of a kind.
+fn only_group(cluster: &Cluster, kind: &str) -> Value {
+    let status: Value = serde_json::from_str(&cluster.admin_says(0, "/status").1).unwrap();
+    let mut replicas = status["replicas"].as_array().unwrap().iter();
+    replicas.find(|replica| replica["kind"] == kind).unwrap().clone()
+}
+
+fn create_archive(cluster: &Cluster) {
+    let fifo = "Attributes.entry.1.key=FifoTopic&Attributes.entry.1.value=true";
+    notify(cluster, &format!("CreateTopic&Name=t.fifo&{fifo}"));
+    set_archive(cluster, r#"{"MessageRetentionPeriod":77}"#);
+}
+
+fn set_archive(cluster: &Cluster, policy: &str) {
+    let attribute = format!("AttributeName=ArchivePolicy&AttributeValue={policy}");
+    notify(cluster, &format!("SetTopicAttributes&{TOPIC}&{attribute}"));
+}
+
+/// Calls SNS.
+fn notify(cluster: &Cluster, action: &str) {
     let signed = "AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/sns/aws4_request, \
                   SignedHeaders=host, Signature=00";
     let headers = [
         ("content-type", "application/x-www-form-urlencoded"),
         ("authorization", signed),
     ];
-    for form in forms {
-        let form = format!("Version=2010-03-31&Action={form}");
-        let answer = raw(cluster.addresses()[0], "POST", "/", &headers, form.as_bytes()).unwrap();
-        assert_eq!(answer.status, 200, "{answer:?}");
-    }
-    assert_is_logged(cluster, 77 * 24);
+    let form = format!("Version=2010-03-31&Action={action}");
+    let answer = raw(cluster.addresses()[0], "POST", "/", &headers, form.as_bytes()).unwrap();
+    assert_eq!(answer.status, 200, "{answer:?}");
 }
 
 /// No test can wait for days, so this looks for the group's command in the log. Only that has the
