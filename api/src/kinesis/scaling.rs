@@ -207,7 +207,10 @@ mod tests {
         for (range, even) in left.iter().zip(HashRange::evenly(target)) {
             assert!(range.first.0.abs_diff(even.first.0) <= ROUNDING_KEYS_MAX);
         }
-        assert_eq!((left[0].first, left[target - 1].last), (HashKey::MIN, HashKey::MAX));
+        assert_eq!(
+            (left[0].first, left[target - 1].last),
+            (HashKey::MIN, HashKey::MAX)
+        );
         let counted = parents.chunk_by(|one, other| one == other);
         counted.map(|same| (same[0], same.len())).collect()
     }

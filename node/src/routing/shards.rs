@@ -7,7 +7,9 @@ use bytes::Bytes;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use prost::Message;
-use raft::command::shard::{Expire, ReadRecords, Records, ShardAnswer, ShardCommand, ShardOp, ShardReply};
+use raft::command::shard::{
+    Expire, ReadRecords, Records, ShardAnswer, ShardCommand, ShardOp, ShardReply,
+};
 use raft::group::{Group, ProposeError};
 use raft::machine::{MachineKind, Reply};
 use raft::types::{GroupId, Millis};
@@ -54,7 +56,9 @@ impl Local {
             }
             // By an older retention, the reader would pass over records that are still kept.
             if group.leadership().leads && group.has_prelude() {
-                group.propose(ShardCommand::own(ShardOp::Expire(Expire {}))).await?;
+                group
+                    .propose(ShardCommand::own(ShardOp::Expire(Expire {})))
+                    .await?;
             }
             let (records, waited) = read_soon(&group, &question, begun + wait).await?;
             let answer = match local.readers.give(id, &question, &records) {

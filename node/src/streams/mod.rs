@@ -98,9 +98,8 @@ pub(crate) fn close(before: &StreamRecord, group: u64, span: &Span, now: Millis)
         }
     }
     // A shard's retention counts from when its children take its place.
-    let ends_now = |(was, is): (&ShardRecord, &ShardRecord)| {
-        has_ended(&stream, is) && !has_ended(before, was)
-    };
+    let ends_now =
+        |(was, is): (&ShardRecord, &ShardRecord)| has_ended(&stream, is) && !has_ended(before, was);
     let ending: Vec<bool> = before.shards.iter().zip(&stream.shards).map(ends_now).collect();
     for (shard, _) in stream.shards.iter_mut().zip(ending).filter(|(_, ends)| *ends) {
         shard.closed_ms = now.0;
@@ -158,7 +157,9 @@ pub(crate) fn without_expired(
     now: Millis,
 ) -> StreamRecord {
     let mut stream = before.clone();
-    stream.shards.retain(|shard| !has_expired(before, shard, retention, now));
+    stream
+        .shards
+        .retain(|shard| !has_expired(before, shard, retention, now));
     stream
 }
 

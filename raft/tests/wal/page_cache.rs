@@ -26,7 +26,10 @@ fn whole_stretches_behind_the_writer_leave_the_cache_and_no_entry_changes() {
     for (index, body) in (1..).zip(&bodies) {
         append(&wal.group(GroupId(1)), index, &[body]);
     }
-    assert_eq!(disk.faults.lock().uncached, [0..MIB, MIB..2 * MIB, 2 * MIB..3 * MIB]);
+    assert_eq!(
+        disk.faults.lock().uncached,
+        [0..MIB, MIB..2 * MIB, 2 * MIB..3 * MIB]
+    );
 
     let left = disk.crash(dir.path());
     let wal = Wal::open(&env, left.path(), options).unwrap();

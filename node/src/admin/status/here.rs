@@ -68,14 +68,20 @@ fn replicas(
     let count = page.limit.saturating_add(1);
     // The catalog, group 0, is never parked.
     let asleep = groups.parked_after(GroupId(page.from.saturating_sub(1)), count);
-    let open = groups.list().into_iter().filter(|group| group.id().0 >= page.from);
+    let open = groups
+        .list()
+        .into_iter()
+        .filter(|group| group.id().0 >= page.from);
     let mut listed: BTreeMap<_, _> = asleep.into_iter().map(|(id, _)| (id, None)).collect();
     listed.extend(open.take(count).map(|group| (group.id(), Some(group))));
     let next = listed.keys().nth(page.limit).map(|id| id.0);
-    let replicas = listed.into_iter().take(page.limit).filter_map(|(id, open)| match open {
-        Some(group) => Some(replica(groups.me().0, &group, catalog)),
-        None => parked(groups, catalog?, id),
-    });
+    let replicas = listed
+        .into_iter()
+        .take(page.limit)
+        .filter_map(|(id, open)| match open {
+            Some(group) => Some(replica(groups.me().0, &group, catalog)),
+            None => parked(groups, catalog?, id),
+        });
     (replicas.collect(), next)
 }
 

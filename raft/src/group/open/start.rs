@@ -56,7 +56,8 @@ impl Opening<'_> {
         };
         let raft = self.start_raft(log, &replica, network).await?;
         repair.open(&raft);
-        let proposer = Proposer::start(raft.clone(), replica.clone(), deps, prelude.clone(), thrift);
+        let proposer =
+            Proposer::start(raft.clone(), replica.clone(), deps, prelude.clone(), thrift);
         let closing = CancellationToken::new();
         let now = deps.env.uptime.uptime();
         let promised_until = self.promised_until(vote, now, lease);

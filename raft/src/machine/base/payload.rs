@@ -190,7 +190,10 @@ impl Stored {
         for payload in payloads {
             let start = u64::from(payload.at);
             let end = start + u64::from(payload.length);
-            match spans.last_mut().filter(|(file, _)| Arc::ptr_eq(file, &payload.file)) {
+            match spans
+                .last_mut()
+                .filter(|(file, _)| Arc::ptr_eq(file, &payload.file))
+            {
                 Some((_, span)) => *span = span.start.min(start)..span.end.max(end),
                 None => spans.push((payload.file.clone(), start..end)),
             }

@@ -25,5 +25,7 @@ pub(super) fn padded_end(segment: &Segment, batch_end: u64) -> u64 {
 /// Drops the stretches that a durable batch has completed.
 pub(super) fn drop_behind(segment: &Segment, batch: Range<u64>) {
     let stretch_of = |offset: u64| offset - offset % STRETCH_BYTES;
-    segment.file.uncache(stretch_of(batch.start)..stretch_of(batch.end));
+    segment
+        .file
+        .uncache(stretch_of(batch.start)..stretch_of(batch.end));
 }

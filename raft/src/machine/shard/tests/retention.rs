@@ -95,7 +95,10 @@ fn kept_after_late_settings(level: Level) -> Vec<u64> {
 #[test]
 fn a_longer_retention_counts_from_its_change_even_if_a_shard_hears_of_it_late() {
     assert_eq!(kept_after_late_settings(Level::EIGHT), [1]);
-    assert!(kept_after_late_settings(Level::SEVEN).is_empty(), "as older versions do");
+    assert!(
+        kept_after_late_settings(Level::SEVEN).is_empty(),
+        "as older versions do"
+    );
 }
 
 #[test]

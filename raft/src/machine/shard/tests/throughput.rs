@@ -70,5 +70,8 @@ fn a_call_that_found_no_room_may_find_some_later() {
 fn small_records_do_not_starve_one_that_exceeds_the_limit() {
     let mut shard = limited(0, 10);
     assert_eq!(put(&mut shard, 5_000, &[1, 24, 1]).numbers, [0, 1]);
-    assert!(put(&mut shard, 6_000, &[24]).numbers.is_empty(), "its excess counts");
+    assert!(
+        put(&mut shard, 6_000, &[24]).numbers.is_empty(),
+        "its excess counts"
+    );
 }
