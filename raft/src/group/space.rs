@@ -118,13 +118,16 @@ impl Group {
             self.purge_checkpointed(0, pressure == Pressure::Dire).await?;
             return self.checkpoint().await;
         }
-        let checkpoint_bytes = match self.kind {
-            MachineKind::Shard => checkpoint_bytes.min(SHARD_BYTES_MAX),
-            _ => checkpoint_bytes,
-        };
-        let keep_bytes = KEPT_BYTES_MAX.min(checkpoint_bytes);
+        let mut keep_bytes = KEPT_BYTES_MAX.min(checkpoint_bytes);
+        let mut checkpoint_bytes = checkpoint_bytes;
+        if self.kind == MachineKind::Shard {
+            // A follower that misses the log needs all records of the retention. Early checkpoints
+            // must not make the log shorter.
+            keep_bytes = keep_bytes.max(checkpoint_bytes / 2);
+            checkpoint_bytes = checkpoint_bytes.min(SHARD_BYTES_MAX);
+        }
         let bytes = self.log.bytes_since_purge();
-        if bytes <= keep_bytes {
+        if bytes <= keep_bytes.min(checkpoint_bytes) {
             return Ok(());
         }
         let covered = self.log.bytes_before(LogIndex(self.replica.checkpointed()));

@@ -46,7 +46,7 @@ impl Replica {
         self.follows.store(follows, Ordering::Relaxed);
     }
 
-    /// Whether the payloads of a checkpoint are worth the page cache. Only a leader reads them.
+    /// Whether the payloads of a checkpoint are worth the page cache. Clients read the leader's.
     pub(in crate::group) fn reads_payloads(&self) -> bool {
         !self.follows.load(Ordering::Relaxed)
     }
