@@ -105,7 +105,6 @@ impl Writer {
         if let Some(observer) = &self.shared.options.observer {
             observer(stats);
         }
-        page_cache::drop_behind(segment, self.tail.position..end);
         self.tail.position = end;
         self.tail.next_batch += 1;
         self.buffer.truncate(BATCH_HEADER_BYTES);

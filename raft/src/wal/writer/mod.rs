@@ -26,6 +26,7 @@ mod segments;
 mod zeros;
 
 pub(super) use batch::aligned;
+use page_cache::Uncached;
 use zeros::Zeros;
 
 /// A batch closes at this size, so that the first of a long queue do not wait for the last.
@@ -62,6 +63,7 @@ pub(super) struct Writer {
     /// Of the worker that makes spares.
     maker: Waker,
     zeros: Zeros,
+    uncached: Uncached,
 }
 
 impl Writer {
@@ -87,6 +89,7 @@ impl Writer {
             window,
             maker,
             zeros: Zeros::default(),
+            uncached: Uncached::default(),
         };
         writer.report_segments();
         writer
@@ -160,6 +163,10 @@ impl Writer {
         placed.clear();
         self.placed = placed;
         self.shared.release(bytes);
+        // After the answers: no commit waits for this.
+        if self.folder.is_some() {
+            self.uncached.advance(self.live.active(), self.tail.position);
+        }
         Ok(has_written)
     }
 }

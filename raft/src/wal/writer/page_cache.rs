@@ -4,8 +4,6 @@
 //! follower that is far behind. Left alone, the kernel would hold up to the log's whole budget.
 //! Each write would also take pages that are new, and a virtual machine pays dearly for those.
 
-use std::ops::Range;
-
 use crate::wal::segment::Segment;
 
 /// Durable parts of a segment leave the cache in stretches of this size.
@@ -22,10 +20,16 @@ pub(super) fn padded_end(segment: &Segment, batch_end: u64) -> u64 {
     }
 }
 
-/// Drops the stretches that a durable batch has completed.
-pub(super) fn drop_behind(segment: &Segment, batch: Range<u64>) {
-    let stretch_of = |offset: u64| offset - offset % STRETCH_BYTES;
-    segment
-        .file
-        .uncache(stretch_of(batch.start)..stretch_of(batch.end));
+/// How far the active segment has left the cache: its sequence number, and an offset in it.
+#[derive(Default)]
+pub(super) struct Uncached(u64, u64);
+
+impl Uncached {
+    /// Drops the whole stretches before `durable`. The last stretch of a segment may stay.
+    pub(super) fn advance(&mut self, segment: &Segment, durable: u64) {
+        let start = if self.0 == segment.sequence { self.1 } else { 0 };
+        let end = durable - durable % STRETCH_BYTES;
+        *self = Uncached(segment.sequence, end);
+        segment.file.uncache(start..end);
+    }
 }
