@@ -15,6 +15,7 @@ use raft::machine::{MachineKind, Reply};
 use raft::types::{GroupId, Millis};
 use tokio::time::Instant;
 
+use super::catalog::Stream;
 use super::local::{Done, Local, WAKE_MAX};
 
 impl Local {
@@ -54,8 +55,8 @@ impl Local {
             {
                 return Ok(Done::at_once(reply(ShardAnswer::Refused(refusal.into()))));
             }
-            // By an older retention, the reader would pass over records that are still kept.
-            if group.leadership().leads && group.has_prelude() {
+            // The reader would pass over records that are still kept. Any command brings settings.
+            if group.leadership().leads && local.lacks_longer_retention(&group) == Some(true) {
                 group
                     .propose(ShardCommand::own(ShardOp::Expire(Expire {})))
                     .await?;
@@ -69,6 +70,18 @@ impl Local {
             Ok(Done { reply, waited })
         }
         .boxed()
+    }
+
+    /// Whether the catalog has a longer retention for a shard than its machine has.
+    fn lacks_longer_retention(&self, shard: &Group) -> Option<bool> {
+        let catalog = self.catalog.get()?;
+        let key = catalog.read(|c| c.group(shard.id())?.resource.clone())?;
+        let view = catalog.resource_here::<Stream>(&key)?;
+        shard.replica().read(|machine| {
+            let shard = machine.as_shard()?;
+            let is_newer = view.record.version > shard.config_version();
+            Some(is_newer && view.retention() > shard.retention()?)
+        })
     }
 }
 

@@ -153,7 +153,6 @@ pub struct Group {
     replica: Arc<Replica>,
     log: GroupLog,
     proposer: proposer::Proposer,
-    prelude: Option<Arc<Prelude>>,
     deps: GroupDeps,
     /// This replica is about to end.
     closing: CancellationToken,
@@ -191,13 +190,6 @@ impl Group {
         command: Bytes,
     ) -> impl Future<Output = Result<Reply, ProposeError>> + Send + use<> {
         self.proposer.propose(command)
-    }
-
-    /// Whether the catalog has a level or settings that the machine lacks. They come with the next
-    /// command.
-    pub fn has_prelude(&self) -> bool {
-        let prelude = self.prelude.as_ref();
-        prelude.is_some_and(|prelude| !self.replica.read(|machine| prelude(machine)).is_empty())
     }
 
     /// How much this replica's log has had to take in as a leader's.

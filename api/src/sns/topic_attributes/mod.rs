@@ -109,6 +109,11 @@ impl Change {
         self.name == MESSAGE_SIZE
     }
 
+    /// Whether it sets, changes or removes the topic's archive.
+    pub fn is_of_archive(&self) -> bool {
+        self.name == ARCHIVE_POLICY
+    }
+
     /// The attributes of a topic that now has `current`, after the change. `subscribed` are the
     /// protocols of its subscriptions.
     pub fn against(

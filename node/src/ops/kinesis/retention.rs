@@ -21,7 +21,7 @@ pub(super) async fn keep_longer(
         input.check_existing(settings.retention_hours)?;
         if input.hours > settings.retention_hours {
             let now = context.backend.catalog.time();
-            let kept_since_ms = now.0.saturating_sub(settings.retention_ms());
+            let kept_since_ms = (now.0 + 1).saturating_sub(settings.retention_ms());
             settings.kept_since_ms = settings.kept_since_ms.max(kept_since_ms);
         }
         settings.retention_hours = input.hours;

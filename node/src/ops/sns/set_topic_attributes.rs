@@ -11,14 +11,14 @@ use super::{Context, Result, change_topic};
 const SUBSCRIPTIONS_MAX: u32 = 1_000;
 
 pub(super) async fn set(context: &Context<'_>, input: Input) -> Result<Output> {
-    let before = context.topic_now(&input.topic).await?;
     let mut subscribed: Vec<Protocol> = Vec::new();
     if input.change.depends_on_subscriptions() {
+        let topic = context.topic_now(&input.topic).await?;
         let list = List {
             max: SUBSCRIPTIONS_MAX,
             ..List::default()
         };
-        let listed = context.subscriptions(&before, list).await?.subscriptions;
+        let listed = context.subscriptions(&topic, list).await?.subscriptions;
         let protocols = listed.iter().filter_map(|one| Protocol::named(&one.protocol));
         subscribed.extend(protocols);
     }
@@ -29,10 +29,11 @@ pub(super) async fn set(context: &Context<'_>, input: Input) -> Result<Output> {
     .await?;
     // A quiet topic would keep an archive that was switched off. Its leader's replica of the
     // catalog may also be behind when the old period ends.
-    let topic = context.topic_now(&input.topic).await?;
-    let settings = topic.configure();
-    if settings.archive_ms > 0 || before.configure().archive_ms > 0 {
-        context.topic_answer(&topic, TopicOp::Configure(settings)).await?;
+    if input.change.is_of_archive() {
+        let topic = context.topic_now(&input.topic).await?;
+        context
+            .topic_answer(&topic, TopicOp::Configure(topic.configure()))
+            .await?;
     }
     Ok(Output {})
 }

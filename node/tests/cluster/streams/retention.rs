@@ -4,7 +4,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use super::{STREAM, call, create_stream};
+use super::{STREAM, call, create_stream, post};
 use crate::harness::{Cluster, raw};
 
 const TOPIC: &str = "TopicArn=arn:aws:sns:us-east-1:000000000000:t.fifo";
@@ -21,33 +21,46 @@ fn a_quiet_shard_has_a_new_retention_when_the_call_returns() {
     );
     let longer = json!({"StreamName": STREAM, "RetentionPeriodHours": 777});
     call(node, "IncreaseStreamRetentionPeriod", &longer);
-    assert_is_logged(cluster, 777);
+    assert_is_logged(cluster, 0, 777);
 }
 
-/// The call changes the catalog only, as a change of the retention does that fails halfway.
 #[test]
-fn a_read_brings_a_shard_the_settings_that_it_lacks() {
-    let cluster = Cluster::start(1);
-    let node = cluster.addresses()[0];
-    create_stream(node, 1);
+fn a_read_brings_a_shard_the_retention_that_it_has_missed() {
+    let mut cluster = Cluster::start_with(3, &["--replicas", "1"]);
+    let nodes = cluster.addresses();
+    create_stream(nodes[0], 1);
+    let record = json!({"StreamName": STREAM, "PartitionKey": "k", "Data": "YWJj"});
+    call(nodes[0], "PutRecord", &record);
+    let status = cluster.status(0);
+    let mut groups = status["groups"].as_array().unwrap().iter();
+    let shard = groups.find(|group| group["kind"] == "shard").unwrap();
+    let home = shard["replicas"][0].as_u64().unwrap() as usize - 1;
+    let other = nodes[(home + 1) % 3];
+
+    cluster.kill(home);
+    let longer = json!({"StreamName": STREAM, "RetentionPeriodHours": 777});
+    let target = "Kinesis_20131202.IncreaseStreamRetentionPeriod";
+    let failed = post(other, "application/x-amz-json-1.1", target, &longer);
+    assert_eq!(failed.status, 503, "{failed:?}");
+    cluster.restart(&[home]);
+    let summary = call(
+        nodes[home],
+        "DescribeStreamSummary",
+        &json!({"StreamName": STREAM}),
+    );
+    assert_eq!(summary["StreamDescriptionSummary"]["RetentionPeriodHours"], 777);
+
     let latest = json!({"StreamName": STREAM, "ShardId": "shardId-000000000000",
                         "ShardIteratorType": "LATEST"});
-    let entries_after_read = || {
-        call(node, "GetShardIterator", &latest);
-        only_group(&cluster, "shard")["last"].as_u64().unwrap()
-    };
-    let before = entries_after_read();
-    assert_eq!(entries_after_read(), before);
-    let metrics = json!({"StreamName": STREAM, "ShardLevelMetrics": ["ALL"]});
-    call(node, "EnableEnhancedMonitoring", &metrics);
-    assert_eq!(entries_after_read(), before + 1);
+    call(other, "GetShardIterator", &latest);
+    assert_is_logged(cluster, home, 777);
 }
 
 #[test]
 fn a_quiet_topic_has_a_new_archive_period_when_the_call_returns() {
     let cluster = Cluster::start(1);
     create_archive(&cluster);
-    assert_is_logged(cluster, 77 * 24);
+    assert_is_logged(cluster, 0, 77 * 24);
 }
 
 #[test]
@@ -56,16 +69,16 @@ fn a_quiet_topic_drops_an_archive_that_is_switched_off() {
     create_archive(&cluster);
     let message = "Message=m&MessageGroupId=g&MessageDeduplicationId=d";
     notify(&cluster, &format!("Publish&{TOPIC}&{message}"));
-    assert_ne!(only_group(&cluster, "topic")["bytes"], 0);
+    assert_ne!(topic_bytes(&cluster), 0);
     set_archive(&cluster, "{}");
-    assert_eq!(only_group(&cluster, "topic")["bytes"], 0);
+    assert_eq!(topic_bytes(&cluster), 0);
 }
 
-/// The node's replica of a kind.
-fn only_group(cluster: &Cluster, kind: &str) -> Value {
+fn topic_bytes(cluster: &Cluster) -> u64 {
     let status: Value = serde_json::from_str(&cluster.admin_says(0, "/status").1).unwrap();
     let mut replicas = status["replicas"].as_array().unwrap().iter();
-    replicas.find(|replica| replica["kind"] == kind).unwrap().clone()
+    let topic = replicas.find(|replica| replica["kind"] == "topic").unwrap();
+    topic["bytes"].as_u64().unwrap()
 }
 
 fn create_archive(cluster: &Cluster) {
@@ -94,10 +107,10 @@ fn notify(cluster: &Cluster, action: &str) {
 
 /// No test can wait for days, so this looks for the group's command in the log. Only that has the
 /// period in milliseconds.
-fn assert_is_logged(mut cluster: Cluster, hours: u64) {
-    cluster.kill(0);
+fn assert_is_logged(mut cluster: Cluster, node: usize, hours: u64) {
+    cluster.kill(node);
     let mut retention_ms = Vec::new();
     prost::encoding::encode_varint(hours * 3_600_000, &mut retention_ms);
-    let log = fs::read(cluster.folder().join("node-1/wal/00000001.wal")).unwrap();
+    let log = fs::read(cluster.data(node).join("wal/00000001.wal")).unwrap();
     assert!(log.windows(retention_ms.len()).any(|bytes| bytes == retention_ms));
 }

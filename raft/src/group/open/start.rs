@@ -56,8 +56,7 @@ impl Opening<'_> {
         };
         let raft = self.start_raft(log, &replica, network).await?;
         repair.open(&raft);
-        let proposer =
-            Proposer::start(raft.clone(), replica.clone(), deps, prelude.clone(), thrift);
+        let proposer = Proposer::start(raft.clone(), replica.clone(), deps, prelude, thrift);
         let closing = CancellationToken::new();
         let now = deps.env.uptime.uptime();
         let promised_until = self.promised_until(vote, now, lease);
@@ -86,7 +85,6 @@ impl Opening<'_> {
             replica,
             log: wal,
             proposer,
-            prelude,
             deps: deps.clone(),
             closing,
             superseded,

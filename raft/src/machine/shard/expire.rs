@@ -2,7 +2,7 @@
 //!
 //! They are hidden at once, and dropped with their block once all of that is too old. What was too
 //! old stays so: a longer retention brings nothing back. A quiet shard may hear of that retention
-//! much later, so the settings say what was too old when it came.
+//! much later, so the settings say what was too old when it was asked for.
 
 use super::Shard;
 use crate::command::shard::Configure;

@@ -17,6 +17,11 @@ impl Shard {
         self.settings.version
     }
 
+    /// How long it keeps records. None before it has its settings: then it keeps all.
+    pub fn retention(&self) -> Option<Millis> {
+        Some(Millis(self.settings.retention_ms)).filter(|retention| retention.0 > 0)
+    }
+
     /// What the shard has at `now`. Its `first` is exact while all records of the oldest block are
     /// kept. Once some are too old, it is the first one of that block, up to 4,095 too early. To
     /// read from there passes over them.
