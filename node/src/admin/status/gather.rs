@@ -181,6 +181,11 @@ async fn ask_all(env: &Env, address: &str) -> anyhow::Result<NodeStatus> {
     while let Some(from) = status.next {
         let page = ask_page(env, address, Page { from, ..first }).await?;
         status.replicas.extend(page.replicas);
+        status.quarantined.extend(page.quarantined);
+        status.closed = status
+            .closed
+            .zip(page.closed)
+            .map(|(one, other)| [one, other].concat());
         status.next = page.next.filter(|next| *next > from);
     }
     Ok(status)

@@ -29,12 +29,19 @@ pub(crate) async fn of_node(
     let members = catalog.map_or_else(Vec::new, |catalog| members(catalog));
     let is_first = page.from == 0 && page.limit > 0;
     // Before the open ones: what is opened meanwhile must not be missing in both.
-    let on_disk = match is_first {
+    let on_disk = match page.limit > 0 {
         true => on_disk(&admin.node.groups).await,
         false => None,
     };
-    let closed = on_disk.map(|on_disk| closed(admin, catalog, on_disk));
+    let mut closed = on_disk.map(|on_disk| closed(admin, catalog, on_disk));
     let (replicas, next) = replicas(&admin.node.groups, catalog, page);
+    let mut quarantined = quarantined(&admin.node.groups, catalog);
+    // One page tells all about its groups: a replica may close between two pages.
+    let groups = page.from..next.unwrap_or(u64::MAX);
+    quarantined.retain(|replica| groups.contains(&replica.group));
+    if let Some(closed) = &mut closed {
+        closed.retain(|group| groups.contains(group));
+    }
     let clock = admin.node.clock.standing();
     let full = admin.node.admission.own();
     NodeStatus {
@@ -52,7 +59,7 @@ pub(crate) async fn of_node(
         memory_full: full.memory,
         planned: is_first.then(|| admin.node.outlook.planned()).flatten(),
         stuck: admin.node.outlook.stuck(),
-        quarantined: quarantined(&admin.node.groups, catalog),
+        quarantined,
         put_aside: put_aside(&admin.node.groups),
         level: catalog.map_or(0, |catalog| catalog.read(|c| c.level().0)),
         closed,

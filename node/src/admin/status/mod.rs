@@ -25,7 +25,7 @@ pub use table::table;
 
 /// What one node knows.
 #[derive(Debug, Serialize, Deserialize)]
-pub struct NodeStatus {
+pub(crate) struct NodeStatus {
     /// Its number.
     pub node: u64,
     /// Its cluster, or empty.
@@ -74,14 +74,14 @@ pub struct NodeStatus {
     #[serde(default)]
     pub level: u32,
     /// Groups of which it has something on its disk, or is a founder, and that it has neither open
-    /// nor quarantined; none if that could not be found out in time. Only on the first page.
+    /// nor quarantined; none if that could not be found out in time.
     #[serde(default)]
     pub closed: Option<Vec<u64>>,
 }
 
 /// A replica that is out of service.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct QuarantinedReplica {
+pub(crate) struct QuarantinedReplica {
     /// The group.
     pub group: u64,
     /// `account/region/name` of its queue.

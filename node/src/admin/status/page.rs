@@ -12,7 +12,7 @@ pub(crate) struct Page {
 }
 
 impl Page {
-    /// The first page. Only it tells what takes a look at all groups.
+    /// The first page. Only it says how many moves are planned.
     pub(super) fn first(limit: usize) -> Page {
         Page { from: 0, limit }
     }
