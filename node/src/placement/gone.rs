@@ -45,6 +45,7 @@ impl Placement {
                 tracing::info!(group = %id, "a group has moved to other nodes; its replica here is removed");
             }
             self.left.remove(&id);
+            self.used.remove(&id);
             self.polls.forget(id);
         }
         Ok(())
@@ -52,7 +53,8 @@ impl Placement {
 
     /// Whether this node has a replica of a group, in whatever state.
     pub(super) fn is_here(&self, id: GroupId) -> bool {
-        let is_closed = || self.groups.is_parked(id) || self.left.contains(&id);
+        let is_closed =
+            || self.groups.is_parked(id) || self.left.contains(&id) || self.used.contains(&id);
         self.groups.get(id).is_some() || self.groups.quarantine_of(id).is_some() || is_closed()
     }
 }

@@ -154,8 +154,7 @@ impl Placement {
         self.under_way.retain(|(_, under_way)| *under_way != id);
         let is_to_lead = self.to_lead.remove(&id);
         if matches!(opened, Ok(()) | Err(OpenError::Quarantined(_))) {
-            // If it is closed again, it must not pass for a group that was never used.
-            self.left.insert(id);
+            self.used.insert(id);
         }
         if opened.is_err() {
             // Nobody waits for it any more. It is closed like others that cannot be opened.

@@ -50,8 +50,11 @@ pub(crate) struct Placement {
     catalog: Arc<CatalogView>,
     groups: Arc<Groups>,
     polls: Arc<Polls>,
-    /// Groups with a replica on this disk: an earlier run left it, or this one has opened it.
+    /// What an earlier run left, and what this one has parked. Of what is open, the list of open
+    /// groups tells.
     left: BTreeSet<GroupId>,
+    /// What this run has opened. If it is closed again, it must not pass for a new group.
+    used: BTreeSet<GroupId>,
     /// Since a queue was deleted, or a group moved, an earlier run may have forgotten its replica,
     /// and this replica of the catalog the reason: until it is up to date, nothing is opened that
     /// is not on disk, and nothing but what was deleted is closed.
@@ -157,6 +160,7 @@ impl Placement {
         groups.park_again();
         Ok(Placement {
             left: groups.on_disk().await?,
+            used: BTreeSet::new(),
             catalog: catalog.clone(),
             groups: groups.clone(),
             polls,

@@ -40,7 +40,8 @@ impl Placement {
         let id = GroupId(record.group_id);
         let is_new = || {
             let is_founder = record.was_born_on(self.groups.me().0);
-            is_founder && !self.left.contains(&id) && self.groups.quarantine_of(id).is_none()
+            let is_used = self.left.contains(&id) || self.used.contains(&id);
+            is_founder && !is_used && self.groups.quarantine_of(id).is_none()
         };
         !has_work(catalog, record) && (self.groups.is_parked(id) || self.is_current && is_new())
     }

@@ -14,8 +14,8 @@ use tokio::time::{Instant, timeout_at};
 
 /// A group with fewer callers never lingers.
 const CALLERS_MIN: usize = 8;
-/// The share of its callers that a group waits for. Callers of a stream move between shards: to wait
-/// for nearly all of them leaves the shards waiting for each other.
+/// The share of its callers that a group waits for. Callers of a stream move between shards: to
+/// wait for nearly all of them leaves the shards waiting for each other.
 const RETURNING_PERCENT: usize = 70;
 /// A batch with this number of commands is worth its fixed cost.
 const ENOUGH_COMMANDS: usize = 32;
