@@ -111,7 +111,7 @@ impl Change {
 
     /// Whether it sets, changes or removes the topic's archive.
     pub fn is_of_archive(&self) -> bool {
-        self.name == ARCHIVE_POLICY
+        self.name == table::ARCHIVE_POLICY
     }
 
     /// The attributes of a topic that now has `current`, after the change. `subscribed` are the
