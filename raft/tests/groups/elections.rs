@@ -53,13 +53,24 @@ async fn groups_that_can_elect_nobody_do_not_keep_others_from_it() {
     introduce(&[&one, &two, &three]);
     let (hopeless, healthy) = (1..HOPELESS + 1, 1_000..1_000 + HEALTHY);
     // The third node has no replicas of the first groups.
-    open(&two, false, hopeless.clone()).await;
+    let seconds = open(&two, false, hopeless.clone()).await;
     let others = open(&two, false, healthy.clone()).await;
     let thirds = open(&three, false, healthy.clone()).await;
     let mut led = open(&one, true, hopeless).await;
     led.extend(open(&one, true, healthy).await);
     let is_led = |group: &Arc<Group>| group.leads_with_lease();
-    until("the first node does not lead all", || led.iter().all(is_led)).await;
+    // The others campaign, too, if the first node needs more than a lease to open its replicas.
+    let gathered = async {
+        while !led.iter().all(is_led) {
+            let rivals = seconds.iter().chain(&others).chain(&thirds);
+            for rival in rivals.filter(|rival| rival.leadership().leads) {
+                rival.hand_over(NODES[0]).await.unwrap();
+            }
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+    };
+    let gathered = tokio::time::timeout(4 * PATIENCE, gathered).await;
+    assert!(gathered.is_ok(), "the first node does not lead all");
 
     drop(led);
     stop(one).await;
