@@ -114,6 +114,9 @@ pub trait DiskFile: Send + Sync {
     fn write_all_at(&self, buf: &[u8], offset: u64) -> std::io::Result<()>;
     /// Makes the data durable (fdatasync).
     fn sync_data(&self) -> std::io::Result<()>;
+    /// Asks the system to write a range to the disk, and does not wait. Syncs of several files that
+    /// follow then share the disk's and the journal's work.
+    fn begin_sync(&self, _range: std::ops::Range<u64>) {}
     /// Reserves space for `len` bytes and sets the length to it; contents past the old end read as
     /// zeros.
     fn allocate(&self, len: u64) -> std::io::Result<()>;

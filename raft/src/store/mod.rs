@@ -12,6 +12,8 @@
 //! [`FileStore`] is for production and simulation, [`MemoryStore`] for tests. [`BlobStore`] puts
 //! payloads into files of their own; [`Checkpointer`] runs it on a worker of its own.
 
+use std::collections::BTreeMap;
+
 use bytes::Bytes;
 
 use crate::machine::Delta;
@@ -59,6 +61,17 @@ pub trait Store: Send + Sync {
     /// build on: without one the answer is [`StoreError::NoBase`], and the caller writes the whole
     /// state with `clear` set. So the first delta of a new group has it set, too.
     fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError>;
+
+    /// The same as [`Store::write`], but the write need not be durable before
+    /// [`Store::make_durable`]. Until then, no other call may be about this group.
+    fn begin_write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError> {
+        self.write(group, header, delta)
+    }
+
+    /// Makes all writes durable that were begun. Returns the errors of those that failed.
+    fn make_durable(&self) -> BTreeMap<GroupId, StoreError> {
+        BTreeMap::new()
+    }
 
     /// Adds a part to a whole state that is put together beside the checkpoint, which goes on to
     /// count: first its `deletes`, then its `puts`. The first part has `clear` set, which lets go

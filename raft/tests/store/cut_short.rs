@@ -6,7 +6,7 @@ use super::disk::{CrashDisk, End};
 use super::*;
 
 const FOLDER: &str = "/checkpoints";
-const ENDS: [End; 8] = [
+pub(crate) const ENDS: [End; 8] = [
     End::Killed,
     End::Bare,
     End::Torn(1),

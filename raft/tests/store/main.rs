@@ -25,6 +25,7 @@ mod damage;
 mod disk;
 mod full;
 mod memory;
+mod rounds;
 mod threads;
 mod versions;
 

@@ -1,5 +1,6 @@
 //! Real threads: whoever asks for a checkpoint never stands behind the one that is being written.
 
+use std::collections::BTreeMap;
 use std::pin::pin;
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::sync::{Arc, Mutex};
@@ -59,6 +60,11 @@ impl Store for Blocking {
             self.go_on.lock().unwrap().recv().unwrap();
         }
         self.memory.write(group, header, delta)
+    }
+
+    fn make_durable(&self) -> BTreeMap<GroupId, StoreError> {
+        self.called("make durable", GroupId(0));
+        BTreeMap::new()
     }
 
     fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError> {
@@ -137,13 +143,16 @@ fn who_asks_for_a_checkpoint_never_stands_behind_one_that_is_being_written() {
         checkpoints.write(SLOW, Bytes::new(), whole()).await.unwrap();
     });
     has_begun.recv_timeout(PATIENCE).unwrap();
+    let write = |group| {
+        ask(&checkpoints, async move |checkpoints| {
+            let written = checkpoints.write(GroupId(group), Bytes::new(), whole());
+            written.await.unwrap();
+        })
+    };
     let others = [
-        ask(&checkpoints, async |checkpoints| {
-            checkpoints
-                .write(GroupId(2), Bytes::new(), whole())
-                .await
-                .unwrap();
-        }),
+        write(2),
+        write(5),
+        write(5),
         ask(&checkpoints, async |checkpoints| {
             checkpoints.forget(GroupId(3)).await.unwrap();
         }),
@@ -153,13 +162,24 @@ fn who_asks_for_a_checkpoint_never_stands_behind_one_that_is_being_written() {
         }),
     ];
     // What needs no worker is answered meanwhile.
-    assert_eq!(checkpoints.stats().waiting, 4);
+    assert_eq!(checkpoints.stats().waiting, 6);
 
     release.send(()).unwrap();
     slow.join().unwrap();
     others.into_iter().for_each(|other| other.join().unwrap());
-    // Loads go first among those that waited.
     let calls = rows.calls.lock().unwrap().clone();
-    let order = [("write", 1), ("load", 4), ("write", 2), ("forget", 3)];
-    assert_eq!(calls, order.map(|(what, group)| (what, GroupId(group))));
+    let place = |what, group| calls.iter().position(|call| *call == (what, GroupId(group)));
+    assert!(place("load", 4) < place("write", 2), "loads go first: {calls:?}");
+    // A group has one write in a round, and other jobs come after the round.
+    let last = [
+        ("write", 5),
+        ("make durable", 0),
+        ("write", 5),
+        ("make durable", 0),
+        ("forget", 3),
+    ];
+    assert!(
+        calls.ends_with(&last.map(|(what, group)| (what, GroupId(group)))),
+        "{calls:?}"
+    );
 }

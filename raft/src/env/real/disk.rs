@@ -86,6 +86,11 @@ impl DiskFile for StdFile {
         self.0.sync_data()
     }
 
+    fn begin_sync(&self, range: Range<u64>) {
+        // Linux starts to write the dirty pages of this range, and keeps them in the cache.
+        self.uncache(range);
+    }
+
     fn allocate(&self, len: u64) -> io::Result<()> {
         // Shorten or lengthen first: fallocate alone never shortens.
         self.0.set_len(len)?;

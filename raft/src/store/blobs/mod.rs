@@ -21,10 +21,10 @@ use parking_lot::Mutex;
 
 use super::{PutAside, Store, StoreError};
 use crate::env::Disk;
-use crate::machine::Delta;
-use crate::machine::queue::{Chunk, Stored};
+use crate::machine::queue::Chunk;
 use crate::types::GroupId;
 
+mod checkpoint;
 mod chunks;
 mod delta;
 pub(super) mod files;
@@ -33,6 +33,7 @@ mod last;
 mod stage;
 mod write;
 
+pub(super) use checkpoint::Begun;
 use index::BlobIndex;
 
 /// Sizes.
@@ -157,62 +158,6 @@ impl BlobStore {
 
     fn has_aside(&self, group: GroupId) -> bool {
         self.rows.aside().iter().any(|aside| aside.group == group)
-    }
-
-    /// See [`Store::write`]. Returns which payloads are in files now.
-    ///
-    /// # Errors
-    /// As the store's.
-    pub fn write(
-        &self,
-        group: GroupId,
-        header: Bytes,
-        delta: Delta,
-    ) -> Result<Vec<(u64, Stored)>, StoreError> {
-        let known = self.indexes.lock().remove(&group);
-        let mut index = match known {
-            Some(index) => index,
-            // Without an index nothing was loaded or written here yet, so that there is nothing to
-            // build on.
-            None if !delta.clear => return Err(StoreError::NoBase(group)),
-            None => self.new_index(group)?,
-        };
-        let first_new = index.next_file;
-        let written = index.put_away(delta).and_then(|(delta, stored)| {
-            self.rows.write(group, header, delta)?;
-            Ok(stored)
-        });
-        if let Err(StoreError::Full(_)) = &written {
-            index.remove_from(first_new)?;
-            self.take_back(group)?;
-        }
-        let stored = written?;
-        self.tidy(group, &mut index)?;
-        self.indexes.lock().insert(group, index);
-        Ok(stored)
-    }
-
-    /// A write had too little space: payloads that no row names give theirs back. The next delta
-    /// builds on what was there before.
-    fn take_back(&self, group: GroupId) -> Result<(), StoreError> {
-        if self.has_aside(group) {
-            return Ok(());
-        }
-        let others = self.files_of_staged(group);
-        let (index, is_base) = match self.rows.load(group)? {
-            Some(checkpoint) => (self.new_index(group)?.load(checkpoint)?.0, true),
-            None => (self.new_index(group)?, false),
-        };
-        // It may have turned out to be damaged just now: then nothing is known of its files, and
-        // what there is may be older than what a delta builds on.
-        if self.has_aside(group) {
-            return Ok(());
-        }
-        index.remove_strangers(&others)?;
-        if is_base {
-            self.indexes.lock().insert(group, index);
-        }
-        Ok(())
     }
 
     /// See [`Store::forget`].

@@ -23,6 +23,9 @@ pub(super) struct Draft {
     index: Index,
 }
 
+/// A complete draft, and the generation that it is to be.
+pub(super) struct Closed(Draft, u64);
+
 /// A file that is open for more.
 pub(super) struct Open {
     pub(super) tail: Tail,
@@ -88,40 +91,36 @@ impl Draft {
 
     /// Closes the file, durably, reads it back, and lets it be this generation.
     pub(super) fn finish(
-        mut self,
+        self,
         place: &Place,
         generation: u64,
         header: &Bytes,
     ) -> Result<Open, StoreError> {
-        if let Err(error) = self.close(generation, header) {
-            return Err(self.given_up(place, error));
-        }
-        let read = self.source(place).read(None);
-        let found = read.map_err(|flaw| match flaw {
-            Flaw::Refused(error) => error,
-            Flaw::Damaged(reason) => StoreError::Failed(format!("what was just written: {reason}")),
-        })?;
-        let path = names::rows(&place.folder, self.group, generation);
-        let renamed = place.disk.rename(&self.path, &path);
-        let synced = renamed.and_then(|()| place.disk.sync_dir(&place.folder));
-        synced.map_err(|error| place.failed("cannot be renamed", &path, &error))?;
-        Ok(Open {
-            tail: found.tail,
-            index: found.index,
-            commit: found.commit,
-            is_torn: false,
-        })
+        let mut closed = self.close(place, generation, header)?;
+        closed.tail().sync()?;
+        let open = closed.rename(place)?;
+        place.sync()?;
+        Ok(open)
     }
 
-    fn close(&mut self, generation: u64, header: &Bytes) -> Result<(), StoreError> {
-        self.tail.append(&Record::Commit(Commit {
+    /// Appends the commit record, and hands everything to the operating system.
+    pub(super) fn close(
+        mut self,
+        place: &Place,
+        generation: u64,
+        header: &Bytes,
+    ) -> Result<Closed, StoreError> {
+        let appended = self.tail.append(&Record::Commit(Commit {
             generation,
             number: 1,
             rows: self.index.rows(),
             digest: self.index.digest(),
             header,
-        }))?;
-        self.tail.sync()
+        }));
+        match appended.and_then(|_| self.tail.flush()) {
+            Ok(()) => Ok(Closed(self, generation)),
+            Err(error) => Err(self.given_up(place, error)),
+        }
     }
 
     /// Lets go of it because of an error, so that it takes no space; the error that is to be told.
@@ -144,5 +143,31 @@ impl Draft {
             group: self.group,
             fingerprints: &place.fingerprints,
         }
+    }
+}
+
+impl Closed {
+    pub(super) fn tail(&mut self) -> &mut Tail {
+        &mut self.0.tail
+    }
+
+    /// Reads the file back and gives it its name. The file must be durable. The name is durable
+    /// after the folder's next sync.
+    pub(super) fn rename(self, place: &Place) -> Result<Open, StoreError> {
+        let Closed(draft, generation) = self;
+        let read = draft.source(place).read(None);
+        let found = read.map_err(|flaw| match flaw {
+            Flaw::Refused(error) => error,
+            Flaw::Damaged(reason) => StoreError::Failed(format!("what was just written: {reason}")),
+        })?;
+        let path = names::rows(&place.folder, draft.group, generation);
+        let renamed = place.disk.rename(&draft.path, &path);
+        renamed.map_err(|error| place.failed("cannot be renamed", &path, &error))?;
+        Ok(Open {
+            tail: found.tail,
+            index: found.index,
+            commit: found.commit,
+            is_torn: false,
+        })
     }
 }

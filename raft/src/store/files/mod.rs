@@ -24,6 +24,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use parking_lot::Mutex;
 
+use self::durable::Begun;
 use self::groups::Groups;
 use self::index::Fingerprints;
 use super::{Checkpoint, PutAside, Store, StoreError};
@@ -35,6 +36,7 @@ mod aside;
 mod compact;
 pub(crate) mod digest;
 mod draft;
+mod durable;
 mod flaw;
 mod format;
 mod groups;
@@ -73,6 +75,8 @@ impl Default for FileStoreOptions {
 pub struct FileStore {
     place: Place,
     state: Mutex<State>,
+    /// Writes that are not durable yet.
+    begun: Mutex<Vec<(GroupId, Begun)>>,
     /// What was put aside, by group. A lock of its own: it is read while checkpoints are written.
     aside: Mutex<BTreeMap<GroupId, Vec<PutAside>>>,
 }
@@ -119,6 +123,7 @@ impl FileStore {
         Ok(FileStore {
             place,
             state: Mutex::new(State { groups, failed }),
+            begun: Mutex::default(),
             aside: Mutex::new(aside),
         })
     }
@@ -193,10 +198,20 @@ impl Store for FileStore {
     }
 
     fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError> {
-        match delta.clear {
-            true => self.write_whole(group, &header, delta.puts),
-            false => self.write_delta(group, header, delta),
-        }
+        let begun = self.begin(group, header, delta)?;
+        let mut failed = self.finish(vec![(group, begun)]);
+        failed.remove(&group).map_or(Ok(()), Err)
+    }
+
+    fn begin_write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError> {
+        let begun = self.begin(group, header, delta)?;
+        self.begun.lock().push((group, begun));
+        Ok(())
+    }
+
+    fn make_durable(&self) -> BTreeMap<GroupId, StoreError> {
+        let begun = std::mem::take(&mut *self.begun.lock());
+        self.finish(begun)
     }
 
     fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError> {

@@ -107,6 +107,11 @@ impl Tail {
         Ok(())
     }
 
+    /// Has the disk begin with what was flushed since the last sync.
+    pub(super) fn begin_sync(&self) {
+        self.file.begin_sync(self.written - self.unsynced..self.written);
+    }
+
     /// Makes everything durable. The buffer's memory is given back: most groups write seldom.
     pub(super) fn sync(&mut self) -> Result<(), StoreError> {
         self.flush()?;

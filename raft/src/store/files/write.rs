@@ -3,6 +3,7 @@
 use bytes::Bytes;
 
 use super::draft::{Draft, Open};
+use super::durable::Begun;
 use super::flaw::Flaw;
 use super::format::{Commit, Record};
 use super::groups::Groups;
@@ -39,13 +40,26 @@ impl FileStore {
         Ok(None)
     }
 
-    /// Appends a delta to the newest file.
-    pub(super) fn write_delta(
+    /// Hands a write to the operating system. `durable.rs` goes on with it.
+    pub(super) fn begin(
         &self,
         group: GroupId,
         header: Bytes,
         delta: Delta,
-    ) -> Result<(), StoreError> {
+    ) -> Result<Begun, StoreError> {
+        match delta.clear {
+            true => self.write_whole(group, &header, delta.puts),
+            false => self.write_delta(group, header, delta),
+        }
+    }
+
+    /// Appends a delta to the newest file.
+    fn write_delta(
+        &self,
+        group: GroupId,
+        header: Bytes,
+        delta: Delta,
+    ) -> Result<Begun, StoreError> {
         self.change(|groups| {
             let Some(mut open) = self.opened(groups, group)? else {
                 return Err(StoreError::NoBase(group));
@@ -67,33 +81,17 @@ impl FileStore {
                 open.index.change(place.fingerprints.of(key), Some(slot));
             }
             open.close(header)?;
-            let generation = open.commit.generation;
-            match open.is_mostly_dead(place) {
-                false => groups.warm.keep(group, open, place.options),
-                true => match place.rewrite(group, &open, groups.of(group).next_generation()) {
-                    Ok(next) => {
-                        self.replaced(groups, group, next)?;
-                        tracing::debug!(%group, generation, "a checkpoint file was written anew");
-                    }
-                    // What was to be written is. The next delta tries again.
-                    Err(StoreError::Full(reason)) => {
-                        tracing::debug!(%group, reason, "a checkpoint file cannot be written anew yet");
-                        groups.warm.keep(group, open, place.options);
-                    }
-                    Err(error) => return Err(error),
-                },
-            }
-            Ok(())
+            Ok(Begun::Delta(open))
         })
     }
 
-    /// Writes a whole state beside what is there, and then lets it count.
-    pub(super) fn write_whole(
+    /// Writes a whole state beside what is there.
+    fn write_whole(
         &self,
         group: GroupId,
         header: &Bytes,
         rows: Vec<Row>,
-    ) -> Result<(), StoreError> {
+    ) -> Result<Begun, StoreError> {
         self.change(|groups| {
             let place = &self.place;
             let mut draft = Draft::begin(place, group)?;
@@ -101,8 +99,7 @@ impl FileStore {
                 return Err(draft.given_up(place, error));
             }
             let generation = groups.of(group).next_generation();
-            let open = draft.finish(place, generation, header)?;
-            self.replaced(groups, group, open)
+            draft.close(place, generation, header).map(Begun::Whole)
         })
     }
 
@@ -140,7 +137,7 @@ impl FileStore {
 }
 
 impl Open {
-    /// Makes what was appended count, durably.
+    /// Appends the commit record, which makes the records before it count.
     fn close(&mut self, header: Bytes) -> Result<(), StoreError> {
         self.commit.number += 1;
         self.commit.header = header;
@@ -151,7 +148,7 @@ impl Open {
             digest: self.index.digest(),
             header: &self.commit.header,
         }))?;
-        self.tail.sync()
+        self.tail.flush()
     }
 }
 

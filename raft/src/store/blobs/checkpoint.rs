@@ -1,0 +1,108 @@
+//! Writes a checkpoint: first its payloads, then the rows that name them.
+
+use bytes::Bytes;
+
+use super::BlobStore;
+use super::index::{BlobIndex, Placed};
+use crate::machine::Delta;
+use crate::store::StoreError;
+use crate::types::GroupId;
+
+/// A write whose payloads are durable, and whose rows may not be.
+pub(in crate::store) struct Begun {
+    pub(in crate::store) group: GroupId,
+    index: BlobIndex,
+    stored: Placed,
+}
+
+impl BlobStore {
+    /// See [`Store::write`](crate::store::Store::write). Returns which payloads are in files now.
+    ///
+    /// # Errors
+    /// As the store's.
+    pub fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<Placed, StoreError> {
+        let begun = self.put(group, delta, |rows| self.rows.write(group, header, rows))?;
+        self.count(begun)
+    }
+
+    /// See [`Store::begin_write`](crate::store::Store::begin_write).
+    pub(in crate::store) fn begin_write(
+        &self,
+        group: GroupId,
+        header: Bytes,
+        delta: Delta,
+    ) -> Result<Begun, StoreError> {
+        self.put(group, delta, |rows| self.rows.begin_write(group, header, rows))
+    }
+
+    /// Makes all writes durable that were begun. Returns the outcome of each, in their order.
+    pub(in crate::store) fn make_durable(
+        &self,
+        begun: Vec<Begun>,
+    ) -> Vec<Result<Placed, StoreError>> {
+        let mut failed = self.rows.make_durable();
+        let outcome = |one: Begun| failed.remove(&one.group).map_or_else(|| self.count(one), Err);
+        begun.into_iter().map(outcome).collect()
+    }
+
+    /// Writes the payloads of a delta, and gives its rows to `write_rows`.
+    fn put(
+        &self,
+        group: GroupId,
+        delta: Delta,
+        write_rows: impl FnOnce(Delta) -> Result<(), StoreError>,
+    ) -> Result<Begun, StoreError> {
+        let known = self.indexes.lock().remove(&group);
+        let mut index = match known {
+            Some(index) => index,
+            // Without an index nothing was loaded or written here yet, so that there is nothing to
+            // build on.
+            None if !delta.clear => return Err(StoreError::NoBase(group)),
+            None => self.new_index(group)?,
+        };
+        let first_new = index.next_file;
+        let written = index.put_away(delta).and_then(|(rows, stored)| {
+            write_rows(rows)?;
+            Ok(stored)
+        });
+        if let Err(StoreError::Full(_)) = &written {
+            index.remove_from(first_new)?;
+            self.take_back(group)?;
+        }
+        Ok(Begun {
+            group,
+            index,
+            stored: written?,
+        })
+    }
+
+    /// The rows of a write are durable.
+    fn count(&self, mut begun: Begun) -> Result<Placed, StoreError> {
+        self.tidy(begun.group, &mut begun.index)?;
+        self.indexes.lock().insert(begun.group, begun.index);
+        Ok(begun.stored)
+    }
+
+    /// A write had too little space: payloads that no row names give theirs back. The next delta
+    /// builds on what was there before.
+    fn take_back(&self, group: GroupId) -> Result<(), StoreError> {
+        if self.has_aside(group) {
+            return Ok(());
+        }
+        let others = self.files_of_staged(group);
+        let (index, is_base) = match self.rows.load(group)? {
+            Some(checkpoint) => (self.new_index(group)?.load(checkpoint)?.0, true),
+            None => (self.new_index(group)?, false),
+        };
+        // It may have turned out to be damaged just now: then nothing is known of its files, and
+        // what there is may be older than what a delta builds on.
+        if self.has_aside(group) {
+            return Ok(());
+        }
+        index.remove_strangers(&others)?;
+        if is_base {
+            self.indexes.lock().insert(group, index);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,151 @@
+//! The jobs that wait for the checkpoint worker, and their order.
+//!
+//! Loads go first, because a client waits for a parked group. They never pass an earlier job of
+//! their own group.
+
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, VecDeque};
+use std::sync::Arc;
+
+use bytes::Bytes;
+use parking_lot::Mutex;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
+
+use crate::machine::queue::Stored;
+use crate::machine::{Delta, Machine, MachineKind};
+use crate::store::StoreError;
+use crate::types::GroupId;
+
+/// Jobs that may be handed in at a time, and as many loads beside them. Further callers wait. This
+/// also bounds the writes that become durable together.
+const QUEUE_MAX: usize = 16;
+
+pub(super) type Answer<T> = oneshot::Sender<Result<T, StoreError>>;
+
+pub(super) enum Task {
+    Load(MachineKind, Answer<Option<(Bytes, Machine)>>),
+    Write(Bytes, Delta, Answer<Vec<(u64, Stored)>>),
+    Stage(Delta, Answer<()>),
+    Commit(Bytes, MachineKind, Answer<Machine>),
+    Unstage(Answer<()>),
+    Forget(Answer<()>),
+    PutAside(String, Answer<()>),
+    Groups(Answer<Vec<GroupId>>),
+}
+
+pub(super) struct Job {
+    pub(super) group: GroupId,
+    pub(super) task: Task,
+    /// Held until the job is answered.
+    pub(super) slot: OwnedSemaphorePermit,
+}
+
+pub(super) struct Jobs {
+    queue: Mutex<VecDeque<Job>>,
+    slots: Arc<Semaphore>,
+    /// Thousands of writes wait for `slots` when many groups are parked at once.
+    load_slots: Arc<Semaphore>,
+    /// How many callers of each group wait for a slot.
+    outside: Mutex<BTreeMap<GroupId, usize>>,
+}
+
+impl Default for Jobs {
+    fn default() -> Jobs {
+        Jobs {
+            queue: Mutex::default(),
+            slots: Arc::new(Semaphore::new(QUEUE_MAX)),
+            load_slots: Arc::new(Semaphore::new(QUEUE_MAX)),
+            outside: Mutex::default(),
+        }
+    }
+}
+
+impl Jobs {
+    /// Hands in a job as soon as there is a slot for it.
+    pub(super) async fn add(&self, group: GroupId, task: Task) -> Result<(), StoreError> {
+        let is_first = !self.outside.lock().contains_key(&group);
+        let slots = match task {
+            Task::Load(..) if is_first => &self.load_slots,
+            _ => &self.slots,
+        };
+        let _outside = Outside::enter(self, group);
+        let slot = slots.clone().acquire_owned().await;
+        let slot = slot.map_err(|_| StoreError::Stopped)?;
+        self.queue.lock().push_back(Job { group, task, slot });
+        Ok(())
+    }
+
+    pub(super) fn take_next(&self) -> Option<Job> {
+        let mut jobs = self.queue.lock();
+        let urgent = (0..jobs.len()).find(|&at| {
+            matches!(jobs[at].task, Task::Load(..))
+                && jobs.range(..at).all(|job| job.group != jobs[at].group)
+        });
+        jobs.remove(urgent.unwrap_or(0))
+    }
+
+    /// Jobs that were handed in and are not answered yet.
+    pub(super) fn count(&self) -> usize {
+        2 * QUEUE_MAX - self.slots.available_permits() - self.load_slots.available_permits()
+    }
+}
+
+/// A caller that waits for a slot, as long as this lives.
+struct Outside<'a>(&'a Jobs, GroupId);
+
+impl Outside<'_> {
+    fn enter(jobs: &Jobs, group: GroupId) -> Outside<'_> {
+        *jobs.outside.lock().entry(group).or_default() += 1;
+        Outside(jobs, group)
+    }
+}
+
+impl Drop for Outside<'_> {
+    fn drop(&mut self) {
+        let mut outside = self.0.outside.lock();
+        if let Entry::Occupied(mut callers) = outside.entry(self.1) {
+            *callers.get_mut() -= 1;
+            if *callers.get() == 0 {
+                callers.remove();
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::pin::pin;
+
+    use futures::poll;
+
+    use super::*;
+
+    fn forget() -> Task {
+        Task::Forget(oneshot::channel().0)
+    }
+
+    fn load() -> Task {
+        Task::Load(MachineKind::Queue, oneshot::channel().0)
+    }
+
+    #[tokio::test]
+    async fn a_load_passes_a_full_queue_but_not_a_caller_of_its_own_group() {
+        let jobs = Jobs::default();
+        for group in 0..QUEUE_MAX as u64 {
+            jobs.add(GroupId(group), forget()).await.unwrap();
+        }
+        let (late, other) = (GroupId(100), GroupId(101));
+        let mut earlier = pin!(jobs.add(late, forget()));
+        assert!(poll!(&mut earlier).is_pending());
+        assert!(poll!(pin!(jobs.add(late, load()))).is_pending());
+        assert!(poll!(pin!(jobs.add(other, load()))).is_ready());
+        assert_eq!(jobs.take_next().unwrap().group, other);
+
+        drop(jobs.take_next());
+        earlier.await.unwrap();
+        assert!(jobs.outside.lock().is_empty());
+        jobs.add(late, load()).await.unwrap();
+        let order: Vec<Job> = std::iter::from_fn(|| jobs.take_next()).collect();
+        assert!(matches!(order.last().unwrap().task, Task::Load(..)));
+    }
+}
