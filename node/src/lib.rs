@@ -32,6 +32,7 @@ pub(crate) mod routing;
 pub(crate) mod signing;
 mod streams;
 pub mod telemetry;
+mod trust;
 pub mod workers;
 
 pub use life::run;

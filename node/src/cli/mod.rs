@@ -13,6 +13,7 @@ use crate::telemetry::LogFormat;
 mod api_tls;
 pub mod bench;
 pub mod certs;
+pub mod client;
 pub mod cluster;
 pub mod dev;
 mod gateways;
@@ -21,7 +22,6 @@ pub mod kubernetes;
 pub mod proof;
 pub mod server;
 pub mod smoke;
-pub mod sqs;
 pub mod stream;
 pub mod topic;
 

@@ -10,7 +10,7 @@ use futures::future::BoxFuture;
 use raft::env::Env;
 use serde_json::{Value, json};
 
-use super::sqs::{Connection, Target};
+use super::client::{Connection, Target};
 
 /// How long one call may take, with the wait of a receive in it.
 const CALL_TIMEOUT: Duration = Duration::from_secs(30);

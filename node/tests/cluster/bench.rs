@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::harness::{Cluster, millrace_command, run};
+use crate::harness::{Authority, Cluster, millrace_command, run, venv};
 
 #[test]
 fn receive_takes_each_message_that_the_queues_were_filled_with() {
@@ -13,4 +13,29 @@ fn receive_takes_each_message_that_the_queues_were_filled_with() {
     bench.args(["--output", "json", "--endpoint", &cluster.endpoint(0)]);
     let report: Value = serde_json::from_str(&run(&mut bench).unwrap()).unwrap();
     assert_eq!(report["messages"], 600, "{report}");
+}
+
+#[test]
+fn https_needs_a_certificate_that_is_trusted() {
+    let folder = tempfile::tempdir().unwrap();
+    let authority = Authority::new(&folder.path().join("made"), "orders");
+    let certificate = authority.api("127.0.0.1");
+    let flags = [
+        "--api-tls-required",
+        "--api-tls-dir",
+        certificate.to_str().unwrap(),
+    ];
+    let cluster = Cluster::start_with(1, &flags);
+    let mut bench = millrace_command();
+    bench.args("bench round-trip --connections 2 --seconds 3".split(' '));
+    bench.args(["--endpoint", &format!("https://{}", cluster.addresses()[0])]);
+    let refused = run(bench.env_remove("AWS_CA_BUNDLE")).unwrap_err();
+    assert!(refused.contains("--ca-bundle"), "{refused}");
+    run(bench.arg("--ca-bundle").arg(authority.folder().join("ca.crt"))).unwrap();
+}
+
+#[test]
+fn botocore_computes_the_same_signatures() {
+    let mut script = venv::script("bench_signatures.py");
+    run(script.arg(millrace_command().get_program())).unwrap();
 }

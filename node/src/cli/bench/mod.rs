@@ -18,7 +18,7 @@ use tokio_util::sync::CancellationToken;
 use self::measures::Measures;
 use self::work::Worker;
 use super::Output;
-use super::sqs::Target;
+use super::client::Target;
 
 mod measures;
 mod report;

@@ -18,7 +18,7 @@ use tokio::time::Instant;
 
 use super::Flags;
 use super::work::Worker;
-use crate::cli::sqs::Connection;
+use crate::cli::client::Connection;
 
 /// Bytes of a partition key.
 pub(super) const KEY_BYTES: usize = 20;

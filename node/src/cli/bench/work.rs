@@ -10,7 +10,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::measures::Measures;
 use super::{Flags, Work};
-use crate::cli::sqs::Connection;
+use crate::cli::client::Connection;
 
 /// Pause after a failure, before the next connection.
 const PAUSE: Duration = Duration::from_millis(100);

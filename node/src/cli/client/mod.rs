@@ -3,62 +3,28 @@
 
 use anyhow::Context;
 use bytes::Bytes;
-use clap::Args;
-use http::{Request, Response, Uri, request};
+use http::{Request, Response, request};
 use http_body_util::{BodyExt, Full, Limited};
 use hyper::body::Incoming;
-use hyper::client::conn::http1::{SendRequest, handshake};
-use hyper_util::rt::TokioIo;
+use hyper::client::conn::http1::SendRequest;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
-use raft::env::Env;
 use serde_json::Value;
+
+use self::signer::Signer;
+
+mod signer;
+mod target;
+
+pub use target::Target;
 
 /// The largest answer is that of GetRecords: 10 MiB and one more record, in base64.
 const ANSWER_BYTES_MAX: usize = 32 << 20;
-
-/// Where calls go.
-#[derive(Args, Clone, Debug)]
-pub struct Target {
-    /// The AWS API of a node, or of a service in front of the nodes; `http` only.
-    #[arg(
-        long,
-        env = "AWS_ENDPOINT_URL",
-        default_value = "http://127.0.0.1:4566"
-    )]
-    pub endpoint: Uri,
-    /// The region that the requests are for.
-    #[arg(long, env = "AWS_DEFAULT_REGION", default_value = "us-east-1")]
-    pub region: String,
-}
 
 /// A connection to an endpoint, for one call at a time.
 pub(crate) struct Connection {
     sender: SendRequest<Full<Bytes>>,
     host: String,
-    region: String,
-}
-
-impl Target {
-    /// Connects.
-    ///
-    /// # Errors
-    /// If the endpoint is no `http://` URL, or nobody listens there.
-    pub(crate) async fn connect(&self, env: &Env) -> anyhow::Result<Connection> {
-        let scheme = self.endpoint.scheme_str();
-        anyhow::ensure!(scheme == Some("http"), "{} is no http:// URL", self.endpoint);
-        let authority = self.endpoint.authority().context("the endpoint has no host")?;
-        let address = format!("{}:{}", authority.host(), authority.port_u16().unwrap_or(80));
-        let stream = env.net.connect(&address).await;
-        let stream = stream.with_context(|| format!("cannot connect to {address}"))?;
-        let (sender, connection) = handshake(TokioIo::new(stream)).await?;
-        // It ends with the sender, and what breaks it breaks the call, too.
-        tokio::spawn(connection);
-        Ok(Connection {
-            sender,
-            host: authority.as_str().to_owned(),
-            region: self.region.clone(),
-        })
-    }
+    signer: Signer,
 }
 
 impl Connection {
@@ -135,7 +101,6 @@ impl Connection {
         Ok(answer.into_body())
     }
 
-    /// Sends a request with a dummy signature: the server does not verify signatures yet.
     async fn send(
         &mut self,
         service: &str,
@@ -160,15 +125,10 @@ impl Connection {
         request: request::Builder,
         body: Bytes,
     ) -> anyhow::Result<Response<Incoming>> {
-        let scope = format!("millrace/20260101/{}/{service}/aws4_request", self.region);
-        let authorization =
-            format!("AWS4-HMAC-SHA256 Credential={scope}, SignedHeaders=host, Signature=0");
-        let request = request
-            .header("host", &self.host)
-            .header("authorization", authorization)
-            .body(Full::from(body))?;
+        let mut request = request.header("host", &self.host).body(body)?;
+        self.signer.sign(service, &mut request)?;
         self.sender.ready().await?;
-        Ok(self.sender.send_request(request).await?)
+        Ok(self.sender.send_request(request.map(Full::from)).await?)
     }
 
     /// The same with values. Operations without an output give none.

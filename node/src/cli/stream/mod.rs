@@ -10,7 +10,7 @@ use raft::env::Env;
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
 
-use super::sqs::{Connection, Target};
+use super::client::{Connection, Target};
 
 mod stats;
 mod tail;

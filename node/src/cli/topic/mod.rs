@@ -8,7 +8,7 @@ use raft::env::Env;
 use serde_json::Value;
 use tokio_util::sync::CancellationToken;
 
-use super::sqs::{Connection, Target};
+use super::client::{Connection, Target};
 
 mod tail;
 

@@ -10,14 +10,13 @@ use http::Uri;
 use raft::env::{Net, Stream};
 use tokio::sync::OnceCell;
 use tokio_rustls::TlsConnector;
-use tokio_rustls::rustls::crypto::ring::default_provider;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
-use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
-use tokio_rustls::rustls::{ClientConfig, RootCertStore};
+use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use tower_service::Service;
 
 use super::addresses::is_public;
 use super::link::Link;
+use crate::trust;
 
 /// Makes connections. Clones share its knowledge of authorities.
 #[derive(Clone)]
@@ -64,8 +63,7 @@ impl Connect {
         if !is_https {
             return Ok(Link::new(stream));
         }
-        let bare = host.trim_start_matches('[').trim_end_matches(']').to_owned();
-        let name = ServerName::try_from(bare).map_err(io::Error::other)?;
+        let name = trust::name(host)?;
         let tls = self.tls.get_or_try_init(|| connector(&self.options)).await?;
         Ok(Link::new(Box::new(tls.connect(name, stream).await?)))
     }
@@ -102,18 +100,8 @@ impl Service<Uri> for Connect {
     }
 }
 
-/// Trusts the authorities that the machine trusts, or those of Mozilla if it knows none.
 async fn connector(options: &Tls) -> io::Result<TlsConnector> {
-    let of_machine = tokio::task::spawn_blocking(rustls_native_certs::load_native_certs).await?;
-    let mut roots = RootCertStore::empty();
-    roots.add_parsable_certificates(of_machine.certs);
-    if roots.is_empty() {
-        roots.extend(webpki_roots::TLS_SERVER_ROOTS.iter().cloned());
-    }
-    let config = ClientConfig::builder_with_provider(Arc::new(default_provider()))
-        .with_safe_default_protocol_versions()
-        .map_err(io::Error::other)?
-        .with_root_certificates(roots);
+    let config = trust::client(trust::roots_of_machine().await?)?;
     let mut config = match &options.identity {
         Some(Identity { certificate, key }) => {
             let chain = CertificateDer::pem_slice_iter(certificate.as_bytes());

@@ -1,0 +1,61 @@
+//! Signs requests with AWS Signature Version 4.
+
+use std::sync::Arc;
+use std::time::{Duration, UNIX_EPOCH};
+
+use aws_credential_types::Credentials;
+use aws_sigv4::http_request::{SignableBody, SignableRequest, SigningSettings, sign};
+use aws_sigv4::sign::v4::SigningParams;
+use bytes::Bytes;
+use http::Request;
+use raft::env::Clock;
+
+/// The key's id and its secret, if the environment has none. Millrace takes any.
+const ANYBODY: &str = "millrace";
+
+pub(super) struct Signer {
+    credentials: Credentials,
+    region: String,
+    clock: Arc<dyn Clock>,
+}
+
+impl Signer {
+    /// With the credentials that AWS's own tools take from the environment.
+    pub(super) fn of_environment(region: String, clock: Arc<dyn Clock>) -> Signer {
+        let given = |name| std::env::var(name).ok().filter(|value| !value.is_empty());
+        let or_anybody = |name| given(name).unwrap_or_else(|| ANYBODY.to_owned());
+        let (id, secret) = (
+            or_anybody("AWS_ACCESS_KEY_ID"),
+            or_anybody("AWS_SECRET_ACCESS_KEY"),
+        );
+        let token = given("AWS_SESSION_TOKEN");
+        Signer {
+            credentials: Credentials::new(id, secret, token, None, "environment"),
+            region,
+            clock,
+        }
+    }
+
+    /// Adds the headers of a signature over the body and all other headers, `host` among them.
+    pub(super) fn sign(&self, service: &str, request: &mut Request<Bytes>) -> anyhow::Result<()> {
+        let identity = self.credentials.clone().into();
+        let params = SigningParams::builder()
+            .identity(&identity)
+            .region(&self.region)
+            .name(service)
+            .time(UNIX_EPOCH + Duration::from_millis(self.clock.now().0))
+            .settings(SigningSettings::default())
+            .build()?;
+        let headers = request.headers().iter();
+        let headers = headers.map(|(name, value)| Ok((name.as_str(), value.to_str()?)));
+        let signable = SignableRequest::new(
+            request.method().as_str(),
+            request.uri().path(),
+            headers.collect::<anyhow::Result<Vec<_>>>()?.into_iter(),
+            SignableBody::Bytes(request.body()),
+        )?;
+        let (signature, _) = sign(signable, &params.into())?.into_parts();
+        signature.apply_to_request_http1x(request);
+        Ok(())
+    }
+}

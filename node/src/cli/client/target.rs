@@ -1,0 +1,84 @@
+//! Where calls go, and how to connect there.
+
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use anyhow::{Context, bail};
+use clap::Args;
+use http::Uri;
+use hyper::client::conn::http1::handshake;
+use hyper_util::rt::TokioIo;
+use raft::env::Env;
+use tokio::sync::OnceCell;
+use tokio_rustls::TlsConnector;
+use tokio_rustls::rustls::ClientConfig;
+
+use super::Connection;
+use super::signer::Signer;
+use crate::trust;
+
+/// Where calls go.
+#[derive(Args, Clone, Debug)]
+pub struct Target {
+    /// The AWS API of a node, or of a service in front of the nodes: an `http` or `https` URL.
+    /// Requests are signed with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, if
+    /// these are set.
+    #[arg(
+        long,
+        env = "AWS_ENDPOINT_URL",
+        default_value = "http://127.0.0.1:4566"
+    )]
+    pub endpoint: Uri,
+    /// The region that the requests are for.
+    #[arg(long, env = "AWS_DEFAULT_REGION", default_value = "us-east-1")]
+    pub region: String,
+    /// A PEM file with the certificates to trust for `https`, instead of this machine's.
+    #[arg(long, env = "AWS_CA_BUNDLE")]
+    pub ca_bundle: Option<PathBuf>,
+    /// Made for the first connection over HTTPS.
+    #[arg(skip)]
+    tls: Arc<OnceCell<Arc<ClientConfig>>>,
+}
+
+impl Target {
+    /// Connects.
+    ///
+    /// # Errors
+    /// If the endpoint is no HTTP URL, nobody listens there, or its certificate is not trusted.
+    pub(crate) async fn connect(&self, env: &Env) -> anyhow::Result<Connection> {
+        let (is_https, default_port) = match self.endpoint.scheme_str() {
+            Some("http") => (false, 80),
+            Some("https") => (true, 443),
+            _ => bail!("{} is no http:// or https:// URL", self.endpoint),
+        };
+        let authority = self.endpoint.authority().context("the endpoint has no host")?;
+        let (host, port) = (authority.host(), authority.port_u16().unwrap_or(default_port));
+        let address = format!("{host}:{port}");
+        let stream = env.net.connect(&address).await;
+        let mut stream = stream.with_context(|| format!("cannot connect to {address}"))?;
+        if is_https {
+            let config = self.tls.get_or_try_init(|| self.tls_config()).await?;
+            let secured = TlsConnector::from(config.clone()).connect(trust::name(host)?, stream);
+            let advice = "--ca-bundle names the certificates to trust";
+            let failed = || format!("the TLS handshake with {address} failed; {advice}");
+            stream = Box::new(secured.await.with_context(failed)?);
+        }
+        let (sender, connection) = handshake(TokioIo::new(stream)).await?;
+        // It ends with the sender, and what breaks it breaks the call, too.
+        tokio::spawn(connection);
+        Ok(Connection {
+            sender,
+            host: authority.as_str().to_owned(),
+            signer: Signer::of_environment(self.region.clone(), env.clock.clone()),
+        })
+    }
+
+    async fn tls_config(&self) -> anyhow::Result<Arc<ClientConfig>> {
+        let roots = match &self.ca_bundle {
+            Some(path) => trust::roots_in(path)
+                .with_context(|| format!("--ca-bundle {} cannot be used", path.display()))?,
+            None => trust::roots_of_machine().await?,
+        };
+        Ok(Arc::new(trust::client(roots)?.with_no_client_auth()))
+    }
+}
