@@ -148,9 +148,7 @@ impl Local {
         let mut parked = 1;
         while parked <= replicas.len() / 2 {
             match answers.next().await {
-                Some(Some(counts)) if counts.leader != 0 || counts.visible > 0 => {
-                    return All::InUse;
-                }
+                Some(Some(counts)) if is_in_use(&counts) => return All::InUse,
                 Some(Some(counts)) if counts.parked => parked += 1,
                 Some(_) => {}
                 None => return All::Unknown,
@@ -169,4 +167,8 @@ impl Local {
             _ => None,
         }
     }
+}
+
+fn is_in_use(counts: &CountsReply) -> bool {
+    counts.leader != 0 || counts.visible > 0 || counts.in_flight > 0 || counts.delayed > 0
 }

@@ -163,10 +163,18 @@ impl Local {
     }
 
     fn parked_counts(&self, group: GroupId) -> pb::CountsReply {
-        let messages = self.groups.parked_messages(group);
+        if self.groups.has_due(group) {
+            // Its numbers are out of date. The caller asks again until the group has a leader.
+            self.groups.open_soon(group);
+            return pb::CountsReply::default();
+        }
+        let parked = self.groups.parked_messages(group);
+        let messages = parked.unwrap_or_default();
         pb::CountsReply {
-            parked: messages.is_some(),
-            visible: messages.unwrap_or_default().count,
+            parked: parked.is_some(),
+            visible: messages.visible(),
+            in_flight: messages.in_flight,
+            delayed: messages.delayed,
             last: self.groups.last_parked(group).map_or(0, |last| last.index),
             ..pb::CountsReply::default()
         }

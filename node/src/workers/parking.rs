@@ -1,5 +1,5 @@
 //! Parks groups that no client has used for a while, and opens those again whose messages are too
-//! old: see `raft/src/groups/parked.rs`.
+//! old or due: see `raft/src/groups/parked.rs`.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -68,7 +68,8 @@ pub(crate) async fn run(parking: Parking, stop: CancellationToken) -> anyhow::Re
 }
 
 impl Parking {
-    /// Parked groups that this node is to open, because they have messages that are too old.
+    /// Parked groups that this node is to open, because they have messages that are too old or
+    /// due.
     fn overdue(&self) -> Vec<GroupId> {
         let now = self.env.clock.now();
         let is_there = |node| self.peers.is_connected(node);

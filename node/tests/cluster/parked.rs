@@ -119,6 +119,48 @@ async fn a_queue_that_nobody_uses_is_parked_and_there_with_the_next_call() {
     await_parked(&cluster, 2);
 }
 
+/// How many messages are visible, in flight and delayed.
+async fn places(client: &Client, url: &str) -> [String; 3] {
+    let asked = client.get_queue_attributes().queue_url(url);
+    let told = asked.attribute_names(QueueAttributeName::All).send().await;
+    let told = told.unwrap().attributes.unwrap();
+    let number = |place| told[&format!("ApproximateNumberOfMessages{place}")[..].into()].clone();
+    ["", "NotVisible", "Delayed"].map(number)
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_queue_is_parked_with_messages_that_are_delayed_or_in_flight() {
+    let mut cluster = Cluster::start_with(3, &FLAGS);
+    let client = client(&cluster.endpoints()[1]);
+    let url = create(&client, "slow-jobs", &[("VisibilityTimeout", "3600")]).await;
+    let send = |body| client.send_message().queue_url(&url).message_body(body);
+    send("taken").send().await.unwrap();
+    let receive = client.receive_message().queue_url(&url).wait_time_seconds(20);
+    let taken = receive.send().await.unwrap().messages.unwrap().remove(0);
+    send("much later").delay_seconds(900).send().await.unwrap();
+    await_parked(&cluster, 1);
+    (0..3).for_each(|i| cluster.kill(i));
+    cluster.restart(&[0, 1, 2]);
+    await_parked(&cluster, 1);
+    assert_eq!(places(&client, &url).await, ["0", "1", "1"]);
+    assert_eq!(parked(&cluster), [1; 3], "to ask for numbers wakes nobody");
+
+    // The handle is still good. Its message comes back although no client calls.
+    let change = client.change_message_visibility().queue_url(&url);
+    let change = change.receipt_handle(taken.receipt_handle.unwrap());
+    change.visibility_timeout(15).send().await.unwrap();
+    await_parked(&cluster, 1);
+    let is_visible = |node| {
+        let (_, page) = cluster.admin_says(node, "/metrics");
+        let mut lines = page.lines();
+        lines.any(|l| l.starts_with("millrace_queue_messages_visible{") && l.ends_with("} 1"))
+    };
+    let shown = || (0..3).any(is_visible).then_some(());
+    poll::until(PARK_LIMIT, "the message to be visible in the metrics", shown).unwrap();
+    assert_eq!(places(&client, &url).await, ["1", "0", "1"]);
+    assert_eq!(drain(&client, &url).await, ["taken"]);
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn pages_of_the_status_list_each_replica_once() {
     let cluster = Cluster::start(1);

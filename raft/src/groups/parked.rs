@@ -7,7 +7,7 @@
 //!
 //! A parked queue may have messages that nobody wants, such as dead letters. What others ask
 //! about them is kept with the place ([`ParkedMessages`]), and [`Groups::overdue`] says when
-//! the first is too old.
+//! the first is too old, or becomes visible.
 //!
 //! Whoever needs the replica calls [`Groups::wake`]. Frames of other replicas do so, too. Replicas
 //! are opened and closed in one place, which follows the catalog; [`Wish`] is what it is asked for.
@@ -189,8 +189,14 @@ impl Groups {
         self.parked.place(id).map(|place| place.messages.at(now))
     }
 
-    /// Parked groups with messages that are too old at `now`, and since when they are to be opened
-    /// for that.
+    /// Whether a delay or a visibility timeout of a parked group has ended.
+    pub fn has_due(&self, id: GroupId) -> bool {
+        let due = self.parked_messages(id).and_then(|messages| messages.due());
+        due.is_some_and(|due| due <= self.deps.env.clock.now())
+    }
+
+    /// Parked groups with messages that are too old or due at `now`, and since when they are to be
+    /// opened for that.
     pub fn overdue(&self, now: Millis) -> Vec<(Millis, GroupId)> {
         let places = self.parked.places.read();
         let overdue = places.to_open.iter().take_while(|(since, _)| *since <= now);

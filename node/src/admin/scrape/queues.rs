@@ -98,7 +98,9 @@ impl Queues {
         for (key, id) in mine {
             let parked = groups.parked_messages(id).unwrap_or_default();
             let queue = self.0.entry(key).or_default();
-            queue.counts.visible += parked.count;
+            queue.counts.visible += parked.visible();
+            queue.counts.in_flight += parked.in_flight;
+            queue.counts.delayed += parked.delayed;
             queue.oldest_sent = queue.oldest_sent.into_iter().chain(parked.oldest_sent()).min();
         }
     }

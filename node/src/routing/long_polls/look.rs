@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use raft::command::queue::{Outcome, QueueAnswer, QueueReply, Receive, Received};
 use raft::group::Group;
-use raft::machine::Reply;
 use raft::machine::queue::Queue;
+use raft::machine::{Machine, Reply};
 use raft::planted::{Bug, planted};
 
 use super::Polls;
@@ -67,6 +67,11 @@ pub(super) fn refused(outcome: Outcome) -> Reply {
     Reply::of(QueueReply {
         answer: Some(QueueAnswer::Refused(outcome.into())),
     })
+}
+
+/// Whether the partition has messages, visible or not.
+pub(super) fn has_messages(group: &Group) -> bool {
+    group.replica().read(Machine::message_bytes) > 0
 }
 
 pub(super) fn outbox_count(group: &Group) -> u64 {

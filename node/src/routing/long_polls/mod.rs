@@ -28,7 +28,9 @@ mod look;
 mod turns;
 
 pub(super) use look::nothing;
-use look::{is_empty, is_refused, knows_attempt, outbox_count, partitions_of, refused};
+use look::{
+    has_messages, is_empty, is_refused, knows_attempt, outbox_count, partitions_of, refused,
+};
 use turns::hold;
 
 /// Ticks that a receive has proposed at most before it is proposed itself: 16 million messages.
@@ -149,6 +151,10 @@ impl Polls {
                 }
             }
             drop(turn.take());
+            if has_messages(&group) {
+                // If it were parked, the next receive would open it again.
+                group.note_use();
+            }
             if !wait.is_zero() && partitions_of(&group) > receive.partitions {
                 // Messages may be in the new ones, and nobody else would tell of them.
                 return Ok(refused(Outcome::QueueGrew));

@@ -26,7 +26,11 @@ pub(super) const RECORDS: &[Tags] = &[
     tags("group::entry::VotersRecord", &[1..=1], &[]),
     tags("group::entry::LogIdRecord", &[1..=3], &[(4, Level::FOUR)]),
     // Only part of a field of level 4.
-    tags("machine::parked::ParkedMessages", &[1..=5], &[]),
+    tags(
+        "machine::parked::ParkedMessages",
+        &[1..=5],
+        &[(6, Level::EIGHT), (7, Level::EIGHT), (8, Level::EIGHT)],
+    ),
     tags("group::entry::VoteRecord", &[1..=3], &[]),
     tags("group::wire::StateHeader", &[1..=5], &[(6, Level::ONE)]),
     tags("group::wire::Config", &[1..=1], &[]),

@@ -1,7 +1,6 @@
 //! Whether a partition has messages that nobody wants, and nothing else to do.
 
 use super::Queue;
-use super::due::DUE_MANY;
 use crate::level::Level;
 use crate::machine::ParkedMessages;
 use crate::types::Millis;
@@ -10,7 +9,7 @@ use crate::types::Millis;
 const PARKED_MAX: usize = 10_000;
 
 impl Queue {
-    /// Its messages, if they wait for nothing but a consumer. None if there is more to do, or if
+    /// Its messages, if they wait only for consumers and timers. None if there is more to do, or if
     /// there are too many.
     pub(super) fn messages_to_park(&self, now: Millis) -> Option<ParkedMessages> {
         if self.outbox_count() > 0 || self.redelay.is_some() || self.backlog.len() > PARKED_MAX {
@@ -19,23 +18,31 @@ impl Queue {
         if self.backlog.len() == 0 {
             return Some(ParkedMessages::default());
         }
-        let counts = self.counts_within(now, DUE_MANY);
-        let is_waiting = counts.in_flight + counts.delayed > 0;
         // Before that level, parked queues had no messages.
-        if is_waiting || self.level < Level::FOUR || self.has_expired(now) {
+        if self.level < Level::FOUR || self.has_expired(now) || self.has_many_due(now) {
             return None;
         }
+        let counts = self.counts(now);
+        let due = match counts.in_flight + counts.delayed {
+            0 => Millis(0),
+            // Older versions take all parked messages to be visible.
+            _ if self.level < Level::EIGHT => return None,
+            _ => self.backlog.timers.next_after(self.clock.clamp(now))?,
+        };
         let all = self.backlog.sent_until(Millis(u64::MAX));
         let sent = all.map(|(_, message)| message.payload().sent());
         let (oldest, newest) = sent.fold((u64::MAX, 0), |(oldest, newest), sent| {
             (oldest.min(sent.0), newest.max(sent.0))
         });
         Some(ParkedMessages {
-            count: counts.visible,
+            count: counts.visible + counts.in_flight + counts.delayed,
             bytes: self.backlog.bytes(),
             oldest_sent_ms: oldest,
             newest_sent_ms: newest,
             retention_ms: self.settings.retention.0,
+            in_flight: counts.in_flight,
+            delayed: counts.delayed,
+            due_ms: due.0,
         })
     }
 }
@@ -69,8 +76,23 @@ mod tests {
     }
 
     #[test]
-    fn a_partition_with_a_message_in_flight_has_something_to_do() {
-        let mut queue = queue(Level::FOUR, RETENTION_MS);
+    fn a_partition_with_messages_in_flight_is_parked_until_the_first_is_due() {
+        let mut queue = queue(Level::EIGHT, RETENTION_MS);
+        send(&mut queue, 2_000, 3);
+        receive(&mut queue, 3_000, 1, 9_000);
+        receive(&mut queue, 3_000, 1, 5_000);
+        let at = |now| {
+            let parked = queue.messages_to_park(Millis(now)).unwrap();
+            (parked.visible(), parked.in_flight, parked.opens_at().unwrap().0)
+        };
+        assert_eq!(at(7_999), (1, 2, 8_000));
+        assert_eq!(at(8_000), (2, 1, 12_000));
+        assert_eq!(at(12_000), (3, 0, 2_000 + RETENTION_MS));
+    }
+
+    #[test]
+    fn older_versions_park_no_message_in_flight() {
+        let mut queue = queue(Level::SEVEN, RETENTION_MS);
         send(&mut queue, 2_000, 2);
         receive(&mut queue, 3_000, 1, 5_000);
         assert!(queue.messages_to_park(Millis(7_999)).is_none());

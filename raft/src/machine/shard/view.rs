@@ -98,6 +98,7 @@ impl Shard {
             oldest_sent_ms: oldest.newest().0,
             newest_sent_ms: self.last_arrived.0,
             retention_ms: self.settings.retention_ms,
+            ..ParkedMessages::default()
         })
     }
 

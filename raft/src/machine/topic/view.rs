@@ -130,6 +130,7 @@ impl Topic {
             oldest_sent_ms: oldest.0,
             newest_sent_ms: ages.last().unwrap_or(oldest).0,
             retention_ms: self.settings.archive_ms,
+            ..ParkedMessages::default()
         })
     }
 

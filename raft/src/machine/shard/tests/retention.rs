@@ -125,6 +125,7 @@ fn an_idle_shard_can_be_parked_until_a_block_is_too_old() {
         oldest_sent_ms: 20,
         newest_sent_ms: 30,
         retention_ms: 100_000,
+        ..ParkedMessages::default()
     };
     assert_eq!(shard.parked_messages(Millis(100_019)), Some(expected));
     assert_eq!(shard.parked_messages(Millis(100_020)), None);

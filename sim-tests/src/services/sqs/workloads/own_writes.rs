@@ -33,6 +33,8 @@ const HASTY: Manner = Manner {
 const QUEUES: usize = 3;
 /// Between two messages.
 const PAUSE_MS_MAX: u64 = 200;
+/// Between a receive and its delete: less than the visibility timeout.
+const HOLD_MS_MAX: u64 = 10_000;
 
 async fn run(context: Context) -> anyhow::Result<()> {
     let context = &context;
@@ -47,7 +49,8 @@ async fn run(context: Context) -> anyhow::Result<()> {
 /// How long a client does nothing, at most.
 #[derive(Clone, Copy)]
 pub(super) struct Pauses {
-    /// While its message is in the queue. It makes this pause for every second message.
+    /// While its message is in the queue. It makes this pause before it asks for every second
+    /// message, and before it deletes every third.
     pub(super) before_ask_ms: u64,
     /// Before the next message.
     pub(super) after_ms: u64,
@@ -73,6 +76,12 @@ pub(super) async fn work(context: &Context, n: usize, pauses: Pauses) -> anyhow:
         rng.shuffle(&mut nodes);
         for node in &nodes {
             let messages = ask(&queue, *node).await;
+            if pauses.before_ask_ms > 0 && number % 3 == 0 && !messages.is_empty() {
+                // The queue may be parked with its message in flight.
+                context
+                    .pause(&mut rng, pauses.before_ask_ms.min(HOLD_MS_MAX))
+                    .await;
+            }
             for message in &messages {
                 let input = json!({"ReceiptHandle": message["ReceiptHandle"]});
                 queue.call_so(HASTY, "DeleteMessage", input).await;
