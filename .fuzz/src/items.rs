@@ -28,6 +28,7 @@ pub fn command(recipe: &mut Recipe) -> Bytes {
             writes: (0..recipe.below(4)).map(|_| write(recipe)).collect(),
             items_max: recipe.small_number(),
             bytes_max: recipe.number(),
+            invocation: name(recipe),
         }),
         _ => ItemsOp::Put(PutItem {
             key: name(recipe),

@@ -2,7 +2,8 @@
 
 use bytes::Bytes;
 use raft::command::items::{
-    Item, ItemsAnswer, ItemsCommand, ItemsOp, ItemsReply, PutItem, ReadItems, RemoveItem,
+    Item, ItemWrite, ItemsAnswer, ItemsCommand, ItemsOp, ItemsReply, PutItem, ReadItems,
+    RemoveItem, WriteItems,
 };
 use raft::command::{Batch, set_level};
 use raft::level::Level;
@@ -50,7 +51,7 @@ impl History {
     }
 
     fn op(&mut self) -> ItemsOp {
-        match self.random.below(10) {
+        match self.random.below(12) {
             0..2 => ItemsOp::Remove(RemoveItem { key: self.name() }),
             2 => ItemsOp::Read(ReadItems {
                 after: self.random.below(50),
@@ -61,6 +62,16 @@ impl History {
                 let before = self.last.clone().unwrap_or_default();
                 ItemsOp::Put(self.put(before.key, before.version))
             }
+            6..8 => ItemsOp::Write(WriteItems {
+                writes: vec![ItemWrite {
+                    key: self.name(),
+                    value: self.random.chance(50).then(|| self.name()),
+                    ..ItemWrite::default()
+                }],
+                items_max: u32::MAX,
+                bytes_max: u64::MAX,
+                invocation: self.name(),
+            }),
             _ => {
                 let key = self.name();
                 ItemsOp::Put(self.put(key, 0))

@@ -11,6 +11,7 @@ use raft::command::items::{
 };
 
 use super::{Context, Result, is_gone, unexpected_reply};
+use crate::ops::fresh_invocation;
 use crate::routing::catalog::TableView;
 
 /// Items that a table may have.
@@ -131,6 +132,7 @@ impl Context<'_> {
             writes,
             items_max: ITEMS_MAX,
             bytes_max: BYTES_MAX,
+            invocation: fresh_invocation(&self.backend.env),
         };
         self.written(table, write).await
     }
@@ -145,6 +147,7 @@ impl Context<'_> {
             writes: vec![write],
             items_max: u32::MAX,
             bytes_max: u64::MAX,
+            invocation: fresh_invocation(&self.backend.env),
         };
         self.written(table, write).await
     }

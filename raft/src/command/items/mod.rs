@@ -1,8 +1,8 @@
 //! Commands and replies of groups that keep items: small things in great numbers that are found by
 //! a key, such as the devices of a platform application.
 //!
-//! No command has to be remembered. A write names the version that it replaces, so that a repeated
-//! one finds what the first has written.
+//! A write names the version that it replaces, so that a repeated one finds what the first has
+//! written. Only [`WriteItems`] is also remembered: its caller would begin again after a conflict.
 
 use bytes::Bytes;
 use prost::Message as _;

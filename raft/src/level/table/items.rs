@@ -10,7 +10,7 @@ pub(super) const ITEMS_OPS: Tags = tags(
     &[(5, Level::SEVEN), (6, Level::SEVEN)],
 );
 
-/// They need no levels: a cluster has items from level 6 on, and tables from level 7 on.
+/// Most need no levels: a cluster has items from level 6 on, and tables from level 7 on.
 pub(super) const ITEMS: &[Tags] = &[
     tags("command::items::Item", &[1..=5], &[]),
     tags("command::items::PutItem", &[1..=4], &[]),
@@ -19,7 +19,7 @@ pub(super) const ITEMS: &[Tags] = &[
     tags("command::items::ItemsAnswer", &[1..=5], &[]),
     tags("command::items::Conflict", &[1..=1], &[]),
     tags("command::items::Found", &[1..=4], &[]),
-    tags("command::items::WriteItems", &[1..=3], &[]),
+    tags("command::items::WriteItems", &[1..=3], &[(4, Level::EIGHT)]),
     tags("command::items::ItemWrite", &[1..=4], &[]),
     tags("command::items::ListItems", &[1..=3], &[]),
     tags("command::items::TableItem", &[1..=5], &[]),
@@ -29,5 +29,5 @@ pub(super) const ITEMS: &[Tags] = &[
     tags("command::items::TextItemKind", &[1..=2], &[]),
     tags("command::items::Phone", &[1..=6], &[]),
     tags("command::items::Spend", &[1..=2], &[]),
-    tags("machine::items::rows::MetaRecord", &[1..=5], &[]),
+    tags("machine::items::rows::MetaRecord", &[1..=5], &[(6, Level::EIGHT)]),
 ];

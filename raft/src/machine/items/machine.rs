@@ -31,6 +31,11 @@ impl StateMachine for Items {
     }
 
     fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {
+        if self.invocations.new_entries() > rows_max {
+            let mut delta = Delta::default();
+            self.invocations.take_some(rows_max, &mut delta);
+            return Some(delta);
+        }
         (self.touched.len() > rows_max).then(|| self.take_some(rows_max))
     }
 
@@ -46,9 +51,8 @@ impl StateMachine for Items {
         self.read_rows(cursor, bytes_max)
     }
 
-    /// Nothing: a repeated write changes nothing.
     fn remembered(&self) -> WindowStats {
-        WindowStats::default()
+        self.invocations.stats()
     }
 
     /// Items do nothing by themselves.

@@ -3,8 +3,8 @@
 //!
 //! Invariants:
 //! - No two items have the same key, or the same alias.
-//! - A write replaces the version that it names, or changes nothing. So nothing has to be
-//!   remembered of it.
+//! - A write replaces the version that it names, or changes nothing.
+//! - A write of several items that was done is answered so again (`write.rs`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +12,9 @@ use bytes::Bytes;
 use prost::Message as _;
 
 use super::base::clock::Clock;
+use super::base::idempotency;
 use super::base::index::{Index, Key};
+use super::base::window::{Limits, Window};
 use super::{MachineKind, Reply};
 use crate::command::items::{
     Conflict, Done, Item, ItemsAnswer, ItemsCommand, ItemsOp, ItemsReply, PutItem,
@@ -44,6 +46,8 @@ pub struct Items {
     /// The version of the last write.
     version: u64,
     value_bytes: u64,
+    /// The writes of several items that were done.
+    invocations: Window<Done>,
     /// Numbers of items that were written or removed since the last cut.
     touched: BTreeSet<u64>,
     /// The greatest number that was in a cut, or in a portion of one.
@@ -63,6 +67,7 @@ impl Items {
             last: 0,
             version: 0,
             value_bytes: 0,
+            invocations: Window::new(limits(0)),
             touched: BTreeSet::new(),
             saved_last: 0,
             saved_meta: None,
@@ -75,7 +80,9 @@ impl Items {
     }
 
     fn apply_batch(&mut self, batch: &Batch) -> Vec<Reply> {
-        self.clock.advance(batch.now_ms);
+        let now = self.clock.advance(batch.now_ms);
+        self.invocations.limit(limits(batch.remember_bytes));
+        self.invocations.expire(now);
         let commands = batch.commands.iter();
         commands.map(|command| self.reply(command)).collect()
     }
@@ -99,7 +106,7 @@ impl Items {
                 }
                 ItemsAnswer::Done(Done {})
             }
-            ItemsOp::Write(write) => self.write(write)?,
+            ItemsOp::Write(write) => self.write_once(write)?,
             ItemsOp::Read(_) | ItemsOp::List(_) => self.found(&op)?,
             ItemsOp::SetLevel(set) => {
                 self.level = self.level.max(Level(set.to));
@@ -171,6 +178,15 @@ impl Items {
             }
         }
     }
+}
+
+/// How much is remembered, by what a batch allows; 0 if it does not say.
+fn limits(remember_bytes: u64) -> Limits {
+    let bytes = match remember_bytes {
+        0 => idempotency::QUEUE_BYTES,
+        bytes => bytes,
+    };
+    idempotency::queue(Level::LATEST, bytes)
 }
 
 fn reply(answer: ItemsAnswer) -> Reply {

@@ -5,11 +5,12 @@ use std::ops::Range;
 use bytes::Bytes;
 use prost::Message as _;
 
-use super::Items;
+use super::{Items, limits};
 use crate::command::items::Item;
 use crate::level::Level;
 use crate::machine::base::clock::Clock;
 use crate::machine::base::index::Index;
+use crate::machine::base::window::WindowLoader;
 use crate::machine::row::{Delta, LoadError, Row, numbered_key, single_key};
 use crate::machine::scan::ScanCursor;
 use crate::machine::tables;
@@ -31,6 +32,8 @@ pub(super) struct MetaRecord {
     last: u64,
     #[prost(uint64, tag = "5")]
     version: u64,
+    #[prost(uint64, tag = "6")]
+    invocations_end: u64,
 }
 
 impl Items {
@@ -41,6 +44,7 @@ impl Items {
             level: self.level.0,
             last: self.last,
             version: self.version,
+            invocations_end: self.invocations.end(),
         }
     }
 
@@ -49,21 +53,27 @@ impl Items {
     }
 
     pub(super) fn all_rows(&self) -> Vec<Row> {
-        let items = self.by_number.values().map(row);
-        [self.meta_row()].into_iter().chain(items).collect()
+        let mut rows = vec![self.meta_row()];
+        self.invocations.rows(&mut rows);
+        rows.extend(self.by_number.values().map(row));
+        rows
     }
 
     /// Reads what the last cut held.
     pub(super) fn cursor(&self) -> ScanCursor {
-        ScanCursor::of(vec![self.saved_last + 1])
+        ScanCursor::of(vec![self.saved_last + 1, self.invocations.saved_end()])
     }
 
     pub(super) fn read_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
         let mut rows = cursor.take_whole(|| vec![self.meta_row()]);
         let mut bytes = rows.iter().map(Row::approximate_bytes).sum();
-        if bytes < bytes_max && !cursor.is_done() {
-            let items = self.rows_in(cursor.next..cursor.ends[0]);
-            cursor.take_numbered(items, &mut rows, &mut bytes, bytes_max);
+        while bytes < bytes_max && !cursor.is_done() {
+            let range = cursor.next..cursor.ends[cursor.table - 1];
+            let (rows, bytes) = (&mut rows, &mut bytes);
+            match cursor.table {
+                1 => cursor.take_numbered(self.rows_in(range), rows, bytes, bytes_max),
+                _ => cursor.take_numbered(self.invocations.rows_in(range), rows, bytes, bytes_max),
+            }
         }
         rows
     }
@@ -93,6 +103,7 @@ impl Items {
 
     pub(super) fn take_changes(&mut self) -> Delta {
         let mut delta = self.take_some(usize::MAX);
+        self.invocations.take_delta(&mut delta);
         let meta = self.meta();
         if self.saved_meta.as_ref() != Some(&meta) {
             delta.puts.push(self.meta_row());
@@ -105,9 +116,11 @@ impl Items {
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
     ) -> Result<Items, LoadError> {
         let (mut items, mut meta) = (Items::new(), None);
+        let mut invocations = WindowLoader::new(limits(0));
         for (key, value) in rows {
             match key.first() {
                 Some(&tables::META) => meta = Some(decode_meta(value)?),
+                Some(&tables::INVOCATIONS) => invocations.add(&key, value)?,
                 Some(&tables::ITEMS) => items.load_item(&key, value)?,
                 table => return Err(LoadError::unknown_table(table, "items")),
             }
@@ -116,6 +129,7 @@ impl Items {
         if items.last > meta.last || meta.last == u64::MAX || meta.version == u64::MAX {
             return Err(LoadError::Damaged("an item's number is too great".into()));
         }
+        items.invocations = invocations.finish(meta.invocations_end)?;
         items.clock = Clock::at(Millis(meta.now_ms));
         items.level = Level(meta.level);
         (items.last, items.version) = (meta.last, meta.version);

@@ -144,6 +144,7 @@ fn write(items: &mut Machine, writes: &[(u8, u64, Option<u8>)], items_max: u32) 
         writes: writes.collect(),
         items_max,
         bytes_max: u64::from(items_max),
+        ..WriteItems::default()
     };
     apply(items, ItemsOp::Write(write))
 }
@@ -242,4 +243,42 @@ fn items_are_listed_in_the_order_of_their_keys() {
             .look(&ItemsCommand::encoded(remove))
             .is_none()
     );
+}
+
+/// Whether an item is there after this: it is created, removed, and the first write comes again.
+fn comes_back(level: Level, pause_ms: u64) -> bool {
+    let create = ItemsOp::Write(WriteItems {
+        writes: vec![ItemWrite {
+            key: name(1),
+            value: Some(Bytes::new()),
+            ..ItemWrite::default()
+        }],
+        items_max: 1,
+        bytes_max: 1,
+        invocation: name(9),
+    });
+    let batch = |now_ms, op| Batch {
+        now_ms,
+        commands: vec![set_level(level), ItemsCommand::encoded(op)],
+        ..Batch::default()
+    };
+    let mut items = Machine::new(MachineKind::Items);
+    items.apply(&batch(1_000, create.clone()));
+    items.apply(&batch(1_000, ItemsOp::Remove(RemoveItem { key: name(1) })));
+    let rows = items.rows().into_iter().map(|row| (row.key, row.value.encode()));
+    let mut items = Machine::load(MachineKind::Items, rows.collect::<Rows>()).unwrap();
+    let reply = items.apply(&batch(1_000 + pause_ms, create)).pop();
+    let answer = reply.and_then(Reply::into_message::<ItemsReply>).unwrap().answer;
+    assert_eq!(answer, Some(ItemsAnswer::Done(Done {})));
+    !read(&mut items, all()).is_empty()
+}
+
+#[test]
+fn a_repeated_write_takes_effect_once_although_its_item_has_changed() {
+    assert!(!comes_back(Level::EIGHT, 299_999));
+    assert!(
+        comes_back(Level::EIGHT, 300_000),
+        "it is forgotten after five minutes"
+    );
+    assert!(comes_back(Level::SEVEN, 0), "older replicas remember nothing");
 }

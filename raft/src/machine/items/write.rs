@@ -1,12 +1,32 @@
 //! WriteItems: writes several items, all of them or none.
 
+use bytes::Bytes;
+
 use super::{Items, conflict, key};
 use crate::command::items::{Done, Full, ItemWrite, ItemsAnswer, WriteItems};
+use crate::level::Level;
+use crate::machine::base::idempotency;
+use crate::machine::base::window::Remember;
+use crate::machine::row::LoadError;
 use crate::planted::{Bug, planted};
 
 impl Items {
+    /// Writes unless that was done before. A node repeats a write whose reply a failover has lost.
+    /// After a conflict it would read the items again, and change them a second time.
+    pub(super) fn write_once(&mut self, write: WriteItems) -> Option<ItemsAnswer> {
+        let invocation = idempotency::key(&write.invocation).filter(|_| self.level >= Level::EIGHT);
+        if let Some(done) = invocation.and_then(|key| self.invocations.get(&key)) {
+            return Some(ItemsAnswer::Done(*done));
+        }
+        let answer = self.write(write)?;
+        if let (Some(key), ItemsAnswer::Done(done)) = (invocation, &answer) {
+            self.invocations.record(key, self.clock.now(), *done);
+        }
+        Some(answer)
+    }
+
     /// Nothing if a key is none, or is there twice.
-    pub(super) fn write(&mut self, write: WriteItems) -> Option<ItemsAnswer> {
+    fn write(&mut self, write: WriteItems) -> Option<ItemsAnswer> {
         let keys: Option<Vec<_>> = write.writes.iter().map(|write| key(&write.key)).collect();
         let mut keys = keys?;
         keys.sort_unstable();
@@ -56,5 +76,21 @@ impl Items {
             }
         }
         Some(())
+    }
+}
+
+/// Its key says all.
+impl Remember for Done {
+    fn to_bytes(&self) -> Bytes {
+        Bytes::new()
+    }
+
+    fn from_bytes(bytes: &Bytes) -> Result<Done, LoadError> {
+        let damaged = || LoadError::Damaged("a remembered write has an answer".into());
+        bytes.is_empty().then_some(Done {}).ok_or_else(damaged)
+    }
+
+    fn heap_bytes(&self) -> u64 {
+        0
     }
 }
