@@ -16,7 +16,7 @@ pub(super) fn complete(status: &mut pb::ClusterStatus, catalog: &CatalogView) {
     let silent: Vec<u64> = status.nodes.iter().filter(|n| !n.alive).map(|n| n.id).collect();
     let is_there = |node: NodeId| !silent.contains(&node.0);
     let nodes = planner::nodes(catalog, |_| false, is_there);
-    let groups = planner::groups(catalog, |_| None);
+    let groups = planner::groups(catalog);
     let (voters, _) = catalog.group().members();
     for node in &mut status.nodes {
         catalog.read(|c| {

@@ -7,14 +7,6 @@ use raft::types::GroupId;
 use super::Placement;
 
 impl Placement {
-    /// The groups of which this node has a replica, in whatever state.
-    pub(super) fn all_here(&self) -> BTreeSet<GroupId> {
-        let open = self.groups.list().into_iter().map(|g| g.id());
-        let quarantined = self.groups.quarantined().into_iter().map(|q| q.group);
-        let closed = self.groups.parked().into_iter().chain(self.left.iter().copied());
-        open.chain(quarantined).chain(closed).collect()
-    }
-
     /// Closes those of these groups that the catalog once had and has no more, and that have no
     /// member here any more. Group numbers are never reused, so that even a catalog replica that
     /// lags behind cannot mistake a new group for a deleted one.

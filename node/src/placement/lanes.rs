@@ -60,21 +60,13 @@ struct Closed {
 }
 
 impl Placement {
-    /// Looks for what of these groups, or of all, is placed here and not open. It is to be opened,
-    /// or is parked because nobody uses it.
-    pub(super) fn look_for_placed(&mut self, these: Option<&BTreeSet<GroupId>>) {
-        let closed: Vec<Closed> = self.catalog.read(|c| match these {
-            Some(these) => {
-                let records = these.iter().filter_map(|id| c.group(*id));
-                records.filter_map(|record| self.closed(c, record)).collect()
-            }
-            None => c.groups().filter_map(|record| self.closed(c, record)).collect(),
+    /// Looks for what of these groups is placed here and not open. It is to be opened, or is parked
+    /// because nobody uses it.
+    pub(super) fn look_for_placed(&mut self, these: &BTreeSet<GroupId>) {
+        let closed: Vec<Closed> = self.catalog.read(|c| {
+            let records = these.iter().filter_map(|id| c.group(*id));
+            records.filter_map(|record| self.closed(c, record)).collect()
         });
-        if these.is_none() {
-            for lane in [Lane::Here, Lane::Joins] {
-                self.placed.remove(&lane);
-            }
-        }
         for Closed { id, lane, leads } in closed {
             let Some(lane) = lane else {
                 if !self.groups.is_parked(id) {

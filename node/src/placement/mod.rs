@@ -38,12 +38,16 @@ pub(crate) mod planner;
 pub(crate) mod sizes;
 pub(crate) mod stalls;
 pub(crate) mod survey;
+mod sweep;
 
 use closing::Reports;
 use lanes::Lane;
 
 /// Pause before the other replicas are asked again for a state that is not here.
 const STATE_PAUSE: Duration = Duration::from_millis(500);
+
+/// Groups that are looked at before other tasks have their turn: about a millisecond of work.
+const PAGE_GROUPS: usize = 1_000;
 
 /// What follows the catalog.
 pub(crate) struct Placement {
@@ -67,6 +71,8 @@ pub(crate) struct Placement {
     to_lead: BTreeSet<GroupId>,
     /// Groups that found nobody yet who could give their state.
     waiting: BTreeSet<GroupId>,
+    /// Where the look at all groups goes on, if one is under way.
+    sweep: Option<GroupId>,
     /// What the catalog has yet to be told of.
     reports: Reports,
     /// Whether provisioned shards take only as much as AWS's.
@@ -115,7 +121,7 @@ pub(crate) async fn follow(
                     return Ok(());
                 }
                 placement.is_current = true;
-                placement.change(None).await?;
+                placement.begin_sweep();
             }
             Some(wish) = wishes.recv() => placement.grant(wish).await?,
             Some(opened) = placement.opening.join_next() => {
@@ -124,20 +130,25 @@ pub(crate) async fn follow(
             }
             changed = retries.changed() => {
                 changed?;
-                placement.change(None).await?;
+                placement.begin_sweep();
             }
             _ = retry.tick(), if !placement.waiting.is_empty() || placement.reports.is_late() => {
                 if placement.waiting.is_empty() {
                     placement.report_closed();
                 } else {
                     let waiting = std::mem::take(&mut placement.waiting);
-                    placement.change(Some(waiting)).await?;
+                    placement.change(&waiting).await?;
                 }
             }
             // At first, and again and again, this is any group.
-            changed = listener.these() => placement.change(changed).await?,
+            changed = listener.these() => match changed {
+                Some(these) => placement.change(&these).await?,
+                None => placement.begin_sweep(),
+            },
             changed = applied.changed() => if changed.is_err() { return Ok(()) },
+            () = std::future::ready(()), if placement.sweep.is_some() => {}
         }
+        placement.sweep_page().await?;
     }
 }
 
@@ -170,17 +181,17 @@ impl Placement {
             under_way: BTreeSet::new(),
             to_lead: BTreeSet::new(),
             waiting: BTreeSet::new(),
+            sweep: None,
             reports: Reports::new(internal),
             limits_shards: true,
         })
     }
 
-    /// Does what the catalog's records of these groups ask for, or of all.
-    async fn change(&mut self, these: Option<BTreeSet<GroupId>>) -> anyhow::Result<()> {
-        let here = these.clone().unwrap_or_else(|| self.all_here());
-        self.close_if_gone(&here).await?;
-        self.close_superseded(&here).await;
-        self.look_for_placed(these.as_ref());
+    /// Does what the catalog's records of these groups ask for.
+    async fn change(&mut self, these: &BTreeSet<GroupId>) -> anyhow::Result<()> {
+        self.close_if_gone(these).await?;
+        self.close_superseded(these).await;
+        self.look_for_placed(these);
         self.open_some();
         self.report_closed();
         Ok(())

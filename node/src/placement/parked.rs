@@ -61,7 +61,7 @@ impl Placement {
                 if is_parked {
                     self.polls.forget(id);
                 } else if self.groups.get(id).is_none() {
-                    self.look_for_placed(Some(&[id].into()));
+                    self.look_for_placed(&[id].into());
                     self.open_some();
                 }
                 // Who asked may have given up.

@@ -11,10 +11,11 @@ use raft::command::catalog::{CatalogOp, GroupRecord, NodeRecord};
 use raft::command::cluster::{EnterEpoch, MoveGroup};
 use raft::groups::Groups;
 use raft::peers::Peers;
-use raft::types::NodeId;
+use raft::types::{GroupId, NodeId};
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
+use super::PAGE_GROUPS;
 use super::liveness::Liveness;
 use super::plan::{self, Bounds, Node, Placed};
 use super::stalls::Stalls;
@@ -160,7 +161,7 @@ pub(crate) async fn run(planner: Planner, stop: CancellationToken) -> anyhow::Re
         let (liveness, survey) =
             watch.get_or_insert_with(|| (Liveness::default(), planner.survey()));
         let began = Instant::now();
-        let cluster = planner.look(liveness, survey);
+        let cluster = planner.look(liveness, survey).await;
         cluster.report(&stuck);
         stuck.clone_from(&cluster.stuck);
         let changes = cluster.plan(planner.policy.bounds());
@@ -208,7 +209,7 @@ impl Planner {
         moves.buffer_unordered(TOLD_AT_ONCE).collect::<()>().await;
     }
 
-    fn look(&self, liveness: &mut Liveness, survey: &mut Survey) -> Cluster {
+    async fn look(&self, liveness: &mut Liveness, survey: &mut Survey) -> Cluster {
         liveness.look(&self.catalog);
         let me = self.catalog.group().me();
         let nodes = nodes(
@@ -216,18 +217,13 @@ impl Planner {
             |node| liveness.is_dead(node, self.policy.replace_after),
             |node| node == me || liveness.is_there(node),
         );
-        let all = nodes.iter().map(|node| NodeId(node.id));
-        survey.look(
-            all,
-            &self
-                .catalog
-                .read(|c| c.groups().map(|group| group.group_id).collect()),
-        );
+        survey.take_answers().await;
+        survey.ask(nodes.iter().map(|node| NodeId(node.id)));
         let there = nodes.iter().filter(|node| node.is_there);
         let there: BTreeSet<NodeId> = there.map(|node| NodeId(node.id)).collect();
-        let mut groups = groups(&self.catalog, |group| survey.bytes(group, &there));
         let mut stuck = BTreeMap::new();
-        for group in &mut groups {
+        let surveyed = |group: &mut Placed| {
+            group.bytes = survey.bytes(group.id, &there);
             group.is_led = survey.is_led(group.id);
             if !group.is_settled
                 && let Some(reason) = survey.stuck(group.id)
@@ -235,7 +231,9 @@ impl Planner {
                 group.is_stuck = true;
                 stuck.insert(group.id, reason);
             }
-        }
+        };
+        let groups = groups_by_page(&self.catalog, surveyed).await;
+        survey.keep_only(groups.iter().map(|group| group.id));
         let wanted = wanted(self.policy.replicas, &nodes, &groups);
         Cluster {
             nodes,
@@ -276,17 +274,39 @@ pub(crate) fn nodes(
     })
 }
 
-/// The groups as the plan sees them; `bytes` says how large one is. All count as led and none as
-/// stuck.
-pub(crate) fn groups(catalog: &CatalogView, bytes: impl Fn(u64) -> Option<u64>) -> Vec<Placed> {
-    let placed = |group: &GroupRecord| Placed {
+/// The groups as the plan sees them, without a survey.
+pub(crate) fn groups(catalog: &CatalogView) -> Vec<Placed> {
+    catalog.read(|c| c.groups().map(placed).collect())
+}
+
+/// The same, each completed by `complete`. Other tasks run between two pages, so the catalog may
+/// change meanwhile. It refuses a move that was planned for an older version of a group.
+async fn groups_by_page(
+    catalog: &CatalogView,
+    mut complete: impl FnMut(&mut Placed),
+) -> Vec<Placed> {
+    let mut groups: Vec<Placed> = Vec::new();
+    loop {
+        let (before, first) = (groups.len(), groups.last().map_or(0, |last| last.id + 1));
+        catalog
+            .read(|c| groups.extend(c.groups_from(GroupId(first)).take(PAGE_GROUPS).map(placed)));
+        groups[before..].iter_mut().for_each(&mut complete);
+        if groups.len() < before + PAGE_GROUPS {
+            return groups;
+        }
+        tokio::task::yield_now().await;
+    }
+}
+
+/// A group of unknown size that is led and not stuck.
+fn placed(group: &GroupRecord) -> Placed {
+    Placed {
         id: group.group_id,
         version: group.version,
         replicas: group.replicas.clone(),
         is_settled: group.is_settled(),
         is_stuck: false,
         is_led: true,
-        bytes: bytes(group.group_id),
-    };
-    catalog.read(|c| c.groups().map(placed).collect())
+        bytes: None,
+    }
 }

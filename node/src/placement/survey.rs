@@ -15,6 +15,7 @@ use raft::types::{GroupId, NodeId};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
+use super::PAGE_GROUPS;
 use super::sizes::Sizes;
 use super::stalls::{Stall, Stalls};
 
@@ -114,23 +115,39 @@ impl Survey {
         }
     }
 
-    /// Takes in what was answered, and asks anew if it is time. `existing` are all groups.
-    pub(crate) fn look(&mut self, nodes: impl Iterator<Item = NodeId>, existing: &BTreeSet<u64>) {
+    /// Takes in what was answered.
+    pub(crate) async fn take_answers(&mut self) {
         let now = Instant::now();
         while let Some(answer) = self.asking.try_join_next() {
-            if let Ok((node, Some(reports))) = answer {
-                self.answered.insert(node);
-                for report in reports {
-                    // A node that was away may not know that others use the group again.
-                    if !report.is_parked || !self.is_led_by_leader(report.group) {
-                        self.sizes.report(report.group, report.bytes, now);
-                        self.led.insert(report.group, (now, report));
-                    }
+            let Ok((node, Some(reports))) = answer else {
+                continue;
+            };
+            self.answered.insert(node);
+            for (count, report) in (1_usize..).zip(reports) {
+                // A node that was away may not know that others use the group again.
+                if !report.is_parked || !self.is_led_by_leader(report.group) {
+                    self.sizes.report(report.group, report.bytes, now);
+                    self.led.insert(report.group, (now, report));
+                }
+                if count.is_multiple_of(PAGE_GROUPS) {
+                    tokio::task::yield_now().await;
                 }
             }
         }
-        self.sizes.retain(existing);
-        self.led.retain(|group, _| existing.contains(group));
+    }
+
+    /// Forgets deleted groups, once it knows more groups than exist.
+    pub(crate) fn keep_only(&mut self, existing: impl ExactSizeIterator<Item = u64>) {
+        if self.led.len() > existing.len() {
+            let existing: BTreeSet<u64> = existing.collect();
+            self.sizes.retain(&existing);
+            self.led.retain(|group, _| existing.contains(group));
+        }
+    }
+
+    /// Asks the nodes anew, if it is time.
+    pub(crate) fn ask(&mut self, nodes: impl Iterator<Item = NodeId>) {
+        let now = Instant::now();
         let is_time = self
             .asked
             .is_none_or(|asked| now.duration_since(asked) >= INTERVAL);
@@ -221,6 +238,8 @@ where
         if is_last || reports.last().is_none_or(|report| report.group == after) {
             return Ok(reports);
         }
+        // This node answers itself without waiting.
+        tokio::task::yield_now().await;
     }
 }
 

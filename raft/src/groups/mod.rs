@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
+use std::ops::RangeInclusive;
 use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
@@ -185,6 +186,11 @@ impl Groups {
     /// All open replicas.
     pub fn list(&self) -> Vec<Arc<Group>> {
         self.open.read().values().cloned().collect()
+    }
+
+    /// Which of some groups are open.
+    pub fn open_in(&self, ids: RangeInclusive<GroupId>) -> Vec<GroupId> {
+        self.open.read().range(ids).map(|(id, _)| *id).collect()
     }
 
     /// Groups with anything in this node's log or among its checkpoints, open or not. A removal

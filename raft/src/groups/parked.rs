@@ -13,7 +13,7 @@
 //! are opened and closed in one place, which follows the catalog; [`Wish`] is what it is asked for.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Bound;
+use std::ops::{Bound, RangeInclusive};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -170,6 +170,12 @@ impl Groups {
     /// The groups whose replicas here are parked.
     pub fn parked(&self) -> Vec<GroupId> {
         self.parked.places.read().of_groups.keys().copied().collect()
+    }
+
+    /// The same among some groups.
+    pub fn parked_in(&self, ids: RangeInclusive<GroupId>) -> Vec<GroupId> {
+        let places = self.parked.places.read();
+        places.of_groups.range(ids).map(|(id, _)| *id).collect()
     }
 
     /// The next `count` parked groups after `after`, by their ids, with their messages.

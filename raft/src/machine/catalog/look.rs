@@ -129,6 +129,11 @@ impl Catalog {
         self.cluster.groups.values()
     }
 
+    /// The groups from a number on, in order.
+    pub fn groups_from(&self, first: GroupId) -> impl Iterator<Item = &GroupRecord> {
+        self.cluster.groups.range(first.0..).map(|(_, record)| record)
+    }
+
     /// Whether a name is held until the groups of its former resource can do nothing any more. As
     /// long as it is not, a node that has not heard from the catalog for long must not go by what
     /// it knows.
