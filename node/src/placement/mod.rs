@@ -32,6 +32,7 @@ pub(crate) mod leader_transfer;
 pub(crate) mod liveness;
 pub(crate) mod moves;
 mod opening;
+pub(crate) mod pages;
 pub(crate) mod parked;
 pub(crate) mod plan;
 pub(crate) mod planner;
@@ -45,9 +46,6 @@ use lanes::Lane;
 
 /// Pause before the other replicas are asked again for a state that is not here.
 const STATE_PAUSE: Duration = Duration::from_millis(500);
-
-/// Groups that are looked at before other tasks have their turn: about a millisecond of work.
-const PAGE_GROUPS: usize = 1_000;
 
 /// What follows the catalog.
 pub(crate) struct Placement {

@@ -11,12 +11,12 @@ use raft::command::catalog::{CatalogOp, GroupRecord, NodeRecord};
 use raft::command::cluster::{EnterEpoch, MoveGroup};
 use raft::groups::Groups;
 use raft::peers::Peers;
-use raft::types::{GroupId, NodeId};
+use raft::types::NodeId;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use super::PAGE_GROUPS;
 use super::liveness::Liveness;
+use super::pages::each_group;
 use super::plan::{self, Bounds, Node, Placed};
 use super::stalls::Stalls;
 use super::survey::Survey;
@@ -221,8 +221,9 @@ impl Planner {
         survey.ask(nodes.iter().map(|node| NodeId(node.id)));
         let there = nodes.iter().filter(|node| node.is_there);
         let there: BTreeSet<NodeId> = there.map(|node| NodeId(node.id)).collect();
-        let mut stuck = BTreeMap::new();
-        let surveyed = |group: &mut Placed| {
+        let (mut groups, mut stuck) = (Vec::new(), BTreeMap::new());
+        let add = |record: &GroupRecord| {
+            let mut group = placed(record);
             group.bytes = survey.bytes(group.id, &there);
             group.is_led = survey.is_led(group.id);
             if !group.is_settled
@@ -231,8 +232,10 @@ impl Planner {
                 group.is_stuck = true;
                 stuck.insert(group.id, reason);
             }
+            groups.push(group);
         };
-        let groups = groups_by_page(&self.catalog, surveyed).await;
+        // The catalog refuses a move that was planned for an older version of a group.
+        each_group(&self.catalog, add).await;
         survey.keep_only(groups.iter().map(|group| group.id));
         let wanted = wanted(self.policy.replicas, &nodes, &groups);
         Cluster {
@@ -277,25 +280,6 @@ pub(crate) fn nodes(
 /// The groups as the plan sees them, without a survey.
 pub(crate) fn groups(catalog: &CatalogView) -> Vec<Placed> {
     catalog.read(|c| c.groups().map(placed).collect())
-}
-
-/// The same, each completed by `complete`. Other tasks run between two pages, so the catalog may
-/// change meanwhile. It refuses a move that was planned for an older version of a group.
-async fn groups_by_page(
-    catalog: &CatalogView,
-    mut complete: impl FnMut(&mut Placed),
-) -> Vec<Placed> {
-    let mut groups: Vec<Placed> = Vec::new();
-    loop {
-        let (before, first) = (groups.len(), groups.last().map_or(0, |last| last.id + 1));
-        catalog
-            .read(|c| groups.extend(c.groups_from(GroupId(first)).take(PAGE_GROUPS).map(placed)));
-        groups[before..].iter_mut().for_each(&mut complete);
-        if groups.len() < before + PAGE_GROUPS {
-            return groups;
-        }
-        tokio::task::yield_now().await;
-    }
 }
 
 /// A group of unknown size that is led and not stuck.

@@ -15,7 +15,7 @@ use raft::types::{GroupId, NodeId};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
-use super::PAGE_GROUPS;
+use super::pages::PAGE_GROUPS;
 use super::sizes::Sizes;
 use super::stalls::{Stall, Stalls};
 

@@ -5,8 +5,9 @@ use std::ops::RangeInclusive;
 
 use raft::types::GroupId;
 
+use super::Placement;
 use super::lanes::Lane;
-use super::{PAGE_GROUPS, Placement};
+use super::pages::PAGE_GROUPS;
 
 impl Placement {
     /// Begins at the first group, even if a sweep is under way.

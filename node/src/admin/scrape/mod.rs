@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use raft::command::catalog::NodeRecord;
-use raft::command::catalog::{ResourceKey, ResourceType};
+use raft::command::catalog::{GroupRecord, ResourceKey, ResourceType};
 use raft::env::Env;
 use raft::group::Group;
 use raft::groups::Groups;
@@ -28,6 +28,7 @@ use crate::metrics::{
     GROUPS_QUARANTINED, GROUPS_STUCK, OF_GROUPS, POLLS_WAITING, STRANGERS,
 };
 use crate::metrics::{Requests, Streams, Topics};
+use crate::placement::pages::each_group;
 use crate::placement::planner::Outlook;
 use crate::routing::catalog::CatalogView;
 use crate::routing::long_polls::Polls;
@@ -114,7 +115,9 @@ impl Sources {
         .await;
         page.gauge(&GROUPS_PARKED, [], self.groups.parked().len());
         if let Some(catalog) = catalog {
-            queues.add_parked(&self.groups, catalog, |node| self.peers.is_connected(node));
+            queues
+                .add_parked(&self.groups, catalog, |node| self.peers.is_connected(node))
+                .await;
         }
         state.collect(&self.live.seen, &mut page);
         queues.collect(now, self.limits.queues_in_metrics, &mut page);
@@ -123,7 +126,7 @@ impl Sources {
         page.gauge(&POLLS_WAITING, [], self.polls.waiting());
         page.gauge(&GROUPS_STUCK, [], self.outlook.stuck().len());
         if let Some(catalog) = catalog {
-            self.catalog(catalog, &mut page);
+            self.catalog(catalog, &mut page).await;
             let exists = |topic: &ResourceKey| catalog.read(|c| c.resource(topic).is_some());
             self.live.topics.collect(exists, &mut page);
             let first_shard = |stream: &ResourceKey| {
@@ -182,24 +185,22 @@ impl Sources {
         }
     }
 
-    fn catalog(&self, catalog: &CatalogView, page: &mut Page) {
-        let me = self.peers.me().0;
+    async fn catalog(&self, catalog: &CatalogView, page: &mut Page) {
         catalog.read(|c| {
             page.gauge(&CATALOG_QUEUES, [], c.all(ResourceType::Queue).count());
             page.gauge(&CATALOG_TOPICS, [], c.all(ResourceType::Topic).count());
             page.gauge(&CATALOG_NODES, [], c.nodes().count());
             page.gauge(&CATALOG_MOVE_TASKS, [], c.active_move_tasks().count());
-            page.gauge(
-                &CATALOG_PARTITIONS,
-                [],
-                c.groups().filter(|g| g.resource.is_some()).count(),
-            );
-            let placed = c.groups().filter(|group| group.replicas.contains(&me));
-            let closed = placed.filter(|group| {
-                let id = GroupId(group.group_id);
-                self.groups.get(id).is_none() && !self.groups.is_parked(id)
-            });
-            page.gauge(&GROUPS_NOT_OPEN, [], closed.count());
         });
+        let (me, mut partitions, mut not_open) = (self.peers.me().0, 0_usize, 0_usize);
+        let count = |record: &GroupRecord| {
+            let id = GroupId(record.group_id);
+            let is_closed = self.groups.get(id).is_none() && !self.groups.is_parked(id);
+            partitions += usize::from(record.resource.is_some());
+            not_open += usize::from(is_closed && record.replicas.contains(&me));
+        };
+        each_group(catalog, count).await;
+        page.gauge(&CATALOG_PARTITIONS, [], partitions);
+        page.gauge(&GROUPS_NOT_OPEN, [], not_open);
     }
 }

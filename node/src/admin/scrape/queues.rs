@@ -12,6 +12,7 @@ use std::collections::BTreeMap;
 use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::group::Group;
 use raft::groups::Groups;
+use raft::machine::ParkedMessages;
 use raft::machine::queue::{MessageCounts, QueueStats, Totals};
 use raft::types::{GroupId, Millis, NodeId};
 
@@ -21,6 +22,7 @@ use crate::metrics::{
     QUEUE_IN_FLIGHT, QUEUE_OLDEST_AGE, QUEUE_RECEIVED, QUEUE_SENT, QUEUE_VISIBLE, QUEUES_LEFT_OUT,
     QUEUES_SHOWN,
 };
+use crate::placement::pages::PAGE_GROUPS;
 use crate::placement::parked::rank;
 use crate::routing::catalog::CatalogView;
 
@@ -41,6 +43,13 @@ struct Queue {
 }
 
 impl Queue {
+    fn add_parked(&mut self, parked: &ParkedMessages) {
+        self.counts.visible += parked.visible();
+        self.counts.in_flight += parked.in_flight;
+        self.counts.delayed += parked.delayed;
+        self.oldest_sent = self.oldest_sent.into_iter().chain(parked.oldest_sent()).min();
+    }
+
     fn messages(&self) -> u64 {
         self.counts.visible + self.counts.in_flight + self.counts.delayed
     }
@@ -81,27 +90,29 @@ impl Queues {
 
     /// Adds the queues of parked partitions. Of the nodes that are there, the first one tells of a
     /// partition.
-    pub(super) fn add_parked(
+    pub(super) async fn add_parked(
         &mut self,
         groups: &Groups,
         catalog: &CatalogView,
         is_there: impl Fn(NodeId) -> bool,
     ) {
-        let me = catalog.group().me();
-        let mine: Vec<(ResourceKey, GroupId)> = catalog.read(|c| {
-            let parked = groups.parked().into_iter();
-            let records = parked.filter_map(|id| Some((c.group(id)?, id)));
-            let mine = records.filter(|(record, _)| rank(record, me, &is_there) == Some(0));
-            let mine = mine.filter_map(|(record, id)| Some((record.resource.clone()?, id)));
-            mine.filter(|(key, _)| is_queue(key)).collect()
-        });
-        for (key, id) in mine {
-            let parked = groups.parked_messages(id).unwrap_or_default();
-            let queue = self.0.entry(key).or_default();
-            queue.counts.visible += parked.visible();
-            queue.counts.in_flight += parked.in_flight;
-            queue.counts.delayed += parked.delayed;
-            queue.oldest_sent = queue.oldest_sent.into_iter().chain(parked.oldest_sent()).min();
+        let (me, mut after) = (catalog.group().me(), GroupId::CATALOG);
+        loop {
+            let page = groups.parked_after(after, PAGE_GROUPS);
+            let Some((last, _)) = page.last() else { return };
+            after = *last;
+            catalog.read(|c| {
+                for (id, parked) in &page {
+                    let mine = c
+                        .group(*id)
+                        .filter(|record| rank(record, me, &is_there) == Some(0));
+                    let key = mine.and_then(|record| record.resource.as_ref());
+                    if let Some(key) = key.filter(|key| is_queue(key)) {
+                        self.0.entry(key.clone()).or_default().add_parked(parked);
+                    }
+                }
+            });
+            tokio::task::yield_now().await;
         }
     }
 
