@@ -27,7 +27,7 @@ fn https_needs_a_certificate_that_is_trusted() {
     ];
     let cluster = Cluster::start_with(1, &flags);
     let mut bench = millrace_command();
-    bench.args("bench round-trip --connections 2 --seconds 3".split(' '));
+    bench.args("bench receive --messages 10 --connections 2 --seconds 120".split(' '));
     bench.args(["--endpoint", &format!("https://{}", cluster.addresses()[0])]);
     let refused = run(bench.env_remove("AWS_CA_BUNDLE")).unwrap_err();
     assert!(refused.contains("--ca-bundle"), "{refused}");

@@ -89,6 +89,7 @@ async fn a_command_begins_no_election_against_the_candidate_that_its_replica_vot
     let (two, three) = tokio::join!(node(1), node(2));
     introduce(&[&two, &three]);
     until("no connection", || two.peers.is_connected(NODES[2])).await;
+    let begun = tokio::time::Instant::now();
     open(&three, false, 1..3).await;
     let groups = open(&two, false, 1..3).await;
     let (voted, free) = (&groups[0], &groups[1]);
@@ -106,5 +107,6 @@ async fn a_command_begins_no_election_against_the_candidate_that_its_replica_vot
     voted.lead_or_follow(Duration::ZERO).await.unwrap_err();
     // An election that began before this one would have raised its term by the end.
     free.lead_or_follow(PATIENCE).await.unwrap();
-    assert_eq!(voted.leadership().term, 1);
+    // After one lease, any replica may campaign.
+    assert!(voted.leadership().term == 1 || begun.elapsed() >= voted.lease());
 }

@@ -9,7 +9,7 @@ use raft::groups::Origin;
 use raft::machine::MachineKind;
 use raft::store::MemoryStore;
 
-use crate::cluster::{GROUP, NODES, Node, caught_up, introduce, open, start, stop};
+use crate::cluster::{open_led, GROUP, NODES, Node, caught_up, introduce, open, start, stop};
 use crate::node::{PATIENCE, configure, messages, send};
 
 /// Waits until this replica leads.
@@ -83,12 +83,7 @@ async fn one_replica_goes_on_and_those_of_the_old_epoch_are_fenced() {
     let [one, two, three] = [0, 1, 2].map(|at| again(at, dirs[at].path()));
     let (one, two, three) = tokio::join!(one, two, three);
     introduce(&[&one, &two, &three]);
-    let (leader, second, third) = tokio::join!(open(&one), open(&two), open(&three));
-    let (leader, third) = (leader.unwrap(), third.unwrap());
-    tokio::time::timeout(PATIENCE, leader.wait_applied(1))
-        .await
-        .unwrap()
-        .unwrap();
+    let [leader, second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     for _ in 0..5 {
         send(&leader, 100).await;

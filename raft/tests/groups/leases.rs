@@ -9,18 +9,14 @@ use raft::env::{Env, Uptime};
 use raft::group::Group;
 use raft::store::MemoryStore;
 
-use crate::cluster::{NODES, Node, introduce, open, start, start_in, stop};
+use crate::cluster::{open_led, NODES, Node, introduce, open, start, start_in, stop};
 use crate::node::{PATIENCE, configure, options, send};
 
 /// Opens the group on three nodes and gives it messages. The first node leads it.
 async fn led_by_first(nodes: &[&Node; 3]) -> Arc<Group> {
     introduce(nodes);
     let [one, two, three] = nodes;
-    let (leader, second, third) = tokio::join!(open(one), open(two), open(three));
-    let leader = leader.unwrap();
-    drop((second, third));
-    let ready = tokio::time::timeout(PATIENCE, leader.wait_applied(1));
-    ready.await.unwrap().unwrap();
+    let [leader, _, _] = open_led([one, two, three]).await;
     configure(&leader).await;
     send(&leader, 10).await;
     leader

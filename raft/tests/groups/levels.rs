@@ -10,7 +10,7 @@ use raft::machine::Machine;
 use raft::quarantine::Cause;
 use raft::store::MemoryStore;
 
-use crate::cluster::{GROUP, NODES, Node, caught_up, introduce, open, start, start_in, stop};
+use crate::cluster::{open_led, GROUP, NODES, Node, caught_up, introduce, open, start, start_in, stop};
 use crate::node::{PATIENCE, configure, options, propose, send};
 use crate::proxy::Proxy;
 
@@ -33,10 +33,7 @@ async fn a_replica_stops_before_an_entry_that_its_node_does_not_know() {
     introduce(&[&one, &two, &three]);
     let way = Proxy::to(&three.address).await;
     one.peers.set_address(NODES[2], &way.address);
-    let (leader, second, third) = tokio::join!(open(&one), open(&two), open(&three));
-    let (leader, second, third) = (leader.unwrap(), second.unwrap(), third.unwrap());
-    let ready = tokio::time::timeout(PATIENCE, leader.wait_applied(1));
-    ready.await.unwrap().unwrap();
+    let [leader, second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     send(&leader, 100).await;
     let caught_up_to = leader.progress().applied;

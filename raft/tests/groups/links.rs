@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use raft::store::MemoryStore;
 
-use crate::cluster::{NODES, caught_up, fill, introduce, open, start, stop};
+use crate::cluster::{open_led, NODES, caught_up, fill, introduce, open, start, stop};
 use crate::node::{PATIENCE, configure, send};
 
 /// No process ends, and so nothing but the node itself closes the connections of its former life.
@@ -17,10 +17,7 @@ async fn a_follower_that_comes_back_at_another_address_is_reached_there() {
         [0, 1, 2].map(|at| start(NODES[at], dirs[at].path(), stores[at].clone()));
     let (one, two, mut three) = tokio::join!(one, two, three);
     introduce(&[&one, &two, &three]);
-    let (leader, second, third) = tokio::join!(open(&one), open(&two), open(&three));
-    let (leader, _second, mut third) = (leader.unwrap(), second.unwrap(), third.unwrap());
-    let ready = tokio::time::timeout(PATIENCE, leader.wait_applied(1));
-    ready.await.unwrap().unwrap();
+    let [leader, _second, mut third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     for life in 1..=3 {
         send(&leader, 10).await;
@@ -57,10 +54,7 @@ async fn a_leader_whose_address_is_unknown_says_where_its_state_is_to_be_had() {
     one.peers.set_own_address(&one.address);
     let three = new(2, &store).await;
     introduce(&[&one, &two, &three]);
-    let (leader, second, third) = tokio::join!(open(&one), open(&two), open(&three));
-    let (leader, _second, third) = (leader.unwrap(), second.unwrap(), third.unwrap());
-    let ready = tokio::time::timeout(PATIENCE, leader.wait_applied(1));
-    ready.await.unwrap().unwrap();
+    let [leader, _second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     let mut sent = fill(&leader, &[&one, &two, &three], || third.progress().first > 0).await;
     let missed = third.progress().last;

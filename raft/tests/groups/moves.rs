@@ -9,7 +9,7 @@ use raft::machine::MachineKind;
 use raft::store::MemoryStore;
 use raft::types::NodeId;
 
-use crate::cluster::{GROUP, NODES, Node, caught_up, introduce, open, start};
+use crate::cluster::{open_led, GROUP, NODES, Node, caught_up, introduce, open, start};
 use crate::node::{PATIENCE, configure, messages, send};
 
 async fn join(node: &Node) -> Result<Arc<Group>, OpenError> {
@@ -27,12 +27,7 @@ async fn who_comes_back_waits_for_what_the_leader_has_confirmed() {
         [0, 1, 2].map(|at| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default())));
     let (one, two, three) = tokio::join!(one, two, three);
     introduce(&[&one, &two, &three]);
-    let (leader, second, third) = tokio::join!(open(&one), open(&two), open(&three));
-    let (leader, second) = (leader.unwrap(), second.unwrap());
-    tokio::time::timeout(PATIENCE, leader.wait_applied(1))
-        .await
-        .unwrap()
-        .unwrap();
+    let [leader, second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     for _ in 0..10 {
         send(&leader, 100).await;

@@ -19,7 +19,7 @@ use raft::store::MemoryStore;
 use raft::types::GroupId;
 use raft::wal::{GroupLog, LogSpace};
 
-use crate::cluster::{GROUP, NODES, Node, caught_up, introduce, open, start, start_in, stop};
+use crate::cluster::{open_led, GROUP, NODES, Node, caught_up, introduce, open, start, start_in, stop};
 use crate::node::{PATIENCE, configure, options, send};
 
 const OTHER: GroupId = GroupId(6);
@@ -160,12 +160,7 @@ async fn a_disk_without_space_costs_a_quarantined_replica_its_log_once_others_we
     let two = start(NODES[1], three.dirs[1].path(), store()).await;
     let third = three.third().await;
     introduce(&[&one, &two, &third]);
-    let (leader, _second, replica) = tokio::join!(open(&one), open(&two), open(&third));
-    let (leader, replica) = (leader.unwrap(), replica.unwrap());
-    tokio::time::timeout(PATIENCE, leader.wait_applied(1))
-        .await
-        .unwrap()
-        .unwrap();
+    let [leader, _second, replica] = open_led([&one, &two, &third]).await;
     configure(&leader).await;
     for _ in 0..5 {
         send(&leader, 1_000).await;

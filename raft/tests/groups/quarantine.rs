@@ -17,7 +17,7 @@ use raft::store::{BlobOptions, MemoryStore};
 use raft::types::GroupId;
 use raft::wal::WalOptions;
 
-use crate::cluster::{GROUP, NODES, Node, caught_up, introduce, open, start, start_with, stop};
+use crate::cluster::{open_led, GROUP, NODES, Node, caught_up, introduce, open, start, start_with, stop};
 use crate::node::{PATIENCE, configure, messages, options, send};
 
 const OTHER: GroupId = GroupId(6);
@@ -198,9 +198,7 @@ async fn a_replica_whose_files_cannot_be_read_gets_anothers_state_and_deletes_no
         [0, 1, 2].map(|at| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default())));
     let (one, two, three) = tokio::join!(one, two, three);
     introduce(&[&one, &two, &three]);
-    let (leader, _two, third) = tokio::join!(open(&one), open(&two), open(&three));
-    let (leader, third) = (leader.unwrap(), third.unwrap());
-    applied(&leader, 1).await;
+    let [leader, _two, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     let mut sent = 0;
     while third.progress().first == 0 {

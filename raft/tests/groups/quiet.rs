@@ -111,16 +111,13 @@ async fn old_leader_has_a_lease() -> bool {
     let connected = || NODES[1..].iter().all(|node| one.peers.is_connected(*node));
     until("the others are not reached", connected).await;
     let begun = tokio::time::Instant::now();
-    while begun.elapsed() < Duration::from_secs(1) {
+    while begun.elapsed() < Duration::from_secs(1) || old.leadership().leads {
         if old.leads_with_lease() {
             return true;
         }
+        assert!(begun.elapsed() < PATIENCE, "the old leader has not heard of the new one");
         tokio::time::sleep(Duration::from_millis(1)).await;
     }
-    assert!(
-        !old.leadership().leads,
-        "the old leader has not heard of the new one"
-    );
     false
 }
 

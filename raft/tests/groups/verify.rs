@@ -7,7 +7,7 @@ use std::time::Duration;
 use raft::group::{Group, Pass};
 use raft::store::MemoryStore;
 
-use crate::cluster::{NODES, Node, caught_up, introduce, open, start};
+use crate::cluster::{open_led, NODES, Node, caught_up, introduce, open, start};
 use crate::node::{PATIENCE, configure, send};
 
 /// Of at most four slices: a replica whose disk is slow leaves out the fifth that waits.
@@ -36,10 +36,7 @@ async fn replicas_that_are_equal_are_found_to_be() {
         async |at: usize| -> Node { start(NODES[at], dirs[at].path(), stores[at].clone()).await };
     let (one, two, three) = tokio::join!(node(0), node(1), node(2));
     introduce(&[&one, &two, &three]);
-    let (leader, second, third) = tokio::join!(open(&one), open(&two), open(&three));
-    let (leader, second, third) = (leader.unwrap(), second.unwrap(), third.unwrap());
-    let ready = tokio::time::timeout(PATIENCE, leader.wait_applied(1));
-    ready.await.unwrap().unwrap();
+    let [leader, second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     for _ in 0..MESSAGES {
         send(&leader, BODY).await;

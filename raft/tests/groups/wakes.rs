@@ -13,6 +13,7 @@ use raft::types::GroupId;
 
 use crate::cluster::{self, GROUP, NODES};
 use crate::node::{PATIENCE, configure, open, propose, send, start};
+use crate::quiet::make_lead;
 
 async fn next(listener: &mut Listener) -> Vec<GroupId> {
     let next = tokio::time::timeout(PATIENCE, listener.next()).await;
@@ -71,11 +72,9 @@ async fn a_node_hears_that_it_leads() {
     let [first, second, _] = &groups[..] else {
         unreachable!()
     };
-    // The second entry is the leader's first one.
-    for group in [first, second] {
-        let applied = tokio::time::timeout(PATIENCE, group.wait_applied(2)).await;
-        applied.unwrap().unwrap();
-    }
+    make_lead(first, &groups[1..]).await;
+    let applied = second.wait_applied(first.progress().applied);
+    tokio::time::timeout(PATIENCE, applied).await.unwrap().unwrap();
     let mut listener = nodes[1].groups.listen(|wake| wake == Wake::NewLeader);
     assert_eq!(next(&mut listener).await, [GROUP], "all groups at first");
     assert_eq!(second.leads_by_now(), Some(false));

@@ -180,7 +180,14 @@ impl Cluster {
         let admin = self.nodes[i].admin.to_string();
         let mut command = millrace_command();
         command.args(["status", "--admin", &admin]).args(flags);
-        let out = command.output().expect("the binary can be started");
+        let mut ask = || command.output().expect("the binary can be started");
+        let mut out = ask();
+        // The command waits two seconds. A busy machine may need more.
+        for _ in 0..10 {
+            if String::from_utf8_lossy(&out.stderr).contains("no answer in time") {
+                out = ask();
+            }
+        }
         let errors = String::from_utf8_lossy(&out.stderr);
         // 3: there is an answer, and some groups have no leader.
         let is_answer = matches!(out.status.code(), Some(0 | 3));

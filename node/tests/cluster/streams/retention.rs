@@ -52,7 +52,7 @@ fn a_read_brings_a_shard_the_retention_that_it_has_missed() {
 
     let latest = json!({"StreamName": STREAM, "ShardId": "shardId-000000000000",
                         "ShardIteratorType": "LATEST"});
-    call(other, "GetShardIterator", &latest);
+    call(nodes[home], "GetShardIterator", &latest);
     assert_is_logged(cluster, home, 777);
 }
 

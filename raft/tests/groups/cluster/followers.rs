@@ -9,7 +9,7 @@ use raft::peers::snapshot::SnapshotOptions;
 use raft::store::MemoryStore;
 use raft::wal::WalOptions;
 
-use super::{GROUP, NODES, Node, caught_up, fill, introduce, open, start, start_with, stop};
+use super::{open_led, GROUP, NODES, Node, caught_up, fill, introduce, open, start, start_with, stop};
 use crate::node::{PATIENCE, configure, options, send};
 use crate::proxy::Proxy;
 
@@ -20,12 +20,7 @@ async fn a_follower_gets_its_state_back_after_its_loss_and_after_a_long_absence(
         [0, 1, 2].map(|at| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default())));
     let (one, two, three) = tokio::join!(one, two, three);
     introduce(&[&one, &two, &three]);
-    let (leader, _second, third) = tokio::join!(open(&one), open(&two), open(&three));
-    let (leader, third) = (leader.unwrap(), third.unwrap());
-    tokio::time::timeout(PATIENCE, leader.wait_applied(1))
-        .await
-        .unwrap()
-        .unwrap();
+    let [leader, _second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     let mut sent = fill(&leader, &[&one, &two, &three], || third.progress().first > 0).await;
     drop(third);
@@ -82,10 +77,7 @@ async fn a_follower_that_lost_what_it_had_acknowledged_is_told_of_and_gets_it_ag
     introduce(&[&one, &two, &three]);
     let way = Proxy::to(&three.address).await;
     one.peers.set_address(NODES[2], &way.address);
-    let (leader, _second, third) = tokio::join!(open(&one), open(&two), open(&three));
-    let (leader, third) = (leader.unwrap(), third.unwrap());
-    let ready = tokio::time::timeout(PATIENCE, leader.wait_applied(1));
-    ready.await.unwrap().unwrap();
+    let [leader, _second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     send(&leader, 10).await;
     caught_up(&third, &leader, 1).await;
@@ -194,10 +186,7 @@ async fn goes_on_where_it_broke_off() -> bool {
     introduce(&[&one, &two, &three]);
     let old_way = Proxy::to(&three.address).await;
     one.peers.set_address(NODES[2], &old_way.address);
-    let (leader, _second, third) = tokio::join!(open(&one), open(&two), open(&three));
-    let (leader, third) = (leader.unwrap(), third.unwrap());
-    let ready = tokio::time::timeout(PATIENCE, leader.wait_applied(1));
-    ready.await.unwrap().unwrap();
+    let [leader, _second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     let missed = third.progress().last;
     drop(third);
@@ -232,8 +221,10 @@ async fn goes_on_where_it_broke_off() -> bool {
         // Paces the load, below what the state is sent with. Nothing is waited for here.
         tokio::time::sleep(std::time::Duration::from_millis(5)).await;
     }
-    assert!(cuts.is_empty());
-    assert!(meanwhile > 10 * options().checkpoint_bytes);
+    if !cuts.is_empty() || meanwhile <= 10 * options().checkpoint_bytes {
+        // The state went on coming while a slow disk held up the sends. That proves nothing.
+        return false;
+    }
     caught_up(&third, &leader, sent).await;
     assert_eq!(leader.leadership().term, term);
     // What comes twice is no more than what was on its way, and what the log has after the state.

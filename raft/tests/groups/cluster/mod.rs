@@ -16,6 +16,7 @@ use raft::types::{GroupId, NodeId};
 use tokio_util::sync::{CancellationToken, DropGuard};
 
 use crate::node::{PATIENCE, messages, options, send};
+use crate::quiet::make_lead;
 
 mod followers;
 
@@ -149,6 +150,14 @@ pub(crate) async fn open(node: &Node) -> Result<Arc<Group>, OpenError> {
     node.groups
         .open(GROUP, MachineKind::Queue, &NODES, None, Origin::Founded(initial))
         .await
+}
+
+/// Opens the group on three nodes, and returns when the first one leads it.
+pub(crate) async fn open_led(nodes: [&Node; 3]) -> [Arc<Group>; 3] {
+    let (first, second, third) = tokio::join!(open(nodes[0]), open(nodes[1]), open(nodes[2]));
+    let groups = [first, second, third].map(Result::unwrap);
+    make_lead(&groups[0], &groups[1..]).await;
+    groups
 }
 
 /// Ends a node as a crash would, but in order, so that its folder can be opened again.
