@@ -9,7 +9,7 @@ use raft::groups::Origin;
 use raft::machine::MachineKind;
 use raft::store::MemoryStore;
 
-use crate::cluster::{open_led, GROUP, NODES, Node, caught_up, introduce, open, start, stop};
+use crate::cluster::{GROUP, NODES, Node, caught_up, introduce, open, open_led, start, stop};
 use crate::node::{PATIENCE, configure, messages, send};
 
 /// Waits until this replica leads.

@@ -9,7 +9,7 @@ use raft::env::{Env, Uptime};
 use raft::group::Group;
 use raft::store::MemoryStore;
 
-use crate::cluster::{open_led, NODES, Node, introduce, open, start, start_in, stop};
+use crate::cluster::{NODES, Node, introduce, open, open_led, start, start_in, stop};
 use crate::node::{PATIENCE, configure, options, send};
 
 /// Opens the group on three nodes and gives it messages. The first node leads it.

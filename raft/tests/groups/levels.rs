@@ -10,7 +10,9 @@ use raft::machine::Machine;
 use raft::quarantine::Cause;
 use raft::store::MemoryStore;
 
-use crate::cluster::{open_led, GROUP, NODES, Node, caught_up, introduce, open, start, start_in, stop};
+use crate::cluster::{
+    GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_in, stop,
+};
 use crate::node::{PATIENCE, configure, options, propose, send};
 use crate::proxy::Proxy;
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use raft::store::MemoryStore;
 
-use crate::cluster::{open_led, NODES, caught_up, fill, introduce, open, start, stop};
+use crate::cluster::{NODES, caught_up, fill, introduce, open, open_led, start, stop};
 use crate::node::{PATIENCE, configure, send};
 
 /// No process ends, and so nothing but the node itself closes the connections of its former life.

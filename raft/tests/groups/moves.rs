@@ -9,8 +9,8 @@ use raft::machine::MachineKind;
 use raft::store::MemoryStore;
 use raft::types::NodeId;
 
-use crate::cluster::{open_led, GROUP, NODES, Node, caught_up, introduce, open, start};
-use crate::node::{PATIENCE, configure, messages, send};
+use crate::cluster::{GROUP, NODES, Node, caught_up, introduce, open_led, start};
+use crate::node::{configure, messages, send};
 
 async fn join(node: &Node) -> Result<Arc<Group>, OpenError> {
     node.groups
@@ -33,7 +33,7 @@ async fn who_comes_back_waits_for_what_the_leader_has_confirmed() {
         send(&leader, 100).await;
     }
 
-    drop(third.unwrap());
+    drop(third);
     let rest = BTreeSet::from([NODES[0], NODES[1]]);
     leader.set_members(rest.clone()).await.unwrap();
     assert_eq!(leader.settled_members(), Some(rest));

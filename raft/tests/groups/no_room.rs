@@ -19,7 +19,9 @@ use raft::store::MemoryStore;
 use raft::types::GroupId;
 use raft::wal::{GroupLog, LogSpace};
 
-use crate::cluster::{open_led, GROUP, NODES, Node, caught_up, introduce, open, start, start_in, stop};
+use crate::cluster::{
+    GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_in, stop,
+};
 use crate::node::{PATIENCE, configure, options, send};
 
 const OTHER: GroupId = GroupId(6);

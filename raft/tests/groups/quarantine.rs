@@ -17,7 +17,9 @@ use raft::store::{BlobOptions, MemoryStore};
 use raft::types::GroupId;
 use raft::wal::WalOptions;
 
-use crate::cluster::{open_led, GROUP, NODES, Node, caught_up, introduce, open, start, start_with, stop};
+use crate::cluster::{
+    GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_with, stop,
+};
 use crate::node::{PATIENCE, configure, messages, options, send};
 
 const OTHER: GroupId = GroupId(6);
@@ -30,11 +32,6 @@ async fn open_other(node: &Node) -> Arc<Group> {
     let origin = Origin::Founded(initial);
     let opened = node.groups.open(OTHER, MachineKind::Queue, &NODES, None, origin);
     opened.await.unwrap()
-}
-
-async fn applied(group: &Group, index: u64) {
-    let applied = group.wait_applied(index);
-    tokio::time::timeout(PATIENCE, applied).await.unwrap().unwrap();
 }
 
 /// Waits until one of the replicas leads and has applied all that was acknowledged. Returns it.

@@ -115,7 +115,10 @@ async fn old_leader_has_a_lease() -> bool {
         if old.leads_with_lease() {
             return true;
         }
-        assert!(begun.elapsed() < PATIENCE, "the old leader has not heard of the new one");
+        assert!(
+            begun.elapsed() < PATIENCE,
+            "the old leader has not heard of the new one"
+        );
         tokio::time::sleep(Duration::from_millis(1)).await;
     }
     false

@@ -7,7 +7,7 @@ use std::time::Duration;
 use raft::group::{Group, Pass};
 use raft::store::MemoryStore;
 
-use crate::cluster::{open_led, NODES, Node, caught_up, introduce, open, start};
+use crate::cluster::{NODES, Node, caught_up, introduce, open_led, start};
 use crate::node::{PATIENCE, configure, send};
 
 /// Of at most four slices: a replica whose disk is slow leaves out the fifth that waits.

@@ -9,7 +9,9 @@ use raft::peers::snapshot::SnapshotOptions;
 use raft::store::MemoryStore;
 use raft::wal::WalOptions;
 
-use super::{open_led, GROUP, NODES, Node, caught_up, fill, introduce, open, start, start_with, stop};
+use super::{
+    GROUP, NODES, Node, caught_up, fill, introduce, open, open_led, start, start_with, stop,
+};
 use crate::node::{PATIENCE, configure, options, send};
 use crate::proxy::Proxy;
 
