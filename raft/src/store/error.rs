@@ -4,6 +4,7 @@ use std::io;
 use std::path::PathBuf;
 
 use crate::env::is_no_space;
+use crate::quarantine::guarded;
 use crate::types::GroupId;
 
 /// An error of the checkpoint store. A damaged checkpoint is put aside, and there is none then.
@@ -64,6 +65,11 @@ impl StoreError {
             true => StoreError::Full(reason),
             false => StoreError::Failed(reason),
         }
+    }
+
+    /// What `body` gives, or its panic as an error: other groups' checkpoints go on.
+    pub(super) fn guard<T>(body: impl FnOnce() -> Result<T, StoreError>) -> Result<T, StoreError> {
+        guarded(body).unwrap_or_else(|panic| Err(StoreError::Panicked(panic)))
     }
 
     /// Whether only the group that was asked about is concerned. Otherwise the store itself has

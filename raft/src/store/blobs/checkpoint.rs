@@ -41,7 +41,10 @@ impl BlobStore {
         begun: Vec<Begun>,
     ) -> Vec<Result<Placed, StoreError>> {
         let mut failed = self.rows.make_durable();
-        let outcome = |one: Begun| failed.remove(&one.group).map_or_else(|| self.count(one), Err);
+        let outcome = |one: Begun| match failed.remove(&one.group) {
+            Some(error) => Err(error),
+            None => StoreError::guard(|| self.count(one)),
+        };
         begun.into_iter().map(outcome).collect()
     }
 

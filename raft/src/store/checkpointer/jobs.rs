@@ -1,11 +1,12 @@
 //! The jobs that wait for the checkpoint worker, and their order.
 //!
 //! Loads go first, because a client waits for a parked group. They never pass an earlier job of
-//! their own group.
+//! their own group. After [`LOADS_MAX`] loads in a row, the oldest job has its turn.
 
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 use bytes::Bytes;
 use parking_lot::Mutex;
@@ -19,6 +20,8 @@ use crate::types::GroupId;
 /// Jobs that may be handed in at a time, and as many loads beside them. Further callers wait. This
 /// also bounds the writes that become durable together.
 const QUEUE_MAX: usize = 16;
+/// Loads that may pass in a row. Logs grow while their checkpoints wait.
+const LOADS_MAX: usize = 16;
 
 pub(super) type Answer<T> = oneshot::Sender<Result<T, StoreError>>;
 
@@ -42,6 +45,8 @@ pub(super) struct Job {
 
 pub(super) struct Jobs {
     queue: Mutex<VecDeque<Job>>,
+    /// Loads that have passed the oldest job.
+    passed: AtomicUsize,
     slots: Arc<Semaphore>,
     /// Thousands of writes wait for `slots` when many groups are parked at once.
     load_slots: Arc<Semaphore>,
@@ -53,6 +58,7 @@ impl Default for Jobs {
     fn default() -> Jobs {
         Jobs {
             queue: Mutex::default(),
+            passed: AtomicUsize::new(0),
             slots: Arc::new(Semaphore::new(QUEUE_MAX)),
             load_slots: Arc::new(Semaphore::new(QUEUE_MAX)),
             outside: Mutex::default(),
@@ -81,7 +87,11 @@ impl Jobs {
             matches!(jobs[at].task, Task::Load(..))
                 && jobs.range(..at).all(|job| job.group != jobs[at].group)
         });
-        jobs.remove(urgent.unwrap_or(0))
+        let passed = self.passed.load(Ordering::Relaxed);
+        let at = urgent.filter(|_| passed < LOADS_MAX).unwrap_or(0);
+        self.passed
+            .store(if at > 0 { passed + 1 } else { 0 }, Ordering::Relaxed);
+        jobs.remove(at)
     }
 
     /// Jobs that were handed in and are not answered yet.
@@ -126,6 +136,17 @@ mod tests {
 
     fn load() -> Task {
         Task::Load(MachineKind::Queue, oneshot::channel().0)
+    }
+
+    #[tokio::test]
+    async fn loads_that_keep_coming_do_not_starve_other_jobs() {
+        let jobs = Jobs::default();
+        jobs.add(GroupId(0), forget()).await.unwrap();
+        for group in 1..=LOADS_MAX as u64 + 1 {
+            jobs.add(GroupId(group), load()).await.unwrap();
+            let expected = if group > LOADS_MAX as u64 { 0 } else { group };
+            assert_eq!(jobs.take_next().unwrap().group, GroupId(expected));
+        }
     }
 
     #[tokio::test]

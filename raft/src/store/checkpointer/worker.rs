@@ -12,7 +12,6 @@ use super::Counters;
 use super::jobs::{Answer, Job, Jobs, Task};
 use crate::machine::Delta;
 use crate::machine::queue::Stored;
-use crate::quarantine::guarded;
 use crate::store::blobs::Begun;
 use crate::store::{BlobStore, StoreError};
 use crate::types::GroupId;
@@ -77,7 +76,7 @@ impl Worker {
             }
             Task::Stage(part, answer) => reply(answer, || store.stage(group, part)),
             Task::Commit(header, kind, answer) => {
-                let outcome = outcome_of(|| store.commit(group, header, kind));
+                let outcome = StoreError::guard(|| store.commit(group, header, kind));
                 self.count(&outcome, since);
                 drop(answer.send(outcome));
             }
@@ -89,7 +88,7 @@ impl Worker {
     }
 
     fn begin_write(&mut self, group: GroupId, header: Bytes, delta: Delta, caller: Caller) {
-        match outcome_of(|| self.store.begin_write(group, header, delta)) {
+        match StoreError::guard(|| self.store.begin_write(group, header, delta)) {
             Ok(begun) => self.round.push((begun, caller)),
             Err(error) => self.answer(caller, Err(error)),
         }
@@ -100,7 +99,7 @@ impl Worker {
             return;
         }
         let (begun, callers): (Vec<_>, Vec<_>) = self.round.drain(..).unzip();
-        let outcomes = outcome_of(|| Ok(self.store.make_durable(begun)));
+        let outcomes = StoreError::guard(|| Ok(self.store.make_durable(begun)));
         let outcomes = outcomes.unwrap_or_else(|error| vec![Err(error); callers.len()]);
         for (caller, outcome) in callers.into_iter().zip(outcomes) {
             self.answer(caller, outcome);
@@ -122,12 +121,7 @@ impl Worker {
     }
 }
 
-/// A panic is an outcome, too: the worker must live for the groups that are not concerned.
-fn outcome_of<T>(body: impl FnOnce() -> Result<T, StoreError>) -> Result<T, StoreError> {
-    guarded(body).unwrap_or_else(|panic| Err(StoreError::Panicked(panic)))
-}
-
 fn reply<T>(answer: Answer<T>, body: impl FnOnce() -> Result<T, StoreError>) {
     // It is no error if nobody waits any more.
-    drop(answer.send(outcome_of(body)));
+    drop(answer.send(StoreError::guard(body)));
 }

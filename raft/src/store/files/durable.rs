@@ -45,13 +45,14 @@ impl FileStore {
         }
         let (mut failed, mut renamed) = (BTreeMap::new(), Vec::new());
         for (group, write) in begun {
-            let done = self.change(|groups| match write {
+            let count = |groups: &mut Groups| match write {
                 Begun::Delta(open) => self.keep_or_rewrite(groups, group, open),
                 Begun::Whole(closed) => {
                     renamed.push((group, closed.rename(&self.place)?));
                     Ok(())
                 }
-            });
+            };
+            let done = StoreError::guard(|| self.change(count));
             failed.extend(done.err().map(|error| (group, error)));
         }
         if renamed.is_empty() {
