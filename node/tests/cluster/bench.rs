@@ -29,7 +29,7 @@ fn https_needs_a_certificate_that_is_trusted() {
     let mut bench = millrace_command();
     bench.args("bench receive --messages 10 --connections 2 --seconds 120".split(' '));
     bench.args(["--endpoint", &format!("https://{}", cluster.addresses()[0])]);
-    let refused = run(bench.env_remove("AWS_CA_BUNDLE")).unwrap_err();
+    let refused = run(bench.env("AWS_CA_BUNDLE", "")).unwrap_err();
     assert!(refused.contains("--ca-bundle"), "{refused}");
     run(bench.arg("--ca-bundle").arg(authority.folder().join("ca.crt"))).unwrap();
 }

@@ -2,6 +2,7 @@
 //! retries. What a command tells is what one call gave.
 
 use anyhow::Context;
+use api::types::AccountId;
 use bytes::Bytes;
 use http::{Request, Response, request};
 use http_body_util::{BodyExt, Full, Limited};
@@ -28,6 +29,11 @@ pub(crate) struct Connection {
 }
 
 impl Connection {
+    /// The account that Millrace takes its calls to be of.
+    pub(crate) fn account(&self) -> AccountId {
+        AccountId::parse(self.signer.access_key()).unwrap_or_else(AccountId::default_account)
+    }
+
     /// Calls an operation of SQS; `input` and the answer are JSON.
     ///
     /// # Errors

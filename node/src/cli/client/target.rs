@@ -1,6 +1,6 @@
 //! Where calls go, and how to connect there.
 
-use std::path::PathBuf;
+use std::path::Path;
 use std::sync::Arc;
 
 use anyhow::{Context, bail};
@@ -33,8 +33,8 @@ pub struct Target {
     #[arg(long, env = "AWS_DEFAULT_REGION", default_value = "us-east-1")]
     pub region: String,
     /// A PEM file with the certificates to trust for `https`, instead of this machine's.
-    #[arg(long, env = "AWS_CA_BUNDLE")]
-    pub ca_bundle: Option<PathBuf>,
+    #[arg(long, env = "AWS_CA_BUNDLE", value_name = "FILE")]
+    pub ca_bundle: Option<String>,
     /// Made for the first connection over HTTPS.
     #[arg(skip)]
     tls: Arc<OnceCell<Arc<ClientConfig>>>,
@@ -74,9 +74,9 @@ impl Target {
     }
 
     async fn tls_config(&self) -> anyhow::Result<Arc<ClientConfig>> {
-        let roots = match &self.ca_bundle {
-            Some(path) => trust::roots_in(path)
-                .with_context(|| format!("--ca-bundle {} cannot be used", path.display()))?,
+        let roots = match self.ca_bundle.as_ref().filter(|path| !path.is_empty()) {
+            Some(path) => trust::roots_in(Path::new(path))
+                .with_context(|| format!("--ca-bundle {path} cannot be used"))?,
             None => trust::roots_of_machine().await?,
         };
         Ok(Arc::new(trust::client(roots)?.with_no_client_auth()))

@@ -122,7 +122,8 @@ impl Client {
     }
 
     fn arn(&self, service: &str, name: &str) -> String {
-        format!("arn:aws:{service}:{}:000000000000:{name}", self.target.region)
+        let (region, account) = (&self.target.region, self.connection.account());
+        format!("arn:aws:{service}:{region}:{}:{name}", account.as_str())
     }
 
     /// All pages of a list.
