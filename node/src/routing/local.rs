@@ -163,9 +163,12 @@ impl Local {
     }
 
     fn parked_counts(&self, group: GroupId) -> pb::CountsReply {
-        if self.groups.has_due(group) {
-            // Its numbers are out of date. The caller asks again until the group has a leader.
+        let has_due = self.groups.has_due(group);
+        if has_due == Some(true) {
             self.groups.open_soon(group);
+        }
+        if has_due != Some(false) {
+            // Its numbers may be out of date. The caller asks again.
             return pb::CountsReply::default();
         }
         let parked = self.groups.parked_messages(group);

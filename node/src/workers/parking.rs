@@ -19,9 +19,10 @@ use crate::routing::catalog::CatalogView;
 
 /// How often groups are looked at.
 const INTERVAL: Duration = Duration::from_secs(1);
-/// Groups that are parked at a time, each of which may write a checkpoint first, and groups that
-/// are opened at a time.
+/// Groups that are parked at a time. Each may write a checkpoint first.
 const AT_ONCE_MAX: usize = 16;
+/// Groups that are opened at one look. Each then takes memory until it is parked again.
+const OPENED_MAX: usize = 64;
 /// How much longer each further member of a group waits before it opens the group: a node that is
 /// there may be unable to.
 const TURN_MS: u64 = 60_000;
@@ -81,7 +82,7 @@ impl Parking {
         };
         let overdue = self.groups.overdue(now).into_iter();
         let mine = overdue.filter(|(since, id)| is_mine(*since, *id));
-        mine.map(|(_, id)| id).take(AT_ONCE_MAX).collect()
+        mine.map(|(_, id)| id).take(OPENED_MAX).collect()
     }
 
     fn is_idle(&self, group: &Group) -> bool {

@@ -39,12 +39,13 @@ mod maintain;
 mod opening;
 mod parked;
 mod parking;
+mod places;
 mod quarantined;
 
 use aside::Aside;
 pub use listener::Listener;
-use parked::Parked;
 pub use parked::Wish;
+use places::Parked;
 use quarantined::Quarantined;
 
 /// Why the data folder cannot be used.

@@ -69,9 +69,12 @@ pub(super) fn refused(outcome: Outcome) -> Reply {
     })
 }
 
-/// Whether the partition has messages, visible or not.
-pub(super) fn has_messages(group: &Group) -> bool {
-    group.replica().read(Machine::message_bytes) > 0
+/// A receive that got nothing counts as use if the partition has invisible messages. If it were
+/// parked, the next receive would open it again.
+pub(super) fn keep_open_for_messages(group: &Group) {
+    if group.replica().read(Machine::message_bytes) > 0 {
+        group.note_use();
+    }
 }
 
 pub(super) fn outbox_count(group: &Group) -> u64 {

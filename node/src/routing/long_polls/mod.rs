@@ -29,7 +29,8 @@ mod turns;
 
 pub(super) use look::nothing;
 use look::{
-    has_messages, is_empty, is_refused, knows_attempt, outbox_count, partitions_of, refused,
+    is_empty, is_refused, keep_open_for_messages, knows_attempt, outbox_count, partitions_of,
+    refused,
 };
 use turns::hold;
 
@@ -151,10 +152,7 @@ impl Polls {
                 }
             }
             drop(turn.take());
-            if has_messages(&group) {
-                // If it were parked, the next receive would open it again.
-                group.note_use();
-            }
+            keep_open_for_messages(&group);
             if !wait.is_zero() && partitions_of(&group) > receive.partitions {
                 // Messages may be in the new ones, and nobody else would tell of them.
                 return Ok(refused(Outcome::QueueGrew));
