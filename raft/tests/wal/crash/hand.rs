@@ -42,7 +42,9 @@ impl Process {
         let mut env = Env::real().unwrap();
         env.disk = Arc::new(disk.clone());
         env.workers = Arc::new(hand.clone());
-        let wal = Wal::open(&env, Path::new("/log"), small())?;
+        let mut options = small();
+        options.segment_bytes = disk.segment_bytes().unwrap_or(options.segment_bytes);
+        let wal = Wal::open(&env, Path::new("/log"), options)?;
         Ok(Process { wal, hand })
     }
 }

@@ -153,6 +153,22 @@ async fn a_loss_of_power_within_any_call_of_the_disk_loses_nothing() {
     }
 }
 
+/// Only in segments above 1 MiB are batches padded to whole blocks, as they are in production.
+#[test]
+fn a_loss_of_power_among_padded_batches_loses_nothing() {
+    let (seed, disk) = (8, |plan| CrashDisk::planned(plan).with_segments(1_100 << 10));
+    let whole = disk(Plan::Never);
+    play(&whole, seed).expect("nothing fails");
+    for call in (1..=whole.calls()).step_by(3) {
+        let what = format!("without power at call {call}");
+        let (crashed, mut dice) = (disk(Plan::EndAt(call)), Dice(call));
+        let script = play(&crashed, seed);
+        crashed.power_loss(&mut dice);
+        let found = check(&crashed, script.as_ref(), &what);
+        check_lasts(&crashed, &found, &mut dice, &what);
+    }
+}
+
 #[tokio::test]
 async fn a_failed_sync_leaves_nothing_that_only_the_page_cache_has() {
     for seed in [6, 7] {

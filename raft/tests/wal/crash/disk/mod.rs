@@ -67,6 +67,8 @@ struct State {
     has_ended: bool,
     /// Bytes that all files may have together.
     limit: Option<usize>,
+    /// The size of the log's segments, unless they are the smallest.
+    segment_bytes: Option<u64>,
 }
 
 impl State {
@@ -91,6 +93,15 @@ impl CrashDisk {
         let disk = CrashDisk::default();
         disk.state.lock().plan = plan;
         disk
+    }
+
+    pub(crate) fn with_segments(self, bytes: u64) -> CrashDisk {
+        self.state.lock().segment_bytes = Some(bytes);
+        self
+    }
+
+    pub(crate) fn segment_bytes(&self) -> Option<u64> {
+        self.state.lock().segment_bytes
     }
 
     pub(crate) fn on_sync(&self, hook: impl FnMut() + Send + 'static) {
