@@ -161,21 +161,8 @@ async fn a_queue_is_parked_with_messages_that_are_delayed_or_in_flight() {
     assert_eq!(drain(&client, &url).await, ["taken"]);
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn pages_of_the_status_list_each_replica_once() {
-    let cluster = Cluster::start(1);
-    let client = client(&cluster.endpoint(0));
-    // More than `cluster status` asks for at a time.
-    let creates = (0..2_100).map(|number| {
-        let client = client.clone();
-        async move { create(&client, &format!("queue-{number}"), &[]).await }
-    });
-    let urls: Vec<String> = stream::iter(creates).buffered(32).collect().await;
-    let open = client.send_message().queue_url(&urls[3]).message_body("open");
-    open.send().await.unwrap();
-    let has_all = || (cluster.status(0)["groups"].as_array()?.len() == 2_101).then_some(());
-    poll::until(PARK_LIMIT, "all groups in the status", has_all).unwrap();
-
+/// The groups of the first node's replicas.
+fn replicas_by_page(cluster: &Cluster) -> Vec<u64> {
     let (mut from, mut groups) = (Some(0), Vec::new());
     while let Some(group) = from {
         let (_, text) = cluster.admin_says(0, &format!("/status?from={group}&limit=700"));
@@ -185,7 +172,28 @@ async fn pages_of_the_status_list_each_replica_once() {
         groups.extend(replicas.iter().map(|replica| replica["group"].as_u64().unwrap()));
         from = page["next"].as_u64();
     }
+    groups
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn thousands_of_queues_are_found_after_a_restart_and_listed_by_page() {
+    let mut cluster = Cluster::start(1);
+    let client = client(&cluster.endpoint(0));
+    // More than `cluster status` asks for at a time.
+    let creates = (0..2_100).map(|number| {
+        let client = client.clone();
+        async move { create(&client, &format!("queue-{number}"), &[]).await }
+    });
+    let urls: Vec<String> = stream::iter(creates).buffered(32).collect().await;
+    let open = client.send_message().queue_url(&urls[3]).message_body("open");
+    open.send().await.unwrap();
+    // Only the sweep over the catalog tells a restarted node of queues that were never used.
+    cluster.kill(0);
+    cluster.restart(&[0]);
+    let has_all = || Some(replicas_by_page(&cluster)).filter(|groups| groups.len() >= 2_101);
+    let groups = poll::until(PARK_LIMIT, "all replicas in the status", has_all).unwrap();
     assert_eq!(groups.len(), 2_101);
+    assert_eq!(cluster.status(0)["groups"].as_array().unwrap().len(), 2_101);
     assert!(groups.is_sorted_by(|one, next| one < next));
     assert_eq!(cluster.admin_says(0, "/status?limit=all").0, 400);
 }
