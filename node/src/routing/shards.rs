@@ -55,8 +55,12 @@ impl Local {
             {
                 return Ok(Done::at_once(reply(ShardAnswer::Refused(refusal.into()))));
             }
+            if !group.leads_with_lease() {
+                // A leader that was just elected may not have applied its old settings yet.
+                group.confirmed().await?;
+            }
             // The reader would pass over records that are still kept. Any command brings settings.
-            if group.leadership().leads && local.lacks_longer_retention(&group) == Some(true) {
+            if local.lacks_longer_retention(&group) == Some(true) {
                 group
                     .propose(ShardCommand::own(ShardOp::Expire(Expire {})))
                     .await?;
