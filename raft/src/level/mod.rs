@@ -48,7 +48,8 @@ impl Level {
     pub const SEVEN: Level = Level(7);
     /// Shards and topics adopt new settings before they drop what is too old. A record that exceeds
     /// a shard's bytes for one second does not wait for an idle second. Queues are parked with
-    /// messages that are delayed or in flight. Tables remember their writes.
+    /// messages that are delayed or in flight. Tables remember their writes, and topics
+    /// their changes of subscriptions.
     pub(crate) const EIGHT: Level = Level(8);
     /// The highest level that this binary reads, and writes once its cluster has agreed to it.
     pub const LATEST: Level = Level::EIGHT;

@@ -29,6 +29,7 @@ use crate::level::Level;
 use crate::types::Millis;
 
 mod advance;
+mod change_once;
 mod log;
 mod machine;
 mod progress;
@@ -141,9 +142,16 @@ impl Topic {
             TopicOp::Publish(publish) => self.publish_once(context, invocation, &publish),
             TopicOp::Advance(advance) => self.advance(&advance),
             TopicOp::CatchUp(subscriber) => self.catch_up(subscriber),
-            TopicOp::Subscribe(subscribe) => self.subscribe(context, subscribe),
+            TopicOp::Subscribe(subscribe) => {
+                let wanted = subscribe.subscription.clone().unwrap_or_default();
+                let change = |topic: &mut Topic| topic.subscribe(context, subscribe);
+                self.change_once(context, invocation, wanted, change)
+            }
             TopicOp::Confirm(confirm) => self.confirm(&confirm),
-            TopicOp::SetSubscription(set) => self.set_subscription(set),
+            TopicOp::SetSubscription(set) => {
+                let change = |topic: &mut Topic| topic.set_subscription(set);
+                self.change_once(context, invocation, Default::default(), change)
+            }
             TopicOp::Unsubscribe(unsubscribe) => self.unsubscribe(context, unsubscribe),
             TopicOp::List(list) => TopicAnswer::Listed(self.list(&list)),
             TopicOp::Configure(configure) => {

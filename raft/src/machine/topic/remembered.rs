@@ -8,7 +8,7 @@ use crate::machine::base::dedup::Original;
 use crate::machine::base::window::Remember;
 use crate::machine::row::LoadError;
 
-/// The messages of one call.
+/// The messages of one call. For a call that made or changed a subscription: its id and number.
 #[derive(Clone)]
 pub(super) struct Remembered(pub(super) Arc<[Original]>);
 

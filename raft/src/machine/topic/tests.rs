@@ -6,7 +6,12 @@ use crate::command::topic::{
 };
 use crate::machine::{FromFiles, Machine};
 
-fn apply(topic: &mut Machine, now_ms: u64, invocation: &'static [u8], op: TopicOp) -> TopicAnswer {
+pub(super) fn apply(
+    topic: &mut Machine,
+    now_ms: u64,
+    invocation: &'static [u8],
+    op: TopicOp,
+) -> TopicAnswer {
     let command = TopicCommand {
         invocation: Bytes::from_static(invocation),
         op: Some(op),
