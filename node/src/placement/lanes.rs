@@ -60,8 +60,8 @@ struct Closed {
 }
 
 impl Placement {
-    /// Looks for what of these groups is placed here and not open. It is to be opened, or is parked
-    /// because nobody uses it.
+    /// Finds the groups among `these` that are placed here and not open. Unused ones are parked.
+    /// The others are queued to be opened.
     pub(super) fn look_for_placed(&mut self, these: &BTreeSet<GroupId>) {
         let closed: Vec<Closed> = self.catalog.read(|c| {
             let records = these.iter().filter_map(|id| c.group(*id));

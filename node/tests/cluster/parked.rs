@@ -143,7 +143,11 @@ async fn a_queue_is_parked_with_messages_that_are_delayed_or_in_flight() {
     cluster.restart(&[0, 1, 2]);
     await_parked(&cluster, 1);
     assert_eq!(places(&client, &url).await, ["0", "1", "1"]);
-    assert_eq!(parked(&cluster), [1; 3], "to ask for numbers wakes nobody");
+    assert_eq!(
+        parked(&cluster),
+        [1; 3],
+        "GetQueueAttributes has opened the queue"
+    );
 
     // The handle is still good. Its message comes back although no client calls.
     let change = client.change_message_visibility().queue_url(&url);

@@ -189,7 +189,7 @@ impl Groups {
         self.open.read().values().cloned().collect()
     }
 
-    /// Which of some groups are open.
+    /// The open groups with ids in a range.
     pub fn open_in(&self, ids: RangeInclusive<GroupId>) -> Vec<GroupId> {
         self.open.read().range(ids).map(|(id, _)| *id).collect()
     }

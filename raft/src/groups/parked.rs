@@ -56,7 +56,7 @@ impl Groups {
         self.parked.places.read().of_groups.keys().copied().collect()
     }
 
-    /// The same among some groups.
+    /// The parked groups with ids in a range.
     pub fn parked_in(&self, ids: RangeInclusive<GroupId>) -> Vec<GroupId> {
         let places = self.parked.places.read();
         places.of_groups.range(ids).map(|(id, _)| *id).collect()

@@ -35,7 +35,7 @@ pub(super) struct Place {
     pub(super) last: Option<LastEntry>,
     pub(super) messages: ParkedMessages,
     pub(super) is_wanted: AtomicBool,
-    /// The group is parked no more.
+    /// Notified when the group is opened or removed.
     left: Notify,
 }
 

@@ -14,6 +14,7 @@ use raft::types::GroupId;
 
 use crate::cluster::{NODES, Node, introduce, start, stop};
 use crate::node::PATIENCE;
+use crate::quiet::make_lead;
 
 /// More than have an election under way at a time.
 const HEALTHY: u64 = 70;
@@ -60,17 +61,12 @@ async fn groups_that_can_elect_nobody_do_not_keep_others_from_it() {
     led.extend(open(&one, true, healthy).await);
     let is_led = |group: &Arc<Group>| group.leads_with_lease();
     // The others campaign, too, if the first node needs more than a lease to open its replicas.
-    let gathered = async {
-        while !led.iter().all(is_led) {
-            let rivals = seconds.iter().chain(&others).chain(&thirds);
-            for rival in rivals.filter(|rival| rival.leadership().leads) {
-                rival.hand_over(NODES[0]).await.unwrap();
-            }
-            tokio::time::sleep(Duration::from_millis(20)).await;
-        }
-    };
-    let gathered = tokio::time::timeout(4 * PATIENCE, gathered).await;
-    assert!(gathered.is_ok(), "the first node does not lead all");
+    for group in &led {
+        let rivals = seconds.iter().chain(&others).chain(&thirds);
+        let rivals: Vec<_> = rivals.filter(|rival| rival.id() == group.id()).cloned().collect();
+        make_lead(group, &rivals).await;
+    }
+    until("the first node does not lead all", || led.iter().all(is_led)).await;
 
     drop(led);
     stop(one).await;
@@ -89,7 +85,6 @@ async fn a_command_begins_no_election_against_the_candidate_that_its_replica_vot
     let (two, three) = tokio::join!(node(1), node(2));
     introduce(&[&two, &three]);
     until("no connection", || two.peers.is_connected(NODES[2])).await;
-    let begun = tokio::time::Instant::now();
     open(&three, false, 1..3).await;
     let groups = open(&two, false, 1..3).await;
     let (voted, free) = (&groups[0], &groups[1]);
@@ -107,6 +102,5 @@ async fn a_command_begins_no_election_against_the_candidate_that_its_replica_vot
     voted.lead_or_follow(Duration::ZERO).await.unwrap_err();
     // An election that began before this one would have raised its term by the end.
     free.lead_or_follow(PATIENCE).await.unwrap();
-    // After one lease, any replica may campaign.
-    assert!(voted.leadership().term == 1 || begun.elapsed() >= voted.lease());
+    assert_eq!(voted.leadership().term, 1);
 }

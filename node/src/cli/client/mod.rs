@@ -29,7 +29,7 @@ pub(crate) struct Connection {
 }
 
 impl Connection {
-    /// The account that Millrace takes its calls to be of.
+    /// The account that Millrace derives from the access key.
     pub(crate) fn account(&self) -> AccountId {
         AccountId::parse(self.signer.access_key()).unwrap_or_else(AccountId::default_account)
     }

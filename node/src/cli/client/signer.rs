@@ -11,7 +11,7 @@ use http::Request;
 use raft::env::Clock;
 
 /// The key's id and its secret, if the environment has none. Millrace takes any.
-const ANYBODY: &str = "millrace";
+const PLACEHOLDER: &str = "millrace";
 
 pub(super) struct Signer {
     credentials: Credentials,
@@ -23,10 +23,10 @@ impl Signer {
     /// With the credentials that AWS's own tools take from the environment.
     pub(super) fn of_environment(region: String, clock: Arc<dyn Clock>) -> Signer {
         let given = |name| std::env::var(name).ok().filter(|value| !value.is_empty());
-        let or_anybody = |name| given(name).unwrap_or_else(|| ANYBODY.to_owned());
+        let or_placeholder = |name| given(name).unwrap_or_else(|| PLACEHOLDER.to_owned());
         let (id, secret) = (
-            or_anybody("AWS_ACCESS_KEY_ID"),
-            or_anybody("AWS_SECRET_ACCESS_KEY"),
+            or_placeholder("AWS_ACCESS_KEY_ID"),
+            or_placeholder("AWS_SECRET_ACCESS_KEY"),
         );
         let token = given("AWS_SESSION_TOKEN");
         Signer {

@@ -44,7 +44,7 @@ impl Target {
     /// Connects.
     ///
     /// # Errors
-    /// If the endpoint is no HTTP URL, nobody listens there, or its certificate is not trusted.
+    /// If the endpoint is not an HTTP URL, the connection fails, or the certificate is untrusted.
     pub(crate) async fn connect(&self, env: &Env) -> anyhow::Result<Connection> {
         let (is_https, default_port) = match self.endpoint.scheme_str() {
             Some("http") => (false, 80),

@@ -63,7 +63,7 @@ async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
         refused(&cluster, i, &poisoned).await;
     }
     let retried = tokio::task::block_in_place(|| cluster.operate(2, &["retry", "poisoned"]));
-    assert_is_not_back(&retried);
+    assert!(retried.is_err(), "{retried:?}");
     refused(&cluster, 0, &poisoned).await;
 
     begin_anew(&mut cluster, &[]);
@@ -99,7 +99,7 @@ async fn a_retry_opens_a_queue_that_was_created_in_this_run() {
 
     // The replica meets the entry again. It does not pass for an empty queue.
     let retried = tokio::task::block_in_place(|| cluster.operate(0, &["retry", "poisoned"]));
-    assert_is_not_back(&retried);
+    assert!(retried.is_err(), "{retried:?}");
     poll::until(TOLD_LIMIT, "the next quarantine", is_quarantined).unwrap();
 }
 
@@ -190,7 +190,7 @@ async fn a_catalog_that_panics_on_one_node_is_quarantined_there_and_the_cluster_
 
     // The same program panics again. One that can apply the entry lacks nothing.
     let retried = tokio::task::block_in_place(|| cluster.operate(2, &["retry", "catalog"]));
-    assert_is_not_back(&retried);
+    assert!(retried.is_err(), "{retried:?}");
     poll::until(TOLD_LIMIT, "the catalog to be quarantined again", || {
         quarantined(&cluster, 0).into_iter().next()
     })
@@ -242,11 +242,4 @@ async fn serves(cluster: &Cluster, i: usize, url: &str) {
 
 fn quarantined(cluster: &Cluster, i: usize) -> Vec<Value> {
     cluster.status(i)["quarantined"].as_array().unwrap().clone()
-}
-
-/// The retry has failed. On a busy machine it may not have got to the entry yet.
-fn assert_is_not_back(retried: &Result<Value, String>) {
-    if let Ok(told) = retried {
-        assert!(told.to_string().contains(" yet"), "{told}");
-    }
 }

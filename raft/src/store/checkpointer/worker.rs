@@ -27,7 +27,7 @@ pub(super) struct Worker {
     round: Vec<(Begun, Caller)>,
 }
 
-/// Who waits for a write.
+/// The caller of a write.
 struct Caller {
     answer: Answer<Vec<(u64, Stored)>>,
     since: Instant,
@@ -122,6 +122,6 @@ impl Worker {
 }
 
 fn reply<T>(answer: Answer<T>, body: impl FnOnce() -> Result<T, StoreError>) {
-    // It is no error if nobody waits any more.
+    // The caller may have been cancelled.
     drop(answer.send(StoreError::guard(body)));
 }

@@ -223,10 +223,8 @@ async fn goes_on_where_it_broke_off() -> bool {
         // Paces the load, below what the state is sent with. Nothing is waited for here.
         tokio::time::sleep(std::time::Duration::from_millis(5)).await;
     }
-    if !cuts.is_empty() || meanwhile <= 10 * options().checkpoint_bytes {
-        // The state went on coming while a slow disk held up the sends. That proves nothing.
-        return false;
-    }
+    assert!(cuts.is_empty());
+    assert!(meanwhile > 10 * options().checkpoint_bytes);
     caught_up(&third, &leader, sent).await;
     assert_eq!(leader.leadership().term, term);
     // What comes twice is no more than what was on its way, and what the log has after the state.
