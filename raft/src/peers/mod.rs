@@ -1,8 +1,8 @@
 //! The transport between nodes. For each ordered pair of nodes there are two connections with one
 //! stream each. A stream carries the calls of all groups one way and their replies back, batched.
 //! One is for entries and commands, which may be large. The other is for what must not wait behind
-//! them: heartbeats of nodes, votes, questions. Snapshots have streams of their own. Every call has
-//! a deadline.
+//! them: heartbeats of nodes, votes, questions. Both are direct streams (`direct`), or gRPC streams
+//! if the other node is of an earlier version. Snapshots travel by gRPC. Every call has a deadline.
 //!
 //! It does not know what a command means, and retries nothing.
 
@@ -18,6 +18,7 @@ use crate::level::Level;
 use crate::types::NodeId;
 
 mod channel;
+mod direct;
 mod level;
 mod link;
 pub mod server;

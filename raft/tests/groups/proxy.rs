@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
+use parking_lot::Mutex;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
@@ -11,6 +12,7 @@ use tokio::sync::watch;
 pub(crate) struct Proxy {
     pub(crate) address: String,
     came: Arc<AtomicU64>,
+    first_bytes: Arc<Mutex<Vec<u8>>>,
     cuts: watch::Sender<u64>,
     is_closed: Arc<AtomicBool>,
 }
@@ -24,6 +26,8 @@ impl Proxy {
         let (target, counter, cut) = (target.to_owned(), came.clone(), cuts.subscribe());
         let is_closed = Arc::<AtomicBool>::default();
         let closed = is_closed.clone();
+        let first_bytes = Arc::<Mutex<Vec<u8>>>::default();
+        let seen = first_bytes.clone();
         tokio::spawn(async move {
             while let Ok((near, _)) = listener.accept().await {
                 if closed.load(Ordering::SeqCst) {
@@ -32,12 +36,21 @@ impl Proxy {
                 let Ok(far) = TcpStream::connect(&target).await else {
                     continue;
                 };
-                tokio::spawn(pass(near, far, counter.clone(), cut.clone()));
+                let (seen, counter, mut cut) = (seen.clone(), counter.clone(), cut.clone());
+                cut.mark_unchanged();
+                tokio::spawn(async move {
+                    let mut first = [0];
+                    if let Ok(1) = near.peek(&mut first).await {
+                        seen.lock().extend(first);
+                        pass(near, far, counter, cut).await;
+                    }
+                });
             }
         });
         Proxy {
             address,
             came,
+            first_bytes,
             cuts,
             is_closed,
         }
@@ -46,6 +59,11 @@ impl Proxy {
     /// How many bytes the node has sent.
     pub(crate) fn came(&self) -> u64 {
         self.came.load(Ordering::SeqCst)
+    }
+
+    /// The first byte of each connection so far.
+    pub(crate) fn first_bytes(&self) -> Vec<u8> {
+        self.first_bytes.lock().clone()
     }
 
     /// Breaks all connections. New ones are made.
@@ -70,7 +88,6 @@ async fn pass(
     came: Arc<AtomicU64>,
     mut cut: watch::Receiver<u64>,
 ) {
-    cut.mark_unchanged();
     let ((mut near_in, mut near_out), (mut far_in, mut far_out)) =
         (near.into_split(), far.into_split());
     let back = async {

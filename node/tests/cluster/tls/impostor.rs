@@ -4,16 +4,16 @@
 use prost::Message;
 use raft::command::catalog::NodeRecord;
 use raft::peers::pb::peers_client::PeersClient;
-use raft::peers::pb::{Frames, HelloRequest, SnapshotOffer, SnapshotRequest, Vote};
+use raft::peers::pb::{Frames, HelloRequest, Open, SnapshotOffer, SnapshotRequest, Vote};
 use tonic::transport::Channel;
 use tonic::{Code, Request, Status};
 
-use super::Secure;
 use super::stranger::Stranger;
+use super::{Secure, direct};
 
 /// The third node, as it talks to the first one.
 struct Third {
-    _secure: Secure,
+    secure: Secure,
     client: PeersClient<Channel>,
     cluster: String,
     /// Where the second node and the third one are.
@@ -37,7 +37,7 @@ impl Third {
             second: secure.cluster.peer(1).to_string(),
             third: secure.cluster.peer(2).to_string(),
             mark_of_second: identity["incarnation"].as_str().unwrap().to_owned(),
-            _secure: secure,
+            secure,
         }
     }
 
@@ -54,6 +54,20 @@ impl Third {
             request.metadata_mut().insert(name, value.parse().unwrap());
         }
         self.client.clone().exchange(request).await.map(drop)
+    }
+
+    /// The same for a direct stream. Gives the refusal, or an empty text.
+    async fn open(&self, number: &str, address: &str) -> String {
+        let open = Open {
+            cluster: self.cluster.clone(),
+            node: number.parse().unwrap(),
+            to: 1,
+            address: address.to_owned(),
+            level: 1000,
+        };
+        let net = Stranger::showing(&self.secure.node_folder(2));
+        let server = self.secure.cluster.peer(0).to_string();
+        direct::open(&*net, &server, &open).await.unwrap().refusal
     }
 
     async fn hello(&self, node: NodeRecord) -> Result<(), Status> {
@@ -95,8 +109,11 @@ async fn a_node_cannot_pass_for_another_one() {
     let node = Third::start().await;
     let (second, third) = (&node.second, &node.third);
     node.exchange("3", third).await.unwrap();
+    assert_eq!(node.open("3", third).await, "");
     for (number, address) in [("3", second), ("2", second), ("2", third), ("1", third)] {
         refused(node.exchange(number, address).await);
+        let refusal = node.open(number, address).await;
+        assert!(refusal.starts_with("the certificate is not for"), "{refusal}");
     }
 
     let at = |address: &String, incarnation: &str| NodeRecord {

@@ -8,6 +8,7 @@ use crate::harness::{Authority, Cluster, millrace_command, poll, run};
 mod certs;
 mod change;
 mod crowd;
+mod direct;
 mod impostor;
 mod operations;
 mod stranger;

@@ -6,13 +6,14 @@ use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
 use raft::env::Net;
+use raft::peers::pb::Open;
 use rcgen::{CertificateParams, Issuer, KeyPair};
 use tonic::{Code, Request, Status};
 use tonic_prost::ProstCodec;
 
-use super::Secure;
 use super::change::get;
 use super::stranger::Stranger;
+use super::{Secure, direct};
 use crate::harness::Authority;
 
 const PEERS: &str = include_str!("../../../../raft/proto/peer.proto");
@@ -96,6 +97,7 @@ async fn without_a_certificate_of_the_cluster_nothing_is_learned() {
         .collect();
     assert!(pages.contains(&"/status"), "{pages:?}");
     for (who, net) in strangers {
+        assert_eq!(direct::open(&*net, &peer, &Open::default()).await, None, "{who}");
         for path in operations(PEERS).into_iter().chain(operations(ADMIN)) {
             let refused = call(net.clone(), &peer, &path).await.unwrap_err();
             // The connection ends: there is no answer of the service, not even a refusal.
@@ -138,6 +140,8 @@ async fn operators_and_nodes_have_their_own_operations() {
     for path in operations(PEERS) {
         assert_eq!(code(&operator, &path).await, Code::PermissionDenied, "{path}");
     }
+    let opened = direct::open(&*operator, &server, &Open::default()).await;
+    assert_eq!(opened.unwrap().refusal, "this takes the certificate of a node");
     for path in operations(ADMIN) {
         let is_of_nodes = OF_NODES.iter().any(|name| path.ends_with(name));
         let is_refused = code(&node, &path).await == Code::PermissionDenied;

@@ -14,6 +14,8 @@ pub(crate) const FRAMES: Tags = tags(
 
 /// The messages that these are made of.
 pub(super) const PEERS: &[Tags] = &[
+    tags("peer.proto::Open", &[1..=5], &[]),
+    tags("peer.proto::Opened", &[1..=2], &[]),
     tags("peer.proto::Frames", &[1..=1], &[]),
     tags("peer.proto::Vote", &[1..=3], &[]),
     tags("peer.proto::LogId", &[1..=2], &[]),

@@ -15,6 +15,7 @@ use crate::types::NodeId;
 
 mod batch;
 mod call;
+mod grpc;
 mod stream;
 
 pub(super) use batch::next_batch;

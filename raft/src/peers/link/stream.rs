@@ -5,24 +5,24 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use tokio::sync::mpsc;
-use tokio_stream::{Stream, StreamExt};
-use tokio_util::sync::CancellationToken;
-use tonic::Request;
+use tokio::time::timeout;
 
-use super::batch::next_batch;
-use super::{Ends, Shared};
+use super::{Ends, Shared, grpc};
 use crate::env::Env;
 use crate::level::Level;
-use crate::peers::pb::peers_client::PeersClient;
-use crate::peers::pb::{Frame, Frames};
-use crate::peers::{MESSAGE_BYTES_MAX, connect, level};
+use crate::peers::pb::{self, Frame, Frames};
+use crate::peers::{CONNECT_TIMEOUT, direct, level};
 
 /// Waits between connection attempts: the first, doubled up to the last.
 const RECONNECT_FIRST: Duration = Duration::from_millis(20);
 const RECONNECT_LAST: Duration = Duration::from_millis(500);
 /// How long a node may take to accept a stream. At an old address something else may listen that
 /// takes the connection and never answers, such as the node's own API.
-const OPEN_TIMEOUT: Duration = Duration::from_secs(3);
+pub(super) const OPEN_TIMEOUT: Duration = Duration::from_secs(3);
+
+pub(super) type Error = Box<dyn std::error::Error + Send + Sync>;
+/// The calls that wait for the writer. A gRPC stream holds the lock in a task of its own.
+pub(super) type Queue = Arc<tokio::sync::Mutex<mpsc::Receiver<Frame>>>;
 
 /// Connects, exchanges frames until the stream breaks, fails what was pending, and begins again.
 pub(super) async fn keep_connected(
@@ -50,71 +50,84 @@ pub(super) async fn keep_connected(
         while let Ok(frame) = queue.try_recv() {
             shared.has_left(&frame);
         }
+        shared.pending.lock().clear();
         if queue.is_closed() {
             return;
         }
         drop(queue);
-        shared.pending.lock().clear();
         tokio::time::sleep(pause).await;
     }
 }
 
+/// Exchanges frames on a direct stream, or by gRPC if one of the nodes knows none.
 async fn exchange(
     env: &Env,
     ends: &Ends,
     address: &str,
     shared: &Arc<Shared>,
-    frames: &Arc<tokio::sync::Mutex<mpsc::Receiver<Frame>>>,
-) -> Result<(), Box<dyn std::error::Error + Send + Sync>> {
-    let channel = connect(env.net.clone(), address).await?;
-    let mut client = PeersClient::new(channel)
-        .max_decoding_message_size(MESSAGE_BYTES_MAX)
-        .max_encoding_message_size(MESSAGE_BYTES_MAX);
-    // Ends the request stream together with this function, so that the next stream gets the queue.
-    let ended = CancellationToken::new();
-    let _guard = ended.clone().drop_guard();
-    let mut request = Request::new(outgoing(shared.clone(), frames.clone(), ended));
-    request
-        .metadata_mut()
-        .insert("millrace-cluster", ends.cluster.parse()?);
-    request
-        .metadata_mut()
-        .insert("millrace-node", ends.me.0.to_string().parse()?);
-    request
-        .metadata_mut()
-        .insert("millrace-to", ends.node.0.to_string().parse()?);
-    request
-        .metadata_mut()
-        .insert("millrace-address", ends.address.parse()?);
-    level::tell(request.metadata_mut(), env.level);
-    let answer = tokio::time::timeout(OPEN_TIMEOUT, client.exchange(request)).await??;
-    let known = level::told(answer.metadata());
-    level::check(ends.node, known, Level(ends.required.load(Ordering::Relaxed)))?;
-    shared.level.store(known.0, Ordering::Relaxed);
-    let mut replies = answer.into_inner();
-    shared.connected.store(true, Ordering::Relaxed);
-    while let Some(message) = replies.next().await {
-        let mut pending = shared.pending.lock();
-        for Frame { call, body, .. } in message?.frames {
+    frames: &Queue,
+) -> Result<(), Error> {
+    if !direct::is_known(env) {
+        return grpc::exchange(env, ends, address, shared, frames).await;
+    }
+    let stream = timeout(CONNECT_TIMEOUT, env.net.connect_node(address)).await??;
+    let (mut reader, mut writer) = direct::split(stream);
+    let opening = async {
+        writer.open(ends.open(env.level)).await?;
+        reader.opening::<pb::Opened>().await
+    };
+    let Some(opened) = timeout(OPEN_TIMEOUT, opening).await?? else {
+        drop((reader, writer));
+        tracing::debug!(node = %ends.node, address, "a peer takes no direct stream; trying gRPC");
+        return grpc::exchange(env, ends, address, shared, frames).await;
+    };
+    if !opened.refusal.is_empty() {
+        return Err(opened.refusal.into());
+    }
+    let mut queue = frames.lock().await;
+    shared.opened(ends, Level(opened.level))?;
+    let reading = async {
+        loop {
+            shared.answer(reader.frames().await?);
+        }
+    };
+    Ok(tokio::select! {
+        // The writer yields after each message. The reader could use up each turn of the task.
+        biased;
+        ended = writer.send_all(&mut queue, |frame| shared.has_left(frame)) => ended,
+        broken = reading => broken,
+    }?)
+}
+
+impl Ends {
+    /// How a node that knows `level` introduces itself.
+    pub(super) fn open(&self, level: Level) -> pb::Open {
+        pb::Open {
+            cluster: self.cluster.clone(),
+            node: self.me.0,
+            to: self.node.0,
+            address: self.address.clone(),
+            level: level.0,
+        }
+    }
+}
+
+impl Shared {
+    /// The other node has accepted a stream. Calls may use it, unless that node is too old.
+    pub(super) fn opened(&self, ends: &Ends, known: Level) -> Result<(), tonic::Status> {
+        level::check(ends.node, known, Level(ends.required.load(Ordering::Relaxed)))?;
+        self.level.store(known.0, Ordering::Relaxed);
+        self.connected.store(true, Ordering::Relaxed);
+        Ok(())
+    }
+
+    /// Hands replies to the calls that still wait for them.
+    pub(super) fn answer(&self, replies: Frames) {
+        let mut pending = self.pending.lock();
+        for Frame { call, body, .. } in replies.frames {
             if let (Some(reply_to), Some(body)) = (pending.remove(&call), body) {
                 let _ = reply_to.send(body);
             }
         }
     }
-    Ok(())
-}
-
-/// Frames as they come, those that wait together in one message.
-fn outgoing(
-    shared: Arc<Shared>,
-    frames: Arc<tokio::sync::Mutex<mpsc::Receiver<Frame>>>,
-    ended: CancellationToken,
-) -> impl Stream<Item = Frames> {
-    futures::stream::unfold((shared, frames, ended), |(shared, frames, ended)| async move {
-        let mut queue = frames.lock().await;
-        let batch = next_batch(&mut queue, |frame| shared.has_left(frame));
-        let batch = ended.run_until_cancelled(batch).await??;
-        drop(queue);
-        Some((batch, (shared, frames, ended)))
-    })
 }

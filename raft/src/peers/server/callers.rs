@@ -20,8 +20,13 @@ pub fn caller_of<T>(request: &Request<T>) -> Caller {
 /// The caller, if it is a node.
 pub(super) fn node_of<T>(request: &Request<T>) -> Result<Caller, Status> {
     let caller = caller_of(request);
+    check_node(&caller).map(|()| caller)
+}
+
+/// Refuses who is no node.
+pub(super) fn check_node(caller: &Caller) -> Result<(), Status> {
     match caller.is_node() {
-        true => Ok(caller),
+        true => Ok(()),
         false => Err(Status::permission_denied("this takes the certificate of a node")),
     }
 }

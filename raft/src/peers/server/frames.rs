@@ -1,5 +1,6 @@
 //! Handles the frames of one stream.
 
+use std::pin::pin;
 use std::sync::Arc;
 use std::task::Poll;
 
@@ -7,8 +8,7 @@ use futures::FutureExt;
 use rustc_hash::FxHashMap;
 use tokio::sync::mpsc;
 use tokio::task::AbortHandle;
-use tokio_stream::StreamExt;
-use tonic::Streaming;
+use tokio_stream::{Stream, StreamExt};
 
 use super::PeerService;
 use super::callers::speaks_for;
@@ -22,12 +22,13 @@ use crate::types::{GroupId, NodeId};
 /// ends if `caller` speaks for another node.
 pub(super) async fn read_frames(
     caller: NodeId,
-    mut frames: Streaming<Frames>,
+    frames: impl Stream<Item = Frames>,
     inbound: Arc<dyn PeerService>,
     replies: mpsc::Sender<Frame>,
 ) {
     let mut waiting = Waiting::default();
-    while let Some(Ok(message)) = frames.next().await {
+    let mut frames = pin!(frames);
+    while let Some(message) = frames.next().await {
         for Frame { call, group, body } in message.frames {
             let Some(body) = body else { continue };
             if !speaks_for(caller, &body) {

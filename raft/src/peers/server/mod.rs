@@ -1,9 +1,7 @@
 //! The serving side of the transport.
 
-use std::io;
 use std::pin::Pin;
 use std::sync::Arc;
-use std::time::Duration;
 
 use tokio::sync::mpsc;
 use tokio_stream::{Stream, StreamExt};
@@ -17,25 +15,21 @@ use super::pb::frame::Body;
 use super::pb::peers_server::PeersServer;
 use super::pb::{self, Frames};
 use super::{MESSAGE_BYTES_MAX, Peers, level};
-use crate::env::{Accepted, Acceptor, BoxFuture, Caller, Listener, Net};
+use crate::env::{Accepted, BoxFuture, Caller, Listener};
+use crate::level::Level;
 use crate::types::{GroupId, NodeId};
 
 mod callers;
 mod frames;
+mod incoming;
 mod prefix;
 
 pub use callers::caller_of;
-use callers::{check_address, check_number, node_of};
+use callers::{check_address, check_node, check_number, node_of};
 use frames::read_frames;
+use incoming::incoming;
 use prefix::PrefixFirst;
 
-/// Connections of peers and operators: some for each node of a large cluster.
-const CONNECTIONS_MAX: usize = 1024;
-/// What every HTTP/2 client sends first, and how long it may take for that.
-const PREFACE_BYTES: usize = 24;
-const PREFACE_TIMEOUT: Duration = Duration::from_secs(10);
-/// How long a TLS handshake may take. Each occupies the place of a connection.
-const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
 /// Calls that one connection may have under way. Nodes and operators need a few.
 const STREAMS_MAX: u32 = 64;
 /// Replies that may wait for the network on one stream.
@@ -99,12 +93,12 @@ pub async fn serve(
     more: tonic::service::Routes,
     stop: CancellationToken,
 ) -> Result<(), tonic::transport::Error> {
-    let incoming = incoming(listener, peers.env().net.clone());
     let service = Service {
         peers,
         inbound,
         stop: stop.clone(),
     };
+    let incoming = incoming(listener, service.clone());
     let service = PeersServer::new(service)
         .max_decoding_message_size(MESSAGE_BYTES_MAX)
         .max_encoding_message_size(MESSAGE_BYTES_MAX);
@@ -120,31 +114,7 @@ pub async fn serve(
         .await
 }
 
-/// Connections of those who may come in. A slow handshake holds up no other, and one more than
-/// there are places is awaited, so that silent strangers make room.
-fn incoming(
-    listener: Box<dyn Listener>,
-    net: Arc<dyn Net>,
-) -> impl Stream<Item = io::Result<Accepted>> {
-    let acceptor = Acceptor::new(listener, CONNECTIONS_MAX);
-    let accepted = futures::stream::unfold(acceptor, |acceptor| async move {
-        Some((acceptor.accept().await, acceptor))
-    });
-    let identified = futures::StreamExt::map(accepted, move |accepted| {
-        let net = net.clone();
-        async move { accepted.identified(&*net, HANDSHAKE_TIMEOUT).await }
-    });
-    let identified = futures::StreamExt::buffer_unordered(identified, CONNECTIONS_MAX + 1);
-    identified.filter_map(|identified| match identified {
-        Ok(accepted) if matches!(accepted.caller(), Caller::Stranger) => None,
-        Ok(accepted) => Some(Ok(accepted.greeted(PREFACE_BYTES, PREFACE_TIMEOUT))),
-        Err(error) => {
-            tracing::debug!(%error, "a connection was refused");
-            None
-        }
-    })
-}
-
+#[derive(Clone)]
 struct Service {
     peers: Arc<Peers>,
     inbound: Arc<dyn PeerService>,
@@ -152,6 +122,23 @@ struct Service {
 }
 
 impl Service {
+    /// The number of the node that opens a stream, if it may.
+    fn admit(&self, certified: &Caller, open: &pb::Open) -> Result<NodeId, Status> {
+        check_node(certified)?;
+        self.check_cluster(&open.cluster)?;
+        self.check_meant(open.to)?;
+        let caller = NodeId(open.node);
+        level::check(caller, Level(open.level), self.peers.required_level())?;
+        check_address(certified, &open.address)?;
+        check_number(&self.peers, certified, caller)?;
+        // A node that joins knows only the addresses of its seeds. If the leader is not a seed, the
+        // node could not fetch the leader's state.
+        if caller.0 != 0 && caller != self.peers.me() && !open.address.is_empty() {
+            self.peers.told_address(caller, &open.address);
+        }
+        Ok(caller)
+    }
+
     fn check_cluster(&self, theirs: &str) -> Result<(), Status> {
         let ours = self.peers.cluster();
         if ours.is_empty() || theirs != ours {
@@ -185,29 +172,21 @@ impl pb::peers_server::Peers for Service {
         &self,
         request: Request<Streaming<Frames>>,
     ) -> Result<Response<Self::ExchangeStream>, Status> {
-        let certified = node_of(&request)?;
         let told = |name: &str| {
             let value = request.metadata().get(name);
             value.and_then(|value| value.to_str().ok()).unwrap_or("")
         };
-        self.check_cluster(told("millrace-cluster"))?;
-        self.check_meant(told("millrace-to").parse().unwrap_or(0))?;
-        let caller = NodeId(told("millrace-node").parse().unwrap_or(0));
-        level::check(
-            caller,
-            level::told(request.metadata()),
-            self.peers.required_level(),
-        )?;
-        // A node that joins knows only the addresses of its seeds. If the leader is not a seed, the
-        // node could not fetch the leader's state.
-        let address = told("millrace-address");
-        check_address(&certified, address)?;
-        check_number(&self.peers, &certified, caller)?;
-        if caller.0 != 0 && caller != self.peers.me() && !address.is_empty() {
-            self.peers.told_address(caller, address);
-        }
+        let open = pb::Open {
+            cluster: told("millrace-cluster").to_owned(),
+            node: told("millrace-node").parse().unwrap_or(0),
+            to: told("millrace-to").parse().unwrap_or(0),
+            address: told("millrace-address").to_owned(),
+            level: level::told(request.metadata()).0,
+        };
+        let caller = self.admit(&caller_of(&request), &open)?;
         let (replies, outgoing) = mpsc::channel(REPLIES_MAX);
-        let reading = read_frames(caller, request.into_inner(), self.inbound.clone(), replies);
+        let frames = request.into_inner().map_while(Result::ok);
+        let reading = read_frames(caller, frames, self.inbound.clone(), replies);
         let stop = self.stop.clone();
         tokio::spawn(async move { stop.run_until_cancelled(reading).await });
         let state = (outgoing, self.stop.clone());

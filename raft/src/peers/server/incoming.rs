@@ -1,0 +1,87 @@
+//! Connections that come in on the peer port. The first byte tells a direct stream from gRPC.
+
+use std::io;
+use std::time::Duration;
+
+use futures::stream::{self, Stream, StreamExt};
+use tokio::sync::mpsc;
+use tokio::time::timeout;
+
+use super::frames::read_frames;
+use super::{REPLIES_MAX, Service};
+use crate::env::{Accepted, Acceptor, Caller, Listener};
+use crate::peers::{direct, pb};
+
+/// Connections of peers and operators: some for each node of a large cluster.
+const CONNECTIONS_MAX: usize = 1024;
+/// How long a client may take for the preface of its protocol.
+const PREFACE_TIMEOUT: Duration = Duration::from_secs(10);
+/// How long a TLS handshake may take. Each occupies the place of a connection.
+const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// The gRPC connections of those who may come in. Direct streams are served by tasks of their own.
+/// A slow handshake holds up no other, and one more than there are places is awaited, so that
+/// silent strangers make room.
+pub(super) fn incoming(
+    listener: Box<dyn Listener>,
+    service: Service,
+) -> impl Stream<Item = io::Result<Accepted>> {
+    let acceptor = Acceptor::new(listener, CONNECTIONS_MAX);
+    let accepted = stream::unfold(acceptor, |acceptor| async move {
+        Some((acceptor.accept().await, acceptor))
+    });
+    let sorted = accepted.map(move |accepted| service.clone().sort(accepted));
+    sorted
+        .buffer_unordered(CONNECTIONS_MAX + 1)
+        .filter_map(async |sorted| {
+            let refused = |error: &io::Error| tracing::debug!(%error, "a connection was refused");
+            sorted.inspect_err(refused).ok().flatten().map(Ok)
+        })
+}
+
+impl Service {
+    /// Gives a connection back if it is for gRPC.
+    async fn sort(self, accepted: Accepted) -> io::Result<Option<Accepted>> {
+        let env = self.peers.env();
+        let accepted = accepted.identified(&*env.net, HANDSHAKE_TIMEOUT).await?;
+        if matches!(accepted.caller(), Caller::Stranger) {
+            return Ok(None);
+        }
+        let mut accepted = accepted.greeted(direct::PREFACE.len(), PREFACE_TIMEOUT);
+        if !direct::is_known(env) || accepted.first_byte().await? != Some(direct::PREFACE[0]) {
+            return Ok(Some(accepted));
+        }
+        tokio::spawn(async move {
+            if let Some(Err(error)) = self.stop.run_until_cancelled(self.serve(accepted)).await {
+                tracing::debug!(%error, "a peer's stream broke");
+            }
+        });
+        Ok(None)
+    }
+
+    /// Serves a direct stream until one of its directions ends.
+    async fn serve(&self, accepted: Accepted) -> io::Result<()> {
+        let certified = accepted.caller().clone();
+        let (mut reader, mut writer) = direct::split(accepted);
+        let Some(open) = timeout(PREFACE_TIMEOUT, reader.opening()).await?? else {
+            return Ok(());
+        };
+        let admitted = self.admit(&certified, &open);
+        let (level, refusal) = match &admitted {
+            Ok(_) => (self.peers.env().level.0, String::new()),
+            Err(refusal) => (0, refusal.message().to_owned()),
+        };
+        writer.open(pb::Opened { level, refusal }).await?;
+        let Ok(caller) = admitted else { return Ok(()) };
+        let frames = stream::unfold(&mut reader, |reader| async move {
+            Some((reader.frames().await.ok()?, reader))
+        });
+        let (replies, mut outgoing) = mpsc::channel(REPLIES_MAX);
+        tokio::select! {
+            // The writer yields after each message. The reader could use up each turn of the task.
+            biased;
+            ended = writer.send_all(&mut outgoing, |_| ()) => ended,
+            () = read_frames(caller, frames, self.inbound.clone(), replies) => Ok(()),
+        }
+    }
+}

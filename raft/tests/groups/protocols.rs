@@ -1,0 +1,77 @@
+//! Which protocol a link speaks: a direct stream begins with `M`, and HTTP/2 with `P`.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use raft::env::Env;
+use raft::level::Level;
+use raft::peers::Peers;
+use raft::peers::pb::{self, frame::Body};
+use raft::store::MemoryStore;
+
+use crate::cluster::{GROUP, NODES, Node, start_in};
+use crate::node::{PATIENCE, options};
+use crate::proxy::Proxy;
+
+fn env(level: Level) -> Env {
+    let env = Env::real().unwrap();
+    Env { level, ..env }
+}
+
+/// A node that knows `level`, behind a proxy.
+async fn callee(level: Level) -> (Node, Proxy, tempfile::TempDir) {
+    let (dir, store) = (tempfile::tempdir().unwrap(), Arc::new(MemoryStore::default()));
+    let node = start_in(env(level), NODES[1], dir.path(), store, options()).await;
+    let proxy = Proxy::to(&node.address).await;
+    (node, proxy, dir)
+}
+
+fn caller(level: Level, cluster: &str) -> Arc<Peers> {
+    let peers = Peers::new(env(level), NODES[0]);
+    peers.set_cluster(cluster);
+    peers
+}
+
+async fn until(is_so: impl Fn() -> bool) {
+    let waiting = async {
+        while !is_so() {
+            tokio::time::sleep(Duration::from_millis(5)).await;
+        }
+    };
+    tokio::time::timeout(PATIENCE, waiting).await.unwrap();
+}
+
+#[tokio::test]
+async fn links_are_direct_unless_one_node_is_of_an_earlier_version() {
+    let (new, old) = (Level::LATEST, Level::SEVEN);
+    for (from, to, first_bytes) in [(new, new, "M"), (new, old, "MP"), (old, new, "P")] {
+        let (_node, proxy, _dir) = callee(to).await;
+        let peers = caller(from, "test");
+        peers.set_address(NODES[1], &proxy.address);
+        let link = peers.link(NODES[1]).unwrap();
+        until(|| link.is_connected()).await;
+        let reply = link.call(GROUP, Body::Counts(pb::Counts {}), PATIENCE).await;
+        assert!(matches!(reply, Ok(Body::CountsReply(_))), "{reply:?}");
+        assert_eq!(proxy.first_bytes(), first_bytes.as_bytes(), "from {from} to {to}");
+    }
+}
+
+#[tokio::test]
+async fn a_refused_link_stays_down_and_does_not_try_grpc() {
+    let ([_, second, third], future) = (NODES, Level(Level::LATEST.0 + 1));
+    for (cluster, meant, required_there, required_here) in [
+        ("other", second, Level::ZERO, Level::ZERO),
+        ("test", third, Level::ZERO, Level::ZERO),
+        ("test", second, future, Level::ZERO),
+        ("test", second, Level::ZERO, future),
+    ] {
+        let (node, proxy, _dir) = callee(Level::LATEST).await;
+        node.peers.require_level(required_there);
+        let peers = caller(Level::LATEST, cluster);
+        peers.require_level(required_here);
+        peers.set_address(meant, &proxy.address);
+        let link = peers.link(meant).unwrap();
+        until(|| proxy.first_bytes().len() >= 2).await;
+        assert!(proxy.first_bytes().starts_with(b"MM") && !link.is_connected());
+    }
+}
