@@ -16,7 +16,7 @@ const LENIENT: GeneralPurpose = GeneralPurpose::new(
 /// The bytes of a text.
 pub(crate) fn decode(text: &str) -> Vec<u8> {
     // What SDKs write needs no second look.
-    if let Ok(bytes) = LENIENT.decode(text) {
+    if let Ok(bytes) = base64_simd::STANDARD.decode_to_vec(text) {
         return bytes;
     }
     let mut digits: Vec<u8> = text

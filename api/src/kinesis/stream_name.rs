@@ -18,7 +18,7 @@ impl StreamName {
     /// The name if it is one.
     pub fn parse(text: &str) -> Option<StreamName> {
         let valid = (1..=LENGTH_MAX).contains(&text.len()) && is_name(text);
-        valid.then(|| StreamName(format!("{TYPE}{text}")))
+        valid.then(|| StreamName([TYPE, text].concat()))
     }
 
     /// The name in the resource of an ARN, `stream/<name>`.

@@ -7,6 +7,7 @@ use std::time::Duration;
 use api::endpoint::Scheme;
 use api::error::{ApiError, ErrorSpec};
 use api::protocol::{Body, Operation, Recognised};
+use api::types::MessageId;
 use api::{error, services};
 use bytes::Bytes;
 use http::{Request, Response, request::Parts};
@@ -254,12 +255,5 @@ impl Answered {
 pub(crate) fn request_id(env: &Env) -> String {
     let (a, b) = (env.random.next_u64(), env.random.next_u64());
     let (a, b) = (a & !0xf000 | 0x4000, b & !(0b11 << 62) | 0b10 << 62);
-    format!(
-        "{:08x}-{:04x}-{:04x}-{:04x}-{:012x}",
-        a >> 32,
-        a >> 16 & 0xffff,
-        a & 0xffff,
-        b >> 48,
-        b & 0xffff_ffff_ffff
-    )
+    MessageId((u128::from(a) << 64 | u128::from(b)).to_be_bytes()).to_string()
 }

@@ -113,8 +113,12 @@ impl Context<'_> {
     }
 
     /// Gets something done by a shard; none if the shard is gone.
-    async fn shard_answer(&self, shard: &Partition, op: ShardOp) -> Result<Option<ShardAnswer>> {
-        self.ask_shard(shard, op, None).await
+    fn shard_answer(
+        &self,
+        shard: &Partition,
+        op: ShardOp,
+    ) -> impl Future<Output = Result<Option<ShardAnswer>>> {
+        self.ask_shard(shard, op, None)
     }
 
     /// Reads what a shard has now; none if the shard is gone.

@@ -5,7 +5,6 @@
 //! a call that is repeated, or has waited, asks closed ones first what they have of it. So does one
 //! that was signed before a shard closed.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use api::error;
@@ -97,6 +96,16 @@ struct Call<'a> {
     records: Vec<(HashKey, Entry)>,
 }
 
+/// None if the shard is gone.
+type Answer = Result<Option<ShardAnswer>>;
+
+/// A record's number in its call, and the shard that it goes to.
+struct Routed<'a> {
+    number: usize,
+    shard: &'a ShardRecord,
+    partition: &'a Partition,
+}
+
 impl<'a> Call<'a> {
     /// Checks the records against the stream's settings.
     fn new(
@@ -135,22 +144,9 @@ impl<'a> Call<'a> {
         let until = Instant::now() + self.context.backend.limits.patience;
         loop {
             if may_be_there && !planted(Bug::ParentUnasked) {
-                fill(&mut places, self.recall(&view).await?);
+                fill(&mut places, Box::pin(self.recall(&view)).await?);
             }
-            let left = (0..self.records.len()).filter(|number| places[*number].is_none());
-            let mut by_shard: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
-            for number in left {
-                if let Some((shard, _)) = view.shard_of(self.records[number].0) {
-                    by_shard.entry(shard.number).or_default().push(number);
-                }
-            }
-            let puts = by_shard.into_iter().filter_map(|(shard, numbers)| {
-                let (shard, partition) = view.shard(shard)?;
-                // Boxed: on its way into `join_all` a future is copied four times.
-                Some(Box::pin(self.put_to(&view, shard, partition?, numbers)))
-            });
-            let puts: Vec<_> = puts.collect();
-            fill(&mut places, join_all(puts).await.into_iter().flatten());
+            self.put_missing(&view, &mut places).await;
             // Records without a place belong to shards that are about to open.
             if places.iter().all(Option::is_some) || !self.context.until_other(&view, until).await {
                 let missing = || Err(error::service_unavailable());
@@ -165,56 +161,79 @@ impl<'a> Call<'a> {
         }
     }
 
-    /// Puts records to one shard. Returns nothing for those that belong to its children.
-    async fn put_to(
-        &self,
-        view: &StreamView,
-        shard: &ShardRecord,
-        partition: &Partition,
-        mut numbers: Vec<usize>,
-    ) -> Vec<(usize, Result<Place>)> {
-        let entry = |number: &usize| {
-            let record = &self.records[*number].1;
+    /// Puts the records that have no place yet, to all their shards at once.
+    async fn put_missing(&self, view: &StreamView, places: &mut [Option<Result<Place>>]) {
+        let missing = (0..self.records.len()).filter(|number| places[*number].is_none());
+        let routed = missing.filter_map(|number| {
+            let (shard, partition) = view.shard_of(self.records[number].0)?;
+            Some(Routed {
+                number,
+                shard,
+                partition,
+            })
+        });
+        let mut routed: Vec<Routed> = routed.collect();
+        // The sort is stable: the records of a shard keep their order.
+        routed.sort_by_key(|record| record.shard.number);
+        let by_shard = || routed.chunk_by(|a, b| a.shard.number == b.shard.number);
+        if by_shard().count() == 1 {
+            let answer = self.put_to(view, &routed).await;
+            return self.note(&routed, answer, places);
+        }
+        // Boxed: on its way into `join_all` a future is copied four times.
+        let puts: Vec<_> = by_shard()
+            .map(|records| Box::pin(self.put_to(view, records)))
+            .collect();
+        let answers = join_all(puts).await;
+        for (records, answer) in by_shard().zip(answers) {
+            self.note(records, answer, places);
+        }
+    }
+
+    /// Puts records that all go to one shard.
+    async fn put_to(&self, view: &StreamView, records: &[Routed<'_>]) -> Answer {
+        let entry = |routed: &Routed| {
+            let record = &self.records[routed.number].1;
             RecordEntry {
-                number: *number as u32,
+                number: routed.number as u32,
                 partition_key: record.partition_key.clone().unwrap_or_default(),
                 data: record.data.clone(),
             }
         };
-        let put = PutRecords {
-            entries: numbers.iter().map(entry).collect(),
-        };
-        let answer = self.context.shard_answer(partition, ShardOp::Put(put)).await;
-        let of_all = |error: api::error::ApiError| {
-            numbers
-                .iter()
-                .map(|number| (*number, Err(error.clone())))
-                .collect()
-        };
-        match answer {
+        let entries = records.iter().map(entry).collect();
+        let put = ShardOp::Put(PutRecords { entries });
+        let answer = self.context.shard_answer(records[0].partition, put).await;
+        if let Ok(Some(ShardAnswer::Placed(placed))) = &answer {
+            self.count(view, records[0].shard, records.len(), placed);
+        }
+        answer
+    }
+
+    /// Notes a shard's answer. Records that belong to its children stay without a place.
+    fn note(&self, records: &[Routed], answer: Answer, places: &mut [Option<Result<Place>>]) {
+        let shard = records[0].shard;
+        let failure = match answer {
             Ok(Some(ShardAnswer::Placed(placed))) => {
-                self.count(view, shard, &numbers, &placed);
-                let mut places: Vec<_> = places_of(shard, &placed).collect();
-                places.sort_by_key(|(number, _)| *number);
-                let is_placed =
-                    |number: &usize| places.binary_search_by_key(number, |(n, _)| *n).is_ok();
-                numbers.retain(|number| !is_placed(number));
-                let throttled = || errors::throughput_exceeded(ShardId(shard.number), self.stream);
-                places.extend(numbers.into_iter().map(|number| (number, Err(throttled()))));
-                places
+                fill(places, places_of(shard, &placed));
+                None
             }
-            Ok(Some(ShardAnswer::Refused(_))) => Vec::new(),
-            Ok(Some(other)) => of_all(unexpected_reply(&other)),
-            Ok(None) => of_all(errors::stream_not_found(self.stream)),
-            Err(error) => of_all(error),
+            Ok(Some(ShardAnswer::Refused(_))) => return,
+            Ok(Some(other)) => Some(unexpected_reply(&other)),
+            Ok(None) => Some(errors::stream_not_found(self.stream)),
+            Err(error) => Some(error),
+        };
+        let throttled = || errors::throughput_exceeded(ShardId(shard.number), self.stream);
+        for record in records {
+            let error = || Err(failure.clone().unwrap_or_else(throttled));
+            places[record.number].get_or_insert_with(error);
         }
     }
 
-    fn count(&self, view: &StreamView, shard: &ShardRecord, numbers: &[usize], placed: &Placed) {
+    fn count(&self, view: &StreamView, shard: &ShardRecord, asked: usize, placed: &Placed) {
         let placed = placed.numbers.iter().map(|number| *number as usize);
         let bytes = placed.clone().filter_map(|number| self.records.get(number));
         let bytes: usize = bytes.map(|(_, record)| record.bytes()).sum();
-        let (records, asked) = (placed.len() as u64, numbers.len() as u64);
+        let (records, asked) = (placed.len() as u64, asked as u64);
         let streams = &self.context.backend.streams;
         streams.count(view.record.key.as_ref(), shard.number, |totals| {
             totals.records_in += records;

@@ -124,8 +124,8 @@ pub(crate) fn range_of(shard: &ShardRecord) -> HashRange {
 pub(crate) fn stream_key(stream: &StreamRef) -> ResourceKey {
     ResourceKey {
         resource_type: ResourceType::Stream.into(),
-        account: stream.account.to_string(),
-        region: stream.region.to_string(),
-        name: stream.name.to_string(),
+        account: stream.account.as_str().to_owned(),
+        region: stream.region.as_str().to_owned(),
+        name: stream.name.as_str().to_owned(),
     }
 }

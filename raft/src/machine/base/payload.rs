@@ -81,8 +81,8 @@ impl Payload {
     }
 
     /// A body that is in parts, and nothing else.
-    pub(in crate::machine) fn of_parts(sent: Millis, body: &[Bytes]) -> Payload {
-        let parts = body.iter().map(|part| &part[..]);
+    pub(in crate::machine) fn of_parts(sent: Millis, body: &[&[u8]]) -> Payload {
+        let parts = body.iter().copied();
         let length = parts.clone().map(<[u8]>::len).sum();
         Payload::pack(MessageId::default(), sent, [0, 0, length], parts)
     }

@@ -4,7 +4,7 @@
 //! checkpoint writes only what came since the last one, and the page in which that begins. Blocks
 //! follow each other under the same keys.
 
-use bytes::Bytes;
+use bytes::{Bytes, BytesMut};
 
 use super::records::{self, Damaged, Reader};
 use super::summary::Summary;
@@ -45,6 +45,8 @@ pub(super) struct OpenBlock {
     clean: usize,
     /// There may be rows of so many pages.
     saved: usize,
+    /// Where the next runs are written. Short ones share an allocation.
+    room: BytesMut,
 }
 
 impl OpenBlock {
@@ -55,6 +57,7 @@ impl OpenBlock {
             pages: Vec::new(),
             clean: 0,
             saved: 0,
+            room: BytesMut::new(),
         }
     }
 
@@ -85,10 +88,20 @@ impl OpenBlock {
             taken += 1;
         }
         if taken > 0 {
-            let bytes = records::encode(arrived, &entries[..taken]);
+            self.make_room(records::encoded_bytes(&summary) as usize);
+            records::encode(arrived, &entries[..taken], &mut self.room);
+            let bytes = self.room.split().freeze();
             self.push(Run { summary, bytes });
         }
         taken
+    }
+
+    /// Allocations grow with the block, so that a shard with few records keeps little memory.
+    fn make_room(&mut self, bytes: usize) {
+        if self.room.capacity() < bytes {
+            let ahead = PAGE_BYTES.min(self.bytes() as usize);
+            self.room = BytesMut::with_capacity(bytes * (ahead / bytes).max(1));
+        }
     }
 
     fn push(&mut self, run: Run) {
@@ -105,7 +118,7 @@ impl OpenBlock {
 
     /// Takes out all records, as a block.
     pub(super) fn seal(&mut self) -> (Summary, Payload) {
-        let runs: Vec<Bytes> = self.runs().map(|(_, bytes)| bytes.clone()).collect();
+        let runs: Vec<&[u8]> = self.runs().map(|(_, bytes)| &bytes[..]).collect();
         let payload = Payload::of_parts(self.summary.newest(), &runs);
         (self.clear(), payload)
     }
@@ -113,6 +126,7 @@ impl OpenBlock {
     /// Drops all records.
     pub(super) fn clear(&mut self) -> Summary {
         self.pages = Vec::new();
+        self.room = BytesMut::new();
         self.clean = 0;
         let next = Summary::before(self.summary.end());
         std::mem::replace(&mut self.summary, next)

@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use bytes::Bytes;
+use bytes::{Bytes, BytesMut};
 
 use super::summary::Summary;
 use crate::command::shard::{Record, RecordEntry};
@@ -95,12 +95,8 @@ pub(super) fn encoded_bytes(records: &Summary) -> u64 {
         .saturating_add(u64::from(records.count) * HEADER_BYTES as u64)
 }
 
-/// Records that arrived together.
-pub(super) fn encode(arrived: Millis, entries: &[&RecordEntry]) -> Bytes {
-    let parts = entries
-        .iter()
-        .map(|entry| HEADER_BYTES + entry.partition_key.len() + entry.data.len());
-    let mut bytes = Vec::with_capacity(parts.sum());
+/// Appends records that arrived together.
+pub(super) fn encode(arrived: Millis, entries: &[&RecordEntry], bytes: &mut BytesMut) {
     for entry in entries {
         let data = u32::try_from(entry.data.len()).expect("a record is far smaller than 4 GiB");
         let key = u16::try_from(entry.partition_key.len()).expect("longer keys are refused");
@@ -110,7 +106,6 @@ pub(super) fn encode(arrived: Millis, entries: &[&RecordEntry]) -> Bytes {
         bytes.extend_from_slice(entry.partition_key.as_bytes());
         bytes.extend_from_slice(&entry.data);
     }
-    bytes.into()
 }
 
 /// What records are that begin with index `first`. Reads all of them.
@@ -131,6 +126,12 @@ pub(super) fn summarize(first: u64, bytes: &Bytes) -> Result<Summary, Damaged> {
 mod tests {
     use super::*;
 
+    fn encoded(arrived: Millis, entries: &[&RecordEntry]) -> Bytes {
+        let mut bytes = BytesMut::new();
+        encode(arrived, entries, &mut bytes);
+        bytes.freeze()
+    }
+
     fn entry(key: &str, data: &'static [u8]) -> RecordEntry {
         RecordEntry {
             number: 0,
@@ -142,7 +143,7 @@ mod tests {
     #[test]
     fn records_are_read_as_they_were_written() {
         let entries = [entry("a", b"first"), entry("", b""), entry("\u{fc}", b"third")];
-        let bytes = encode(Millis(7), &entries.each_ref());
+        let bytes = encoded(Millis(7), &entries.each_ref());
         let summary = summarize(5, &bytes).unwrap();
         assert_eq!((summary.first, summary.count, summary.end()), (5, 3, 8));
         assert_eq!((summary.oldest(), summary.newest()), (Millis(7), Millis(7)));
@@ -160,7 +161,7 @@ mod tests {
 
     #[test]
     fn what_is_no_record_is_refused() {
-        let bytes = encode(Millis(7), &[&entry("key", b"data"), &entry("key", b"data")]);
+        let bytes = encoded(Millis(7), &[&entry("key", b"data"), &entry("key", b"data")]);
         let one = bytes.len() / 2;
         for end in (1..bytes.len()).filter(|end| *end != one) {
             assert_eq!(summarize(0, &bytes.slice(..end)), Err(Damaged), "{end} bytes");

@@ -12,12 +12,14 @@ use std::time::Duration;
 use api::endpoint::Scheme;
 use bytes::Bytes;
 use futures::FutureExt;
+use futures::future::select;
 use http::{Request, Response};
 use hyper::body::{Body, Frame, Incoming, SizeHint};
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use hyper_util::server::conn::auto;
 use raft::env::Accepted;
+use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
 use super::port::{Opening, Port};
@@ -104,12 +106,8 @@ where
         .max_concurrent_streams(HTTP2_STREAMS_MAX);
     let crowd = accepted.crowd();
     let mut connection = pin!(server.serve_connection(TokioIo::new(accepted), service));
-    let idle = |limit| {
-        let crowd = crowd.clone();
-        // An error is the end of the time.
-        async move { drop(tokio::time::timeout(limit, crowd.wants_room()).await) }
-    };
-    let mut idling = pin!(idle(IDLE_TIMEOUT));
+    // A timer that is moved costs less than a new one after each request.
+    let (mut overdue, mut crowded) = (pin!(sleep(IDLE_TIMEOUT)), pin!(crowd.wants_room()));
     let (mut is_idle, mut is_ending) = (true, false);
     let (mut end, mut drain) = (pin!(stop.end.cancelled()), pin!(stop.drain.cancelled()));
     let ended = loop {
@@ -121,16 +119,18 @@ where
             () = becomes(&under_way, !is_idle) => {
                 is_idle = !is_idle;
                 if is_idle {
-                    idling.set(idle(IDLE_TIMEOUT));
+                    overdue.as_mut().reset(Instant::now() + IDLE_TIMEOUT);
+                    crowded.set(crowd.wants_room());
                 }
             }
-            () = idling.as_mut(), if is_idle => {
+            _ = select(crowded.as_mut(), overdue.as_mut()), if is_idle => {
                 if is_ending {
                     return;
                 }
                 is_ending = true;
                 connection.as_mut().graceful_shutdown();
-                idling.set(idle(GOODBYE_TIMEOUT));
+                overdue.as_mut().reset(Instant::now() + GOODBYE_TIMEOUT);
+                crowded.set(crowd.wants_room());
             }
             () = drain.as_mut(), if !is_ending => {
                 is_ending = true;
