@@ -11,9 +11,9 @@ FROM docker.io/library/rust:1.95-slim-bookworm AS build
 WORKDIR /source
 COPY . .
 # Without debug information, but with the names of functions, so that a backtrace can be read.
-ENV CARGO_PROFILE_RELEASE_DEBUG=none CARGO_PROFILE_RELEASE_STRIP=debuginfo CARGO_INCREMENTAL=0
-RUN cargo build --release --locked -p node --bin millrace
-RUN deploy/image/rootfs target/release/millrace /rootfs
+ENV CARGO_PROFILE_DIST_STRIP=debuginfo CARGO_INCREMENTAL=0
+RUN cargo build --profile dist --locked -p node --bin millrace
+RUN deploy/image/rootfs target/dist/millrace /rootfs
 
 FROM scratch
 ARG VERSION=dev
