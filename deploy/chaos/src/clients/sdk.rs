@@ -92,7 +92,8 @@ impl Sdk {
         let outcome = calls::perform(&self.clients, terms, &request).await;
         let (at, attempts) = (micros(now()), attempts.count());
         self.under_way.ended(ticket);
-        self.note(first, attempts);
+        let is_answered = !matches!(outcome, Outcome::Unknown(_));
+        self.note(first, attempts.saturating_sub(usize::from(is_answered)));
         self.record.add(&match outcome.clone() {
             Outcome::Done(reply) => Line::Done {
                 n,
@@ -129,14 +130,15 @@ impl Sdk {
         std::iter::once(first).chain(others).find(is_fit).unwrap_or(first)
     }
 
-    /// Notes which endpoints failed: all that were asked before the last one.
-    fn note(&self, first: usize, attempts: usize) {
+    /// Notes the endpoints of a call's failed attempts. An SDK whose retry quota is used up makes
+    /// only one attempt.
+    fn note(&self, first: usize, failures: usize) {
         if now() < self.load_end {
             return;
         }
         let mut failed = self.failed.lock();
-        for attempt in 1..attempts.min(self.endpoints.len()) {
-            failed.insert((first + attempt - 1) % self.endpoints.len(), now());
+        for attempt in 0..failures.min(self.endpoints.len() - 1) {
+            failed.insert((first + attempt) % self.endpoints.len(), now());
         }
     }
 
