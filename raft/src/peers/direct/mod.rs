@@ -32,7 +32,8 @@ const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(1);
 /// An end from which no byte has come for this long is gone.
 const SILENCE_MAX: Duration = Duration::from_secs(3);
 
-/// Whether this node uses direct streams. One that acts as an earlier version does not.
+/// Whether this node uses direct streams. One that acts as an earlier level does not, so tests of
+/// mixed versions cover gRPC. Callers cannot go by this: the first binaries of level 8 lack them.
 pub(super) fn is_known(env: &Env) -> bool {
     env.level >= Level::EIGHT
 }

@@ -50,6 +50,7 @@ impl<W: AsyncWrite + Unpin> Writer<W> {
                     biased;
                     frames = batch.as_mut() => break frames,
                     () = keepalive.as_mut() => {
+                        // An idle stream gives back the memory of its longest message.
                         self.buffer = Vec::new();
                         self.send(Frames::default()).await?;
                     }
