@@ -86,37 +86,28 @@ async fn tend_until(nodes: &[&Node], enough: impl Fn() -> bool) {
     tokio::time::timeout(PATIENCE, tended).await.unwrap();
 }
 
-/// Waits until a majority has quarantined the group again. A replica that does not know whether the
-/// entry was committed cannot find that out alone, and does not break.
-async fn majority_quarantined(nodes: &[&Node]) {
-    let has = |node: &&&Node| node.groups.quarantine_of(GROUP).is_some();
-    tend_until(nodes, || nodes.iter().filter(has).count() > nodes.len() / 2).await;
-}
-
-/// Waits until each node has quarantined the group.
-async fn all_quarantined(nodes: &[&Node]) {
-    tend_until(nodes, || {
-        nodes
-            .iter()
-            .all(|node| node.groups.quarantine_of(GROUP).is_some())
-    })
-    .await;
+/// Waits until a majority has quarantined the group because of the entry at index `at`. The last
+/// replica may never hear that the entry is committed: each leader breaks as soon as it knows. That
+/// replica waits before the entry. Says which nodes have a quarantine.
+async fn majority_quarantined(nodes: [&Node; 3], at: u64) -> [bool; 3] {
+    let quarantined = || nodes.map(|node| node.groups.quarantine_of(GROUP).is_some());
+    tend_until(&nodes, || quarantined().into_iter().filter(|is| *is).count() >= 2).await;
     for node in nodes {
+        let Some(quarantine) = node.groups.quarantine_of(GROUP) else {
+            assert!(node.groups.get(GROUP).unwrap().progress().applied <= at);
+            continue;
+        };
         assert!(node.groups.get(GROUP).is_none());
+        assert_eq!(
+            (quarantine.broken.cause, quarantine.broken.index),
+            (Cause::Entry, Some(at))
+        );
+        assert!(
+            quarantine.to_string().contains("a poisoned message was sent"),
+            "{quarantine}"
+        );
     }
-}
-
-/// The replica was quarantined because of the entry at this index.
-fn assert_poisoned(node: &Node, at: u64) {
-    let quarantine = node.groups.quarantine_of(GROUP).unwrap();
-    assert_eq!(
-        (quarantine.broken.cause, quarantine.broken.index),
-        (Cause::Entry, Some(at))
-    );
-    assert!(
-        quarantine.to_string().contains("a poisoned message was sent"),
-        "{quarantine}"
-    );
+    quarantined()
 }
 
 #[tokio::test]
@@ -147,8 +138,7 @@ async fn a_poisoned_entry_stops_one_group_everywhere_and_nothing_else() {
     };
     assert_eq!(poison(&leader, entry).await, Err(ProposeError::Quarantined));
     let at = leader.progress().last - 1;
-    all_quarantined(&[&one, &two, &three]).await;
-    assert_poisoned(&two, at);
+    let quarantined = majority_quarantined([&one, &two, &three], at).await;
     send(&other, 100).await;
     caught_up(&second, &other, 2).await;
 
@@ -158,10 +148,12 @@ async fn a_poisoned_entry_stops_one_group_everywhere_and_nothing_else() {
         stop(node).await;
     }
     let (one, two, three) = begin().await;
-    for node in [&one, &two, &three] {
-        let refused = open(node).await.err();
-        assert!(matches!(refused, Some(OpenError::Quarantined(_))), "{refused:?}");
+    for (node, was_quarantined) in [&one, &two, &three].into_iter().zip(quarantined) {
         assert!(node.groups.on_disk().await.unwrap().contains(&GROUP));
+        if was_quarantined {
+            let refused = open(node).await.err();
+            assert!(matches!(refused, Some(OpenError::Quarantined(_))), "{refused:?}");
+        }
     }
     let (other, second, third) =
         tokio::join!(open_other(&one), open_other(&two), open_other(&three));
@@ -169,11 +161,10 @@ async fn a_poisoned_entry_stops_one_group_everywhere_and_nothing_else() {
     assert_eq!(messages(&other), 2);
 
     // A retry changes nothing as long as the program is the same.
-    for node in [&one, &two, &three] {
-        assert!(node.groups.retry(GROUP, false).is_some());
-    }
+    let retried = [&one, &two, &three].map(|node| node.groups.retry(GROUP, false).is_some());
+    assert_eq!(retried, quarantined);
     let _opened = tokio::join!(open(&one), open(&two), open(&three));
-    majority_quarantined(&[&one, &two, &three]).await;
+    majority_quarantined([&one, &two, &three], at).await;
 
     // With a program that can apply the entry, nothing is missing.
     plant(None);
