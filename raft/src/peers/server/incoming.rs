@@ -1,6 +1,6 @@
 //! Connections that come in on the peer port. The first byte tells a direct stream from gRPC.
 
-use std::io;
+use std::io::{self, ErrorKind};
 use std::time::Duration;
 
 use futures::stream::{self, Stream, StreamExt};
@@ -11,6 +11,7 @@ use super::frames::read_frames;
 use super::{REPLIES_MAX, Service};
 use crate::env::{Accepted, Acceptor, Caller, Listener};
 use crate::peers::{direct, pb};
+use crate::types::NodeId;
 
 /// Connections of peers and operators: some for each node of a large cluster.
 const CONNECTIONS_MAX: usize = 1024;
@@ -74,7 +75,8 @@ impl Service {
         writer.open(pb::Opened { level, refusal }).await?;
         let Ok(caller) = admitted else { return Ok(()) };
         let frames = stream::unfold(&mut reader, |reader| async move {
-            Some((reader.frames().await.ok()?, reader))
+            let frames = reader.frames().await;
+            Some((frames.inspect_err(|error| note_end(caller, error)).ok()?, reader))
         });
         let (replies, mut outgoing) = mpsc::channel(REPLIES_MAX);
         tokio::select! {
@@ -83,5 +85,16 @@ impl Service {
             ended = writer.send_all(&mut outgoing, |_| ()) => ended,
             () = read_frames(caller, frames, self.inbound.clone(), replies) => Ok(()),
         }
+    }
+}
+
+/// Says why a stream is closed. A hang-up is common: the other node has ended.
+fn note_end(caller: NodeId, error: &io::Error) {
+    match error.kind() {
+        ErrorKind::InvalidData => {
+            tracing::warn!(%caller, %error, "a node sent a bad message; its stream is closed");
+        }
+        ErrorKind::TimedOut => tracing::info!(%caller, "a node fell silent; its stream is closed"),
+        _ => tracing::debug!(%caller, %error, "a node's stream ended"),
     }
 }
