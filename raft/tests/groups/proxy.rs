@@ -19,7 +19,8 @@ pub(crate) struct Proxy {
 
 impl Proxy {
     pub(crate) async fn to(target: &str) -> Proxy {
-        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        // Not the nodes' address: other tests still call the ports of nodes that they ended.
+        let listener = TcpListener::bind("127.0.0.2:0").await.unwrap();
         let address = listener.local_addr().unwrap().to_string();
         let came = Arc::new(AtomicU64::new(0));
         let cuts = watch::Sender::new(0);

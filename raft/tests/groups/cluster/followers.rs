@@ -213,11 +213,13 @@ async fn goes_on_where_it_broke_off() -> bool {
         if cuts.pop_if(|at| *at < proxy.came()).is_some() {
             proxy.cut();
         }
+        // A busy machine has fewer turns. Larger messages keep the load at a tenth of the transfer.
+        let bytes = (proxy.came() / 10).saturating_sub(meanwhile).max(2_000);
         // The log lets go of what it may, which is more than what openraft was told that the
         // follower has.
-        send(&leader, 2_000).await;
+        send(&leader, usize::try_from(bytes).unwrap()).await;
         sent += 1;
-        meanwhile += 2_000;
+        meanwhile += bytes;
         one.groups.limit_log().await;
         two.groups.limit_log().await;
         // Paces the load, below what the state is sent with. Nothing is waited for here.
