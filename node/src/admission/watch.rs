@@ -5,15 +5,16 @@
 //! does. Which group keeps the log from shrinking is a metric
 //! (`millrace_raft_group_log_holds_bytes`).
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
 use parking_lot::Mutex;
 use raft::env::{Env, Space};
-use raft::groups::Groups;
+use raft::groups::{Groups, Updates};
 use raft::machine::Machine;
-use raft::types::NodeId;
+use raft::types::{GroupId, NodeId};
 use tokio_util::sync::CancellationToken;
 
 use super::marks::{self, Gauge, Marks};
@@ -22,7 +23,7 @@ use super::{Admission, Full};
 /// How often the disk is looked at. Until the next look it must not fill from the high mark to the
 /// last byte.
 const INTERVAL: Duration = Duration::from_millis(150);
-/// Looks after which memory is looked at, too: that asks each replica.
+/// Looks after which memory is looked at, too: that asks each updated replica.
 const MEMORY_LOOKS: u32 = 6;
 /// Replicas that are looked at before others of this thread have their turn.
 const GROUPS_AT_ONCE: usize = 64;
@@ -71,6 +72,7 @@ pub async fn watch(
     let worker = env.workers.run("free space", Box::new(look));
     let mut interval = groups.cadence().every(INTERVAL);
     let (mut disk, mut memory, mut looks) = (Gauge::default(), Gauge::default(), 0_u32);
+    let mut in_memory = InMemory::new(&groups);
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         worker.wake();
         let space = watched.0.lock().space;
@@ -90,7 +92,7 @@ pub async fn watch(
             groups.press(used.saturating_add(log) >= bounds.low);
         }
         if looks.is_multiple_of(MEMORY_LOOKS) {
-            let bytes = memory_bytes(&groups).await;
+            let bytes = in_memory.bytes(&groups).await;
             watched.0.lock().memory_bytes = bytes;
             if let Some(limit) = limit
                 && memory.look(bytes, marks::memory(limit))
@@ -111,14 +113,57 @@ pub async fn watch(
     Ok(())
 }
 
-async fn memory_bytes(groups: &Groups) -> u64 {
-    let mut bytes = 0;
-    for some in groups.list().chunks(GROUPS_AT_ONCE) {
-        bytes += some
-            .iter()
-            .map(|group| group.replica().read(Machine::memory_bytes))
-            .sum::<u64>();
-        tokio::task::yield_now().await;
+/// Adds up what the open replicas have in memory.
+struct InMemory {
+    updates: Updates,
+    of_groups: BTreeMap<GroupId, u64>,
+    bytes: u64,
+}
+
+impl InMemory {
+    fn new(groups: &Groups) -> InMemory {
+        InMemory {
+            updates: groups.updates(),
+            of_groups: BTreeMap::new(),
+            bytes: 0,
+        }
     }
-    bytes
+
+    async fn bytes(&mut self, groups: &Groups) -> u64 {
+        let look = self.updates.look(groups);
+        for id in &look.closed {
+            self.bytes -= self.of_groups.remove(id).unwrap_or(0);
+        }
+        for some in look.open.chunks(GROUPS_AT_ONCE) {
+            for group in some {
+                let bytes = group.replica().read(Machine::memory_bytes);
+                self.bytes -= self.of_groups.insert(group.id(), bytes).unwrap_or(0);
+                self.bytes += bytes;
+            }
+            tokio::task::yield_now().await;
+        }
+        self.bytes
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::workers::testing::{open, send, start};
+
+    #[tokio::test]
+    async fn memory_is_that_of_all_open_replicas_whether_they_are_quiet_or_not() {
+        let dir = tempfile::tempdir().unwrap();
+        let (_, groups) = start(dir.path());
+        let (quiet, busy) = (open(&groups, 1, None).await, open(&groups, 2, None).await);
+        send(&quiet, 5, "").await;
+        let mut in_memory = InMemory::new(&groups);
+        let before = in_memory.bytes(&groups).await;
+        send(&busy, 3, "").await;
+        let [of_quiet, of_busy] = [&quiet, &busy].map(|g| g.replica().read(Machine::memory_bytes));
+        assert!(before < of_quiet + of_busy);
+        assert_eq!(in_memory.bytes(&groups).await, of_quiet + of_busy);
+        groups.close(quiet.id()).await;
+        assert_eq!(in_memory.bytes(&groups).await, of_busy);
+    }
 }

@@ -25,6 +25,7 @@ pub(crate) async fn watch(catalog: Arc<CatalogView>, groups: Arc<Groups>, end: C
     let mut interval = groups.cadence().every(INTERVAL);
     let mut silences = Silences::default();
     let mut leaders = Leaders::default();
+    let mut updates = groups.updates();
     while end.run_until_cancelled(interval.tick()).await.is_some() {
         let (now, peers) = (Instant::now(), catalog.peers());
         let others = catalog.nodes().into_iter().map(|node| NodeId(node.node_id));
@@ -40,9 +41,14 @@ pub(crate) async fn watch(catalog: Arc<CatalogView>, groups: Arc<Groups>, end: C
                 }
             }
         }
-        let led = groups
-            .list()
-            .into_iter()
+        // Each leader begins its term with an entry, which updates the replicas.
+        let look = updates.look(&groups);
+        for id in &look.closed {
+            leaders.0.remove(id);
+        }
+        let led = look
+            .open
+            .iter()
             .map(|group| (group.id(), group.leadership().leader));
         for (leader, groups) in leaders.look(led) {
             let names = names(&catalog, &groups);
@@ -112,17 +118,11 @@ impl Leaders {
         &mut self,
         groups: impl Iterator<Item = (GroupId, Option<NodeId>)>,
     ) -> BTreeMap<NodeId, Vec<GroupId>> {
-        let before = std::mem::take(&mut self.0);
         let mut news: BTreeMap<NodeId, Vec<GroupId>> = BTreeMap::new();
         for (group, leader) in groups {
-            let known = before.get(&group).copied();
-            if let (Some(known), Some(leader)) = (known, leader)
-                && known != leader
-            {
+            let Some(leader) = leader else { continue };
+            if self.0.insert(group, leader).is_some_and(|known| known != leader) {
                 news.entry(leader).or_default().push(group);
-            }
-            if let Some(leader) = leader.or(known) {
-                self.0.insert(group, leader);
             }
         }
         news

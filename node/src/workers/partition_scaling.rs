@@ -13,8 +13,8 @@ use std::time::Duration;
 use futures::future::join_all;
 use raft::command::catalog::{AddPartitions, CatalogOp};
 use raft::command::queue::QueueOp;
-use raft::group::{Group, Load};
-use raft::groups::Groups;
+use raft::group::Load;
+use raft::groups::{Groups, Look, Updates};
 use raft::types::{GroupId, Millis};
 use tokio_util::sync::CancellationToken;
 
@@ -57,9 +57,9 @@ struct Seen {
 /// None; it is a part of a node like others.
 pub(crate) async fn run(scaling: PartitionScaling, stop: CancellationToken) -> anyhow::Result<()> {
     let mut interval = scaling.groups.cadence().every(INTERVAL);
-    let mut seen = BTreeMap::new();
+    let (mut seen, mut updates) = (BTreeMap::new(), scaling.groups.updates());
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
-        let due = scaling.look(&mut seen);
+        let due = scaling.look(&mut updates, &mut seen);
         for group in due {
             let grown = stop.run_until_cancelled(scaling.grow(group)).await;
             if let Some(Err(error)) = grown {
@@ -72,23 +72,27 @@ pub(crate) async fn run(scaling: PartitionScaling, stop: CancellationToken) -> a
 
 impl PartitionScaling {
     /// The partitions that have been saturated for so long that their queues are to grow.
-    fn look(&self, seen: &mut BTreeMap<GroupId, Seen>) -> Vec<GroupId> {
-        let led = self.groups.list().into_iter();
-        let led = led.filter(|group| group.leadership().leads);
-        let led: BTreeMap<GroupId, Arc<Group>> = led.map(|group| (group.id(), group)).collect();
-        seen.retain(|id, _| led.contains_key(id));
-        let due = led.into_iter().filter(|(id, group)| {
-            let seen = seen.entry(*id).or_default();
+    fn look(&self, updates: &mut Updates, seen: &mut BTreeMap<GroupId, Seen>) -> Vec<GroupId> {
+        let Look { open, closed } = updates.look(&self.groups);
+        let (led, followed): (Vec<_>, Vec<_>) =
+            open.into_iter().partition(|group| group.leadership().leads);
+        for id in followed.iter().map(|group| group.id()).chain(closed) {
+            seen.remove(&id);
+        }
+        let due = led.into_iter().filter(|group| {
+            let seen = seen.entry(group.id()).or_default();
             let load = group.load();
             let since = load.since(&std::mem::replace(&mut seen.load, load));
             if self.is_saturated(&since) {
                 seen.saturated_for += INTERVAL;
+                // A quiet second ends its saturation.
+                updates.include(group.id());
             } else {
                 seen.saturated_for = Duration::ZERO;
             }
             seen.saturated_for >= self.partitions.saturation.span
         });
-        due.map(|(id, _)| id).collect()
+        due.map(|group| group.id()).collect()
     }
 
     fn is_saturated(&self, load: &Load) -> bool {

@@ -112,7 +112,7 @@ pub(super) async fn propose(group: &Group, op: QueueOp) -> QueueAnswer {
 }
 
 /// Sends messages of a message group.
-pub(super) async fn send(group: &Group, messages: usize, message_group: &str) {
+pub(crate) async fn send(group: &Group, messages: usize, message_group: &str) {
     let entry = SendEntry {
         body: "m".into(),
         group: message_group.to_owned(),

@@ -61,7 +61,7 @@ pub async fn run(groups: Arc<Groups>, stop: CancellationToken) -> anyhow::Result
 fn next(groups: &Groups, compared: &mut BTreeMap<GroupId, Compared>) -> Option<Arc<Group>> {
     let led = groups.list().into_iter().filter(|group| group.leadership().leads);
     let led: Vec<Arc<Group>> = led.collect();
-    compared.retain(|id, _| led.iter().any(|group| group.id() == *id));
+    compared.retain(|id, _| led.binary_search_by_key(id, |group| group.id()).is_ok());
     let is_due = |group: &&Arc<Group>| {
         compared.get(&group.id()).is_none_or(|last| {
             last.at.elapsed() >= EVERY && last.applied != group.progress().applied

@@ -51,31 +51,34 @@ impl Memory {
 /// Adds up what the replicas of a node have.
 #[derive(Default)]
 pub(crate) struct Accountant {
-    /// What each had forgotten when it was last seen.
-    forgotten: BTreeMap<GroupId, u64>,
+    /// What each had when it was last seen.
+    windows: BTreeMap<GroupId, WindowStats>,
+    /// The bytes of all of them.
+    bytes: u64,
 }
 
 impl Accountant {
-    /// Takes what every open replica has. Returns how much was forgotten early since the last call.
+    /// These replicas count no more, from the next account on.
+    pub(crate) fn close(&mut self, groups: &[GroupId]) {
+        let closed = groups.iter().filter_map(|group| self.windows.remove(group));
+        self.bytes -= closed.map(|window| window.bytes).sum::<u64>();
+    }
+
+    /// Takes what updated replicas have. Returns how much was forgotten early since the last call.
     pub(crate) fn account(
         &mut self,
         memory: &Memory,
         windows: impl Iterator<Item = (GroupId, WindowStats)>,
     ) -> u64 {
-        let mut seen = BTreeMap::new();
-        let (mut bytes, mut forgotten) = (0, 0);
+        let mut forgotten = 0;
         for (group, window) in windows {
-            bytes += window.bytes;
-            let before = self.forgotten.get(&group).copied().unwrap_or_default();
+            let before = self.windows.insert(group, window).unwrap_or_default();
+            self.bytes = self.bytes - before.bytes + window.bytes;
             // A replica that was opened again begins at zero.
-            forgotten += match window.forgotten_early.checked_sub(before) {
-                Some(more) => more,
-                None => window.forgotten_early,
-            };
-            seen.insert(group, window.forgotten_early);
+            let more = window.forgotten_early.checked_sub(before.forgotten_early);
+            forgotten += more.unwrap_or(window.forgotten_early);
         }
-        self.forgotten = seen;
-        memory.0.bytes.store(bytes, Ordering::Relaxed);
+        memory.0.bytes.store(self.bytes, Ordering::Relaxed);
         memory.0.forgotten_early.fetch_add(forgotten, Ordering::Relaxed);
         forgotten
     }
@@ -108,6 +111,17 @@ mod tests {
         accountant.account(&memory, full.into_iter());
         assert_eq!((memory.share(MAX), memory.share(MAX / 2)), (MAX / 2, MAX / 4));
         assert_eq!(memory.share(10), SHARE_BYTES_MIN);
+    }
+
+    #[test]
+    fn a_quiet_replica_counts_until_it_is_closed() {
+        let (memory, mut accountant) = (Memory::default(), Accountant::default());
+        accountant.account(&memory, [window(1, 100, 0), window(2, 20, 0)].into_iter());
+        accountant.account(&memory, [window(2, 5, 0)].into_iter());
+        assert_eq!(memory.stats().bytes, 105);
+        accountant.close(&[GroupId(1), GroupId(9)]);
+        accountant.account(&memory, [].into_iter());
+        assert_eq!(memory.stats().bytes, 5);
     }
 
     #[test]

@@ -77,6 +77,7 @@ mod state_machine;
 mod stir;
 pub mod types;
 mod unwritten;
+mod updated;
 mod verify;
 mod wakes;
 mod wire;
@@ -105,6 +106,7 @@ use state_machine::StateMachine;
 use stir::Stir;
 pub(crate) use stir::Stirred;
 use types::TypeConfig;
+pub(crate) use updated::{Unseen, Updated};
 pub use verify::{Pass, Verification};
 pub(crate) use wakes::{Ear, Wakes, Woken};
 

@@ -94,6 +94,12 @@ impl Group {
             .map_err(|_| ProposeError::Stopped)
     }
 
+    /// Whether [`Group::limit_log`] has nothing to do until the next update, short of pressure.
+    pub(crate) fn is_within_limits(&self, checkpoint_bytes: u64) -> bool {
+        self.log.bytes_since_purge() <= KEPT_BYTES_MAX.min(checkpoint_bytes)
+            && self.replica.senders().is_empty()
+    }
+
     /// Makes sure that no more than `checkpoint_bytes` of the log are without a checkpoint, and
     /// that only so much stays of what has one: nothing, if the log needs the space of this group's
     /// oldest entries.

@@ -37,6 +37,7 @@ impl Groups {
         let group = self.open.write().remove(&id);
         if let Some(group) = group {
             self.deps.stirred.add(id);
+            group.replica().note_update();
             group.shutdown().await;
             if id != GroupId::CATALOG {
                 group.drop_state();

@@ -13,7 +13,7 @@ use crate::types::GroupId;
 
 /// How often a worker looks at all groups, whatever it has heard. No entry says that messages grow
 /// old, or that the clocks have jumped. And a lost wake must not leave work undone for ever.
-const ALL_INTERVAL: Duration = Duration::from_secs(30);
+pub(super) const ALL_INTERVAL: Duration = Duration::from_secs(30);
 
 /// Hears the wakes of one worker.
 pub struct Listener {

@@ -1,8 +1,9 @@
-//! Looks after all replicas twice a second: their faults, the log's size, and what they remember
-//! of calls.
+//! Looks after the updated replicas twice a second: their faults, the log's size, and what they
+//! remember of calls.
 
 use std::collections::BTreeSet;
 use std::io;
+use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
@@ -10,8 +11,8 @@ use tokio::task::JoinHandle;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use super::{GroupFault, Groups};
-use crate::group::{Accountant, GroupDeps, Pressure};
+use super::{GroupFault, Groups, Look};
+use crate::group::{Accountant, Group, GroupDeps, Pressure};
 use crate::level::Level;
 use crate::machine::Machine;
 use crate::types::GroupId;
@@ -41,12 +42,24 @@ impl Groups {
         let mut interval = self.cadence().every(MAINTENANCE_INTERVAL);
         let mut sweeping: Option<JoinHandle<()>> = None;
         let mut remembering = Remembering::default();
+        let mut updates = self.updates();
         while stop.run_until_cancelled(interval.tick()).await.is_some() {
-            self.tend_faults().await?;
+            let pressed = self.pressed_groups();
+            pressed.iter().for_each(|id| updates.include(*id));
+            if self.pressed.load(Ordering::Relaxed) {
+                updates.include_all();
+            }
+            let look = updates.look(self);
+            self.tend_faults_of(&look.open).await?;
             // A log that has ended is noticed by whoever waits for `Wal::until_failed`.
             let _ = self.deps.wal.tend();
-            self.limit_log().await;
-            remembering.look(self).await;
+            self.limit_log_of(&look.open, &pressed).await;
+            for group in &look.open {
+                if !group.is_within_limits(self.checkpoint_bytes) {
+                    updates.include(group.id());
+                }
+            }
+            remembering.look(self, &look).await;
             if sweeping.as_ref().is_none_or(JoinHandle::is_finished) {
                 sweeping = Some(tokio::spawn(sweep(self.deps.clone())));
             }
@@ -61,8 +74,16 @@ impl Groups {
 
     /// One look at all groups: writes checkpoints where logs have grown, and frees what they cover.
     pub async fn limit_log(&self) {
+        self.limit_log_of(&self.list(), &self.pressed_groups()).await;
+    }
+
+    /// The groups that keep more segments in use than the log should have.
+    fn pressed_groups(&self) -> BTreeSet<GroupId> {
+        self.deps.wal.pressure().into_iter().collect()
+    }
+
+    async fn limit_log_of(&self, groups: &[Arc<Group>], pressed: &BTreeSet<GroupId>) {
         let wal = &self.deps.wal;
-        let pressed: BTreeSet<GroupId> = wal.pressure().into_iter().collect();
         let looks = self.looks.fetch_add(1, Ordering::Relaxed);
         let of_others = match self.pressed.load(Ordering::Relaxed) {
             true if looks.is_multiple_of(DISK_LOOKS) => Pressure::Some,
@@ -75,9 +96,10 @@ impl Groups {
             true => Pressure::Dire,
             false => Pressure::Some,
         };
-        self.make_way(&pressed).await;
-        for some in self.list().chunks(GROUPS_AT_ONCE) {
-            for group in some {
+        self.make_way(pressed).await;
+        for some in groups.chunks(GROUPS_AT_ONCE) {
+            // One may have been closed since it was listed.
+            for group in some.iter().filter(|group| self.is_open(group)) {
                 let is_pressed = pressed.contains(&group.id());
                 let pressure = if is_pressed { pressure } else { of_others };
                 // One that has stopped is found by `check`.
@@ -129,9 +151,10 @@ struct Remembering {
 }
 
 impl Remembering {
-    async fn look(&mut self, groups: &Groups) {
+    async fn look(&mut self, groups: &Groups, look: &Look) {
+        self.accountant.close(&look.closed);
         let mut windows = Vec::new();
-        for some in groups.list().chunks(GROUPS_AT_ONCE) {
+        for some in look.open.chunks(GROUPS_AT_ONCE) {
             windows.extend(some.iter().map(|group| {
                 let look = |machine: &Machine| {
                     // Followers keep the pace of a group that is ahead, too.

@@ -14,7 +14,8 @@ use crate::cadence::Cadence;
 use crate::env::Env;
 use crate::group::epoch::{self, OnDisk};
 use crate::group::{
-    Fetches, Group, GroupDeps, InFlight, Memory, Proposals, Reversions, Stirred, Timing, Wakes,
+    Fetches, Group, GroupDeps, InFlight, Memory, Proposals, Reversions, Stirred, Timing, Updated,
+    Wakes,
 };
 pub use crate::group::{InitialMembers, Origin};
 use crate::machine::{MachineKind, WindowStats};
@@ -41,12 +42,14 @@ mod parked;
 mod parking;
 mod places;
 mod quarantined;
+mod updates;
 
 use aside::Aside;
 pub use listener::Listener;
 pub use parked::Wish;
 use places::Parked;
 use quarantined::Quarantined;
+pub use updates::{Look, Updates};
 
 /// Why the data folder cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -151,6 +154,7 @@ impl Groups {
             fetches: Fetches::default(),
             support,
             stirred: Stirred::default(),
+            updated: Updated::default(),
             snapshots,
             throttle: Arc::new(Throttle::new(snapshots.bytes_per_second)),
         };
@@ -184,9 +188,18 @@ impl Groups {
         self.open.read().get(&id).cloned()
     }
 
-    /// All open replicas.
+    /// All open replicas, in the order of their groups.
     pub fn list(&self) -> Vec<Arc<Group>> {
         self.open.read().values().cloned().collect()
+    }
+
+    /// At most `count` open replicas, from `first` on.
+    pub fn list_from(&self, first: GroupId, count: usize) -> Vec<Arc<Group>> {
+        let open = self.open.read();
+        open.range(first..)
+            .take(count)
+            .map(|(_, group)| group.clone())
+            .collect()
     }
 
     /// The open groups with ids in a range.

@@ -69,6 +69,7 @@ impl Groups {
             self.open.write().insert(id, group.clone());
             self.parked.remove(id);
             self.deps.stirred.add(id);
+            group.replica().note_update();
             // It may lead already. Who was woken by that did not find it here.
             self.deps.wakes.tell(id, &BTreeSet::from([Wake::NewLeader]));
         }

@@ -179,6 +179,7 @@ impl Groups {
         let now = self.deps.env.uptime.uptime();
         self.parked.insert(id, now, Some(last), messages);
         self.open.write().remove(&id);
+        group.replica().note_update();
         let is_parked = group.park(last, messages).await?;
         if !is_parked {
             self.parked.remove(id);

@@ -134,8 +134,13 @@ impl Groups {
     /// # Errors
     /// See [`Groups::maintain`].
     pub async fn tend_faults(&self) -> Result<(), GroupFault> {
-        let faults = self.list().into_iter().filter_map(|group| {
-            let fault = group.fault().filter(|_| self.is_open(&group))?;
+        self.tend_faults_of(&self.list()).await
+    }
+
+    /// The same for some replicas.
+    pub(super) async fn tend_faults_of(&self, groups: &[Arc<Group>]) -> Result<(), GroupFault> {
+        let faults = groups.iter().filter_map(|group| {
+            let fault = group.fault().filter(|_| self.is_open(group))?;
             Some((group.id(), fault))
         });
         let faults: Vec<(GroupId, Fault)> = faults.collect();
@@ -185,7 +190,7 @@ impl Groups {
     }
 
     /// Whether a replica is still open: who ends one on purpose takes it off the list first.
-    fn is_open(&self, group: &Arc<Group>) -> bool {
+    pub(super) fn is_open(&self, group: &Arc<Group>) -> bool {
         let open = self.get(group.id());
         open.is_some_and(|open| Arc::ptr_eq(&open, group))
     }

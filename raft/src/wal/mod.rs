@@ -129,6 +129,12 @@ impl Wal {
         self.shared.groups.read().keys().copied().collect()
     }
 
+    /// Whether a group is known, and has never had an entry here.
+    pub fn has_empty_log(&self, id: GroupId) -> bool {
+        let group = self.shared.groups.read().get(&id).cloned();
+        group.is_some_and(|group| group.state.lock().entries.end() == 0)
+    }
+
     /// Removes all that the log has of a group; durable when it returns. Handles that exist stop
     /// working, and a new one begins an empty log.
     pub async fn forget(&self, id: GroupId) -> Result<(), WalError> {

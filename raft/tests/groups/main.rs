@@ -25,5 +25,6 @@ mod reads;
 mod space;
 mod store;
 mod thrift;
+mod updates;
 mod verify;
 mod wakes;

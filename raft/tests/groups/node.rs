@@ -152,3 +152,13 @@ pub(crate) fn messages_at(group: &Group, now: Millis) -> u64 {
         |machine: &Machine| machine.as_queue().map_or(0, |queue| queue.counts(now).visible);
     group.replica().read(visible)
 }
+
+/// Waits for something that has no event.
+pub(crate) async fn until(is_so: impl Fn() -> bool) {
+    let waiting = async {
+        while !is_so() {
+            tokio::time::sleep(Duration::from_millis(5)).await;
+        }
+    };
+    tokio::time::timeout(PATIENCE, waiting).await.unwrap();
+}

@@ -1,7 +1,6 @@
 //! Which protocol a link speaks: a direct stream begins with `M`, and HTTP/2 with `P`.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use raft::env::Env;
 use raft::level::Level;
@@ -10,7 +9,7 @@ use raft::peers::pb::{self, frame::Body};
 use raft::store::MemoryStore;
 
 use crate::cluster::{GROUP, NODES, Node, start_in};
-use crate::node::{PATIENCE, options};
+use crate::node::{PATIENCE, options, until};
 use crate::proxy::Proxy;
 
 fn env(level: Level) -> Env {
@@ -30,15 +29,6 @@ fn caller(level: Level, cluster: &str) -> Arc<Peers> {
     let peers = Peers::new(env(level), NODES[0]);
     peers.set_cluster(cluster);
     peers
-}
-
-async fn until(is_so: impl Fn() -> bool) {
-    let waiting = async {
-        while !is_so() {
-            tokio::time::sleep(Duration::from_millis(5)).await;
-        }
-    };
-    tokio::time::timeout(PATIENCE, waiting).await.unwrap();
 }
 
 #[tokio::test]

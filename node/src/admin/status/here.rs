@@ -1,6 +1,7 @@
 //! What one node tells about itself.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -28,20 +29,23 @@ pub(crate) async fn of_node(
 ) -> NodeStatus {
     let members = catalog.map_or_else(Vec::new, |catalog| members(catalog));
     let is_first = page.from == 0 && page.limit > 0;
-    // Before the open ones: what is opened meanwhile must not be missing in both.
     let on_disk = match page.limit > 0 {
         true => on_disk(&admin.node.groups).await,
         false => None,
     };
-    let mut closed = on_disk.map(|on_disk| closed(admin, catalog, on_disk));
-    let (replicas, next) = replicas(&admin.node.groups, catalog, page);
+    let (listed, next) = listed(&admin.node.groups, page);
     let mut quarantined = quarantined(&admin.node.groups, catalog);
     // One page tells all about its groups: a replica may close between two pages.
     let groups = page.from..next.unwrap_or(u64::MAX);
     quarantined.retain(|replica| groups.contains(&replica.group));
-    if let Some(closed) = &mut closed {
-        closed.retain(|group| groups.contains(group));
-    }
+    let closed = on_disk.map(|on_disk| {
+        let mut closed = expected(admin, catalog, &on_disk, groups);
+        let is_parked = |id| admin.node.groups.is_parked(id);
+        closed.retain(|id| !listed.contains_key(&GroupId(*id)) && !is_parked(GroupId(*id)));
+        closed.retain(|id| !quarantined.iter().any(|replica| replica.group == *id));
+        closed.into_iter().collect()
+    });
+    let replicas = replicas(&admin.node.groups, catalog, listed);
     let clock = admin.node.clock.standing();
     let full = admin.node.admission.own();
     NodeStatus {
@@ -66,30 +70,30 @@ pub(crate) async fn of_node(
     }
 }
 
-/// The replicas of a page, and the first group of the next one.
-fn replicas(
-    groups: &Groups,
-    catalog: Option<&Arc<CatalogView>>,
-    page: Page,
-) -> (Vec<Replica>, Option<u64>) {
+/// Groups with their open replica, or with none if they are parked.
+type Listed = BTreeMap<GroupId, Option<Arc<Group>>>;
+
+/// The groups of a page, and the first group of the next one.
+fn listed(groups: &Groups, page: Page) -> (Listed, Option<u64>) {
     let count = page.limit.saturating_add(1);
     // The catalog, group 0, is never parked.
     let asleep = groups.parked_after(GroupId(page.from.saturating_sub(1)), count);
-    let open = groups
-        .list()
-        .into_iter()
-        .filter(|group| group.id().0 >= page.from);
-    let mut listed: BTreeMap<_, _> = asleep.into_iter().map(|(id, _)| (id, None)).collect();
-    listed.extend(open.take(count).map(|group| (group.id(), Some(group))));
-    let next = listed.keys().nth(page.limit).map(|id| id.0);
-    let replicas = listed
-        .into_iter()
-        .take(page.limit)
-        .filter_map(|(id, open)| match open {
-            Some(group) => Some(replica(groups.me().0, &group, catalog)),
-            None => parked(groups, catalog?, id),
-        });
-    (replicas.collect(), next)
+    let open = groups.list_from(GroupId(page.from), count).into_iter();
+    let mut listed: Listed = asleep.into_iter().map(|(id, _)| (id, None)).collect();
+    listed.extend(open.map(|group| (group.id(), Some(group))));
+    let next = listed.keys().nth(page.limit).copied();
+    if let Some(next) = next {
+        listed.split_off(&next);
+    }
+    (listed, next.map(|id| id.0))
+}
+
+fn replicas(groups: &Groups, catalog: Option<&Arc<CatalogView>>, listed: Listed) -> Vec<Replica> {
+    let replicas = listed.into_iter().filter_map(|(id, open)| match open {
+        Some(group) => Some(replica(groups.me().0, &group, catalog)),
+        None => parked(groups, catalog?, id),
+    });
+    replicas.collect()
 }
 
 /// A replica that is closed because its group is not used.
@@ -175,40 +179,36 @@ fn replica(me: u64, group: &Group, catalog: Option<&Arc<CatalogView>>) -> Replic
 
 /// Groups that this node has anything of; none if the disk does not tell in time.
 async fn on_disk(groups: &Groups) -> Option<BTreeSet<GroupId>> {
-    let listed = tokio::time::timeout(DISK_TIMEOUT, groups.on_disk()).await;
-    let mut on_disk = listed.ok()?.ok()?;
-    // A replica that waits for another one's state has an empty log.
-    for id in groups.wal().groups() {
-        if groups.wal().group(id).range().end == 0 {
-            on_disk.remove(&id);
-        }
-    }
-    Some(on_disk)
+    tokio::time::timeout(DISK_TIMEOUT, groups.on_disk())
+        .await
+        .ok()?
+        .ok()
 }
 
-/// What is on the disk, or was placed here when the group was created, and is out of service only
-/// for now.
-fn closed(
+/// The groups in a range that are on the disk, or were placed here when they were created.
+fn expected(
     admin: &Admin,
     catalog: Option<&Arc<CatalogView>>,
-    mut groups: BTreeSet<GroupId>,
-) -> Vec<u64> {
-    let me = admin.node.me.node_id;
+    on_disk: &BTreeSet<GroupId>,
+    range: Range<u64>,
+) -> BTreeSet<u64> {
+    let (me, wal) = (admin.node.me.node_id, admin.node.groups.wal());
+    let first = GroupId(range.start);
+    let on_disk = on_disk.range(first..).take_while(|id| id.0 < range.end);
+    // A replica that waits for another one's state has an empty log.
+    let with_log = on_disk.filter(|id| !wal.has_empty_log(**id));
+    let mut groups: BTreeSet<u64> = with_log.map(|id| id.0).collect();
     if let Some(catalog) = catalog {
         catalog.read(|c| {
-            let born = c.groups().filter(|group| group.was_born_on(me));
-            let here = born.filter(|group| group.members.contains(&me));
-            groups.extend(here.map(|group| GroupId(group.group_id)));
+            let records = c
+                .groups_from(first)
+                .take_while(|group| group.group_id < range.end);
+            let here = records.filter(|group| group.was_born_on(me) && group.members.contains(&me));
+            groups.extend(here.map(|group| group.group_id));
         });
     }
-    let is_known = |id: &GroupId| {
-        let groups = &admin.node.groups;
-        groups.get(*id).is_some() || groups.quarantine_of(*id).is_some() || groups.is_parked(*id)
-    };
-    let closed = groups
-        .into_iter()
-        .filter(|id| *id != GroupId::CATALOG && !is_known(id));
-    closed.map(|id| id.0).collect()
+    groups.remove(&GroupId::CATALOG.0);
+    groups
 }
 
 fn quarantined(groups: &Groups, catalog: Option<&Arc<CatalogView>>) -> Vec<QuarantinedReplica> {

@@ -59,6 +59,7 @@ pub struct Levels {
 /// If the data folder's level cannot be written.
 pub async fn run(levels: Levels, stop: CancellationToken) -> anyhow::Result<()> {
     let mut interval = levels.internal.catalog.group().cadence().every(INTERVAL);
+    let mut spread = spread::Spread::new(&levels.groups);
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         let level = levels.internal.catalog.read(|c| c.level());
         let kept = when_there_is_room(|| levels.identity.lock().raise_level(level));
@@ -69,7 +70,8 @@ pub async fn run(levels: Levels, stop: CancellationToken) -> anyhow::Result<()> 
         levels.peers.require_level(level);
         let step = async {
             raise::step(&levels.internal).await;
-            spread::step(&levels.internal.catalog, &levels.groups).await;
+            let level = levels.internal.catalog.read(|c| c.level());
+            spread.step(level, &levels.groups).await;
         };
         stop.run_until_cancelled(step).await;
     }

@@ -16,6 +16,7 @@ use super::replica::Replica;
 use super::reverted::Reversions;
 use super::snapshot::Fetches;
 use super::types::LogId;
+use super::updated::Updated;
 use super::wakes::Wakes;
 use super::{Group, Prelude, Stirred, epoch};
 use crate::cadence::Cadence;
@@ -105,6 +106,8 @@ pub(crate) struct GroupDeps {
     pub(crate) fetches: Fetches,
     /// Which replicas something has happened at.
     pub(crate) stirred: Stirred,
+    /// Which replicas workers have to look at.
+    pub(crate) updated: Updated,
     /// What nodes pledge each other.
     pub(crate) support: Arc<Support>,
     /// How states travel.

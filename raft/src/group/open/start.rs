@@ -41,6 +41,7 @@ impl Opening<'_> {
         let lease = Duration::from_millis(deps.timing.election_max_ms);
         let leases = Arc::new(FollowerLeases::new(self.id, deps, acks.clone(), lease));
         let stir = Stir::new(self.id, deps.stirred.clone());
+        replica.report_updates(deps.updated.flag(self.id));
         let thrift = Thrift::default();
         let network = Network {
             group: self.id,

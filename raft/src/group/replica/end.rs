@@ -18,6 +18,7 @@ impl Replica {
     pub(in crate::group) fn end(&self) {
         self.has_ended.store(true, Ordering::Release);
         self.applied.send_modify(|_| {});
+        self.note_update();
     }
 
     /// Reads what this replica keeps in files. If it cannot be read, the replica's checkpoint is
@@ -50,6 +51,7 @@ impl Replica {
         };
         if self.broken.set(broken).is_ok() {
             tracing::error!(%error, "a payload of a message cannot be read");
+            self.note_update();
         }
     }
 

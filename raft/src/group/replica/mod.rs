@@ -12,6 +12,7 @@ use super::pace::Pace;
 use super::snapshot::SnapshotSenders;
 use super::types::{LogId, SnapshotMeta, StoredMembership};
 use super::unwritten::Unwritten;
+use super::updated::Flag;
 use super::verify::SLICES_MAX;
 use super::verify::ledger::Ledger;
 use crate::machine::{Machine, MachineKind};
@@ -36,6 +37,7 @@ pub struct Replica {
     unwritten: Mutex<Unwritten>,
     has_ended: AtomicBool,
     broken: OnceLock<Broken>,
+    updated: OnceLock<Arc<Flag>>,
     pace: Pace,
     senders: SnapshotSenders,
     ledger: Ledger,
@@ -81,6 +83,7 @@ impl Replica {
             unwritten: Mutex::default(),
             has_ended: AtomicBool::new(false),
             broken: OnceLock::new(),
+            updated: OnceLock::new(),
             pace: Pace::default(),
             senders: SnapshotSenders::default(),
             ledger: Ledger::default(),
@@ -149,6 +152,7 @@ impl Replica {
             // Under the lock, as the machine is dropped when the replica breaks.
             (!self.has_ended()).then(|| change(&mut state))
         });
+        self.note_update();
         match changed {
             Ok(Some(changed)) => Ok(changed),
             Ok(None) => Err(std::io::Error::other("the replica has ended")),
@@ -157,6 +161,18 @@ impl Replica {
                 self.break_off(Cause::Entry, index, &reason);
                 Err(std::io::Error::other(reason))
             }
+        }
+    }
+
+    /// Raises `flag` with each update from now on.
+    pub(super) fn report_updates(&self, flag: Arc<Flag>) {
+        self.updated.get_or_init(|| flag);
+    }
+
+    /// Has the node's workers look at this replica.
+    pub(crate) fn note_update(&self) {
+        if let Some(flag) = self.updated.get() {
+            flag.raise();
         }
     }
 

@@ -41,7 +41,9 @@ impl Group {
             )));
         }
         let sender = if request.snapshot_id == 0 {
-            self.start_sender(request).await?
+            let sender = self.start_sender(request).await?;
+            self.replica.note_update();
+            sender
         } else {
             let sender = self.replica.senders().find(request.snapshot_id);
             sender.ok_or_else(|| begin_anew("this node no longer sends that snapshot"))?

@@ -9,13 +9,17 @@ use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::env::Env;
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::{Machine, MachineKind};
+use raft::machine::Machine;
 use raft::peers::Peers;
 use raft::types::{GroupId, Millis};
 use tokio_util::sync::CancellationToken;
 
 use crate::placement::parked::{has_work, rank};
 use crate::routing::catalog::CatalogView;
+
+mod candidates;
+
+use candidates::Candidates;
 
 /// How often groups are looked at.
 const INTERVAL: Duration = Duration::from_secs(1);
@@ -47,16 +51,14 @@ pub(crate) struct Parking {
 /// None; it is a part of a node like others.
 pub(crate) async fn run(parking: Parking, stop: CancellationToken) -> anyhow::Result<()> {
     let mut interval = parking.groups.cadence().every(INTERVAL);
+    let mut candidates = Candidates::new(&parking.groups);
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         for id in parking.overdue() {
             // It drops what is too old once it has a leader.
             parking.groups.open_soon(id);
         }
-        let idle = parking
-            .groups
-            .list()
-            .into_iter()
-            .filter(|group| parking.is_idle(group));
+        let unused = candidates.unused(&parking.groups, parking.after).into_iter();
+        let idle = unused.filter(|group| parking.is_idle(group));
         let parked = futures::stream::iter(idle).map(async |group| {
             if parking.groups.park(&group).await {
                 tracing::debug!(group = %group.id(), "parked a group that nobody uses");
@@ -85,11 +87,9 @@ impl Parking {
         mine.map(|(_, id)| id).take(OPENED_MAX).collect()
     }
 
+    /// A client may have used it while other groups were parked.
     fn is_idle(&self, group: &Group) -> bool {
-        group.kind() != MachineKind::Catalog
-            && group.unused_for() >= self.after
-            && group.leads_with_lease()
-            && self.has_no_work(group)
+        group.unused_for() >= self.after && group.leads_with_lease() && self.has_no_work(group)
     }
 
     fn has_no_work(&self, group: &Group) -> bool {

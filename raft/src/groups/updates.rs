@@ -1,0 +1,73 @@
+//! Tells a worker which replicas were updated since its last look, so that quiet ones cost it
+//! nothing.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use tokio::time::Instant;
+
+use super::Groups;
+use super::listener::ALL_INTERVAL;
+use crate::group::{Group, Unseen};
+use crate::types::GroupId;
+
+/// One worker's view of updates. It is for workers with a tick; a [`super::Listener`] wakes others.
+pub struct Updates {
+    unseen: Arc<Unseen>,
+    next_all: Instant,
+}
+
+/// What was updated between two looks, in the order of the groups.
+#[derive(Default)]
+pub struct Look {
+    /// Replicas that applied an entry, wrote payloads to files, broke, or were opened.
+    pub open: Vec<Arc<Group>>,
+    /// Groups whose replica was closed or parked.
+    pub closed: Vec<GroupId>,
+}
+
+impl Groups {
+    /// Follows the updates of replicas from now on.
+    pub fn updates(&self) -> Updates {
+        Updates {
+            unseen: self.deps.updated.subscribe(),
+            next_all: Instant::now(),
+        }
+    }
+}
+
+impl Updates {
+    /// What was updated since the last call. The first look has all open replicas, and so has one
+    /// every 30 seconds.
+    pub fn look(&mut self, groups: &Groups) -> Look {
+        groups.deps.updated.distribute();
+        let mut ids: BTreeSet<GroupId> = std::mem::take(&mut self.unseen.lock());
+        let (now, open) = (Instant::now(), groups.open.read());
+        if now >= self.next_all {
+            self.next_all = now + ALL_INTERVAL;
+            ids.extend(open.keys());
+        }
+        let mut look = Look::default();
+        for id in ids {
+            match open.get(&id) {
+                Some(group) => look.open.push(group.clone()),
+                None => look.closed.push(id),
+            }
+        }
+        drop(open);
+        // Its first entry is applied, but the new leader is not named yet.
+        let unsettled = look.open.iter().filter(|group| group.leads_by_now().is_none());
+        unsettled.for_each(|group| self.include(group.id()));
+        look
+    }
+
+    /// The next look has this group, updated or not.
+    pub fn include(&self, group: GroupId) {
+        self.unseen.lock().insert(group);
+    }
+
+    /// The next look has all open replicas.
+    pub fn include_all(&mut self) {
+        self.next_all = Instant::now();
+    }
+}

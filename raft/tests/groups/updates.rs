@@ -1,0 +1,65 @@
+//! Workers look only at the replicas that were updated.
+
+use std::sync::Arc;
+
+use raft::groups::{Groups, Updates};
+use raft::store::MemoryStore;
+use raft::types::GroupId;
+use tokio_util::sync::CancellationToken;
+
+use crate::node::{configure, open, send, start, until};
+
+/// The open and the closed groups of the next look.
+fn look(updates: &mut Updates, groups: &Groups) -> (Vec<u64>, Vec<u64>) {
+    let look = updates.look(groups);
+    let open = look.open.iter().map(|group| group.id().0);
+    (open.collect(), look.closed.iter().map(|id| id.0).collect())
+}
+
+#[tokio::test]
+async fn each_worker_sees_each_update_once_and_no_quiet_replica() {
+    let dir = tempfile::tempdir().unwrap();
+    let groups = start(dir.path(), Arc::new(MemoryStore::default()));
+    let (busy, _quiet) = (open(&groups, 1).await, open(&groups, 2).await);
+    let [mut first, mut second] = [groups.updates(), groups.updates()];
+    assert_eq!(look(&mut first, &groups), (vec![1, 2], vec![]));
+    assert_eq!(look(&mut second, &groups), (vec![1, 2], vec![]));
+    configure(&busy).await;
+    for _ in 0..2 {
+        send(&busy, 10).await;
+        assert_eq!(look(&mut first, &groups), (vec![1], vec![]));
+        assert_eq!(look(&mut first, &groups), (vec![], vec![]));
+    }
+    groups.close(GroupId(2)).await;
+    let _new = open(&groups, 3).await;
+    assert_eq!(look(&mut second, &groups), (vec![1, 3], vec![2]));
+    assert_eq!(look(&mut first, &groups), (vec![3], vec![2]));
+
+    busy.replica()
+        .fail(&std::io::Error::other("a block cannot be read"));
+    assert_eq!(look(&mut first, &groups), (vec![1], vec![]));
+    first.include(GroupId(3));
+    assert_eq!(look(&mut first, &groups), (vec![3], vec![]));
+    first.include_all();
+    assert_eq!(look(&mut first, &groups), (vec![1, 3], vec![]));
+}
+
+/// The wait is shorter than the time between two looks at all replicas.
+#[tokio::test]
+async fn a_quiet_replica_is_quarantined_when_it_breaks() {
+    let dir = tempfile::tempdir().unwrap();
+    let groups = start(dir.path(), Arc::new(MemoryStore::default()));
+    let (first, second) = (open(&groups, 1).await, open(&groups, 2).await);
+    let broken = async {
+        for group in [first, second] {
+            group
+                .replica()
+                .fail(&std::io::Error::other("a block cannot be read"));
+            until(|| groups.quarantine_of(group.id()).is_some()).await;
+        }
+    };
+    tokio::select! {
+        ended = groups.maintain(CancellationToken::new()) => panic!("{ended:?}"),
+        () = broken => {}
+    }
+}
