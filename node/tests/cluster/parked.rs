@@ -305,3 +305,20 @@ async fn a_queue_with_news_for_a_node_that_is_away_is_parked_when_it_has_come_ba
     let bytes: Vec<u64> = (0..3).flat_map(|node| parked_on(&cluster, node)).collect();
     assert!(bytes[0] > 0 && bytes == [bytes[0]; 3], "{bytes:?}");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn parked_queues_answer_while_any_one_node_is_frozen() {
+    let cluster = Cluster::start_with(3, &FLAGS);
+    let clients: Vec<Client> = cluster.endpoints().iter().map(|url| client(url)).collect();
+    let url = create(&clients[0], "asleep", &[]).await;
+    // One of them led the queue last, and is asked first.
+    for frozen in 0..3 {
+        await_parked(&cluster, 1);
+        cluster.freeze(frozen);
+        let client = &clients[(frozen + 1) % 3];
+        let send = client.send_message().queue_url(&url).message_body("awake");
+        send.send().await.unwrap();
+        assert_eq!(count(client, &url).await, (frozen + 1).to_string());
+        cluster.thaw(frozen);
+    }
+}

@@ -175,3 +175,18 @@ fn what_is_pledged_is_named_in_turn_and_forgotten_at_its_end() {
     support.forget();
     assert!(support.pledges.lock().is_empty());
 }
+
+#[test]
+fn a_node_is_silent_one_lease_after_the_last_heartbeat_that_it_answered() {
+    let (support, time) = support();
+    time.pass(1_000);
+    assert!(!support.is_silent(OTHER), "it has never answered");
+    let answer = |sent| support.answered(OTHER, Received { epoch: 1, sent });
+    answer(time.uptime());
+    time.pass(599);
+    assert!(!support.is_silent(OTHER));
+    time.pass(1);
+    assert!(support.is_silent(OTHER));
+    answer(time.uptime());
+    assert!(!support.is_silent(OTHER));
+}

@@ -1,12 +1,17 @@
-//! Entries stay in memory only while a replica needs them.
+//! Entries and payloads stay in memory only while a replica needs them.
 
 use std::sync::Arc;
 
-use raft::store::MemoryStore;
+use raft::env::Env;
+use raft::groups::GroupsOptions;
+use raft::store::{BlobOptions, MemoryStore};
 
-use crate::cluster::{GROUP, NODES, Node, introduce, open, start, stop};
+use crate::cluster::{
+    GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_in, stop,
+};
 use crate::elections::until;
-use crate::node::{configure, send};
+use crate::gate::{Gate, GatedDisk};
+use crate::node::{configure, options, send};
 use crate::quiet::make_lead;
 
 fn has_in_memory(node: &Node, index: u64) -> bool {
@@ -32,4 +37,39 @@ async fn applied_entries_leave_memory_unless_a_follower_lacks_them() {
     let (index, _) = leader.last_entry().unwrap();
     until("a follower keeps what it applied", || !has_in_memory(&two, index)).await;
     assert!(has_in_memory(&one, index));
+}
+
+#[tokio::test]
+async fn payloads_of_a_checkpoint_stay_in_the_page_cache_of_the_leader_only() {
+    let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
+    let gates = NODES.map(|_| Arc::<Gate>::default());
+    let node = |at: usize| {
+        let disk = Arc::new(GatedDisk(gates[at].clone()));
+        let env = Env {
+            disk,
+            ..Env::real().unwrap()
+        };
+        let blobs = BlobOptions {
+            bytes_min: 1,
+            ..BlobOptions::default()
+        };
+        let (store, options) = (MemoryStore::default(), GroupsOptions { blobs, ..options() });
+        start_in(env, NODES[at], dirs[at].path(), Arc::new(store), options)
+    };
+    let (one, two, three) = tokio::join!(node(0), node(1), node(2));
+    introduce(&[&one, &two, &three]);
+    let replicas = open_led([&one, &two, &three]).await;
+    configure(&replicas[0]).await;
+    for _ in 0..10 {
+        send(&replicas[0], 1_000).await;
+    }
+    for replica in &replicas {
+        caught_up(replica, &replicas[0], 10).await;
+        replica.checkpoint().await.unwrap();
+        until("no checkpoint is written", || replica.progress().checkpointed > 0).await;
+    }
+    assert_eq!(
+        gates.map(|gate| gate.has_uncached("letters")),
+        [false, true, true]
+    );
 }

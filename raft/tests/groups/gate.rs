@@ -24,6 +24,8 @@ struct State {
     closed: Option<&'static str>,
     /// Reads that stand before the gate.
     waiting: usize,
+    /// Files that the page cache was told to drop parts of.
+    uncached: Vec<PathBuf>,
 }
 
 impl Gate {
@@ -43,10 +45,18 @@ impl Gate {
         self.state.lock().waiting
     }
 
+    /// Whether the page cache was told to drop something of a folder of that name.
+    pub(crate) fn has_uncached(&self, folder: &str) -> bool {
+        self.state
+            .lock()
+            .uncached
+            .iter()
+            .any(|path| is_within(path, folder))
+    }
+
     /// Fails after a while, because a test whose only thread stands here could not open the gate.
     fn pass(&self, path: &Path) -> io::Result<()> {
-        let is_within = |folder: &str| path.components().any(|part| part.as_os_str() == folder);
-        let is_closed = |state: &mut State| state.closed.is_some_and(is_within);
+        let is_closed = |state: &mut State| state.closed.is_some_and(|f| is_within(path, f));
         let mut state = self.state.lock();
         state.waiting += 1;
         let waited = self.changed.wait_while_for(&mut state, is_closed, PATIENCE);
@@ -56,6 +66,10 @@ impl Gate {
             false => Ok(()),
         }
     }
+}
+
+fn is_within(path: &Path, folder: &str) -> bool {
+    path.components().any(|part| part.as_os_str() == folder)
 }
 
 /// The disk behind the gate.
@@ -83,6 +97,10 @@ impl DiskFile for GatedFile {
 
     fn allocate(&self, len: u64) -> io::Result<()> {
         self.file.allocate(len)
+    }
+
+    fn uncache(&self, _: std::ops::Range<u64>) {
+        self.gate.state.lock().uncached.push(self.path.clone());
     }
 
     fn len(&self) -> io::Result<u64> {

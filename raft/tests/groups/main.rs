@@ -16,6 +16,7 @@ mod links;
 mod moves;
 mod no_room;
 mod node;
+mod parked;
 mod protocols;
 mod proxy;
 #[cfg(feature = "planted-bugs")]

@@ -20,11 +20,12 @@ fn look(updates: &mut Updates, groups: &Groups) -> (Vec<u64>, Vec<u64>) {
 async fn each_worker_sees_each_update_once_and_no_quiet_replica() {
     let dir = tempfile::tempdir().unwrap();
     let groups = start(dir.path(), Arc::new(MemoryStore::default()));
-    let (busy, _quiet) = (open(&groups, 1).await, open(&groups, 2).await);
+    let (busy, quiet) = (open(&groups, 1).await, open(&groups, 2).await);
+    configure(&busy).await;
+    configure(&quiet).await;
     let [mut first, mut second] = [groups.updates(), groups.updates()];
     assert_eq!(look(&mut first, &groups), (vec![1, 2], vec![]));
     assert_eq!(look(&mut second, &groups), (vec![1, 2], vec![]));
-    configure(&busy).await;
     for _ in 0..2 {
         send(&busy, 10).await;
         assert_eq!(look(&mut first, &groups), (vec![1], vec![]));

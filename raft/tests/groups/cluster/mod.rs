@@ -19,6 +19,7 @@ use crate::node::{PATIENCE, messages, options, send};
 use crate::quiet::make_lead;
 
 mod followers;
+mod slow_link;
 
 pub(crate) const GROUP: GroupId = GroupId(5);
 pub(crate) const NODES: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];

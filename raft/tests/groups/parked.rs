@@ -1,0 +1,72 @@
+//! What a node knows of a parked replica.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use raft::command::queue::{QueueOp, Send, SendEntry, SetLevel};
+use raft::env::{Clock, Env};
+use raft::group::LastEntry;
+use raft::level::Level;
+use raft::store::MemoryStore;
+use raft::types::Millis;
+
+use crate::node::{PATIENCE, configure, open, options, propose, start_in};
+
+const BEGIN_MS: u64 = 1_000_000;
+const DELAY_MS: u64 = 900_000;
+
+/// A clock that is set by hand. At 0 it does not know the time.
+struct Hand(AtomicU64);
+
+impl Clock for Hand {
+    fn now(&self) -> Millis {
+        Millis(self.0.load(Ordering::Relaxed))
+    }
+
+    fn stamp(&self) -> Option<Millis> {
+        Some(self.now()).filter(|now| now.0 > 0)
+    }
+}
+
+#[tokio::test]
+async fn a_node_without_the_time_does_not_say_whether_a_delay_has_ended() {
+    let (dir, clock) = (tempfile::tempdir().unwrap(), Arc::new(Hand(BEGIN_MS.into())));
+    let env = Env {
+        clock: clock.clone(),
+        ..Env::real().unwrap()
+    };
+    let groups = start_in(env, dir.path(), Arc::new(MemoryStore::default()), options());
+    let group = open(&groups, 1).await;
+    propose(
+        &group,
+        QueueOp::SetLevel(SetLevel {
+            to: Level::LATEST.0,
+        }),
+    )
+    .await;
+    configure(&group).await;
+    let entries = vec![SendEntry {
+        body: "later".into(),
+        delay_ms: DELAY_MS,
+        ..SendEntry::default()
+    }];
+    propose(&group, QueueOp::Send(Send { entries })).await;
+    let parked = async {
+        loop {
+            group.checkpoint().await.unwrap();
+            let (index, term) = group.last_entry().unwrap();
+            let parked = groups.park_here(group.id(), LastEntry { index, term });
+            if parked.await.unwrap() {
+                return;
+            }
+            tokio::task::yield_now().await;
+        }
+    };
+    tokio::time::timeout(PATIENCE, parked).await.unwrap();
+    let has_due = |now_ms| {
+        clock.0.store(now_ms, Ordering::Relaxed);
+        groups.has_due(group.id())
+    };
+    let times = [BEGIN_MS + DELAY_MS - 1, BEGIN_MS + DELAY_MS, 0];
+    assert_eq!(times.map(has_due), [Some(false), Some(true), None]);
+}
