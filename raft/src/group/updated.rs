@@ -1,5 +1,5 @@
-//! Which replicas were updated: they applied an entry, let payloads leave memory, were opened or
-//! have ended. Workers look only at these (`groups/updates.rs`).
+//! Which replicas were updated: their state changed, they began to send it, or they were opened,
+//! closed or broken. Workers pass over the others (`groups/updates.rs`).
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -50,6 +50,10 @@ impl Groups {
                 updates.include_all();
             }
             let look = updates.look(self);
+            if self.deps.env.clock.stamp().is_none() {
+                // A group that is ahead can only keep its pace once the time is known.
+                updates.include_all();
+            }
             self.tend_faults_of(&look.open).await?;
             // A log that has ended is noticed by whoever waits for `Wal::until_failed`.
             let _ = self.deps.wal.tend();
@@ -102,7 +106,7 @@ impl Groups {
             for group in some.iter().filter(|group| self.is_open(group)) {
                 let is_pressed = pressed.contains(&group.id());
                 let pressure = if is_pressed { pressure } else { of_others };
-                // One that has stopped is found by `check`.
+                // One that has stopped is found by the next look for faults.
                 let _ = group.limit_log(self.checkpoint_bytes, pressure).await;
             }
             tokio::task::yield_now().await;

@@ -20,9 +20,9 @@ pub struct Updates {
 /// What was updated between two looks, in the order of the groups.
 #[derive(Default)]
 pub struct Look {
-    /// Replicas that applied an entry, wrote payloads to files, broke, or were opened.
+    /// Open replicas that were updated or included. Others may be among them.
     pub open: Vec<Arc<Group>>,
-    /// Groups whose replica was closed or parked.
+    /// Such groups without an open replica: it was closed, parked or quarantined.
     pub closed: Vec<GroupId>,
 }
 

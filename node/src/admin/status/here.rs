@@ -40,8 +40,8 @@ pub(crate) async fn of_node(
     quarantined.retain(|replica| groups.contains(&replica.group));
     let closed = on_disk.map(|on_disk| {
         let mut closed = expected(admin, catalog, &on_disk, groups);
-        let is_parked = |id| admin.node.groups.is_parked(id);
-        closed.retain(|id| !listed.contains_key(&GroupId(*id)) && !is_parked(GroupId(*id)));
+        // By this answer's own lists: recovery takes a replica for lost that is in none of them.
+        closed.retain(|id| !listed.contains_key(&GroupId(*id)));
         closed.retain(|id| !quarantined.iter().any(|replica| replica.group == *id));
         closed.into_iter().collect()
     });
