@@ -16,6 +16,26 @@ fn receive_takes_each_message_that_the_queues_were_filled_with() {
 }
 
 #[test]
+fn publish_works_with_each_kind_of_topic_and_leaves_none_behind() {
+    let cluster = Cluster::start(1);
+    let millrace = |words: &str| {
+        let mut command = millrace_command();
+        command.env("AWS_ENDPOINT_URL", cluster.endpoint(0));
+        run(command.args(words.split(' ')))
+    };
+    for (flags, operation) in [("--queues 2", "Publish"), ("--fifo --batch 3", "PublishBatch")] {
+        let bench = format!("bench publish {flags} --seconds 2 --output json");
+        // On a stalled machine, a run may end before its first answer.
+        let report =
+            millrace(&bench).or_else(|_| millrace(&bench.replace("seconds 2", "seconds 20")));
+        let report: Value = serde_json::from_str(&report.unwrap()).unwrap();
+        assert_eq!(report["operations"][0]["operation"], operation, "{report}");
+        assert_eq!(report["errors"], serde_json::json!({}), "{report}");
+    }
+    assert_eq!(millrace("topic list").unwrap(), "");
+}
+
+#[test]
 fn https_needs_a_certificate_that_is_trusted() {
     let folder = tempfile::tempdir().unwrap();
     let authority = Authority::new(&folder.path().join("made"), "orders");

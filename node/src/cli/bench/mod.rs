@@ -1,8 +1,8 @@
 //! `millrace bench`: how fast a cluster is, as clients see it.
 //!
 //! Each connection makes one call after the other (`work.rs`) and times them (`measures.rs`). The
-//! queues, or the stream (`stream.rs`), are made before and deleted afterwards. `report.rs` is what
-//! people and programs read.
+//! queues, the topic (`topic.rs`) or the stream (`stream.rs`) are made before and deleted
+//! afterwards. `report.rs` is what people and programs read.
 
 use std::time::Duration;
 
@@ -23,6 +23,7 @@ use super::client::Target;
 mod measures;
 mod report;
 mod stream;
+mod topic;
 mod work;
 
 /// More than one program keeps busy.
@@ -32,6 +33,10 @@ const SIZE_MAX: usize = 1 << 20;
 /// The largest batch of records.
 const BATCH_BYTES_MAX: usize = 5 << 20;
 const SHARDS_MAX: usize = 200;
+/// The most that a FIFO topic may have.
+const SUBSCRIPTIONS_MAX: usize = 100;
+/// The largest message of a new topic, and its largest batch.
+const PUBLISH_BYTES_MAX: usize = 256 << 10;
 /// More than one run reads.
 const RECORDS_MAX: usize = 100_000_000;
 
@@ -47,10 +52,10 @@ pub struct Flags {
     /// Connections. Each has one call at a time.
     #[arg(long, default_value_t = 16)]
     pub connections: usize,
-    /// Queues. Connections are spread over them.
+    /// Queues. Connections are spread over them; with `publish`, each gets all messages.
     #[arg(long, default_value_t = 1)]
     pub queues: usize,
-    /// Use FIFO queues. Each connection has a message group of its own.
+    /// Use FIFO queues, and a FIFO topic. Each connection has a message group of its own.
     #[arg(long)]
     pub fifo: bool,
     /// Shards of the stream. Connections are spread over them.
@@ -83,6 +88,8 @@ pub enum Work {
     Receive,
     /// Sends, receives and deletes.
     RoundTrip,
+    /// Publishes to a topic that the queues are subscribed to. Deliveries are not counted.
+    Publish,
     /// Puts records into a stream of Kinesis.
     #[value(alias = "kinesis")]
     KinesisPut,
@@ -96,18 +103,27 @@ pub enum Work {
 
 impl Work {
     fn is_on_stream(self) -> bool {
-        !matches!(self, Work::Send | Work::Receive | Work::RoundTrip)
+        !matches!(self, Work::Send | Work::Receive | Work::RoundTrip | Work::Publish)
     }
 }
 
 impl Flags {
+    /// The name of a queue or a topic.
+    fn name(&self, stem: &str) -> String {
+        format!("{stem}{}", if self.fifo { ".fifo" } else { "" })
+    }
+
     fn check(&self) -> anyhow::Result<()> {
         let within = |flag, value: usize, max| {
             ensure!((1..=max).contains(&value), "--{flag} must be 1 to {max}");
             Ok(())
         };
         within("connections", self.connections, CONNECTIONS_MAX)?;
-        within("queues", self.queues, self.connections)?;
+        let queues_max = match self.work {
+            Work::Publish => SUBSCRIPTIONS_MAX,
+            _ => self.connections,
+        };
+        within("queues", self.queues, queues_max)?;
         within("shards", self.shards, SHARDS_MAX)?;
         within("records", self.records, RECORDS_MAX)?;
         // Each shard has a consumer. The other connections put records.
@@ -119,6 +135,7 @@ impl Flags {
         within("batch", self.batch, batch_max)?;
         let size_max = match self.work.is_on_stream() {
             true => SIZE_MAX.min(BATCH_BYTES_MAX / self.batch) - stream::KEY_BYTES,
+            false if self.work == Work::Publish => PUBLISH_BYTES_MAX / self.batch,
             false => SIZE_MAX / self.batch,
         };
         within("size", self.size, size_max)?;
@@ -152,12 +169,18 @@ async fn bench(env: &Env, flags: &Flags, stop: CancellationToken) -> anyhow::Res
         let (measures, took) = measured?;
         return told(flags, &measures, took);
     }
-    let names = (0..flags.queues).map(|n| match flags.fifo {
-        true => format!("{run}-{n}.fifo"),
-        false => format!("{run}-{n}"),
-    });
+    let names = (0..flags.queues).map(|n| flags.name(&format!("{run}-{n}")));
     let queues = try_join_all(names.map(|name| create(env, flags, name))).await?;
     let measured = async {
+        if flags.work == Work::Publish {
+            let arn = topic::create(env, flags, &run).await?;
+            let measured = match topic::subscribe(env, flags, &arn, &queues).await {
+                Ok(()) => Ok(measure(env, flags, std::slice::from_ref(&arn), stop).await),
+                Err(error) => Err(error),
+            };
+            topic::delete(env, flags, &arn).await;
+            return measured;
+        }
         if flags.work == Work::Receive {
             let filled = try_join_all(workers(env, flags, &queues).map(Worker::fill));
             stop.run_until_cancelled(filled).await.transpose()?;

@@ -20,7 +20,7 @@ const WAIT_SECONDS: u32 = 1;
 pub(super) struct Worker {
     env: Env,
     pub(super) flags: Flags,
-    /// The URL of a queue, or the name of a stream.
+    /// The URL of a queue, the ARN of a topic, or the name of a stream.
     pub(super) queue: String,
     pub(super) number: usize,
     pub(super) body: String,
@@ -102,6 +102,7 @@ impl Worker {
                 Work::Send => self.send(connection).await,
                 Work::Receive => self.receive(connection, 0).await,
                 Work::RoundTrip => self.round_trip(connection).await,
+                Work::Publish => self.publish(connection).await,
                 Work::KinesisPut => self.put(connection).await,
                 Work::KinesisGet => self.get(connection).await,
                 Work::KinesisFanOut if self.number < self.flags.shards => {
@@ -184,19 +185,28 @@ impl Worker {
         Ok(answer)
     }
 
+    /// The members that the next message needs if it is FIFO.
+    pub(super) fn fifo_ids(&mut self) -> Option<[(&'static str, String); 2]> {
+        self.flags.fifo.then(|| {
+            self.sent += 1;
+            [
+                ("MessageGroupId", self.number.to_string()),
+                ("MessageDeduplicationId", format!("{}-{}", self.number, self.sent)),
+            ]
+        })
+    }
+
     /// The input of the next send.
     fn sending(&mut self) -> Bytes {
+        let batch = self.flags.batch;
         let mut message = || {
             let mut message = json!({ "MessageBody": self.body });
-            if self.flags.fifo {
-                self.sent += 1;
-                message["MessageGroupId"] = self.number.to_string().into();
-                let id = format!("{}-{}", self.number, self.sent);
-                message["MessageDeduplicationId"] = id.into();
+            for (name, id) in self.fifo_ids().into_iter().flatten() {
+                message[name] = id.into();
             }
             message
         };
-        let mut input = match self.flags.batch {
+        let mut input = match batch {
             1 => message(),
             batch => {
                 let entries = (0..batch).map(|id| {
@@ -214,7 +224,11 @@ impl Worker {
 
 /// Whether no entry of a batch failed.
 fn all_succeeded(answer: &[u8]) -> anyhow::Result<()> {
-    let answer: Value = serde_json::from_slice(answer)?;
+    all_entries_succeeded(&serde_json::from_slice(answer)?)
+}
+
+/// The same for an answer that is decoded.
+pub(super) fn all_entries_succeeded(answer: &Value) -> anyhow::Result<()> {
     let failed = answer["Failed"].as_array().and_then(|failed| failed.first());
     match failed {
         Some(first) => anyhow::bail!("an entry of a batch failed: {}", first["Message"]),
