@@ -12,7 +12,10 @@ WORKDIR /source
 COPY . .
 # Without debug information, but with the names of functions, so that a backtrace can be read.
 ENV CARGO_PROFILE_DIST_STRIP=debuginfo CARGO_INCREMENTAL=0
-RUN cargo build --profile dist --locked -p node --bin millrace
+# With `no`, the build takes half the time and runs no cluster. The binary is about a tenth slower.
+ARG PGO=yes
+RUN if [ "$PGO" = no ]; then cargo build --profile dist --locked -p node --bin millrace; \
+    else deploy/image/build target/dist/millrace; fi
 RUN deploy/image/rootfs target/dist/millrace /rootfs
 
 FROM scratch
