@@ -58,7 +58,7 @@ pub(crate) struct Accountant {
 }
 
 impl Accountant {
-    /// These replicas count no more, from the next account on.
+    /// Subtracts closed replicas. The next call of `account` publishes the new total.
     pub(crate) fn close(&mut self, groups: &[GroupId]) {
         let closed = groups.iter().filter_map(|group| self.windows.remove(group));
         self.bytes -= closed.map(|window| window.bytes).sum::<u64>();

@@ -22,7 +22,7 @@ pub struct Updates {
 pub struct Look {
     /// Open replicas that were updated or included. Others may be among them.
     pub open: Vec<Arc<Group>>,
-    /// Such groups without an open replica: it was closed, parked or quarantined.
+    /// Updated or included groups whose replica is closed, parked or quarantined.
     pub closed: Vec<GroupId>,
 }
 
