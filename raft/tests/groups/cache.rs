@@ -9,9 +9,8 @@ use raft::store::{BlobOptions, MemoryStore};
 use crate::cluster::{
     GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_in, stop,
 };
-use crate::elections::until;
 use crate::gate::{Gate, GatedDisk};
-use crate::node::{configure, options, send};
+use crate::node::{configure, options, send, until};
 use crate::quiet::make_lead;
 
 fn has_in_memory(node: &Node, index: u64) -> bool {

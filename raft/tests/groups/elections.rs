@@ -13,7 +13,7 @@ use raft::store::MemoryStore;
 use raft::types::GroupId;
 
 use crate::cluster::{NODES, Node, introduce, start, stop};
-use crate::node::PATIENCE;
+use crate::node::{PATIENCE, until};
 use crate::quiet::make_lead;
 
 /// More than have an election under way at a time.
@@ -34,16 +34,6 @@ async fn open(node: &Node, first: bool, ids: std::ops::Range<u64>) -> Vec<Arc<Gr
         opened.await.unwrap()
     });
     futures::future::join_all(open).await
-}
-
-pub(crate) async fn until(what: &str, reached: impl Fn() -> bool) {
-    let waited = async {
-        while !reached() {
-            tokio::time::sleep(Duration::from_millis(20)).await;
-        }
-    };
-    let waited = tokio::time::timeout(2 * PATIENCE, waited).await;
-    assert!(waited.is_ok(), "{what}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

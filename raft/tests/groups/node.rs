@@ -153,12 +153,13 @@ pub(crate) fn messages_at(group: &Group, now: Millis) -> u64 {
     group.replica().read(visible)
 }
 
-/// Waits for something that has no event.
-pub(crate) async fn until(is_so: impl Fn() -> bool) {
+/// Waits for something that has no event. `failure` says what is wrong if it does not come.
+pub(crate) async fn until(failure: &str, is_so: impl Fn() -> bool) {
     let waiting = async {
         while !is_so() {
             tokio::time::sleep(Duration::from_millis(5)).await;
         }
     };
-    tokio::time::timeout(PATIENCE, waiting).await.unwrap();
+    let waited = tokio::time::timeout(2 * PATIENCE, waiting).await;
+    assert!(waited.is_ok(), "{failure}");
 }

@@ -39,7 +39,7 @@ async fn links_are_direct_unless_one_node_is_of_an_earlier_version() {
         let peers = caller(from, "test");
         peers.set_address(NODES[1], &proxy.address);
         let link = peers.link(NODES[1]).unwrap();
-        until(|| link.is_connected()).await;
+        until("no connection", || link.is_connected()).await;
         let reply = link.call(GROUP, Body::Counts(pb::Counts {}), PATIENCE).await;
         assert!(matches!(reply, Ok(Body::CountsReply(_))), "{reply:?}");
         assert_eq!(proxy.first_bytes(), first_bytes.as_bytes(), "from {from} to {to}");
@@ -61,7 +61,7 @@ async fn a_refused_link_stays_down_and_does_not_try_grpc() {
         peers.require_level(required_here);
         peers.set_address(meant, &proxy.address);
         let link = peers.link(meant).unwrap();
-        until(|| proxy.first_bytes().len() >= 2).await;
+        until("no second connection", || proxy.first_bytes().len() >= 2).await;
         assert!(proxy.first_bytes().starts_with(b"MM") && !link.is_connected());
     }
 }

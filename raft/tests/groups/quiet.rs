@@ -8,18 +8,8 @@ use raft::group::Group;
 use raft::store::MemoryStore;
 
 use crate::cluster::{NODES, Node, introduce, open, start, stop};
-use crate::node::{PATIENCE, configure, send};
+use crate::node::{PATIENCE, configure, send, until};
 use crate::proxy::Proxy;
-
-async fn until(what: &str, reached: impl Fn() -> bool) {
-    let waited = async {
-        while !reached() {
-            tokio::time::sleep(Duration::from_millis(5)).await;
-        }
-    };
-    let waited = tokio::time::timeout(PATIENCE, waited).await;
-    assert!(waited.is_ok(), "{what}");
-}
 
 fn leader(groups: &[Arc<Group>]) -> Option<&Arc<Group>> {
     groups.iter().find(|group| group.leads_with_lease())

@@ -16,7 +16,7 @@ use raft::types::{GroupId, LogIndex};
 use raft::wal::{Wal, WalOptions};
 
 use crate::gate::{Gate, GatedDisk};
-use crate::node::{PATIENCE, configure, open, options, propose, send, start_in};
+use crate::node::{PATIENCE, configure, open, options, propose, send, start_in, until};
 
 /// Every payload of a checkpoint goes into a file, and leaves memory.
 fn all_in_files() -> GroupsOptions {
@@ -34,15 +34,6 @@ async fn in_time<T>(future: impl Future<Output = T>) -> T {
     tokio::time::timeout(PATIENCE, future).await.unwrap()
 }
 
-async fn until(reached: impl Fn() -> bool) {
-    let waited = async {
-        while !reached() {
-            tokio::task::yield_now().await;
-        }
-    };
-    in_time(waited).await;
-}
-
 /// Sends messages, and has a checkpoint put their payloads into files.
 async fn put_away(group: &Group, messages: usize) {
     configure(group).await;
@@ -50,7 +41,10 @@ async fn put_away(group: &Group, messages: usize) {
         send(group, 100).await;
     }
     group.checkpoint().await.unwrap();
-    until(|| group.replica().checkpointed() == group.progress().applied).await;
+    until("no checkpoint is written", || {
+        group.replica().checkpointed() == group.progress().applied
+    })
+    .await;
 }
 
 async fn receive(group: Arc<Group>) -> QueueAnswer {
@@ -75,7 +69,7 @@ async fn a_read_that_stands_still_stops_neither_other_groups_nor_its_own() {
 
     gate.close("letters");
     let receives: Vec<_> = (0..8).map(|_| tokio::spawn(receive(slow.clone()))).collect();
-    until(|| gate.waiting() > 0).await;
+    until("nothing is read", || gate.waiting() > 0).await;
     for _ in 0..10 {
         in_time(send(&other, 10)).await;
         in_time(send(&slow, 10)).await;
@@ -83,7 +77,10 @@ async fn a_read_that_stands_still_stops_neither_other_groups_nor_its_own() {
     // Some leave, wherever their reply is by now.
     let (gone, stay) = receives.split_at(4);
     gone.iter().for_each(|receive| receive.abort());
-    until(|| gone.iter().all(|receive| receive.is_finished())).await;
+    until("a receive goes on", || {
+        gone.iter().all(|receive| receive.is_finished())
+    })
+    .await;
     assert!(stay.iter().all(|receive| !receive.is_finished()));
 
     gate.open();
@@ -93,7 +90,10 @@ async fn a_read_that_stands_still_stops_neither_other_groups_nor_its_own() {
         };
         assert_eq!(received.messages[0].body, vec![b'm'; 100]);
     }
-    until(|| env.io.free() == READS_MAX && env.io.stats().waiting == 0).await;
+    until("reads are left", || {
+        env.io.free() == READS_MAX && env.io.stats().waiting == 0
+    })
+    .await;
     groups.check().unwrap();
 }
 
@@ -122,7 +122,7 @@ async fn old_log_entries_are_read_while_others_go_on() {
         LogStore::new(recent, env.io.clone()),
     );
     let reading = tokio::spawn(async move { behind.limited_get_log_entries(0, 50).await });
-    until(|| gate.waiting() > 0).await;
+    until("nothing is read", || gate.waiting() > 0).await;
     let entries = in_time(up_to_date.limited_get_log_entries(0, 1)).await;
     assert_eq!(entries.unwrap().len(), 1);
     assert!(!reading.is_finished());

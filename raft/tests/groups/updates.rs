@@ -56,7 +56,7 @@ async fn a_quiet_replica_is_quarantined_when_it_breaks() {
             group
                 .replica()
                 .fail(&std::io::Error::other("a block cannot be read"));
-            until(|| groups.quarantine_of(group.id()).is_some()).await;
+            until("no quarantine", || groups.quarantine_of(group.id()).is_some()).await;
         }
     };
     tokio::select! {

@@ -72,7 +72,15 @@ impl RaftNetworkFactory<TypeConfig> for Network {
             // Clients wait for all nodes to apply the catalog's changes.
             thrift: (self.group != GroupId::CATALOG).then(|| self.thrift.clone()),
             is_spare: watch::Sender::new(false),
+            is_for_heartbeats: false,
             superseded: self.superseded.clone(),
+        }
+    }
+
+    async fn new_heartbeat_client(&mut self, target: NodeId, node: &EmptyNode) -> Connection {
+        Connection {
+            is_for_heartbeats: true,
+            ..self.new_client(target, node).await
         }
     }
 }
@@ -91,6 +99,9 @@ pub(super) struct Connection {
     thrift: Option<Thrift>,
     /// Whether a majority had its last entries before it.
     is_spare: watch::Sender<bool>,
+    /// Heartbeats take the control link. They may overtake entries: they name only an entry that
+    /// the follower has acknowledged.
+    is_for_heartbeats: bool,
     superseded: watch::Sender<u64>,
 }
 
@@ -102,7 +113,7 @@ impl Connection {
         deadline: Duration,
     ) -> impl Future<Output = Result<Body, RpcError>> + Send + use<> {
         let link = match kind {
-            RPCTypes::AppendEntries => self.peers.link(self.target),
+            RPCTypes::AppendEntries if !self.is_for_heartbeats => self.peers.link(self.target),
             _ => self.peers.control(self.target),
         };
         let call = link.map(|link| link.call(self.group, body, deadline));

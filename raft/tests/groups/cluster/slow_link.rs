@@ -1,12 +1,16 @@
-//! A follower behind a slow network.
+//! Followers behind a slow network.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use raft::groups::{InitialMembers, Origin};
+use raft::machine::MachineKind;
 use raft::store::MemoryStore;
+use raft::types::GroupId;
 
 use super::{NODES, caught_up, introduce, open_led, start};
-use crate::node::{configure, send, until};
+use crate::node::{PATIENCE, configure, send, until};
 use crate::proxy::Proxy;
 
 const ENTRY_BYTES: usize = 9 << 20;
@@ -28,7 +32,10 @@ async fn a_large_entry_is_sent_once_over_a_slow_link() {
     let [leader, _second, third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
     // While a leader searches for the end of a follower's log, each probe carries entries.
-    until(|| leader.lags().iter().all(|(_, lag)| *lag == Some(0))).await;
+    until("a follower lags", || {
+        leader.lags().iter().all(|(_, lag)| *lag == Some(0))
+    })
+    .await;
     for attempt in 0..ATTEMPTS {
         let before = way.went();
         send(&leader, ENTRY_BYTES).await;
@@ -41,4 +48,43 @@ async fn a_large_entry_is_sent_once_over_a_slow_link() {
         }
     }
     panic!("{} bytes were sent for {ATTEMPTS} entries", way.went());
+}
+
+#[tokio::test]
+async fn heartbeats_of_a_group_do_not_wait_behind_the_entries_of_another() {
+    // Longer than a test waits for anything.
+    let byte_time = 4 * PATIENCE / ENTRY_BYTES as u32;
+    let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
+    let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
+    let (one, two, three) = tokio::join!(node(0), node(1), node(2));
+    let way = Proxy::slow(&three.address, byte_time).await;
+    introduce(&[&one, &two]);
+    introduce(&[&two, &three]);
+    one.peers.set_address(NODES[2], &way.address);
+    three.peers.set_address(NODES[0], &one.address);
+    let [leader, _second, _third] = open_led([&one, &two, &three]).await;
+    configure(&leader).await;
+    until("a follower lags", || {
+        leader.lags().iter().all(|(_, lag)| *lag == Some(0))
+    })
+    .await;
+    send(&leader, ENTRY_BYTES).await;
+    until("no entry is sent", || way.went() > 64 << 10).await;
+
+    // This group needs the third node. Its first entry waits behind the large one.
+    let members = [NODES[0], NODES[2]];
+    let open = async |node: &super::Node| {
+        let origin = Origin::Founded(InitialMembers {
+            members: BTreeSet::from(members),
+            first: node.peers.me() == NODES[0],
+        });
+        let opened = node
+            .groups
+            .open(GroupId(6), MachineKind::Queue, &members, None, origin);
+        opened.await.unwrap()
+    };
+    let _follower = open(&three).await;
+    let other = open(&one).await;
+    until("no heartbeat is answered", || other.is_confirmed() == Some(true)).await;
+    assert!(way.went() < ENTRY_BYTES as u64);
 }
