@@ -7,6 +7,7 @@
 //! no delta. So no more is read than that.
 
 use crate::machine::Row;
+use crate::machine::catalog::RowName;
 
 /// A place in a state, where a slice of it begins.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -26,6 +27,10 @@ pub struct ScanCursor {
     pub(super) next: u64,
     /// For each numbered table, the number after those of the last cut.
     pub(super) ends: Vec<u64>,
+    /// The catalog's next row with a name, if a part ended before it.
+    pub(super) named: Option<RowName>,
+    /// Whether reading has to end at a [`Position`].
+    pub(super) is_slice: bool,
 }
 
 impl ScanCursor {
@@ -35,6 +40,8 @@ impl ScanCursor {
             table: 0,
             next: 0,
             ends,
+            named: None,
+            is_slice: false,
         }
     }
 
@@ -44,6 +51,7 @@ impl ScanCursor {
         self.table = usize::try_from(at.table).map_or(last, |table| table.min(last));
         self.next = at.next;
         self.ends.fill(u64::MAX);
+        self.is_slice = true;
     }
 
     /// Where reading goes on; none if everything was read.

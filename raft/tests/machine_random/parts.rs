@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use raft::command::Batch;
 use raft::machine::Reply;
-use raft::machine::{Delta, Machine, MachineKind};
+use raft::machine::{Delta, Machine, MachineKind, Row};
 
 use crate::random::Random;
 use crate::{SEEDS, catalog_history, items_history, queue_history, shard_history, topic_history};
@@ -144,4 +144,32 @@ fn a_catalog_that_is_read_in_parts_is_the_one_of_the_last_cut() {
         complete += read(MachineKind::Catalog, seed, || history.next_batch(), |_| {});
     }
     assert!(complete > SEEDS.count() * 10, "only {complete}");
+}
+
+#[test]
+fn parts_of_a_catalog_are_bounded_and_have_each_row_once() {
+    const BYTES_MAX: usize = 100;
+    for seed in SEEDS {
+        let mut history = catalog_history::History::new(seed);
+        let mut machine = Machine::new(MachineKind::Catalog);
+        for _ in 0..200 {
+            machine.apply(&history.next_batch());
+        }
+        machine.take_delta();
+        let (mut parts, mut keys) = (machine.scan(), Vec::new());
+        while !parts.is_done() {
+            let rows = machine.next_rows(&mut parts, BYTES_MAX);
+            // The counters come on top of the first part, and the last row may reach beyond it.
+            let between = rows.iter().skip(1).rev().skip(1);
+            assert!(
+                between.map(Row::approximate_bytes).sum::<usize>() < BYTES_MAX,
+                "seed {seed}"
+            );
+            keys.extend(rows.into_iter().map(|row| row.key));
+        }
+        let mut all: Vec<Bytes> = machine.rows().into_iter().map(|row| row.key).collect();
+        keys.sort();
+        all.sort();
+        assert_eq!(keys, all, "seed {seed}");
+    }
 }

@@ -7,7 +7,7 @@ use crate::machine::Wake;
 
 /// Names a row of the catalog's own tables.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum RowName {
+pub(in crate::machine) enum RowName {
     Node(u64),
     NodeStanding(u64),
     Resource(ResourceKey),
@@ -15,6 +15,11 @@ pub(super) enum RowName {
     DeletedName(ResourceKey),
     MoveTask(u64),
     Closing(u64),
+}
+
+impl RowName {
+    /// No row stands before this one.
+    pub(super) const FIRST: RowName = RowName::Node(0);
 }
 
 /// What changed since the last cut, and how often anything did.

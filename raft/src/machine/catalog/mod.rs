@@ -30,7 +30,7 @@ mod signers;
 pub use queues::arn;
 pub use resources::GROWTH_SPAN;
 
-use changes::RowName;
+pub(super) use changes::RowName;
 use cluster::Cluster;
 use remembered::Remembered;
 use resources::Resources;

@@ -128,7 +128,8 @@ impl Closings {
         self.by_group.get(&group)
     }
 
-    pub(in crate::machine::catalog) fn iter(&self) -> impl Iterator<Item = &Closing> {
-        self.by_group.values()
+    /// The groups from `first` on, in order.
+    pub(in crate::machine::catalog) fn groups_from(&self, first: u64) -> impl Iterator<Item = u64> {
+        self.by_group.range(first..).map(|(group, _)| *group)
     }
 }

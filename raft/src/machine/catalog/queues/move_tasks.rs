@@ -28,6 +28,14 @@ impl MoveTasks {
         self.by_number.values()
     }
 
+    /// The numbers from `first` on, in order.
+    pub(in crate::machine::catalog) fn numbers_from(
+        &self,
+        first: u64,
+    ) -> impl Iterator<Item = u64> {
+        self.by_number.range(first..).map(|(number, _)| *number)
+    }
+
     /// Those that have not ended, by number.
     pub(in crate::machine::catalog) fn active(&self) -> impl Iterator<Item = &MoveTask> {
         self.iter().filter(|task| task.is_active())

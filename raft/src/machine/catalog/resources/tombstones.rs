@@ -25,9 +25,12 @@ impl Tombstones {
         self.by_key.get(key).copied()
     }
 
-    /// All names and when they were deleted.
-    pub(in crate::machine::catalog) fn iter(&self) -> impl Iterator<Item = (&ResourceKey, Millis)> {
-        self.by_key.iter().map(|(key, deleted)| (key, *deleted))
+    /// The names from `first` on, in order.
+    pub(in crate::machine::catalog) fn keys_from(
+        &self,
+        first: ResourceKey,
+    ) -> impl Iterator<Item = &ResourceKey> {
+        self.by_key.range(first..).map(|(key, _)| key)
     }
 
     pub(in crate::machine::catalog) fn insert(&mut self, key: ResourceKey, deleted: Millis) {

@@ -5,10 +5,10 @@ use bytes::Bytes;
 use super::{Catalog, RowName};
 use crate::command::catalog::{ResourceKey, ResourceType};
 use crate::machine::row::{Delta, Row, named_key, numbered_key, single_key};
-use crate::machine::scan::ScanCursor;
 use crate::machine::tables;
 
 mod load;
+mod scan;
 
 /// The version of the rows' format. Rises when older code could no longer read them.
 const FORMAT: u32 = 1;
@@ -45,53 +45,9 @@ impl Catalog {
     pub(super) fn all_rows(&self) -> Vec<Row> {
         let mut rows = vec![Row::encoded(single_key(tables::META), &self.meta())];
         self.invocations.rows(&mut rows);
-        self.named_rows(&mut rows);
-        rows
-    }
-
-    pub(super) fn cursor(&self) -> ScanCursor {
-        ScanCursor::of(vec![self.invocations.saved_end()])
-    }
-
-    /// What has names comes in one piece: a cut mentions whatever of it came or went.
-    pub(super) fn read_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
-        let mut rows = cursor.take_whole(|| {
-            let mut rows = vec![Row::encoded(single_key(tables::META), &self.meta())];
-            self.named_rows(&mut rows);
-            rows
-        });
-        let mut bytes = rows.iter().map(Row::approximate_bytes).sum();
-        if bytes < bytes_max && !cursor.is_done() {
-            let numbered = self.invocations.rows_in(cursor.next..cursor.ends[0]);
-            cursor.take_numbered(numbered, &mut rows, &mut bytes, bytes_max);
-        }
-        rows
-    }
-
-    fn named_rows(&self, rows: &mut Vec<Row>) {
-        let (cluster, resources) = (&self.cluster, &self.resources);
-        let nodes = cluster.nodes.keys().map(|id| RowName::Node(*id));
-        let standings = cluster.standings.keys().map(|id| RowName::NodeStanding(*id));
-        let named = |key: &ResourceKey| RowName::Resource(key.clone());
-        let queues = resources.records.keys().filter(|key| is_queue(key)).map(named);
-        let others = resources.records.keys().filter(|key| !is_queue(key)).map(named);
-        let groups = cluster.groups.keys().map(|id| RowName::Group(*id));
-        let deleted = resources.deleted_names.iter();
-        let deleted = deleted.map(|(key, _)| RowName::DeletedName(key.clone()));
-        let tasks = resources.queues.move_tasks.iter();
-        let tasks = tasks.map(|task| RowName::MoveTask(task.number));
-        let closings = cluster.closings.iter();
-        let closings = closings.map(|closing| RowName::Closing(closing.group_id));
-        // In the order of their tables' numbers.
-        let names = nodes
-            .chain(queues)
-            .chain(groups)
-            .chain(deleted)
-            .chain(tasks)
-            .chain(standings)
-            .chain(closings)
-            .chain(others);
+        let names = self.names_from(&RowName::FIRST);
         rows.extend(names.filter_map(|name| self.row(&name).ok()));
+        rows
     }
 
     pub(in crate::machine) fn take_delta(&mut self) -> Delta {
@@ -150,17 +106,27 @@ impl Catalog {
     }
 }
 
-fn key(name: &RowName) -> Bytes {
-    let id = |table: u8, id: &u64| numbered_key(table, *id);
+fn table(name: &RowName) -> u8 {
     match name {
-        RowName::Node(node) => id(tables::NODES, node),
-        RowName::NodeStanding(node) => id(tables::NODE_STANDINGS, node),
-        RowName::Resource(key) if is_queue(key) => named(tables::QUEUES, key),
-        RowName::Resource(key) => named(tables::RESOURCES, key),
-        RowName::Group(group) => id(tables::GROUPS, group),
-        RowName::DeletedName(key) => named(tables::DELETED_NAMES, key),
-        RowName::MoveTask(number) => id(tables::MOVE_TASKS, number),
-        RowName::Closing(group) => id(tables::CLOSINGS, group),
+        RowName::Node(_) => tables::NODES,
+        RowName::NodeStanding(_) => tables::NODE_STANDINGS,
+        RowName::Resource(key) if is_queue(key) => tables::QUEUES,
+        RowName::Resource(_) => tables::RESOURCES,
+        RowName::Group(_) => tables::GROUPS,
+        RowName::DeletedName(_) => tables::DELETED_NAMES,
+        RowName::MoveTask(_) => tables::MOVE_TASKS,
+        RowName::Closing(_) => tables::CLOSINGS,
+    }
+}
+
+fn key(name: &RowName) -> Bytes {
+    match name {
+        RowName::Resource(key) | RowName::DeletedName(key) => named(table(name), key),
+        RowName::Node(number)
+        | RowName::NodeStanding(number)
+        | RowName::Group(number)
+        | RowName::MoveTask(number)
+        | RowName::Closing(number) => numbered_key(table(name), *number),
     }
 }
 
