@@ -50,27 +50,40 @@ pub(crate) struct Parking {
 /// # Errors
 /// None; it is a part of a node like others.
 pub(crate) async fn run(parking: Parking, stop: CancellationToken) -> anyhow::Result<()> {
-    let mut interval = parking.groups.cadence().every(INTERVAL);
-    let mut candidates = Candidates::new(&parking.groups);
-    while stop.run_until_cancelled(interval.tick()).await.is_some() {
-        for id in parking.overdue() {
-            // It drops what is too old once it has a leader.
-            parking.groups.open_soon(id);
-        }
-        let unused = candidates.unused(&parking.groups, parking.after).into_iter();
-        let idle = unused.filter(|group| parking.is_idle(group));
-        let parked = futures::stream::iter(idle).map(async |group| {
-            if parking.groups.park(&group).await {
-                tracing::debug!(group = %group.id(), "parked a group that nobody uses");
-            }
-        });
-        let all = parked.buffer_unordered(AT_ONCE_MAX).collect::<()>();
-        stop.run_until_cancelled(all).await;
-    }
+    // Apart, because parking thousands of groups takes a while.
+    let both = futures::future::join(parking.open_overdue(), parking.park_unused());
+    stop.run_until_cancelled(both).await;
     Ok(())
 }
 
 impl Parking {
+    async fn open_overdue(&self) {
+        let mut interval = self.groups.cadence().every(INTERVAL);
+        loop {
+            interval.tick().await;
+            for id in self.overdue() {
+                // It drops what is too old once it has a leader.
+                self.groups.open_soon(id);
+            }
+        }
+    }
+
+    async fn park_unused(&self) {
+        let mut interval = self.groups.cadence().every(INTERVAL);
+        let mut candidates = Candidates::new(&self.groups);
+        loop {
+            interval.tick().await;
+            let unused = candidates.unused(&self.groups, self.after).into_iter();
+            let idle = unused.filter(|group| self.is_idle(group));
+            let parked = futures::stream::iter(idle).map(async |group| {
+                if self.groups.park(&group).await {
+                    tracing::debug!(group = %group.id(), "parked a group that nobody uses");
+                }
+            });
+            parked.buffer_unordered(AT_ONCE_MAX).collect::<()>().await;
+        }
+    }
+
     /// Parked groups that this node is to open, because they have messages that are too old or
     /// due.
     fn overdue(&self) -> Vec<GroupId> {
