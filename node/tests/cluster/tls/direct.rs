@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use prost::Message;
-use raft::env::Net;
-use raft::peers::pb::{Open, Opened};
+use raft::env::{Net, Stream};
+use raft::peers::pb::{Frame, Frames, Open, Opened};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
 const PREFACE: &[u8; 24] = b"MILLRACE PEER FRAMES 1\r\n";
@@ -12,19 +12,54 @@ const PATIENCE: Duration = Duration::from_secs(10);
 
 /// The node's answer. None if the connection ends without a byte of one.
 pub(super) async fn open(net: &dyn Net, server: &str, open: &Open) -> Option<Opened> {
+    let answered = tokio::time::timeout(PATIENCE, connect(net, server, open)).await;
+    answered.expect("an answer in time").map(|(_, opened)| opened)
+}
+
+/// The reply to one frame on a stream that the node admits. None if it closes the stream instead.
+pub(super) async fn call(net: &dyn Net, server: &str, open: &Open, frame: Frame) -> Option<Frame> {
     let asking = async {
-        let mut stream = net.connect_node(server).await.ok()?;
-        let length = (open.encoded_len() as u32).to_be_bytes();
-        let bytes = [&PREFACE[..], &length, &open.encode_to_vec()].concat();
-        stream.write_all(&bytes).await.ok()?;
-        stream.flush().await.ok()?;
-        let mut preface = [stream.read_u8().await.ok()?; PREFACE.len()];
-        stream.read_exact(&mut preface[1..]).await.unwrap();
-        assert_eq!(preface, *PREFACE);
-        let mut message = vec![0; stream.read_u32().await.unwrap() as usize];
-        stream.read_exact(&mut message).await.unwrap();
-        Some(Opened::decode(&message[..]).unwrap())
+        let (mut stream, opened) = connect(net, server, open).await.unwrap();
+        assert_eq!(opened.refusal, "");
+        write(
+            &mut stream,
+            &Frames {
+                frames: vec![frame],
+            },
+        )
+        .await
+        .unwrap();
+        loop {
+            // A keepalive has no frames.
+            if let Some(reply) = read::<Frames>(&mut stream).await?.frames.pop() {
+                return Some(reply);
+            }
+        }
     };
-    let answered = tokio::time::timeout(PATIENCE, asking).await;
-    answered.expect("an answer in time")
+    tokio::time::timeout(PATIENCE, asking)
+        .await
+        .expect("an answer in time")
+}
+
+async fn connect(net: &dyn Net, server: &str, open: &Open) -> Option<(Box<dyn Stream>, Opened)> {
+    let mut stream = net.connect_node(server).await.ok()?;
+    stream.write_all(PREFACE).await.ok()?;
+    write(&mut stream, open).await?;
+    let mut preface = [stream.read_u8().await.ok()?; PREFACE.len()];
+    stream.read_exact(&mut preface[1..]).await.unwrap();
+    assert_eq!(preface, *PREFACE);
+    let opened = read(&mut stream).await.unwrap();
+    Some((stream, opened))
+}
+
+async fn write(stream: &mut Box<dyn Stream>, message: &impl Message) -> Option<()> {
+    stream.write_u32(message.encoded_len() as u32).await.ok()?;
+    stream.write_all(&message.encode_to_vec()).await.ok()?;
+    stream.flush().await.ok()
+}
+
+async fn read<M: Message + Default>(stream: &mut Box<dyn Stream>) -> Option<M> {
+    let mut message = vec![0; stream.read_u32().await.ok()? as usize];
+    stream.read_exact(&mut message).await.unwrap();
+    Some(M::decode(&message[..]).unwrap())
 }

@@ -4,7 +4,9 @@
 use prost::Message;
 use raft::command::catalog::NodeRecord;
 use raft::peers::pb::peers_client::PeersClient;
-use raft::peers::pb::{Frames, HelloRequest, Open, SnapshotOffer, SnapshotRequest, Vote};
+use raft::peers::pb::{
+    self, Frame, Frames, HelloRequest, Open, SnapshotOffer, SnapshotRequest, Vote, frame::Body,
+};
 use tonic::transport::Channel;
 use tonic::{Code, Request, Status};
 
@@ -58,16 +60,33 @@ impl Third {
 
     /// The same for a direct stream. Gives the refusal, or an empty text.
     async fn open(&self, number: &str, address: &str) -> String {
-        let open = Open {
+        let net = Stranger::showing(&self.secure.node_folder(2));
+        let server = self.secure.cluster.peer(0).to_string();
+        let open = self.opening(number, address);
+        direct::open(&*net, &server, &open).await.unwrap().refusal
+    }
+
+    /// Whether a call about a group that does not exist is answered, on the node's own stream.
+    async fn is_answered(&self, body: Body) -> bool {
+        let net = Stranger::showing(&self.secure.node_folder(2));
+        let server = self.secure.cluster.peer(0).to_string();
+        let frame = Frame {
+            call: 1,
+            group: 77,
+            body: Some(body),
+        };
+        let open = self.opening("3", &self.third);
+        direct::call(&*net, &server, &open, frame).await.is_some()
+    }
+
+    fn opening(&self, number: &str, address: &str) -> Open {
+        Open {
             cluster: self.cluster.clone(),
             node: number.parse().unwrap(),
             to: 1,
             address: address.to_owned(),
             level: 1000,
-        };
-        let net = Stranger::showing(&self.secure.node_folder(2));
-        let server = self.secure.cluster.peer(0).to_string();
-        direct::open(&*net, &server, &open).await.unwrap().refusal
+        }
     }
 
     async fn hello(&self, node: NodeRecord) -> Result<(), Status> {
@@ -138,6 +157,44 @@ async fn a_node_cannot_pass_for_another_one() {
         Code::PermissionDenied
     );
     refused(node.read_snapshot(2).await);
+}
+
+/// The calls that name their sender.
+fn calls_of(node: u64) -> [Body; 5] {
+    let vote = Some(Vote {
+        node,
+        ..Default::default()
+    });
+    let ballot = pb::Ballot {
+        vote,
+        ..Default::default()
+    };
+    [
+        Body::Append(pb::Append {
+            vote,
+            ..Default::default()
+        }),
+        Body::Vote(ballot),
+        Body::PreVote(ballot),
+        Body::Transfer(pb::Transfer {
+            from: vote,
+            ..Default::default()
+        }),
+        Body::NodeHeartbeat(pb::NodeHeartbeat {
+            node,
+            run: 1,
+            ..Default::default()
+        }),
+    ]
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_node_cannot_speak_for_another_one_on_its_own_stream() {
+    let node = Third::start().await;
+    for (own, forged) in calls_of(3).into_iter().zip(calls_of(2)) {
+        assert!(node.is_answered(own.clone()).await, "{own:?}");
+        assert!(!node.is_answered(forged.clone()).await, "{forged:?}");
+    }
 }
 
 fn refused(answer: Result<(), Status>) {

@@ -5,6 +5,8 @@
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
+use node::admin::pb::admin_client::AdminClient;
+use node::admin::pb::{RetryRequest, TransferRequest};
 use raft::env::Net;
 use raft::peers::pb::Open;
 use rcgen::{CertificateParams, Issuer, KeyPair};
@@ -147,5 +149,40 @@ async fn operators_and_nodes_have_their_own_operations() {
         let is_refused = code(&node, &path).await == Code::PermissionDenied;
         assert_eq!(is_refused, !is_of_nodes, "{path}");
         assert_ne!(code(&operator, &path).await, Code::PermissionDenied, "{path}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_node_may_ask_only_for_what_nodes_pass_on() {
+    let secure = Secure::start();
+    let server = secure.cluster.peer(0).to_string();
+    let net = Stranger::showing(&secure.node_folder(1));
+    let mut admin = AdminClient::new(raft::peers::connect(net, &server).await.unwrap());
+    let is_denied = |refused: Status| refused.code() == Code::PermissionDenied;
+    let of_a_queue = TransferRequest { group: 77, node: 2 };
+    assert!(admin.transfer(of_a_queue).await.is_err_and(is_denied));
+    for here in [false, true] {
+        let retry = RetryRequest {
+            group: Some(77),
+            here,
+            ..Default::default()
+        };
+        assert_eq!(admin.retry(retry).await.is_err_and(is_denied), !here);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn open_metrics_open_nothing_else() {
+    let mut secure = Secure::start();
+    secure.cluster.terminate(0);
+    secure.cluster.set_flag(0, "--open-metrics", Some("true"));
+    secure.cluster.restart(&[0]);
+    let admin = secure.cluster.admin(0).to_string();
+    for (page, status) in [("/metrics", 200), ("/status", 403), ("/metrics/../status", 404)] {
+        let answer = get(&*Stranger::plain(), &admin, page).await.unwrap();
+        assert!(
+            answer.starts_with(&format!("HTTP/1.1 {status}")),
+            "{page}: {answer}"
+        );
     }
 }
