@@ -78,11 +78,6 @@ impl Ticks {
         };
         self.due = from + self.period;
     }
-
-    /// The next tick comes no earlier than the last beat within `pause`.
-    pub fn postpone(&mut self, pause: Duration) {
-        self.due = self.due.max(Instant::now() + pause);
-    }
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 use raft::group::OpenError;
-use raft::groups::Groups;
+use raft::groups::{Groups, Heard};
 use raft::machine::Wake;
 use raft::peers::Peers;
 use raft::types::{GroupId, NodeId};
@@ -43,6 +43,7 @@ mod sweep;
 
 use closing::Reports;
 use lanes::Lane;
+use sweep::Sweep;
 
 /// Pause before the other replicas are asked again for a state that is not here.
 const STATE_PAUSE: Duration = Duration::from_millis(500);
@@ -69,8 +70,8 @@ pub(crate) struct Placement {
     to_lead: BTreeSet<GroupId>,
     /// Groups that found nobody yet who could give their state.
     waiting: BTreeSet<GroupId>,
-    /// Where the look at all groups goes on, if one is under way.
-    sweep: Option<GroupId>,
+    /// How far the look at all groups has got.
+    sweep: Sweep,
     /// What the catalog has yet to be told of.
     reports: Reports,
     /// Whether provisioned shards take only as much as AWS's.
@@ -119,7 +120,7 @@ pub(crate) async fn follow(
                     return Ok(());
                 }
                 placement.is_current = true;
-                placement.begin_sweep();
+                placement.sweep = Sweep::of_all();
             }
             Some(wish) = wishes.recv() => placement.grant(wish).await?,
             Some(opened) = placement.opening.join_next() => {
@@ -128,7 +129,7 @@ pub(crate) async fn follow(
             }
             changed = retries.changed() => {
                 changed?;
-                placement.begin_sweep();
+                placement.sweep = Sweep::of_all();
             }
             _ = retry.tick(), if !placement.waiting.is_empty() || placement.reports.is_late() => {
                 if placement.waiting.is_empty() {
@@ -138,13 +139,13 @@ pub(crate) async fn follow(
                     placement.change(&waiting).await?;
                 }
             }
-            // At first, and again and again, this is any group.
-            changed = listener.these() => match changed {
-                Some(these) => placement.change(&these).await?,
-                None => placement.begin_sweep(),
+            heard = listener.hear() => match heard {
+                Heard::These(these) => placement.change(&these).await?,
+                Heard::Any => placement.sweep = Sweep::of_all(),
+                Heard::Routine => placement.sweep.go_on(),
             },
             changed = applied.changed() => if changed.is_err() { return Ok(()) },
-            () = std::future::ready(()), if placement.sweep.is_some() => {}
+            () = std::future::ready(()), if placement.sweep.page().is_some() => {}
         }
         placement.sweep_page().await?;
     }
@@ -179,7 +180,7 @@ impl Placement {
             under_way: BTreeSet::new(),
             to_lead: BTreeSet::new(),
             waiting: BTreeSet::new(),
-            sweep: None,
+            sweep: Sweep::of_all(),
             reports: Reports::new(internal),
             limits_shards: true,
         })

@@ -26,10 +26,13 @@ struct Size {
 }
 
 impl Sizes {
-    /// A group was told to be so large. What is told first counts at once.
-    pub(crate) fn report(&mut self, group: u64, bytes: u64, now: Instant) {
+    /// A group was told to be so large. What is told first counts at once. Returns whether the
+    /// group counts more or less than before.
+    pub(crate) fn report(&mut self, group: u64, bytes: u64, now: Instant) -> bool {
+        let before = self.bytes(group);
         let size = self.0.entry(group).or_insert_with(|| Size::first(bytes));
         size.report(bytes, now);
+        before != Some(size.counts)
     }
 
     /// What a group counts, if it was ever told.

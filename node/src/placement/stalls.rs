@@ -1,7 +1,7 @@
 //! How the moves that this node carries out get on: when each last made progress, and what it waits
 //! for.
 //!
-//! The node that leads the catalog asks for this (`survey.rs`). A move that makes no progress must
+//! The node that leads the catalog asks for this (`survey`). A move that makes no progress must
 //! not keep others from beginning, and an operator has to know of it.
 
 use std::collections::{BTreeMap, BTreeSet};

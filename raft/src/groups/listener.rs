@@ -22,6 +22,16 @@ pub struct Listener {
     all: Interval,
 }
 
+/// Why a worker is to look at groups.
+pub enum Heard {
+    /// These groups were woken.
+    These(BTreeSet<GroupId>),
+    /// Any group may have been woken.
+    Any,
+    /// It is time to look at groups that were not woken. That is so at first, and twice a minute.
+    Routine,
+}
+
 impl Groups {
     /// Listens to the wakes that `hears` picks.
     pub fn listen(self: &Arc<Self>, hears: fn(Wake) -> bool) -> Listener {
@@ -39,21 +49,24 @@ impl Listener {
     /// The groups that there may be something to do for, since the last call; waits until there is
     /// one. At first these are all open groups. Loses nothing if it is dropped.
     pub async fn next(&mut self) -> BTreeSet<GroupId> {
-        let these = self.these().await;
-        these.unwrap_or_else(|| self.groups.list().iter().map(|group| group.id()).collect())
+        match self.hear().await {
+            Heard::These(groups) => groups,
+            Heard::Any | Heard::Routine => {
+                self.groups.list().iter().map(|group| group.id()).collect()
+            }
+        }
     }
 
-    /// The same, of closed groups, too; none if it may be any.
-    pub async fn these(&mut self) -> Option<BTreeSet<GroupId>> {
-        let woken = tokio::select! {
-            // All groups include the others.
+    /// The same, of closed groups, too.
+    pub async fn hear(&mut self) -> Heard {
+        tokio::select! {
+            // Busy groups must not put off the look at others.
             biased;
-            _ = self.all.tick() => Woken::All,
-            woken = self.ear.next() => woken,
-        };
-        match woken {
-            Woken::These(groups) => Some(groups),
-            Woken::All => None,
+            _ = self.all.tick() => Heard::Routine,
+            woken = self.ear.next() => match woken {
+                Woken::These(groups) => Heard::These(groups),
+                Woken::All => Heard::Any,
+            },
         }
     }
 }

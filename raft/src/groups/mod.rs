@@ -45,7 +45,7 @@ mod quarantined;
 mod updates;
 
 use aside::Aside;
-pub use listener::Listener;
+pub use listener::{Heard, Listener};
 pub use parked::Wish;
 use places::Parked;
 use quarantined::Quarantined;

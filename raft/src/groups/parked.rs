@@ -51,9 +51,9 @@ impl Groups {
         self.parked.places.read().of_groups.contains_key(&id)
     }
 
-    /// The groups whose replicas here are parked.
-    pub fn parked(&self) -> Vec<GroupId> {
-        self.parked.places.read().of_groups.keys().copied().collect()
+    /// How many replicas here are parked.
+    pub fn parked_count(&self) -> usize {
+        self.parked.places.read().of_groups.len()
     }
 
     /// The parked groups with ids in a range.

@@ -113,7 +113,7 @@ impl Sources {
             }
         })
         .await;
-        page.gauge(&GROUPS_PARKED, [], self.groups.parked().len());
+        page.gauge(&GROUPS_PARKED, [], self.groups.parked_count());
         if let Some(catalog) = catalog {
             queues
                 .add_parked(&self.groups, catalog, |node| self.peers.is_connected(node))

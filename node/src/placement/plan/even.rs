@@ -4,11 +4,20 @@ use std::collections::BTreeMap;
 
 use super::Placed;
 use super::change::{replaced, with, without};
-use super::state::{State, weight};
+use super::state::{State, bytes_of_weight, weight};
 
 /// A replica moves if it weighs no more than this part of the difference between two nodes: for
 /// each byte that goes over the network, they come closer by half a byte.
 pub(super) const WORTHWHILE: f64 = 0.8;
+
+/// A group's bytes, whether the giving node leads it, and its number. Of equal groups, one that is
+/// led elsewhere moves first.
+type Rank = (u64, bool, u64);
+
+/// The groups that could move from one node to another. Each pair's are listed once, when they are
+/// first needed, so that a move does not cost a look at all groups.
+#[derive(Default)]
+pub(super) struct Movable<'g>(BTreeMap<(u64, u64), BTreeMap<Rank, &'g Placed>>);
 
 impl State<'_> {
     /// Moves one more replica from the fullest node that can give one to an emptier one, if that
@@ -16,43 +25,67 @@ impl State<'_> {
     pub(super) fn even<'g>(
         &self,
         groups: &'g [Placed],
+        movable: &mut Movable<'g>,
         changes: &BTreeMap<u64, Placed>,
     ) -> Option<(&'g Placed, Placed)> {
         let mut by_weight: Vec<u64> =
             self.nodes.values().filter(|n| n.is_open).map(|n| n.id).collect();
         by_weight.sort_by(|a, b| self.weights[a].total_cmp(&self.weights[b]).then(a.cmp(b)));
-        for from in by_weight.iter().rev() {
-            for to in &by_weight {
-                let gap = self.weights[from] - self.weights[to];
+        for &from in by_weight.iter().rev() {
+            for &to in by_weight.iter().filter(|to| self.nodes[to].is_there) {
+                let gap = self.weights[&from] - self.weights[&to];
                 if gap <= self.slack {
                     break;
                 }
-                let can_move = |group: &&Placed| {
-                    let rest = without(&group.replicas, *from);
-                    group.is_settled
-                        && !changes.contains_key(&group.id)
-                        && self.nodes[to].is_there
-                        && rest.len() < group.replicas.len()
-                        && !rest.contains(to)
-                        && self.neighbours(&rest, *to) <= self.neighbours(&rest, *from)
-                        && weight(group) < gap - self.slack / 2.0
-                        && weight(group) <= gap * WORTHWHILE
-                };
-                // The one that leaves the two most even; of those, one that is not led there.
-                let unevenness = |group: &Placed| (gap - 2.0 * weight(group)).abs();
-                let best = groups.iter().filter(can_move).min_by(|a, b| {
-                    let leads = |group: &Placed| group.replicas.first() == Some(from);
-                    unevenness(a)
-                        .total_cmp(&unevenness(b))
-                        .then(leads(a).cmp(&leads(b)))
-                        .then(a.id.cmp(&b.id))
-                });
-                if let Some(group) = best {
-                    return Some((group, with(group, replaced(&group.replicas, *from, *to))));
+                let ranked = movable.0.entry((from, to));
+                let ranked = ranked.or_insert_with(|| self.movable(groups, from, to));
+                while let Some(rank) = self.most_evening(ranked, gap) {
+                    let group = ranked
+                        .remove(&rank)
+                        .filter(|group| !changes.contains_key(&group.id));
+                    if let Some(group) = group {
+                        return Some((group, with(group, replaced(&group.replicas, from, to))));
+                    }
                 }
             }
         }
         None
+    }
+
+    fn movable<'g>(&self, groups: &'g [Placed], from: u64, to: u64) -> BTreeMap<Rank, &'g Placed> {
+        let can_move = |group: &&Placed| {
+            let replicas = &group.replicas;
+            group.is_settled && replicas.contains(&from) && !replicas.contains(&to) && {
+                let rest = without(replicas, from);
+                self.neighbours(&rest, to) <= self.neighbours(&rest, from)
+            }
+        };
+        let rank = |group: &Placed| {
+            let leads = group.replicas.first() == Some(&from);
+            (group.bytes.unwrap_or(0), leads, group.id)
+        };
+        groups
+            .iter()
+            .filter(can_move)
+            .map(|group| (rank(group), group))
+            .collect()
+    }
+
+    /// The group that leaves two nodes most even, if it is worth moving. It weighs about half of
+    /// the gap between them.
+    fn most_evening(&self, ranked: &BTreeMap<Rank, &Placed>, gap: f64) -> Option<Rank> {
+        let first_with = |bytes: u64| ranked.range((bytes, false, 0)..).next();
+        let half = bytes_of_weight(gap / 2.0);
+        let lighter = ranked.range(..(half, false, 0)).next_back();
+        let lighter = lighter.and_then(|((bytes, ..), _)| first_with(*bytes));
+        let is_worthwhile =
+            |weight: f64| weight < gap - self.slack / 2.0 && weight <= gap * WORTHWHILE;
+        let unevenness = |group: &Placed| (gap - 2.0 * weight(group)).abs();
+        let nearest = [lighter, first_with(half)].into_iter().flatten();
+        let best = nearest
+            .filter(|(_, group)| is_worthwhile(weight(group)))
+            .min_by(|(_, a), (_, b)| unevenness(a).total_cmp(&unevenness(b)));
+        best.map(|(rank, _)| *rank)
     }
 
     /// Has another node lead a group, if one leads at least two more than that one.

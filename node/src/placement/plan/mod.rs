@@ -20,12 +20,13 @@ mod state;
 #[cfg(test)]
 mod tests;
 
+use even::Movable;
 pub(crate) use room::Bounds;
 use room::Room;
 use state::State;
 
 /// A node that replicas may be on.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Node {
     /// Its number.
     pub id: u64,
@@ -92,10 +93,10 @@ pub(crate) fn plan(
     let is_at_rest = changes.is_empty() && !groups.iter().any(Placed::is_moving);
     let are_known = groups.iter().all(|group| group.bytes.is_some());
     if is_at_rest && are_known {
-        for _ in 0..bounds.few {
-            let Some((group, changed)) = state.even(groups, &changes) else {
-                break;
-            };
+        let mut movable = Movable::default();
+        while let Some((group, changed)) = state.even(groups, &mut movable, &changes)
+            && room.take(group)
+        {
             state.replace(group, &changed);
             changes.insert(changed.id, changed);
         }

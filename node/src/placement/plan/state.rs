@@ -87,6 +87,11 @@ pub(super) fn weight(group: &Placed) -> f64 {
     1.0 + bytes_weight(group)
 }
 
+/// The bytes of a group that weighs so much.
+pub(super) fn bytes_of_weight(weight: f64) -> u64 {
+    ((weight - 1.0) * BYTES_WEIGHT as f64) as u64
+}
+
 fn bytes_weight(group: &Placed) -> f64 {
     group.bytes.unwrap_or(0) as f64 / BYTES_WEIGHT as f64
 }

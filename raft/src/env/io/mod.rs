@@ -75,22 +75,37 @@ impl Io {
         read: impl FnOnce() -> T + Send + 'static,
     ) -> io::Result<T> {
         let _waiting = Waiting::begin(&self.0);
+        let shared = self.0.clone();
+        let timed = move || {
+            let begun = Instant::now();
+            let outcome = read();
+            shared.read_ns.count_time(begun.elapsed());
+            outcome
+        };
+        self.compute(timed).await
+    }
+
+    /// Runs a long computation on the same threads. It does not count as a read in the metrics.
+    ///
+    /// # Errors
+    /// If nothing can run it, or if it panics.
+    pub async fn compute<T: Send + 'static>(
+        &self,
+        work: impl FnOnce() -> T + Send + 'static,
+    ) -> io::Result<T> {
         let slot = self.0.slots.clone().acquire_owned().await;
         let (answer, answered) = oneshot::channel();
-        let shared = self.0.clone();
         let job = move || {
             if answer.is_closed() {
                 return;
             }
-            let begun = Instant::now();
-            let outcome = read();
-            shared.read_ns.count_time(begun.elapsed());
+            let outcome = work();
             // Before the caller knows: whoever was answered takes no place.
             drop(slot);
             drop(answer.send(outcome));
         };
         self.0.pool.run(Box::new(job))?;
-        let panicked = |_| io::Error::other("a read from the disk panicked");
+        let panicked = |_| io::Error::other("a read or a computation panicked");
         answered.await.map_err(panicked)
     }
 

@@ -12,7 +12,7 @@ use crate::placement::sizes::Sizes;
 
 const MIB: u64 = 1 << 20;
 const GIB: u64 = 1 << 30;
-/// How often sizes are told, as in `survey.rs`.
+/// How often sizes are told, as in `survey`.
 const TOLD: Duration = Duration::from_secs(5);
 
 fn sized(id: u64, replicas: &[u64], bytes: u64) -> Placed {

@@ -88,6 +88,24 @@ fn a_new_node_gets_its_share_of_replicas_and_leaders() {
 }
 
 #[test]
+fn a_new_node_gets_as_many_small_groups_at_a_time_as_the_bytes_allow() {
+    let (nodes, mut groups) = (nodes("1 2 3 4"), Vec::new());
+    groups.extend(
+        (1..=10_000).map(|id| group(id, &[1 + id % 3, 1 + (id + 1) % 3, 1 + (id + 2) % 3])),
+    );
+    let bounds = Bounds {
+        few: 4,
+        bytes: 100 << 20,
+    };
+    assert_eq!(plan(&nodes, &groups, 3, bounds).len(), 100);
+    let all = plan(&nodes, &groups, 3, Bounds::count(usize::MAX));
+    assert_eq!(shares(&all)[&4].0, 7_500);
+    assert_eq!(all.len(), 7_500);
+    groups.iter_mut().for_each(|group| group.bytes = Some(60 << 20));
+    assert_eq!(plan(&nodes, &groups, 3, bounds).len(), 4);
+}
+
+#[test]
 fn replicas_leave_a_node_that_is_not_open() {
     let mut groups: Vec<Placed> = (1..=8)
         .map(|id| group(id, &[1 + id % 4, 1 + (id + 1) % 4, 1 + (id + 2) % 4]))

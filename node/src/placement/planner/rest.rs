@@ -1,0 +1,91 @@
+//! When the planner need not look at the groups. A look reads all of them.
+
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+use crate::placement::plan::Node;
+
+/// A look at very many groups takes long. While no group moves, the pause is this multiple.
+const PAUSE_FACTOR: u32 = 300;
+/// The longest such pause: a stall during one look must not stop the planner for minutes.
+const PAUSE_MAX: Duration = Duration::from_secs(30);
+
+/// What a plan depends on.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Inputs {
+    pub(super) nodes: Vec<Node>,
+    /// The catalog's version.
+    pub(super) version: u64,
+    /// See [`Survey::resized`](crate::placement::survey::Survey::resized).
+    pub(super) resized: u64,
+}
+
+/// The time after a look that found nothing to move.
+pub(super) struct Rest {
+    inputs: Inputs,
+    pause_end: Instant,
+    /// Whether the look knew all sizes, and found no missing node and no stuck group. Then time
+    /// alone changes nothing.
+    is_final: bool,
+}
+
+impl Rest {
+    /// After a look that took so long.
+    pub(super) fn begin(inputs: Inputs, took: Duration, is_final: bool) -> Rest {
+        Rest {
+            inputs,
+            pause_end: Instant::now() + took.saturating_mul(PAUSE_FACTOR).min(PAUSE_MAX),
+            is_final,
+        }
+    }
+
+    /// Whether it goes on. A change of the nodes ends it at once, others after the pause.
+    pub(super) fn lasts(&self, inputs: &Inputs) -> bool {
+        let is_pause = Instant::now() < self.pause_end && self.inputs.nodes == inputs.nodes;
+        is_pause || (self.is_final && self.inputs == *inputs)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::time::advance;
+
+    use super::*;
+
+    const LOOK: Duration = Duration::from_millis(10);
+
+    fn inputs(is_there: bool, version: u64, resized: u64) -> Inputs {
+        let node = Node {
+            id: 1,
+            zone: String::new(),
+            is_open: true,
+            is_there,
+        };
+        Inputs {
+            nodes: vec![node],
+            version,
+            resized,
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn the_planner_rests_until_something_changes() {
+        let rest = Rest::begin(inputs(true, 1, 1), LOOK, true);
+        assert!(rest.lasts(&inputs(true, 2, 2)));
+        assert!(!rest.lasts(&inputs(false, 1, 1)), "a node is gone");
+        advance(LOOK * PAUSE_FACTOR).await;
+        assert!(rest.lasts(&inputs(true, 1, 1)));
+        assert!(!rest.lasts(&inputs(true, 2, 1)));
+        assert!(!rest.lasts(&inputs(true, 1, 2)));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_look_that_stalled_is_followed_by_a_bounded_pause() {
+        let rest = Rest::begin(inputs(true, 1, 1), Duration::from_secs(5), false);
+        advance(PAUSE_MAX - LOOK).await;
+        assert!(rest.lasts(&inputs(true, 1, 1)));
+        advance(LOOK).await;
+        assert!(!rest.lasts(&inputs(true, 1, 1)));
+    }
+}
