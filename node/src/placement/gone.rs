@@ -1,45 +1,72 @@
-//! Closes replicas whose group was deleted or has moved away.
+//! Removes replicas whose group was deleted or has moved away.
+//!
+//! Each removal waits for the disk, and thousands may be due at once. So they are queued, and done
+//! one at a time when nothing else is to do: no client waits behind them for a parked group.
 
 use std::collections::BTreeSet;
 
+use raft::machine::catalog::Catalog;
 use raft::types::GroupId;
 
 use super::Placement;
 
+/// Why a replica has no place here any more.
+enum Gone {
+    Deleted,
+    Moved,
+}
+
 impl Placement {
-    /// Closes those of these groups that the catalog once had and has no more, and that have no
-    /// member here any more. Group numbers are never reused, so that even a catalog replica that
-    /// lags behind cannot mistake a new group for a deleted one.
-    pub(super) async fn close_if_gone(&mut self, groups: &BTreeSet<GroupId>) -> anyhow::Result<()> {
-        let me = self.groups.me().0;
-        let gone: Vec<(GroupId, bool)> = self.catalog.read(|c| {
-            let others = groups.iter().copied().filter(|id| *id != GroupId::CATALOG);
-            let look = others.map(|id| {
-                let is_member = c.group(id).is_none_or(|group| group.members.contains(&me));
-                (id, c.was_deleted(id), is_member)
-            });
-            let gone =
-                look.filter(|(_, deleted, is_member)| *deleted || !is_member && self.is_current);
-            gone.map(|(id, deleted, _)| (id, deleted)).collect()
+    /// Queues the replicas among these groups that are to be removed.
+    pub(super) fn look_for_gone(&mut self, groups: &BTreeSet<GroupId>) {
+        let gone: Vec<GroupId> = self.catalog.read(|c| {
+            let groups = groups.iter().copied();
+            groups.filter(|id| self.gone(c, *id).is_some()).collect()
         });
-        for (id, deleted) in gone {
-            if self.is_under_way(id) || !self.is_here(id) {
-                continue;
-            }
-            if !self.left.contains(&id) && self.groups.is_parked(id) {
-                // It was never used, and has nothing on disk.
-                self.groups.unpark(id);
-            } else if deleted {
+        self.to_remove.extend(gone);
+    }
+
+    /// Group numbers are never reused. So even a replica of the catalog that lags behind cannot
+    /// mistake a new group for a deleted one.
+    fn gone(&self, catalog: &Catalog, id: GroupId) -> Option<Gone> {
+        if id == GroupId::CATALOG {
+            return None;
+        }
+        if catalog.was_deleted(id) {
+            return Some(Gone::Deleted);
+        }
+        let is_member = catalog.group(id)?.members.contains(&self.groups.me().0);
+        (!is_member && self.is_current).then_some(Gone::Moved)
+    }
+
+    /// Removes the next replica of the queue, unless its group has come back meanwhile.
+    pub(super) async fn remove_next(&mut self) -> anyhow::Result<()> {
+        let Some(id) = self.to_remove.pop_first() else {
+            return Ok(());
+        };
+        let Some(gone) = self.catalog.read(|c| self.gone(c, id)) else {
+            return Ok(());
+        };
+        // One that is being opened is looked at again afterwards.
+        if self.is_under_way(id) || !self.is_here(id) {
+            return Ok(());
+        }
+        let is_unused = !self.left.contains(&id) && self.groups.is_parked(id);
+        match gone {
+            // It has nothing on disk.
+            _ if is_unused => self.groups.unpark(id),
+            Gone::Deleted => {
                 self.groups.remove(id).await?;
                 tracing::debug!(group = %id, "closed the replica of a deleted queue");
-            } else {
+            }
+            Gone::Moved => {
                 self.groups.leave(id).await?;
                 tracing::info!(group = %id, "a group has moved to other nodes; its replica here is removed");
             }
-            self.left.remove(&id);
-            self.used.remove(&id);
-            self.polls.forget(id);
         }
+        self.left.remove(&id);
+        self.used.remove(&id);
+        self.polls.forget(id);
         Ok(())
     }
 

@@ -160,7 +160,8 @@ impl Placement {
                     let _ = group.campaign().await;
                 }
                 self.close_superseded(&BTreeSet::from([id])).await;
-                self.close_if_gone(&BTreeSet::from([id])).await
+                self.look_for_gone(&BTreeSet::from([id]));
+                Ok(())
             }
             Err(error @ OpenError::NoState(_)) => {
                 self.waiting.insert(id);

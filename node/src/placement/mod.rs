@@ -16,6 +16,7 @@ use raft::machine::Wake;
 use raft::peers::Peers;
 use raft::types::{GroupId, NodeId};
 use tokio::task::JoinSet;
+use tokio::task::coop::consume_budget;
 use tokio::time::MissedTickBehavior;
 use tokio_util::sync::CancellationToken;
 
@@ -68,6 +69,8 @@ pub(crate) struct Placement {
     under_way: BTreeSet<(Lane, GroupId)>,
     /// Parked groups that have work to do, and that this node is to lead.
     to_lead: BTreeSet<GroupId>,
+    /// Replicas whose group was deleted or has moved away.
+    to_remove: BTreeSet<GroupId>,
     /// Groups that found nobody yet who could give their state.
     waiting: BTreeSet<GroupId>,
     /// How far the look at all groups has got.
@@ -132,22 +135,21 @@ pub(crate) async fn follow(
                 placement.sweep = Sweep::of_all();
             }
             _ = retry.tick(), if !placement.waiting.is_empty() || placement.reports.is_late() => {
-                if placement.waiting.is_empty() {
-                    placement.report_closed();
-                } else {
-                    let waiting = std::mem::take(&mut placement.waiting);
-                    placement.change(&waiting).await?;
-                }
+                let waiting = std::mem::take(&mut placement.waiting);
+                placement.change(&waiting).await;
             }
             heard = listener.hear() => match heard {
-                Heard::These(these) => placement.change(&these).await?,
+                Heard::These(these) => placement.change(&these).await,
                 Heard::Any => placement.sweep = Sweep::of_all(),
                 Heard::Routine => placement.sweep.go_on(),
             },
             changed = applied.changed() => if changed.is_err() { return Ok(()) },
             () = std::future::ready(()), if placement.sweep.page().is_some() => {}
+            () = consume_budget(), if !placement.to_remove.is_empty() => {
+                placement.remove_next().await?;
+            }
         }
-        placement.sweep_page().await?;
+        placement.sweep_page().await;
     }
 }
 
@@ -179,6 +181,7 @@ impl Placement {
             opening: JoinSet::new(),
             under_way: BTreeSet::new(),
             to_lead: BTreeSet::new(),
+            to_remove: BTreeSet::new(),
             waiting: BTreeSet::new(),
             sweep: Sweep::of_all(),
             reports: Reports::new(internal),
@@ -187,12 +190,11 @@ impl Placement {
     }
 
     /// Does what the catalog's records of these groups ask for.
-    async fn change(&mut self, these: &BTreeSet<GroupId>) -> anyhow::Result<()> {
-        self.close_if_gone(these).await?;
+    async fn change(&mut self, these: &BTreeSet<GroupId>) {
+        self.look_for_gone(these);
         self.close_superseded(these).await;
         self.look_for_placed(these);
         self.open_some();
         self.report_closed();
-        Ok(())
     }
 }

@@ -48,9 +48,9 @@ impl Sweep {
 
 impl Placement {
     /// Does what the next page of groups asks for, if a sweep is under way.
-    pub(super) async fn sweep_page(&mut self) -> anyhow::Result<()> {
+    pub(super) async fn sweep_page(&mut self) {
         let Some(first) = self.sweep.page() else {
-            return Ok(());
+            return;
         };
         let mut page: BTreeSet<GroupId> = self.catalog.read(|c| {
             let records = c.groups_from(first).take(PAGE_GROUPS + 1);
@@ -66,11 +66,10 @@ impl Placement {
             let placed = self.placed.entry(lane).or_default();
             placed.retain(|id| !ids.contains(id));
         }
-        self.change(&page).await?;
+        self.change(&page).await;
         if next.is_some() {
             tokio::task::yield_now().await;
         }
-        Ok(())
     }
 
     /// Which of some groups have a replica on this node, in whatever state.

@@ -86,9 +86,12 @@ impl Group {
     }
 
     /// Whether a majority has confirmed within the lease that this node leads; none if it does not,
-    /// or needs nobody else.
+    /// or needs nobody else. A leader that parks its group asks nobody, and gives none, too.
     pub fn is_confirmed(&self) -> Option<bool> {
         let term = self.leads_as_known()?;
+        if self.is_parking.load(Ordering::Acquire) {
+            return None;
+        }
         if self.followed_for(term).is_some_and(|age| age < self.lease) {
             return Some(true);
         }

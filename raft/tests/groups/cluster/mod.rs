@@ -19,6 +19,7 @@ use crate::node::{PATIENCE, messages, options, send};
 use crate::quiet::make_lead;
 
 mod followers;
+mod parking;
 mod slow_link;
 
 pub(crate) const GROUP: GroupId = GroupId(5);

@@ -1,0 +1,37 @@
+//! Parking on nodes that are slow to close their replicas.
+
+use std::sync::Arc;
+
+use raft::store::MemoryStore;
+
+use super::{NODES, introduce, open_led, start};
+use crate::node::{PATIENCE, configure, until};
+
+#[tokio::test]
+async fn a_leader_that_waits_to_be_parked_does_not_seem_to_lack_a_majority() {
+    let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
+    let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
+    let (one, two, three) = tokio::join!(node(0), node(1), node(2));
+    introduce(&[&one, &two, &three]);
+    let [leader, _second, _third] = open_led([&one, &two, &three]).await;
+    configure(&leader).await;
+    let mut wishes = one.groups.wishes().unwrap();
+    let parking = async {
+        // The first attempts only have checkpoints written.
+        while !one.groups.park(&leader).await {
+            tokio::time::sleep(leader.lease() / 100).await;
+        }
+    };
+    let waiting = async {
+        let _ungranted = wishes.recv().await;
+        until("the lease lasts", || !leader.leads_with_lease()).await;
+        assert!(leader.leadership().leads);
+        assert_eq!(leader.is_confirmed(), None);
+    };
+    tokio::select! {
+        // The wait ends the test.
+        biased;
+        waited = tokio::time::timeout(3 * PATIENCE, waiting) => waited.unwrap(),
+        () = parking => panic!("nobody has closed the leader's replica"),
+    }
+}
