@@ -5,13 +5,14 @@
 
 use std::collections::BTreeSet;
 
-use raft::machine::catalog::Catalog;
 use raft::types::GroupId;
 
 use super::Placement;
 
-/// Why a replica has no place here any more.
-enum Gone {
+/// Why a replica has no place here any more. Deleted groups go first: until then, their names are
+/// not free.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Gone {
     Deleted,
     Moved,
 }
@@ -19,38 +20,45 @@ enum Gone {
 impl Placement {
     /// Queues the replicas among these groups that are to be removed.
     pub(super) fn look_for_gone(&mut self, groups: &BTreeSet<GroupId>) {
-        let gone: Vec<GroupId> = self.catalog.read(|c| {
-            let groups = groups.iter().copied();
-            groups.filter(|id| self.gone(c, *id).is_some()).collect()
-        });
-        self.to_remove.extend(gone);
+        for &id in groups {
+            if let Some(gone) = self.gone(id).filter(|_| self.is_here(id)) {
+                self.to_remove.insert((gone, id));
+            }
+        }
     }
 
     /// Group numbers are never reused. So even a replica of the catalog that lags behind cannot
     /// mistake a new group for a deleted one.
-    fn gone(&self, catalog: &Catalog, id: GroupId) -> Option<Gone> {
+    pub(super) fn gone(&self, id: GroupId) -> Option<Gone> {
         if id == GroupId::CATALOG {
             return None;
         }
-        if catalog.was_deleted(id) {
-            return Some(Gone::Deleted);
-        }
-        let is_member = catalog.group(id)?.members.contains(&self.groups.me().0);
-        (!is_member && self.is_current).then_some(Gone::Moved)
+        self.catalog.read(|catalog| {
+            if catalog.was_deleted(id) {
+                return Some(Gone::Deleted);
+            }
+            let is_member = catalog.group(id)?.members.contains(&self.groups.me().0);
+            (!is_member && self.is_current).then_some(Gone::Moved)
+        })
     }
 
     /// Removes the next replica of the queue, unless its group has come back meanwhile.
     pub(super) async fn remove_next(&mut self) -> anyhow::Result<()> {
-        let Some(id) = self.to_remove.pop_first() else {
-            return Ok(());
-        };
-        let Some(gone) = self.catalog.read(|c| self.gone(c, id)) else {
+        let Some((queued_as, id)) = self.to_remove.pop_first() else {
             return Ok(());
         };
         // One that is being opened is looked at again afterwards.
-        if self.is_under_way(id) || !self.is_here(id) {
-            return Ok(());
+        if let Some(gone) = self.gone(id).filter(|_| !self.is_under_way(id)) {
+            self.remove(id, gone).await?;
         }
+        let next = self.to_remove.first().map(|(gone, _)| *gone);
+        if queued_as == Gone::Deleted && next != Some(Gone::Deleted) {
+            self.report_closed();
+        }
+        Ok(())
+    }
+
+    async fn remove(&mut self, id: GroupId, gone: Gone) -> anyhow::Result<()> {
         let is_unused = !self.left.contains(&id) && self.groups.is_parked(id);
         match gone {
             // It has nothing on disk.
@@ -66,6 +74,7 @@ impl Placement {
         }
         self.left.remove(&id);
         self.used.remove(&id);
+        self.to_lead.remove(&id);
         self.polls.forget(id);
         Ok(())
     }

@@ -113,7 +113,10 @@ impl Placement {
             while self.has_room(lane)
                 && let Some(id) = self.placed.get_mut(&lane).and_then(VecDeque::pop_front)
             {
-                let Some(record) = self.catalog.read(|c| c.group(id).cloned()) else {
+                // A group may have left while it waited here, and its replica been removed. Opened
+                // again, that would be a founder who has forgotten its log and its vote.
+                let record = self.catalog.read(|c| c.group(id).cloned());
+                let Some(record) = record.filter(|_| self.gone(id).is_none()) else {
                     self.groups.unpark(id);
                     continue;
                 };

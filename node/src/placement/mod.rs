@@ -43,6 +43,7 @@ pub(crate) mod survey;
 mod sweep;
 
 use closing::Reports;
+use gone::Gone;
 use lanes::Lane;
 use sweep::Sweep;
 
@@ -70,7 +71,7 @@ pub(crate) struct Placement {
     /// Parked groups that have work to do, and that this node is to lead.
     to_lead: BTreeSet<GroupId>,
     /// Replicas whose group was deleted or has moved away.
-    to_remove: BTreeSet<GroupId>,
+    to_remove: BTreeSet<(Gone, GroupId)>,
     /// Groups that found nobody yet who could give their state.
     waiting: BTreeSet<GroupId>,
     /// How far the look at all groups has got.
