@@ -36,7 +36,7 @@ pub(super) const PEERS: &[Tags] = &[
     tags("peer.proto::ParkReply", &[1..=1], &[]),
     tags("peer.proto::NodeHeartbeat", &[1..=4], &[]),
     tags("peer.proto::NodeHeartbeatReply", &[1..=4], &[]),
-    tags("peer.proto::Sizes", &[1..=1], &[]),
+    tags("peer.proto::Sizes", &[1..=2], &[]),
     tags("peer.proto::SizesReply", &[1..=3, 5..=6], &[(4, Level::ONE)]),
     tags(
         "peer.proto::Moving",
