@@ -71,8 +71,8 @@ fn block_on(
     })
 }
 
-/// Half of the processors: the log and the kernel's network code want theirs, and on two processors
-/// a second worker costs more in hand-overs than it does in work.
+/// Half of the processors: the log and the kernel's network code want theirs. With three nodes on
+/// two processors, a second worker took 22 to 31 % more CPU for a send (`deploy/benchmarks.md`).
 fn worker_threads() -> usize {
     std::thread::available_parallelism().map_or(1, |n| n.get().div_ceil(2))
 }
