@@ -2,7 +2,7 @@
 //!
 //! A node sweeps all groups when it starts, and when it has missed entries of the catalog. After
 //! that, wakes tell it what to look at. A routine sweep only guards against a lost wake, so it is
-//! bounded, and goes on where the last one ended.
+//! bounded, and resumes where the previous sweep stopped.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;

@@ -85,8 +85,8 @@ impl Group {
         leads.then_some(vote.leader_id.term)
     }
 
-    /// Whether a majority has confirmed within the lease that this node leads; none if it does not,
-    /// or needs nobody else. A leader that parks its group asks nobody, and gives none, too.
+    /// Whether a majority has confirmed within the lease that this node leads. `None` if it is not
+    /// the leader, is the only voter, or has stopped its heartbeats to park the group.
     pub fn is_confirmed(&self) -> Option<bool> {
         let term = self.leads_as_known()?;
         if self.is_parking.load(Ordering::Acquire) {

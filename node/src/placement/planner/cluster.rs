@@ -10,7 +10,7 @@ use crate::placement::plan::{self, Bounds, Node, Placed};
 use crate::placement::survey::Survey;
 use crate::routing::catalog::CatalogView;
 
-/// So far is counted what should change next.
+/// The count of planned changes stops here.
 const PLANNED_MAX: usize = 1_000;
 
 /// Its nodes and groups.
@@ -64,7 +64,7 @@ impl Cluster {
         }
     }
 
-    /// Plans for groups of so many replicas. With very many groups it takes long.
+    /// Plans for a replication factor of `replicas`. It is slow with many groups.
     pub(super) fn decide(self, replicas: u32, bounds: Bounds) -> Decision {
         let (nodes, groups) = (&self.nodes, &self.groups);
         let wanted = wanted(replicas, nodes, groups);

@@ -31,11 +31,11 @@ use rest::{Inputs, Rest};
 
 /// How often it looks at the nodes.
 const INTERVAL: Duration = Duration::from_secs(1);
-/// Groups that may be on their way at a time, however large they are.
+/// Moves that may always run at once, however large their groups are.
 const MOVES_FEW: usize = 4;
-/// More may as long as all together have no more bytes than a node may send in this time,
+/// More moves may run while a node could send all their bytes in this time.
 const MOVES_SPAN: Duration = Duration::from_secs(8);
-/// or than this if what it may send has no bound.
+/// The bytes of all running moves, if snapshots have no rate limit.
 const MOVES_BYTES: u64 = 256 << 20;
 /// Commands that the catalog is given at a time: they share entries of its log.
 const TOLD_AT_ONCE: usize = 64;
@@ -186,7 +186,8 @@ impl Planner {
                 version: change.version,
                 replicas: change.replicas,
             };
-            tracing::info!(group = change.group_id, replicas = ?change.replicas, "a group is to move");
+            let (group, replicas) = (change.group_id, &change.replicas);
+            tracing::info!(group, ?replicas, "a group is to move");
             if let Err(error) = self.internal.catalog(CatalogOp::MoveGroup(change)).await {
                 tracing::debug!(%error, "the catalog was not told where a group is to live");
             }

@@ -36,7 +36,7 @@ pub(super) async fn page(
     }
 }
 
-/// Asks for the groups after a number, until there are no more.
+/// Fetches all pages of reports. `ask` gets the last group of the previous page.
 pub(super) async fn all<F>(ask: impl Fn(u64) -> F) -> Result<Vec<Report>, CallError>
 where
     F: Future<Output = Result<pb::SizesReply, CallError>>,

@@ -31,7 +31,7 @@ pub(crate) use tell::tell;
 const INTERVAL: Duration = Duration::from_secs(5);
 /// A group that shrank and was parked must be reported again before its new size counts.
 const PARKED_INTERVAL: Duration = Duration::from_secs(120);
-/// A group that nobody has told of for so long has no leader, or is new.
+/// A group without a report for this long is new or has no leader. It counts as empty.
 const PATIENCE: Duration = Duration::from_secs(30);
 
 /// A group that complete rounds have missed for so long has no leader. That is several rounds.

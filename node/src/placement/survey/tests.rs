@@ -130,7 +130,7 @@ async fn parked_groups_are_asked_for_only_when_they_are_needed() {
         round(&mut survey).await;
     }
     assert_eq!(survey.bytes(2, &there), None);
-    assert!(survey.is_led(1), "nobody was asked for it");
+    assert!(survey.is_led(1), "these rounds left parked groups out");
 
     survey.include_parked(true);
     round(&mut survey).await;

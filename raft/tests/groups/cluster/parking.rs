@@ -32,6 +32,6 @@ async fn a_leader_that_waits_to_be_parked_does_not_seem_to_lack_a_majority() {
         // The wait ends the test.
         biased;
         waited = tokio::time::timeout(3 * PATIENCE, waiting) => waited.unwrap(),
-        () = parking => panic!("nobody has closed the leader's replica"),
+        () = parking => panic!("the group was parked, but its wish was never granted"),
     }
 }
