@@ -51,8 +51,11 @@ impl Level {
     /// messages that are delayed or in flight. Tables remember their writes, and topics
     /// their changes of subscriptions.
     pub(crate) const EIGHT: Level = Level(8);
+    /// The catalog bounds its records and enforces quotas. A recovery raises the counters that
+    /// other groups remember. Topics, queues and tables follow more recordings of AWS.
+    pub const NINE: Level = Level(9);
     /// The highest level that this binary reads, and writes once its cluster has agreed to it.
-    pub const LATEST: Level = Level::EIGHT;
+    pub const LATEST: Level = Level::NINE;
 }
 
 impl fmt::Display for Level {
