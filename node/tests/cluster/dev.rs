@@ -137,6 +137,13 @@ fn it_starts_and_ends_without_an_alarm() {
         said.contains(&format!("https://, with the certificate in {certificate}")),
         "{said}"
     );
+    // A second one on the same ports neither claims to be ready nor replaces the certificate.
+    let mut second = millrace_command();
+    second.args(["dev", "--port", &ports.address(0).port().to_string()]);
+    let second = second.current_dir(folder.path()).output().unwrap();
+    let errors = String::from_utf8_lossy(&second.stderr);
+    assert!(!second.status.success() && errors.contains("--port"), "{errors}");
+    assert_eq!(String::from_utf8_lossy(&second.stdout), "");
     let mut secure = venv::script("https.py");
     secure.arg(ports.address(0).to_string());
     run(secure.arg(folder.path().join(certificate))).unwrap();

@@ -23,6 +23,8 @@ use crate::config::{
     PeerSecurity, REPLACE_AFTER, ShardScaling,
 };
 
+mod ports;
+
 /// The file of the certificate that clients see.
 const CERTIFICATE: &str = "tls.crt";
 /// How many nodes run in the process.
@@ -48,6 +50,7 @@ pub fn run(
 }
 
 async fn live(dev: Dev, limits: Limits, env: Env, stop: CancellationToken) -> anyhow::Result<()> {
+    let env = reserve_ports(env, dev.port).await?;
     let temporary;
     let data_dir = if dev.ephemeral {
         temporary = Temporary::new(&env)?;
@@ -106,9 +109,30 @@ async fn live(dev: Dev, limits: Limits, env: Env, stop: CancellationToken) -> an
     }
 }
 
+/// Binds the three ports of each node, and returns an environment that hands them out.
+async fn reserve_ports(env: Env, port: u16) -> anyhow::Result<Env> {
+    let of_node = |index| (0..3).map(move |offset| address(port, offset, index));
+    let addresses: Vec<String> = (0..NODES).flat_map(of_node).collect();
+    match ports::Reserved::bind_all(env.net.clone(), addresses).await {
+        Ok(reserved) => Ok(Env {
+            net: Arc::new(reserved),
+            ..env
+        }),
+        Err((address, error)) => anyhow::bail!(
+            "cannot listen on {address}: {error}. Stop the program that uses it, or choose other \
+             ports with --port: dev uses nine ports between {port} and {}",
+            port + PORTS_SPAN
+        ),
+    }
+}
+
+/// The address of a node's API (offset 0), peer (1) or admin listener (2).
+fn address(port: u16, offset: u16, index: u16) -> String {
+    format!("127.0.0.1:{}", port + offset + index * PORT_STRIDE)
+}
+
 fn config(data_dir: &Path, port: u16, index: u16, limits: Limits) -> Config {
-    let address =
-        |offset: u16, index: u16| format!("127.0.0.1:{}", port + offset + index * PORT_STRIDE);
+    let address = |offset: u16, index: u16| address(port, offset, index);
     Config {
         node_id: NodeId(u64::from(index) + 1),
         renumber: false,
@@ -172,7 +196,7 @@ fn certify(
 /// Waits until all three answer that they are ready.
 async fn wait_ready(env: &Env, port: u16) {
     for index in 0..NODES {
-        let admin = format!("127.0.0.1:{}", port + 2 + index * PORT_STRIDE);
+        let admin = address(port, 2, index);
         while !crate::admin::status::is_ready(env, &admin).await {
             tokio::time::sleep(std::time::Duration::from_millis(50)).await;
         }
