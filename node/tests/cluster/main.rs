@@ -11,6 +11,7 @@
 //! - `javascript`: the AWS SDK for JavaScript, by the scripts in `tests/javascript`
 //! - `clients`: frameworks, older SDKs and tools in five languages, by the programs in `tests`, and
 //!   AWS's libraries that verify notifications
+//! - `command_line`: `millrace topic`, and the settings that commands share with AWS's tools
 //! - `container`: what a container runtime asks of the binary
 //! - `dead_letters`: dead letters and move tasks while leaders die
 //! - `endpoints`: HTTP endpoints that subscribe to topics
@@ -37,6 +38,7 @@
 mod bench;
 mod clients;
 mod clocks;
+mod command_line;
 mod container;
 #[cfg(feature = "counter")]
 mod counter;

@@ -13,6 +13,7 @@ use serde_json::Value;
 
 use self::signer::Signer;
 
+mod profile;
 mod signer;
 mod target;
 
@@ -32,6 +33,31 @@ impl Connection {
     /// The account that Millrace derives from the access key.
     pub(crate) fn account(&self) -> AccountId {
         AccountId::parse(self.signer.access_key()).unwrap_or_else(AccountId::default_account)
+    }
+
+    /// The region that requests are signed for.
+    pub(crate) fn region(&self) -> &str {
+        &self.signer.region
+    }
+
+    /// Whether a queue exists, which may be in another region or account than this connection's.
+    ///
+    /// # Errors
+    /// As for [`Connection::call`].
+    pub(crate) async fn has_queue(
+        &mut self,
+        region: &str,
+        account: &str,
+        name: &str,
+    ) -> anyhow::Result<bool> {
+        let input = serde_json::json!({ "QueueName": name, "QueueOwnerAWSAccountId": account });
+        let own = std::mem::replace(&mut self.signer.region, region.to_owned());
+        let answer = self.ask("GetQueueUrl", &input).await;
+        self.signer.region = own;
+        match answer {
+            Err(error) if error.to_string().contains("#QueueDoesNotExist") => Ok(false),
+            answer => answer.map(|_| true),
+        }
     }
 
     /// Calls an operation of SQS; `input` and the answer are JSON.

@@ -10,32 +10,13 @@ use bytes::Bytes;
 use http::Request;
 use raft::env::Clock;
 
-/// The key's id and its secret, if the environment has none. Millrace takes any.
-const PLACEHOLDER: &str = "millrace";
-
 pub(super) struct Signer {
-    credentials: Credentials,
-    region: String,
-    clock: Arc<dyn Clock>,
+    pub(super) credentials: Credentials,
+    pub(super) region: String,
+    pub(super) clock: Arc<dyn Clock>,
 }
 
 impl Signer {
-    /// With the credentials that AWS's own tools take from the environment.
-    pub(super) fn of_environment(region: String, clock: Arc<dyn Clock>) -> Signer {
-        let given = |name| std::env::var(name).ok().filter(|value| !value.is_empty());
-        let or_placeholder = |name| given(name).unwrap_or_else(|| PLACEHOLDER.to_owned());
-        let (id, secret) = (
-            or_placeholder("AWS_ACCESS_KEY_ID"),
-            or_placeholder("AWS_SECRET_ACCESS_KEY"),
-        );
-        let token = given("AWS_SESSION_TOKEN");
-        Signer {
-            credentials: Credentials::new(id, secret, token, None, "environment"),
-            region,
-            clock,
-        }
-    }
-
     pub(super) fn access_key(&self) -> &str {
         self.credentials.access_key_id()
     }

@@ -14,27 +14,35 @@ use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::ClientConfig;
 
 use super::Connection;
+use super::profile::Profile;
 use super::signer::Signer;
 use crate::trust;
+
+const DEFAULT_ENDPOINT: &str = "http://127.0.0.1:4566";
+const DEFAULT_REGION: &str = "us-east-1";
 
 /// Where calls go.
 #[derive(Args, Clone, Debug)]
 pub struct Target {
-    /// The AWS API of a node, or of a service in front of the nodes: an `http` or `https` URL.
-    /// Requests are signed with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, if
-    /// these are set.
-    #[arg(
-        long,
-        env = "AWS_ENDPOINT_URL",
-        default_value = "http://127.0.0.1:4566"
-    )]
-    pub endpoint: Uri,
-    /// The region that the requests are for.
-    #[arg(long, env = "AWS_DEFAULT_REGION", default_value = "us-east-1")]
-    pub region: String,
+    /// The AWS API of a node, or of a service in front of the nodes: an `http` or `https` URL
+    /// [default: the profile's endpoint_url, else http://127.0.0.1:4566].
+    #[allow(rustdoc::bare_urls, reason = "this is the text of --help")]
+    #[arg(long, env = "AWS_ENDPOINT_URL")]
+    pub endpoint: Option<Uri>,
+    /// The region that the requests are for [default: AWS_REGION, AWS_DEFAULT_REGION, the profile's
+    /// region, else us-east-1].
+    #[arg(long)]
+    pub region: Option<String>,
+    /// A profile in AWS's config and credentials files. Its keys sign the requests, unless
+    /// AWS_ACCESS_KEY_ID is set [default: default].
+    #[arg(long, env = "AWS_PROFILE")]
+    pub profile: Option<String>,
     /// A PEM file with the certificates to trust for `https`, instead of this machine's.
     #[arg(long, env = "AWS_CA_BUNDLE", value_name = "FILE")]
     pub ca_bundle: Option<String>,
+    /// Read for the first connection.
+    #[arg(skip)]
+    loaded: Arc<OnceCell<Profile>>,
     /// Made for the first connection over HTTPS.
     #[arg(skip)]
     tls: Arc<OnceCell<Arc<ClientConfig>>>,
@@ -44,14 +52,23 @@ impl Target {
     /// Connects.
     ///
     /// # Errors
-    /// If the endpoint is not an HTTP URL, the connection fails, or the certificate is untrusted.
+    /// If the profile cannot be read, the endpoint is not an HTTP URL, the connection fails, or the
+    /// certificate is untrusted.
     pub(crate) async fn connect(&self, env: &Env) -> anyhow::Result<Connection> {
-        let (is_https, default_port) = match self.endpoint.scheme_str() {
+        let load = || std::future::ready(Profile::load(self.profile.as_deref()));
+        let profile = self.loaded.get_or_try_init(load).await?;
+        let endpoint = match (&self.endpoint, profile.endpoint()) {
+            (Some(endpoint), _) => endpoint.clone(),
+            (None, Some(url)) => url.parse().context("the profile's endpoint_url is not a URL")?,
+            (None, None) => Uri::from_static(DEFAULT_ENDPOINT),
+        };
+        let region = self.region.clone().or_else(|| profile.region());
+        let (is_https, default_port) = match endpoint.scheme_str() {
             Some("http") => (false, 80),
             Some("https") => (true, 443),
-            _ => bail!("{} is no http:// or https:// URL", self.endpoint),
+            _ => bail!("{endpoint} is no http:// or https:// URL"),
         };
-        let authority = self.endpoint.authority().context("the endpoint has no host")?;
+        let authority = endpoint.authority().context("the endpoint has no host")?;
         let (host, port) = (authority.host(), authority.port_u16().unwrap_or(default_port));
         let address = format!("{host}:{port}");
         let stream = env.net.connect(&address).await;
@@ -69,7 +86,11 @@ impl Target {
         Ok(Connection {
             sender,
             host: authority.as_str().to_owned(),
-            signer: Signer::of_environment(self.region.clone(), env.clock.clone()),
+            signer: Signer {
+                credentials: profile.credentials(),
+                region: region.unwrap_or_else(|| DEFAULT_REGION.to_owned()),
+                clock: env.clock.clone(),
+            },
         })
     }
 

@@ -70,7 +70,7 @@ pub async fn run(env: &Env, stream: &Stream, stop: CancellationToken) -> anyhow:
             println!("{} {}", text(&put["ShardId"]), text(&put["SequenceNumber"]));
             Ok(())
         }
-        Command::Stats(stats) => stats::run(env, &stream.target.region, stats).await,
+        Command::Stats(stats) => stats::run(env, client.0.region(), stats).await,
         Command::Tail(tail) => {
             let tail = tail::run(&mut client, tail);
             stop.run_until_cancelled(tail).await.unwrap_or(Ok(()))

@@ -122,7 +122,7 @@ impl Client {
     }
 
     fn arn(&self, service: &str, name: &str) -> String {
-        let (region, account) = (&self.target.region, self.connection.account());
+        let (region, account) = (self.connection.region(), self.connection.account());
         format!("arn:aws:{service}:{region}:{}:{name}", account.as_str())
     }
 
@@ -159,17 +159,33 @@ impl Client {
         let arn = self.arn("sns", topic);
         let of = [("TopicArn", arn.as_str())];
         let shown = self.call("GetTopicAttributes", &of).await?;
-        for (name, value) in shown["Attributes"].as_object().into_iter().flatten() {
-            println!("{name}: {}", value.as_str().unwrap_or_default());
+        // The query protocol writes a map as a list of pairs.
+        for pair in shown["Attributes"].as_array().into_iter().flatten() {
+            let [name, value] =
+                ["key", "value"].map(|part| pair[part].as_str().unwrap_or_default());
+            println!("{name}: {value}");
         }
         let list = self.pages("ListSubscriptionsByTopic", "Subscriptions", &of);
         println!("Subscriptions:");
         for subscription in list.await? {
             let text = |name: &str| subscription[name].as_str().unwrap_or_default().to_owned();
             let [protocol, endpoint] = ["Protocol", "Endpoint"].map(text);
-            println!("  {protocol} {endpoint} ({})", text("SubscriptionArn"));
+            let warning = match protocol == "sqs" && !self.has_queue(&endpoint).await? {
+                true => ": the queue does not exist, so deliveries fail",
+                false => "",
+            };
+            println!("  {protocol} {endpoint} ({}){warning}", text("SubscriptionArn"));
         }
         Ok(())
+    }
+
+    async fn has_queue(&mut self, arn: &str) -> anyhow::Result<bool> {
+        let [_, _, _, region, account, name] = arn.split(':').collect::<Vec<_>>()[..] else {
+            return Ok(false);
+        };
+        let answer = self.connection.has_queue(region, account, name);
+        let answer = tokio::time::timeout(CALL_TIMEOUT, answer).await;
+        answer.context("no answer in 30 seconds")?
     }
 
     async fn publish(
