@@ -19,6 +19,13 @@ impl Service {
     ) -> Result<Response<pb::Done>, Status> {
         let pb::TransferRequest { group, node } = request;
         let catalog = self.internal()?.catalog;
+        // The planner would take the leadership away again at once.
+        if catalog.read(|c| c.drains(node)) {
+            return Err(Status::failed_precondition(format!(
+                "node {node} is being drained, so it may not lead; to cancel the drain: \
+                 millrace cluster drain {node} --undo"
+            )));
+        }
         if GroupId(group) == GroupId::CATALOG {
             return self.transfer_catalog(&catalog, NodeId(node)).await;
         }

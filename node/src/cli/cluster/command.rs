@@ -1,5 +1,7 @@
 //! `millrace cluster`: asks any node, and waits for what takes long.
 
+use std::time::Duration;
+
 use clap::{Args, Subcommand};
 use futures::future::BoxFuture;
 use raft::env::Env;
@@ -70,6 +72,9 @@ pub enum Action {
         /// Wait until the node leads.
         #[arg(long)]
         wait: bool,
+        /// How long to wait at most, in seconds.
+        #[arg(long, default_value_t = 60, requires = "wait")]
+        timeout_seconds: u64,
     },
     /// Open quarantined replicas again, for example after an upgrade.
     ///
@@ -154,7 +159,15 @@ async fn execute(env: &Env, cluster: Cluster) -> anyhow::Result<()> {
             }
             asker.remove(node).await?;
         }
-        Action::Transfer { what, node, wait } => asker.transfer(&what, node, wait).await?,
+        Action::Transfer {
+            what,
+            node,
+            wait,
+            timeout_seconds,
+        } => {
+            let timeout = wait.then(|| Duration::from_secs(timeout_seconds));
+            asker.transfer(&what, node, timeout).await?;
+        }
         Action::Retry {
             what,
             node,
