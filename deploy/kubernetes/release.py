@@ -58,7 +58,11 @@ class Release:
 
     def status(self, pod=f"{NAME}-1"):
         """What a node says about the cluster."""
-        return json.loads(self.kubectl("exec", pod, "-c", "millrace", "--", "/millrace", "status", "--output", "json"))
+        # The exit code is not 0 while a node is away, but there is an answer.
+        said = self.kubectl("exec", pod, "-c", "millrace", "--", "/millrace", "status", "--output", "json", check=False)
+        if not said:
+            raise Trouble(f"{pod} gives no status")
+        return json.loads(said)
 
     def wrong_zones(self):
         """Nodes that do not know the zone of their machine."""

@@ -20,6 +20,9 @@ use crate::edge::http::{self, Stop};
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
 const HEALTH: &str = "/health/";
 const METRICS: &str = "/metrics";
+/// The body of the answer to a caller without a certificate.
+pub(super) const CERTIFICATE_NEEDED: &str =
+    "this takes a certificate of the cluster: use https:// and a client certificate\n";
 
 /// What is the same for all connections.
 pub(super) struct Port {
@@ -65,9 +68,7 @@ impl Port {
 }
 
 fn refusal() -> Response<Body> {
-    let mut refusal = Response::new(Body::from(
-        "this takes a certificate of the cluster: use https:// and a client certificate\n",
-    ));
+    let mut refusal = Response::new(Body::from(CERTIFICATE_NEEDED));
     *refusal.status_mut() = StatusCode::FORBIDDEN;
     refusal
 }

@@ -69,8 +69,8 @@ pub enum Command {
     Server(Box<Server>),
     /// Show a cluster: its nodes, groups, leaders, lag, and what is wrong.
     ///
-    /// Exits with 0 if every group has a leader, with 3 if some have none, and with 1 if no node
-    /// answers.
+    /// Exits with 3 if some groups have no leader, with 4 if one more failure would stop some
+    /// groups, and with 1 if no node answers. Otherwise it exits with 0.
     Status(Status),
     /// Add, drain and remove nodes, and transfer leadership.
     Cluster(Cluster),

@@ -102,7 +102,9 @@ pub(super) async fn admit(
 
 pub(super) fn number_taken(node_id: u64) -> String {
     format!(
-        "node {node_id} is a member with another data folder; a node whose folder was lost needs a new number"
+        "node {node_id} is a member with another data directory; a node whose directory was lost \
+         needs a new number: start it with --renumber, then run \
+         `millrace cluster remove {node_id} --lost`"
     )
 }
 

@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use anyhow::Context;
+use bytes::Bytes;
+use http::Response;
 use raft::env::Env;
 use raft::level::NodeVersion;
 
@@ -11,6 +13,7 @@ use super::unserved::unserved;
 use super::{Member, NodeStatus, Page, Replica};
 use crate::admin::fetch;
 use crate::admin::pb;
+use crate::admin::port::CERTIFICATE_NEEDED;
 use crate::cluster::greeting::plain;
 
 /// How long one node may take for one page.
@@ -41,7 +44,7 @@ pub(crate) async fn of_cluster(env: &Env, address: &str) -> anyhow::Result<pb::C
     let below = groups
         .iter()
         .filter(|group| group.leader.is_some() && group.level < level);
-    Ok(pb::ClusterStatus {
+    let mut status = pb::ClusterStatus {
         cluster,
         level,
         groups_below: below.count() as u64,
@@ -49,7 +52,9 @@ pub(crate) async fn of_cluster(env: &Env, address: &str) -> anyhow::Result<pb::C
         groups,
         quarantined: quarantined_lines(&answers),
         planned: answers.values().filter_map(|answer| answer.planned).max(),
-    })
+    };
+    super::at_risk::mark(&mut status);
+    Ok(status)
 }
 
 fn node_lines(members: Vec<Member>, answers: &BTreeMap<u64, NodeStatus>) -> Vec<pb::Node> {
@@ -196,7 +201,13 @@ async fn ask_page(env: &Env, address: &str, page: Page) -> anyhow::Result<NodeSt
         let stream = env.net.connect_node(address).await;
         let stream = stream.map_err(|error| anyhow::anyhow!(plain(&error)))?;
         let answer = fetch::fetch(stream, fetch::get(address, &page.path())?).await;
-        let answer = answer.ok().filter(|answer| answer.status().is_success());
+        let answer = answer.ok();
+        let is_forbidden = |answer: &Response<Bytes>| answer.body() == CERTIFICATE_NEEDED;
+        anyhow::ensure!(
+            !answer.as_ref().is_some_and(is_forbidden),
+            "this node asks for an operator's certificate: name its directory with --tls-dir"
+        );
+        let answer = answer.filter(|answer| answer.status().is_success());
         let status = answer.and_then(|answer| serde_json::from_slice(answer.body()).ok());
         status.context(
             "what listens there is no admin listener of Millrace (--admin-listen, port 4568)",

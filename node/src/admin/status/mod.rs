@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::pb;
 
+mod at_risk;
 mod gather;
 mod here;
 mod levels;
@@ -15,6 +16,7 @@ mod page;
 mod table;
 mod unserved;
 
+pub(crate) use at_risk::{at_risk, count_at_risk};
 pub(crate) use gather::ask;
 pub use gather::is_ready;
 pub(crate) use gather::of_cluster;

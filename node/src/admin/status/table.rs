@@ -6,6 +6,7 @@ use std::time::Duration;
 use indicatif::{HumanBytes, HumanDuration};
 use raft::types::GroupId;
 
+use super::at_risk::{advice, at_risk, count_at_risk};
 use super::levels::level_line;
 use crate::admin::pb;
 use crate::admission::Full;
@@ -94,12 +95,19 @@ fn summary(status: &pb::ClusterStatus) -> String {
             first.unserved
         ),
     };
-    format!("{ready} of {} nodes are ready; {served}\n", status.nodes.len())
+    let risk = match at_risk(status).len() {
+        0 => String::new(),
+        count => format!("; {}", count_at_risk(count)),
+    };
+    format!(
+        "{ready} of {} nodes are ready; {served}{risk}\n",
+        status.nodes.len()
+    )
 }
 
 /// What only an operator can put right, and how.
 fn next_steps(status: &pb::ClusterStatus) -> String {
-    let mut text = String::new();
+    let mut text = advice(status);
     for node in &status.nodes {
         if node.stuck {
             let _ = writeln!(

@@ -26,10 +26,18 @@ pub(crate) const UNSERVED: u8 = 3;
 #[error("{0} of {1} groups have no leader: what is sent there is refused")]
 pub(crate) struct Unserved(usize, usize);
 
+/// The exit code if every group works, but one more failure would stop some.
+const AT_RISK: u8 = 4;
+
+/// How many groups have lost their last spare replica.
+#[derive(Debug, thiserror::Error)]
+#[error("{}", status::count_at_risk(*.0))]
+struct AtRisk(usize);
+
 /// What `status` does beside showing the cluster.
 #[derive(Args, Debug, Default)]
 pub struct Flags {
-    /// Wait until every node is ready and every group has a leader.
+    /// Wait until every node is ready, every group has a leader, and no group is at risk.
     #[arg(long)]
     pub wait: bool,
     /// How long to wait at most, in seconds.
@@ -41,7 +49,7 @@ pub struct Flags {
 /// be starting, and is waited for as well.
 ///
 /// # Errors
-/// [`Unserved`]; or if the node does not answer.
+/// [`Unserved`] or [`AtRisk`]; or if the node does not answer.
 pub(super) async fn look(
     env: &Env,
     server: &str,
@@ -60,13 +68,15 @@ pub(super) async fn look(
             Ok(status) => {
                 let unready = status.nodes.iter().filter(|node| !node.ready).count();
                 let unserved = unserved_groups(&status);
-                if is_last || unready + unserved == 0 {
+                let at_risk = status::at_risk(&status).len();
+                if is_last || unready + unserved + at_risk == 0 {
                     conclude(&status, output)?;
                     let is_well = !flags.wait || unready == 0;
                     anyhow::ensure!(is_well, "{unready} nodes are not ready after {limit:?}");
                     return Ok(());
                 }
-                format!("{unready} nodes are not ready, {unserved} groups have no leader")
+                let risk = status::count_at_risk(at_risk);
+                format!("{unready} nodes are not ready, {unserved} groups have no leader, {risk}")
             }
         };
         progress.say(missing);
@@ -82,6 +92,8 @@ fn conclude(status: &pb::ClusterStatus, output: Output) -> anyhow::Result<()> {
     show(status, output)?;
     let unserved = unserved_groups(status);
     anyhow::ensure!(unserved == 0, Unserved(unserved, status.groups.len()));
+    let at_risk = status::at_risk(status).len();
+    anyhow::ensure!(at_risk == 0, AtRisk(at_risk));
     Ok(())
 }
 
@@ -125,5 +137,11 @@ pub async fn run(
 
 /// The exit code for an error of any command.
 pub fn exit_code(error: &anyhow::Error) -> u8 {
-    if error.is::<Unserved>() { UNSERVED } else { 1 }
+    if error.is::<Unserved>() {
+        UNSERVED
+    } else if error.is::<AtRisk>() {
+        AT_RISK
+    } else {
+        1
+    }
 }

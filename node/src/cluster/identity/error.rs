@@ -24,7 +24,7 @@ pub enum IdentityError {
     /// The log is lost, and with it what the node voted for and acknowledged.
     #[error(
         "{0} is lost or empty, but this node had a log there: put it back, or give the node an empty \
-         data folder and a new number"
+         data folder and a new number (--renumber)"
     )]
     LogLost(PathBuf),
     /// The log is not this node's.

@@ -29,8 +29,22 @@ async fn a_lost_majority_is_said_by_status_and_the_log() {
         "{text}"
     );
 
-    cluster.kill(1);
     cluster.kill(2);
+    let at_risk = poll::until(LIMIT, "the groups to go on without node 3", || {
+        let out = millrace(&["status", "--server", &server]);
+        assert!(!out.status.success(), "a dead voter is not fine");
+        (out.status.code() == Some(4)).then_some(out.stdout)
+    });
+    let text = String::from_utf8(at_risk.unwrap()).unwrap();
+    for words in [
+        "2 groups are one failure from stopping",
+        "(000000000000/us-east-1/orders) lacks nodes [3]",
+        "millrace cluster remove 3 --lost",
+    ] {
+        assert!(text.contains(words), "{text}");
+    }
+
+    cluster.kill(1);
     for words in ["node 2 is silent", "node 3 is silent"] {
         poll::until(LIMIT, words, || cluster.log(0).contains(words).then_some(())).unwrap();
     }
@@ -90,6 +104,9 @@ async fn groups_have_names_and_refusals_say_what_to_do() {
         "{}",
         errors(&stuck)
     );
+    let transfer = ["transfer", "orders", "3", "--wait", "--timeout-seconds", "50"];
+    let rejected = cluster.operate(0, &transfer).unwrap_err();
+    assert!(rejected.contains("node 3 is being drained"), "{rejected}");
     let undone = millrace(&["cluster", "--server", &server, "drain", "3", "--undo"]);
     assert!(undone.status.success(), "{}", errors(&undone));
 

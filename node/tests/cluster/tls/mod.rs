@@ -56,7 +56,7 @@ impl Secure {
     fn status(&self, i: usize) -> serde_json::Value {
         let server = self.cluster.peer(i).to_string();
         let said = millrace(
-            &["status", "--output", "json", "--server", &server],
+            &["status", "--wait", "--output", "json", "--server", &server],
             &self.operator,
         );
         serde_json::from_str(&said.unwrap()).unwrap()
@@ -110,6 +110,8 @@ fn a_cluster_with_certificates_works_and_obeys_operators() {
 
     // Without a certificate there is no answer, and the reason helps.
     let refused = run(millrace_command().args(["status", "--server", &server])).unwrap_err();
+    assert!(refused.contains("--tls-dir"), "{refused}");
+    let refused = run(millrace_command().args(["status", "--admin", &admin])).unwrap_err();
     assert!(refused.contains("--tls-dir"), "{refused}");
 
     secure.cluster.kill(2);
