@@ -52,13 +52,14 @@ impl EffectivePolicy {
             false => subscription,
         };
         let healthy = own.healthy_retry_policy.or(topic.default_healthy_retry_policy);
+        let sickly = own.sickly_retry_policy.or(topic.default_sickly_retry_policy);
         let request = own
             .request_policy
             .as_ref()
             .or(topic.default_request_policy.as_ref());
         EffectivePolicy {
-            healthy_retry_policy: healthy.unwrap_or_default(),
-            sickly_retry_policy: own.sickly_retry_policy.or(topic.default_sickly_retry_policy),
+            healthy_retry_policy: healthy.map(|given| given.effective).unwrap_or_default(),
+            sickly_retry_policy: sickly.map(|given| given.effective),
             throttle_policy: own.throttle_policy.or(topic.default_throttle_policy),
             request_policy: request.cloned().unwrap_or_default(),
             guaranteed: own.guaranteed,

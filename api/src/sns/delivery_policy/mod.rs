@@ -11,6 +11,7 @@
 mod backoff;
 mod content_type;
 mod effective;
+mod given;
 mod outcome;
 mod parse;
 mod retry;
@@ -20,6 +21,7 @@ mod topic;
 pub use backoff::BackoffFunction;
 pub use content_type::{Framing, RequestPolicy};
 pub use effective::EffectivePolicy;
+pub use given::GivenRetryPolicy;
 pub use outcome::Outcome;
 pub use parse::InvalidPolicy;
 pub use retry::RetryPolicy;

@@ -2,9 +2,10 @@
 
 use serde::Serialize;
 
+use super::ThrottlePolicy;
 use super::content_type::{Framing, RequestPolicy};
+use super::given::{Absent, GivenRetryPolicy};
 use super::parse::{InvalidPolicy, Members};
-use super::{RetryPolicy, ThrottlePolicy};
 
 const BAD_TYPE: &str = "If RawMessageDelivery is disabled the Content-Type can only be set to \
                         application/json or text/plain.";
@@ -15,9 +16,9 @@ const BAD_RAW_TYPE: &str = "Content-Type is not supported.";
 #[serde(rename_all = "camelCase")]
 pub struct SubscriptionPolicy {
     /// When to retry failed deliveries.
-    pub healthy_retry_policy: Option<RetryPolicy>,
+    pub healthy_retry_policy: Option<GivenRetryPolicy>,
     /// Kept and shown, but without effect: AWS does not document it.
-    pub sickly_retry_policy: Option<RetryPolicy>,
+    pub sickly_retry_policy: Option<GivenRetryPolicy>,
     /// The rate of deliveries.
     pub throttle_policy: Option<ThrottlePolicy>,
     /// The content type of requests.
@@ -40,8 +41,8 @@ impl SubscriptionPolicy {
         let request = members.object("requestPolicy")?;
         let request = request.map(|it| RequestPolicy::read(it, framing, refusal));
         let policy = SubscriptionPolicy {
-            healthy_retry_policy: healthy.map(RetryPolicy::read).transpose()?,
-            sickly_retry_policy: sickly.map(RetryPolicy::read).transpose()?,
+            healthy_retry_policy: GivenRetryPolicy::read(healthy, Absent::Null)?,
+            sickly_retry_policy: GivenRetryPolicy::read(sickly, Absent::Null)?,
             throttle_policy: throttle.map(ThrottlePolicy::read).transpose()?,
             request_policy: request.transpose()?,
             guaranteed: members.boolean("guaranteed")?,

@@ -37,7 +37,7 @@ fn delays_grow_as_on_aws() {
 #[test]
 fn phases_follow_each_other() {
     let policy = subscription(&format!(r#"{{"healthyRetryPolicy":{FULL}}}"#)).unwrap();
-    let policy = policy.healthy_retry_policy.unwrap();
+    let policy = policy.healthy_retry_policy.unwrap().effective;
     assert_eq!(seconds(&policy), [0, 0, 3, 3, 3, 16, 30, 30, 30]);
     assert_eq!(policy.delay_before(1), Some(Duration::ZERO));
     assert_eq!(policy.delay_before(11), None);
@@ -154,6 +154,31 @@ fn policies_are_shown_as_on_aws() {
     assert_eq!(topic.unwrap().to_json(), shown);
     let shown = r#"{"http":{"defaultHealthyRetryPolicy":{"minDelayTarget":20,"maxDelayTarget":20,"numRetries":3,"numMaxDelayRetries":0,"numNoDelayRetries":0,"numMinDelayRetries":0,"backoffFunction":"linear"},"disableSubscriptionOverrides":false,"defaultRequestPolicy":{"headerContentType":"text/plain; charset=UTF-8"}}}"#;
     assert_eq!(TopicPolicy::default().to_effective_json(), shown);
+}
+
+#[test]
+fn defaults_are_shown_in_the_effective_policy_only() {
+    let given = r#""minDelayTarget":5,"maxDelayTarget":20,"numRetries":5"#;
+    let nulls = r#""numMaxDelayRetries":null,"numNoDelayRetries":null,"numMinDelayRetries":null,"backoffFunction":null"#;
+    let defaults = r#""numMaxDelayRetries":0,"numNoDelayRetries":0,"numMinDelayRetries":0,"backoffFunction":"linear""#;
+    let own = subscription(&format!(r#"{{"healthyRetryPolicy":{{{given}}}}}"#)).unwrap();
+    let shown = own.to_json();
+    assert!(shown.contains(&format!("{{{given},{nulls}}}")), "{shown}");
+    assert_eq!(subscription(&shown).as_ref(), Ok(&own));
+
+    let text = format!(r#"{{"http":{{"defaultHealthyRetryPolicy":{{{given}}}}}}}"#);
+    let topic = TopicPolicy::parse(&text).unwrap();
+    assert!(topic.to_json().contains(&format!("{{{given}}}")));
+    for effective in [
+        topic.to_effective_json(),
+        EffectivePolicy::of(&topic, &SubscriptionPolicy::default()).to_json(),
+        EffectivePolicy::of(&TopicPolicy::default(), &own).to_json(),
+    ] {
+        assert!(
+            effective.contains(&format!("{{{given},{defaults}}}")),
+            "{effective}"
+        );
+    }
 }
 
 #[test]

@@ -2,9 +2,10 @@
 
 use serde::Serialize;
 
+use super::ThrottlePolicy;
 use super::content_type::{Framing, RequestPolicy};
+use super::given::{Absent, GivenRetryPolicy};
 use super::parse::{InvalidPolicy, Members};
-use super::{RetryPolicy, ThrottlePolicy};
 
 const BAD_TYPE: &str = "Content-Type set at the Topic DeliveryPolicy level can only be \
                         application/json or text/plain.";
@@ -15,10 +16,10 @@ const BAD_TYPE: &str = "Content-Type set at the Topic DeliveryPolicy level can o
 pub struct TopicPolicy {
     /// For subscriptions without one.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub default_healthy_retry_policy: Option<RetryPolicy>,
+    pub default_healthy_retry_policy: Option<GivenRetryPolicy>,
     /// Kept and shown, but without effect: AWS does not document it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub default_sickly_retry_policy: Option<RetryPolicy>,
+    pub default_sickly_retry_policy: Option<GivenRetryPolicy>,
     /// Whether the policies of subscriptions are ignored.
     pub disable_subscription_overrides: bool,
     /// For subscriptions without one.
@@ -50,8 +51,8 @@ impl TopicPolicy {
         let request = http.object("defaultRequestPolicy")?;
         let request = request.map(|it| RequestPolicy::read(it, Framing::Envelope, BAD_TYPE));
         let policy = TopicPolicy {
-            default_healthy_retry_policy: healthy.map(RetryPolicy::read).transpose()?,
-            default_sickly_retry_policy: sickly.map(RetryPolicy::read).transpose()?,
+            default_healthy_retry_policy: GivenRetryPolicy::read(healthy, Absent::Omitted)?,
+            default_sickly_retry_policy: GivenRetryPolicy::read(sickly, Absent::Omitted)?,
             disable_subscription_overrides: http.boolean("disableSubscriptionOverrides")?,
             default_throttle_policy: throttle.map(ThrottlePolicy::read).transpose()?,
             default_request_policy: request.transpose()?,
@@ -69,7 +70,11 @@ impl TopicPolicy {
     /// The value of `EffectiveDeliveryPolicy`: AWS's defaults replace absent settings.
     pub(crate) fn to_effective_json(&self) -> String {
         let mut policy = self.clone();
-        policy.default_healthy_retry_policy.get_or_insert_default();
+        let effective = |given: GivenRetryPolicy| given.effective;
+        let healthy = self.default_healthy_retry_policy.map(effective);
+        let sickly = self.default_sickly_retry_policy.map(effective);
+        policy.default_healthy_retry_policy = Some(healthy.unwrap_or_default().into());
+        policy.default_sickly_retry_policy = sickly.map(GivenRetryPolicy::from);
         policy.default_request_policy.get_or_insert_default();
         policy.to_json()
     }

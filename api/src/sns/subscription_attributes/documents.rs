@@ -36,6 +36,7 @@ pub(super) fn check_redrive_policy(text: String) -> Result<String, AttributeErro
     let Some(document) = object(&text) else {
         return refuse("RedrivePolicy: failed to parse JSON.");
     };
+    check_members("RedrivePolicy", &document, &["deadLetterTargetArn"])?;
     let target = document.get("deadLetterTargetArn").and_then(Value::as_str);
     let Some(arn) = target.and_then(Arn::parse) else {
         return refuse("RedrivePolicy: deadLetterTargetArn is an invalid arn");
@@ -60,6 +61,8 @@ pub(super) fn check_replay_policy(text: String) -> Result<String, AttributeError
     let Some(document) = object(&text) else {
         return refuse("ReplayPolicy: Unable to parse JSON");
     };
+    let known = ["PointType", "StartingPoint", "EndingPoint"];
+    check_members("ReplayPolicy", &document, &known)?;
     let point_type = document.get("PointType").and_then(Value::as_str);
     match replay(&text) {
         Some(_) if point_type == Some("Timestamp") => Ok(text),
@@ -78,6 +81,21 @@ pub(super) fn replay(policy: &str) -> Option<Replay> {
             None => None,
         },
     })
+}
+
+/// Rejects a document with a member that is not `known`. The wording was recorded on AWS for
+/// `RedrivePolicy`.
+fn check_members(
+    attribute: &str,
+    document: &serde_json::Map<String, Value>,
+    known: &[&str],
+) -> Result<(), AttributeError> {
+    match document.keys().find(|name| !known.contains(&name.as_str())) {
+        Some(name) => refuse(&format!(
+            "{attribute}: invalid JSON. Attribute {name} is unknown."
+        )),
+        None => Ok(()),
+    }
 }
 
 fn refuse<T>(reason: &str) -> Result<T, AttributeError> {

@@ -83,7 +83,11 @@ impl Change {
         fifo_topic: bool,
     ) -> Result<Change, ApiError> {
         let name = name.ok_or_else(|| missing("attributeName"))?;
-        let value = canonical(&name, value.unwrap_or_default(), fifo_topic);
+        let value = match value {
+            // AWS removes the policy if the call has no value, and rejects an empty string.
+            None if name == REDRIVE_POLICY => Ok(String::new()),
+            value => canonical(&name, value.unwrap_or_default(), fifo_topic),
+        };
         let value = value.map_err(AttributeError::of_change)?;
         Ok(Change { name, value })
     }

@@ -113,6 +113,33 @@ fn documents_are_kept_as_aws_keeps_them() {
 }
 
 #[test]
+fn a_change_without_a_value_removes_a_policy() {
+    let topic = TopicSettings::of(&Map::new());
+    for (name, value) in [
+        ("RedrivePolicy", DEAD),
+        ("FilterPolicy", r#"{"a":["b"]}"#),
+        ("DeliveryPolicy", r#"{"guaranteed":false}"#),
+    ] {
+        let change = Change::check(Some(name.into()), None, false).unwrap();
+        let after = change.against(&map(&[(name, value)]), &queue("orders"), &topic);
+        assert_eq!(after, Ok(Map::new()), "{name}");
+    }
+}
+
+#[test]
+fn documents_have_no_unknown_members() {
+    for name in ["RedrivePolicy", "ReplayPolicy"] {
+        let given = map(&[(name, r#"{"maxReceiveCount":5}"#)]);
+        let error = of_new_subscription(given, &queue("orders"), true).unwrap_err();
+        let reason = format!("{name}: invalid JSON. Attribute maxReceiveCount is unknown.");
+        assert_eq!(
+            error.message(),
+            format!("Invalid parameter: Attributes Reason: {reason}")
+        );
+    }
+}
+
+#[test]
 fn a_replay_needs_an_archive() {
     let policy = r#"{"PointType": "Timestamp", "StartingPoint": "2026-01-01T00:00:00.000Z"}"#;
     let replay = map(&[("ReplayPolicy", policy)]);

@@ -61,6 +61,26 @@ def attributes_of_subscriptions(cluster):
     set_attribute(cluster.sns(2), arn, "FilterPolicy", "")
     del changes["FilterPolicy"]
     equal(shown(0), expected | changes, "attributes without a filter")
+    redrive = {"SubscriptionArn": arn, "AttributeName": "RedrivePolicy"}
+    change = cluster.sns(1).set_subscription_attributes
+    wrong(change, "RedrivePolicy: missing required value", **redrive, AttributeValue="")
+    change(**redrive)
+    del changes["RedrivePolicy"]
+    equal(shown(2), expected | changes, "attributes without a dead-letter queue")
+
+
+@check
+def a_delivery_policy_is_shown_without_defaults(cluster):
+    """Terraform compares what it reads with what it set"""
+    given = {"minDelayTarget": 5, "maxDelayTarget": 20, "numRetries": 5}
+    defaults = {"numMaxDelayRetries": 0, "numNoDelayRetries": 0, "numMinDelayRetries": 0, "backoffFunction": "linear"}
+    arn = cluster.sns(0).subscribe(
+        TopicArn=cluster.topic("retries"), Protocol="http", Endpoint="http://127.0.0.1:9/", ReturnSubscriptionArn=True,
+        Attributes={"DeliveryPolicy": json.dumps({"healthyRetryPolicy": given})},
+    )["SubscriptionArn"]
+    shown = cluster.sns(1).get_subscription_attributes(SubscriptionArn=arn)["Attributes"]
+    for name, rest in [("DeliveryPolicy", dict.fromkeys(defaults)), ("EffectiveDeliveryPolicy", defaults)]:
+        equal(json.loads(shown[name])["healthyRetryPolicy"], given | rest, name)
 
 
 @check
