@@ -1,6 +1,7 @@
 //! Audits: what is noted of the data in messages. The data itself never is.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use serde::Serialize;
 
@@ -21,7 +22,7 @@ pub struct Audit(pub Vec<Found>);
 pub struct Found {
     /// The identifier's name.
     pub name: String,
-    /// How often it is there.
+    /// How often it was found before the search ended or ran out of its budget.
     pub count: usize,
     /// Where the first ones are.
     pub detections: Vec<Place>,
@@ -49,32 +50,28 @@ impl Protection {
         if !is_drawn || !statement.is_for(Direction::Inbound, account) {
             return None;
         }
-        let mut found: BTreeMap<usize, Vec<Place>> = BTreeMap::new();
+        let mut found: BTreeMap<usize, Found> = BTreeMap::new();
         for text in message.texts() {
             for number in &statement.identifiers {
-                let places = self.finders[*number].find(text).into_iter();
-                let places = places.map(|range| Place {
-                    start: range.start,
-                    end: range.end,
-                });
-                found.entry(*number).or_default().extend(places);
+                let finder = &self.finders[*number];
+                for Range { start, end } in finder.find(text).ranges {
+                    let found = found.entry(*number).or_insert_with(|| Found {
+                        name: finder.name.clone(),
+                        count: 0,
+                        detections: Vec::new(),
+                    });
+                    found.count += 1;
+                    if found.detections.len() < PLACES_MAX {
+                        found.detections.push(Place { start, end });
+                    }
+                }
             }
         }
-        found.retain(|_, places| !places.is_empty());
         let is_noted = if found.is_empty() {
             rule.no_findings
         } else {
             rule.findings
         };
-        let found = found.into_iter().map(|(number, mut places)| {
-            let count = places.len();
-            places.truncate(PLACES_MAX);
-            Found {
-                name: self.finders[number].name.clone(),
-                count,
-                detections: places,
-            }
-        });
-        is_noted.then(|| Audit(found.collect()))
+        is_noted.then(|| Audit(found.into_values().collect()))
     }
 }

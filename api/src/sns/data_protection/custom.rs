@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use super::finder::{Finder, Form, compile};
+use super::finder::{Finder, Form, Pattern, compile};
+use super::metered::Metered;
 use super::{Refused, identifiers};
 
 const IDENTIFIERS_MAX: usize = 10;
@@ -13,8 +14,8 @@ const REGEX_LENGTH_MAX: usize = 200;
 /// Memory that a compiled expression may take. One that takes more may need seconds for a long
 /// message.
 const REGEX_BYTES_MAX: usize = 16 << 10;
-/// What a byte may cost, compared with expressions that we have chosen.
-const COST: usize = 16;
+/// What a byte may cost at worst, compared with expressions that we have chosen.
+const COST: usize = 512;
 /// What an expression may have besides letters and digits. It has no groups.
 const REGEX_SYMBOLS: &str = r"_#=@/;,- ^$?[]{}|\*+.";
 
@@ -80,8 +81,11 @@ fn finder(identifier: &Value) -> Refused<Finder> {
     if pattern.is_match(b"") {
         return refuse("must not match an empty text");
     }
+    let Some(pattern) = Metered::new(regex) else {
+        return refuse("is too complex");
+    };
     let form = Form {
-        pattern,
+        pattern: Pattern::Custom(pattern),
         has_edges: false,
         restarts: false,
         check: |_| true,

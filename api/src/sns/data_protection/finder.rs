@@ -6,9 +6,12 @@ use regex::bytes::{Regex, RegexBuilder};
 
 use super::deidentify::continues;
 use super::keywords::Keywords;
+use super::metered::{Metered, Next};
 
 /// Memory in which a thread remembers how an expression runs.
 pub(super) const CACHE_BYTES_MAX: usize = 256 << 10;
+/// Matches that one text may have. Each takes memory until the text is changed.
+pub(super) const MATCHES_MAX: usize = 1 << 16;
 
 /// Finds one kind of data in a text.
 #[derive(Debug)]
@@ -24,7 +27,7 @@ pub(super) struct Finder {
 /// A form in which data is written.
 #[derive(Debug)]
 pub(super) struct Form {
-    pub(super) pattern: Regex,
+    pub(super) pattern: Pattern,
     /// Whether the pattern takes in what separates a value from others.
     pub(super) has_edges: bool,
     /// Whether a value may begin within what was taken for one.
@@ -33,6 +36,23 @@ pub(super) struct Form {
     pub(super) check: fn(&[u8]) -> bool,
     /// Words that must stand near by, if any.
     pub(super) keywords: Option<Keywords>,
+}
+
+/// The regular expression of a form.
+#[derive(Debug)]
+pub(super) enum Pattern {
+    /// One of ours. Finding all of its matches takes linear time.
+    Managed(Regex),
+    /// A user's.
+    Custom(Metered),
+}
+
+/// Where a text has one kind of data.
+#[derive(Debug, Default)]
+pub(super) struct Matches {
+    pub(super) ranges: Vec<Range<usize>>,
+    /// Whether the search stopped at its budget, so that the text may have more.
+    pub(super) is_partial: bool,
 }
 
 /// Compiles an expression for ASCII: its classes are those of AWS, and small.
@@ -49,32 +69,47 @@ pub(super) fn compile(
 
 impl Finder {
     /// Where a text has such data.
-    pub(super) fn find(&self, text: &[u8]) -> Vec<Range<usize>> {
-        match self.forms.as_slice() {
-            [form] => form.find(text),
-            forms => {
-                let mut found: Vec<_> = forms.iter().flat_map(|form| form.find(text)).collect();
-                found.sort_by_key(|range| (range.start, range.end));
-                // Two forms may be of the same number: the longer one counts.
-                found.dedup_by(|next, last| {
-                    let overlaps = next.start < last.end;
-                    if overlaps {
-                        last.end = last.end.max(next.end);
-                    }
-                    overlaps
-                });
-                found
+    pub(super) fn find(&self, text: &[u8]) -> Matches {
+        let mut found = Matches::default();
+        for form in &self.forms {
+            match &form.pattern {
+                Pattern::Managed(regex) => {
+                    let search = |at| regex.find_at(text, at);
+                    let next = |at| search(at).map_or(Next::End, |next| Next::Match(next.range()));
+                    form.find(text, next, &mut found);
+                }
+                Pattern::Custom(regex) => form.find(text, regex.searcher(text), &mut found),
             }
         }
+        if self.forms.len() > 1 {
+            found.ranges.sort_by_key(|range| (range.start, range.end));
+            // Two forms may be of the same number: the longer one counts.
+            found.ranges.dedup_by(|next, last| {
+                let overlaps = next.start < last.end;
+                if overlaps {
+                    last.end = last.end.max(next.end);
+                }
+                overlaps
+            });
+        }
+        found
     }
 }
 
 impl Form {
-    fn find(&self, text: &[u8]) -> Vec<Range<usize>> {
-        let (mut found, mut at) = (Vec::new(), 0);
-        let mut keywords = None;
-        while let Some(next) = self.pattern.find_at(text, at) {
-            let value = self.value(text, next.range());
+    /// Adds this form's values to `found`. `search` finds the next match from an offset on.
+    fn find(&self, text: &[u8], mut search: impl FnMut(usize) -> Next, found: &mut Matches) {
+        let (mut keywords, mut at) = (None, 0);
+        while at <= text.len() {
+            let next = match search(at) {
+                Next::End => return,
+                Next::Match(next) if found.ranges.len() < MATCHES_MAX => next,
+                Next::Match(_) | Next::TooCostly => {
+                    found.is_partial = true;
+                    return;
+                }
+            };
+            let value = self.value(text, next.clone());
             let is_it = !value.is_empty() && (self.check)(&text[value.clone()]);
             // Only a text with such values is searched for keywords, and only once.
             let is_near = |keywords: &Keywords, places: &mut Option<Vec<_>>| {
@@ -84,16 +119,12 @@ impl Form {
             let wanted = self.keywords.as_ref();
             if is_it && wanted.is_none_or(|wanted| is_near(wanted, &mut keywords)) {
                 at = value.end;
-                found.push(value);
+                found.ranges.push(value);
             } else {
-                let after = if self.restarts { next.start() } else { next.end() };
-                at = after.max(next.start() + 1);
-            }
-            if at > text.len() {
-                break;
+                let after = if self.restarts { next.start } else { next.end };
+                at = after.max(next.start + 1);
             }
         }
-        found
     }
 
     /// The value within a match: whole characters, without its edges. An escape of JSON before it,

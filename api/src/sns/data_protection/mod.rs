@@ -15,6 +15,7 @@ mod finder;
 mod identifiers;
 mod inbound;
 mod keywords;
+mod metered;
 mod operation;
 mod principal;
 mod protection;

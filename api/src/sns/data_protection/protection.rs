@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::custom::CustomIdentifiers;
 use super::deidentify::{self, Method};
-use super::finder::Finder;
+use super::finder::{Finder, MATCHES_MAX};
 use super::operation::Operation;
 use super::statement::{Direction, Statement, statements};
 use super::{Refused, identifiers};
@@ -113,19 +113,28 @@ impl Protection {
     }
 
     /// What becomes of a text. All statements see it as it came, so that none hides from the next
-    /// one what that needs. A text of which nothing is left is denied.
+    /// one what that needs. A text of which nothing is left is denied. So is one whose search ran
+    /// out of its budget: the rest of it may have data that must not pass.
     pub fn judge(&self, rules: &Rules, text: &[u8]) -> Verdict {
-        let mut found: Vec<Option<Vec<Range<usize>>>> = vec![None; self.finders.len()];
+        // Whether the text has each identifier's data, once that is known.
+        let mut has_data: Vec<Option<bool>> = vec![None; self.finders.len()];
         let mut parts: Vec<(Range<usize>, Method)> = Vec::new();
         for statement in rules.0.iter().map(|number| &self.statements[*number]) {
             for number in &statement.identifiers {
-                let ranges = found[*number].get_or_insert_with(|| self.finders[*number].find(text));
-                match &statement.operation {
-                    Operation::Deny if !ranges.is_empty() => return Verdict::Denied,
-                    Operation::Deidentify(method) => {
-                        parts.extend(ranges.iter().map(|range| (range.clone(), *method)));
+                // The first statement that names an identifier decides how its data is removed.
+                if has_data[*number].is_none() {
+                    let found = self.finders[*number].find(text);
+                    if found.is_partial || parts.len() + found.ranges.len() > MATCHES_MAX {
+                        return Verdict::Denied;
                     }
-                    Operation::Deny | Operation::Audit(_) => {}
+                    has_data[*number] = Some(!found.ranges.is_empty());
+                    if let Operation::Deidentify(method) = &statement.operation {
+                        parts.extend(found.ranges.into_iter().map(|range| (range, *method)));
+                    }
+                }
+                if matches!(statement.operation, Operation::Deny) && has_data[*number] == Some(true)
+                {
+                    return Verdict::Denied;
                 }
             }
         }

@@ -1,5 +1,7 @@
 //! A statement of a policy: which data, of whom, and what happens to it.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value;
 
 use super::Refused;
@@ -59,6 +61,10 @@ impl Statement {
         let identifiers =
             identifiers.ok_or("Statement DataIdentifier must be a list of strings")?;
         let identifiers: Refused<Vec<usize>> = identifiers.into_iter().map(find).collect();
+        // A repeated identifier would be searched for again.
+        let mut seen = BTreeSet::new();
+        let unique = |all: Vec<usize>| all.into_iter().filter(|one| seen.insert(*one)).collect();
+        let identifiers: Refused<Vec<usize>> = identifiers.map(unique);
         let operation = Operation::read(members.get("Operation"))?;
         if direction == Direction::Outbound && matches!(operation, Operation::Audit(_)) {
             return Err("Audit is supported for Inbound statements only".to_owned());

@@ -183,6 +183,28 @@ fn custom_identifiers_are_found() {
 }
 
 #[test]
+fn a_search_that_exceeds_its_budget_denies_the_message() {
+    let judged = |regex: &str, text: String| {
+        let policy = with_custom(json!([{"Name": "EmployeeId", "Regex": regex}]));
+        judge(&Protection::parse(&policy.to_string()).unwrap(), &text)
+    };
+    // Each match of one letter reads to the end of the text.
+    assert_eq!(judged("[a-z]*X|a", "a".repeat(100)), changed(&"#".repeat(100)));
+    assert_eq!(judged("[a-z]*X|a", "a".repeat(5_000)), Verdict::Denied);
+    // The same expression reads these texts only once.
+    assert_eq!(judged("[a-z]*X|a", "b".repeat(1 << 20)), Verdict::Unchanged);
+    assert_eq!(
+        judged("[a-z]*X|a", "a ".repeat(1 << 16)),
+        changed(&"# ".repeat(1 << 16))
+    );
+    assert_eq!(judged("a", "a".repeat((1 << 16) + 1)), Verdict::Denied);
+    // An automaton with more states than its cache holds still gets through a text.
+    let letters = (0..1_u32 << 12).map(|n| format!("{:b}", n.wrapping_mul(2_654_435_761)));
+    let letters = letters.collect::<String>() + " 100000000000000000000X";
+    assert!(matches!(judged("1[01]{20}X", letters), Verdict::Changed(_)));
+}
+
+#[test]
 fn custom_identifiers_have_limits() {
     let one = |name: &str, regex: &str| json!([{"Name": name, "Regex": regex}]);
     let name = "Custom data identifier Name must have 1 to 128 letters, digits, _, or -";

@@ -77,8 +77,7 @@ impl Delivery {
             mut done,
         } = subscriber;
         while self.led(group.id()).is_some() {
-            let portion = self.portion(group, subscription, done);
-            let Ok(Some(to)) = tokio::time::timeout(PATIENCE, portion).await else {
+            let Some(to) = self.portion(group, subscription, done).await else {
                 return false;
             };
             if to == done {
@@ -126,7 +125,7 @@ impl Delivery {
         if let Some(subscriber) = audience.subscribers.get(&subscription)
             && !own.is_empty()
         {
-            self.deliver(&sender, subscriber, &own).await.ok()?;
+            self.deliver(&sender, subscriber, &own, PATIENCE).await.ok()?;
         }
         Some(to.max(done))
     }

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::Duration;
 
 use api::sns::data_protection::{Protection, Rules, Verdict};
 use parking_lot::Mutex;
@@ -18,8 +19,7 @@ use super::{BYTES_MAX, Delivery};
 use crate::protection::look;
 use crate::routing::router::RouteError;
 
-/// Bytes that are read at a time if they are looked at: with all identifiers, these take less than
-/// the time after which a subscriber is behind.
+/// Bytes that are read at a time if they are searched. It keeps a round short.
 const PROTECTED_BYTES_MAX: usize = 256 << 10;
 
 /// In which form subscribers get a message.
@@ -91,17 +91,21 @@ impl Delivery {
     /// dead letter: that would be another way to the subscriber.
     ///
     /// # Errors
-    /// If a queue does not answer. All messages may be delivered again then.
+    /// If the queue does not answer within `timeout`. All messages may be delivered again then.
+    /// Searching and signing do not count: they cannot be cancelled, and a retry would repeat them.
     pub(super) async fn deliver(
         &self,
         topic: &Sender,
         to: &Subscriber,
         messages: &[&Message],
+        timeout: Duration,
     ) -> Result<(), RouteError> {
+        let late = |_| RouteError::Unavailable(topic.group);
         let protection = topic.protection.as_ref();
         let ruled = protection.and_then(|p| Some((p, p.for_subscriber(&to.owner)?)));
         let Some((protection, rules)) = ruled else {
-            return self.deliver_all(topic, to, messages).await;
+            let delivery = self.deliver_all(topic, to, messages);
+            return tokio::time::timeout(timeout, delivery).await.map_err(late)?;
         };
         let mut forms = Vec::with_capacity(messages.len());
         for message in messages {
@@ -124,7 +128,8 @@ impl Delivery {
             });
         let allowed: Vec<&Message> = allowed.collect();
         if !allowed.is_empty() {
-            self.deliver_all(topic, to, &allowed).await?;
+            let delivery = self.deliver_all(topic, to, &allowed);
+            tokio::time::timeout(timeout, delivery).await.map_err(late)??;
         }
         let denied = (messages.len() - allowed.len()) as u64;
         if denied > 0 {

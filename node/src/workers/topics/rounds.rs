@@ -193,9 +193,8 @@ impl Delivery {
         to: &Subscriber,
         messages: Vec<&Message>,
     ) -> Option<u64> {
-        let delivery = self.deliver(topic, to, &messages);
-        let is_delivered = matches!(tokio::time::timeout(PATIENCE, delivery).await, Ok(Ok(())));
-        (!is_delivered).then_some(to.number)
+        let delivered = self.deliver(topic, to, &messages, PATIENCE).await;
+        delivered.is_err().then_some(to.number)
     }
 
     /// What messages say of their topic.

@@ -6,7 +6,7 @@
 use std::sync::{Arc, LazyLock, OnceLock};
 
 use super::Refused;
-use super::finder::{Finder, Form, compile};
+use super::finder::{Finder, Form, Pattern, compile};
 use super::keywords::Keywords;
 
 mod checksums;
@@ -90,7 +90,7 @@ impl Row {
         };
         let keywords = (!self.keywords.is_empty()).then(|| Keywords::new(self.keywords));
         Ok(Form {
-            pattern: compile(&pattern, true, REGEX_BYTES_MAX)?,
+            pattern: Pattern::Managed(compile(&pattern, true, REGEX_BYTES_MAX)?),
             has_edges: true,
             restarts: self.restarts,
             check: self.check,

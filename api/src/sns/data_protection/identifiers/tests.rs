@@ -335,7 +335,7 @@ fn found(name: &str, text: &str) -> String {
     let finder = managed(&identifier).unwrap();
     let mut marked = String::new();
     let mut done = 0;
-    for range in finder.find(text.as_bytes()) {
+    for range in finder.find(text.as_bytes()).ranges {
         marked.push_str(&text[done..range.start]);
         marked.push_str(&format!("«{}»", &text[range.clone()]));
         done = range.end;

@@ -76,6 +76,20 @@ def data_that_a_subscriber_may_not_get(cluster):
 
 
 @check
+def an_expression_that_takes_quadratic_time(cluster):
+    """its search has a budget: the message is denied, and the topic goes on"""
+    custom = {"CustomDataIdentifier": [{"Name": "Slow", "Regex": "[a-z]*X|a"}]}
+    topic = protected(cluster, "slow-out", statement("Outbound", MASK, identifier="Slow"), Configuration=custom)
+    url = cluster.subscriber(topic)
+    for text in ("a" * 250_000, "harmless"):
+        cluster.sns(1).publish(TopicArn=topic, Message=text)
+    equal(texts([one(cluster.node(2), url, wait=20)]), ["h#rmless"], "messages")
+    inbound = policy(statement("Inbound", MASK, identifier="Slow"), Configuration=custom)
+    cluster.sns(1).put_data_protection_policy(ResourceArn=topic, DataProtectionPolicy=inbound)
+    refused("AuthorizationError", cluster.sns(1).publish, status=403, TopicArn=topic, Message="a" * 65_000)
+
+
+@check
 def data_that_cannot_be_found(cluster):
     """a policy that names it is refused: it would let such data through"""
     topic = cluster.topic("names")
@@ -92,13 +106,13 @@ def statement(direction, operation, principal="*", identifier=CARD):
     }
 
 
-def policy(statement):
-    return json.dumps({"Name": "cards", "Version": "2021-06-01", "Statement": [statement]})
+def policy(statement, **members):
+    return json.dumps({"Name": "cards", "Version": "2021-06-01", "Statement": [statement], **members})
 
 
-def protected(cluster, stem, statement):
+def protected(cluster, stem, statement, **members):
     """A new topic with a policy."""
-    text = policy(statement)
+    text = policy(statement, **members)
     arn = cluster.sns(0).create_topic(Name=cluster.name(stem), DataProtectionPolicy=text)["TopicArn"]
     reply = cluster.sns(1).get_data_protection_policy(ResourceArn=arn)
     equal(reply["DataProtectionPolicy"], text, "policy")
