@@ -101,6 +101,7 @@ static SERVICES: &[Entry<Operation>] = &[
             resource_member: Some("QueueUrl"),
             routes: &[],
             takes_gzip: false,
+            omits_empty_output: false,
             throttled: sqs::errors::request_throttled,
         },
         operation: Some(|name| sqs::Operation::named(name).map(Operation::Sqs)),
@@ -137,6 +138,7 @@ static SERVICES: &[Entry<Operation>] = &[
             signing_name: "kinesis",
             target_prefix: KINESIS_TARGET,
             protocols: &[AwsJson11, Cbor],
+            omits_empty_output: true,
             ..Service::UNKNOWN
         },
         operation: Some(|name| kinesis::Operation::named(name).map(Operation::Kinesis)),

@@ -102,12 +102,12 @@ pub mod update_stream_record_distribution_strategy;
 pub mod update_stream_warm_throughput;
 
 operations! {
-    AddTagsToStream { on_resource: false, has_result: true, members: &[] }
-    CreateStream { on_resource: false, has_result: true, members: &[] }
-    DecreaseStreamRetentionPeriod { on_resource: false, has_result: true, members: &[] }
-    DeleteResourcePolicy { on_resource: false, has_result: true, members: &[] }
-    DeleteStream { on_resource: false, has_result: true, members: &[] }
-    DeregisterStreamConsumer { on_resource: false, has_result: true, members: &[] }
+    AddTagsToStream { on_resource: false, has_result: false, members: &[] }
+    CreateStream { on_resource: false, has_result: false, members: &[] }
+    DecreaseStreamRetentionPeriod { on_resource: false, has_result: false, members: &[] }
+    DeleteResourcePolicy { on_resource: false, has_result: false, members: &[] }
+    DeleteStream { on_resource: false, has_result: false, members: &[] }
+    DeregisterStreamConsumer { on_resource: false, has_result: false, members: &[] }
     DescribeAccountSettings { on_resource: false, has_result: true, members: &[] }
     DescribeLimits { on_resource: false, has_result: true, members: &[] }
     DescribeStream { on_resource: false, has_result: true, members: &[] }
@@ -118,28 +118,28 @@ operations! {
     GetRecords { on_resource: false, has_result: true, members: &[] }
     GetResourcePolicy { on_resource: false, has_result: true, members: &[] }
     GetShardIterator { on_resource: false, has_result: true, members: &[] }
-    IncreaseStreamRetentionPeriod { on_resource: false, has_result: true, members: &[] }
+    IncreaseStreamRetentionPeriod { on_resource: false, has_result: false, members: &[] }
     ListShards { on_resource: false, has_result: true, members: &[] }
     ListStreamConsumers { on_resource: false, has_result: true, members: &[] }
     ListStreams { on_resource: false, has_result: true, members: &[] }
     ListTagsForResource { on_resource: false, has_result: true, members: &[] }
     ListTagsForStream { on_resource: false, has_result: true, members: &[] }
-    MergeShards { on_resource: false, has_result: true, members: &[] }
+    MergeShards { on_resource: false, has_result: false, members: &[] }
     PutRecord { on_resource: false, has_result: true, members: &[] }
     PutRecords { on_resource: false, has_result: true, members: &[] }
-    PutResourcePolicy { on_resource: false, has_result: true, members: &[] }
+    PutResourcePolicy { on_resource: false, has_result: false, members: &[] }
     RegisterStreamConsumer { on_resource: false, has_result: true, members: &[] }
-    RemoveTagsFromStream { on_resource: false, has_result: true, members: &[] }
-    SplitShard { on_resource: false, has_result: true, members: &[] }
-    StartStreamEncryption { on_resource: false, has_result: true, members: &[] }
-    StopStreamEncryption { on_resource: false, has_result: true, members: &[] }
+    RemoveTagsFromStream { on_resource: false, has_result: false, members: &[] }
+    SplitShard { on_resource: false, has_result: false, members: &[] }
+    StartStreamEncryption { on_resource: false, has_result: false, members: &[] }
+    StopStreamEncryption { on_resource: false, has_result: false, members: &[] }
     SubscribeToShard { on_resource: false, has_result: true, members: &[] }
-    TagResource { on_resource: false, has_result: true, members: &[] }
-    UntagResource { on_resource: false, has_result: true, members: &[] }
+    TagResource { on_resource: false, has_result: false, members: &[] }
+    UntagResource { on_resource: false, has_result: false, members: &[] }
     UpdateAccountSettings { on_resource: false, has_result: true, members: &[] }
-    UpdateMaxRecordSize { on_resource: false, has_result: true, members: &[] }
+    UpdateMaxRecordSize { on_resource: false, has_result: false, members: &[] }
     UpdateShardCount { on_resource: false, has_result: true, members: &[] }
-    UpdateStreamMode { on_resource: false, has_result: true, members: &[] }
-    UpdateStreamRecordDistributionStrategy { on_resource: false, has_result: true, members: &[] }
+    UpdateStreamMode { on_resource: false, has_result: false, members: &[] }
+    UpdateStreamRecordDistributionStrategy { on_resource: false, has_result: false, members: &[] }
     UpdateStreamWarmThroughput { on_resource: false, has_result: true, members: &[] }
 }

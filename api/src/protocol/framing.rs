@@ -40,6 +40,7 @@ impl Framing {
         let body = match self.codec {
             Codec::Query => xml::reply(self, operation, output, request_id).ok(),
             Codec::QueryInJson => query_json::reply(self, operation, output, request_id).ok(),
+            _ if self.service.omits_empty_output && !operation.has_result => Some(Vec::new()),
             _ => self.object(output),
         };
         let route = self

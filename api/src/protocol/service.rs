@@ -41,6 +41,8 @@ pub struct Service {
     pub routes: &'static [Route],
     /// Whether it takes bodies that are compressed with gzip, as its model says.
     pub takes_gzip: bool,
+    /// Whether operations without output answer with an empty body instead of an empty object.
+    pub omits_empty_output: bool,
     /// What it answers when there is too much to do.
     pub throttled: fn() -> ApiError,
 }
@@ -69,6 +71,7 @@ impl Service {
         resource_member: None,
         routes: &[],
         takes_gzip: false,
+        omits_empty_output: false,
         throttled: error::throttling,
     };
 

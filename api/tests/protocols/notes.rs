@@ -34,6 +34,7 @@ pub(crate) static SERVICES: &[Entry<Operation>] = &[Entry {
         query_json_names: &[],
         resource_member: None,
         takes_gzip: false,
+        omits_empty_output: false,
         throttled: api::error::throttling,
         routes: &[
             Route {
