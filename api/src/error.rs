@@ -113,11 +113,11 @@ pub struct ApiError {
 }
 
 impl ApiError {
-    /// An error of the given kind.
+    /// An error of the given kind. A message of more than 16 KiB is cut.
     pub fn new(spec: &'static ErrorSpec, message: impl Into<Cow<'static, str>>) -> ApiError {
         ApiError {
             spec,
-            message: message.into(),
+            message: crate::text::shortened(message.into()),
             members: None,
         }
     }

@@ -32,6 +32,7 @@ pub mod error;
 mod integer;
 pub mod kinesis;
 mod page;
+mod parsing;
 pub mod protocol;
 pub mod services;
 pub mod sigv4;

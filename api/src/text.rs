@@ -1,12 +1,16 @@
 //! Text that shares its bytes, so that the body of a message is not copied where it need not be: on
 //! its way out of the log, and on its way in out of the request.
 
+use std::borrow::Cow;
 use std::cell::RefCell;
 use std::fmt;
 
 use bytes::Bytes;
 use serde::de::{Deserialize, Deserializer, Visitor};
 use serde::ser::{Error as _, Serialize, Serializer};
+
+/// Error messages quote the client's values, and escaping can make those six times as long.
+const MESSAGE_BYTES_MAX: usize = 16 << 10;
 
 thread_local! {
     /// The body of the request that this thread reads.
@@ -73,6 +77,20 @@ impl<'de> Visitor<'de> for TextVisitor {
     fn visit_string<E>(self, text: String) -> Result<Text, E> {
         Ok(text.into())
     }
+}
+
+/// An error message, cut if it is too long.
+pub(crate) fn shortened(message: Cow<'static, str>) -> Cow<'static, str> {
+    match message.len() > MESSAGE_BYTES_MAX {
+        true => format!("{}...", prefix(&message, MESSAGE_BYTES_MAX)).into(),
+        false => message,
+    }
+}
+
+/// The start of a string: at most `bytes_max` bytes, in whole characters.
+pub(crate) fn prefix(text: &str, bytes_max: usize) -> &str {
+    let end = (0..=bytes_max.min(text.len())).rfind(|end| text.is_char_boundary(*end));
+    &text[..end.unwrap_or(0)]
 }
 
 #[cfg(test)]

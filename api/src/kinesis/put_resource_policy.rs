@@ -8,6 +8,7 @@ use super::resource::Resource;
 use super::violations::Violations;
 use crate::arn::Arn;
 use crate::error::ApiError;
+use crate::parsing;
 use crate::protocol;
 use crate::sigv4::Caller;
 
@@ -51,7 +52,7 @@ impl protocol::Input for Input {
 }
 
 fn is_policy(text: &str) -> bool {
-    let document: Option<Map<String, Value>> = serde_json::from_str(text).ok();
+    let document: Option<Map<String, Value>> = parsing::json(text).ok();
     let has_statements = |document: Map<String, Value>| match document.get("Statement") {
         Some(Value::Array(list)) => !list.is_empty() && list.iter().all(Value::is_object),
         statement => statement.is_some_and(Value::is_object),

@@ -9,6 +9,7 @@ use serde_json::{Map, Value};
 use super::codec::Codec;
 use super::framing::Framing;
 use crate::error::{self, ApiError};
+use crate::parsing;
 
 /// The name space of errors of AWS's common framework.
 const COMMON_NAMESPACE: &str = "com.amazon.coral.service";
@@ -18,16 +19,25 @@ const VALIDATION: (&str, &str) = ("ValidationException", "com.amazon.coral.valid
 /// Reads an operation's input. An empty body is an empty object.
 pub(super) fn decode<T: DeserializeOwned>(body: &[u8]) -> Result<T, ApiError> {
     let body = if body.trim_ascii().is_empty() { b"{}" } else { body };
-    let read = serde_json::from_slice(body);
-    let read = read.or_else(|refusal| last_of_each(body).ok_or(refusal));
-    read.map_err(|e| ApiError::new(&error::SERIALIZATION, e.to_string()))
+    let read = match parsing::json_in_budget(body) {
+        Err(error) if parsing::is_duplicate(&error) => last_of_each(body),
+        read => read,
+    };
+    read.map_err(|error| {
+        let mut message = error.to_string();
+        // These messages name the member, which says more than a column.
+        if let Some(end) = message.rfind(" at line ").filter(|_| error.is_data()) {
+            message.truncate(end);
+        }
+        ApiError::new(&error::SERIALIZATION, message)
+    })
 }
 
 /// Reads an input with members of the same name, of which the last one counts, as with most
-/// parsers. serde's structures refuse such members, so this is a second try.
-fn last_of_each<T: DeserializeOwned>(body: &[u8]) -> Option<T> {
-    let document: serde_json::Value = serde_json::from_slice(body).ok()?;
-    serde_json::from_value(document).ok()
+/// parsers. serde's structures reject such members, so this is a second try.
+fn last_of_each<T: DeserializeOwned>(body: &[u8]) -> serde_json::Result<T> {
+    let unique = serde_json::to_vec(&parsing::json_in_budget::<Value>(body)?)?;
+    parsing::json_in_budget(&unique)
 }
 
 /// Writes an operation's output.

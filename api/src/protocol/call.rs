@@ -13,6 +13,7 @@ use super::retry::Retry;
 use super::service::Operation;
 use crate::arn::Arn;
 use crate::error::ApiError;
+use crate::parsing::budget;
 use crate::sigv4::{Caller, Signature};
 
 /// A request whose operation is known, and whose caller is not. Nothing of its input can be read
@@ -101,9 +102,17 @@ pub trait Input: Sized {
 
 impl<O: Operation> Call<O> {
     /// Reads and checks the input. `I` must be the input of [`Call::operation`].
+    ///
+    /// # Errors
+    /// If the input is invalid, or has more values than a request of its size may have.
     pub fn decode<I: Input>(&self) -> Result<I, ApiError> {
-        let wire = self.input.read(self.framing, self.operation.spec())?;
-        I::check(wire, &self.caller)
+        budget::within(self.input.body.len(), || {
+            match self.input.read(self.framing, self.operation.spec()) {
+                Ok(wire) => I::check(wire, &self.caller),
+                Err(_) if budget::is_exceeded() => Err(budget::too_many_values()),
+                Err(error) => Err(error),
+            }
+        })
     }
 
     /// Drops the request's body, once the input is read. It must not be read again.

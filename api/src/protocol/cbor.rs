@@ -6,18 +6,24 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::error::{self, ApiError};
+use crate::parsing::{Guarded, wrong_type};
 
 const EMPTY_MAP: &[u8] = &[0xa0];
 
 /// Reads an operation's input. An empty body is an empty map.
 pub(super) fn decode<T: DeserializeOwned>(body: &[u8]) -> Result<T, ApiError> {
     let body = if body.is_empty() { EMPTY_MAP } else { body };
-    let read = ciborium::from_reader(body);
+    let read = ciborium::from_reader(body).map(|Guarded::<T, false>(input)| input);
     read.map_err(|e| {
         let reason = match e {
-            // Without the place, which is never known.
-            Error::Semantic(_, reason) => reason,
-            other => other.to_string(),
+            Error::Semantic(_, reason) => match reason.rsplit_once(", expected ") {
+                // ciborium's own errors do not name the member.
+                Some((_, expected)) if reason.starts_with("invalid ") => wrong_type(expected),
+                _ => reason,
+            },
+            Error::Io(_) => "The CBOR ends too early.".to_owned(),
+            Error::Syntax(offset) => format!("The CBOR is not valid at byte {offset}."),
+            Error::RecursionLimitExceeded => "The CBOR is nested too deeply.".to_owned(),
         };
         ApiError::new(&error::SERIALIZATION, reason)
     })

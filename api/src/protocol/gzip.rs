@@ -13,12 +13,15 @@ use super::service::Entry;
 use crate::error::{self, ApiError};
 
 pub(super) const GZIP: &str = "gzip";
+/// A body may grow to this plus twice its compressed length. CloudWatch takes 1 MB of metrics.
+const UNPACKED_BASE_BYTES: usize = 2 << 20;
 
 /// A request's body as it was before the client compressed it. The head has to name a service that
 /// takes compressed bodies; all others are left as they are.
 ///
 /// # Errors
-/// If the body cannot be unpacked, or is longer than `bytes_max` then.
+/// If the body cannot be unpacked, or is then longer than `bytes_max`, or than 2 MiB plus twice its
+/// compressed length.
 pub fn plain_body<O>(
     table: &'static [Entry<O>],
     head: &Parts,
@@ -35,6 +38,7 @@ pub fn plain_body<O>(
     if !framing.service.takes_gzip || !encoding.eq_ignore_ascii_case(GZIP) {
         return Ok(body);
     }
+    let bytes_max = bytes_max.min(UNPACKED_BASE_BYTES + 2 * body.len());
     unpack(&body, bytes_max).map_err(|error| Refused { framing, error })
 }
 

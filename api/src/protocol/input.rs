@@ -76,6 +76,6 @@ impl FormParts {
         if let (Some(path), Some(member)) = (&self.resource_path, framing.service.resource_member) {
             form.imply(member, path);
         }
-        query::from_form(&form, framing.members(operation)).map_err(|e| e.0)
+        query::from_form(form.root(), framing.members(operation)).map_err(|e| e.0)
     }
 }

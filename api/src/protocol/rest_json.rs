@@ -5,7 +5,7 @@ use serde_json::{Map, Value};
 
 use super::aws_json;
 use super::route::Bound;
-use crate::error::{self, ApiError};
+use crate::error::ApiError;
 
 /// Reads an input whose members stand in the body and outside it. Those outside come first.
 pub(super) fn decode<T: DeserializeOwned>(body: &[u8], bound: &Bound) -> Result<T, ApiError> {
@@ -13,6 +13,5 @@ pub(super) fn decode<T: DeserializeOwned>(body: &[u8], bound: &Bound) -> Result<
     for (member, value) in bound {
         members.insert((*member).to_owned(), value.clone());
     }
-    let read = serde_json::from_value(Value::Object(members));
-    read.map_err(|e| ApiError::new(&error::SERIALIZATION, e.to_string()))
+    aws_json::decode(Value::Object(members).to_string().as_bytes())
 }

@@ -2,6 +2,8 @@
 
 use serde_json::Value;
 
+use crate::parsing;
+
 /// A document without the white space between its parts, as AWS gives most of them back. The text
 /// must be JSON.
 pub(super) fn compact(json: &str) -> String {
@@ -17,7 +19,7 @@ pub(super) fn compact(json: &str) -> String {
 
 /// The members of a document, if it is an object.
 pub(super) fn object(json: &str) -> Option<serde_json::Map<String, Value>> {
-    match serde_json::from_str(json) {
+    match parsing::json(json) {
         Ok(Value::Object(members)) => Some(members),
         _ => None,
     }

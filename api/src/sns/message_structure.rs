@@ -9,6 +9,7 @@ use super::endpoint::Protocol;
 use super::errors::invalid;
 use super::platform::Platform;
 use crate::error::ApiError;
+use crate::parsing;
 
 /// The key of the text for all protocols that have none of their own.
 const DEFAULT: &str = "default";
@@ -26,8 +27,8 @@ impl ByProtocol {
     /// endpoint's own key, `only_key`.
     pub(super) fn read(message: &[u8], only_key: Option<&str>) -> Result<ByProtocol, ApiError> {
         let refuse = |reason: &str| invalid(format_args!("Message Structure - {reason}"));
-        let members: BTreeMap<String, Value> = serde_json::from_slice(message)
-            .map_err(|_| refuse("JSON message body failed to parse"))?;
+        let members: BTreeMap<String, Value> =
+            parsing::json(message).map_err(|_| refuse("JSON message body failed to parse"))?;
         let text = |(name, value): (String, Value)| match value {
             Value::String(text) => Some((name, Bytes::from(text))),
             _ => None,

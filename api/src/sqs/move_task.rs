@@ -9,6 +9,7 @@ use super::queue_arn::QueueArn;
 use super::wire;
 use crate::base64_text;
 use crate::error::ApiError;
+use crate::parsing;
 use crate::types::MessageId;
 
 /// How many tasks of an account may run at a time.
@@ -40,7 +41,7 @@ impl TaskHandle {
     }
 
     fn read(handle: &str) -> Option<TaskHandle> {
-        let document: Document = serde_json::from_slice(&base64_text::decode(handle)).ok()?;
+        let document: Document = parsing::json(&base64_text::decode(handle)).ok()?;
         Some(TaskHandle {
             id: MessageId::parse(&document.task_id)?.0,
             source: QueueArn::read(&document.source_arn)?,

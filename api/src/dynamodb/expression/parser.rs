@@ -6,11 +6,14 @@ use super::token::{Kind, Token, tokens};
 use crate::dynamodb::errors::invalid;
 use crate::dynamodb::value::AttributeValue;
 use crate::error::ApiError;
+use crate::parsing::budget;
 
 /// Longer expressions are refused, as on AWS.
 const BYTES_MAX: usize = 4 << 10;
 /// How deep brackets, functions and `NOT` may be nested.
 const DEPTH_MAX: usize = 32;
+/// The memory that a token takes in a parsed expression, roughly.
+const TOKEN_BYTES: usize = 64;
 
 /// Words that stand between others and are no names.
 const KEYWORDS: [&str; 9] = [
@@ -51,6 +54,7 @@ impl<'a> Parser<'a> {
             return Err(parser.wrong("The expression can not be empty;"));
         }
         parser.tokens = tokens(text);
+        charge(member, parser.tokens.len() * TOKEN_BYTES)?;
         let read = read(&mut parser)?;
         match parser.peek().kind {
             Kind::End => Ok(read),
@@ -162,7 +166,7 @@ impl<'a> Parser<'a> {
         }
         let placeholder = self.next().text;
         match self.placeholders.value(placeholder) {
-            Some(value) => Ok(Some(value)),
+            Some(value) => charge(self.member, value.memory_bytes()).map(|()| Some(value.clone())),
             None => Err(self.wrong(format!(
                 "An expression attribute value used in expression is not defined; attribute value: {placeholder}"
             ))),
@@ -198,15 +202,25 @@ impl<'a> Parser<'a> {
             }
             Kind::Name => {
                 self.next();
-                let name = self.placeholders.name(token.text);
-                name.ok_or_else(|| {
-                    self.wrong(format!(
+                match self.placeholders.name(token.text) {
+                    Some(name) => charge(self.member, name.len()).map(|()| name.to_owned()),
+                    None => Err(self.wrong(format!(
                         "An expression attribute name used in the document path is not defined; attribute name: {}",
                         token.text
-                    ))
-                })
+                    ))),
+                }
             }
             _ => Err(self.syntax_error()),
         }
+    }
+}
+
+/// Charges memory to the request's budget. Each use of a placeholder copies what it stands for.
+fn charge(member: &str, bytes: usize) -> Result<(), ApiError> {
+    match budget::charge(bytes) {
+        true => Ok(()),
+        false => Err(invalid(format!(
+            "Invalid {member}: Expression size has exceeded the maximum allowed size; its names and values are too large in total"
+        ))),
     }
 }

@@ -51,17 +51,17 @@ impl Placeholders {
     }
 
     /// The name that a placeholder such as `#owner` stands for.
-    pub(super) fn name(&mut self, placeholder: &str) -> Option<String> {
+    pub(super) fn name(&mut self, placeholder: &str) -> Option<&str> {
         let name = self.names.get(placeholder)?;
         self.used.insert(placeholder.to_owned());
-        Some(name.clone())
+        Some(name)
     }
 
     /// The value that a placeholder such as `:owner` stands for.
-    pub(super) fn value(&mut self, placeholder: &str) -> Option<AttributeValue> {
+    pub(super) fn value(&mut self, placeholder: &str) -> Option<&AttributeValue> {
         let value = self.values.get(placeholder)?;
         self.used.insert(placeholder.to_owned());
-        Some(value.clone())
+        Some(value)
     }
 
     /// Checks that no expression has left one out, once all are read.

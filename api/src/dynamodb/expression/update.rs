@@ -4,7 +4,7 @@ use super::parser::Parser;
 use super::path::{NoPlace, Path};
 use super::placeholders::Placeholders;
 use crate::dynamodb::errors::invalid;
-use crate::dynamodb::value::{AttributeValue, Item};
+use crate::dynamodb::value::{AttributeValue, Item, check_size};
 use crate::error::ApiError;
 
 const MEMBER: &str = "UpdateExpression";
@@ -52,8 +52,13 @@ impl Update {
             invalid("The document path provided in the update expression is invalid for update")
         };
         let mut after = before.clone();
+        // A short expression can copy one large attribute hundreds of times.
+        let mut set_bytes = 0;
         for (path, source) in &self.set {
-            path.set(&mut after, source.of(before)?).map_err(no_place)?;
+            let value = source.of(before)?;
+            set_bytes += value.bytes();
+            check_size(set_bytes)?;
+            path.set(&mut after, value).map_err(no_place)?;
         }
         for (path, value) in &self.add {
             let sum = add(path.get(before), value)?;
@@ -92,7 +97,8 @@ impl Source {
             Source::ListAppend(first, second) => match (first.of(item)?, second.of(item)?) {
                 (AttributeValue::L(mut list), AttributeValue::L(more)) => {
                     list.extend(more);
-                    Ok(AttributeValue::L(list))
+                    let list = AttributeValue::L(list);
+                    check_size(list.bytes()).map(|()| list)
                 }
                 _ => Err(wrong_type()),
             },

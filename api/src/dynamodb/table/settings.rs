@@ -8,12 +8,10 @@ use serde_json::{Map, Value};
 use super::index::Index;
 use super::keys::{AttributeDefinition, KeySchemaElement, Keys};
 use crate::dynamodb::errors::{invalid, invalid_parameters};
-use crate::dynamodb::value::{AttributeValue, Item, item_bytes};
+use crate::dynamodb::value::{AttributeValue, Item, check_size, item_bytes};
 use crate::error::ApiError;
 use crate::types::MessageId;
 
-/// The greatest size of an item, in bytes.
-const ITEM_BYTES_MAX: usize = 64 << 10;
 /// Indexes that a table may have.
 const INDEXES_MAX: usize = 20;
 
@@ -172,12 +170,7 @@ impl TableSettings {
         for index in self.indexes() {
             self.keys_of(index)?.check_index(&index.index_name, item)?;
         }
-        match item_bytes(item) > ITEM_BYTES_MAX {
-            true => Err(invalid(format!(
-                "Item size has exceeded the maximum allowed size of {ITEM_BYTES_MAX} bytes"
-            ))),
-            false => Ok(()),
-        }
+        check_size(item_bytes(item))
     }
 
     /// Whether an item's time to live has passed.

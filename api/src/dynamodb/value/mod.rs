@@ -3,6 +3,7 @@
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
+use crate::dynamodb::errors::invalid;
 use crate::error::ApiError;
 
 pub(crate) mod number;
@@ -12,6 +13,11 @@ use number::Number;
 
 /// How deep maps and lists may be nested.
 const DEPTH_MAX: usize = 32;
+/// The size of the largest item, as [`item_bytes`] counts it.
+const ITEM_BYTES_MAX: usize = 64 << 10;
+/// The memory of a map's entry, and of the first node of a `BTreeMap`, which has eleven slots.
+const ENTRY_BYTES: usize = size_of::<(String, AttributeValue)>();
+const MAP_BYTES: usize = 11 * ENTRY_BYTES;
 
 /// The value of an attribute. Members of sets are in their order.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,8 +74,28 @@ impl AttributeValue {
         }
     }
 
+    /// The memory that a copy takes, roughly.
+    pub(crate) fn memory_bytes(&self) -> usize {
+        let children = match self {
+            AttributeValue::M(map) => {
+                let entries = map
+                    .iter()
+                    .map(|(name, value)| ENTRY_BYTES + name.len() + value.memory_bytes());
+                return MAP_BYTES + entries.sum::<usize>();
+            }
+            AttributeValue::L(list) => {
+                return size_of::<Self>() + list.iter().map(Self::memory_bytes).sum::<usize>();
+            }
+            AttributeValue::SS(members) => members.len(),
+            AttributeValue::NS(members) => members.len(),
+            AttributeValue::BS(members) => members.len(),
+            _ => 0,
+        };
+        (1 + children) * size_of::<Self>() + self.bytes()
+    }
+
     /// What it counts for in an item's size.
-    fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         match self {
             AttributeValue::S(text) => text.len(),
             AttributeValue::N(number) => number.bytes(),
@@ -90,6 +116,16 @@ impl AttributeValue {
 pub(crate) fn item_bytes(item: &Item) -> usize {
     let attributes = item.iter();
     attributes.map(|(name, value)| name.len() + value.bytes()).sum()
+}
+
+/// Checks the size of an item, or of a part of it.
+pub(crate) fn check_size(bytes: usize) -> Result<(), ApiError> {
+    match bytes > ITEM_BYTES_MAX {
+        true => Err(invalid(format!(
+            "Item size has exceeded the maximum allowed size of {ITEM_BYTES_MAX} bytes"
+        ))),
+        false => Ok(()),
+    }
 }
 
 /// An item as text, which [`read_item`] reads.

@@ -12,10 +12,31 @@ use super::{AttributeValue, DEPTH_MAX, Item};
 use crate::dynamodb::errors::{invalid, invalid_parameters};
 use crate::error::ApiError;
 
-/// An attribute value as it comes, unchecked.
-#[derive(Clone, Debug, Default, Deserialize)]
+/// An attribute value as it comes, unchecked. It is a sixth the size of its [`Members`], so that
+/// long lists fit the budget of a request.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(from = "Members")]
+pub(crate) enum Wire {
+    Text(String),
+    Number(String),
+    Binary(String),
+    Texts(Vec<String>),
+    Numbers(Vec<String>),
+    Binaries(Vec<String>),
+    Map(WireItem),
+    List(Vec<Wire>),
+    Boolean(bool),
+    Null(bool),
+    /// An object that names no type.
+    Empty,
+    /// An object that names several types.
+    Ambiguous,
+}
+
+/// The object that holds an attribute value.
+#[derive(Default, Deserialize)]
 #[serde(default)]
-pub(crate) struct Wire {
+struct Members {
     #[serde(rename = "S")]
     text: Option<String>,
     #[serde(rename = "N")]
@@ -36,6 +57,29 @@ pub(crate) struct Wire {
     boolean: Option<bool>,
     #[serde(rename = "NULL")]
     null: Option<bool>,
+}
+
+impl From<Members> for Wire {
+    fn from(members: Members) -> Wire {
+        let given = [
+            members.text.map(Wire::Text),
+            members.number.map(Wire::Number),
+            members.binary.map(Wire::Binary),
+            members.texts.map(Wire::Texts),
+            members.numbers.map(Wire::Numbers),
+            members.binaries.map(Wire::Binaries),
+            members.map.map(Wire::Map),
+            members.list.map(Wire::List),
+            members.boolean.map(Wire::Boolean),
+            members.null.map(Wire::Null),
+        ];
+        let mut given = given.into_iter().flatten();
+        match (given.next(), given.next()) {
+            (Some(value), None) => value,
+            (None, _) => Wire::Empty,
+            (Some(_), Some(_)) => Wire::Ambiguous,
+        }
+    }
 }
 
 /// Attributes as they come.
@@ -64,42 +108,29 @@ fn nested(wire: Wire, depth: usize) -> Result<AttributeValue, ApiError> {
             "Nesting Levels have exceeded supported limits: Attributes in the item have nested levels beyond supported limit",
         ));
     }
-    let mut found = [
-        wire.text.map(|text| Ok(AttributeValue::S(text))),
-        wire.number
-            .map(|text| Ok(AttributeValue::N(Number::parse(&text)?))),
-        wire.binary.map(|text| Ok(AttributeValue::B(binary(&text)?))),
-        wire.texts
-            .map(|all| Ok(AttributeValue::SS(set("string", all, Ok)?))),
-        wire.numbers.map(|all| {
-            Ok(AttributeValue::NS(set("number", all, |text| {
-                Number::parse(&text)
-            })?))
-        }),
-        wire.binaries
-            .map(|all| Ok(AttributeValue::BS(set("binary", all, |text| binary(&text))?))),
-        wire.map
-            .map(|map| Ok(AttributeValue::M(attributes(map, depth + 1)?))),
-        wire.list.map(|list| {
+    match wire {
+        Wire::Text(text) => Ok(AttributeValue::S(text)),
+        Wire::Number(text) => Number::parse(&text).map(AttributeValue::N),
+        Wire::Binary(text) => binary(&text).map(AttributeValue::B),
+        Wire::Texts(all) => set("string", all, Ok).map(AttributeValue::SS),
+        Wire::Numbers(all) => {
+            set("number", all, |text| Number::parse(&text)).map(AttributeValue::NS)
+        }
+        Wire::Binaries(all) => set("binary", all, |text| binary(&text)).map(AttributeValue::BS),
+        Wire::Map(map) => attributes(map, depth + 1).map(AttributeValue::M),
+        Wire::List(list) => {
             let list = list.into_iter().map(|value| nested(value, depth + 1));
-            Ok(AttributeValue::L(list.collect::<Result<_, _>>()?))
-        }),
-        wire.boolean.map(|value| Ok(AttributeValue::Bool(value))),
-        wire.null.map(|value| match value {
-            true => Ok(AttributeValue::Null),
-            false => Err(invalid_parameters(
-                "Null attribute value types must have the value of true",
-            )),
-        }),
-    ]
-    .into_iter()
-    .flatten();
-    match (found.next(), found.next()) {
-        (Some(value), None) => value,
-        (None, _) => Err(invalid(
+            list.collect::<Result<_, _>>().map(AttributeValue::L)
+        }
+        Wire::Boolean(value) => Ok(AttributeValue::Bool(value)),
+        Wire::Null(true) => Ok(AttributeValue::Null),
+        Wire::Null(false) => Err(invalid_parameters(
+            "Null attribute value types must have the value of true",
+        )),
+        Wire::Empty => Err(invalid(
             "Supplied AttributeValue is empty, must contain exactly one of the supported datatypes",
         )),
-        (Some(_), Some(_)) => Err(invalid(
+        Wire::Ambiguous => Err(invalid(
             "Supplied AttributeValue has more than one datatypes set, must contain exactly one of the supported datatypes",
         )),
     }

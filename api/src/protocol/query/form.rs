@@ -1,15 +1,19 @@
 //! A form as a tree: `a.1.b=x` is the value `x` at the end of the path `a`, `1`, `b`.
+//!
+//! The tree is never built. The pairs are sorted by key, so a subtree is a slice of them.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 
 use percent_encoding::percent_decode;
 
 use super::QueryError;
+use crate::parsing::budget;
 
 /// A key has at most this many parts. The deepest one in any model is CloudWatch's
 /// `EntityMetricData.member.1.MetricData.member.1.Dimensions.member.1.Name`.
 const PARTS_MAX: usize = 10;
+/// The memory that a pair takes: its slot, room for sorting, and its node while it is read.
+const PAIR_BYTES: usize = 128;
 
 /// The pairs of a form, undecoded keys and values split at `&` and `=`.
 fn pairs(form: &[u8]) -> impl Iterator<Item = (&[u8], &[u8])> {
@@ -57,12 +61,12 @@ pub(in crate::protocol) fn value_of<'a>(form: &'a [u8], key: &str) -> Option<Cow
         .and_then(|(_, value)| decode(value, Charset::Utf8))
 }
 
-/// A form as the tree that its dotted keys make.
+/// A key and its value, decoded.
+type Pair<'a> = (Cow<'a, str>, Cow<'a, str>);
+
+/// The pairs of a form.
 #[derive(Debug, Default)]
-pub(in crate::protocol) struct Form<'a> {
-    pub(super) value: Option<Cow<'a, str>>,
-    pub(super) children: BTreeMap<Cow<'a, str>, Form<'a>>,
-}
+pub(in crate::protocol) struct Form<'a>(Vec<Pair<'a>>);
 
 impl<'a> Form<'a> {
     /// Adds the pairs of one form; the first value of a key counts.
@@ -73,51 +77,107 @@ impl<'a> Form<'a> {
     ) -> Result<(), QueryError> {
         let not_utf8 = |what: &str| QueryError::malformed(format_args!("The {what} is not UTF-8."));
         for (key, value) in pairs(form) {
+            if !budget::charge(PAIR_BYTES) {
+                return Err(QueryError(budget::too_many_values()));
+            }
             let key = decode(key, charset).ok_or_else(|| not_utf8("name of a parameter"))?;
             let value = decode(value, charset);
             let value = value.ok_or_else(|| not_utf8(&format!("value of the parameter {key}")))?;
-            match key {
-                Cow::Borrowed(key) => self.put(key.split('.').map(Cow::Borrowed), value)?,
-                Cow::Owned(key) => {
-                    self.put(key.split('.').map(|part| Cow::Owned(part.to_owned())), value)?
-                }
+            if key.split('.').nth(PARTS_MAX).is_some() {
+                return Err(QueryError::malformed("a key of the form has too many parts"));
             }
+            self.0.push((key, value));
         }
         Ok(())
     }
 
     /// Gives a member a value unless it has one that is not empty.
     pub(in crate::protocol) fn imply(&mut self, member: &'a str, value: &'a str) {
-        let given = &mut self.children.entry(Cow::Borrowed(member)).or_default().value;
-        if given.as_deref().unwrap_or_default().is_empty() {
-            *given = Some(Cow::Borrowed(value));
+        match self.0.iter_mut().find(|(key, _)| key == member) {
+            Some((_, given)) if given.is_empty() => *given = value.into(),
+            Some(_) => {}
+            None => self.0.push((member.into(), value.into())),
         }
     }
 
-    fn put(
-        &mut self,
-        path: impl Iterator<Item = Cow<'a, str>>,
-        value: Cow<'a, str>,
-    ) -> Result<(), QueryError> {
-        let mut node = self;
-        for (depth, part) in path.enumerate() {
-            if depth == PARTS_MAX {
-                return Err(QueryError::malformed("a key of the form has too many parts"));
-            }
-            node = node.children.entry(part).or_default();
+    /// The root of the tree.
+    pub(in crate::protocol) fn root(&mut self) -> Node<'_> {
+        // A stable sort keeps the first value of a key first.
+        self.0.sort_by(|left, right| left.0.cmp(&right.0));
+        Node {
+            value: None,
+            below: &self.0,
+            path_bytes: 0,
         }
-        node.value.get_or_insert(value);
-        Ok(())
+    }
+}
+
+/// A node of the tree that a form's dotted keys make.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::protocol) struct Node<'a> {
+    pub(super) value: Option<&'a str>,
+    /// The sorted pairs whose keys continue this node's path.
+    below: &'a [Pair<'a>],
+    /// The length of the prefix that these keys share, with its final dot.
+    path_bytes: usize,
+}
+
+impl<'a> Node<'a> {
+    /// The child of this name, if a key leads to it or through it.
+    pub(super) fn child(&self, name: &str) -> Option<Node<'a>> {
+        let start = self.below.partition_point(|pair| self.rest(pair) < name);
+        let named = &self.below[start..];
+        let named = &named[..named.partition_point(|pair| self.rest(pair).starts_with(name))];
+        // The byte after the name sorts these. It is a dot for the keys below the child.
+        let next = |pair: &Pair<'_>| self.rest(pair).as_bytes().get(name.len()).copied();
+        let own = named.first().filter(|pair| next(pair).is_none());
+        let start = named.partition_point(|pair| next(pair) < Some(b'.'));
+        let end = named.partition_point(|pair| next(pair) <= Some(b'.'));
+        (own.is_some() || start < end).then(|| Node {
+            value: own.map(|(_, value)| value.as_ref()),
+            below: &named[start..end],
+            path_bytes: self.path_bytes + name.len() + 1,
+        })
     }
 
     /// The children whose names are numbers, in the numbers' order.
-    pub(super) fn numbered(&self) -> Vec<&Form<'a>> {
-        let mut items: Vec<(u32, &Form<'a>)> = self
-            .children
+    pub(super) fn numbered(&self) -> Vec<Node<'a>> {
+        let names = self
+            .below
             .iter()
-            .filter_map(|(name, item)| Some((name.parse().ok()?, item)))
-            .collect();
-        items.sort_by_key(|(number, _)| *number);
-        items.into_iter().map(|(_, item)| item).collect()
+            .filter_map(|pair| self.rest(pair).split('.').next());
+        let names = names.filter_map(|name| Some((name.parse().ok()?, name)));
+        let mut names: Vec<(u32, &str)> = names.collect();
+        names.sort_unstable();
+        names.dedup();
+        names
+            .into_iter()
+            .filter_map(|(_, name)| self.child(name))
+            .collect()
+    }
+
+    /// The part of a pair's key after this node's path.
+    fn rest<'p>(&self, pair: &'p Pair<'_>) -> &'p str {
+        &pair.0[self.path_bytes..]
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn keys_that_share_a_prefix_stay_apart() {
+        let mut form = Form::default();
+        let pairs = b"a.10=ten&ab=other&a-=dash&a.2.x=two&a=first&a.2-=no&a=second&a.2.y=&a.1=one";
+        form.read(pairs, Charset::Utf8).unwrap();
+        let root = form.root();
+        let list = root.child("a").unwrap();
+        assert_eq!(list.value, Some("first"));
+        let items = list.numbered();
+        let values: Vec<_> = items.iter().map(|item| item.value).collect();
+        assert_eq!(values, [Some("one"), None, Some("ten")]);
+        assert_eq!(items[1].child("x").unwrap().value, Some("two"));
+        assert!(root.child("").is_none() && root.child("abc").is_none());
     }
 }

@@ -10,10 +10,12 @@ use serde::de::value::{BorrowedStrDeserializer, StrDeserializer};
 use serde::de::{self, DeserializeSeed, Deserializer, MapAccess, SeqAccess, Visitor};
 
 use crate::error::{self, ApiError};
+use crate::parsing::Guarded;
 use crate::protocol::members::{Kind, Member, Members};
 
 mod form;
 
+use form::Node;
 pub(super) use form::{Charset, Form, value_of};
 
 /// A form cannot be read: it is malformed, or a value is of another type.
@@ -42,21 +44,22 @@ impl de::Error for QueryError {
 
 /// Reads a whole form as an operation's input.
 pub(super) fn from_form<'de, T: de::Deserialize<'de>>(
-    form: &'de Form<'de>,
+    form: Node<'de>,
     members: Members,
 ) -> Result<T, QueryError> {
-    T::deserialize(Value {
+    let root = Value {
         form,
         members,
         name: "",
         member: None,
-    })
+    };
+    <Guarded<T, false> as de::Deserialize>::deserialize(root).map(|input| input.0)
 }
 
 /// One value of the tree.
 #[derive(Clone, Copy)]
 struct Value<'de> {
-    form: &'de Form<'de>,
+    form: Node<'de>,
     members: Members,
     /// What the member is called, for messages.
     name: &'de str,
@@ -66,22 +69,21 @@ struct Value<'de> {
 
 impl<'de> Value<'de> {
     fn text(&self) -> Result<&'de str, QueryError> {
-        let value = self.form.value.as_deref();
-        value.ok_or_else(|| {
+        self.form.value.ok_or_else(|| {
             QueryError::malformed(format_args!("the member {} has no plain value", self.name))
         })
     }
 
     /// The items of a list or a map, in the order of their numbers.
-    fn items(&self) -> Vec<&'de Form<'de>> {
+    fn items(&self) -> Vec<Node<'de>> {
         let items = match self.member {
-            Some(member) if member.wrapped => self.form.children.get(member.item),
+            Some(member) if member.wrapped => self.form.child(member.item),
             _ => Some(self.form),
         };
-        items.map(Form::numbered).unwrap_or_default()
+        items.as_ref().map(Node::numbered).unwrap_or_default()
     }
 
-    fn item(&self, form: &'de Form<'de>) -> Value<'de> {
+    fn item(&self, form: Node<'de>) -> Value<'de> {
         Value {
             form,
             member: None,
@@ -122,7 +124,7 @@ impl<'de> Deserializer<'de> for Value<'de> {
     }
 
     fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, QueryError> {
-        let items = match self.form.value.as_deref() {
+        let items = match self.form.value {
             // How some clients write an empty list.
             Some("") => Vec::new(),
             Some(_) => vec![self.form],
@@ -145,7 +147,7 @@ impl<'de> Deserializer<'de> for Value<'de> {
                 self.name
             )));
         };
-        let items = if self.form.children.contains_key(*key) {
+        let items = if self.form.child(key).is_some() {
             vec![self.form]
         } else {
             self.items()
@@ -194,7 +196,7 @@ impl<'de> MapAccess<'de> for Fields<'de> {
         for name in self.fields.by_ref() {
             let member = self.of.members.get(name);
             let wire_name = member.map_or(*name, Member::form_name);
-            if let Some(form) = self.of.form.children.get(wire_name) {
+            if let Some(form) = self.of.form.child(wire_name) {
                 self.current = Some(Value {
                     form,
                     members: self.of.members,
@@ -222,7 +224,7 @@ impl<'de> MapAccess<'de> for Fields<'de> {
 /// The items of a list.
 struct Items<'de> {
     list: Value<'de>,
-    items: std::vec::IntoIter<&'de Form<'de>>,
+    items: std::vec::IntoIter<Node<'de>>,
 }
 
 impl<'de> SeqAccess<'de> for Items<'de> {
@@ -242,10 +244,10 @@ impl<'de> SeqAccess<'de> for Items<'de> {
 /// The pairs of a map.
 struct Pairs<'de> {
     map: Value<'de>,
-    items: std::vec::IntoIter<&'de Form<'de>>,
+    items: std::vec::IntoIter<Node<'de>>,
     key: &'static str,
     value: &'static str,
-    current: Option<&'de Form<'de>>,
+    current: Option<Node<'de>>,
 }
 
 impl<'de> MapAccess<'de> for Pairs<'de> {
@@ -261,7 +263,7 @@ impl<'de> MapAccess<'de> for Pairs<'de> {
         let part = |name| {
             let missing =
                 || QueryError(error::missing_parameter(&format!("{}.{name}", self.map.name)));
-            item.children.get(name).ok_or_else(missing)
+            item.child(name).ok_or_else(missing)
         };
         let key = self.map.item(part(self.key)?).text()?;
         self.current = Some(part(self.value)?);

@@ -4,6 +4,8 @@ use std::fmt::{self, Display};
 
 use serde_json::{Map, Value};
 
+use crate::parsing;
+
 /// Why a policy is refused. AWS puts `Invalid parameter: ` before the text, and
 /// `Invalid parameter: Attributes Reason: ` in `CreateTopic` and `Subscribe`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,7 +35,7 @@ pub(super) struct Integer {
 impl Members {
     /// The members of a whole policy.
     pub(super) fn parse(text: &str) -> Result<Members, InvalidPolicy> {
-        let map = serde_json::from_str(text);
+        let map = parsing::json(text);
         let map = map.map_err(|error| InvalidPolicy(format!("Invalid JSON: {error}")))?;
         Ok(Members {
             path: String::new(),

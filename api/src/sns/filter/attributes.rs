@@ -4,6 +4,7 @@ use super::fields::{Field, Fields, Keys, ROOT};
 use super::json::Node;
 use super::matcher::Unmatched;
 use super::value::{Number, Value};
+use crate::parsing;
 use crate::sqs::message_attributes::MessageAttribute;
 
 /// The fields, and how a policy that they do not match counts.
@@ -45,7 +46,7 @@ fn values(attribute: &MessageAttribute) -> Option<Vec<Value<'_>>> {
         Some("Binary") => Some(vec![Value::Opaque]),
         Some("Number") => Some(vec![Value::Number(number(text()?)?)]),
         _ if data_type == "String.Array" => {
-            let Ok(Node::Array(elements)) = serde_json::from_slice(&attribute.value) else {
+            let Ok(Node::Array(elements)) = parsing::json(&attribute.value) else {
                 return None;
             };
             let value = |element| match element {
@@ -60,7 +61,7 @@ fn values(attribute: &MessageAttribute) -> Option<Vec<Value<'_>>> {
 
 /// Reads a number like those of policies, and also spellings that JSON does not have, such as `+1`.
 fn number(text: &str) -> Option<Number> {
-    if let Ok(Node::Value(Value::Number(number))) = serde_json::from_str(text) {
+    if let Ok(Node::Value(Value::Number(number))) = parsing::json(text) {
         return Some(number);
     }
     let double = text.parse::<f64>().ok().filter(|double| double.is_finite());

@@ -3,12 +3,18 @@
 use std::borrow::Cow;
 use std::fmt::{self, Formatter};
 
-use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess, Visitor};
+use serde::de::{
+    DeserializeSeed, Deserializer, Error as _, IgnoredAny, MapAccess, SeqAccess, Visitor,
+};
 
 use super::fields::{Element, ElementId, Field, Fields, Keys, ROOT};
 use super::value::{Number, Value};
 
-/// The fields of a body, unless it is no JSON object. Parts that no policy names are skipped.
+/// Values and array elements under the keys that policies name. Each takes about 50 bytes.
+const FIELDS_MAX: usize = 1 << 16;
+
+/// The fields of a body, unless it is no JSON object or has too many. Parts that no policy names
+/// are skipped.
 ///
 /// Keys of nested objects are joined by dots, as in policies: `{"a": {"b": 1}}` and `{"a.b": 1}`
 /// are the same. Empty arrays and objects make no field.
@@ -139,6 +145,10 @@ impl<'de> Visitor<'de> for Inside<'_, '_, 'de> {
             })?;
             if item.is_none() {
                 return Ok(());
+            }
+            let fields = &self.reader.fields;
+            if fields.values.len() + fields.elements.len() > FIELDS_MAX {
+                return Err(A::Error::custom("too many values"));
             }
         }
     }

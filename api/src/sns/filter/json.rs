@@ -66,6 +66,8 @@ impl<'de> Visitor<'de> for NodeVisitor {
         while let Some(item) = items.next_element()? {
             array.push(item);
         }
+        // Spare capacity would multiply the memory of a document of many small arrays.
+        array.shrink_to_fit();
         Ok(Node::Array(array))
     }
 
@@ -74,6 +76,7 @@ impl<'de> Visitor<'de> for NodeVisitor {
         while let Some(member) = members.next_entry()? {
             object.push(member);
         }
+        object.shrink_to_fit();
         Ok(Node::Object(object))
     }
 }

@@ -11,6 +11,8 @@ pub(super) const KEYS_MAX: usize = 5;
 /// A policy has at most this many combinations of values.
 pub(super) const COMBINATIONS_MAX: usize = 150;
 const BYTES_MAX: usize = 262_144;
+/// The paths of all keys together. Each key repeats the keys above it, which may be long.
+const PATH_BYTES_MAX: usize = 8 * BYTES_MAX;
 const WILDCARDS_PER_PATTERN_MAX: usize = 3;
 const WILDCARD_POINTS_MAX: usize = 100;
 
@@ -21,6 +23,14 @@ pub(super) fn check_length(text: &str) -> Result<(), PolicyError> {
     }
     let reason = format!("must be at most {BYTES_MAX} bytes long in UTF-8 encoding");
     Err(PolicyError::new(reason))
+}
+
+/// Checks the total length of a policy's paths.
+pub(super) fn check_paths(bytes: usize) -> Result<(), PolicyError> {
+    if bytes <= PATH_BYTES_MAX {
+        return Ok(());
+    }
+    Err(PolicyError::new("Filter policy is too complex"))
 }
 
 /// Checks how many keys a policy has.

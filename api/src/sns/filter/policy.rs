@@ -55,6 +55,7 @@ impl FilterPolicy {
     /// The first fault that AWS would find.
     pub fn parse(text: &str, scope: Scope) -> Result<FilterPolicy, PolicyError> {
         limits::check_length(text)?;
+        // The length bounds the tree. A budget would hide the faults that AWS names.
         let document = serde_json::from_str(text);
         let Ok(document) = document else {
             return Err(PolicyError::new("failed to parse JSON."));
@@ -88,6 +89,8 @@ struct Reader {
     /// The leaves of each branch, by their place in `leaves`. None is left once there are too many.
     branches: Vec<Vec<usize>>,
     keys: BTreeSet<String>,
+    /// The length of all paths so far.
+    path_bytes: usize,
     is_nested: bool,
     has_too_many_branches: bool,
 }
@@ -124,6 +127,8 @@ impl Reader {
             } else {
                 format!("{}.{key}", place.path)
             };
+            self.path_bytes += path.len();
+            limits::check_paths(self.path_bytes)?;
             let depth = place.depth + 1;
             match node {
                 Node::Array(array) => self.leaf(Leaf::read(path, depth, array)?),

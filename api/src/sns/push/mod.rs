@@ -7,6 +7,7 @@ use serde_json::{Map, Value};
 
 use super::message_attributes::MessageAttribute;
 use super::platform::Platform;
+use crate::parsing;
 
 pub mod apns;
 pub mod fcm;
@@ -56,7 +57,7 @@ impl<'a> Message<'a> {
     /// The text as the platform's payload, if it is one.
     fn payload(&self) -> Option<Map<String, Value>> {
         let own = self.structured.then_some(self.text);
-        own.and_then(|text| serde_json::from_str(text).ok())
+        own.and_then(|text| parsing::json(text).ok())
     }
 }
 

@@ -8,6 +8,7 @@ use super::super::errors::unfit_attribute_value;
 use super::super::queue_arn::QueueArn;
 use crate::arn::Arn;
 use crate::error::{ApiError, invalid_value};
+use crate::parsing;
 use crate::types::Region;
 
 const RECEIVES_MAX: u64 = 1000;
@@ -21,7 +22,7 @@ pub(super) fn redrive_policy(text: &str) -> Result<String, ApiError> {
     const COUNT: &str = "maxReceiveCount";
     const TARGET: &str = "deadLetterTargetArn";
     let refuse = |reason: String| Err(invalid_value(text, NAME, reason));
-    let Ok(Value::Object(document)) = serde_json::from_str(text) else {
+    let Ok(Value::Object(document)) = parsing::json(text) else {
         let reason = "Redrive policy is not a valid JSON map.";
         return Err(unfit_attribute_value(NAME, reason));
     };
@@ -83,7 +84,7 @@ const REFUSED: &str = "Amazon SQS can't create the redrive allow policy";
 
 /// Checks that a redrive allow policy, which is right otherwise, names no queue of another region.
 pub(super) fn check_sources(text: &str, region: &Region) -> Result<(), ApiError> {
-    let policy: Option<RedriveAllowPolicy> = serde_json::from_str(text).ok();
+    let policy: Option<RedriveAllowPolicy> = parsing::json(text).ok();
     let sources = policy
         .and_then(|policy| policy.source_queue_arns)
         .unwrap_or_default();
@@ -98,7 +99,7 @@ pub(super) fn check_sources(text: &str, region: &Region) -> Result<(), ApiError>
 
 /// Which queues may send messages here that were received too often.
 pub(super) fn redrive_allow_policy(text: &str) -> Result<String, ApiError> {
-    let policy: Result<RedriveAllowPolicy, _> = serde_json::from_str(text);
+    let policy: Result<RedriveAllowPolicy, _> = parsing::json(text);
     let mut policy = policy.map_err(|_| {
         let reason = format!("{REFUSED}, as it’s in an unsupported format.");
         unfit_attribute_value(ALLOW_POLICY, reason)

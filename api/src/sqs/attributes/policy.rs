@@ -9,6 +9,7 @@ use serde_json::{Map, Value};
 
 use crate::arn::Arn;
 use crate::error::ApiError;
+use crate::parsing;
 use crate::sqs::Operation;
 use crate::sqs::errors::{self, OVER_LIMIT, invalid_attribute_value};
 use crate::types::AccountId;
@@ -31,7 +32,7 @@ const NAME: &str = "Policy";
 /// SQS, `InvalidAttributeValue` if it is no policy.
 pub(super) fn canonical(text: &str) -> Result<String, ApiError> {
     let invalid = || invalid_attribute_value(NAME);
-    let Ok(Value::Object(mut document)) = serde_json::from_str(text) else {
+    let Ok(Value::Object(mut document)) = parsing::json(text) else {
         return Err(invalid());
     };
     document.entry("Version").or_insert_with(|| VERSION.into());

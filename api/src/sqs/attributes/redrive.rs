@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use super::{Map, REDRIVE_POLICY};
+use crate::parsing;
 use crate::sqs::queue_arn::QueueArn;
 
 /// When messages leave a queue as dead letters, and for where.
@@ -23,7 +24,7 @@ impl Redrive {
 
     /// Reads a policy.
     pub fn read(policy: &str) -> Option<Redrive> {
-        let policy: Value = serde_json::from_str(policy).ok()?;
+        let policy: Value = parsing::json(policy).ok()?;
         let count = &policy["maxReceiveCount"];
         let count = count.as_u64().or_else(|| count.as_str()?.parse().ok())?;
         let target = QueueArn::read(policy["deadLetterTargetArn"].as_str()?)?;

@@ -40,6 +40,17 @@ fn a_body_that_is_no_json_object_matches_nothing() {
     }
 }
 
+#[test]
+fn a_body_with_too_many_filtered_values_matches_nothing() {
+    let reason = |key: &str, count| {
+        let body = format!(r#"{{"{key}":[{}1]}}"#, "1,".repeat(count));
+        filter(Scope::MessageBody, r#"{"a":[0]}"#, &[], &body)
+    };
+    assert_eq!(reason("a", 70_000), unmatched(Unmatched::InvalidBody));
+    assert_eq!(reason("a", 60_000), reason("a", 1));
+    assert_eq!(reason("other", 70_000), reason("other", 1));
+}
+
 /// A policy, attributes as triples of name, type and value, and why they do not match, if so.
 type Case = (
     &'static str,

@@ -9,6 +9,8 @@ use super::application_attributes::{BUNDLE_ID, CREDENTIAL, PRINCIPAL, TEAM_ID};
 use super::platforms::Platform;
 use certificate::Facts;
 
+use crate::parsing;
+
 mod certificate;
 mod der;
 mod pem;
@@ -85,7 +87,7 @@ impl Credentials {
     }
 
     fn service_account(file: &str) -> Option<Credentials> {
-        let file: ServiceAccountFile = serde_json::from_str(file).ok()?;
+        let file: ServiceAccountFile = parsing::json(file).ok()?;
         let token_uri = file.token_uri.unwrap_or_else(|| TOKEN_URI.to_owned());
         let is_url = token_uri.starts_with("https://") || token_uri.starts_with("http://");
         // The project's id becomes a part of a path.

@@ -4,6 +4,7 @@
 use serde_json::{Map, Value, json};
 
 use super::duration;
+use crate::parsing;
 
 type Object = Map<String, Value>;
 /// Members with their former and their present names.
@@ -124,7 +125,7 @@ fn renamed(members: &Object, names: &Names) -> Object {
 
 /// Lists of arguments could be written as text.
 fn list(value: Value) -> Value {
-    let items = value.as_str().and_then(|text| serde_json::from_str(text).ok());
+    let items = value.as_str().and_then(|text| parsing::json(text).ok());
     items.filter(Value::is_array).unwrap_or(value)
 }
 
