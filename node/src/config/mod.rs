@@ -239,7 +239,8 @@ pub struct Limits {
     pub body_bytes: usize,
     /// Bytes of a body that puts records to a stream: 10 MiB in Base64, with room for escapes.
     pub records_body_bytes: usize,
-    /// Bytes that have come of all bodies together that are being read or worked on.
+    /// Bytes of all request bodies that are being read or worked on, and of all replies that are
+    /// not written yet. A node with little memory allows less.
     pub bodies_bytes: usize,
     /// How long a request may look for a leader before it is answered with an error. Less if others
     /// looked for it in vain before.

@@ -42,7 +42,7 @@ declare! {
     RECEIVE_WAIT: Histogram Seconds [] "millrace_receive_wait_duration_seconds"
         "Time that receives waited for a message, of those that did.";
     REQUESTS_REFUSED: Counter One [] "millrace_requests_refused_total"
-        "Requests that this node refused for overload before it looked at them: too many requests or too many bytes of bodies.";
+        "Requests that this node throttled for overload: too many requests, or too many bytes in request bodies and unwritten replies.";
     REQUESTS_IN_FLIGHT: Gauge One [] "millrace_requests_in_flight"
         "Requests being worked on, waiting receives included.";
     POLLS_WAITING: Gauge One [] "millrace_polls_waiting"

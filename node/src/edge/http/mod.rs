@@ -27,6 +27,7 @@ mod body;
 pub(crate) mod cors;
 pub(crate) mod early;
 mod port;
+mod reply;
 mod serve;
 
 use body::Unread;
@@ -45,7 +46,7 @@ pub(crate) struct Frontend {
     readiness: Readiness,
     metrics: Arc<Requests>,
     requests: Semaphore,
-    bodies: Room,
+    bodies: Arc<Room>,
 }
 
 #[warn(clippy::large_futures, reason = "each request copies these futures")]
@@ -58,6 +59,8 @@ impl Frontend {
         config: &Config,
     ) -> Frontend {
         let limits = backend.limits;
+        let memory = config.marks.memory_limit_bytes;
+        let memory = memory.or_else(|| backend.env.host.memory_limit());
         Frontend {
             backend,
             origins: config.http.origins.clone(),
@@ -65,7 +68,7 @@ impl Frontend {
             readiness,
             metrics,
             requests: Semaphore::new(limits.requests),
-            bodies: Room::new(limits.bodies_bytes),
+            bodies: Arc::new(Room::within(limits.bodies_bytes, memory)),
         }
     }
 
@@ -201,6 +204,11 @@ impl Frontend {
             body: share,
         };
         let response = ops::dispatch(&mut context).await;
+        context.body.release();
+        let response = reply::hold(response, &self.bodies).unwrap_or_else(|| {
+            self.metrics.refused();
+            context.call.fail(&context.call.framing.throttled(), request_id)
+        });
         Answered {
             operation,
             response,

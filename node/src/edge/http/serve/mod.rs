@@ -1,12 +1,12 @@
 //! HTTP connections, by one set of rules on every port of a node: a bound on how many there are,
-//! and an end for those that are idle.
+//! and an end for those that are idle or do not take their replies.
 
 use std::convert::Infallible;
 use std::future::poll_fn;
-use std::pin::{Pin, pin};
+use std::pin::pin;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::task::{Context, Poll};
+use std::task::Poll;
 use std::time::Duration;
 
 use api::endpoint::Scheme;
@@ -14,7 +14,7 @@ use bytes::Bytes;
 use futures::FutureExt;
 use futures::future::select;
 use http::{Request, Response};
-use hyper::body::{Body, Frame, Incoming, SizeHint};
+use hyper::body::{Body, Incoming};
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use hyper_util::server::conn::auto;
@@ -23,6 +23,10 @@ use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
 use super::port::{Opening, Port};
+
+mod outgoing;
+
+use outgoing::{Outgoing, Unwritten};
 
 /// A connection without a request under way is closed after this time, whether it has sent nothing
 /// at all, half of a request's head, or a thousand requests. Clients' own pools must give up first,
@@ -85,37 +89,32 @@ where
     B: Body<Data = Bytes, Error: std::error::Error + Send + Sync> + Send + Unpin + 'static,
 {
     let under_way = Arc::new(AtomicUsize::new(0));
+    let unwritten = Arc::new(Unwritten::default());
     let service = service_fn(|request| {
-        let counted = Counted::new(&under_way);
+        let (counted, unwritten) = (Counted::new(&under_way), unwritten.clone());
         // An `async` block would hold the future twice: as its capture, and while it awaits it.
         answer(request).map(move |answer| {
-            Ok::<_, Infallible>(answer.map(|body| Held {
-                body,
-                _counted: counted,
-            }))
+            Ok::<_, Infallible>(answer.map(|body| Outgoing::new(body, counted, unwritten)))
         })
     });
-    let mut server = auto::Builder::new(TokioExecutor::new());
-    server.http1().timer(TokioTimer::new()).pipeline_flush(true);
-    // `IDLE_TIMEOUT` holds for heads, too.
-    server.http1().header_read_timeout(None::<Duration>);
-    server
-        .http2()
-        .timer(TokioTimer::new())
-        .keep_alive_interval(HTTP2_PING_INTERVAL)
-        .max_concurrent_streams(HTTP2_STREAMS_MAX);
+    let server = server();
     let crowd = accepted.crowd();
     let mut connection = pin!(server.serve_connection(TokioIo::new(accepted), service));
     // A timer that is moved costs less than a new one after each request.
     let (mut overdue, mut crowded) = (pin!(sleep(IDLE_TIMEOUT)), pin!(crowd.wants_room()));
     let (mut is_idle, mut is_ending) = (true, false);
     let (mut end, mut drain) = (pin!(stop.end.cancelled()), pin!(stop.drain.cancelled()));
+    let mut stalled = pin!(unwritten.stalled());
     let ended = loop {
         tokio::select! {
             // The connection comes first: only then is it known whether it is idle.
             biased;
             ended = connection.as_mut() => break ended,
             () = end.as_mut() => return,
+            () = stalled.as_mut(), if !is_idle || !unwritten.is_empty() => {
+                tracing::debug!("closing the connection of a client that does not read");
+                return;
+            }
             () = becomes(&under_way, !is_idle) => {
                 is_idle = !is_idle;
                 if is_idle {
@@ -143,6 +142,20 @@ where
     }
 }
 
+fn server() -> auto::Builder<TokioExecutor> {
+    let mut server = auto::Builder::new(TokioExecutor::new());
+    // hyper's `pipeline_flush` stays off: it copies replies into a buffer that has no bound.
+    server.http1().timer(TokioTimer::new());
+    // `IDLE_TIMEOUT` holds for heads, too.
+    server.http1().header_read_timeout(None::<Duration>);
+    server
+        .http2()
+        .timer(TokioTimer::new())
+        .keep_alive_interval(HTTP2_PING_INTERVAL)
+        .max_concurrent_streams(HTTP2_STREAMS_MAX);
+    server
+}
+
 /// Ends when there are no requests under way, or when there are some. It needs no waker: each
 /// change comes with work for the connection, which the same task does.
 async fn becomes(under_way: &AtomicUsize, idle: bool) {
@@ -166,33 +179,6 @@ impl Counted {
 impl Drop for Counted {
     fn drop(&mut self) {
         self.0.fetch_sub(1, Ordering::Relaxed);
-    }
-}
-
-/// An answer's body. Its request is under way until all of it was sent, which takes minutes if it
-/// is a stream.
-struct Held<B> {
-    body: B,
-    _counted: Counted,
-}
-
-impl<B: Body + Unpin> Body for Held<B> {
-    type Data = B::Data;
-    type Error = B::Error;
-
-    fn poll_frame(
-        mut self: Pin<&mut Self>,
-        context: &mut Context<'_>,
-    ) -> Poll<Option<Result<Frame<B::Data>, B::Error>>> {
-        Pin::new(&mut self.body).poll_frame(context)
-    }
-
-    fn is_end_stream(&self) -> bool {
-        self.body.is_end_stream()
-    }
-
-    fn size_hint(&self) -> SizeHint {
-        self.body.size_hint()
     }
 }
 

@@ -2,11 +2,14 @@ use std::io;
 
 use api::protocol::Body;
 use futures::{FutureExt, StreamExt, stream};
+use http_body_util::{BodyExt, Empty};
+use hyper::client::conn::{http1, http2};
 use parking_lot::Mutex;
 use raft::env::tls::ServerTls;
 use raft::env::{Acceptor, BoxFuture, Listener, Stream};
 use tokio::io::DuplexStream;
 
+use super::outgoing::WRITE_TIMEOUT;
 use super::*;
 use crate::admin::fetch::{fetch, get};
 
@@ -39,6 +42,12 @@ fn connected(tls: Option<Arc<ServerTls>>) -> (DuplexStream, Port) {
 
 /// What a client gets whose request is answered with this body.
 async fn served(body: Body) -> Response<Bytes> {
+    let get = get("localhost", "/").unwrap();
+    serving(body, async |near| fetch(near, get).await.unwrap()).await
+}
+
+/// Runs a client whose first request is answered with this body.
+async fn serving<T>(body: Body, client: impl AsyncFnOnce(DuplexStream) -> T) -> T {
     let (near, port) = connected(None);
     let body = Arc::new(Mutex::new(Some(body)));
     let service = || {
@@ -53,7 +62,72 @@ async fn served(body: Body) -> Response<Bytes> {
     tokio::select! {
         biased;
         () = serve(&port, stop, service) => unreachable!("nobody stops it"),
-        response = fetch(near, get("localhost", "/").unwrap()) => response.unwrap(),
+        result = client(near) => result,
+    }
+}
+
+/// Sends a request and returns the reply's unread body. An HTTP/2 client goes on answering pings.
+async fn unread(near: DuplexStream, is_http2: bool) -> Incoming {
+    let request = Request::get("http://localhost/")
+        .body(Empty::<Bytes>::new())
+        .unwrap();
+    let response = if is_http2 {
+        let handshake = http2::handshake(TokioExecutor::new(), TokioIo::new(near));
+        let (mut sender, connection) = handshake.await.unwrap();
+        tokio::spawn(connection);
+        sender.send_request(request).await
+    } else {
+        let (mut sender, connection) = http1::handshake(TokioIo::new(near)).await.unwrap();
+        tokio::spawn(connection);
+        sender.send_request(request).await
+    };
+    response.unwrap().into_body()
+}
+
+/// A whole body and a stream, each with these bytes. They exceed an HTTP/2 client's window.
+fn large_bodies(bytes: &Bytes) -> [(Body, bool); 4] {
+    let events = || {
+        let events = stream::iter([bytes.clone()]).chain(stream::pending());
+        Body::Events(Box::pin(events))
+    };
+    let whole = || Body::Whole(bytes.clone());
+    [
+        (whole(), false),
+        (whole(), true),
+        (events(), false),
+        (events(), true),
+    ]
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_client_that_does_not_read_is_disconnected() {
+    let bytes = Bytes::from(vec![0; 4 << 20]);
+    for (body, is_http2) in large_bodies(&bytes) {
+        let client = async |near| {
+            let body = unread(near, is_http2).await;
+            sleep(WRITE_TIMEOUT + Duration::from_secs(1)).await;
+            let rest = tokio::time::timeout(Duration::from_secs(1), body.collect()).await;
+            assert!(matches!(rest, Ok(Err(_))), "HTTP/2: {is_http2}");
+        };
+        serving(body, client).await;
+    }
+    assert!(bytes.is_unique(), "a reply is still in memory");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_slow_client_gets_all_of_its_reply() {
+    let bytes = Bytes::from(vec![0; 4 << 20]);
+    for (body, is_http2) in large_bodies(&bytes) {
+        let client = async |near| {
+            let (mut body, mut left) = (unread(near, is_http2).await, bytes.len());
+            while left > 0 {
+                let frame = body.frame().await.unwrap().unwrap().into_data().unwrap();
+                left -= frame.len();
+                // 50 kB a second.
+                sleep(Duration::from_micros(20 * frame.len() as u64)).await;
+            }
+        };
+        serving(body, client).await;
     }
 }
 

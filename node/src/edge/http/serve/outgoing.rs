@@ -1,0 +1,134 @@
+//! Replies on their way to a client, and how long they have waited.
+//!
+//! hyper gets a reply in pieces, and drops each piece once it is written. A piece that lives too
+//! long shows a client that does not read: a full socket in HTTP/1, or a closed window in HTTP/2.
+
+use std::collections::VecDeque;
+use std::pin::Pin;
+use std::sync::Arc;
+use std::task::{Context, Poll, ready};
+use std::time::Duration;
+
+use bytes::Bytes;
+use hyper::body::{Body, Frame, SizeHint};
+use parking_lot::Mutex;
+use tokio::time::{Instant, sleep_until};
+
+use super::Counted;
+
+/// How long a piece may wait. hyper queues up to 400 KiB, so a client must read about 16 KiB a
+/// second.
+pub(super) const WRITE_TIMEOUT: Duration = Duration::from_secs(30);
+const PIECE_BYTES: usize = 64 << 10;
+
+/// When hyper got each of a connection's unwritten pieces, the oldest first.
+#[derive(Default)]
+pub(super) struct Unwritten(Mutex<VecDeque<Instant>>);
+
+impl Unwritten {
+    pub(super) fn is_empty(&self) -> bool {
+        self.0.lock().is_empty()
+    }
+
+    /// Ends when a piece has waited for [`WRITE_TIMEOUT`].
+    pub(super) async fn stalled(&self) {
+        loop {
+            let (oldest, now) = (self.0.lock().front().copied(), Instant::now());
+            let deadline = oldest.unwrap_or(now) + WRITE_TIMEOUT;
+            if deadline <= now {
+                return;
+            }
+            sleep_until(deadline).await;
+        }
+    }
+
+    /// The same bytes, listed here until they are dropped.
+    fn track(self: &Arc<Self>, bytes: Bytes) -> Bytes {
+        let mut times = self.0.lock();
+        let since = Instant::now();
+        times.push_back(since);
+        drop(times);
+        Bytes::from_owner(Piece {
+            bytes,
+            since,
+            unwritten: self.clone(),
+        })
+    }
+}
+
+struct Piece {
+    bytes: Bytes,
+    since: Instant,
+    unwritten: Arc<Unwritten>,
+}
+
+impl AsRef<[u8]> for Piece {
+    fn as_ref(&self) -> &[u8] {
+        &self.bytes
+    }
+}
+
+impl Drop for Piece {
+    fn drop(&mut self) {
+        let mut times = self.unwritten.0.lock();
+        if let Some(index) = times.iter().position(|since| *since == self.since) {
+            times.remove(index);
+        }
+    }
+}
+
+/// A reply's body. Its request is under way until hyper has all of it, which takes minutes if it is
+/// a stream.
+pub(super) struct Outgoing<B> {
+    body: B,
+    /// What hyper has not yet taken of the body's last frame.
+    rest: Bytes,
+    unwritten: Arc<Unwritten>,
+    _counted: Counted,
+}
+
+impl<B> Outgoing<B> {
+    pub(super) fn new(body: B, counted: Counted, unwritten: Arc<Unwritten>) -> Outgoing<B> {
+        Outgoing {
+            body,
+            rest: Bytes::new(),
+            unwritten,
+            _counted: counted,
+        }
+    }
+}
+
+impl<B: Body<Data = Bytes> + Unpin> Body for Outgoing<B> {
+    type Data = Bytes;
+    type Error = B::Error;
+
+    fn poll_frame(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+    ) -> Poll<Option<Result<Frame<Bytes>, B::Error>>> {
+        if self.rest.is_empty() {
+            match ready!(Pin::new(&mut self.body).poll_frame(context)) {
+                Some(Ok(frame)) if frame.is_data() => {
+                    self.rest = frame.into_data().unwrap_or_default()
+                }
+                other => return Poll::Ready(other),
+            }
+        }
+        let piece = match self.rest.len() > PIECE_BYTES {
+            true => self.rest.split_to(PIECE_BYTES),
+            false => std::mem::take(&mut self.rest),
+        };
+        Poll::Ready(Some(Ok(Frame::data(self.unwritten.track(piece)))))
+    }
+
+    fn is_end_stream(&self) -> bool {
+        self.rest.is_empty() && self.body.is_end_stream()
+    }
+
+    fn size_hint(&self) -> SizeHint {
+        let exact = self.body.size_hint().exact();
+        exact.map_or_else(SizeHint::default, |bytes| {
+            SizeHint::with_exact(bytes + self.rest.len() as u64)
+        })
+    }
+}
