@@ -6,3 +6,4 @@ mod browsers;
 mod early;
 mod https;
 mod lockout;
+mod memory;

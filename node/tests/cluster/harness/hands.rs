@@ -141,6 +141,11 @@ impl Cluster {
             .expect("our own child takes signals");
     }
 
+    /// The process id of node `i`.
+    pub(crate) fn pid(&self, i: usize) -> u32 {
+        self.nodes[i].pid().expect("the node runs")
+    }
+
     /// From now on node `i` can write no file beyond so many bytes.
     pub(crate) fn limit_files(&self, i: usize, bytes: u64) {
         self.nodes[i].limit_files(bytes).expect("limits can be lowered");

@@ -30,5 +30,5 @@ pub(crate) use cluster::Cluster;
 pub(crate) use ports::Ports;
 pub(crate) use process::{INSECURE, Release, millrace_command};
 pub(crate) use raw::{Answer, raw, send_raw};
-pub(crate) use script::{all_pass, passes, passes_with};
+pub(crate) use script::{all_pass, passes, passes_with, run_script};
 pub(crate) use tls_proxy::TlsProxy;

@@ -243,6 +243,11 @@ impl Process {
         std::fs::write(self.clock(), offset_ms.to_string())
     }
 
+    /// Its process id, while it runs.
+    pub(crate) fn pid(&self) -> Option<u32> {
+        self.child.as_ref().map(Child::id)
+    }
+
     /// Sends it a signal.
     pub(crate) fn signal(&self, signal: Signal) -> Result<(), String> {
         let child = self.child.as_ref().ok_or("the node does not run")?;

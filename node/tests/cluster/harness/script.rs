@@ -23,12 +23,13 @@ pub(crate) fn all_pass(scripts: impl IntoIterator<Item = Command>, flags: &[&str
     cluster.await_level(0);
     let failures = scripts
         .into_iter()
-        .filter_map(|script| run(script, &cluster).err());
+        .filter_map(|script| run_script(script, &cluster).err());
     let failures: Vec<String> = failures.collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-fn run(mut script: Command, cluster: &Cluster) -> Result<(), String> {
+/// Runs a script with the URLs of a cluster's nodes as arguments, and shows what it printed.
+pub(crate) fn run_script(mut script: Command, cluster: &Cluster) -> Result<(), String> {
     let began = Instant::now();
     let out = script.args(cluster.endpoints()).output();
     let out = out.map_err(|e| format!("{script:?}: {e}"))?;
