@@ -75,6 +75,14 @@ fn kinesis() {
     passes(venv::script("kinesis_conformance.py"));
 }
 
+/// The same checks in the protocol of the Java clients.
+#[test]
+fn kinesis_in_cbor() {
+    let mut script = venv::script("kinesis_conformance.py");
+    script.env("KINESIS_IN_CBOR", "1");
+    passes(script);
+}
+
 /// Leases and locks, as the Kinesis Client Library keeps them.
 #[test]
 fn dynamodb() {

@@ -4,6 +4,7 @@ import json
 import urllib.error
 import urllib.request
 
+import replies
 from query import AUTHORIZATION
 
 CONTENT_TYPE = "application/x-amz-json-1.0"
@@ -31,9 +32,11 @@ class AwsJson:
         request.add_header("Authorization", AUTHORIZATION)
         try:
             with urllib.request.urlopen(request, timeout=60) as reply:
-                return _read(reply)
+                body = _read(reply)
+                replies.check_sqs(operation, "json", body)
+                return json.loads(body or "{}")
         except urllib.error.HTTPError as error:
-            body = _read(error)
+            body = json.loads(_read(error))
             assert set(body) == {"__type", "message"}, body
             query_error = error.headers["x-amzn-query-error"]
             raise Refused(error.code, body["__type"], query_error, body["message"]) from None
@@ -42,4 +45,4 @@ class AwsJson:
 def _read(reply):
     assert reply.headers["Content-Type"] == CONTENT_TYPE, reply.headers["Content-Type"]
     assert reply.headers["x-amzn-RequestId"], "no request id"
-    return json.loads(reply.read() or "{}")
+    return reply.read()

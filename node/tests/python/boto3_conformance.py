@@ -13,4 +13,4 @@ from checks import move_tasks, permissions, queues, receipts, redrive_policies, 
 from cluster import main
 
 if __name__ == "__main__":
-    main()
+    main(covers=[("sqs", "json"), ("sts", "query")])

@@ -17,6 +17,8 @@ import boto3
 from botocore.config import Config
 from botocore.exceptions import ClientError
 
+import replies
+
 AT_ONCE = 4
 _registered = []
 
@@ -32,7 +34,7 @@ def client(endpoint, account="test", service="sqs", verify=None, **config):
 
     `verify` is whom an `https` client trusts, as boto3 has it.
     """
-    return boto3.client(
+    made = boto3.client(
         service,
         endpoint_url=endpoint,
         region_name="us-east-1",
@@ -41,6 +43,7 @@ def client(endpoint, account="test", service="sqs", verify=None, **config):
         verify=verify,
         config=Config(**{"read_timeout": 60, "retries": {"mode": "standard"}, **config}),
     )
+    return replies.watch(made)
 
 
 class Cluster:
@@ -164,7 +167,8 @@ def _run(function, cluster):
     return function, time.monotonic() - began, None
 
 
-def main(make=Cluster):
+def main(make=Cluster, covers=()):
+    """Each of `covers` is the arguments of `replies.unseen`: operations that a whole run must call with success."""
     arguments = argparse.ArgumentParser()
     arguments.add_argument("endpoints", nargs="+", help="URLs of the nodes")
     arguments.add_argument("--only", default="", help="checks whose name contains this")
@@ -183,4 +187,9 @@ def main(make=Cluster):
             if failure:
                 print(failure, flush=True)
     print(f"{len(chosen) - failures} of {len(chosen)} checks passed", flush=True)
-    sys.exit(1 if failures or not chosen else 0)
+    unseen = [name for cover in covers for name in replies.unseen(*cover)] if chosen == _registered else []
+    if unseen:
+        print(f"FAIL no reply of these operations was compared with its model: {unseen}", flush=True)
+    for fault in sorted(set(replies.FAULTS)):
+        print(f"FAIL {fault}", flush=True)
+    sys.exit(1 if failures or unseen or replies.FAULTS or not chosen else 0)

@@ -11,4 +11,4 @@ from cluster import main
 from dynamodb_cluster import Tables
 
 if __name__ == "__main__":
-    main(Tables)
+    main(Tables, covers=[("dynamodb", "json")])

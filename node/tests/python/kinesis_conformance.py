@@ -3,12 +3,14 @@
 
     kinesis_conformance.py URL [URL ...]
 
-The URLs are the nodes of one cluster. Calls of one check go to different nodes on purpose.
+The URLs are the nodes of one cluster. Calls of one check go to different nodes on purpose. With
+KINESIS_IN_CBOR=1 they are made in the protocol of the Java clients.
 """
 
 from checks.kinesis import aggregation, consumers, metrics, records, settings, shards  # noqa: F401
 from cluster import main
 from kinesis_cluster import Streams
+from replies import KINESIS_PROTOCOL
 
 if __name__ == "__main__":
-    main(Streams)
+    main(Streams, covers=[("kinesis", KINESIS_PROTOCOL), ("cloudwatch", "json")])

@@ -8,6 +8,8 @@ import urllib.parse
 import urllib.request
 import xml.etree.ElementTree as ElementTree
 
+import replies
+
 NAMESPACE = "http://queue.amazonaws.com/doc/2012-11-05/"
 AUTHORIZATION = (
     "AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/sqs/aws4_request, "
@@ -56,6 +58,7 @@ def _result(action, content_type, body):
     assert content_type in ("text/xml", "application/xml"), content_type
     root = _parse(body, f"{action}Response")
     assert root.findtext("ResponseMetadata/RequestId"), "no request id"
+    replies.check_sqs(action, "query", body)
     return root.find(f"{action}Result")
 
 

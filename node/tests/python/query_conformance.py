@@ -269,4 +269,4 @@ def query_errors(cluster):
 
 
 if __name__ == "__main__":
-    main(QueryCluster)
+    main(QueryCluster, covers=[("sqs", "query")])

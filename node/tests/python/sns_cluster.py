@@ -78,3 +78,8 @@ def pages(call, member, **arguments):
 def texts(messages):
     """What was published, of messages with envelopes."""
     return [json.loads(message["Body"])["Message"] for message in messages]
+
+
+def needs_gateway(source):
+    """Whether the operation in this source file succeeds only with a stand-in for another service."""
+    return source.parent.name in ("platform", "sms") or source.stem == "confirm_subscription"

@@ -9,7 +9,8 @@ answers are those of AWS, as in `boto3_conformance.py`.
 
 from checks.sns import fifo_topics, filters, protection, publishing, subscriptions, topics, undelivered  # noqa: F401
 from cluster import main
-from sns_cluster import Topics
+from sns_cluster import Topics, needs_gateway
 
 if __name__ == "__main__":
-    main(Topics)
+    # `sns_gateways.py` covers the others.
+    main(Topics, covers=[("sns", "query", lambda source: not needs_gateway(source))])

@@ -10,7 +10,7 @@ import os
 
 from checks.sns import apple_push, emails, functions, google_push, text_messages  # noqa: F401
 from cluster import main
-from sns_cluster import Topics
+from sns_cluster import Topics, needs_gateway
 from stand_ins import Http, Http2, Mail
 
 
@@ -26,4 +26,4 @@ class WithGateways(Topics):
 
 
 if __name__ == "__main__":
-    main(WithGateways)
+    main(WithGateways, covers=[("sns", "query", needs_gateway)])

@@ -1,5 +1,7 @@
 """Streams: create, list, change, delete."""
 
+import json
+
 from cluster import check, equal, refused
 
 
@@ -38,6 +40,41 @@ def settings_are_changed_and_shown(cluster):
     same = {"StreamModeDetails": shown["StreamModeDetails"]}
     cluster[0].update_stream_mode(StreamARN=arn, WarmThroughputMiBps=20, **same)
     equal(cluster.until_active(name)["WarmThroughput"]["TargetMiBps"], 20, "warm throughput")
+
+
+@check
+def settings_are_taken_back(cluster):
+    """retention, encryption, monitoring, tags and the policy; DescribeStream shows the result"""
+    name = cluster.stream(Tags={"a": "1"})
+    at, key = {"StreamName": name}, {"EncryptionType": "KMS", "KeyId": "alias/aws/kinesis"}
+    cluster[0].increase_stream_retention_period(RetentionPeriodHours=48, **at)
+    cluster[1].decrease_stream_retention_period(RetentionPeriodHours=30, **at)
+    cluster[2].start_stream_encryption(**key, **at)
+    cluster[0].stop_stream_encryption(**key, **at)
+    cluster[1].enable_enhanced_monitoring(ShardLevelMetrics=["IncomingBytes"], **at)
+    reply = cluster[2].disable_enhanced_monitoring(ShardLevelMetrics=["ALL"], **at)
+    equal(reply["DesiredShardLevelMetrics"], [], "metrics")
+    shown = cluster[0].describe_stream(**at)["StreamDescription"]
+    equal((shown["RetentionPeriodHours"], shown["EncryptionType"]), (30, "NONE"), "settings")
+    resource = {"ResourceARN": shown["StreamARN"]}
+    cluster[1].untag_resource(TagKeys=["a"], **resource)
+    equal(cluster[2].list_tags_for_resource(**resource)["Tags"], [], "tags")
+    statement = {"Effect": "Allow", "Principal": {"AWS": "111122223333"}, "Action": "kinesis:GetRecords"}
+    policy = json.dumps({"Statement": [{**statement, "Resource": shown["StreamARN"]}]})
+    cluster[0].put_resource_policy(Policy=policy, **resource)
+    equal(cluster[1].get_resource_policy(**resource)["Policy"], policy, "policy")
+    cluster[2].delete_resource_policy(**resource)
+    equal(cluster[0].get_resource_policy(**resource)["Policy"], "{}", "no policy")
+
+
+@check
+def an_account_shows_its_limits(cluster):
+    """they count a stream on demand, whose throughput can be warmed"""
+    name = cluster.stream(shards=0, StreamModeDetails={"StreamMode": "ON_DEMAND"})
+    reply = cluster[0].update_stream_warm_throughput(StreamName=name, WarmThroughputMiBps=2)
+    equal(reply["WarmThroughput"]["TargetMiBps"], 2, "warm throughput")
+    assert cluster[1].describe_limits()["OnDemandStreamCount"] >= 1, "no stream on demand"
+    assert cluster[2].describe_account_settings()["MinimumThroughputBillingCommitment"]["Status"]
 
 
 @check

@@ -19,6 +19,9 @@ def an_address_has_to_confirm(cluster):
         url = json.loads(text)["SubscribeURL"] if protocol == "email-json" else link(text)
         with urllib.request.urlopen(url) as confirmed:
             equal(confirmed.status, 200, "status")
+    # Confirming again does no harm.
+    confirmed = cluster.sns(2).confirm_subscription(TopicArn=topic, Token=json.loads(text)["Token"])
+    assert confirmed["SubscriptionArn"].startswith(topic), confirmed
     cluster.sns(1).publish(TopicArn=topic, Subject="news", Message="hällo")
     subject, text = letter(cluster, "plain@example.com")
     equal((subject, text.splitlines()[0]), ("news", "hällo"), "email")
