@@ -11,6 +11,7 @@ pub mod disk;
 pub mod forge;
 pub mod items;
 pub mod log;
+pub mod memory;
 pub mod queue;
 pub mod recipe;
 pub mod request;

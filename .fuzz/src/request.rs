@@ -7,7 +7,7 @@ use http::Request;
 use http::header::CONTENT_TYPE;
 use http::request::Parts;
 
-use crate::{bounds, serve, xml};
+use crate::{bounds, memory, serve, xml};
 
 /// What AWS answers to a request that names no operation: an element without a declaration.
 const NAMELESS: &str = "<UnknownOperationException/>\n";
@@ -31,6 +31,7 @@ pub fn read(text: &[u8]) -> Option<(Parts, Bytes)> {
 /// Serves a request, if it is of the query protocol or if it is not, and checks what was understood
 /// and what is answered. False for a request of the other kind.
 pub fn check(text: &[u8], is_query: bool) -> bool {
+    memory::limit_to_request(text.len());
     let Some((head, body)) = read(text) else {
         return false;
     };
@@ -43,15 +44,15 @@ pub fn check(text: &[u8], is_query: bool) -> bool {
     let response = serve::serve(&head, &body).response;
     let content_type = response.headers()[CONTENT_TYPE].as_bytes();
     let body = response.body().whole().expect("no operation of SQS streams");
-    if content_type == b"text/xml" {
+    if body.is_empty() {
+        // Operations of Kinesis that have no output.
+        assert!(!is_query && response.status().is_success());
+    } else if content_type == b"text/xml" {
         let body = std::str::from_utf8(body).expect("XML is UTF-8");
         if body != NAMELESS {
             xml::check(body).unwrap_or_else(|what| panic!("{what} in {body:?}"));
         }
-    } else if content_type.ends_with(b"cbor-1.1") {
-        // Only errors of other services are in CBOR, and those are two texts.
-        assert!(!body.is_empty());
-    } else {
+    } else if !content_type.ends_with(b"cbor-1.1") {
         let body: Result<serde_json::Value, _> = serde_json::from_slice(body);
         assert!(body.expect("the reply is JSON").is_object());
     }

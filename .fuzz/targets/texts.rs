@@ -22,6 +22,7 @@ use fuzz::recipe::Recipe;
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|data: &[u8]| {
+    fuzz::memory::limit_to_request(data.len());
     let Some((kind, rest)) = data.split_first() else {
         return;
     };
