@@ -11,6 +11,10 @@ use crate::protocol;
 use crate::sigv4::Caller;
 use crate::types::AccountId;
 
+/// AWS documents no bound for a topic's labels. This is the bound of a statement id in Lambda, and
+/// above the 80 characters of SQS.
+const LABEL_LENGTH_MAX: usize = 100;
+
 /// Who may do what with which topic.
 #[derive(Debug)]
 pub struct Input {
@@ -43,6 +47,11 @@ impl protocol::Input for Input {
     fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
         let topic = wire::topic(wire.topic_arn, caller)?;
         let label = wire::required(wire.label, "label")?;
+        if label.chars().count() > LABEL_LENGTH_MAX {
+            return Err(invalid(format_args!(
+                "Label must not be longer than {LABEL_LENGTH_MAX} characters"
+            )));
+        }
         let accounts = wire::required(wire.accounts, "aWSAccountId")?;
         let actions = wire::required(wire.actions, "actionName")?;
         let accounts: Option<Vec<AccountId>> =

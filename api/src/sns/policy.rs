@@ -95,7 +95,7 @@ fn one_or_more(value: Option<&Value>) -> &[Value] {
 /// The attributes of a topic whose policy has got another statement.
 ///
 /// # Errors
-/// `InvalidParameter` if it has one with that label.
+/// `InvalidParameter` if it has one with that label, or would become too long.
 pub fn with_permission(
     attributes: &Map,
     permission: &add_permission::Input,
@@ -124,7 +124,11 @@ pub fn with_permission(
         "Action": one_or_all(actions),
         "Resource": topic.to_string(),
     }));
-    Ok(with_statements(attributes, policy))
+    let attributes = with_statements(attributes, policy);
+    match attributes[ATTRIBUTE].len() > POLICY_BYTES_MAX {
+        true => Err(invalid(ATTRIBUTE)),
+        false => Ok(attributes),
+    }
 }
 
 /// The attributes of a topic whose policy has lost the statement of that label, if it had one.
