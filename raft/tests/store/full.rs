@@ -43,3 +43,23 @@ fn a_history_may_meet_a_full_disk_at_any_write() {
         );
     }
 }
+
+#[test]
+fn a_row_that_is_too_long_fails_only_its_own_write() {
+    let store = open_on(&CrashDisk::default()).unwrap();
+    let write = |clear, bytes: usize| {
+        let row = Row::from((Bytes::from_static(b"key"), Bytes::from(vec![0; bytes])));
+        let delta = Delta {
+            clear,
+            puts: vec![row],
+            ..Delta::default()
+        };
+        store.write(GroupId(1), Bytes::new(), delta)
+    };
+    write(true, 1).unwrap();
+    for clear in [false, true] {
+        assert!(is_full(&write(clear, 64 << 20)));
+    }
+    write(false, 2).unwrap();
+    assert_eq!(store.load(GroupId(1)).unwrap().unwrap().rows[0].1.len(), 2);
+}

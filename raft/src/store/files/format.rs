@@ -148,8 +148,9 @@ pub(super) fn append(
     let length = buffer.len() - start - RECORD_HEAD_BYTES;
     if length > BODY_BYTES_MAX {
         buffer.truncate(start);
-        return Err(StoreError::Failed(format!(
-            "a row of {length} bytes cannot be kept"
+        // The disk is sound. The group goes on with its log until a command shortens the row.
+        return Err(StoreError::Full(format!(
+            "a row has {length} bytes, and the format allows {BODY_BYTES_MAX}"
         )));
     }
     buffer[start + 4..start + 8].copy_from_slice(&(length as u32).to_le_bytes());
