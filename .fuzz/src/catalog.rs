@@ -217,6 +217,6 @@ fn create(recipe: &mut Recipe) -> CreateResource {
         partitions: recipe.small_number() % 4,
         replicas: recipe.small_number(),
         candidates: candidates(recipe),
-        stream: None,
+        ..CreateResource::default()
     }
 }

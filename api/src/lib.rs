@@ -34,6 +34,7 @@ pub mod kinesis;
 mod page;
 mod parsing;
 pub mod protocol;
+pub mod quotas;
 pub mod services;
 pub mod sigv4;
 pub mod sns;

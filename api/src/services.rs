@@ -103,6 +103,7 @@ static SERVICES: &[Entry<Operation>] = &[
             takes_gzip: false,
             omits_empty_output: false,
             throttled: sqs::errors::request_throttled,
+            invalid: &crate::error::INVALID_PARAMETER_VALUE,
         },
         operation: Some(|name| sqs::Operation::named(name).map(Operation::Sqs)),
     },
@@ -115,6 +116,7 @@ static SERVICES: &[Entry<Operation>] = &[
             xml_namespace: "http://sns.amazonaws.com/doc/2010-03-31/",
             xml_errors_have_detail: false,
             members: sns::MEMBERS,
+            invalid: &sns::errors::INVALID_PARAMETER,
             ..Service::UNKNOWN
         },
         operation: Some(|name| sns::Operation::named(name).map(Operation::Sns)),
@@ -139,6 +141,7 @@ static SERVICES: &[Entry<Operation>] = &[
             target_prefix: KINESIS_TARGET,
             protocols: &[AwsJson11, Cbor],
             omits_empty_output: true,
+            invalid: &kinesis::errors::INVALID_ARGUMENT,
             ..Service::UNKNOWN
         },
         operation: Some(|name| kinesis::Operation::named(name).map(Operation::Kinesis)),

@@ -21,6 +21,8 @@ specs! {
     TRANSACTION_CANCELED = ErrorSpec::sender("TransactionCanceledException");
     /// Other writes of the same item came first, again and again.
     TRANSACTION_CONFLICT = ErrorSpec::sender("TransactionConflictException");
+    /// The account has as many tables as it may.
+    LIMIT_EXCEEDED = ErrorSpec::sender("LimitExceededException");
     /// A table is full. SDKs repeat calls that get other errors of limits.
     TABLE_FULL = ErrorSpec::sender("ItemCollectionSizeLimitExceededException");
     /// There is too much to do; SDKs try again.

@@ -67,6 +67,7 @@ pub(crate) const SERVICE: Service = Service {
     protocols: &[Codec::AwsJson10],
     json_namespace: "com.amazonaws.dynamodb.v20120810",
     throttled: errors::throughput_exceeded,
+    invalid: &errors::VALIDATION,
     ..Service::UNKNOWN
 };
 

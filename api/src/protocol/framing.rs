@@ -119,6 +119,12 @@ impl Framing {
         (self.service.throttled)()
     }
 
+    /// The service's error for a request that would make `what` larger than `bytes_max`.
+    pub fn too_large(self, what: &str, bytes_max: usize) -> ApiError {
+        let message = format!("The {what} would be larger than the limit of {bytes_max} bytes.");
+        ApiError::new(self.service.invalid, message)
+    }
+
     /// How the operation's lists and maps are called.
     pub(super) fn members(self, operation: &'static OperationSpec) -> Members {
         Members {

@@ -8,7 +8,7 @@ use http::Method;
 use super::codec::Codec;
 use super::members::Member;
 use super::route::{Bound, Route};
-use crate::error::{self, ApiError};
+use crate::error::{self, ApiError, ErrorSpec};
 
 /// A service as protocols see it.
 #[derive(Debug)]
@@ -45,6 +45,8 @@ pub struct Service {
     pub omits_empty_output: bool,
     /// What it answers when there is too much to do.
     pub throttled: fn() -> ApiError,
+    /// Its error for a parameter whose value it does not accept.
+    pub invalid: &'static ErrorSpec,
 }
 
 impl Service {
@@ -73,6 +75,7 @@ impl Service {
         takes_gzip: false,
         omits_empty_output: false,
         throttled: error::throttling,
+        invalid: &error::INVALID_PARAMETER_VALUE,
     };
 
     pub(super) fn speaks(&self, codec: Codec) -> bool {

@@ -36,6 +36,7 @@ pub(crate) static SERVICES: &[Entry<Operation>] = &[Entry {
         takes_gzip: false,
         omits_empty_output: false,
         throttled: api::error::throttling,
+        invalid: &api::error::INVALID_PARAMETER_VALUE,
         routes: &[
             Route {
                 operation: "PutNote",

@@ -20,6 +20,7 @@ mod gateways;
 pub mod health;
 pub mod kubernetes;
 pub mod proof;
+mod quotas;
 pub mod server;
 pub mod smoke;
 pub mod stream;
@@ -110,6 +111,9 @@ pub struct Dev {
     /// Services through which topics reach people, apps and functions.
     #[command(flatten)]
     pub gateways: gateways::GatewayFlags,
+    /// What each account may have.
+    #[command(flatten)]
+    pub quotas: quotas::QuotaFlags,
 }
 
 impl Dev {

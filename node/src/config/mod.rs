@@ -17,10 +17,12 @@ use crate::admission::Marks;
 mod fit_disk;
 mod gateways;
 pub mod mistakes;
+mod quotas;
 
 pub(crate) use fit_disk::fit_disk;
 pub(crate) use gateways::is_http;
 pub use gateways::{Functions, Gateways, Mail};
+pub use quotas::Quotas;
 
 /// The configuration of one node.
 #[derive(Clone, Debug)]
@@ -247,6 +249,8 @@ pub struct Limits {
     pub patience: Duration,
     /// Queues that have metrics of their own.
     pub queues_in_metrics: usize,
+    /// What each account may have. Beyond these, a call gets the service's error for the limit.
+    pub quotas: Quotas,
 }
 
 /// File descriptors that clients' connections leave to the node itself: log, checkpoints, peers.
@@ -281,6 +285,7 @@ impl Default for Limits {
             bodies_bytes: 512 << 20,
             patience: Duration::from_secs(10),
             queues_in_metrics: 1_000,
+            quotas: Quotas::default(),
         }
     }
 }

@@ -9,6 +9,7 @@ use api::error::{self, ApiError};
 use bytes::Bytes;
 use prost::Message;
 use raft::command::catalog::{CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, ResourceKey};
+use raft::group::COMMAND_BYTES_MAX;
 use raft::planted::{Bug, planted};
 use raft::types::{GroupId, NodeId};
 
@@ -44,8 +45,10 @@ impl Context<'_> {
     pub(super) async fn catalog_answer_to(
         &self,
         invocation: Bytes,
-        op: CatalogOp,
+        mut op: CatalogOp,
     ) -> Result<CatalogAnswer, ApiError> {
+        op.set_quotas(|quota| self.backend.limits.quotas.limit(quota));
+        let key = op.resource().cloned().unwrap_or_default();
         let command = CatalogCommand::new(invocation, op);
         let command = Command {
             group: GroupId::CATALOG,
@@ -56,7 +59,8 @@ impl Context<'_> {
         let reply = self.backend.router.command(command).await;
         let reply = reply.map_err(|error| self.route_error(&error))?;
         let answer = reply.into_message().and_then(|reply: CatalogReply| reply.answer);
-        answer.ok_or_else(|| unexpected_reply(&"a reply without an answer"))
+        let answer = answer.ok_or_else(|| unexpected_reply(&"a reply without an answer"))?;
+        self.within_bounds(&key, answer)
     }
 
     /// Gets a command done by a partition; no reply if its resource was deleted meanwhile. `wait`
@@ -109,6 +113,7 @@ impl Context<'_> {
             RouteError::Busy(_) => self.call.framing.throttled(),
             RouteError::Unavailable(_) | RouteError::NoSuchGroup(_) => error::service_unavailable(),
             RouteError::Quarantined(_) => error::quarantined(),
+            RouteError::TooLarge(_) => self.call.framing.too_large("request", COMMAND_BYTES_MAX),
         }
     }
 }

@@ -17,6 +17,7 @@ use crate::admission::bodies::Share;
 
 mod address;
 mod backend;
+mod bounds;
 mod client;
 mod cloudwatch;
 #[cfg(feature = "counter")]

@@ -89,6 +89,24 @@ fn dynamodb() {
     passes(venv::script("dynamodb_conformance.py"));
 }
 
+/// Quotas of accounts, and bounds on records.
+#[test]
+fn quotas() {
+    let flags = [
+        "--quota-queues=2",
+        "--quota-topics=2",
+        "--quota-fifo-topics=2",
+        "--quota-subscriptions=2",
+        "--quota-fifo-subscriptions=2",
+        "--quota-platform-applications=2",
+        "--quota-streams=2",
+        "--quota-on-demand-streams=1",
+        "--quota-shards=6",
+        "--quota-tables=2",
+    ];
+    passes_with(venv::script("quotas.py"), &flags);
+}
+
 #[test]
 fn aws_cli() {
     all_pass(["cli_smoke.py", "cli_topics.py"].map(venv::script), &[]);

@@ -96,7 +96,7 @@ pub(crate) use park::last_parked;
 pub use progress::Progress;
 pub use propose_error::{ProposeError, propose_error_to};
 pub(crate) use proposer::InFlight;
-pub use proposer::{Load, Proposals};
+pub use proposer::{COMMAND_BYTES_MAX, Load, Proposals};
 pub use replica::Replica;
 use reverted::Repair;
 pub(crate) use reverted::Reversions;

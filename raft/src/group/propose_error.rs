@@ -19,6 +19,9 @@ pub enum ProposeError {
     /// The replica is out of service until an operator retries, or its files are replaced.
     #[error("the replica is quarantined")]
     Quarantined,
+    /// The command exceeds [`COMMAND_BYTES_MAX`](super::COMMAND_BYTES_MAX). It was not taken.
+    #[error("the command is too large for the log")]
+    TooLarge,
 }
 
 /// The reply to a peer's forwarded command.
@@ -29,6 +32,8 @@ pub fn propose_error_to(error: &ProposeError) -> pb::ProposeError {
         ProposeError::Busy => (Reason::Busy, 0),
         ProposeError::Stopped => (Reason::Stopped, 0),
         ProposeError::Quarantined => (Reason::Quarantined, 0),
+        // Only older nodes forward such a command. This reason keeps them from retrying.
+        ProposeError::TooLarge => (Reason::Unintelligible, 0),
     };
     pb::ProposeError {
         reason: reason.into(),

@@ -2,10 +2,22 @@
 
 use std::sync::Arc;
 
+use raft::group::{COMMAND_BYTES_MAX, ProposeError};
 use raft::store::MemoryStore;
 
 use crate::node::{configure, messages, open, send, start};
 use crate::store::Scripted;
+
+#[tokio::test]
+async fn a_command_that_no_peer_could_take_stays_out_of_the_log() {
+    let dir = tempfile::tempdir().unwrap();
+    let groups = start(dir.path(), Arc::new(MemoryStore::default()));
+    let group = open(&groups, 1).await;
+    configure(&group).await;
+    let rejected = group.propose(vec![0; COMMAND_BYTES_MAX + 1].into()).await;
+    assert!(matches!(rejected, Err(ProposeError::TooLarge)));
+    send(&group, 1).await;
+}
 
 #[tokio::test]
 async fn a_quiet_group_does_not_hold_the_log_of_a_busy_one() {

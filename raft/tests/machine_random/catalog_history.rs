@@ -88,7 +88,7 @@ impl History {
                 partitions: self.random.below(4) as u32,
                 replicas: self.random.below(5) as u32,
                 candidates: (0..self.random.below(4)).map(|_| self.random.below(6)).collect(),
-                stream: None,
+                ..CreateResource::default()
             }),
             6..8 => CatalogOp::DeleteResource(key),
             8..10 => CatalogOp::SetAttributes(SetAttributes {

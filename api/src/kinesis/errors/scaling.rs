@@ -7,7 +7,23 @@ use crate::kinesis::stream_ref::StreamRef;
 
 /// [`LIMIT_EXCEEDED`]: the account would have more shards than it may.
 pub fn too_many_shards(stream: &StreamRef, now: usize, more: usize, shards_max: usize) -> ApiError {
-    let (account, region) = (&stream.account, &stream.region);
+    shard_limit_exceeded(
+        stream.account.as_str(),
+        &stream.region.to_string(),
+        now,
+        more,
+        shards_max,
+    )
+}
+
+/// The same for an account and a region.
+pub fn shard_limit_exceeded(
+    account: &str,
+    region: &str,
+    now: usize,
+    more: usize,
+    shards_max: usize,
+) -> ApiError {
     let message = format!(
         "This request would exceed the shard limit for the account {account} in {region}. Current \
          shard count for the account: {now}. Limit: {shards_max}. Number of additional shards that \

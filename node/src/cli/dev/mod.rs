@@ -51,6 +51,10 @@ pub fn run(
 
 async fn live(dev: Dev, limits: Limits, env: Env, stop: CancellationToken) -> anyhow::Result<()> {
     let env = reserve_ports(env, dev.port).await?;
+    let limits = Limits {
+        quotas: dev.quotas.resolve(),
+        ..limits
+    };
     let temporary;
     let data_dir = if dev.ephemeral {
         temporary = Temporary::new(&env)?;

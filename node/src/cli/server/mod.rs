@@ -6,6 +6,7 @@ use clap::Args;
 use serde::Deserialize;
 
 use super::gateways::GatewayFlags;
+use super::quotas::QuotaFlags;
 
 mod addresses;
 mod file;
@@ -196,4 +197,8 @@ pub struct Server {
     #[command(flatten)]
     #[serde(default)]
     pub gateways: GatewayFlags,
+    /// What each account may have. To be set on all nodes alike.
+    #[command(flatten)]
+    #[serde(default)]
+    pub quotas: QuotaFlags,
 }

@@ -240,6 +240,7 @@ fn limits(given: &Server, wrong: &mut Mistakes) -> Limits {
             Some(0) => usize::MAX,
             given => given.unwrap_or(usual.queues_in_metrics),
         },
+        quotas: given.quotas.resolve(),
         ..usual
     }
 }

@@ -1,21 +1,18 @@
 //! What an account may have, and what it has set for all its streams of a region.
 
 use api::kinesis::{
-    Commitment, CommitmentStatus, StreamMode, StreamSettings, describe_account_settings,
-    describe_limits, update_account_settings,
+    Commitment, CommitmentStatus, describe_account_settings, describe_limits,
+    update_account_settings,
 };
 use api::timestamp::Timestamp;
 use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, CreateResource, ResourceKey, ResourceType, SetAttributes, ShardPhase,
+    CatalogAnswer, CatalogOp, CreateResource, Quota, ResourceKey, ResourceType, SetAttributes,
 };
 
 use super::Result;
 use crate::ops::client::unexpected_reply;
 use crate::ops::{Context, fresh_invocation};
-use crate::streams::SHARDS_MAX;
 
-/// On-demand streams that an account may have. There is no reason for a bound here; AWS's is told.
-const ON_DEMAND_STREAMS_MAX: usize = 50;
 /// The attributes that say since when an account has a commitment, and until when it had one.
 const STARTED: &str = "CommitmentStartedMs";
 const ENDED: &str = "CommitmentEndedMs";
@@ -26,22 +23,13 @@ pub(super) async fn limits(
 ) -> Result<describe_limits::Output> {
     context.catch_up().await?;
     let first = context.own_key(ResourceType::Stream);
-    let (mut open, mut on_demand, mut streams) = (0, 0, 0);
-    context.backend.catalog.read(|catalog| {
-        (open, on_demand, streams) = (0, 0, 0);
-        for stream in catalog.resources(&first, None) {
-            let mode = StreamSettings::of(&stream.attributes).mode;
-            on_demand += usize::from(mode == StreamMode::OnDemand);
-            streams += 1;
-            let shards = stream.stream.iter().flat_map(|stream| &stream.shards);
-            open += shards.filter(|shard| shard.phase() != ShardPhase::Closed).count();
-        }
-    });
+    let used = |quota| context.backend.catalog.read(|c| c.used(&first, quota)) as usize;
+    let limit = |quota| context.backend.limits.quotas.limit(quota) as usize;
     Ok(describe_limits::Output {
-        shard_limit: SHARDS_MAX * (streams + 1),
-        open_shard_count: open,
-        on_demand_stream_count: on_demand,
-        on_demand_stream_count_limit: ON_DEMAND_STREAMS_MAX.max(on_demand),
+        shard_limit: limit(Quota::Shards),
+        open_shard_count: used(Quota::Shards),
+        on_demand_stream_count: used(Quota::OnDemandStreams),
+        on_demand_stream_count_limit: limit(Quota::OnDemandStreams),
     })
 }
 

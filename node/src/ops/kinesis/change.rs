@@ -55,7 +55,7 @@ impl Context<'_> {
                 stream: change.content,
                 changes,
                 replicas: self.backend.partitions.replicas,
-                candidates: Vec::new(),
+                ..SetStream::default()
             };
             match self.catalog_answer(CatalogOp::SetStream(set)).await? {
                 CatalogAnswer::Resource(record) => {

@@ -38,8 +38,8 @@ pub(super) async fn create(context: &Context<'_>, input: Input) -> Result<Done> 
         tags,
         partitions: 0,
         replicas: context.backend.partitions.replicas,
-        candidates: Vec::new(),
         stream: Some(first_shards(shards, context.backend.catalog.time())),
+        ..CreateResource::default()
     };
     let exists = || errors::stream_exists(&stream);
     let gone = || errors::stream_not_found(&stream);

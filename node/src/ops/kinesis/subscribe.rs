@@ -174,6 +174,7 @@ impl Subscription {
                     return Err(errors::stream_not_found(&self.consumer.stream));
                 }
                 Err(RouteError::Quarantined(_)) => return Err(error::quarantined()),
+                Err(RouteError::TooLarge(_)) => return Err(error::internal_failure()),
             }
         }
         Err(error::service_unavailable())

@@ -23,8 +23,7 @@ pub(super) async fn create(context: &Context<'_>, input: Input) -> Result<Output
         tags: input.tags.clone().unwrap_or_default(),
         partitions: 1,
         replicas: context.backend.partitions.replicas,
-        candidates: Vec::new(),
-        stream: None,
+        ..CreateResource::default()
     };
     let record = {
         let (invocation, differs) =

@@ -10,7 +10,10 @@ use api::sns::topic_arn::TopicRef;
 use api::sns::{Operation, errors};
 use http::Response;
 use prost::Message;
-use raft::command::topic::{List, Listed, Subscription, TopicAnswer, TopicCommand, TopicOp};
+use raft::command::topic::{
+    List, Listed, SUBSCRIPTION_BYTES_MAX, Subscription, TopicAnswer, TopicCommand, TopicOp,
+    TopicRefusal,
+};
 
 use super::Context;
 use super::client::unexpected_reply;
@@ -133,6 +136,12 @@ impl Context<'_> {
         let reply: raft::command::topic::TopicReply =
             reply.ok_or_else(errors::topic_does_not_exist)?;
         let answer = reply.answer;
+        if answer == Some(TopicAnswer::Refused(TopicRefusal::SubscriptionTooLarge.into())) {
+            return Err(self
+                .call
+                .framing
+                .too_large("subscription", SUBSCRIPTION_BYTES_MAX));
+        }
         answer.ok_or_else(|| unexpected_reply(&"a reply without an answer"))
     }
 

@@ -29,7 +29,14 @@ pub(super) async fn subscribe(context: &Context<'_>, input: Input) -> Result<Out
         true => confirmations::new_token()?,
         false => String::new(),
     };
+    let quotas = &context.backend.limits.quotas;
+    let quota = match topic.settings.fifo {
+        true => quotas.fifo_subscriptions,
+        false => quotas.subscriptions,
+    };
     let subscribe = Subscribe {
+        // A topic cannot count further than a `u32` anyway.
+        quota: u32::try_from(quota).ok(),
         subscription: Some(Subscription {
             protocol: protocol.to_string(),
             endpoint: input.endpoint.address,

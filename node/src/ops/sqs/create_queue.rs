@@ -19,8 +19,7 @@ pub(super) async fn create(context: &Context<'_>, input: Input) -> Result<Output
         tags: input.tags.clone(),
         partitions,
         replicas: context.backend.partitions.replicas,
-        candidates: Vec::new(),
-        stream: None,
+        ..CreateResource::default()
     };
     match context.catalog_answer(CatalogOp::CreateResource(command)).await? {
         CatalogAnswer::Refused(refusal) => {

@@ -61,6 +61,8 @@ pub(super) fn error(refusal: &CatalogRefusal) -> ApiError {
         | RefusalReason::NoSuchGroup
         | RefusalReason::GroupChanged
         | RefusalReason::BadPlacement
+        | RefusalReason::RecordTooLarge
+        | RefusalReason::OverQuota
         | RefusalReason::NodeBelowLevel
         | RefusalReason::LevelHeld => unexpected_reply(refusal),
     }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use raft::group::ProposeError;
+use raft::group::{COMMAND_BYTES_MAX, ProposeError};
 use raft::machine::Reply;
 use raft::peers::CallError;
 use raft::peers::pb::frame::Body;
@@ -46,12 +46,19 @@ impl Router {
                     Err(ProposeError::Busy) => Attempt::Failed(RouteError::Busy(command.group)),
                     Err(ProposeError::Stopped) => Attempt::Again(None),
                     Err(ProposeError::Quarantined) => Attempt::Quarantined,
+                    Err(ProposeError::TooLarge) => {
+                        Attempt::Failed(RouteError::TooLarge(command.group))
+                    }
                 },
                 () = self.leader_changed_from(command.group, node) => Attempt::Again(None),
                 () = tokio::time::sleep_until(deadline) => {
                     Attempt::Failed(RouteError::Unavailable(command.group))
                 }
             };
+        }
+        // The leader would reject it, but a link might not even carry it there.
+        if command.bytes.len() > COMMAND_BYTES_MAX {
+            return Attempt::Failed(RouteError::TooLarge(command.group));
         }
         let Some(link) = self.peers.link(node) else {
             return Attempt::Again(None);

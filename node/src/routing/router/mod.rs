@@ -53,6 +53,9 @@ pub enum RouteError {
     /// The group was deleted. The command may have taken effect before.
     #[error("{0} does not exist any more")]
     NoSuchGroup(GroupId),
+    /// The command exceeds [`raft::group::COMMAND_BYTES_MAX`]. It was not taken.
+    #[error("the command is too large for the log of {0}")]
+    TooLarge(GroupId),
 }
 
 /// A command on its way.

@@ -10,6 +10,7 @@ use super::move_tasks::{CancelMoveTask, ReportMoveTask, StartMoveTask};
 
 mod of_type;
 mod permissions;
+mod quotas;
 mod records;
 mod reply;
 mod resources;
@@ -18,6 +19,7 @@ mod tags;
 
 pub use of_type::OfType;
 pub use permissions::{AddPermission, RemovePermission};
+pub use quotas::{Quota, QuotaExceeded, RECORD_BYTES_MAX};
 pub use records::{GroupRecord, Growth, NodeRecord, ResourceKey, ResourceRecord, ResourceType};
 pub use reply::{CatalogAnswer, CatalogRefusal, CatalogReply, Done, RefusalReason};
 pub use resources::{AddPartitions, CreateResource, SetAttributes};

@@ -1,5 +1,6 @@
 //! What the catalog answers.
 
+use super::quotas::QuotaExceeded;
 use super::records::{NodeRecord, ResourceRecord};
 use crate::command::move_tasks::MoveTask;
 
@@ -45,6 +46,9 @@ pub struct CatalogRefusal {
     /// policy.
     #[prost(string, tag = "2")]
     pub subject: String,
+    /// The numbers, if the reason is [`RefusalReason::OverQuota`].
+    #[prost(message, optional, tag = "3")]
+    pub exceeded: Option<QuotaExceeded>,
 }
 
 /// Reasons for a refusal.
@@ -119,4 +123,8 @@ pub enum RefusalReason {
     NodeBelowLevel = 40,
     /// The node `subject` is held: the cluster's level must not rise.
     LevelHeld = 41,
+    /// The record of `subject` would exceed [`RECORD_BYTES_MAX`](super::RECORD_BYTES_MAX).
+    RecordTooLarge = 50,
+    /// The resource `subject` would take its account over a quota.
+    OverQuota = 51,
 }

@@ -34,6 +34,9 @@ pub struct CreateResource {
     /// Streams: their first shards, instead of a number of partitions.
     #[prost(message, optional, tag = "8")]
     pub stream: Option<StreamRecord>,
+    /// The account's limits, by the number of their [`Quota`](super::Quota). From level 9 on.
+    #[prost(btree_map = "int32, uint64", tag = "9")]
+    pub quotas: BTreeMap<i32, u64>,
 }
 
 /// Changes attributes. Replies `Resource` or a refusal.

@@ -121,4 +121,7 @@ pub struct SetStream {
     /// As in [`CreateResource`](super::CreateResource).
     #[prost(uint64, repeated, tag = "6")]
     pub candidates: Vec<u64>,
+    /// As in [`CreateResource`](super::CreateResource).
+    #[prost(btree_map = "int32, uint64", tag = "7")]
+    pub quotas: BTreeMap<i32, u64>,
 }

@@ -17,7 +17,8 @@ pub use delivery::{DeliveryFields, DeliveryKind};
 pub use publish::{MessageFields, Publish, PublishEntry};
 pub use reply::{Done, TopicAnswer, TopicRefusal, TopicReply};
 pub use subscriptions::{
-    Confirm, List, Listed, Replay, SetSubscription, Subscribe, Subscription, Unsubscribe,
+    Confirm, List, Listed, Replay, SUBSCRIPTION_BYTES_MAX, SetSubscription, Subscribe,
+    Subscription, Unsubscribe,
 };
 
 /// One command to a topic.

@@ -47,6 +47,8 @@ pub enum TopicRefusal {
     SubscriptionDiffers = 2,
     /// No subscription waits for this token.
     NoSuchToken = 3,
-    /// The topic has had as many subscriptions as it can count.
+    /// The topic has as many subscriptions as its quota allows, or has had as many as it can count.
     TooManySubscriptions = 4,
+    /// The subscription would exceed [`SUBSCRIPTION_BYTES_MAX`](super::SUBSCRIPTION_BYTES_MAX).
+    SubscriptionTooLarge = 8,
 }

@@ -4,6 +4,9 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 
+/// The bound on a subscription, in encoded bytes. Its filter policy may have 256 KiB.
+pub const SUBSCRIPTION_BYTES_MAX: usize = 512 << 10;
+
 /// A subscription as the topic holds it.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Subscription {
@@ -86,6 +89,9 @@ pub struct Subscribe {
     /// What a new subscription is to get of the archive.
     #[prost(message, optional, tag = "3")]
     pub replay: Option<Replay>,
+    /// How many subscriptions the topic may have, pending ones included. From level 9 on.
+    #[prost(uint32, optional, tag = "8")]
+    pub quota: Option<u32>,
 }
 
 /// Confirms the subscription that has this token. Replies [`Subscription`] or a refusal.

@@ -28,6 +28,10 @@ pub(super) use write::{append, with_lease};
 /// Commands that may wait; beyond them the group is busy.
 const QUEUE_COMMANDS_MAX: usize = 4096;
 
+/// The bound on a command, in bytes. The rest of a peer's message is for the commands and entries
+/// that travel with it. A leader could never replicate a longer entry, nor any that follows it.
+pub const COMMAND_BYTES_MAX: usize = crate::peers::MESSAGE_BYTES_MAX / 4 * 3;
+
 /// How much a group's log has had to take in.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Load {
@@ -121,18 +125,25 @@ impl Proposer {
     ) -> impl Future<Output = Result<Reply, ProposeError>> + Send + use<> {
         let (sender, reply) = oneshot::channel();
         let reply_to = ReplyTo::new(sender, self.meter.clone());
-        let queued = self.queue.try_send(Proposal { command, reply_to });
-        if matches!(queued, Err(mpsc::error::TrySendError::Full(_))) {
-            self.of_node.refuse();
-        }
+        let queued = self.enqueue(Proposal { command, reply_to });
         self.meter.linger.note_queued(self.waiting());
         async move {
-            match queued {
-                Ok(()) => reply.await.unwrap_or(Err(ProposeError::Stopped)),
-                Err(mpsc::error::TrySendError::Full(_)) => Err(ProposeError::Busy),
-                Err(mpsc::error::TrySendError::Closed(_)) => Err(ProposeError::Stopped),
-            }
+            queued?;
+            reply.await.unwrap_or(Err(ProposeError::Stopped))
         }
+    }
+
+    fn enqueue(&self, proposal: Proposal) -> Result<(), ProposeError> {
+        if proposal.command.len() > COMMAND_BYTES_MAX {
+            return Err(ProposeError::TooLarge);
+        }
+        self.queue.try_send(proposal).map_err(|error| match error {
+            mpsc::error::TrySendError::Full(_) => {
+                self.of_node.refuse();
+                ProposeError::Busy
+            }
+            mpsc::error::TrySendError::Closed(_) => ProposeError::Stopped,
+        })
     }
 }
 

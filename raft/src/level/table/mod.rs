@@ -130,7 +130,7 @@ const COMMANDS: &[Tags] = &[
     tags(
         "command::catalog::CreateResource",
         &[1..=6],
-        &[(7, Level::ONE), (8, Level::SEVEN)],
+        &[(7, Level::ONE), (8, Level::SEVEN), (9, Level::NINE)],
     ),
     tags("command::catalog::SetAttributes", &[1..=3], &[]),
     tags("command::catalog::TagResource", &[1..=3], &[]),
@@ -146,7 +146,10 @@ const COMMANDS: &[Tags] = &[
         &[(11, Level::ONE), (12, Level::ONE), (13, Level::THREE)],
     ),
     tags("command::catalog::CatalogAnswer", &[1..=5], &[]),
-    tags("command::catalog::CatalogRefusal", &[1..=2], &[]),
+    tags("command::catalog::CatalogRefusal", &[1..=2], &[(3, Level::NINE)]),
+    // Only parts of fields of level 9.
+    tags("command::catalog::Quota", &[0..=7], &[]),
+    tags("command::catalog::QuotaExceeded", &[1..=4], &[]),
     tags("command::cluster::DrainNode", &[1..=2], &[]),
     tags("command::cluster::RemoveNode", &[1..=1], &[]),
     tags("command::cluster::AdmitNode", &[1..=2], &[]),
@@ -216,7 +219,12 @@ const COMMANDS: &[Tags] = &[
     tags(
         "command::catalog::RefusalReason",
         &[0..=31],
-        &[(40, Level::ONE), (41, Level::ONE)],
+        &[
+            (40, Level::ONE),
+            (41, Level::ONE),
+            (50, Level::NINE),
+            (51, Level::NINE),
+        ],
     ),
     tags("command::queue::Outcome", &[0..=10], &[]),
     tags("command::move_tasks::MoveStatus", &[0..=5], &[]),

@@ -18,7 +18,7 @@ pub(super) const TOPICS: &[Tags] = &[
     tags("command::topic::Behind", &[1..=2], &[]),
     tags("command::topic::Subscription", &[1..=12, 20..=22], &[]),
     tags("command::topic::Replay", &[1..=2], &[]),
-    tags("command::topic::Subscribe", &[1..=3], &[]),
+    tags("command::topic::Subscribe", &[1..=3], &[(8, Level::NINE)]),
     tags("command::topic::Confirm", &[1..=2], &[]),
     tags("command::topic::SetSubscription", &[1..=3], &[]),
     tags("command::topic::Unsubscribe", &[1..=2], &[]),
@@ -31,6 +31,6 @@ pub(super) const TOPICS: &[Tags] = &[
     ),
     tags("command::topic::DeliveryKind", &[0..=2], &[]),
     tags("command::topic::TopicAnswer", &[1..=5], &[]),
-    tags("command::topic::TopicRefusal", &[0..=4], &[]),
+    tags("command::topic::TopicRefusal", &[0..=4], &[(8, Level::NINE)]),
     tags("machine::topic::rows::MetaRecord", &[1..=11], &[]),
 ];

@@ -3,7 +3,9 @@
 use std::ops::Bound;
 
 use super::Catalog;
-use crate::command::catalog::{GroupRecord, NodeRecord, ResourceKey, ResourceRecord, ResourceType};
+use crate::command::catalog::{
+    GroupRecord, NodeRecord, Quota, ResourceKey, ResourceRecord, ResourceType,
+};
 use crate::command::move_tasks::MoveTask;
 use crate::level::{Level, table};
 use crate::types::{GroupId, NodeId};
@@ -56,6 +58,11 @@ impl Catalog {
     /// A resource.
     pub fn resource(&self, key: &ResourceKey) -> Option<&ResourceRecord> {
         self.resources.records.get(key)
+    }
+
+    /// What the account of `key` uses of a quota, in the region of `key`.
+    pub fn used(&self, key: &ResourceKey, quota: Quota) -> u64 {
+        self.resources.totals.used(key, quota)
     }
 
     /// The resources of the type, account and region of `first` whose names start with its name, by

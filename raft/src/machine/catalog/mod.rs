@@ -66,5 +66,6 @@ fn refusal(reason: RefusalReason, subject: impl Into<String>) -> CatalogRefusal 
     CatalogRefusal {
         reason: reason.into(),
         subject: subject.into(),
+        exceeded: None,
     }
 }

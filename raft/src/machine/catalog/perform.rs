@@ -10,6 +10,7 @@ use crate::command::catalog::{
     CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, RefusalReason, ResourceKey,
 };
 use crate::command::{Batch, need};
+use crate::level::Level;
 use crate::machine::base::idempotency;
 use crate::machine::{MachineKind, Reply};
 use crate::types::Millis;
@@ -45,7 +46,7 @@ impl Catalog {
     /// Performs an operation unless it was performed before under the same invocation.
     fn once(&mut self, now: Millis, invocation: &[u8], op: CatalogOp) -> CatalogAnswer {
         let Some(key) = idempotency::key(invocation) else {
-            return self.perform(now, op);
+            return self.within_bounds(now, op);
         };
         let kind = remembered::kind(&op);
         if let Some(first) = self.invocations.get(&key).filter(|first| first.kind == kind) {
@@ -56,7 +57,7 @@ impl Catalog {
             }
             return answer;
         }
-        let answer = self.perform(now, op);
+        let answer = self.within_bounds(now, op);
         if is_passing(&answer) {
             return answer;
         }
@@ -68,6 +69,20 @@ impl Catalog {
                 answer: answer.clone(),
             },
         );
+        answer
+    }
+
+    /// Performs an operation unless it exceeds a bound, and keeps the totals in step.
+    fn within_bounds(&mut self, now: Millis, op: CatalogOp) -> CatalogAnswer {
+        if self.cluster.level >= Level::NINE
+            && let Err(refusal) = self.resources.admit(&op)
+        {
+            return CatalogAnswer::Refused(refusal);
+        }
+        let touched = self.resources.touched_by(&op);
+        self.resources.count(&touched, u64::saturating_sub);
+        let answer = self.perform(now, op);
+        self.resources.count(&touched, u64::saturating_add);
         answer
     }
 
@@ -113,6 +128,8 @@ fn is_passing(answer: &CatalogAnswer) -> bool {
         refusal.reason(),
         RefusalReason::ResourceChanged
             | RefusalReason::TooManyMoveTasks
+            | RefusalReason::OverQuota
+            | RefusalReason::RecordTooLarge
             | RefusalReason::NoNodes
             | RefusalReason::GroupChanged
             | RefusalReason::NodeHasReplicas

@@ -1,11 +1,14 @@
 //! Commands about subscriptions.
 
 use bytes::Bytes;
+use prost::Message as _;
 
 use super::{ApplyContext, Topic};
 use crate::command::topic::{
-    Confirm, Done, SetSubscription, Subscribe, Subscription, TopicAnswer, TopicRefusal, Unsubscribe,
+    Confirm, Done, SUBSCRIPTION_BYTES_MAX, SetSubscription, Subscribe, Subscription, TopicAnswer,
+    TopicRefusal, Unsubscribe,
 };
+use crate::level::Level;
 use crate::machine::base::message_id::message_id;
 use crate::planted::{Bug, planted};
 use crate::types::Millis;
@@ -28,8 +31,13 @@ impl Topic {
                 false => refused(TopicRefusal::SubscriptionDiffers),
             };
         }
-        if self.subscriptions.last >= NUMBER_MAX {
+        let quota = command.quota.filter(|_| self.level >= Level::NINE);
+        let is_full = quota.is_some_and(|quota| self.subscriptions.count() >= u64::from(quota));
+        if is_full || self.subscriptions.last >= NUMBER_MAX {
             return refused(TopicRefusal::TooManySubscriptions);
+        }
+        if self.is_too_large(&wanted, 0) {
+            return refused(TopicRefusal::SubscriptionTooLarge);
         }
         self.subscriptions.last += 1;
         let number = self.subscriptions.last;
@@ -93,12 +101,16 @@ impl Topic {
         let Some(subscription) = self.subscriptions.of_id(&command.id) else {
             return refused(TopicRefusal::NoSuchSubscription);
         };
+        let bytes_before = subscription.encoded_len();
         let mut subscription = (**subscription).clone();
         for (name, value) in command.changes {
             match value.is_empty() {
                 true => subscription.attributes.remove(&name),
                 false => subscription.attributes.insert(name, value),
             };
+        }
+        if self.is_too_large(&subscription, bytes_before) {
+            return refused(TopicRefusal::SubscriptionTooLarge);
         }
         let version = self.subscriptions.version;
         let answer = match command.replay {
@@ -109,6 +121,12 @@ impl Topic {
             self.subscriptions.version = version;
         }
         answer
+    }
+
+    /// Whether a subscription has grown beyond its bound.
+    fn is_too_large(&self, subscription: &Subscription, bytes_before: usize) -> bool {
+        self.level >= Level::NINE
+            && subscription.encoded_len() > SUBSCRIPTION_BYTES_MAX.max(bytes_before)
     }
 
     pub(super) fn unsubscribe(
@@ -152,4 +170,28 @@ impl Topic {
 
 pub(super) fn refused(why: TopicRefusal) -> TopicAnswer {
     TopicAnswer::Refused(why.into())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::tests::{apply, subscribe};
+    use super::*;
+    use crate::command::topic::TopicOp;
+    use crate::machine::{Machine, MachineKind};
+
+    #[test]
+    fn a_subscription_does_not_grow_beyond_the_bound() {
+        let mut topic = Machine::new(MachineKind::Topic);
+        let id = subscribe(&mut topic, "queue").id;
+        let mut set = |name: &str| {
+            let set = SetSubscription {
+                id: id.clone(),
+                changes: [(name.into(), "x".repeat(SUBSCRIPTION_BYTES_MAX / 2))].into(),
+                ..SetSubscription::default()
+            };
+            apply(&mut topic, 1_000, b"", TopicOp::SetSubscription(set))
+        };
+        assert!(matches!(set("First"), TopicAnswer::Subscription(_)));
+        assert!(set("Second") == refused(TopicRefusal::SubscriptionTooLarge));
+    }
 }

@@ -65,6 +65,11 @@ impl Subscriptions {
         self.by_number.values()
     }
 
+    /// How many there are, confirmed or pending.
+    pub(super) fn count(&self) -> u64 {
+        self.by_id.len() as u64
+    }
+
     /// Whether anybody is to get messages.
     pub(super) fn has_confirmed(&self) -> bool {
         self.by_number.len() > self.waiting.len()

@@ -2,7 +2,7 @@
 //! `account/region/name`.
 //!
 //!     node 1 [disk=a] [zone=z] [peer=host:1] [runs=0.2.0+level.1]
-//!     create NAME [partitions=1] [replicas=3] [there=1,2] [Attribute=value …] [call=KEY]
+//!     create NAME [partitions=1] [replicas=3] [there=1,2] [quota=5] [Attribute=value …] [call=KEY]
 //!     grow NAME [from=1] [to=2] [replicas=3] [there=1,2]
 //!     delete NAME [call=KEY]
 //!     set NAME Attribute=value … [version=3] [call=KEY]   an empty value removes

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use raft::command::catalog::{
-    AddPartitions, AddPermission, CatalogOp, CreateResource, NodeRecord, RemovePermission,
+    AddPartitions, AddPermission, CatalogOp, CreateResource, NodeRecord, Quota, RemovePermission,
     ResourceKey, SetAttributes, TagResource, UntagResource,
 };
 use raft::command::cluster::{
@@ -209,6 +209,11 @@ fn create(line: &Line) -> CatalogOp {
         partitions: line.number("partitions").unwrap_or(1) as u32,
         replicas: line.number("replicas").unwrap_or(3) as u32,
         candidates: numbers(line.value("there")),
+        quotas: line
+            .number("quota")
+            .map(|max| (Quota::Queues.into(), max))
+            .into_iter()
+            .collect(),
         stream: None,
     })
 }

@@ -9,6 +9,7 @@ use super::{RowName, refusal};
 use crate::command::catalog::{CatalogRefusal, RefusalReason, ResourceKey, ResourceRecord};
 
 mod add_partitions;
+mod bounds;
 mod create;
 mod delete;
 mod rules;
@@ -19,6 +20,7 @@ mod tombstones;
 mod untag;
 
 pub use add_partitions::GROWTH_SPAN;
+use bounds::Totals;
 pub(super) use rules::{Attributes, Records, Rules};
 use tombstones::Tombstones;
 
@@ -26,6 +28,7 @@ use tombstones::Tombstones;
 #[derive(Default)]
 pub(super) struct Resources {
     pub(super) records: Records,
+    pub(super) totals: Totals,
     /// Names that were given up a moment ago.
     pub(super) deleted_names: Tombstones,
     /// What only queues have.
@@ -61,6 +64,7 @@ impl Resources {
         let key = record.key.clone().unwrap_or_default();
         let (records, rules) = self.with_rules(&key);
         rules.changed(&key, &Attributes::new(), &record.attributes);
-        records.insert(key, record);
+        records.insert(key.clone(), record);
+        self.count(&[key], u64::saturating_add);
     }
 }

@@ -47,7 +47,7 @@ impl Resources {
 
 /// Sets attributes, removes those whose new value is empty, and tells whether that changed
 /// anything.
-fn change(attributes: &mut Attributes, changes: Attributes) -> bool {
+pub(super) fn change(attributes: &mut Attributes, changes: Attributes) -> bool {
     let mut changed = false;
     for (name, value) in changes {
         changed |= if value.is_empty() {

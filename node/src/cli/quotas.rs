@@ -1,0 +1,76 @@
+//! Flags that change the quotas of accounts.
+
+use clap::Args;
+use serde::Deserialize;
+
+use crate::config::Quotas;
+
+/// In a configuration file, they are the table `quotas`, without the prefix: `queues = 500`.
+#[derive(Args, Clone, Copy, Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct QuotaFlags {
+    /// Queues of an account in a region [default: 1000000].
+    #[arg(long = "quota-queues", env = "MILLRACE_QUOTA_QUEUES")]
+    pub queues: Option<u64>,
+    /// Standard topics of an account in a region [default: 100000].
+    #[arg(long = "quota-topics", env = "MILLRACE_QUOTA_TOPICS")]
+    pub topics: Option<u64>,
+    /// FIFO topics of an account in a region [default: 1000].
+    #[arg(long = "quota-fifo-topics", env = "MILLRACE_QUOTA_FIFO_TOPICS")]
+    pub fifo_topics: Option<u64>,
+    /// Subscriptions of a standard topic [default: 12500000].
+    #[arg(long = "quota-subscriptions", env = "MILLRACE_QUOTA_SUBSCRIPTIONS")]
+    pub subscriptions: Option<u64>,
+    /// Subscriptions of a FIFO topic [default: 100].
+    #[arg(
+        long = "quota-fifo-subscriptions",
+        env = "MILLRACE_QUOTA_FIFO_SUBSCRIPTIONS"
+    )]
+    pub fifo_subscriptions: Option<u64>,
+    /// Platform applications of an account in a region [default: 100000].
+    #[arg(
+        long = "quota-platform-applications",
+        env = "MILLRACE_QUOTA_PLATFORM_APPLICATIONS"
+    )]
+    pub platform_applications: Option<u64>,
+    /// Streams of an account in a region [default: 20000].
+    #[arg(long = "quota-streams", env = "MILLRACE_QUOTA_STREAMS")]
+    pub streams: Option<u64>,
+    /// On-demand streams of an account in a region [default: 50].
+    #[arg(
+        long = "quota-on-demand-streams",
+        env = "MILLRACE_QUOTA_ON_DEMAND_STREAMS"
+    )]
+    pub on_demand_streams: Option<u64>,
+    /// Open shards of an account's provisioned streams in a region [default: 20000].
+    #[arg(long = "quota-shards", env = "MILLRACE_QUOTA_SHARDS")]
+    pub shards: Option<u64>,
+    /// Tables of an account in a region [default: 2500].
+    #[arg(long = "quota-tables", env = "MILLRACE_QUOTA_TABLES")]
+    pub tables: Option<u64>,
+}
+
+/// Builds a struct whose fields are those of `$first`, with `$second` for the missing ones.
+macro_rules! merged {
+    ($type:ident, $first:ident.$or:ident($second:ident)) => {
+        merged!($type, $first.$or($second):
+            queues topics fifo_topics subscriptions fifo_subscriptions platform_applications
+            streams on_demand_streams shards tables)
+    };
+    ($type:ident, $first:ident.$or:ident($second:ident): $($quota:ident)*) => {
+        $type { $($quota: $first.$quota.$or($second.$quota),)* }
+    };
+}
+
+impl QuotaFlags {
+    /// Each setting as it is here, or else as `file` has it.
+    pub(crate) fn or(self, file: QuotaFlags) -> QuotaFlags {
+        merged!(QuotaFlags, self.or(file))
+    }
+
+    /// The given quotas over the defaults. Any number is valid: 0 forbids a kind of resource.
+    pub(crate) fn resolve(self) -> Quotas {
+        let defaults = Quotas::default();
+        merged!(Quotas, self.unwrap_or(defaults))
+    }
+}

@@ -1,0 +1,114 @@
+//! Quotas: how much of each kind an account may have in a region.
+//!
+//! The limits travel in the commands that could exceed them. So replicas decide alike, whatever
+//! their nodes' flags are, and concurrent calls are counted exactly.
+
+use std::collections::BTreeMap;
+
+use super::{CatalogOp, ResourceRecord, ResourceType, ShardPhase};
+
+/// The bound on a record's name, attributes, tags and consumers together, in encoded bytes.
+pub const RECORD_BYTES_MAX: usize = 1 << 20;
+
+/// What is counted. The numbers are on disk, and have no gaps.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, prost::Enumeration)]
+#[repr(i32)]
+pub enum Quota {
+    /// Queues of both types.
+    Queues = 0,
+    /// Standard topics.
+    Topics = 1,
+    /// FIFO topics.
+    FifoTopics = 2,
+    /// Applications for mobile push.
+    PlatformApplications = 3,
+    /// Streams of both modes.
+    Streams = 4,
+    /// Streams in on-demand mode.
+    OnDemandStreams = 5,
+    /// Open shards of provisioned streams. During resharding, children count instead of parents.
+    Shards = 6,
+    /// Tables.
+    Tables = 7,
+}
+
+/// Why a quota rejects a command.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct QuotaExceeded {
+    /// The quota.
+    #[prost(enumeration = "Quota", tag = "1")]
+    pub quota: i32,
+    /// What the account may have.
+    #[prost(uint64, tag = "2")]
+    pub limit: u64,
+    /// What it has.
+    #[prost(uint64, tag = "3")]
+    pub used: u64,
+    /// What the command would add.
+    #[prost(uint64, tag = "4")]
+    pub more: u64,
+}
+
+impl CatalogOp {
+    /// Writes the limits into an operation that can add to an account's usage.
+    pub fn set_quotas(&mut self, limit: impl Fn(Quota) -> u64) {
+        let limits = match self {
+            CatalogOp::CreateResource(create) => &mut create.quotas,
+            CatalogOp::SetStream(set) => &mut set.quotas,
+            _ => return,
+        };
+        let all = (0..).map_while(|number: i32| Quota::try_from(number).ok());
+        *limits = all.map(|quota| (quota.into(), limit(quota))).collect();
+    }
+
+    /// The limit that the operation carries. Without one, the quota does not apply.
+    pub(crate) fn limit(&self, quota: Quota) -> Option<u64> {
+        let limits = match self {
+            CatalogOp::CreateResource(create) => &create.quotas,
+            CatalogOp::SetStream(set) => &set.quotas,
+            _ => return None,
+        };
+        limits.get(&quota.into()).copied()
+    }
+}
+
+impl ResourceRecord {
+    /// What the resource uses of its account's quotas. Each type of resource must declare it here.
+    pub(crate) fn usage(&self) -> BTreeMap<Quota, u64> {
+        let Some(key) = &self.key else {
+            return BTreeMap::new();
+        };
+        let one = |quota| BTreeMap::from([(quota, 1)]);
+        match key.resource_type() {
+            ResourceType::Queue => one(Quota::Queues),
+            ResourceType::Topic if key.name.ends_with(".fifo") => one(Quota::FifoTopics),
+            ResourceType::Topic => one(Quota::Topics),
+            ResourceType::PlatformApplication => one(Quota::PlatformApplications),
+            ResourceType::Stream => BTreeMap::from([(Quota::Streams, 1), self.capacity()]),
+            ResourceType::Table => one(Quota::Tables),
+            // Each belongs to a resource that is counted.
+            ResourceType::Deliveries | ResourceType::PushDeliveries => BTreeMap::new(),
+            // There is one for each account and region, or for the cluster.
+            ResourceType::TextMessages
+            | ResourceType::TextDeliveries
+            | ResourceType::StreamAccount
+            | ResourceType::Signer => BTreeMap::new(),
+            #[cfg(feature = "counter")]
+            ResourceType::Counter => BTreeMap::new(),
+        }
+    }
+
+    /// The shards of an on-demand stream do not count, as on AWS. Its scaling has its own bound.
+    fn capacity(&self) -> (Quota, u64) {
+        if self
+            .attributes
+            .get("Mode")
+            .is_some_and(|mode| mode == "ON_DEMAND")
+        {
+            return (Quota::OnDemandStreams, 1);
+        }
+        let shards = self.stream.iter().flat_map(|stream| &stream.shards);
+        let open = shards.filter(|s| matches!(s.phase(), ShardPhase::Open | ShardPhase::Awaited));
+        (Quota::Shards, open.count() as u64)
+    }
+}

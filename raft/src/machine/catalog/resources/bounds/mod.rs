@@ -1,0 +1,176 @@
+//! Bounds on what the catalog holds: the size of each record, and each account's quotas.
+//!
+//! Every operation passes [`Resources::admit`] before it changes anything, whatever the type of
+//! its resource. Only growth is rejected: what is over a bound already can still shrink or go.
+
+use std::collections::BTreeMap;
+
+use prost::Message;
+
+use super::Resources;
+use super::set_attributes::change;
+use crate::command::catalog::{
+    CatalogOp, CatalogRefusal, Quota, QuotaExceeded, RECORD_BYTES_MAX, RefusalReason, ResourceKey,
+    ResourceRecord,
+};
+use crate::machine::catalog::refusal;
+
+/// Estimated memory of a record beside its contents: the struct, its keys and its maps' nodes.
+const RECORD_OVERHEAD_BYTES: u64 = 2_048;
+/// The same for each attribute, tag, shard and consumer.
+const PART_OVERHEAD_BYTES: u64 = 100;
+
+/// Sums over all records. They follow from the records, and are in no row.
+#[derive(Default)]
+pub(in crate::machine::catalog) struct Totals {
+    /// By account, region and quota. No entry is zero.
+    used: BTreeMap<(String, String, Quota), u64>,
+    pub(in crate::machine::catalog) memory_bytes: u64,
+}
+
+impl Totals {
+    /// What the account of `key` uses of a quota in the region of `key`.
+    pub(in crate::machine::catalog) fn used(&self, key: &ResourceKey, quota: Quota) -> u64 {
+        self.used.get(&place(key, quota)).copied().unwrap_or(0)
+    }
+
+    fn update(&mut self, key: &ResourceKey, record: &ResourceRecord, by: fn(u64, u64) -> u64) {
+        self.memory_bytes = by(self.memory_bytes, memory_bytes(record));
+        for (quota, amount) in record.usage() {
+            match by(self.used(key, quota), amount) {
+                0 => self.used.remove(&place(key, quota)),
+                used => self.used.insert(place(key, quota), used),
+            };
+        }
+    }
+}
+
+impl Resources {
+    /// Rejects an operation that would grow a record beyond its bound, or exceed a quota.
+    pub(in crate::machine::catalog) fn admit(&self, op: &CatalogOp) -> Result<(), CatalogRefusal> {
+        let Some(key) = op.resource() else {
+            return Ok(());
+        };
+        let before = self.records.get(key);
+        let Some(after) = grown(before, op) else {
+            return Ok(());
+        };
+        if bounded_bytes(&after) > RECORD_BYTES_MAX.max(before.map_or(0, bounded_bytes)) {
+            return Err(refusal(RefusalReason::RecordTooLarge, &key.name));
+        }
+        let had = before.map(ResourceRecord::usage).unwrap_or_default();
+        for (quota, amount) in after.usage() {
+            let more = amount.saturating_sub(had.get(&quota).copied().unwrap_or(0));
+            let used = self.totals.used(key, quota);
+            if let Some(limit) = op.limit(quota).filter(|limit| more > 0 && used + more > *limit) {
+                return Err(CatalogRefusal {
+                    exceeded: Some(QuotaExceeded {
+                        quota: quota.into(),
+                        limit,
+                        used,
+                        more,
+                    }),
+                    ..refusal(RefusalReason::OverQuota, &key.name)
+                });
+            }
+        }
+        Ok(())
+    }
+
+    /// The keys of the records that an operation can change.
+    pub(in crate::machine::catalog) fn touched_by(&mut self, op: &CatalogOp) -> Vec<ResourceKey> {
+        let companion = op
+            .resource()
+            .and_then(|key| self.with_rules(key).1.goes_with(key));
+        op.resource().cloned().into_iter().chain(companion).collect()
+    }
+
+    /// Adds the records of these keys to the totals, or subtracts them.
+    pub(in crate::machine::catalog) fn count(
+        &mut self,
+        keys: &[ResourceKey],
+        by: fn(u64, u64) -> u64,
+    ) {
+        for (key, record) in keys.iter().filter_map(|key| self.records.get_key_value(key)) {
+            self.totals.update(key, record, by);
+        }
+    }
+}
+
+/// The record as an operation would leave it. None if it cannot grow by that, or if the operation
+/// fails for another reason, which its caller needs to hear.
+fn grown(before: Option<&ResourceRecord>, op: &CatalogOp) -> Option<ResourceRecord> {
+    match op {
+        CatalogOp::CreateResource(create) => before.is_none().then(|| ResourceRecord {
+            key: create.key.clone(),
+            attributes: create.complete.clone(),
+            tags: create.tags.clone(),
+            stream: create.stream.clone(),
+            ..ResourceRecord::default()
+        }),
+        CatalogOp::SetAttributes(set) => {
+            let mut after = before.filter(|r| [0, r.version].contains(&set.version))?.clone();
+            change(&mut after.attributes, set.changes.clone());
+            Some(after)
+        }
+        CatalogOp::TagResource(tag) => {
+            let mut after = before?.clone();
+            after.tags.extend(tag.tags.clone());
+            Some(after)
+        }
+        CatalogOp::SetStream(set) => {
+            let mut after = before.filter(|record| record.version == set.version)?.clone();
+            change(&mut after.attributes, set.changes.clone());
+            after.stream = set.stream.clone().or(after.stream);
+            Some(after)
+        }
+        // These two have tighter bounds of their own: on the policy's bytes, and on partitions.
+        CatalogOp::AddPermission(_)
+        | CatalogOp::AddPartitions(_)
+        | CatalogOp::DeleteResource(_)
+        | CatalogOp::UntagResource(_)
+        | CatalogOp::RemovePermission(_)
+        | CatalogOp::StartMoveTask(_)
+        | CatalogOp::CancelMoveTask(_)
+        | CatalogOp::ReportMoveTask(_)
+        | CatalogOp::RegisterNode(_)
+        | CatalogOp::MoveGroup(_)
+        | CatalogOp::SettleGroup(_)
+        | CatalogOp::DrainNode(_)
+        | CatalogOp::RemoveNode(_)
+        | CatalogOp::AdmitNode(_)
+        | CatalogOp::RaiseLevel(_)
+        | CatalogOp::RecoverGroup(_)
+        | CatalogOp::CloseReplicas(_)
+        | CatalogOp::EnterEpoch(_)
+        | CatalogOp::OfType(_) => None,
+    }
+}
+
+/// About the encoded bytes, without shards and partitions. Those are bounded by their number,
+/// and a large record must not keep a shard from closing.
+fn bounded_bytes(record: &ResourceRecord) -> usize {
+    let maps = record.attributes.iter().chain(&record.tags);
+    let maps = maps.map(|(name, value)| name.len() + value.len() + 4);
+    let consumers = record.stream.iter().flat_map(|stream| &stream.consumers);
+    let others = consumers.map(Message::encoded_len);
+    maps.chain(others)
+        .chain(record.key.as_ref().map(Message::encoded_len))
+        .sum()
+}
+
+fn memory_bytes(record: &ResourceRecord) -> u64 {
+    let of_stream = record
+        .stream
+        .as_ref()
+        .map_or(0, |s| s.shards.len() + s.consumers.len());
+    let parts = record.attributes.len() + record.tags.len() + of_stream;
+    RECORD_OVERHEAD_BYTES + record.encoded_len() as u64 + parts as u64 * PART_OVERHEAD_BYTES
+}
+
+fn place(key: &ResourceKey, quota: Quota) -> (String, String, Quota) {
+    (key.account.clone(), key.region.clone(), quota)
+}
+
+#[cfg(test)]
+mod tests;
