@@ -24,6 +24,7 @@
 //! - `levels`: rolling upgrades and roll-backs between levels
 //! - `living`: where new partitions and those of dead nodes go
 //! - `metrics`: what nodes tell those who watch over them
+//! - `resources`: a node that is short of file descriptors or of memory
 //! - `sdk_streams`: streams with the Rust SDK
 //! - `streams`: Kinesis's own libraries for producers and consumers, and streams that split and
 //!   merge their shards by themselves
@@ -59,6 +60,7 @@ mod metrics;
 mod parked;
 mod python;
 mod recovery;
+mod resources;
 mod sdk;
 mod sdk_streams;
 mod streams;

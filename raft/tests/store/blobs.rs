@@ -283,3 +283,38 @@ fn payloads_of_a_write_that_found_no_space_give_theirs_back() {
     }
     assert!(written > 5, "only {written} writes met a full disk");
 }
+
+#[test]
+fn many_files_take_few_descriptors() {
+    let dir = tempfile::tempdir().unwrap();
+    let options = BlobOptions {
+        chunk_span: 1,
+        file_bytes: 1,
+        ..OPTIONS
+    };
+    let rows = Arc::new(MemoryStore::default());
+    let store = BlobStore::open(rows, Arc::new(StdDisk), dir.path(), options).unwrap();
+    let mut machine = Machine::new(MachineKind::Queue);
+    let entries = expected(0..200).into_iter().map(|body| SendEntry {
+        body,
+        ..SendEntry::default()
+    });
+    let entries = entries.collect();
+    apply(&mut machine, QueueOp::Send(Send { entries }));
+    store
+        .write(GROUP, Bytes::new(), Delta::whole(machine.rows()))
+        .unwrap();
+    let (_, mut machine) = store.load_machine(GROUP, MachineKind::Queue).unwrap().unwrap();
+    assert_eq!(files(dir.path()).len(), 200);
+    for first in (0..200).step_by(10) {
+        let Reply::Pending(pending) = receive(&mut machine) else {
+            panic!("the payloads are in memory")
+        };
+        assert_eq!(bodies(pending), expected(first..first + 10));
+    }
+    let descriptors = std::fs::read_dir("/proc/self/fd").unwrap();
+    let paths = descriptors.filter_map(|entry| std::fs::read_link(entry.ok()?.path()).ok());
+    let folder = dir.path().canonicalize().unwrap();
+    let open = paths.filter(|path| path.starts_with(&folder)).count();
+    assert!((1..=128).contains(&open), "{open} descriptors");
+}

@@ -1,4 +1,7 @@
 //! Files by `std::fs`, with positional reads and writes.
+//!
+//! A call that needs a descriptor waits until there is one. So no caller can take a shortage of
+//! descriptors for a failed disk, or for a damaged file.
 
 use std::any::Any;
 use std::fs::{File, OpenOptions, TryLockError};
@@ -8,10 +11,17 @@ use std::ops::Range;
 use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::Duration;
 
 use rustix::fs::{Advice, FallocateFlags};
+use rustix::io::Errno;
 
 use crate::env::{Disk, DiskFile};
+
+/// The pause between attempts to get a descriptor.
+const DESCRIPTOR_PAUSE: Duration = Duration::from_millis(20);
+/// Attempts for each line in the log: one in ten seconds.
+const ATTEMPTS_PER_LINE: u64 = 500;
 
 /// The file system of the operating system.
 pub struct StdDisk;
@@ -26,7 +36,7 @@ impl Disk for StdDisk {
     }
 
     fn list(&self, path: &Path) -> io::Result<Vec<PathBuf>> {
-        let mut paths = std::fs::read_dir(path)?
+        let mut paths = with_descriptor(path, || std::fs::read_dir(path))?
             .map(|entry| Ok(entry?.path()))
             .collect::<io::Result<Vec<_>>>()?;
         paths.sort();
@@ -42,11 +52,11 @@ impl Disk for StdDisk {
     }
 
     fn remove_dir_all(&self, path: &Path) -> io::Result<()> {
-        std::fs::remove_dir_all(path)
+        with_descriptor(path, || std::fs::remove_dir_all(path))
     }
 
     fn sync_dir(&self, path: &Path) -> io::Result<()> {
-        File::open(path)?.sync_all()
+        with_descriptor(path, || File::open(path))?.sync_all()
     }
 
     fn lock(&self, path: &Path) -> io::Result<Box<dyn Any + Send + Sync>> {
@@ -63,12 +73,27 @@ impl Disk for StdDisk {
 }
 
 fn open_read_write(path: &Path, create: bool) -> io::Result<File> {
-    OpenOptions::new()
-        .read(true)
-        .write(true)
-        .create(create)
-        .truncate(false)
-        .open(path)
+    let mut options = OpenOptions::new();
+    options.read(true).write(true).create(create).truncate(false);
+    with_descriptor(path, || options.open(path))
+}
+
+/// Retries `call` for as long as the process or the system has no free descriptor.
+fn with_descriptor<T>(path: &Path, call: impl Fn() -> io::Result<T>) -> io::Result<T> {
+    let is_shortage = |error| matches!(error, Some(Errno::MFILE | Errno::NFILE));
+    let mut attempts: u64 = 0;
+    loop {
+        let error = match call() {
+            Err(error) if is_shortage(Errno::from_io_error(&error)) => error,
+            outcome => return outcome,
+        };
+        if attempts.is_multiple_of(ATTEMPTS_PER_LINE) {
+            let path = path.display();
+            tracing::warn!(%path, %error, "waiting for a free file descriptor");
+        }
+        attempts += 1;
+        std::thread::sleep(DESCRIPTOR_PAUSE);
+    }
 }
 
 struct StdFile(File);
@@ -97,7 +122,7 @@ impl DiskFile for StdFile {
         match rustix::fs::fallocate(&self.0, FallocateFlags::empty(), 0, len) {
             Ok(()) => Ok(()),
             // Some file systems cannot reserve; a sparse file is then the best there is.
-            Err(rustix::io::Errno::OPNOTSUPP | rustix::io::Errno::NOSYS) => Ok(()),
+            Err(Errno::OPNOTSUPP | Errno::NOSYS) => Ok(()),
             Err(error) => Err(error.into()),
         }
     }

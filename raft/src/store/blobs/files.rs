@@ -7,6 +7,7 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use super::open_files::{InUse, OpenFiles};
 use crate::env::{Disk, DiskFile};
 use crate::store::StoreError;
 use crate::types::GroupId;
@@ -29,13 +30,14 @@ pub(super) fn path(folder: &Path, number: u64) -> PathBuf {
 /// Makes a new file in a folder. None if there is one of that number after all: a file whose folder
 /// was not synced before the power went may be there without having been listed.
 pub(super) fn create(
-    disk: &dyn Disk,
+    files: &Arc<OpenFiles>,
     folder: &Path,
     number: u64,
 ) -> Result<Option<Arc<dyn DiskFile>>, StoreError> {
+    let disk = &files.disk;
     let made = || {
         disk.create_dir_all(folder)?;
-        let file = disk.open(&path(folder, number), true)?;
+        let file = files.open(&path(folder, number), true)?;
         if !file.is_empty()? {
             return Ok(None);
         }
@@ -61,12 +63,12 @@ fn head() -> [u8; START as usize] {
 
 /// Opens a file that a row names.
 pub(super) fn open(
-    disk: &dyn Disk,
+    files: &Arc<OpenFiles>,
     folder: &Path,
     number: u64,
 ) -> Result<Arc<dyn DiskFile>, StoreError> {
     let path = path(folder, number);
-    let file = disk.open(&path, false).map_err(unreadable)?;
+    let file = files.open(&path, false).map_err(unreadable)?;
     let mut head = [0; START as usize];
     file.read_exact_at(&mut head, 0).map_err(unreadable)?;
     let version = u32::from_le_bytes(head[8..12].try_into().expect("four bytes"));
@@ -105,30 +107,35 @@ fn list(disk: &dyn Disk, folder: &Path) -> Result<Vec<PathBuf>, StoreError> {
 }
 
 /// Removes a file; one that is not there is no error.
-pub(super) fn remove(disk: &dyn Disk, folder: &Path, number: u64) -> Result<(), StoreError> {
-    match disk.remove_file(&path(folder, number)) {
+pub(super) fn remove(
+    files: &OpenFiles,
+    folder: &Path,
+    number: u64,
+    in_use: InUse,
+) -> Result<(), StoreError> {
+    match files.remove(&path(folder, number), in_use) {
         Err(error) if error.kind() != ErrorKind::NotFound => Err(failed(error)),
         _ => Ok(()),
     }
 }
 
 /// Removes all files of a folder.
-pub(super) fn remove_all(disk: &dyn Disk, folder: &Path) -> Result<(), StoreError> {
-    let numbers = numbers(disk, folder)?;
+pub(super) fn remove_all(files: &OpenFiles, folder: &Path) -> Result<(), StoreError> {
+    let numbers = numbers(&*files.disk, folder)?;
     numbers
         .into_iter()
-        .try_for_each(|number| remove(disk, folder, number))
+        .try_for_each(|number| remove(files, folder, number, InUse::Remove))
 }
 
 /// Removes the files of all groups but these.
 pub(super) fn remove_strangers(
-    disk: &dyn Disk,
+    files: &OpenFiles,
     all: &Path,
     known: &[GroupId],
 ) -> Result<(), StoreError> {
-    for path in list(disk, all)? {
+    for path in list(&*files.disk, all)? {
         if number(&path).is_some_and(|group| !known.contains(&GroupId(group))) {
-            remove_all(disk, &path)?;
+            remove_all(files, &path)?;
         }
     }
     Ok(())

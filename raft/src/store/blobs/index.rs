@@ -8,8 +8,9 @@ use bytes::Bytes;
 
 use super::chunks::{Chunks, Entry};
 use super::last::Last;
+use super::open_files::{InUse, OpenFiles};
 use super::{BlobOptions, Loaded, files};
-use crate::env::{Disk, DiskFile};
+use crate::env::DiskFile;
 use crate::machine::queue::{Chunk, Stored};
 use crate::machine::row::number_in_key;
 use crate::machine::tables;
@@ -21,7 +22,7 @@ pub(super) type Placed = Vec<(u64, Stored)>;
 
 /// What is known of a group's files.
 pub(super) struct BlobIndex {
-    pub(super) disk: Arc<dyn Disk>,
+    pub(super) files: Arc<OpenFiles>,
     pub(super) folder: PathBuf,
     pub(super) options: BlobOptions,
     pub(super) chunks: Chunks,
@@ -29,6 +30,7 @@ pub(super) struct BlobIndex {
     pub(super) end: u64,
     pub(super) next_file: u64,
     pub(super) last: Option<Last>,
+    /// Handles of its files. They hold no descriptors of their own.
     pub(super) open: BTreeMap<u64, Arc<dyn DiskFile>>,
     /// Whether payloads are blocks of a shard's records.
     pub(super) has_blocks: bool,
@@ -37,15 +39,15 @@ pub(super) struct BlobIndex {
 impl BlobIndex {
     /// One with nothing on it.
     pub(super) fn new(
-        disk: Arc<dyn Disk>,
+        files: Arc<OpenFiles>,
         folder: &Path,
         group: GroupId,
         options: BlobOptions,
     ) -> Result<BlobIndex, StoreError> {
         let folder = files::folder(folder, group);
-        let next_file = files::numbers(&*disk, &folder)?.into_iter().max();
+        let next_file = files::numbers(&*files.disk, &folder)?.into_iter().max();
         Ok(BlobIndex {
-            disk,
+            files,
             folder,
             options,
             chunks: Chunks::default(),
@@ -91,7 +93,7 @@ impl BlobIndex {
             }
         }
         for number in self.chunks.files().into_keys() {
-            let file = files::open(&*self.disk, &self.folder, number)?;
+            let file = files::open(&self.files, &self.folder, number)?;
             self.open.insert(number, file);
         }
         let mut chunks = Vec::new();
@@ -132,16 +134,18 @@ impl BlobIndex {
     /// that no row names them.
     pub(super) fn remove_from(&self, first: u64) -> Result<(), StoreError> {
         let mut made = self.open.range(first..);
-        made.try_for_each(|(number, _)| files::remove(&*self.disk, &self.folder, *number))
+        made.try_for_each(|(number, _)| {
+            files::remove(&self.files, &self.folder, *number, InUse::Remove)
+        })
     }
 
     /// Removes the files that are neither open here nor one of the `others`.
     pub(super) fn remove_strangers(&self, others: &BTreeSet<u64>) -> Result<(), StoreError> {
-        let numbers = files::numbers(&*self.disk, &self.folder)?.into_iter();
+        let numbers = files::numbers(&*self.files.disk, &self.folder)?.into_iter();
         for number in
             numbers.filter(|number| !self.open.contains_key(number) && !others.contains(number))
         {
-            files::remove(&*self.disk, &self.folder, number)?;
+            files::remove(&self.files, &self.folder, number, InUse::Keep)?;
         }
         Ok(())
     }

@@ -30,11 +30,16 @@ mod delta;
 pub(super) mod files;
 mod index;
 mod last;
+mod open_files;
 mod stage;
 mod write;
 
 pub(super) use checkpoint::Begun;
 use index::BlobIndex;
+use open_files::OpenFiles;
+
+/// Payload files that are open at a time: a quarter of the descriptors that clients leave to a node.
+const OPEN_FILES_MAX: usize = 128;
 
 /// Sizes.
 #[derive(Clone, Copy, Debug)]
@@ -73,7 +78,7 @@ pub struct Loaded {
 /// Checkpoints, with payloads in files. Calls block.
 pub struct BlobStore {
     rows: Arc<dyn Store>,
-    disk: Arc<dyn Disk>,
+    files: Arc<OpenFiles>,
     folder: PathBuf,
     options: BlobOptions,
     indexes: Mutex<BTreeMap<GroupId, BlobIndex>>,
@@ -96,10 +101,11 @@ impl BlobStore {
         files::prepare(&*disk, folder)?;
         let mut known = rows.groups()?;
         known.extend(rows.aside().iter().map(|aside| aside.group));
-        files::remove_strangers(&*disk, folder, &known)?;
+        let files = OpenFiles::new(disk, OPEN_FILES_MAX);
+        files::remove_strangers(&files, folder, &known)?;
         Ok(BlobStore {
             rows,
-            disk,
+            files,
             folder: folder.to_owned(),
             options,
             indexes: Mutex::default(),
@@ -168,7 +174,7 @@ impl BlobStore {
         self.indexes.lock().remove(&group);
         self.staged.lock().remove(&group);
         self.rows.forget(group)?;
-        files::remove_all(&*self.disk, &files::folder(&self.folder, group))
+        files::remove_all(&self.files, &files::folder(&self.folder, group))
     }
 
     /// See [`Store::groups`].
@@ -188,6 +194,6 @@ impl BlobStore {
     }
 
     fn new_index(&self, group: GroupId) -> Result<BlobIndex, StoreError> {
-        BlobIndex::new(self.disk.clone(), &self.folder, group, self.options)
+        BlobIndex::new(self.files.clone(), &self.folder, group, self.options)
     }
 }
