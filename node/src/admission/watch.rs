@@ -13,7 +13,6 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use raft::env::{Env, Space};
 use raft::groups::{Groups, Updates};
-use raft::machine::Machine;
 use raft::types::{GroupId, NodeId};
 use tokio_util::sync::CancellationToken;
 
@@ -94,6 +93,9 @@ pub async fn watch(
         if looks.is_multiple_of(MEMORY_LOOKS) {
             let bytes = in_memory.bytes(&groups).await;
             watched.0.lock().memory_bytes = bytes;
+            if let Some(limit) = limit {
+                groups.relieve_memory(bytes, limit).await;
+            }
             if let Some(limit) = limit
                 && memory.look(bytes, marks::memory(limit))
                 && memory.full
@@ -136,7 +138,7 @@ impl InMemory {
         }
         for some in look.open.chunks(GROUPS_AT_ONCE) {
             for group in some {
-                let bytes = group.replica().read(Machine::memory_bytes);
+                let bytes = group.memory_bytes();
                 self.bytes -= self.of_groups.insert(group.id(), bytes).unwrap_or(0);
                 self.bytes += bytes;
             }
@@ -160,7 +162,7 @@ mod tests {
         let mut in_memory = InMemory::new(&groups);
         let before = in_memory.bytes(&groups).await;
         send(&busy, 3, "").await;
-        let [of_quiet, of_busy] = [&quiet, &busy].map(|g| g.replica().read(Machine::memory_bytes));
+        let [of_quiet, of_busy] = [&quiet, &busy].map(|g| g.memory_bytes());
         assert!(before < of_quiet + of_busy);
         assert_eq!(in_memory.bytes(&groups).await, of_quiet + of_busy);
         groups.close(quiet.id()).await;

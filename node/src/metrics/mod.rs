@@ -255,7 +255,7 @@ declare! {
     ADMISSION_REFUSED: Counter One [] "millrace_admission_refused_total"
         "Commands that this node, as leader, refused because they add messages and a node with a replica is full.";
     MEMORY_STORED: Gauge Bytes [] "millrace_memory_stored_bytes"
-        "About how many bytes of memory messages and what is remembered of calls take.";
+        "Estimated memory of open replicas, with their messages, and of the catalog.";
     MEMORY_LIMIT: Gauge Bytes [] "millrace_memory_limit_bytes"
         "Bytes of memory that the process may have. At 60 % of it, what is stored counts as too much.";
 

@@ -53,6 +53,7 @@ pub mod epoch;
 mod fault;
 mod follow;
 mod followers;
+mod footprint;
 mod initial_members;
 mod leadership;
 pub mod log;

@@ -42,6 +42,7 @@ mod parked;
 mod parking;
 mod places;
 mod quarantined;
+mod relief;
 mod updates;
 
 use aside::Aside;

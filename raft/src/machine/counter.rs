@@ -159,6 +159,10 @@ impl StateMachine for Counter {
         Some(ParkedMessages::default())
     }
 
+    fn memory_bytes(&self) -> u64 {
+        self.remembered().bytes
+    }
+
     fn remembered(&self) -> WindowStats {
         self.answers.stats()
     }

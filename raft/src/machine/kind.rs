@@ -59,10 +59,8 @@ pub(super) trait StateMachine: Any + Send + Sync {
         0
     }
 
-    /// For kinds whose states grow large.
-    fn memory_bytes(&self) -> u64 {
-        0
-    }
+    /// It has no default: a node throttles by this number, so every kind must count.
+    fn memory_bytes(&self) -> u64;
 }
 
 /// Rows of a state, keys and encoded values.

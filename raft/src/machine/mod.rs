@@ -201,7 +201,7 @@ impl Machine {
         self.0.message_bytes()
     }
 
-    /// About how many bytes of memory it takes; none for a catalog, which is small. Costs nothing.
+    /// About how many bytes of memory it takes, with what it remembers of calls. Costs nothing.
     pub fn memory_bytes(&self) -> u64 {
         self.0.memory_bytes()
     }

@@ -29,6 +29,7 @@ mod memory;
 mod sled_legacy;
 
 pub use aside::PutAside;
+pub(crate) use blobs::Budget;
 pub use blobs::{BlobOptions, BlobStore, Loaded};
 pub use checkpointer::{CheckpointStats, Checkpointer};
 pub(crate) use encode::encode;

@@ -27,6 +27,8 @@ pub(super) use checkpoints::Checkpointing;
 pub struct Replica {
     state: RwLock<State>,
     applied: watch::Sender<u64>,
+    /// How many entries its state had when it was opened.
+    opened_with: u64,
     checkpointed: AtomicU64,
     checkpoints_under_way: AtomicUsize,
     /// Until when no checkpoint is tried, because there was no space for one.
@@ -75,6 +77,7 @@ impl Replica {
                 membership: meta.last_membership,
             }),
             applied: watch::Sender::new(applied),
+            opened_with: applied,
             checkpointed: AtomicU64::new(applied),
             checkpoints_under_way: AtomicUsize::new(0),
             no_space_until: Mutex::new(None),
@@ -113,6 +116,11 @@ impl Replica {
     /// How many entries have been applied, as it changes: the index after the last applied one.
     pub fn applied(&self) -> watch::Receiver<u64> {
         self.applied.subscribe()
+    }
+
+    /// How many entries were applied or installed since it was opened.
+    pub(super) fn applied_since_open(&self) -> u64 {
+        self.applied.borrow().saturating_sub(self.opened_with)
     }
 
     /// Whole states that are on their way to other nodes.

@@ -92,6 +92,14 @@ impl CheckpointBuilder {
 
     /// Lets payloads leave memory, in parts: entries are applied in between.
     async fn release(&self, stored: Vec<(u64, Stored)>) -> io::Result<()> {
+        if stored.is_empty() {
+            return Ok(());
+        }
+        let bytes = self.replica.read(Machine::memory_bytes);
+        let front = match self.checkpointer.budget().reserve(bytes) {
+            true => self.front,
+            false => 0,
+        };
         let mut stored = stored.into_iter();
         loop {
             let part: Vec<_> = stored.by_ref().take(RELEASED_MAX).collect();
@@ -99,8 +107,7 @@ impl CheckpointBuilder {
                 return Ok(());
             }
             self.replica.senders().stored(&part);
-            self.replica
-                .update(None, |s| s.machine.release(part, self.front))?;
+            self.replica.update(None, |s| s.machine.release(part, front))?;
             tokio::task::yield_now().await;
         }
     }

@@ -11,6 +11,9 @@ use crate::machine::{
 };
 use crate::types::Millis;
 
+/// Estimated memory of a group's record, with its key and its lists of nodes.
+const GROUP_BYTES: u64 = 512;
+
 impl StateMachine for Catalog {
     fn kind(&self) -> MachineKind {
         MachineKind::Catalog
@@ -51,6 +54,11 @@ impl StateMachine for Catalog {
 
     fn remembered(&self) -> WindowStats {
         self.invocations.stats()
+    }
+
+    fn memory_bytes(&self) -> u64 {
+        let groups = self.cluster.groups.len() as u64 * GROUP_BYTES;
+        self.resources.totals.memory_bytes + groups + self.remembered().bytes
     }
 
     fn take_wakes(&mut self) -> BTreeSet<Wake> {

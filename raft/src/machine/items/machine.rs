@@ -61,6 +61,6 @@ impl StateMachine for Items {
     }
 
     fn memory_bytes(&self) -> u64 {
-        self.value_bytes + ITEM_BYTES * self.by_number.len() as u64
+        self.value_bytes + ITEM_BYTES * self.by_number.len() as u64 + self.remembered().bytes
     }
 }

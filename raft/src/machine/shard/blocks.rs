@@ -79,6 +79,13 @@ impl Blocks {
         }
     }
 
+    /// None of the present blocks needs to stay in memory.
+    pub(super) fn give_up_tail(&mut self) {
+        while self.tail < self.ring.end() {
+            self.shorten_tail();
+        }
+    }
+
     /// The first block of the tail need not stay in memory any more.
     fn shorten_tail(&mut self) {
         let number = self.tail;

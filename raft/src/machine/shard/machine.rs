@@ -61,8 +61,12 @@ impl StateMachine for Shard {
         self.kept_records(now)
     }
 
-    /// Readers are at the end of a shard, not at its front: see [`super::blocks`].
-    fn release(&mut self, stored: Vec<(u64, Stored)>, _front: u64) {
+    /// Readers are at the end of a shard, not at its front: see [`super::blocks`]. A front of 0
+    /// says that the node has no room for either.
+    fn release(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
+        if front == 0 {
+            self.blocks.give_up_tail();
+        }
         self.blocks.release(stored);
     }
 
@@ -71,6 +75,6 @@ impl StateMachine for Shard {
     }
 
     fn memory_bytes(&self) -> u64 {
-        self.blocks.memory_bytes() + self.open.bytes()
+        self.blocks.memory_bytes() + self.open.memory_bytes() + self.remembered().bytes
     }
 }

@@ -76,6 +76,12 @@ impl OpenBlock {
         records::encoded_bytes(&self.summary)
     }
 
+    /// About how many bytes of memory it takes. A tiny record costs less than its run.
+    pub(super) fn memory_bytes(&self) -> u64 {
+        let runs: usize = self.pages.iter().map(|page| page.runs.capacity()).sum();
+        self.bytes() + (runs * size_of::<Run>()) as u64
+    }
+
     /// Adds records until it is full, and returns how many it took.
     pub(super) fn take(&mut self, arrived: Millis, entries: &[&RecordEntry]) -> usize {
         let mut summary = Summary::before(self.summary.end());

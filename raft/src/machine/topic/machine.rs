@@ -76,6 +76,7 @@ impl StateMachine for Topic {
     }
 
     fn memory_bytes(&self) -> u64 {
-        self.log.memory_bytes()
+        let windows = self.remembered().bytes + self.deduplication.stats().bytes;
+        self.log.memory_bytes() + self.subscriptions.memory_bytes + windows
     }
 }

@@ -16,6 +16,8 @@ use crate::types::Millis;
 const PENDING_MAX: Millis = Millis(48 * 60 * 60 * 1000);
 /// Subscriptions that are listed at a time.
 const LISTED_MAX: u32 = 1_000;
+/// Estimated memory of a subscription beside its contents.
+const OVERHEAD_BYTES: u64 = 1_024;
 
 /// All subscriptions.
 #[derive(Default)]
@@ -32,6 +34,8 @@ pub(super) struct Subscriptions {
     pub(super) last: u64,
     /// Rises with each change. No part of the state.
     pub(super) version: u64,
+    /// About how much memory they take.
+    pub(super) memory_bytes: u64,
     touched: BTreeSet<u64>,
 }
 
@@ -88,6 +92,7 @@ impl Subscriptions {
             self.by_id.insert(id, number);
             self.by_endpoint.insert(endpoint, number);
         }
+        self.memory_bytes += memory_bytes(&subscription);
         self.by_number.insert(number, subscription.clone());
         subscription
     }
@@ -98,6 +103,7 @@ impl Subscriptions {
         let Some(gone) = self.by_number.remove(&number) else {
             return;
         };
+        self.memory_bytes -= memory_bytes(&gone);
         self.waiting.remove(&(gone.waits_since_ms, number));
         if !gone.ended {
             self.by_id.remove(&gone.id);
@@ -189,6 +195,11 @@ impl Subscriptions {
         (self.last, self.replays) = (last, replays);
         Ok(())
     }
+}
+
+/// Its contents count twice: an index has the endpoint, and the leader parses the policies.
+fn memory_bytes(subscription: &Subscription) -> u64 {
+    OVERHEAD_BYTES + 2 * subscription.encoded_len() as u64
 }
 
 fn key(number: u64) -> Bytes {

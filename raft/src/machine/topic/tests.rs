@@ -200,13 +200,15 @@ fn an_endpoint_subscribes_once_and_with_one_set_of_attributes() {
 fn messages_that_are_too_old_go() {
     let mut topic = Machine::new(MachineKind::Topic);
     subscribe(&mut topic, "a");
+    let of_subscription = topic.memory_bytes();
+    assert!(of_subscription > 0);
     publish(&mut topic, 1_000, &["old"]);
     let later = 1_000 + 23 * 24 * 60 * 60 * 1000;
     publish(&mut topic, later, &["new"]);
     assert_eq!(after(&topic, 0), ["new"]);
     end_round(&mut topic, 0, 2, &[]);
     assert_eq!(topic.message_bytes(), 0);
-    assert_eq!(topic.memory_bytes(), 0);
+    assert_eq!(topic.memory_bytes(), of_subscription);
 }
 
 #[test]

@@ -8,6 +8,9 @@ use crate::machine::Delta;
 use crate::store::StoreError;
 use crate::types::GroupId;
 
+/// While memory is tight, so many bytes of payloads are worth a file. Rows stay in memory.
+const TIGHT_BYTES_MIN: u64 = 64 << 10;
+
 /// A write whose payloads are durable, and whose rows may not be.
 pub(in crate::store) struct Begun {
     pub(in crate::store) group: GroupId,
@@ -62,6 +65,10 @@ impl BlobStore {
             // build on.
             None if !delta.clear => return Err(StoreError::NoBase(group)),
             None => self.new_index(group)?,
+        };
+        index.options.bytes_min = match self.budget.is_tight() {
+            true => self.options.bytes_min.min(TIGHT_BYTES_MIN),
+            false => self.options.bytes_min,
         };
         let first_new = index.next_file;
         let written = index.put_away(delta).and_then(|(rows, stored)| {

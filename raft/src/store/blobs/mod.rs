@@ -24,6 +24,7 @@ use crate::env::Disk;
 use crate::machine::queue::Chunk;
 use crate::types::GroupId;
 
+mod budget;
 mod checkpoint;
 mod chunks;
 mod delta;
@@ -34,11 +35,12 @@ mod open_files;
 mod stage;
 mod write;
 
+pub(crate) use budget::Budget;
 pub(super) use checkpoint::Begun;
 use index::BlobIndex;
 use open_files::OpenFiles;
 
-/// Payload files that are open at a time: a quarter of the descriptors that clients leave to a node.
+/// Payload files that are open at a time: a quarter of a node's reserved descriptors.
 const OPEN_FILES_MAX: usize = 128;
 
 /// Sizes.
@@ -50,7 +52,7 @@ pub struct BlobOptions {
     pub chunk_span: u64,
     /// A file that is as large as this is followed by another one.
     pub file_bytes: u64,
-    /// Payloads of so many sequences from the first one on stay in memory.
+    /// Payloads of so many sequences from the first one on stay in memory, if the node has room.
     pub front: u64,
 }
 
@@ -81,6 +83,7 @@ pub struct BlobStore {
     files: Arc<OpenFiles>,
     folder: PathBuf,
     options: BlobOptions,
+    pub(super) budget: Budget,
     indexes: Mutex<BTreeMap<GroupId, BlobIndex>>,
     /// Of states that are being put together.
     staged: Mutex<BTreeMap<GroupId, BlobIndex>>,
@@ -108,6 +111,7 @@ impl BlobStore {
             files,
             folder: folder.to_owned(),
             options,
+            budget: Budget::default(),
             indexes: Mutex::default(),
             staged: Mutex::default(),
         })

@@ -8,7 +8,7 @@ use tokio::sync::oneshot;
 
 use self::jobs::{Answer, Jobs, Task};
 use self::worker::Worker;
-use super::{BlobStore, PutAside, StoreError};
+use super::{BlobStore, Budget, PutAside, StoreError};
 use crate::env::{Env, Waker};
 use crate::histogram::{Counted, Histogram};
 use crate::machine::queue::Stored;
@@ -64,6 +64,11 @@ impl Checkpointer {
             counters,
             store,
         }
+    }
+
+    /// How much memory payloads may take.
+    pub(crate) fn budget(&self) -> &Budget {
+        &self.store.budget
     }
 
     /// What was written so far.

@@ -1,0 +1,86 @@
+//! How much of a node's memory payloads may take.
+//!
+//! Payloads are in memory until a checkpoint writes them to a file. Two kinds stay longer, for
+//! speed: the front of a backlog, and small amounts that are not worth a file. Both stay only while
+//! the whole node uses little of its limit. With more, checkpoints come early.
+
+use std::sync::atomic::{AtomicU64, Ordering};
+
+/// Written payloads stay in memory only below this percentage of the limit.
+const KEEP_PERCENT: u64 = 15;
+/// From a percentage of the limit on, a replica with so many bytes of unwritten payloads gets a
+/// checkpoint. The highest comes first. Sends are throttled at 60 %.
+const RELEASE: [(u64, u64); 2] = [(40, 256 << 10), (25, 4 << 20)];
+
+/// What the replicas of a node use, and its limit. Without a limit, everything may stay.
+#[derive(Default)]
+pub(crate) struct Budget {
+    used_bytes: AtomicU64,
+    /// 0 while it is unknown.
+    limit_bytes: AtomicU64,
+}
+
+impl Budget {
+    /// Takes a new measurement.
+    pub(crate) fn set(&self, used_bytes: u64, limit_bytes: u64) {
+        self.used_bytes.store(used_bytes, Ordering::Relaxed);
+        self.limit_bytes.store(limit_bytes, Ordering::Relaxed);
+    }
+
+    /// Whether a replica that uses `bytes` now may keep payloads that were written. The bytes count
+    /// on top of the last measurement, which may not have seen them.
+    pub(crate) fn reserve(&self, bytes: u64) -> bool {
+        let with_them = |used: u64| {
+            let used = used.saturating_add(bytes);
+            (!self.reaches(used, KEEP_PERCENT)).then_some(used)
+        };
+        self.used_bytes
+            .fetch_update(Ordering::Relaxed, Ordering::Relaxed, with_them)
+            .is_ok()
+    }
+
+    /// Whether even small amounts of payloads should go to files.
+    pub(super) fn is_tight(&self) -> bool {
+        self.reaches(self.used_bytes.load(Ordering::Relaxed), KEEP_PERCENT)
+    }
+
+    /// The bytes of unwritten payloads for which a replica gets a checkpoint now. None if there is
+    /// no need.
+    pub(crate) fn release_from(&self) -> Option<u64> {
+        let used = self.used_bytes.load(Ordering::Relaxed);
+        let stage = RELEASE.iter().find(|(percent, _)| self.reaches(used, *percent));
+        stage.map(|(_, bytes)| *bytes)
+    }
+
+    fn reaches(&self, used: u64, percent: u64) -> bool {
+        let limit = self.limit_bytes.load(Ordering::Relaxed);
+        limit > 0 && used >= limit / 100 * percent
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn replicas_share_the_room_for_their_fronts() {
+        let budget = Budget::default();
+        assert!(budget.reserve(u64::MAX) && budget.release_from().is_none());
+        budget.set(20, 1_000);
+        assert_eq!(
+            [100, 100, 20].map(|bytes| budget.reserve(bytes)),
+            [true, false, true]
+        );
+        let stage = |used| {
+            budget.set(used, 1_000);
+            (budget.is_tight(), budget.release_from())
+        };
+        let expected = [
+            (false, None),
+            (true, None),
+            (true, Some(4 << 20)),
+            (true, Some(256 << 10)),
+        ];
+        assert_eq!([149, 150, 250, 400].map(stage), expected);
+    }
+}
