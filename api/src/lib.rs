@@ -29,6 +29,7 @@ pub mod counter;
 pub mod dynamodb;
 pub mod endpoint;
 pub mod error;
+pub mod foreign;
 mod integer;
 pub mod kinesis;
 mod page;
