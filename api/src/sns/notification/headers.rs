@@ -1,6 +1,9 @@
 //! The headers of requests to HTTP(S) endpoints.
 
-use http::header::{CONTENT_TYPE, HeaderMap, HeaderValue, InvalidHeaderValue, USER_AGENT};
+use http::header::{
+    ACCEPT_ENCODING, CONNECTION, CONTENT_TYPE, HeaderMap, HeaderValue, InvalidHeaderValue,
+    USER_AGENT,
+};
 
 use crate::types::MessageId;
 
@@ -48,10 +51,10 @@ pub struct Headers<'a> {
 }
 
 impl Headers<'_> {
-    /// All headers except those of the connection, such as `Host`. Valid ARNs and checked delivery
-    /// policies never fail.
+    /// All headers except `Host` and `Content-Length`. Valid ARNs and checked delivery policies
+    /// never fail.
     pub fn to_map(&self) -> Result<HeaderMap, InvalidHeaderValue> {
-        let mut map = HeaderMap::with_capacity(8);
+        let mut map = HeaderMap::with_capacity(10);
         let content_type = self.content_type.unwrap_or(DEFAULT_CONTENT_TYPE);
         let message_type = HeaderValue::from_static(self.message_type.as_str());
         let message_id = HeaderValue::from_str(&self.message_id.to_string())?;
@@ -66,6 +69,9 @@ impl Headers<'_> {
         }
         map.insert(CONTENT_TYPE, HeaderValue::from_str(content_type)?);
         map.insert(USER_AGENT, HeaderValue::from_static(AGENT));
+        map.insert(CONNECTION, HeaderValue::from_static("Keep-Alive"));
+        // The body of the answer is ignored, so any encoding will do.
+        map.insert(ACCEPT_ENCODING, HeaderValue::from_static("gzip,deflate"));
         Ok(map)
     }
 }

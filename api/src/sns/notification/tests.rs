@@ -160,6 +160,8 @@ fn headers_describe_the_message() {
     assert_eq!(map["x-amz-sns-subscription-arn"], SUBSCRIPTION);
     assert_eq!(map["content-type"], "text/plain; charset=UTF-8");
     assert_eq!(map["user-agent"], "Amazon Simple Notification Service Agent");
+    assert_eq!(map["accept-encoding"], "gzip,deflate");
+    assert_eq!(map["connection"], "Keep-Alive");
     assert!(!map.contains_key("x-amz-sns-rawdelivery"));
 
     let raw = Headers {
