@@ -4,7 +4,7 @@ use clap::Args;
 use serde::Deserialize;
 
 use crate::config::mistakes::Mistakes;
-use crate::config::{Functions, Gateways, Mail, is_http};
+use crate::config::{FunctionCalls, Functions, Gateways, Mail, is_http};
 
 /// In a configuration file, they are the table `gateways`.
 #[derive(Args, Clone, Debug, Default, Deserialize)]
@@ -30,6 +30,16 @@ pub struct GatewayFlags {
         value_name = "[NAME=]URL"
     )]
     pub lambda_endpoint: Option<Vec<String>>,
+    /// Calls that a node makes to one function at a time. Write NAME=CALLS for a single function.
+    /// Several are separated by commas. AWS's Runtime Interface Emulator needs 1 [default: 32 for
+    /// each subscription].
+    #[arg(
+        long,
+        env = "MILLRACE_LAMBDA_CONCURRENCY",
+        value_delimiter = ',',
+        value_name = "[NAME=]CALLS"
+    )]
+    pub lambda_concurrency: Option<Vec<String>>,
     /// Address of Firebase Cloud Messaging [default: https://fcm.googleapis.com].
     #[arg(long, env = "MILLRACE_FCM_ENDPOINT")]
     pub fcm_endpoint: Option<String>,
@@ -47,6 +57,7 @@ impl GatewayFlags {
             email_from: self.email_from.or(file.email_from),
             sms_gateway: self.sms_gateway.or(file.sms_gateway),
             lambda_endpoint: self.lambda_endpoint.or(file.lambda_endpoint),
+            lambda_concurrency: self.lambda_concurrency.or(file.lambda_concurrency),
             fcm_endpoint: self.fcm_endpoint.or(file.fcm_endpoint),
             apns_endpoint: self.apns_endpoint.or(file.apns_endpoint),
         }
@@ -87,10 +98,18 @@ impl GatewayFlags {
                 }),
             }
         }
+        let mut function_calls = FunctionCalls::default();
+        let limits = self.lambda_concurrency.unwrap_or_default().into_iter();
+        for limit in limits.filter(|limit| !limit.is_empty()) {
+            wrong.ensure(function_calls.add(&limit).is_some(), || {
+                format!("--lambda-concurrency must be like 1 or orders=4, not {limit}")
+            });
+        }
         Gateways {
             mail: smtp.zip(from).map(|(url, from)| Mail { url, from }),
             texts,
             functions,
+            function_calls,
             fcm,
             apns,
         }

@@ -9,6 +9,8 @@ pub struct Gateways {
     pub texts: Option<String>,
     /// Where functions are invoked.
     pub functions: Vec<Functions>,
+    /// How many calls a function gets at a time.
+    pub function_calls: super::FunctionCalls,
     /// Firebase Cloud Messaging, if not Google's own address.
     pub fcm: Option<String>,
     /// The Apple Push Notification service, if not Apple's own addresses.

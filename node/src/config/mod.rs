@@ -15,11 +15,14 @@ use raft::wal::WalOptions;
 use crate::admission::Marks;
 
 mod fit_disk;
+mod function_calls;
 mod gateways;
 pub mod mistakes;
 mod quotas;
 
 pub(crate) use fit_disk::fit_disk;
+pub(crate) use function_calls::CallLimit;
+pub use function_calls::FunctionCalls;
 pub(crate) use gateways::is_http;
 pub use gateways::{Functions, Gateways, Mail};
 pub use quotas::Quotas;

@@ -23,13 +23,14 @@ use crate::signing::Signing;
 use crate::workers::courier::Courier;
 use crate::workers::endpoints::{self, Endpoints};
 use crate::workers::expiry::Expiry;
+use crate::workers::frame::Frame;
 use crate::workers::move_tasks::MoveTaskRunner;
-use crate::workers::parking::{self, Parking};
-use crate::workers::partition_scaling::{self, PartitionScaling};
+use crate::workers::parking::Parking;
+use crate::workers::partition_scaling::PartitionScaling;
 use crate::workers::resharding::Resharding;
-use crate::workers::shard_scaling::{self, ShardScaling};
+use crate::workers::shard_scaling::ShardScaling;
 use crate::workers::topics::{CatchUps, Delivery, Rounds};
-use crate::workers::{helper, verify};
+use crate::workers::verify::Verify;
 use crate::{admission, placement};
 
 impl Core {
@@ -161,26 +162,30 @@ impl Member {
             identity: core.identity.clone(),
         };
         tasks.spawn(levels::run(levels, end.clone()));
+        let frame = Frame {
+            panics: core.live.panics.clone(),
+            stop: end.clone(),
+        };
         let courier = Courier {
             internal: self.internal.clone(),
             groups: core.groups.clone(),
         };
-        tasks.spawn(helper::run(courier, end.clone()));
-        self.work_for_topics(tasks);
+        tasks.spawn_safe(frame.clone().run(courier));
+        self.work_for_topics(tasks, &frame);
         let scaling = PartitionScaling {
             internal: self.internal.clone(),
             groups: core.groups.clone(),
             partitions: core.config.partitions,
             metrics: core.live.requests.clone(),
         };
-        tasks.spawn(partition_scaling::run(scaling, end.clone()));
+        tasks.spawn_safe(frame.clone().sweep(scaling));
         let groups = core.groups.clone();
-        tasks.spawn(helper::run(Expiry { groups }, end.clone()));
+        tasks.spawn_safe(frame.clone().run(Expiry { groups }));
         let resharding = Resharding {
             internal: self.internal.clone(),
             groups: core.groups.clone(),
         };
-        tasks.spawn(helper::run(resharding, end.clone()));
+        tasks.spawn_safe(frame.clone().run(resharding));
         if core.config.limits_shards {
             let scaling = ShardScaling {
                 internal: self.internal.clone(),
@@ -188,14 +193,14 @@ impl Member {
                 after: core.config.shard_scaling,
                 replicas: core.config.partitions.replicas,
             };
-            tasks.spawn(shard_scaling::run(scaling, end.clone()));
+            tasks.spawn_safe(frame.clone().sweep(scaling));
         }
         let runner = MoveTaskRunner {
             internal: self.internal.clone(),
             groups: core.groups.clone(),
             polls: core.polls.clone(),
         };
-        tasks.spawn(helper::run(runner, end.clone()));
+        tasks.spawn_safe(frame.clone().run(runner));
         let parking = Parking {
             peers: core.peers.clone(),
             env: core.env.clone(),
@@ -203,13 +208,13 @@ impl Member {
             catalog: self.catalog.clone(),
             after: core.config.park_after,
         };
-        tasks.spawn(parking::run(parking, end.clone()));
-        tasks.spawn(verify::run(core.groups.clone(), end.clone()));
+        tasks.spawn_safe(frame.clone().sweep(parking));
+        tasks.spawn_safe(frame.sweep(Verify(core.groups.clone())));
     }
 
     /// Delivers what is published.
-    fn work_for_topics(&self, tasks: &mut Tasks) {
-        let (core, end) = (&self.core, &tasks.end.clone());
+    fn work_for_topics(&self, tasks: &mut Tasks, frame: &Frame) {
+        let core = &self.core;
         let endpoint = Addresses::new(&core.config).own();
         let signing = Arc::new(Signing::new(self.internal.clone(), endpoint.clone()));
         let delivery = Arc::new(Delivery::new(
@@ -220,8 +225,8 @@ impl Member {
             core.live.topics.clone(),
             signing.clone(),
         ));
-        tasks.spawn(helper::run(Rounds(delivery.clone()), end.clone()));
-        tasks.spawn(helper::run(CatchUps(delivery), end.clone()));
+        tasks.spawn_safe(frame.clone().run(Rounds(delivery.clone())));
+        tasks.spawn_safe(frame.clone().run(CatchUps(delivery)));
         let endpoints = Endpoints::new(endpoints::Parts {
             internal: self.internal.clone(),
             groups: core.groups.clone(),
@@ -234,7 +239,7 @@ impl Member {
             allows_private: core.config.private_endpoints,
             gateways: core.config.gateways.clone(),
         });
-        tasks.spawn(helper::run(endpoints, end.clone()));
+        tasks.spawn_safe(frame.clone().run(endpoints));
     }
 
     /// Keeps the node a member, and up to date.

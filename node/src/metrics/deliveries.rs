@@ -39,7 +39,7 @@ impl Deliveries {
         });
     }
 
-    /// No request was sent, because the endpoint had failed a moment before.
+    /// No request was sent, because the endpoint is down.
     pub(crate) fn spared(&self) {
         count(&self.spared);
     }

@@ -15,6 +15,7 @@ mod deliveries;
 mod document;
 mod of_groups;
 mod page;
+mod panics;
 mod requests;
 mod streams;
 pub(crate) mod topics;
@@ -24,6 +25,7 @@ pub use deliveries::Deliveries;
 pub use document::table;
 pub use of_groups::*;
 pub use page::{CONTENT_TYPE, Page};
+pub use panics::Panics;
 pub use requests::{Requests, Started};
 pub use streams::Streams;
 pub use topics::Topics;
@@ -98,7 +100,7 @@ declare! {
     TOPICS_LEFT_OUT: Gauge One [] "millrace_topics_left_out"
         "Topics without lines of their own, because there are more than are shown.";
     ENDPOINT_REQUESTS: Counter One ["outcome"] "millrace_endpoint_requests_total"
-        "Notifications that this node sent to endpoints that are no queues, by outcome: delivered, failed, or refused for good. `not_sent` counts those that shared the failure of another one a moment before.";
+        "Notifications that this node sent to endpoints that are no queues, by outcome: delivered, failed, or refused for good. `not_sent` counts those that were put back or given up without a request, because their endpoint was down.";
     ENDPOINT_DURATION: Histogram Seconds [] "millrace_endpoint_request_duration_seconds"
         "Time that endpoints which are no queues took to answer, or to fail.";
     ENDPOINT_MESSAGES_GIVEN_UP: Counter One ["to"] "millrace_endpoint_messages_given_up_total"
@@ -270,6 +272,8 @@ declare! {
         "Whether the node is ready for clients.";
     BUILD: Gauge One ["version", "node"] "millrace_build_info"
         "Always 1; the version of the program and the number of the node are its labels.";
+    WORKER_PANICS: Counter One ["worker"] "millrace_worker_panics_total"
+        "Panics of background workers, by worker. Each pauses that worker for one group, for up to a minute. The node keeps running.";
     CPU: Counter Seconds [] "process_cpu_seconds_total"
         "Processor time, in user and kernel mode.";
     RESIDENT: Gauge Bytes [] "process_resident_memory_bytes"

@@ -23,7 +23,7 @@ use raft::machine::catalog::arn;
 use raft::machine::queue::{OutboxEntry, Queue};
 use raft::types::GroupId;
 
-use super::helper::{Helper, Need};
+use super::frame::{Budget, Need, Turn, Worker};
 use crate::routing::internal_client::InternalClient;
 use crate::routing::router::RouteError;
 
@@ -41,8 +41,10 @@ pub(crate) struct Courier {
     pub groups: Arc<Groups>,
 }
 
-impl Helper for Courier {
-    const AT_ONCE_MAX: usize = 64;
+impl Worker for Courier {
+    const NAME: &'static str = "courier";
+    const TURNS_MAX: usize = 64;
+    const BYTES_MAX: usize = 64 << 20;
 
     fn hears(wake: Wake) -> bool {
         matches!(wake, Wake::NewLeader | Wake::Outbox)
@@ -56,12 +58,19 @@ impl Helper for Courier {
         let replica = group.replica();
         let has_outgoing =
             replica.read(|machine| machine.as_queue().is_some_and(Queue::has_outgoing));
-        if has_outgoing { Need::Help } else { Need::Nothing }
+        if has_outgoing { Need::Turn } else { Need::Nothing }
     }
 
-    async fn help(&self, id: GroupId) -> Option<Duration> {
-        let is_done = self.carry(id).await;
-        (!is_done).then_some(BLOCKED_PAUSE)
+    async fn work(&self, turn: &Turn) -> Option<Duration> {
+        while let Some(group) = self.led(turn.group) {
+            match self.carry(&group, turn.budget()).await {
+                Some(true) if turn.is_over() => return Some(Duration::ZERO),
+                Some(true) => {}
+                Some(false) => return None,
+                None => return Some(BLOCKED_PAUSE),
+            }
+        }
+        None
     }
 }
 
@@ -70,40 +79,35 @@ impl Courier {
         self.groups.get(id).filter(|group| group.leadership().leads)
     }
 
-    /// Carries until nothing is left, or something is in the way: then it returns false.
-    async fn carry(&self, origin: GroupId) -> bool {
-        while let Some(group) = self.led(origin) {
-            let batch = group.replica().read(|machine| {
-                let queue = machine.as_queue();
-                queue.map(|queue| queue.outbox(MESSAGES_MAX, BYTES_MAX))
-            });
-            let Some((entries, messages)) = batch else {
-                return true;
-            };
-            // If they cannot be read, the replica stops; if nothing can read now, they are asked
-            // for again.
-            let Ok(messages) = group.read_payloads(messages).await else {
-                return false;
-            };
-            // What is for one partition goes there together, in its order; one that cannot be
-            // reached does not keep back the others.
-            let mut runs: BTreeMap<GroupId, Vec<_>> = BTreeMap::new();
-            for (entry, message) in entries.into_iter().zip(messages) {
-                let run = runs.entry(entry.target).or_default();
-                run.push((entry, message));
-            }
-            let runs = runs.into_iter();
-            let carried =
-                join_all(runs.map(|(target, run)| self.carry_run(origin, target, run))).await;
-            if let Some(error) = carried.iter().find_map(|carried| carried.as_ref().err()) {
-                tracing::debug!(%origin, %error, "messages cannot leave yet");
-                return false;
-            }
-            if carried.is_empty() {
-                return true;
-            }
+    /// Carries the next messages. Returns whether there were any, or `None` if they are blocked.
+    async fn carry(&self, group: &Group, budget: &Budget) -> Option<bool> {
+        let origin = group.id();
+        let mut held = budget.reserve(BYTES_MAX).await;
+        let batch = group.replica().read(|machine| {
+            let queue = machine.as_queue();
+            queue.map(|queue| queue.outbox(MESSAGES_MAX, BYTES_MAX))
+        });
+        let Some((entries, messages)) = batch else {
+            return Some(false);
+        };
+        // If they cannot be read, the replica stops; if nothing can read now, they are asked
+        // for again.
+        let messages = group.read_payloads(messages).await.ok()?;
+        held.keep(messages.iter().map(Message::encoded_len).sum());
+        // What is for one partition goes there together, in its order; one that cannot be
+        // reached does not keep back the others.
+        let mut runs: BTreeMap<GroupId, Vec<_>> = BTreeMap::new();
+        for (entry, message) in entries.into_iter().zip(messages) {
+            let run = runs.entry(entry.target).or_default();
+            run.push((entry, message));
         }
-        true
+        let runs = runs.into_iter();
+        let carried = join_all(runs.map(|(target, run)| self.carry_run(origin, target, run))).await;
+        if let Some(error) = carried.iter().find_map(|carried| carried.as_ref().err()) {
+            tracing::debug!(%origin, %error, "messages cannot leave yet");
+            return None;
+        }
+        Some(!carried.is_empty())
     }
 
     /// Carries messages that go to one partition.

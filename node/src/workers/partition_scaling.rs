@@ -16,8 +16,8 @@ use raft::command::queue::QueueOp;
 use raft::group::Load;
 use raft::groups::{Groups, Look, Updates};
 use raft::types::{GroupId, Millis};
-use tokio_util::sync::CancellationToken;
 
+use super::frame::{Guard, Sweep};
 use crate::config::Partitions;
 use crate::metrics::Requests;
 use crate::routing::catalog::QueueView;
@@ -51,23 +51,21 @@ struct Seen {
     saturated_for: Duration,
 }
 
-/// Watches the partitions that this node leads, until `stop`.
-///
-/// # Errors
-/// None; it is a part of a node like others.
-pub(crate) async fn run(scaling: PartitionScaling, stop: CancellationToken) -> anyhow::Result<()> {
-    let mut interval = scaling.groups.cadence().every(INTERVAL);
-    let (mut seen, mut updates) = (BTreeMap::new(), scaling.groups.updates());
-    while stop.run_until_cancelled(interval.tick()).await.is_some() {
-        let due = scaling.look(&mut updates, &mut seen);
-        for group in due {
-            let grown = stop.run_until_cancelled(scaling.grow(group)).await;
-            if let Some(Err(error)) = grown {
-                tracing::debug!(%group, %error, "a queue cannot grow yet");
+impl Sweep for PartitionScaling {
+    const NAME: &'static str = "partition_scaling";
+
+    async fn sweep(&self, guard: &Guard) {
+        let mut interval = self.groups.cadence().every(INTERVAL);
+        let (mut seen, mut updates) = (BTreeMap::new(), self.groups.updates());
+        loop {
+            interval.tick().await;
+            for group in self.look(&mut updates, &mut seen) {
+                if let Some(Err(error)) = guard.run(group, self.grow(group)).await {
+                    tracing::debug!(%group, %error, "a queue cannot grow yet");
+                }
             }
         }
     }
-    Ok(())
 }
 
 impl PartitionScaling {
@@ -84,7 +82,7 @@ impl PartitionScaling {
             let load = group.load();
             let since = load.since(&std::mem::replace(&mut seen.load, load));
             if self.is_saturated(&since) {
-                seen.saturated_for += INTERVAL;
+                seen.saturated_for = seen.saturated_for.saturating_add(INTERVAL);
                 // A quiet second ends its saturation.
                 updates.include(group.id());
             } else {

@@ -15,7 +15,7 @@ use raft::groups::Groups;
 use raft::machine::{MachineKind, Wake};
 use raft::types::{GroupId, Millis};
 
-use super::helper::{Helper, Need};
+use super::frame::{Need, Turn, Worker};
 use crate::routing::catalog::{Resource, Stream};
 use crate::routing::internal_client::InternalClient;
 use crate::streams;
@@ -41,8 +41,10 @@ enum Change {
     Leave,
 }
 
-impl Helper for Resharding {
-    const AT_ONCE_MAX: usize = 16;
+impl Worker for Resharding {
+    const NAME: &'static str = "resharding";
+    const TURNS_MAX: usize = 16;
+    const BYTES_MAX: usize = 0;
 
     fn hears(wake: Wake) -> bool {
         matches!(wake, Wake::NewLeader | Wake::Placement(_))
@@ -55,12 +57,13 @@ impl Helper for Resharding {
     fn look(&self, group: &Group) -> Need {
         let is_shard = group.kind() == MachineKind::Shard;
         match is_shard && self.change(group.id()).is_some() {
-            true => Need::Help,
+            true => Need::Turn,
             false => Need::Nothing,
         }
     }
 
-    async fn help(&self, id: GroupId) -> Option<Duration> {
+    async fn work(&self, turn: &Turn) -> Option<Duration> {
+        let id = turn.group;
         for _ in 0..TRIES {
             let (record, change) = self.change(id)?;
             let span = match change {

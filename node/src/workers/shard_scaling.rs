@@ -19,8 +19,8 @@ use raft::groups::Groups;
 use raft::machine::MachineKind;
 use raft::types::Millis;
 use tokio::time::MissedTickBehavior;
-use tokio_util::sync::CancellationToken;
 
+use super::frame::{Guard, Sweep};
 use crate::config;
 use crate::routing::catalog::{Stream, StreamView};
 use crate::routing::internal_client::InternalClient;
@@ -28,6 +28,8 @@ use crate::streams::{scaling, without_expired};
 
 /// How often shards are looked at, at most and at least.
 const INTERVALS: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(10)];
+/// Looks at a shard within the time for which it must be busy to be split.
+const LOOKS: u32 = 6;
 /// Shards that are looked at together.
 const AT_ONCE: usize = 16;
 
@@ -43,25 +45,27 @@ pub(crate) struct ShardScaling {
     pub replicas: u32,
 }
 
-/// Watches the shards that this node leads, until `stop`.
-///
-/// # Errors
-/// None; it is a part of a node like others.
-pub(crate) async fn run(scaling: ShardScaling, stop: CancellationToken) -> anyhow::Result<()> {
-    let [least, most] = INTERVALS;
-    let mut interval = tokio::time::interval((scaling.after.split_after / 6).clamp(least, most));
-    interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
-    while stop.run_until_cancelled(interval.tick()).await.is_some() {
-        let open = scaling.groups.list().into_iter();
-        let shards = open.filter(|group| group.kind() == MachineKind::Shard);
-        let shards: Vec<Arc<Group>> = shards.filter(|group| group.leadership().leads).collect();
-        // In boxes, because the compiler cannot tell that such a future can be sent.
-        let looks = shards.iter().map(|group| scaling.look(group).boxed());
-        let looks: Vec<BoxFuture<'_, Option<()>>> = looks.collect();
-        let looked = stream::iter(looks).buffer_unordered(AT_ONCE).count();
-        stop.run_until_cancelled(looked).await;
+impl Sweep for ShardScaling {
+    const NAME: &'static str = "shard_scaling";
+
+    async fn sweep(&self, guard: &Guard) {
+        let [least, most] = INTERVALS;
+        let period = self.after.split_after.checked_div(LOOKS).unwrap_or(least);
+        let mut interval = tokio::time::interval(period.clamp(least, most));
+        interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        loop {
+            interval.tick().await;
+            let open = self.groups.list().into_iter();
+            let shards = open.filter(|group| group.kind() == MachineKind::Shard);
+            let shards: Vec<Arc<Group>> = shards.filter(|group| group.leadership().leads).collect();
+            // In boxes, because the compiler cannot tell that such a future can be sent.
+            let looks = shards
+                .iter()
+                .map(|group| guard.run(group.id(), self.look(group)).boxed());
+            let looks: Vec<BoxFuture<'_, _>> = looks.collect();
+            stream::iter(looks).buffer_unordered(AT_ONCE).count().await;
+        }
     }
-    Ok(())
 }
 
 impl ShardScaling {

@@ -9,7 +9,8 @@ use raft::group::Group;
 use raft::groups::Groups;
 use raft::types::GroupId;
 use tokio::time::Instant;
-use tokio_util::sync::CancellationToken;
+
+use super::frame::{Guard, Sweep, after};
 
 /// How often it looks for a group that is due. So many groups of a node are compared at most.
 const INTERVAL: Duration = Duration::from_secs(5);
@@ -24,37 +25,35 @@ struct Compared {
     applied: u64,
 }
 
-/// Compares what this node leads, until `stop`.
-///
-/// # Errors
-/// None; it is a part of a node like others.
-pub async fn run(groups: Arc<Groups>, stop: CancellationToken) -> anyhow::Result<()> {
-    let mut interval = tokio::time::interval_at(Instant::now() + EVERY, INTERVAL);
-    interval.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
-    let mut compared = BTreeMap::new();
-    while stop.run_until_cancelled(interval.tick()).await.is_some() {
-        let Some(group) = next(&groups, &mut compared) else {
-            continue;
-        };
-        match stop.run_until_cancelled(group.verify(PAUSE)).await {
-            Some(Ok(pass)) => {
-                tracing::debug!(group = %group.id(), slices = pass.slices, "the replicas were compared");
+/// Compares the replicas of the groups that this node leads.
+pub(crate) struct Verify(pub Arc<Groups>);
+
+impl Sweep for Verify {
+    const NAME: &'static str = "verify";
+
+    async fn sweep(&self, guard: &Guard) {
+        let mut interval = tokio::time::interval_at(after(Instant::now(), EVERY), INTERVAL);
+        interval.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+        let mut compared = BTreeMap::new();
+        loop {
+            interval.tick().await;
+            let Some(group) = next(&self.0, &mut compared) else {
+                continue;
+            };
+            let id = group.id();
+            match guard.run(id, group.verify(PAUSE)).await {
+                Some(Ok(pass)) => {
+                    tracing::debug!(group = %id, slices = pass.slices, "the replicas were compared");
+                }
+                Some(Err(error)) => {
+                    tracing::debug!(group = %id, %error, "the replicas cannot be compared now");
+                }
+                None => {}
             }
-            Some(Err(error)) => {
-                tracing::debug!(group = %group.id(), %error, "the replicas cannot be compared now");
-            }
-            None => break,
+            let (at, applied) = (Instant::now(), group.progress().applied);
+            compared.insert(id, Compared { at, applied });
         }
-        let applied = group.progress().applied;
-        compared.insert(
-            group.id(),
-            Compared {
-                at: Instant::now(),
-                applied,
-            },
-        );
     }
-    Ok(())
 }
 
 /// The group that this node leads and that was not compared for longest, if one is due.

@@ -101,6 +101,22 @@ impl RetryPolicy {
         Some(Duration::from_secs(seconds.into()))
     }
 
+    /// How many attempts fall into `span` if the first is made at its start and all fail at once.
+    pub fn attempts_within(&self, span: Duration) -> u32 {
+        let before_last_phase = self.num_retries.saturating_sub(self.num_max_delay_retries);
+        let mut left = span;
+        for attempts in 1..=before_last_phase {
+            let delay = self.delay_before(attempts + 1);
+            match delay.and_then(|delay| left.checked_sub(delay)) {
+                Some(rest) => left = rest,
+                None => return attempts,
+            }
+        }
+        let more = left.as_secs() / u64::from(self.max_delay_target.max(1));
+        let more = u32::try_from(more).unwrap_or(u32::MAX);
+        1 + before_last_phase + more.min(self.num_max_delay_retries)
+    }
+
     /// Reads a policy. AWS demands the number of retries and both delays, in this order.
     pub(super) fn read(mut members: Members) -> Result<RetryPolicy, InvalidPolicy> {
         let [retries, min, max] = ["numRetries", "minDelayTarget", "maxDelayTarget"]
@@ -149,4 +165,26 @@ fn backoff_function(members: &mut Members) -> Result<BackoffFunction, InvalidPol
     };
     let unknown = || members.bad_value(name, &text, "is not a valid backoff function");
     BackoffFunction::parse(&text).ok_or_else(unknown)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn attempts_by_time_agree_with_the_delays() {
+        for protocol in [Protocol::Http, Protocol::Lambda, Protocol::Sms] {
+            let (policy, mut time) = (RetryPolicy::of(protocol), Duration::ZERO);
+            for attempt in 2..=policy.num_retries + 1 {
+                let delay = policy.delay_before(attempt).unwrap();
+                time += delay;
+                if !delay.is_zero() {
+                    let just_before = time - Duration::from_millis(1);
+                    assert_eq!(policy.attempts_within(just_before), attempt - 1);
+                    assert_eq!(policy.attempts_within(time), attempt);
+                }
+            }
+            assert_eq!(policy.attempts_within(Duration::MAX), policy.num_retries + 1);
+        }
+    }
 }

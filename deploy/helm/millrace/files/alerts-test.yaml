@@ -388,6 +388,26 @@ tests:
               description: The replica does not vote or serve, and its data stays as it is. If the same group is quarantined on most of its nodes, its queue answers ServiceUnavailable. Other queues are not affected.
               runbook: "`millrace cluster status` says which, where and why. Cause entry: keep the node's log for a bug report, upgrade to a version that fixes it, then `millrace cluster retry GROUP`. Cause files: see that other replicas of the group are reachable, and replace the disk if this happens again. Cause level: run the newer version on this node."
 
+  - name: a worker that panics once, beside one that does not
+    interval: 1m
+    input_series:
+      - series: millrace_worker_panics_total{instance="one", worker="endpoints"}
+        values: 0x5 1x30
+      - series: millrace_worker_panics_total{instance="one", worker="courier"}
+        values: 0x36
+    promql_expr_test:
+      - expr: ALERTS{alertname="MillraceWorkerPanicked"}
+        eval_time: 4m
+        exp_samples: []
+      - expr: ALERTS{alertname="MillraceWorkerPanicked"}
+        eval_time: 7m
+        exp_samples:
+          - labels: ALERTS{alertname="MillraceWorkerPanicked", alertstate="firing", severity="critical", instance="one", worker="endpoints"}
+            value: 1
+      - expr: ALERTS{alertname="MillraceWorkerPanicked"}
+        eval_time: 25m
+        exp_samples: []
+
   - name: a damaged checkpoint that is kept until there is another state
     interval: 1m
     input_series:

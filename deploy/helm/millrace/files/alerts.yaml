@@ -115,6 +115,15 @@ groups:
           description: The replica does not vote or serve, and its data stays as it is. If the same group is quarantined on most of its nodes, its queue answers ServiceUnavailable. Other queues are not affected.
           runbook: "`millrace cluster status` says which, where and why. Cause entry: keep the node's log for a bug report, upgrade to a version that fixes it, then `millrace cluster retry GROUP`. Cause files: see that other replicas of the group are reachable, and replace the disk if this happens again. Cause level: run the newer version on this node."
 
+      - alert: MillraceWorkerPanicked
+        expr: increase(millrace_worker_panics_total[15m]) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "the worker {{ $labels.worker }} panicked on {{ $labels.instance }}"
+          description: A panic is a bug in Millrace. The node keeps running, and only this worker pauses for one group, for up to a minute. Deliveries or dead letters of that group may stand still. A notification to an endpoint is given up after three panics.
+          runbook: "Search the node's log for `a worker panicked`, which names the group and the reason. `millrace cluster status` names the group's resource. Keep the log for a bug report, and upgrade to a version with the fix. The worker resumes by itself. Notifications that were given up are in the subscription's dead-letter queue, if it has one."
+
       - alert: MillraceElectionStorm
         expr: max(increase(millrace_raft_terms_total[15m])) > 3 * max(millrace_raft_groups)
         for: 15m

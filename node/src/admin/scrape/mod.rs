@@ -20,13 +20,13 @@ use crate::admission::{Admission, Watched};
 use crate::clock::AgreedClock;
 use crate::cluster::readiness::Readiness;
 use crate::config::{ApiTls, Limits};
-use crate::metrics::Deliveries;
 use crate::metrics::Page;
 use crate::metrics::{
     ALL, API_CERTIFICATE_EXPIRY, CATALOG_MOVE_TASKS, CATALOG_NODES, CATALOG_PARTITIONS,
     CATALOG_QUEUES, CATALOG_TOPICS, CERTIFICATE_EXPIRY, GROUPS_NOT_OPEN, GROUPS_PARKED,
     GROUPS_QUARANTINED, GROUPS_STUCK, OF_GROUPS, POLLS_WAITING, STRANGERS,
 };
+use crate::metrics::{Deliveries, Panics};
 use crate::metrics::{Requests, Streams, Topics};
 use crate::placement::pages::each_group;
 use crate::placement::planner::Outlook;
@@ -59,6 +59,8 @@ pub struct Live {
     pub streams: Arc<Streams>,
     /// Deliveries to HTTP endpoints.
     pub deliveries: Arc<Deliveries>,
+    /// Panics of workers.
+    pub panics: Arc<Panics>,
     /// The disk.
     pub disk: DiskUsage,
     /// Terms and leaders that were seen.
@@ -123,6 +125,7 @@ impl Sources {
         queues.collect(now, self.limits.queues_in_metrics, &mut page);
         self.live.requests.collect(&self.limits, &mut page);
         self.live.deliveries.collect(&mut page);
+        self.live.panics.collect(&mut page);
         page.gauge(&POLLS_WAITING, [], self.polls.waiting());
         page.gauge(&GROUPS_STUCK, [], self.outlook.stuck().len());
         if let Some(catalog) = catalog {

@@ -12,22 +12,20 @@
 //! again; when that gives up, it becomes a dead letter. A message may arrive more than once: a new
 //! leader sends again what the last one was sending ([`takeover`]).
 //!
-//! Each subscription is a message group, and has a [lane](lanes): a slow or throttled endpoint
-//! occupies no more than that, and keeps nobody else waiting.
+//! Each subscription is a message group, and has a [lane](super::frame::lanes). A slow or throttled
+//! endpoint occupies no more than that, and keeps nobody else waiting.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
 use api::endpoint::Endpoint;
-use parking_lot::Mutex;
 use raft::command::catalog::ResourceKey;
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::Wake;
 use raft::types::GroupId;
 
-use super::helper::{Helper, Need};
+use super::frame::{Need, Turn, Worker};
 use crate::config;
 use crate::metrics::{Deliveries, Topics};
 use crate::routing::internal_client::InternalClient;
@@ -38,18 +36,19 @@ mod client;
 mod commands;
 mod dead_letters;
 mod gateways;
-mod lanes;
+mod memory;
 mod notice;
 mod parcel;
 mod recipient;
 mod report;
+mod retries;
 mod serve;
 mod takeover;
 mod target;
 
 use gateways::Gateways;
 pub(crate) use gateways::functions::invoke_url;
-use lanes::Lanes;
+use memory::Memories;
 use takeover::Takeovers;
 use target::Targets;
 
@@ -70,7 +69,7 @@ pub(crate) struct Endpoints {
     patience: Duration,
     gateways: Gateways,
     targets: Targets,
-    lanes: Mutex<BTreeMap<GroupId, Arc<Lanes>>>,
+    memories: Memories,
     takeovers: Takeovers,
 }
 
@@ -117,7 +116,7 @@ impl Endpoints {
             patience: parts.patience,
             gateways,
             targets: Targets::default(),
-            lanes: Mutex::default(),
+            memories: Memories::default(),
             takeovers: Takeovers::default(),
         }
     }
@@ -131,9 +130,11 @@ impl Endpoints {
     }
 }
 
-impl Helper for Endpoints {
-    /// A topic with an endpoint that does not answer is helped for as long as that takes.
-    const AT_ONCE_MAX: usize = 10_000;
+impl Worker for Endpoints {
+    const NAME: &'static str = "endpoints";
+    /// A turn lasts while calls are under way, so only the budget limits turns.
+    const TURNS_MAX: usize = usize::MAX;
+    const BYTES_MAX: usize = 256 << 20;
 
     fn hears(wake: Wake) -> bool {
         matches!(wake, Wake::NewLeader | Wake::Arrived)
@@ -151,11 +152,11 @@ impl Helper for Endpoints {
             return Need::Look(LEADER_PAUSE);
         }
         if self.takeovers.is_due(group) {
-            return Need::Help;
+            return Need::Turn;
         }
         let need = commands::read(group, |queue, now| {
             if queue.has_visible(now) {
-                return Need::Help;
+                return Need::Turn;
             }
             queue.next_change(now).map_or(Need::Nothing, |next| {
                 Need::Look(Duration::from_millis(next.0.saturating_sub(now.0).max(1)))
@@ -164,18 +165,12 @@ impl Helper for Endpoints {
         need.unwrap_or(Need::Nothing)
     }
 
-    async fn help(&self, id: GroupId) -> Option<Duration> {
-        let sender = self.sender(id)?;
-        let group = self.groups.get(id)?;
+    async fn work(&self, turn: &Turn) -> Option<Duration> {
+        let sender = self.sender(turn.group)?;
+        let group = self.groups.get(turn.group)?;
         if !self.takeovers.take_over(&group, &self.groups).await {
             return Some(LEADER_PAUSE);
         }
-        let lanes = self.lanes.lock().entry(id).or_default().clone();
-        self.serve(id, &sender, &lanes).await;
-        if lanes.forget_idle() {
-            self.lanes.lock().remove(&id);
-        }
-        // The next look finds out when a message is due again.
-        Some(Duration::from_millis(1))
+        Some(self.serve(turn, &sender).await)
     }
 }

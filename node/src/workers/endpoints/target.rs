@@ -74,12 +74,12 @@ impl Targets {
     fn place(&self, topic: GroupId, id: &Bytes) -> Found {
         let (mut known, now) = (self.0.lock(), Instant::now());
         if known.len() >= KNOWN_MAX {
-            known.retain(|_, (asked, _)| now < *asked + FRESH);
+            known.retain(|_, (asked, _)| now.duration_since(*asked) < FRESH);
         }
         let (asked, found) = known
             .entry((topic, id.clone()))
             .or_insert_with(|| (now, Found::default()));
-        if now >= *asked + FRESH {
+        if now.duration_since(*asked) >= FRESH {
             (*asked, *found) = (now, Found::default());
         }
         found.clone()

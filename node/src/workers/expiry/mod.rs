@@ -17,9 +17,8 @@ use raft::command::shard::{Expire, ShardCommand, ShardOp};
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::{Machine, MachineKind, Wake};
-use raft::types::GroupId;
 
-use super::helper::{Helper, Need};
+use super::frame::{Need, Turn, Worker};
 use crate::routing::expire::tick;
 
 /// The shortest pause between looks that find nothing to do.
@@ -34,8 +33,10 @@ pub(crate) struct Expiry {
     pub groups: Arc<Groups>,
 }
 
-impl Helper for Expiry {
-    const AT_ONCE_MAX: usize = 16;
+impl Worker for Expiry {
+    const NAME: &'static str = "expiry";
+    const TURNS_MAX: usize = 16;
+    const BYTES_MAX: usize = 0;
 
     fn hears(wake: Wake) -> bool {
         matches!(wake, Wake::NewLeader | Wake::Settings)
@@ -54,7 +55,7 @@ impl Helper for Expiry {
             shard.is_some_and(|shard| shard.has_expired(now))
         };
         if group.replica().read(has_old_records) {
-            return Need::Help;
+            return Need::Turn;
         }
         let pause = group.replica().read(|machine| {
             let now = group.time(machine);
@@ -62,14 +63,14 @@ impl Helper for Expiry {
             Some(Duration::from_millis(next.0.saturating_sub(now.0)))
         });
         match pause {
-            Some(Duration::ZERO) => Need::Help,
+            Some(Duration::ZERO) => Need::Turn,
             Some(pause) => Need::Look(pause.max(INTERVAL)),
             None => Need::Nothing,
         }
     }
 
-    async fn help(&self, id: GroupId) -> Option<Duration> {
-        let group = self.groups.get(id)?;
+    async fn work(&self, turn: &Turn) -> Option<Duration> {
+        let group = self.groups.get(turn.group)?;
         if group.kind() == MachineKind::Shard {
             let expire = ShardCommand::own(ShardOp::Expire(Expire {}));
             let expired = tokio::time::timeout(INTERVAL, group.propose(expire)).await;

@@ -4,10 +4,10 @@ use std::path::Path;
 use futures::future::join_all;
 use parking_lot::Mutex;
 use raft::machine::queue::EXPIRED_MAX;
-use tokio_util::sync::CancellationToken;
+use raft::types::GroupId;
 
 use super::*;
-use crate::workers::helper;
+use crate::workers::frame::Frame;
 use crate::workers::testing::{self, Hand, PATIENCE, RETENTION_MS};
 
 fn start(dir: &Path) -> (Arc<Hand>, Expiry) {
@@ -23,11 +23,12 @@ async fn send(group: &Group, messages: usize) {
     testing::send(group, messages, "").await;
 }
 
-/// One look at each of these groups, and help for those that need it: returns these.
+/// One look at each of these groups, and a turn for those that need it: returns these.
 async fn round(expiry: &Expiry, mut groups: Vec<Arc<Group>>) -> Vec<Arc<Group>> {
-    groups.retain(|group| expiry.look(group) == Need::Help);
+    groups.retain(|group| expiry.look(group) == Need::Turn);
     for group in &groups {
-        assert_eq!(expiry.help(group.id()).await, Some(BUSY_INTERVAL));
+        let turn = Turn::alone::<Expiry>(group.id());
+        assert_eq!(expiry.work(&turn).await, Some(BUSY_INTERVAL));
     }
     groups
 }
@@ -93,8 +94,10 @@ struct Counted {
     looks: Arc<Mutex<BTreeMap<GroupId, usize>>>,
 }
 
-impl Helper for Counted {
-    const AT_ONCE_MAX: usize = Expiry::AT_ONCE_MAX;
+impl Worker for Counted {
+    const NAME: &'static str = Expiry::NAME;
+    const TURNS_MAX: usize = Expiry::TURNS_MAX;
+    const BYTES_MAX: usize = Expiry::BYTES_MAX;
 
     fn hears(wake: Wake) -> bool {
         Expiry::hears(wake)
@@ -109,8 +112,8 @@ impl Helper for Counted {
         self.expiry.look(group)
     }
 
-    async fn help(&self, id: GroupId) -> Option<Duration> {
-        self.expiry.help(id).await
+    async fn work(&self, turn: &Turn) -> Option<Duration> {
+        self.expiry.work(turn).await
     }
 }
 
@@ -127,12 +130,12 @@ async fn a_sleeping_queue_is_not_looked_at_until_time_brings_it_something() {
     clock.set(1_000 + RETENTION_MS - SOON_MS);
 
     let looks = Arc::<Mutex<BTreeMap<GroupId, usize>>>::default();
-    let (all, stop) = (expiry.groups.clone(), CancellationToken::new());
+    let (all, frame) = (expiry.groups.clone(), Frame::default());
     let counted = Counted {
         expiry,
         looks: looks.clone(),
     };
-    let worker = tokio::spawn(helper::run(counted, stop.clone()));
+    let worker = tokio::spawn(frame.clone().run(counted));
     while looks.lock().len() < groups.len() {
         tokio::task::yield_now().await;
     }
@@ -140,8 +143,8 @@ async fn a_sleeping_queue_is_not_looked_at_until_time_brings_it_something() {
     let mut changed = groups[0].replica().applied();
     let dropped = tokio::time::timeout(PATIENCE, changed.changed()).await;
     dropped.unwrap().unwrap();
-    stop.cancel();
-    worker.await.unwrap().unwrap();
+    frame.stop.cancel();
+    worker.await.unwrap();
 
     assert_eq!(held(&groups[0]), 0);
     let others: Vec<usize> = looks.lock().values().skip(1).copied().collect();

@@ -14,7 +14,7 @@ use raft::groups::Groups;
 use raft::machine::Wake;
 use raft::types::GroupId;
 
-use super::helper::{Helper, Need};
+use super::frame::{Need, Turn, Worker};
 use crate::routing::internal_client::InternalClient;
 use crate::routing::long_polls::Polls;
 
@@ -36,9 +36,11 @@ pub(crate) struct MoveTaskRunner {
     pub polls: Arc<Polls>,
 }
 
-impl Helper for MoveTaskRunner {
+impl Worker for MoveTaskRunner {
+    const NAME: &'static str = "move_tasks";
     /// Most parts of tasks sleep most of the time.
-    const AT_ONCE_MAX: usize = 1_024;
+    const TURNS_MAX: usize = 1_024;
+    const BYTES_MAX: usize = 256 << 20;
 
     fn hears(wake: Wake) -> bool {
         matches!(wake, Wake::NewLeader | Wake::MoveTask(_))
@@ -50,14 +52,14 @@ impl Helper for MoveTaskRunner {
 
     fn look(&self, group: &Group) -> Need {
         match self.task_of(group.id()) {
-            Some(_) => Need::Help,
+            Some(_) => Need::Turn,
             None => Need::Nothing,
         }
     }
 
-    async fn help(&self, id: GroupId) -> Option<Duration> {
-        let task = self.task_of(id)?;
-        self.run_partition_task(task, id).await;
+    async fn work(&self, turn: &Turn) -> Option<Duration> {
+        let task = self.task_of(turn.group)?;
+        self.run_partition_task(task, turn).await;
         Some(PAUSE)
     }
 }

@@ -4,6 +4,8 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
+use crate::workers::frame::after;
+
 /// Messages that leave at a time.
 const BATCH_MAX: f64 = 100.0;
 /// With a rate, messages leave in this many batches a second, so that they come evenly.
@@ -36,7 +38,7 @@ impl Pace {
     pub(super) async fn after(&mut self, messages: usize) {
         if let Some(rate) = self.rate {
             let share = messages as f64 / rate;
-            self.next = self.next.max(Instant::now()) + Duration::from_secs_f64(share);
+            self.next = after(self.next.max(Instant::now()), Duration::from_secs_f64(share));
             tokio::time::sleep_until(self.next).await;
         }
     }

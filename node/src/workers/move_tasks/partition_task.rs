@@ -14,9 +14,12 @@ use tokio::time::Instant;
 use super::pace::Pace;
 use super::{MoveTaskRunner, destinations};
 use crate::routing::router::RouteError;
+use crate::workers::frame::{Budget, Turn};
 
 /// Messages on their way at a time: enough to keep the courier busy.
 const UNDER_WAY_MAX: usize = 1_000;
+/// SQS's limit of a message.
+const MESSAGE_BYTES_MAX: usize = 1 << 20;
 /// How long to wait for a change before looking again.
 const PAUSE: Duration = Duration::from_millis(200);
 /// How often progress is reported.
@@ -46,16 +49,17 @@ struct Reported {
 }
 
 impl MoveTaskRunner {
-    /// Moves messages until the part has ended, this node leads no more, or something is in the
-    /// way.
-    pub(super) async fn run_partition_task(&self, number: u64, origin: GroupId) {
+    /// Moves messages until the part has ended, this node leads no more, something is in the
+    /// way, or the turn is over.
+    pub(super) async fn run_partition_task(&self, number: u64, turn: &Turn) {
+        let origin = turn.group;
         let task = |runner: &MoveTaskRunner| {
             runner.internal.catalog.read(|c| c.move_task(number).cloned())
         };
         let mut pace =
             task(self).map_or(Pace::new(0, 1), |task| Pace::new(task.rate_max, task.parts.len()));
         let mut reported = Reported::default();
-        loop {
+        while !turn.is_over() {
             let (group, task) = (self.led(origin), task(self));
             let (Some(group), Some(task)) = (group, task) else {
                 return;
@@ -65,7 +69,10 @@ impl MoveTaskRunner {
             }
             let mut applied = group.replica().applied();
             applied.mark_unchanged();
-            match self.step(&group, &task, &mut pace, &mut reported).await {
+            match self
+                .step(&group, &task, turn.budget(), &mut pace, &mut reported)
+                .await
+            {
                 Ok(Next::Step) => {}
                 Ok(Next::Wait) => {
                     // Whether something has changed or not, it looks again.
@@ -84,6 +91,7 @@ impl MoveTaskRunner {
         &self,
         group: &Group,
         task: &MoveTask,
+        budget: &Budget,
         pace: &mut Pace,
         reported: &mut Reported,
     ) -> Result<Next, RouteError> {
@@ -106,7 +114,7 @@ impl MoveTaskRunner {
         let failure = if is_late && task.failure.is_empty() {
             Some(TOO_LONG)
         } else if goes_on && !progress.closed && progress.under_way < UNDER_WAY_MAX {
-            let (left, failure) = self.move_some(group, task, pace.batch()).await?;
+            let (left, failure) = self.move_some(group, task, budget, pace.batch()).await?;
             if left > 0 {
                 self.report(group, task, &progress, None, reported).await?;
                 pace.after(left).await;
@@ -138,8 +146,10 @@ impl MoveTaskRunner {
         &self,
         group: &Group,
         task: &MoveTask,
+        budget: &Budget,
         max: usize,
     ) -> Result<(usize, Option<&'static str>), RouteError> {
+        let mut held = budget.reserve(max * MESSAGE_BYTES_MAX).await;
         let messages = match read(group, |queue| queue.movable(max)) {
             Some(messages) => {
                 let messages = group.read_payloads(messages).await;
@@ -147,6 +157,7 @@ impl MoveTaskRunner {
             }
             None => Vec::new(),
         };
+        held.keep(messages.iter().map(prost::Message::encoded_len).sum());
         let catalog = &self.internal.catalog;
         let (mut moved, mut failure) = destinations::of(task, &messages, catalog);
         if failure.is_some() && moved.is_empty() {

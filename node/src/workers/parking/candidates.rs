@@ -10,6 +10,8 @@ use raft::machine::MachineKind;
 use raft::types::GroupId;
 use tokio::time::Instant;
 
+use crate::workers::frame;
+
 /// Bounds the wait, so that any setting can be added to the time.
 const WAIT_MAX: Duration = Duration::from_secs(3_600);
 
@@ -45,7 +47,8 @@ impl Candidates {
         looked_at.retain(|group| {
             let rest = after.saturating_sub(group.unused_for());
             self.known.insert(group.id());
-            self.due.insert((now + rest.min(WAIT_MAX), group.id()));
+            self.due
+                .insert((frame::after(now, rest.min(WAIT_MAX)), group.id()));
             rest.is_zero()
         });
         looked_at

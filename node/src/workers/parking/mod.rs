@@ -12,8 +12,8 @@ use raft::groups::Groups;
 use raft::machine::Machine;
 use raft::peers::Peers;
 use raft::types::{GroupId, Millis};
-use tokio_util::sync::CancellationToken;
 
+use super::frame::{Guard, Sweep};
 use crate::placement::parked::{has_work, rank};
 use crate::routing::catalog::CatalogView;
 
@@ -45,15 +45,13 @@ pub(crate) struct Parking {
     pub after: Duration,
 }
 
-/// Parks groups that this node leads, until `stop`.
-///
-/// # Errors
-/// None; it is a part of a node like others.
-pub(crate) async fn run(parking: Parking, stop: CancellationToken) -> anyhow::Result<()> {
-    // Apart, because parking thousands of groups takes a while.
-    let both = futures::future::join(parking.open_overdue(), parking.park_unused());
-    stop.run_until_cancelled(both).await;
-    Ok(())
+impl Sweep for Parking {
+    const NAME: &'static str = "parking";
+
+    async fn sweep(&self, guard: &Guard) {
+        // Apart, because parking thousands of groups takes a while.
+        futures::future::join(self.open_overdue(), self.park_unused(guard)).await;
+    }
 }
 
 impl Parking {
@@ -68,7 +66,7 @@ impl Parking {
         }
     }
 
-    async fn park_unused(&self) {
+    async fn park_unused(&self, guard: &Guard) {
         let mut interval = self.groups.cadence().every(INTERVAL);
         let mut candidates = Candidates::new(&self.groups);
         loop {
@@ -76,7 +74,7 @@ impl Parking {
             let unused = candidates.unused(&self.groups, self.after).into_iter();
             let idle = unused.filter(|group| self.is_idle(group));
             let parked = futures::stream::iter(idle).map(async |group| {
-                if self.groups.park(&group).await {
+                if guard.run(group.id(), self.groups.park(&group)).await == Some(true) {
                     tracing::debug!(group = %group.id(), "parked a group that nobody uses");
                 }
             });

@@ -8,11 +8,10 @@ use raft::command::topic::{Behind, TopicOp};
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::Wake;
-use raft::types::GroupId;
 
-use super::Delivery;
 use super::message::Message;
-use crate::workers::helper::{Helper, Need};
+use super::{BYTES_MAX, Delivery, bytes_of};
+use crate::workers::frame::{Held, Need, Turn, Worker};
 
 /// The pause before a queue is tried again that has not taken its messages.
 const PAUSE: Duration = Duration::from_secs(1);
@@ -25,8 +24,10 @@ const PATIENCE: Duration = Duration::from_secs(3);
 /// The worker of those that are behind.
 pub(crate) struct CatchUps(pub(crate) Arc<Delivery>);
 
-impl Helper for CatchUps {
-    const AT_ONCE_MAX: usize = 64;
+impl Worker for CatchUps {
+    const NAME: &'static str = "topic_catch_ups";
+    const TURNS_MAX: usize = 64;
+    const BYTES_MAX: usize = 128 << 20;
 
     fn hears(wake: Wake) -> bool {
         matches!(wake, Wake::NewLeader | Wake::Published)
@@ -39,17 +40,19 @@ impl Helper for CatchUps {
     fn look(&self, group: &Group) -> Need {
         match behind(group).is_empty() {
             true => Need::Nothing,
-            false => Need::Help,
+            false => Need::Turn,
         }
     }
 
-    async fn help(&self, id: GroupId) -> Option<Duration> {
-        let group = self.0.led(id)?;
+    async fn work(&self, turn: &Turn) -> Option<Duration> {
+        let group = self.0.led(turn.group)?;
         let tries = behind(&group).into_iter();
-        let tries = tries.map(|subscriber| self.0.catch_up(&group, subscriber).boxed());
-        let tries = stream::iter(tries).buffer_unordered(QUEUES_AT_ONCE);
-        let stuck = tries.filter(|has_caught_up| std::future::ready(!has_caught_up));
-        (stuck.count().await > 0).then_some(PAUSE)
+        let tries = tries.map(|subscriber| self.0.catch_up(&group, turn, subscriber).boxed());
+        let pauses: Vec<_> = stream::iter(tries)
+            .buffer_unordered(QUEUES_AT_ONCE)
+            .collect()
+            .await;
+        pauses.into_iter().flatten().min()
     }
 }
 
@@ -69,33 +72,48 @@ fn behind(group: &Group) -> Vec<Behind> {
 }
 
 impl Delivery {
-    /// Delivers what a subscriber lacks, portion by portion. Returns whether it has everything that
-    /// the others have.
-    async fn catch_up(&self, group: &Arc<Group>, subscriber: Behind) -> bool {
+    /// Delivers what a subscriber lacks, portion by portion. Returns the pause before the next
+    /// try, or `None` if it has everything that the others have.
+    async fn catch_up(
+        &self,
+        group: &Arc<Group>,
+        turn: &Turn,
+        subscriber: Behind,
+    ) -> Option<Duration> {
         let Behind {
             subscription,
             mut done,
         } = subscriber;
         while self.led(group.id()).is_some() {
-            let Some(to) = self.portion(group, subscription, done).await else {
-                return false;
+            let held = turn.budget().reserve(BYTES_MAX).await;
+            let Some(to) = self.portion(group, held, subscription, done).await else {
+                return Some(PAUSE);
             };
             if to == done {
-                return true;
+                return None;
             }
             done = to;
             let behind = Behind { subscription, done };
             let noted = self.internal.topic(group.id(), TopicOp::CatchUp(behind)).await;
             if noted.is_err() {
-                return false;
+                return Some(PAUSE);
+            }
+            if turn.is_over() {
+                return Some(Duration::ZERO);
             }
         }
-        true
+        None
     }
 
     /// Delivers messages after `done` to a subscriber. Returns how far it is then, or nothing if
     /// its queue does not answer.
-    async fn portion(&self, group: &Arc<Group>, subscription: u64, done: u64) -> Option<u64> {
+    async fn portion(
+        &self,
+        group: &Arc<Group>,
+        mut held: Held,
+        subscription: u64,
+        done: u64,
+    ) -> Option<u64> {
         let (sender, topic) = self.sender(group.id())?;
         let found = group.replica().read(|machine| {
             let topic = machine.as_topic()?;
@@ -109,9 +127,10 @@ impl Delivery {
             .resolve(group, &topic, &self.endpoint, found)
             .await
             .ok()?;
-        let messages = group.read_payloads(messages).await.ok()?.into_iter();
+        let messages = group.read_payloads(messages).await.ok()?;
+        held.keep(bytes_of(&messages));
         // The rest is for the rounds.
-        let messages = messages.take_while(|message| message.sequence <= end);
+        let messages = messages.into_iter().take_while(|message| message.sequence <= end);
         let messages: Vec<Message> = messages.map(Message::new).collect();
         self.sign(&sender, &messages).await.ok()?;
         let to = messages.last().map_or(end, |last| last.sequence);

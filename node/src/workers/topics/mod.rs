@@ -15,6 +15,7 @@ use std::time::Duration;
 use api::endpoint::Endpoint;
 use raft::group::Group;
 use raft::groups::Groups;
+use raft::machine::topic::LogMessage;
 use raft::types::GroupId;
 
 use crate::metrics::Topics;
@@ -76,4 +77,12 @@ impl Delivery {
     fn led(&self, id: GroupId) -> Option<Arc<Group>> {
         self.groups.get(id).filter(|group| group.leadership().leads)
     }
+}
+
+/// What messages count against a worker's budget.
+fn bytes_of(messages: &[LogMessage]) -> usize {
+    let sizes = messages
+        .iter()
+        .map(|message| message.body.len() + message.fields.len());
+    sizes.sum()
 }

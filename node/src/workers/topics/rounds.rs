@@ -16,12 +16,12 @@ use raft::machine::topic::{Topic, Undelivered};
 use raft::planted::{Bug, planted};
 use raft::types::{GroupId, Millis};
 
-use super::Delivery;
 use super::audience::{Audience, Found, Subscriber};
 use super::deliver::Sender;
 use super::message::Message;
+use super::{Delivery, bytes_of};
 use crate::routing::catalog::{self, TopicView, deliveries_key, topic_of};
-use crate::workers::helper::{Helper, Need};
+use crate::workers::frame::{Budget, Need, Turn, Worker};
 
 /// A queue that does not take its messages for so long is behind.
 const PATIENCE: Duration = Duration::from_millis(500);
@@ -64,8 +64,10 @@ impl Round {
     }
 }
 
-impl Helper for Rounds {
-    const AT_ONCE_MAX: usize = 64;
+impl Worker for Rounds {
+    const NAME: &'static str = "topic_rounds";
+    const TURNS_MAX: usize = 64;
+    const BYTES_MAX: usize = 128 << 20;
 
     fn hears(wake: Wake) -> bool {
         matches!(wake, Wake::NewLeader | Wake::Published)
@@ -80,12 +82,13 @@ impl Helper for Rounds {
             let (topic, now) = (machine.as_topic(), group.time(machine));
             topic.is_some_and(|topic| Round::is_due(topic, now))
         });
-        if has_more { Need::Help } else { Need::Nothing }
+        if has_more { Need::Turn } else { Need::Nothing }
     }
 
-    async fn help(&self, id: GroupId) -> Option<Duration> {
-        while let Some(group) = self.0.led(id) {
-            match self.0.round(&group).await {
+    async fn work(&self, turn: &Turn) -> Option<Duration> {
+        while let Some(group) = self.0.led(turn.group) {
+            match self.0.round(&group, turn.budget()).await {
+                Some(true) if turn.is_over() => return Some(Duration::ZERO),
                 Some(true) => {}
                 Some(false) => return None,
                 None => return Some(PAUSE),
@@ -127,8 +130,9 @@ async fn share<'a>(
 impl Delivery {
     /// Delivers the next messages. Returns whether there were any, or nothing if that has to be
     /// tried again.
-    async fn round(&self, group: &Arc<Group>) -> Option<bool> {
+    async fn round(&self, group: &Arc<Group>, budget: &Budget) -> Option<bool> {
         let (sender, topic) = self.sender(group.id())?;
+        let mut held = budget.reserve(sender.bytes_max()).await;
         let round = group.replica().read(|machine| {
             let topic = machine.as_topic()?;
             let is_due = Round::is_due(topic, group.time(machine));
@@ -144,6 +148,7 @@ impl Delivery {
             .await
             .ok()?;
         let messages = group.read_payloads(round.messages).await.ok()?;
+        held.keep(bytes_of(&messages));
         let messages: Vec<Message> = messages.into_iter().map(Message::new).collect();
         self.sign(&sender, &messages).await.ok()?;
         let to = messages.last().map_or(round.done, |last| last.sequence);

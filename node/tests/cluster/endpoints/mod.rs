@@ -9,6 +9,7 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 use crate::harness::{Answer, Cluster, client, poll, raw};
 
+mod hostile;
 mod https;
 mod receiver;
 mod signature;
@@ -114,6 +115,7 @@ async fn http_endpoints_subscribe_to_topics() {
     arrives_signed(&post);
     all_arrive_after_an_outage(&cluster, topic, &receiver);
     what_is_refused_becomes_a_dead_letter(&cluster, &receiver).await;
+    hostile::challenges_are_answered(&cluster, &receiver);
     ends_by_its_url(&cluster, topic, &receiver, &post);
     its_name_is_free_at_once(&cluster, topic, &receiver);
 }

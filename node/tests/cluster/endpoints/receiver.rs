@@ -20,7 +20,7 @@ pub(super) struct Post {
     /// With names in lower case.
     headers: BTreeMap<String, String>,
     body: String,
-    status: u16,
+    pub(super) status: u16,
     /// Whether a test has asked for it.
     seen: bool,
 }
@@ -40,6 +40,10 @@ struct State {
     posts: Vec<Post>,
     /// What paths answer, if not 200.
     statuses: BTreeMap<String, u16>,
+    /// The bodies of their answers, if not "ok".
+    bodies: BTreeMap<String, &'static str>,
+    /// The challenges with which paths answer requests without credentials.
+    challenges: BTreeMap<String, &'static str>,
 }
 
 /// The endpoint. Its threads end with the test.
@@ -74,6 +78,27 @@ impl Receiver {
     /// From now on, a path answers this.
     pub(super) fn answer(&self, path: &str, status: u16) {
         self.state.lock().statuses.insert(path.to_owned(), status);
+    }
+
+    /// From now on, a path answers with this body.
+    pub(super) fn answer_with(&self, path: &str, body: &'static str) {
+        self.state.lock().bodies.insert(path.to_owned(), body);
+    }
+
+    /// From now on, a path answers requests without credentials with this challenge.
+    pub(super) fn challenge(&self, path: &str, challenge: &'static str) {
+        self.state.lock().challenges.insert(path.to_owned(), challenge);
+    }
+
+    /// All requests that have come to a path.
+    pub(super) fn posts(&self, path: &str) -> Vec<Post> {
+        let state = self.state.lock();
+        state
+            .posts
+            .iter()
+            .filter(|post| post.path == path)
+            .cloned()
+            .collect()
     }
 
     /// From now on, a path takes requests and answers none.
@@ -118,15 +143,23 @@ impl Receiver {
 fn serve(stream: &TcpStream, state: &Mutex<State>) {
     let mut reader = BufReader::new(stream);
     while let Some(mut post) = read(&mut reader) {
-        {
+        let mut head = String::new();
+        let body = {
             let mut state = state.lock();
             post.status = state.statuses.get(&post.path).copied().unwrap_or(200);
+            if let Some(challenge) = state.challenges.get(&post.path)
+                && post.header("authorization").is_none()
+            {
+                (post.status, head) = (401, format!("www-authenticate: {challenge}\r\n"));
+            }
             state.posts.push(post.clone());
-        }
+            state.bodies.get(&post.path).copied().unwrap_or("ok")
+        };
         if post.status == SILENCE {
             continue;
         }
-        let answer = format!("HTTP/1.1 {} Told\r\ncontent-length: 2\r\n\r\nok", post.status);
+        head += &format!("content-length: {}\r\n", body.len());
+        let answer = format!("HTTP/1.1 {} Told\r\n{head}\r\n{body}", post.status);
         if (&*stream).write_all(answer.as_bytes()).is_err() {
             return;
         }

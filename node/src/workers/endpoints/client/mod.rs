@@ -7,16 +7,15 @@ use std::error::Error;
 use std::sync::Arc;
 use std::time::Duration;
 
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
+use api::foreign::Credentials;
 use bytes::Bytes;
-use http::header::{AUTHORIZATION, HeaderMap, HeaderValue, RETRY_AFTER};
+use http::header::{AUTHORIZATION, HeaderMap, HeaderValue};
 use http::{Method, Request, StatusCode, Uri};
 use http_body_util::{BodyExt, Full, Limited};
 use hyper_util::client::legacy::{Builder, Client as Pool};
 use hyper_util::rt::{TokioExecutor, TokioTimer};
-use percent_encoding::percent_decode_str;
 use raft::env::Net;
+use ring::rand::SystemRandom;
 
 mod addresses;
 mod connect;
@@ -31,19 +30,19 @@ pub(super) const TIMEOUT: Duration = Duration::from_secs(15);
 const IDLE_TIMEOUT: Duration = Duration::from_secs(20);
 const IDLE_MAX: usize = 32;
 /// An answer that is longer than this costs its connection.
-const ANSWER_BYTES_MAX: usize = 64 << 10;
+pub(super) const ANSWER_BYTES_MAX: usize = 64 << 10;
 
-/// Sends requests, on connections that it keeps for a while.
+/// Sends requests, on connections that it keeps for a while. Clones share them.
+#[derive(Clone)]
 pub(super) struct Client(Pool<Connect, Full<Bytes>>);
 
-/// What an endpoint answered.
+/// What an endpoint answered. It is untrusted: read it with [`api::foreign`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Answer {
     pub(super) status: StatusCode,
+    pub(super) headers: HeaderMap,
     /// What it said; nothing if that was too much, or broke off.
     pub(super) body: Bytes,
-    /// For how long it wants to be left alone.
-    pub(super) retry_after: Option<Duration>,
 }
 
 impl Client {
@@ -64,7 +63,7 @@ impl Client {
         Client(pool().http2_only(true).build(connect))
     }
 
-    /// Sends a POST.
+    /// Sends a POST. Credentials in the URL are sent unasked, as Basic authentication.
     ///
     /// # Errors
     /// Why there is no answer, for people.
@@ -74,17 +73,50 @@ impl Client {
         headers: HeaderMap,
         body: Bytes,
     ) -> Result<Answer, String> {
-        let uri: Uri = url
-            .parse()
-            .map_err(|error| format!("the URL is malformed: {error}"))?;
-        let credentials = credentials(&uri);
+        let uri = parse(url)?;
+        let authorization = Credentials::of(&uri).and_then(|credentials| credentials.basic());
+        self.send(uri, headers, authorization, body).await
+    }
+
+    /// Sends a POST as SNS does: first without the URL's credentials, and again with them if the
+    /// endpoint answers with a Basic or Digest challenge.
+    ///
+    /// # Errors
+    /// Why there is no answer, for people.
+    pub(super) async fn post_to_subscriber(
+        &self,
+        url: &str,
+        headers: &HeaderMap,
+        body: Bytes,
+    ) -> Result<Answer, String> {
+        let uri = parse(url)?;
+        let answer = self
+            .send(uri.clone(), headers.clone(), None, body.clone())
+            .await?;
+        let is_challenge = answer.status == StatusCode::UNAUTHORIZED;
+        let Some(credentials) = Credentials::of(&uri).filter(|_| is_challenge) else {
+            return Ok(answer);
+        };
+        let nonce = ring::rand::generate::<[u8; 16]>(&SystemRandom::new());
+        let nonce = nonce.map_err(|_| "the system has no random numbers")?.expose();
+        match credentials.answer(&answer.headers, &uri, &body, u128::from_le_bytes(nonce)) {
+            Some(proof) => self.send(uri, headers.clone(), Some(proof), body).await,
+            None => Ok(answer),
+        }
+    }
+
+    async fn send(
+        &self,
+        uri: Uri,
+        mut headers: HeaderMap,
+        authorization: Option<HeaderValue>,
+        body: Bytes,
+    ) -> Result<Answer, String> {
+        headers.extend(authorization.map(|value| (AUTHORIZATION, value)));
         let mut request = Request::new(Full::new(body));
         *request.method_mut() = Method::POST;
         *request.uri_mut() = uri;
         *request.headers_mut() = headers;
-        request
-            .headers_mut()
-            .extend(credentials.map(|value| (AUTHORIZATION, value)));
         let answered = tokio::time::timeout(TIMEOUT, async {
             let response = self.0.request(request).await.map_err(|error| reason(&error))?;
             let (head, body) = response.into_parts();
@@ -92,13 +124,18 @@ impl Client {
             let body = Limited::new(body, ANSWER_BYTES_MAX).collect().await;
             Ok(Answer {
                 status: head.status,
+                headers: head.headers,
                 body: body.map_or_else(|_| Bytes::new(), |body| body.to_bytes()),
-                retry_after: retry_after(&head.headers),
             })
         });
         let too_late = || Err(format!("no answer within {} s", TIMEOUT.as_secs()));
         answered.await.unwrap_or_else(|_| too_late())
     }
+}
+
+fn parse(url: &str) -> Result<Uri, String> {
+    url.parse()
+        .map_err(|error| format!("the URL is malformed: {error}"))
 }
 
 fn pool() -> Builder {
@@ -109,51 +146,12 @@ fn pool() -> Builder {
     pool
 }
 
-/// Basic authentication, if the URL has a name and a password.
-fn credentials(uri: &Uri) -> Option<HeaderValue> {
-    let (credentials, _) = uri.authority()?.as_str().rsplit_once('@')?;
-    let credentials: Vec<u8> = percent_decode_str(credentials).collect();
-    let value = format!("Basic {}", STANDARD.encode(credentials));
-    let mut value = HeaderValue::from_str(&value).ok()?;
-    value.set_sensitive(true);
-    Some(value)
-}
-
-/// Seconds. The header may also name a date, which few servers do: that counts as none.
-fn retry_after(headers: &HeaderMap) -> Option<Duration> {
-    let seconds = headers.get(RETRY_AFTER)?.to_str().ok()?.trim().parse().ok()?;
-    Some(Duration::from_secs(seconds))
-}
-
 /// An error with its causes, of which the last one says most.
 fn reason(error: &dyn Error) -> String {
     let (mut text, mut cause) = (error.to_string(), error.source());
     while let Some(error) = cause {
-        text += &format!(": {error}");
+        text = format!("{text}: {error}");
         cause = error.source();
     }
     text
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_name_and_a_password_become_a_header() {
-        let header = |url: &str| credentials(&url.parse().unwrap());
-        assert_eq!(header("http://example.com/a@b"), None);
-        let basic = header("http://Aladdin:open%20sesame@example.com/").unwrap();
-        assert_eq!(basic, "Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ==");
-    }
-
-    #[test]
-    fn an_endpoint_says_how_long_it_wants_to_be_left_alone() {
-        let header = |value: &'static str| {
-            let value = HeaderValue::from_static(value);
-            retry_after(&[(RETRY_AFTER, value)].into_iter().collect())
-        };
-        assert_eq!(header("120"), Some(Duration::from_secs(120)));
-        assert_eq!(header("Fri, 31 Dec 1999 23:59:59 GMT"), None);
-    }
 }

@@ -15,10 +15,10 @@ use raft::types::Millis;
 
 use super::attempt::Settled;
 
-/// Messages that are received at a time.
-const RECEIVE_MAX: u32 = 10;
-/// For how long a message is invisible while it is sent: a turn of its lane takes up to 10 seconds,
-/// a probe and the request itself 15 each. If its leader ends before, the next one makes it visible
+/// Messages that are received at a time, at most.
+pub(super) const RECEIVE_MAX: u32 = 10;
+/// For how long a message is invisible while it is sent: it waits up to 12 seconds for its call,
+/// which takes up to 30. If its leader ends before, the next one makes it visible
 /// ([`free_unanswered`]).
 const VISIBILITY: Duration = Duration::from_secs(45);
 const VISIBILITY_MS: u64 = VISIBILITY.as_millis() as u64;
@@ -36,10 +36,10 @@ pub(super) fn read<T>(group: &Group, read: impl Fn(&Queue, Millis) -> T) -> Opti
 /// A queue has a limit of messages in flight, and those that wait for another attempt count. They
 /// must not keep other endpoints waiting. So when the limit is reached, messages are received
 /// without a timeout, which the limit allows, and are hidden before they are sent.
-pub(super) async fn receive(group: &Group, busy: Vec<String>) -> Vec<Delivered> {
+pub(super) async fn receive(group: &Group, max: u32, busy: Vec<String>) -> Vec<Delivered> {
     let is_full = read(group, Queue::is_full).unwrap_or_default();
     let receive = QueueOp::Receive(Receive {
-        max: RECEIVE_MAX,
+        max,
         visibility_ms: if is_full { 0 } else { VISIBILITY_MS },
         passed_over: busy,
         ..Receive::default()

@@ -1,10 +1,15 @@
 //! Functions: where the Invoke API of Lambda is served.
 
+use api::foreign;
+use api::sns::delivery_policy::Outcome;
+use bytes::Bytes;
 use http::HeaderMap;
 use http::header::{CONTENT_TYPE, HeaderValue};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use tokio::sync::OwnedSemaphorePermit;
 
-use crate::config::Gateways;
+use super::Sent;
+use crate::config::{CallLimit, Gateways};
 
 /// What a function's ARN says before its name.
 const KIND: &str = "function:";
@@ -29,13 +34,53 @@ pub(crate) fn invoke_url(gateways: &Gateways, arn: &str) -> Option<String> {
     let name = utf8_percent_encode(name, NON_ALPHANUMERIC);
     let mut url = format!("{}/2015-03-31/functions/{name}/invocations", place.url);
     if let Some(qualifier) = qualifier {
-        url += &format!("?Qualifier={}", utf8_percent_encode(qualifier, NON_ALPHANUMERIC));
+        url.push_str("?Qualifier=");
+        url.extend(utf8_percent_encode(qualifier, NON_ALPHANUMERIC));
     }
     Some(url)
 }
 
+impl super::Gateways {
+    /// The operator's limit of calls to a function. All its versions share it.
+    pub(in crate::workers::endpoints) fn call_limit(&self, arn: &str) -> Option<CallLimit> {
+        let (_, name) = arn.split_once(KIND)?;
+        let name = name.split(':').next()?;
+        let url = invoke_url(&self.config, &format!("{KIND}{name}"))?;
+        self.config.function_calls.of(name, url)
+    }
+
+    /// Invokes a function once. Lambda only queues the event. Emulators run the function first, and
+    /// report its errors with the status 200.
+    pub(super) async fn invoke(
+        &self,
+        url: String,
+        event: Bytes,
+        permit: Option<OwnedSemaphorePermit>,
+    ) -> Sent {
+        // The function keeps running if this node stops leading. So the call outlives its caller,
+        // and holds the permit until the function has answered.
+        let client = self.own.clone();
+        let call = tokio::spawn(async move {
+            let _permit = permit;
+            client.post(&url, headers(), event).await
+        });
+        let answer = call.await.unwrap_or_else(|error| match error.try_into_panic() {
+            Ok(panic) => std::panic::resume_unwind(panic),
+            Err(error) => Err(error.to_string()),
+        });
+        let accepted = answer.as_ref().ok().filter(|answer| answer.status.is_success());
+        match accepted.and_then(|answer| foreign::function_error(&answer.headers, &answer.body)) {
+            Some(error) => Sent {
+                is_function_error: true,
+                ..Sent::new(Outcome::Retry, format!("the function failed: {error}"))
+            },
+            None => Sent::of_answer(answer),
+        }
+    }
+}
+
 /// The function is invoked without waiting for what it returns.
-pub(in crate::workers::endpoints) fn headers() -> HeaderMap {
+fn headers() -> HeaderMap {
     let mut headers = HeaderMap::new();
     headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/json"));
     headers.insert("x-amz-invocation-type", HeaderValue::from_static("Event"));

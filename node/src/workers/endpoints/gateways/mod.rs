@@ -3,9 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use api::foreign;
 use api::sns::delivery_policy::Outcome;
 use raft::env::Net;
 use raft::groups::Groups;
+use tokio::sync::OwnedSemaphorePermit;
 
 use super::client::{Answer, Client};
 use super::parcel::{Parcel, Way};
@@ -39,16 +41,19 @@ pub(super) struct Sent {
     pub(super) outcome: Outcome,
     /// For how long the endpoint wants to be left alone.
     pub(super) retry_after: Option<Duration>,
+    /// Whether the endpoint works, and its own code failed on this message.
+    pub(super) is_function_error: bool,
     /// For people.
     pub(super) reason: String,
 }
 
 impl Sent {
-    fn new(outcome: Outcome, reason: String) -> Sent {
+    pub(super) fn new(outcome: Outcome, reason: String) -> Sent {
         Sent {
             outcome,
             retry_after: None,
-            reason,
+            is_function_error: false,
+            reason: foreign::excerpt(&reason),
         }
     }
 
@@ -56,9 +61,11 @@ impl Sent {
     fn of_answer(answer: Result<Answer, String>) -> Sent {
         match answer {
             Ok(answer) => Sent {
-                outcome: Outcome::of_status(answer.status),
-                retry_after: answer.retry_after,
-                reason: format!("it answers {}", answer.status),
+                retry_after: foreign::retry_after(&answer.headers),
+                ..Sent::new(
+                    Outcome::of_status(answer.status),
+                    format!("it answers {}", answer.status),
+                )
             },
             Err(reason) => Sent::new(Outcome::Retry, reason),
         }
@@ -84,15 +91,15 @@ impl Gateways {
         }
     }
 
-    /// Sends a message once.
-    pub(super) async fn send(&self, parcel: &Parcel) -> Sent {
+    /// Sends a message once. `permit` is that of a function with a limit of calls.
+    pub(super) async fn send(&self, parcel: &Parcel, permit: Option<OwnedSemaphorePermit>) -> Sent {
         let body = parcel.body.clone();
         match &parcel.way {
             Way::Http { url, headers } => {
-                Sent::of_answer(self.subscribers.post(url, headers.clone(), body).await)
+                Sent::of_answer(self.subscribers.post_to_subscriber(url, headers, body).await)
             }
             Way::Function { arn } => match functions::invoke_url(&self.config, arn) {
-                Some(url) => Sent::of_answer(self.own.post(&url, functions::headers(), body).await),
+                Some(url) => self.invoke(url, body, permit).await,
                 None => missing("--lambda-endpoint"),
             },
             Way::Mail(letter) => match &self.mail {

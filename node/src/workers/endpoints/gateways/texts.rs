@@ -8,7 +8,7 @@ use api::sns::delivery_policy::Outcome;
 use api::sns::sms::{SmsSettings, SmsType};
 use http::header::{CONTENT_TYPE, HeaderValue};
 use http::{HeaderMap, StatusCode};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 use super::{Gateways, Sent, missing};
 use crate::routing::phones::Phones;
@@ -34,13 +34,6 @@ struct Request<'a> {
     #[serde(rename = "SMSType")]
     sms_type: &'static str,
     message_id: &'a str,
-}
-
-/// What it may answer.
-#[derive(Default, Deserialize)]
-struct Receipt {
-    #[serde(default, rename = "priceInUSD")]
-    price_usd: f64,
 }
 
 impl Gateways {
@@ -74,8 +67,8 @@ impl Gateways {
                 text.phones.opt_out(&self.internal, &text.number).await
             }
             Ok(answer) if answer.status.is_success() => {
-                let receipt: Receipt = serde_json::from_slice(&answer.body).unwrap_or_default();
-                text.phones.spend(&self.internal, receipt.price_usd).await
+                let price_usd = api::foreign::text_price_usd(&answer.body);
+                text.phones.spend(&self.internal, price_usd).await
             }
             _ => Ok(()),
         };

@@ -26,6 +26,15 @@ def an_app_gets_what_is_published_to_it(cluster):
 
 
 @check
+def a_token_may_claim_any_lifetime(cluster):
+    """the application's owner chooses the server that says it"""
+    app, sns = application(cluster, expires_in=2**64 - 1), cluster.sns(0)
+    device = sns.create_platform_endpoint(PlatformApplicationArn=app, Token="for-ever")
+    sns.publish(TargetArn=device["EndpointArn"], Message="m")
+    equal(push(cluster, "for-ever").headers["authorization"], "Bearer access", "authorization")
+
+
+@check
 def a_device_has_one_endpoint(cluster):
     """the same call finds it; one with other data is refused, and names it"""
     app, sns = application(cluster), cluster.sns(1)
@@ -84,17 +93,17 @@ def an_application_can_be_changed_and_deleted(cluster):
 _gone = set()
 
 
-def application(cluster):
+def application(cluster, expires_in=3600):
     """A new platform application; its name is its project's."""
     name = cluster.name("app")
-    cluster.http.answers["/token"] = lambda _: (200, {"access_token": "access", "expires_in": 3600})
+    cluster.http.answers[f"/token/{name}"] = lambda _: (200, {"access_token": "access", "expires_in": expires_in})
     cluster.http.answers[f"/v1/projects/{name}/messages:send"] = answer
     account = {
         "type": "service_account",
         "project_id": name,
         "private_key": _KEY.decode(),
         "client_email": "push@example.com",
-        "token_uri": f"{cluster.http_url}/token",
+        "token_uri": f"{cluster.http_url}/token/{name}",
     }
     attributes = {"PlatformCredential": json.dumps(account)}
     create = cluster.sns(0).create_platform_application

@@ -237,7 +237,7 @@ mod tests {
             is_token_old(&Answer {
                 status,
                 body: Bytes::from_static(body.as_bytes()),
-                retry_after: None,
+                headers: HeaderMap::new(),
             })
         };
         assert!(is_old(StatusCode::UNAUTHORIZED, ""));

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context;
+use api::foreign;
 use api::sns::platform::Credentials;
 use api::sns::push::{apns, fcm};
 use api::timestamp::Timestamp;
@@ -13,11 +14,11 @@ use http::header::{CONTENT_TYPE, HeaderValue};
 use parking_lot::Mutex;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use raft::command::catalog::ResourceKey;
-use serde::Deserialize;
 use tokio::time::Instant;
 
 use super::super::super::client::Client;
 use super::jwt;
+use crate::workers::frame::after;
 
 /// Apple takes a token for an hour, and no new one more than every 20 minutes.
 const PROVIDER_TOKEN_SPAN: Duration = Duration::from_secs(50 * 60);
@@ -40,13 +41,6 @@ type Place = Arc<tokio::sync::Mutex<Option<Token>>>;
 /// Proofs by platform application.
 #[derive(Default)]
 pub(super) struct Tokens(Mutex<BTreeMap<ResourceKey, Place>>);
-
-/// What Google answers to a signed token.
-#[derive(Deserialize)]
-struct Granted {
-    access_token: String,
-    expires_in: u64,
-}
 
 impl Tokens {
     /// The proof of an application. `client` connects to where the application's owner wants.
@@ -71,7 +65,7 @@ impl Tokens {
             return Ok(known.text.clone());
         }
         let (text, span) = make(credentials, client, now).await?;
-        let until = Instant::now() + span;
+        let until = after(Instant::now(), span);
         let new = Token {
             version,
             text: text.clone(),
@@ -132,8 +126,7 @@ async fn exchange(
         "no access token: the server answers {}",
         answer.status
     );
-    let granted: Granted =
-        serde_json::from_slice(&answer.body).context("no access token in the answer")?;
-    let span = Duration::from_secs(granted.expires_in).saturating_sub(MARGIN);
-    Ok((granted.access_token, span))
+    let granted = foreign::access_token(&answer.body);
+    let (token, lifetime) = granted.context("no access token in the answer")?;
+    Ok((token, lifetime.saturating_sub(MARGIN)))
 }

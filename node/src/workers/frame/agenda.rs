@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use raft::types::GroupId;
 use tokio::time::Instant;
 
-/// Groups to look at, each at one time. Those that are being helped wait until that has ended.
+/// Groups to look at, each at one time. A group that has a turn waits until the turn has ended.
 #[derive(Default)]
 pub(super) struct Agenda {
     times: BTreeMap<GroupId, Instant>,
     in_order: BTreeSet<(Instant, GroupId)>,
-    helped: BTreeSet<GroupId>,
+    in_turn: BTreeSet<GroupId>,
 }
 
 impl Agenda {
@@ -24,7 +24,7 @@ impl Agenda {
         if let Some(planned) = planned {
             self.in_order.remove(&(planned, id));
         }
-        if !self.helped.contains(&id) {
+        if !self.in_turn.contains(&id) {
             self.in_order.insert((at, id));
         }
     }
@@ -42,14 +42,14 @@ impl Agenda {
         Some(id)
     }
 
-    /// A group is being helped.
+    /// A group's turn begins.
     pub(super) fn begin(&mut self, id: GroupId) {
-        self.helped.insert(id);
+        self.in_turn.insert(id);
     }
 
-    /// A group is helped no longer, and may be looked at again `at` this time.
+    /// A group's turn ends. It may be looked at again `at` this time.
     pub(super) fn end(&mut self, id: GroupId, at: Option<Instant>) {
-        self.helped.remove(&id);
+        self.in_turn.remove(&id);
         if let Some(planned) = self.times.get(&id) {
             self.in_order.insert((*planned, id));
         }
@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn groups_are_looked_at_in_time_and_not_while_they_are_helped() {
+    fn groups_are_looked_at_in_time_and_not_during_their_turn() {
         let (mut agenda, begin) = (Agenda::default(), Instant::now());
         let at = |seconds| begin + Duration::from_secs(seconds);
         agenda.look_at(GroupId(1), at(9));
