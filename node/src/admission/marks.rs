@@ -5,7 +5,7 @@ use raft::env::Space;
 /// How full a node may become.
 #[derive(Clone, Copy, Debug)]
 pub struct Marks {
-    /// Sends are refused once so many percent of the data folder's file system are used,
+    /// The largest resources are throttled once this percentage of the file system is used,
     pub disk_high_percent: u64,
     /// until no more than so many are.
     pub disk_low_percent: u64,
@@ -24,11 +24,12 @@ impl Default for Marks {
     }
 }
 
-/// What is stored may take so many percent of the memory limit; then sends are refused until it is
-/// below the second number. The rest is for requests, replies, the log's cache and what the
-/// allocator keeps.
+/// Stored data may take this percentage of the memory limit. Then the largest resources are
+/// throttled until it is below the second number, and all of them at the third. The rest is for
+/// requests, replies, the log's cache and what the allocator keeps.
 const MEMORY_HIGH_PERCENT: u64 = 60;
 const MEMORY_LOW_PERCENT: u64 = 50;
+const MEMORY_HARD_PERCENT: u64 = 70;
 
 /// Segments of the log that must have room on the disk above the high mark: receives and deletes
 /// are written, too.
@@ -38,10 +39,14 @@ const RESERVED_SEGMENTS: u64 = 4;
 /// of room.
 const FREE_BYTES_ENOUGH: u64 = 8 << 30;
 
-/// Two amounts: at the higher one something is full, at the lower one it is no longer.
+/// Watermarks, in bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Bounds {
+    /// From here on nothing may grow.
+    pub(super) hard: u64,
+    /// From here on the largest resources may not grow.
     pub(super) high: u64,
+    /// Here throttling ends.
     pub(super) low: u64,
 }
 
@@ -58,6 +63,8 @@ impl Marks {
         let gap = percent(self.disk_high_percent.saturating_sub(self.disk_low_percent));
         let gap = gap.min(FREE_BYTES_ENOUGH / 2);
         Bounds {
+            // The other half is for receives, deletes and the checkpoints that free their space.
+            hard: high.midpoint(total),
             high,
             low: high.saturating_sub(gap),
         }
@@ -67,26 +74,25 @@ impl Marks {
 /// The accounted bytes at which memory counts as full.
 pub(super) fn memory(limit_bytes: u64) -> Bounds {
     Bounds {
+        hard: limit_bytes / 100 * MEMORY_HARD_PERCENT,
         high: limit_bytes / 100 * MEMORY_HIGH_PERCENT,
         low: limit_bytes / 100 * MEMORY_LOW_PERCENT,
     }
 }
 
-/// Whether something is full: from the high mark on, until it is at the low one.
+/// Which watermarks are exceeded. Each stays so until the use is well below it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Gauge {
     pub(super) full: bool,
+    pub(super) hard: bool,
 }
 
 impl Gauge {
-    /// Looks again; says whether that has changed anything.
+    /// Looks again; says whether that has changed `full`.
     pub(super) fn look(&mut self, used: u64, bounds: Bounds) -> bool {
         let before = self.full;
-        self.full = if before {
-            used > bounds.low
-        } else {
-            used >= bounds.high
-        };
+        self.full = used >= bounds.high || (before && used > bounds.low);
+        self.hard = used >= bounds.hard || (self.hard && used > bounds.high.midpoint(bounds.hard));
         self.full != before
     }
 }
@@ -111,6 +117,7 @@ mod tests {
         assert_eq!((usual.high, usual.low), (percent(90), percent(85)));
         let large = marks.disk(space(1_000 * GIB), GIB / 16);
         assert_eq!((large.high, large.low), (992 * GIB, 988 * GIB));
+        assert_eq!(large.hard, 996 * GIB);
         let small = marks.disk(space(10 * GIB), 500 << 20);
         let room = 10 * GIB - (2_000 << 20);
         assert_eq!((small.high, small.low), (room, room - percent(5)));
@@ -120,12 +127,21 @@ mod tests {
 
     #[test]
     fn what_is_full_stays_so_until_the_low_mark() {
-        let bounds = Bounds { high: 90, low: 80 };
+        let bounds = Bounds {
+            hard: 98,
+            high: 90,
+            low: 80,
+        };
         let mut gauge = Gauge::default();
         let changes: Vec<bool> = [89, 90, 85, 81, 80, 85, 89, 95]
             .map(|used| gauge.look(used, bounds))
             .into();
         assert_eq!(changes, [false, true, false, false, true, false, false, true]);
         assert!(gauge.full);
+        let hard = [97, 98, 95, 94, 97].map(|used| {
+            gauge.look(used, bounds);
+            gauge.hard
+        });
+        assert_eq!(hard, [false, true, true, false, false]);
     }
 }

@@ -12,12 +12,14 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use raft::env::{Env, Space};
+use raft::group::Shortage;
 use raft::groups::{Groups, Updates};
-use raft::types::{GroupId, NodeId};
+use raft::types::GroupId;
+use raft::wal::LogSpace;
 use tokio_util::sync::CancellationToken;
 
 use super::marks::{self, Gauge, Marks};
-use super::{Admission, Full};
+use super::{Admission, Full, largest};
 
 /// How often the disk is looked at. Until the next look it must not fill from the high mark to the
 /// last byte.
@@ -59,7 +61,6 @@ pub async fn watch(
     groups: Arc<Groups>,
     stop: CancellationToken,
 ) -> anyhow::Result<()> {
-    let me: NodeId = groups.me();
     let limit = marks.memory_limit_bytes.or_else(|| env.host.memory_limit());
     watched.0.lock().memory_limit_bytes = limit;
     // Asking for the space may wait for the disk.
@@ -103,16 +104,42 @@ pub async fn watch(
                 tracing::warn!(bytes, limit, "the memory of this node is full");
             }
         }
+        let is_stale = looks.is_multiple_of(MEMORY_LOOKS);
+        report(&admission, &groups, [disk, memory], space, is_stale).await;
         looks = looks.wrapping_add(1);
-        admission.report(
-            me,
-            Full {
-                disk: disk.full,
-                memory: memory.full,
-            },
-        );
     }
     Ok(())
+}
+
+/// Records how short of room this node is. `is_stale` asks for a new list of its largest resources.
+async fn report(
+    admission: &Admission,
+    groups: &Groups,
+    [disk, memory]: [Gauge; 2],
+    space: Option<Space>,
+    is_stale: bool,
+) {
+    // The log may run out of space first, for example under a disk quota.
+    let is_log_short = groups.wal().space() != LogSpace::Ample;
+    let full = Full {
+        disk: disk.full || is_log_short,
+        memory: memory.full,
+    };
+    let shortage = if disk.hard || memory.hard || is_log_short {
+        let on_disk = space.map_or(u64::MAX, |space| space.free_bytes);
+        let on_disk = if is_log_short { 0 } else { on_disk };
+        let free_bytes = on_disk.saturating_add(groups.wal().free_bytes());
+        Some(Shortage::Full { free_bytes })
+    } else if full.any() {
+        match groups.shortages().of(groups.me()) {
+            known @ Some(Shortage::Largest(_)) if !is_stale && full == admission.own() => known,
+            _ => Some(Shortage::Largest(largest::groups(groups, full).await)),
+        }
+    } else {
+        None
+    };
+    admission.set_own(full);
+    groups.shortages().report(groups.me(), shortage);
 }
 
 /// Adds up what the open replicas have in memory.

@@ -7,6 +7,7 @@ use parking_lot::{Mutex, RwLock};
 use prost::Message;
 use raft::command::catalog::NodeRecord;
 use raft::env::{Caller, Clock};
+use raft::group::Shortage;
 use raft::groups::Groups;
 use raft::peers::pb;
 use raft::peers::server::{PeerService, ReplicaService};
@@ -74,13 +75,22 @@ impl PeerService for PeerHandler {
     }
 
     fn node_state(&self) -> pb::NodeStateReply {
-        let full = self.admission.own();
-        pb::NodeStateReply {
+        let mut state = pb::NodeStateReply {
             clock_ms: self.clock.own().0,
-            disk_full: full.disk,
-            memory_full: full.memory,
             time_ms: self.clock.stamp().map(|time| time.0),
+            ..pb::NodeStateReply::default()
+        };
+        match self.groups.shortages().of(self.groups.me()) {
+            None => return state,
+            Some(Shortage::Full { free_bytes }) => state.free_bytes = Some(free_bytes),
+            Some(Shortage::Largest(groups)) => {
+                state.only_largest = true;
+                state.largest = groups.iter().map(|id| id.0).collect();
+            }
         }
+        let full = self.admission.own();
+        (state.disk_full, state.memory_full) = (full.disk, full.memory);
+        state
     }
 
     fn hello(

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::FutureExt;
+use raft::group::Shortage;
 use raft::groups::Groups;
 use raft::peers::pb::{self, frame::Body};
 use raft::peers::{CallError, Peers};
@@ -13,7 +14,6 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use crate::admission::{Admission, Full};
 use crate::clock::{AgreedClock, Report};
 
 /// How often nodes are asked.
@@ -34,7 +34,6 @@ type Answer = (NodeId, Instant, Result<Option<pb::NodeStateReply>, CallError>);
 /// None; it is a part of a node like others.
 pub async fn keep(
     clock: Arc<AgreedClock>,
-    admission: Arc<Admission>,
     groups: Arc<Groups>,
     peers: Arc<Peers>,
     stop: CancellationToken,
@@ -55,7 +54,7 @@ pub async fn keep(
                     if let Some(time) = state.as_ref().and_then(|state| state.time_ms) {
                         clock.learn(at, Millis(time));
                     }
-                    admission.report(node, state.map(full).unwrap_or_default());
+                    groups.shortages().report(node, state.and_then(shortage));
                     decide(&clock, &groups);
                 }
             }
@@ -112,11 +111,15 @@ async fn ask(peers: Arc<Peers>, node: NodeId) -> Answer {
     }
 }
 
-fn full(state: pb::NodeStateReply) -> Full {
-    Full {
-        disk: state.disk_full,
-        memory: state.memory_full,
+/// A node of an earlier version has only one watermark, and does not report its free bytes.
+fn shortage(state: pb::NodeStateReply) -> Option<Shortage> {
+    if state.only_largest {
+        return Some(Shortage::Largest(
+            state.largest.into_iter().map(GroupId).collect(),
+        ));
     }
+    let free_bytes = state.free_bytes.unwrap_or(u64::MAX);
+    (state.disk_full || state.memory_full).then_some(Shortage::Full { free_bytes })
 }
 
 fn state_in(node: NodeId, body: Body) -> Result<Option<pb::NodeStateReply>, CallError> {

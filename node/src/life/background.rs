@@ -75,7 +75,6 @@ impl Core {
         ));
         tasks.spawn(states::keep(
             self.clock.clone(),
-            self.admission.clone(),
             self.groups.clone(),
             self.peers.clone(),
             end,
@@ -136,6 +135,8 @@ impl Member {
             core.peers.clone(),
             end.clone(),
         ));
+        let (groups, peers) = (core.groups.clone(), core.peers.clone());
+        tasks.spawn(placement::full_leader::step_down(groups, peers, end.clone()));
         let planner = Planner {
             policy: Policy {
                 replicas: core.config.partitions.replicas,

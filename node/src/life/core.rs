@@ -75,7 +75,7 @@ impl Core {
         peers.set_own_address(&me.peer_address);
         let groups = open_groups(&config, &env, &peers)?;
         let polls = Polls::new(config.limits.polls);
-        let admission = Admission::new(config.node_id);
+        let admission = Admission::new();
         let local = Local::new(groups.clone(), peers.clone(), polls.clone(), admission.clone());
         let router = Router::new(groups.clone(), peers.clone(), local.clone(), &config.limits);
         let stalls = Arc::new(Stalls::default());

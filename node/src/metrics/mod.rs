@@ -253,9 +253,9 @@ declare! {
 
     // Room for more.
     ADMISSION_FULL: Gauge One ["resource"] "millrace_admission_full"
-        "Whether this node's disk or memory is full, by resource: disk or memory. Then sends to queues with a replica here are refused.";
+        "Whether this node's disk or memory is above its high watermark, by resource: disk or memory. Then its largest resources may not grow here, and above the hard watermark none may.";
     ADMISSION_REFUSED: Counter One [] "millrace_admission_refused_total"
-        "Commands that this node, as leader, refused because they add messages and a node with a replica is full.";
+        "Commands that this node, as leader, throttled because they add data and no majority of their group has room.";
     MEMORY_STORED: Gauge Bytes [] "millrace_memory_stored_bytes"
         "Estimated memory of open replicas, with their messages, and of the catalog.";
     MEMORY_LIMIT: Gauge Bytes [] "millrace_memory_limit_bytes"

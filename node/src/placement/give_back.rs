@@ -27,7 +27,7 @@ impl Moves {
         );
         let mut given = 0;
         for (group, wanted) in misplaced {
-            if !there.is_stable(wanted) || there.rests(group.id()) {
+            if !there.is_stable(wanted) || there.rests(group.id()) || group.is_full_on(wanted) {
                 continue;
             }
             let handed_over =

@@ -26,6 +26,7 @@ use crate::routing::long_polls::Polls;
 
 mod closing;
 mod epochs;
+pub(crate) mod full_leader;
 mod give_back;
 mod gone;
 mod lanes;

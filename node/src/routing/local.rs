@@ -105,8 +105,9 @@ impl Local {
             let error = ProposeError::NotLeader(leader);
             return Either::Left(Either::Right(std::future::ready(Err(error))));
         }
-        if receive.is_none() && self.admission.refuses(&group, &command) {
-            let error = ProposeError::Busy;
+        if receive.is_none()
+            && let Err(error) = self.admission.admit(&group, &command)
+        {
             return Either::Left(Either::Right(std::future::ready(Err(error))));
         }
         let looked = receive.is_none().then(|| reads::look(&group, &command));

@@ -1,5 +1,5 @@
-//! Disks that are full on all nodes at once. Each node has a small file system in memory for its
-//! data, in a mount namespace of its own.
+//! Full disks, on one node or on all. Each node has a small file system in memory for its data, in
+//! a mount namespace of its own.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -9,7 +9,7 @@ use aws_sdk_sqs::config::retry::RetryConfig;
 use aws_sdk_sqs::error::{ProvideErrorMetadata, SdkError};
 use aws_sdk_sqs::types::{DeleteMessageBatchRequestEntry, Message};
 
-use crate::harness::{Cluster, client_within, poll};
+use crate::harness::{Cluster, client_within, poll, venv};
 
 const DISK_BYTES: u64 = 384 << 20;
 const BODY_BYTES: usize = 200_000;
@@ -124,7 +124,7 @@ async fn await_room(
 
 #[tokio::test(flavor = "multi_thread")]
 async fn when_all_disks_are_full_consumers_make_room_and_nothing_is_lost() {
-    let mut cluster = Cluster::start_on_disks(3, DISK_BYTES);
+    let mut cluster = Cluster::start_on_disks(3, DISK_BYTES, &[]);
     let client = client(&cluster, 0);
     let url = client.create_queue().queue_name("filled").send().await;
     let url = url.unwrap().queue_url.unwrap();
@@ -143,11 +143,6 @@ async fn when_all_disks_are_full_consumers_make_room_and_nothing_is_lost() {
         .create_queue()
         .queue_name("consumers-make-it-when-they-start");
     let other = call.send().await.unwrap().queue_url.unwrap();
-    // Its replicas are full, too. Its leader may be another node, which is told a moment later.
-    let begun = std::time::Instant::now();
-    while send(&client, &other, "x").await.is_some() {
-        assert!(begun.elapsed() < LIMIT, "sends to another queue are taken");
-    }
     let held = receive(&client, &url).await;
     for message in &held {
         let call = client.change_message_visibility().queue_url(&url);
@@ -180,4 +175,39 @@ async fn when_all_disks_are_full_consumers_make_room_and_nothing_is_lost() {
             cluster.log(node)
         );
     }
+}
+
+/// Runs a script on three nodes with disks of 256 MiB. No node may end.
+fn passes_on_small_disks(script: &str) {
+    let mut script = venv::script(script);
+    // Without their own limits, shards throttle only for lack of room.
+    let mut cluster = Cluster::start_on_disks(3, 256 << 20, &["--unlimited-shards"]);
+    for node in 0..3 {
+        script.args([
+            cluster.endpoint(node),
+            cluster.admin(node).to_string(),
+            cluster.disk(node),
+        ]);
+    }
+    let out = script.output().unwrap();
+    println!("{}", String::from_utf8_lossy(&out.stdout));
+    for node in 0..3 {
+        assert!(
+            cluster.runs(node),
+            "node {} has ended: {}",
+            node + 1,
+            cluster.log(node)
+        );
+    }
+    assert!(out.status.success(), "{}", String::from_utf8_lossy(&out.stderr));
+}
+
+#[test]
+fn each_service_is_throttled_by_full_disks_and_can_be_emptied() {
+    passes_on_small_disks("disks_filled_by_services.py");
+}
+
+#[test]
+fn a_majority_with_room_goes_on_and_the_largest_queue_is_throttled_first() {
+    passes_on_small_disks("disks_filled_by_others.py");
 }

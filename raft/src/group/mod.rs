@@ -25,7 +25,8 @@
 //!
 //! Three things can go wrong on the way. The group may lose its majority for good: then it goes on
 //! in a new epoch (`epoch.rs`). A follower may lose entries that it acknowledged (`reverted.rs`).
-//! The states of two replicas may differ: comparing them shows that (`verify`).
+//! The states of two replicas may differ: comparing them shows that (`verify`). A node may
+//! also run short of disk or memory (`room.rs`).
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64};
@@ -70,8 +71,10 @@ mod proposer;
 mod read_index;
 mod replica;
 mod reverted;
+mod room;
 mod rpc;
 pub mod runtime;
+mod shortages;
 mod snapshot;
 mod space;
 mod state_machine;
@@ -101,6 +104,9 @@ pub use proposer::{COMMAND_BYTES_MAX, Load, Proposals};
 pub use replica::Replica;
 use reverted::Repair;
 pub(crate) use reverted::Reversions;
+pub use room::Growth;
+use room::Room;
+pub use shortages::{Shortage, Shortages};
 pub(crate) use snapshot::Fetches;
 pub(crate) use space::Pressure;
 use state_machine::StateMachine;
@@ -126,6 +132,7 @@ pub struct Group {
     lease: Duration,
     acks: Arc<Acks>,
     repair: Arc<Repair>,
+    room: Arc<Room>,
     /// Until when, by uptime, it keeps what it promised before it was opened.
     promised_until: Option<Duration>,
     pledge: Arc<Pledge>,

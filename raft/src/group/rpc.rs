@@ -61,6 +61,10 @@ impl Group {
     /// Takes a leader's entries. Requests take effect in the order of first polls.
     async fn append(&self, append: pb::Append) -> io::Result<Body> {
         self.check_epoch(append.vote.as_ref().map(|vote| vote.term))?;
+        let bytes: usize = append.entries.iter().map(|entry| entry.len()).sum();
+        if bytes > 0 && !self.room.log_takes(bytes) {
+            return Err(io::ErrorKind::StorageFull.into());
+        }
         let deferrable = append.deferrable;
         let request = wire::append_from(append)?;
         let leader = request.vote.leader_id;
@@ -86,9 +90,10 @@ impl Group {
             (Some(heartbeat), Ok(_)) => self.follow(heartbeat, leader),
             _ => 0,
         };
-        Ok(Body::AppendReply(wire::append_reply_to(
-            &result, epoch, deferrable,
-        )))
+        Ok(Body::AppendReply(pb::AppendReply {
+            bytes_if_full: self.room.bytes_if_full(),
+            ..wire::append_reply_to(&result, epoch, deferrable)
+        }))
     }
 
     async fn vote(&self, ballot: pb::Ballot) -> io::Result<Body> {

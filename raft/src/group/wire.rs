@@ -87,6 +87,7 @@ pub(crate) fn append_reply_to(
         vote,
         epoch,
         deferrable,
+        bytes_if_full: None,
     }
 }
 

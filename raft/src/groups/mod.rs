@@ -14,8 +14,8 @@ use crate::cadence::Cadence;
 use crate::env::Env;
 use crate::group::epoch::{self, OnDisk};
 use crate::group::{
-    Fetches, Group, GroupDeps, InFlight, Memory, Proposals, Reversions, Stirred, Timing, Updated,
-    Wakes,
+    Fetches, Group, GroupDeps, InFlight, Memory, Proposals, Reversions, Shortages, Stirred, Timing,
+    Updated, Wakes,
 };
 pub use crate::group::{InitialMembers, Origin};
 use crate::machine::{MachineKind, WindowStats};
@@ -153,6 +153,7 @@ impl Groups {
             reversions: Reversions::default(),
             wakes: Wakes::default(),
             fetches: Fetches::default(),
+            shortages: Shortages::default(),
             support,
             stirred: Stirred::default(),
             updated: Updated::default(),
@@ -224,6 +225,11 @@ impl Groups {
     /// The node's log, for its figures and its faults.
     pub fn wal(&self) -> &Wal {
         &self.deps.wal
+    }
+
+    /// Which nodes are short of room. The caller keeps it up to date.
+    pub fn shortages(&self) -> &Shortages {
+        &self.deps.shortages
     }
 
     /// What its checkpoints come to.

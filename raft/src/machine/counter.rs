@@ -128,6 +128,19 @@ impl StateMachine for Counter {
         commands.map(|command| self.reply(now, command)).collect()
     }
 
+    fn adds_bytes(&self, command: &Bytes) -> bool {
+        let op = CounterCommand::decode(command.clone())
+            .ok()
+            .and_then(|command| command.op);
+        op.is_some_and(|op| match op {
+            CounterOp::Add(_) | CounterOp::SetLevel(_) => false,
+        })
+    }
+
+    fn stored_bytes(&self) -> u64 {
+        0
+    }
+
     fn cut(&mut self) -> (Delta, Later) {
         let mut delta = Delta::default();
         delta.puts.push(self.state());

@@ -36,6 +36,10 @@ pub(super) trait StateMachine: Any + Send + Sync {
     fn remembered(&self) -> WindowStats;
     fn parked_messages(&self, now: Millis) -> Option<ParkedMessages>;
 
+    /// Has no default, so that no kind escapes admission. Match the operations without a wildcard.
+    fn adds_bytes(&self, command: &Bytes) -> bool;
+    fn stored_bytes(&self) -> u64;
+
     /// For kinds that leave something to do that no command does.
     fn take_wakes(&mut self) -> BTreeSet<Wake> {
         BTreeSet::new()

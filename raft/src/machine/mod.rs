@@ -195,6 +195,17 @@ impl Machine {
         self.0.remembered()
     }
 
+    /// Whether a command would store more data. Such commands are throttled when nodes are short of
+    /// room; all others go on. A retry whose reply is remembered adds nothing.
+    pub fn adds_bytes(&self, command: &Bytes) -> bool {
+        self.0.adds_bytes(command)
+    }
+
+    /// About how many bytes of clients' data it keeps, in memory or in files. Costs nothing.
+    pub fn stored_bytes(&self) -> u64 {
+        self.0.stored_bytes()
+    }
+
     /// About how many bytes its messages have, in memory or in files, whatever else it holds; none
     /// for a catalog. Costs nothing: it is kept with every message that comes or goes.
     pub fn message_bytes(&self) -> u64 {

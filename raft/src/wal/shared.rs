@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 
 use bytes::Bytes;
 use parking_lot::{Mutex, RwLock};
@@ -95,6 +95,8 @@ pub(super) struct Shared {
     pub(super) spares: Arc<Spares>,
     /// What is queued waits for space.
     pub(super) is_stalled: AtomicBool,
+    /// What is left of the active segment and the prepared one, in bytes.
+    pub(super) tail_bytes: AtomicU64,
     queue: Mutex<Queue>,
     queued_bytes: AtomicUsize,
     has_room: Notify,
@@ -117,6 +119,7 @@ impl Shared {
             seals: Seals::default(),
             spares,
             is_stalled: AtomicBool::new(false),
+            tail_bytes: AtomicU64::new(0),
             queue: Mutex::default(),
             queued_bytes: AtomicUsize::new(0),
             has_room: Notify::new(),

@@ -3,8 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
 
-use super::Wal;
+use super::shared::Shared;
+use super::{GroupLog, Wal};
 use crate::types::GroupId;
+
+/// On a full disk, the last half of a segment is kept for the catalog. So a resource can still be
+/// deleted when the other groups have used up the reserve.
+const CATALOG_SHARES_PER_SEGMENT: u64 = 2;
 
 /// Whether the log finds space for what is written to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -107,15 +112,46 @@ impl Wal {
 
     /// Whether there is space for more.
     pub fn space(&self) -> LogSpace {
-        let spares = &self.shared.spares;
-        if self.shared.is_stalled.load(Ordering::Relaxed) {
+        self.shared.space()
+    }
+
+    /// Bytes of entries that the log's own files can still take, without the catalog's share.
+    pub fn free_bytes(&self) -> u64 {
+        self.shared.free_bytes()
+    }
+}
+
+impl GroupLog {
+    /// Whether entries of `bytes` can be written without waiting and without using the catalog's
+    /// share. Entries that wait would hold up those of all groups behind them.
+    pub(crate) fn has_space_for(&self, bytes: u64) -> bool {
+        self.shared.space() == LogSpace::Ample || bytes < self.shared.free_bytes()
+    }
+}
+
+impl Shared {
+    fn space(&self) -> LogSpace {
+        if self.is_stalled.load(Ordering::Relaxed) {
             LogSpace::Full
-        } else if spares.is_disk_full() {
+        } else if self.spares.is_disk_full() {
             LogSpace::Low {
-                reserve_bytes: spares.available() as u64 * self.segment_bytes(),
+                reserve_bytes: self.reserve_bytes(),
             }
         } else {
             LogSpace::Ample
         }
+    }
+
+    fn reserve_bytes(&self) -> u64 {
+        self.spares.available() as u64 * self.options.segment_bytes
+    }
+
+    fn free_bytes(&self) -> u64 {
+        if self.is_stalled.load(Ordering::Relaxed) {
+            return 0;
+        }
+        let free = self.tail_bytes.load(Ordering::Relaxed) + self.reserve_bytes();
+        let kept = self.options.segment_bytes / CATALOG_SHARES_PER_SEGMENT;
+        free.saturating_sub(self.queued_bytes() as u64 + kept)
     }
 }

@@ -259,9 +259,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "the {{ $labels.resource }} of {{ $labels.instance }} is full: sends are throttled"
-          description: Queues with a replica on this node take no messages. Receives, deletes and everything else go on, and sends are taken again as soon as there is room.
-          runbook: Add consumers, or purge or delete queues that nobody needs; `millrace status` shows which nodes are FULL and how many bytes each group has. Or grow the volume or the memory limit. If other files fill the disk, remove those.
+          summary: "the {{ $labels.resource }} of {{ $labels.instance }} is full or nearly full"
+          description: Its largest resources may not grow on this node, and soon none may. Writes go on where a majority of the replicas has room, but the replica here falls behind, so those groups cannot lose another node. Other writes are throttled. Receives and deletes go on.
+          runbook: Add consumers, or delete queues, topics, streams or tables that nobody needs; `millrace status` shows which nodes are FULL and how many bytes each group has. Or grow the volume or the memory limit. If other files fill the disk, remove those.
 
   - name: millrace-clock
     rules:

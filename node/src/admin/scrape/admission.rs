@@ -18,15 +18,13 @@ pub(super) fn collect(admission: &Admission, watched: &Watched, page: &mut Page)
 
 #[cfg(test)]
 mod tests {
-    use raft::types::NodeId;
-
     use super::*;
     use crate::admission::Full;
     use crate::metrics::ALL;
 
     #[test]
-    fn only_the_own_node_is_told() {
-        let admission = Admission::new(NodeId(1));
+    fn what_is_full_is_reported_by_resource() {
+        let admission = Admission::new();
         let lines = || {
             let mut page = Page::new(ALL);
             collect(&admission, &Watched::default(), &mut page);
@@ -36,9 +34,8 @@ mod tests {
             disk: true,
             memory: false,
         };
-        admission.report(NodeId(2), full);
         assert_eq!(lines(), ["{resource=\"disk\"} 0", "{resource=\"memory\"} 0"]);
-        admission.report(NodeId(1), full);
+        admission.set_own(full);
         assert_eq!(lines(), ["{resource=\"disk\"} 1", "{resource=\"memory\"} 0"]);
     }
 }

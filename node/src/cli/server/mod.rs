@@ -130,15 +130,16 @@ pub struct Server {
     /// 33554432].
     #[arg(long, env = "MILLRACE_SNAPSHOT_BYTES_PER_SECOND")]
     pub snapshot_bytes_per_second: Option<u64>,
-    /// Refuse new messages when the disk is fuller than this percentage, 10 to 98, and has less
-    /// than 8 GiB free [default: 90].
+    /// Throttle the largest resources when the disk is fuller than this percentage, 10 to 98, and
+    /// has less than 8 GiB free. All are throttled when half of the rest is used [default: 90].
     #[arg(long, env = "MILLRACE_DISK_HIGH_PERCENT")]
     pub disk_high_percent: Option<u64>,
-    /// Accept new messages again below this percentage [default: --disk-high-percent less 5].
+    /// Stop throttling below this percentage [default: --disk-high-percent less 5].
     #[arg(long, env = "MILLRACE_DISK_LOW_PERCENT")]
     pub disk_low_percent: Option<u64>,
-    /// Memory for this node, in bytes. New messages are refused while stored data takes more than
-    /// 60 % of it [default: the limit of the control group, or the memory of the machine].
+    /// Memory for this node, in bytes. The largest resources are throttled when stored data takes
+    /// 60 % of it, and all at 70 % [default: the limit of the control group, or the memory of the
+    /// machine].
     #[arg(long, env = "MILLRACE_MEMORY_LIMIT_BYTES")]
     pub memory_limit_bytes: Option<u64>,
     /// Limit of open client connections [default: 20000].

@@ -23,10 +23,14 @@ pub(super) async fn check<F: Future<Output = anyhow::Result<()>>>(
     let mut failures = 0;
     loop {
         interval.tick().await;
-        let passed = catalog.catch_up(CHECK_INTERVAL).await.is_ok();
+        let is_stalled = catalog.group().is_log_stalled();
+        let passed = !is_stalled && catalog.catch_up(CHECK_INTERVAL).await.is_ok();
         readiness.checked(passed, &mut failures);
         if failures >= FAILURES_MAX {
-            readiness.waits().wait(leaderless(catalog, catalog.peers()));
+            readiness.waits().wait(match is_stalled {
+                true => "the disk is full, and the log takes no entries".to_owned(),
+                false => leaderless(catalog, catalog.peers()),
+            });
         }
         if catalog.read(|c| c.is_removed(me)) {
             return;

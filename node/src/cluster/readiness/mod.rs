@@ -1,7 +1,7 @@
-//! Whether this node is ready for clients: it belongs to a cluster, its catalog has caught up, and
-//! the cluster knows where it is. That is checked again and again, so that balancers avoid a node
-//! that is cut off. It still serves who comes nevertheless: perhaps the group in question has a
-//! majority.
+//! Whether this node is ready for clients: it belongs to a cluster, its catalog has caught up, its
+//! log takes entries, and the cluster knows where it is. That is checked again and again, so that
+//! balancers avoid a node that is cut off. It still serves the requests that come: their group may
+//! have a majority.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -100,7 +100,7 @@ impl Readiness {
             tracing::info!("ready again");
             self.set(true);
         } else if *failures >= FAILURES_MAX && was {
-            tracing::warn!("not ready: the catalog's leader cannot be reached");
+            tracing::warn!("not ready: this node cannot follow the catalog");
             self.set(false);
         }
     }

@@ -220,6 +220,8 @@ impl<'a> Call<'a> {
             Ok(Some(ShardAnswer::Refused(_))) => return,
             Ok(Some(other)) => Some(unexpected_reply(&other)),
             Ok(None) => Some(errors::stream_not_found(self.stream)),
+            // Producers back off for the shard's own throttling error, also within a batch.
+            Err(error) if error.is(self.context.call.framing.throttled().spec()) => None,
             Err(error) => Some(error),
         };
         let throttled = || errors::throughput_exceeded(ShardId(shard.number), self.stream);

@@ -65,9 +65,9 @@ impl Cluster {
         unreachable!("the last attempt returns or panics")
     }
 
-    /// As [`Cluster::start`], each node on a disk of its own of so many bytes.
-    pub(crate) fn start_on_disks(size: usize, bytes: u64) -> Self {
-        let mut cluster = Self::describe_only(size);
+    /// As [`Cluster::start_with`], each node on a disk of its own of so many bytes.
+    pub(crate) fn start_on_disks(size: usize, bytes: u64, flags: &[&str]) -> Self {
+        let mut cluster = Self::describe(size, flags, ALONE.lock());
         let nodes = std::mem::take(&mut cluster.nodes).into_iter();
         cluster.nodes = nodes.map(|node| node.on_disk(bytes)).collect();
         cluster

@@ -24,6 +24,11 @@ impl Cluster {
         &self.nodes[i].data
     }
 
+    /// The data directory of node `i`, while it runs on a disk of its own.
+    pub(crate) fn disk(&self, i: usize) -> String {
+        self.nodes[i].disk()
+    }
+
     /// Waits until the cluster has its level, and node `i` has noted that in its data folder.
     pub(crate) fn await_level(&self, i: usize) {
         let identity = self.data(i).join("node.json");

@@ -232,6 +232,12 @@ impl Process {
         self
     }
 
+    /// Its data directory as other processes reach it, also in its own mount namespace.
+    pub(super) fn disk(&self) -> String {
+        let child = self.child.as_ref().expect("the node runs");
+        format!("/proc/{}/root{}", child.id(), self.data.display())
+    }
+
     /// The file that says how far its clock is off; the node looks at it if it was there at its
     /// start.
     fn clock(&self) -> PathBuf {

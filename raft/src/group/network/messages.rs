@@ -12,7 +12,7 @@ use openraft::raft::{
 };
 use openraft::{AnyError, OptionalSend, RPCTypes};
 
-use super::{APPEND_DEADLINE, Connection, RpcError, network, thrift, unexpected_reply};
+use super::{APPEND_DEADLINE, Connection, RpcError, held_back, network, thrift, unexpected_reply};
 use crate::group::state_machine::Rows;
 use crate::group::types::{TypeConfig, Vote};
 use crate::group::{snapshot, wire};
@@ -113,6 +113,9 @@ impl RaftNetworkV2<TypeConfig> for Connection {
             let reason = AnyError::error("a state that was received is not passed on");
             return Err(StreamingError::Network(NetworkError::new(&reason)));
         };
+        if self.room.holds_back_snapshot(self.target) {
+            return Err(StreamingError::Unreachable(held_back()));
+        }
         tokio::select! {
             // A cancelled transfer must stop even while the follower still asks.
             biased;

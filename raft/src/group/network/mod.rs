@@ -12,6 +12,7 @@ use tokio::sync::watch;
 use super::acks::{Acks, Pledged};
 use super::epoch;
 use super::reverted::Repair;
+use super::room::Room;
 use super::stir::Stir;
 use super::types::{LeaderId, TypeConfig, Vote};
 use super::wire;
@@ -47,6 +48,7 @@ pub(super) struct Network {
     pub(super) acks: Arc<Acks>,
     pub(super) leases: Arc<FollowerLeases>,
     pub(super) repair: Arc<Repair>,
+    pub(super) room: Arc<Room>,
     pub(super) uptime: Arc<dyn Uptime>,
     pub(super) stir: Arc<Stir>,
     pub(super) log: GroupLog,
@@ -66,6 +68,7 @@ impl RaftNetworkFactory<TypeConfig> for Network {
             acks: self.acks.clone(),
             leases: self.leases.clone(),
             repair: self.repair.clone(),
+            room: self.room.clone(),
             uptime: self.uptime.clone(),
             stir: self.stir.clone(),
             log: self.log.clone(),
@@ -93,6 +96,7 @@ pub(super) struct Connection {
     acks: Arc<Acks>,
     leases: Arc<FollowerLeases>,
     repair: Arc<Repair>,
+    room: Arc<Room>,
     uptime: Arc<dyn Uptime>,
     stir: Arc<Stir>,
     log: GroupLog,
@@ -156,11 +160,16 @@ impl Connection {
         let append = wire::append_to(request, deferrable);
         let bytes: usize = append.entries.iter().map(|entry| entry.len()).sum();
         let deadline = deadline + Duration::from_millis(bytes as u64 / APPEND_BYTES_PER_MS);
-        let call = self.call(RPCTypes::AppendEntries, Body::Append(append), deadline);
+        let room = self.room.clone();
+        let first = request.entries.first().map(|entry| LogIndex(entry.log_id.index));
+        let is_sent = first.is_none_or(|first| !room.holds_back_entries(target, first));
+        let call =
+            is_sent.then(|| self.call(RPCTypes::AppendEntries, Body::Append(append), deadline));
         async move {
-            let Body::AppendReply(reply) = call.await? else {
+            let Body::AppendReply(reply) = call.ok_or_else(held_back)?.await? else {
                 return Err(unexpected_reply());
             };
+            room.note_reply(target, reply.bytes_if_full);
             let epoch = reply.epoch;
             let reply = wire::append_reply_from(reply).map_err(|e| network(&e))?;
             if let Err(StreamAppendError::HigherVote(vote)) = &reply {
@@ -254,6 +263,11 @@ fn same_epoch(answered: &Vote, term: u64) -> Result<(), RpcError> {
 
 fn unreachable(error: &CallError) -> RpcError {
     Unreachable::new(error).into()
+}
+
+/// openraft retries after a pause, as for a node that is down.
+fn held_back() -> Unreachable<TypeConfig> {
+    Unreachable::new(&AnyError::error("the follower's node is full"))
 }
 
 fn network(error: &(impl std::error::Error + 'static)) -> RpcError {

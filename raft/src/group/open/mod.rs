@@ -14,6 +14,7 @@ use super::memory::Memory;
 use super::proposer::InFlight;
 use super::replica::Replica;
 use super::reverted::Reversions;
+use super::shortages::Shortages;
 use super::snapshot::Fetches;
 use super::types::LogId;
 use super::updated::Updated;
@@ -108,6 +109,8 @@ pub(crate) struct GroupDeps {
     pub(crate) stirred: Stirred,
     /// Which replicas workers have to look at.
     pub(crate) updated: Updated,
+    /// Which nodes are short of room.
+    pub(crate) shortages: Shortages,
     /// What nodes pledge each other.
     pub(crate) support: Arc<Support>,
     /// How states travel.

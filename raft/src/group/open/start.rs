@@ -16,6 +16,7 @@ use crate::group::network::{FollowerLeases, Network, Thrift, Untold};
 use crate::group::proposer::Proposer;
 use crate::group::replica::Replica;
 use crate::group::reverted::Repair;
+use crate::group::room::Room;
 use crate::group::state_machine::{Installed, StateMachine};
 use crate::group::stir::Stir;
 use crate::group::types::Vote;
@@ -43,12 +44,14 @@ impl Opening<'_> {
         let stir = Stir::new(self.id, deps.stirred.clone());
         replica.report_updates(deps.updated.flag(self.id));
         let thrift = Thrift::default();
+        let room = Room::new(deps, &replica, &wal);
         let network = Network {
             group: self.id,
             peers: deps.peers.clone(),
             acks: acks.clone(),
             leases: leases.clone(),
             repair: repair.clone(),
+            room: room.clone(),
             uptime: deps.env.uptime.clone(),
             stir: stir.clone(),
             log: wal.clone(),
@@ -57,8 +60,8 @@ impl Opening<'_> {
         };
         let raft = self.start_raft(log, &replica, network).await?;
         repair.open(&raft);
-        let proposer = Proposer::start(raft.clone(), replica.clone(), deps, prelude, thrift);
-        let closing = CancellationToken::new();
+        room.open(&raft);
+        let proposer = Proposer::start(raft.clone(), &room, deps, prelude, thrift);
         let now = deps.env.uptime.uptime();
         let promised_until = self.promised_until(vote, now, lease);
         Ok(Group {
@@ -68,6 +71,7 @@ impl Opening<'_> {
             lease,
             acks,
             repair,
+            room,
             promised_until,
             pledge: leases.pledge.clone(),
             heard_ms: AtomicU64::new(now.as_millis() as u64),
@@ -87,7 +91,7 @@ impl Opening<'_> {
             log: wal,
             proposer,
             deps: deps.clone(),
-            closing,
+            closing: CancellationToken::new(),
             superseded,
             opened_in,
         })

@@ -60,8 +60,9 @@ impl Gatherer {
                 first = self.first(&mut proposals, is_crowded),
                     if self.may_begin(in_flight.len(), unread, is_crowded) => {
                     let Some(first) = first else { break };
-                    let Some(now) = self.env.clock.stamp() else {
-                        // Another node may know the time, and lead.
+                    let has_room = self.room.log_takes(first.command.len());
+                    let Some(now) = self.env.clock.stamp().filter(|_| has_room) else {
+                        // Another node may know the time and have room, and lead.
                         first.reply_to.send(Err(ProposeError::NotLeader(None)));
                         continue;
                     };

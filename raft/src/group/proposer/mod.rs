@@ -11,6 +11,7 @@ use tokio::sync::{mpsc, oneshot};
 use super::memory::Memory;
 use super::network::Thrift;
 use super::replica::Replica;
+use super::room::Room;
 use super::{GroupDeps, Prelude, ProposeError, RaftHandle};
 use crate::env::Env;
 use crate::machine::{PendingReply, Reply};
@@ -75,7 +76,7 @@ struct Proposal {
 impl Proposer {
     pub(super) fn start(
         raft: RaftHandle,
-        replica: Arc<Replica>,
+        room: &Arc<Room>,
         deps: &GroupDeps,
         prelude: Option<Arc<Prelude>>,
         thrift: Thrift,
@@ -84,7 +85,8 @@ impl Proposer {
         let meter = Arc::<Meter>::default();
         let gatherer = Gatherer {
             raft,
-            replica,
+            replica: room.replica.clone(),
+            room: room.clone(),
             env: deps.env.clone(),
             prelude,
             meter: meter.clone(),
@@ -150,6 +152,7 @@ impl Proposer {
 struct Gatherer {
     raft: RaftHandle,
     replica: Arc<Replica>,
+    room: Arc<Room>,
     env: Env,
     prelude: Option<Arc<Prelude>>,
     meter: Arc<Meter>,

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use bytes::Bytes;
+
 use super::Catalog;
 use crate::command::Batch;
 use crate::level::Level;
@@ -29,6 +31,16 @@ impl StateMachine for Catalog {
 
     fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
         self.apply_batch(batch)
+    }
+
+    /// The catalog is never throttled. Consumers create their queues when they start, and deletes
+    /// are how a full cluster gets room.
+    fn adds_bytes(&self, _command: &Bytes) -> bool {
+        false
+    }
+
+    fn stored_bytes(&self) -> u64 {
+        0
     }
 
     fn cut(&mut self) -> (Delta, Later) {

@@ -1,8 +1,13 @@
 //! Items as a kind of state machine.
 
-use super::{ITEM_BYTES, Items};
+use bytes::Bytes;
+use prost::Message as _;
+
+use super::{ITEM_BYTES, Items, key};
 use crate::command::Batch;
+use crate::command::items::{ItemsCommand, ItemsOp};
 use crate::level::Level;
+use crate::machine::base::idempotency;
 use crate::machine::kind::StateMachine;
 use crate::machine::{
     Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, WindowStats,
@@ -24,6 +29,33 @@ impl StateMachine for Items {
 
     fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
         self.apply_batch(batch)
+    }
+
+    fn adds_bytes(&self, command: &Bytes) -> bool {
+        let op = ItemsCommand::decode(command.clone())
+            .ok()
+            .and_then(|command| command.op);
+        op.is_some_and(|op| match op {
+            // With another version it is a conflict, or the retry of a write that was done.
+            ItemsOp::Put(put) => {
+                let item = key(&put.key).and_then(|key| self.get(&key));
+                item.map_or(0, |item| item.version) == put.version
+            }
+            // A write without a limit settles a transaction, which even a delete may have to do.
+            ItemsOp::Write(write) => {
+                let key = idempotency::key(&write.invocation);
+                write.bytes_max != u64::MAX
+                    && write.writes.iter().any(|write| write.value.is_some())
+                    && key.is_none_or(|key| self.invocations.get(&key).is_none())
+            }
+            ItemsOp::Remove(_) | ItemsOp::Read(_) | ItemsOp::List(_) | ItemsOp::SetLevel(_) => {
+                false
+            }
+        })
+    }
+
+    fn stored_bytes(&self) -> u64 {
+        self.value_bytes + ITEM_BYTES * self.by_number.len() as u64
     }
 
     fn cut(&mut self) -> (Delta, Later) {

@@ -2,8 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use bytes::Bytes;
+use prost::Message as _;
+
 use super::{Garbage, Queue, Stored};
 use crate::command::Batch;
+use crate::command::queue::{QueueCommand, QueueOp};
 use crate::level::Level;
 use crate::machine::kind::StateMachine;
 use crate::machine::{
@@ -31,6 +35,29 @@ impl StateMachine for Queue {
             self.wakes.insert(Wake::Outbox);
         }
         replies
+    }
+
+    fn adds_bytes(&self, command: &Bytes) -> bool {
+        let Ok(QueueCommand { invocation, op }) = QueueCommand::decode(command.clone()) else {
+            return false;
+        };
+        op.is_some_and(|op| match op {
+            QueueOp::Send(_) | QueueOp::Accept(_) => !self.knows_invocation(&invocation),
+            QueueOp::Receive(_)
+            | QueueOp::Delete(_)
+            | QueueOp::ChangeVisibility(_)
+            | QueueOp::Purge(_)
+            | QueueOp::Configure(_)
+            | QueueOp::Acknowledge(_)
+            | QueueOp::Move(_)
+            | QueueOp::Fence(_)
+            | QueueOp::SetLevel(_)
+            | QueueOp::Expire(_) => false,
+        })
+    }
+
+    fn stored_bytes(&self) -> u64 {
+        self.message_bytes()
     }
 
     fn cut(&mut self) -> (Delta, Later) {

@@ -1,8 +1,13 @@
 //! A shard as a kind of state machine.
 
+use bytes::Bytes;
+use prost::Message as _;
+
 use super::Shard;
 use crate::command::Batch;
+use crate::command::shard::{ShardCommand, ShardOp};
 use crate::level::Level;
+use crate::machine::base::idempotency;
 use crate::machine::kind::StateMachine;
 use crate::machine::queue::Stored;
 use crate::machine::{
@@ -25,6 +30,26 @@ impl StateMachine for Shard {
 
     fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
         self.apply_batch(batch)
+    }
+
+    fn adds_bytes(&self, command: &Bytes) -> bool {
+        let Ok(ShardCommand { invocation, op }) = ShardCommand::decode(command.clone()) else {
+            return false;
+        };
+        let key = idempotency::key(&invocation);
+        op.is_some_and(|op| match op {
+            ShardOp::Put(_) => key.is_none_or(|key| self.invocations.get(&key).is_none()),
+            ShardOp::Recall(_)
+            | ShardOp::Close(_)
+            | ShardOp::Expire(_)
+            | ShardOp::Configure(_)
+            | ShardOp::Read(_)
+            | ShardOp::SetLevel(_) => false,
+        })
+    }
+
+    fn stored_bytes(&self) -> u64 {
+        self.message_bytes()
     }
 
     fn cut(&mut self) -> (Delta, Later) {

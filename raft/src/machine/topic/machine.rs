@@ -2,8 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use bytes::Bytes;
+use prost::Message as _;
+
 use super::Topic;
 use crate::command::Batch;
+use crate::command::topic::{TopicCommand, TopicOp};
 use crate::level::Level;
 use crate::machine::kind::StateMachine;
 use crate::machine::queue::Stored;
@@ -27,6 +31,27 @@ impl StateMachine for Topic {
 
     fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
         self.apply_batch(batch)
+    }
+
+    fn adds_bytes(&self, command: &Bytes) -> bool {
+        let Ok(TopicCommand { invocation, op }) = TopicCommand::decode(command.clone()) else {
+            return false;
+        };
+        op.is_some_and(|op| match op {
+            TopicOp::Publish(_) | TopicOp::Subscribe(_) => !self.knows_invocation(&invocation),
+            TopicOp::Advance(_)
+            | TopicOp::Confirm(_)
+            | TopicOp::SetSubscription(_)
+            | TopicOp::Unsubscribe(_)
+            | TopicOp::List(_)
+            | TopicOp::Configure(_)
+            | TopicOp::CatchUp(_)
+            | TopicOp::SetLevel(_) => false,
+        })
+    }
+
+    fn stored_bytes(&self) -> u64 {
+        self.message_bytes()
     }
 
     fn cut(&mut self) -> (Delta, Later) {

@@ -93,7 +93,7 @@ impl Topic {
     }
 
     /// Whether a call with this idempotency key was answered a while ago.
-    pub fn knows_invocation(&self, invocation: &[u8]) -> bool {
+    pub(super) fn knows_invocation(&self, invocation: &[u8]) -> bool {
         let key = idempotency::key(invocation);
         key.is_some_and(|key| self.invocations.get(&key).is_some())
     }

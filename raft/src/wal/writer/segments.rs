@@ -101,5 +101,8 @@ impl Writer {
         let segments = self.live.segments() as u64;
         let gauge = &self.shared.counters.live_segments;
         gauge.store(segments, Ordering::Relaxed);
+        let next = self.tail.next.as_ref().map_or(0, |next| next.capacity);
+        let left = self.live.active().capacity.saturating_sub(self.tail.position);
+        self.shared.tail_bytes.store(left + next, Ordering::Relaxed);
     }
 }

@@ -109,6 +109,20 @@ impl Filling {
 }
 
 #[test]
+fn entries_are_still_written_when_only_the_share_of_the_catalog_is_left() {
+    let mut filling = Filling::start(10);
+    let mut written_beyond = 0;
+    while filling.process.wal.space() != LogSpace::Full {
+        assert!(filling.next < 1_000, "the disk never fills");
+        let wal = &filling.process.wal;
+        let is_beyond = wal.space() != LogSpace::Ample && wal.free_bytes() == 0;
+        filling.append_bytes(500);
+        written_beyond += u64::from(is_beyond && filling.durable() == filling.next - 1);
+    }
+    assert!(written_beyond > 0);
+}
+
+#[test]
 fn a_full_disk_ends_nothing_and_can_be_emptied() {
     let mut filling = Filling::start(10);
     let in_reserve = filling.fill();

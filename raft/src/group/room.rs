@@ -1,0 +1,243 @@
+//! What a group does while nodes are short of room (`shortages.rs`). A full node costs it no more
+//! than a dead one.
+//!
+//! - The group grows while a majority of its voters is reachable and has room for it.
+//! - Its leader then holds entries and snapshots back from a full follower, which falls behind.
+//!   Heartbeats go on, so the follower knows where to forward requests.
+//! - A full follower is sent what makes its replica smaller. Otherwise it would never see the
+//!   deletes that give it room.
+//! - Without such a majority the group does not grow. Full followers then get its entries again,
+//!   because deletes need them.
+//! - A leader cannot fall behind, so a full one gives up its leadership.
+//!
+//! The catalog is never held back: it is small, and deletes whole resources. All of this only
+//! delays messages, so Raft's safety does not depend on the reports being right.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, OnceLock};
+
+use openraft::async_runtime::WatchReceiver;
+use parking_lot::Mutex;
+
+use super::replica::Replica;
+use super::shortages::Shortages;
+use super::{Group, GroupDeps, Metrics, RaftHandle};
+use crate::machine::Machine;
+use crate::peers::Peers;
+use crate::support::Support;
+use crate::types::{GroupId, LogIndex, NodeId};
+use crate::wal::{GroupLog, LogSpace};
+
+/// Whether a leader may propose a command that adds bytes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Growth {
+    /// It may.
+    Allowed,
+    /// This node is full, but a majority has room. One of those nodes is about to lead.
+    UnderAnotherLeader,
+    /// No majority has room.
+    Throttled,
+}
+
+/// One group's view of the shortages.
+pub(super) struct Room {
+    group: GroupId,
+    shortages: Shortages,
+    peers: Arc<Peers>,
+    support: Arc<Support>,
+    pub(super) replica: Arc<Replica>,
+    log: GroupLog,
+    /// Set once openraft has started.
+    metrics: OnceLock<Metrics>,
+    /// The size of each full follower's replica, from its last reply.
+    follower_bytes: Mutex<BTreeMap<NodeId, u64>>,
+}
+
+/// What a leader knows when it is about to send something to a full follower. Sizes are in bytes.
+#[derive(Clone, Copy)]
+struct CatchUp {
+    /// What the follower has to take in to catch up.
+    bytes: u64,
+    free_bytes: u64,
+    leader_bytes: u64,
+    follower_bytes: Option<u64>,
+    /// Whether the group has a majority without full nodes.
+    is_spared: bool,
+}
+
+impl CatchUp {
+    fn waits(self) -> bool {
+        // Entries are written twice: to the log, and to a checkpoint. A catch-up that stopped
+        // halfway would leave no room for the checkpoint that frees space.
+        let fits = self.bytes.saturating_mul(2) <= self.free_bytes;
+        // The reply to the first message tells the follower's size.
+        let shrinks = self.follower_bytes.is_none_or(|bytes| self.leader_bytes < bytes);
+        // An empty group can be parked, which frees memory, once all replicas have caught up.
+        let is_empty = self.leader_bytes == 0;
+        !fits || (self.is_spared && !shrinks && !is_empty)
+    }
+}
+
+impl Room {
+    pub(super) fn new(deps: &GroupDeps, replica: &Arc<Replica>, log: &GroupLog) -> Arc<Room> {
+        Arc::new(Room {
+            group: log.id(),
+            shortages: deps.shortages.clone(),
+            peers: deps.peers.clone(),
+            support: deps.support.clone(),
+            replica: replica.clone(),
+            log: log.clone(),
+            metrics: OnceLock::new(),
+            follower_bytes: Mutex::default(),
+        })
+    }
+
+    pub(super) fn open(&self, raft: &RaftHandle) {
+        self.metrics.get_or_init(|| raft.metrics());
+    }
+
+    /// Whether this node's log takes entries of `bytes` for this group.
+    pub(super) fn log_takes(&self, bytes: usize) -> bool {
+        self.group == GroupId::CATALOG || self.log.has_space_for(bytes as u64)
+    }
+
+    /// The size of this replica in bytes, if its node is full. Replies to the leader carry it.
+    pub(super) fn bytes_if_full(&self) -> Option<u64> {
+        let is_full = self.shortages.is_full(self.peers.me());
+        is_full.then(|| self.replica.read(Machine::stored_bytes))
+    }
+
+    /// Records what [`Room::bytes_if_full`] gave on a follower.
+    pub(super) fn note_reply(&self, follower: NodeId, bytes: Option<u64>) {
+        let mut known = self.follower_bytes.lock();
+        match bytes {
+            Some(bytes) => known.insert(follower, bytes),
+            None => known.remove(&follower),
+        };
+    }
+
+    /// Whether a follower must not be sent the entries from `first` on now.
+    pub(super) fn holds_back_entries(&self, follower: NodeId, first: LogIndex) -> bool {
+        self.holds_back(follower, |_| {
+            let all = self.log.bytes_since_purge();
+            all.saturating_sub(self.log.bytes_before(first))
+        })
+    }
+
+    /// Whether a follower must not be sent a snapshot now.
+    pub(super) fn holds_back_snapshot(&self, follower: NodeId) -> bool {
+        self.holds_back(follower, |leader_bytes| leader_bytes)
+    }
+
+    fn holds_back(&self, follower: NodeId, bytes: impl FnOnce(u64) -> u64) -> bool {
+        let free_bytes = self.shortages.free_bytes_if_full(follower);
+        let Some(free_bytes) = free_bytes.filter(|_| self.group != GroupId::CATALOG) else {
+            return false;
+        };
+        let leader_bytes = self.replica.read(Machine::stored_bytes);
+        let follower_bytes = self.follower_bytes.lock().get(&follower).copied();
+        let catch_up = CatchUp {
+            bytes: bytes(leader_bytes),
+            free_bytes,
+            leader_bytes,
+            follower_bytes,
+            is_spared: self.spares_full_nodes(),
+        };
+        catch_up.waits()
+    }
+
+    fn spares_full_nodes(&self) -> bool {
+        self.has_majority(|node| !self.shortages.is_full(node))
+    }
+
+    /// Whether the reachable voters with room are a majority, in both halves of a joint
+    /// configuration.
+    fn has_majority(&self, has_room: impl Fn(NodeId) -> bool) -> bool {
+        let counts = |node: &&NodeId| {
+            has_room(**node) && self.peers.is_connected(**node) && !self.support.is_silent(**node)
+        };
+        let is_majority =
+            |voters: &BTreeSet<NodeId>| voters.iter().filter(counts).count() > voters.len() / 2;
+        let Some(metrics) = self.metrics.get() else {
+            return false;
+        };
+        let members = metrics.borrow_watched().membership_config.clone();
+        let sets = members.membership().get_joint_config();
+        !sets.is_empty() && sets.iter().all(is_majority)
+    }
+}
+
+impl Group {
+    /// Whether this leader may propose commands that [add bytes](Machine::adds_bytes).
+    pub fn growth(&self) -> Growth {
+        let shortages = &self.deps.shortages;
+        let stops = |node| shortages.stops(node, self.id);
+        if !shortages.are_any() || !self.raft.voter_ids().any(stops) {
+            Growth::Allowed
+        } else if !self.room.has_majority(|node| !stops(node)) {
+            Growth::Throttled
+        } else if shortages.is_full(self.me) {
+            Growth::UnderAnotherLeader
+        } else {
+            Growth::Allowed
+        }
+    }
+
+    /// Whether a node is too full to be given the leadership.
+    pub fn is_full_on(&self, node: NodeId) -> bool {
+        self.deps.shortages.is_full(node)
+    }
+
+    /// Whether this node is full, and the group would get further if `other` led it.
+    pub fn has_more_room_on(&self, other: NodeId) -> bool {
+        let free_bytes = |node| self.deps.shortages.free_bytes_if_full(node);
+        match (free_bytes(self.me), free_bytes(other)) {
+            (None, _) => false,
+            (Some(own), None) => own == 0 || self.room.spares_full_nodes(),
+            (Some(own), Some(others)) => own == 0 && others > 0,
+        }
+    }
+
+    /// Whether this node's log takes no entry at all, not even the catalog's.
+    pub fn is_log_stalled(&self) -> bool {
+        self.deps.wal.space() == LogSpace::Full
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_full_follower_gets_what_fits_if_it_is_needed_or_shrinks() {
+        let behind = CatchUp {
+            bytes: 50,
+            free_bytes: 100,
+            leader_bytes: 1_000,
+            follower_bytes: Some(1_000),
+            is_spared: true,
+        };
+        assert!(behind.waits());
+        let needed = CatchUp {
+            is_spared: false,
+            ..behind
+        };
+        let shrinks = CatchUp {
+            leader_bytes: 999,
+            ..behind
+        };
+        let unknown = CatchUp {
+            follower_bytes: None,
+            ..behind
+        };
+        let empty = CatchUp {
+            leader_bytes: 0,
+            follower_bytes: Some(0),
+            ..behind
+        };
+        for sent in [needed, shrinks, unknown, empty] {
+            assert!(!sent.waits());
+            assert!(CatchUp { bytes: 51, ..sent }.waits());
+        }
+    }
+}

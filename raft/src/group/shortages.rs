@@ -1,0 +1,118 @@
+//! Which nodes are short of disk or memory, as far as this node knows. `room.rs` says what that
+//! means for a group.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use parking_lot::RwLock;
+use tokio::time::Instant;
+
+use crate::types::{GroupId, NodeId};
+
+/// A report is dropped after this time, so that a removed node does not count for ever.
+const FRESH: Duration = Duration::from_secs(5);
+
+/// How short of room a node is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Shortage {
+    /// It is above a high watermark: these groups, of its largest resources, must not grow there.
+    Largest(BTreeSet<GroupId>),
+    /// It is full: no group may grow there.
+    Full {
+        /// What its disk and its log can still take, in bytes.
+        free_bytes: u64,
+    },
+}
+
+/// The latest report of each node that is short of room. Clones share it.
+#[derive(Clone, Default)]
+pub struct Shortages(Arc<Reports>);
+
+#[derive(Default)]
+struct Reports {
+    nodes: RwLock<BTreeMap<NodeId, (Shortage, Instant)>>,
+    /// Whether there is any report. Sends usually read only this.
+    any: AtomicBool,
+}
+
+impl Shortages {
+    /// Records the state of a node, this one or another. `None` says that it has room.
+    pub fn report(&self, node: NodeId, shortage: Option<Shortage>) {
+        let now = Instant::now();
+        let is_full = |shortage: &Shortage| matches!(shortage, Shortage::Full { .. });
+        let after = shortage.as_ref().map(is_full);
+        let mut nodes = self.0.nodes.write();
+        let before = match shortage {
+            Some(shortage) => nodes.insert(node, (shortage, now)),
+            None => nodes.remove(&node),
+        };
+        nodes.retain(|_, (_, at)| now.duration_since(*at) < FRESH);
+        self.0.any.store(!nodes.is_empty(), Ordering::Relaxed);
+        drop(nodes);
+        match after {
+            _ if after == before.map(|(shortage, _)| is_full(&shortage)) => {}
+            Some(true) => tracing::warn!(%node, "the node is full: none of its replicas may grow"),
+            Some(false) => {
+                tracing::warn!(%node, "the node is nearly full: its largest resources may not grow");
+            }
+            None => tracing::info!(%node, "the node has room again"),
+        }
+    }
+
+    /// The latest report of a node, if it is short of room.
+    pub fn of(&self, node: NodeId) -> Option<Shortage> {
+        let nodes = self.0.nodes.read();
+        nodes.get(&node).map(|(shortage, _)| shortage.clone())
+    }
+
+    /// Whether a node is [`Shortage::Full`].
+    pub fn is_full(&self, node: NodeId) -> bool {
+        self.free_bytes_if_full(node).is_some()
+    }
+
+    pub(super) fn are_any(&self) -> bool {
+        self.0.any.load(Ordering::Relaxed)
+    }
+
+    pub(super) fn free_bytes_if_full(&self, node: NodeId) -> Option<u64> {
+        if !self.are_any() {
+            return None;
+        }
+        match self.0.nodes.read().get(&node)? {
+            (Shortage::Full { free_bytes }, _) => Some(*free_bytes),
+            (Shortage::Largest(_), _) => None,
+        }
+    }
+
+    /// Whether a group must not grow on a node.
+    pub(super) fn stops(&self, node: NodeId, group: GroupId) -> bool {
+        match self.0.nodes.read().get(&node) {
+            Some((Shortage::Largest(groups), _)) => groups.contains(&group),
+            Some((Shortage::Full { .. }, _)) => true,
+            None => false,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn a_report_counts_until_the_next_one_or_until_it_is_old() {
+        let shortages = Shortages::default();
+        let (one, two) = (NodeId(1), NodeId(2));
+        shortages.report(one, Some(Shortage::Largest([GroupId(7)].into())));
+        shortages.report(two, Some(Shortage::Full { free_bytes: 9 }));
+        assert!(shortages.stops(one, GroupId(7)) && !shortages.stops(one, GroupId(8)));
+        assert!(shortages.stops(two, GroupId(8)));
+        assert!(!shortages.is_full(one) && shortages.is_full(two));
+        shortages.report(one, None);
+        assert!(shortages.are_any() && !shortages.stops(one, GroupId(7)));
+        tokio::time::advance(FRESH).await;
+        shortages.report(one, None);
+        assert!(!shortages.are_any());
+    }
+}
