@@ -1,5 +1,5 @@
-//! The disks of all nodes are above their high mark at once: sends are refused, everything else
-//! goes on, and sends are taken again when there is room.
+//! The disks of all nodes are above their hard watermark at once: writes are throttled, everything
+//! else goes on, and writes are taken again when there is room.
 
 use std::time::Duration;
 

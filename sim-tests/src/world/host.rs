@@ -10,6 +10,8 @@ use super::Dials;
 
 /// So large that no size of the log is fitted to it.
 const DISK_BYTES: u64 = 1 << 40;
+/// Beyond the hard watermark, which leaves 4 GiB of a large disk.
+const NEARLY_FULL_FREE_BYTES: u64 = 1 << 30;
 
 pub(super) struct SimHost(pub(super) Arc<Dials>);
 
@@ -19,10 +21,14 @@ impl Host for SimHost {
     }
 
     fn space(&self, _: &Path) -> Option<Space> {
-        let free_percent = if self.0.disk_is_nearly_full() { 5 } else { 50 };
+        let free_bytes = match (self.0.disk_is_full(), self.0.disk_is_nearly_full()) {
+            (true, _) => 0,
+            (false, true) => NEARLY_FULL_FREE_BYTES,
+            (false, false) => DISK_BYTES / 2,
+        };
         Some(Space {
             total_bytes: DISK_BYTES,
-            free_bytes: DISK_BYTES / 100 * free_percent,
+            free_bytes,
         })
     }
 
