@@ -136,6 +136,7 @@ fn plan(options: &Run) -> anyhow::Result<Plan> {
         load_ms: (load_s * 1000.0) as u64,
         calm_ms: (calm_s * 1000.0) as u64,
         drain_ms: options.drain * 1000,
+        pause_ms_max: options.pause_max * 1000,
         endpoints: Vec::new(),
         steady: steady.chain(fifo).collect(),
         rate: options.rate,

@@ -95,6 +95,10 @@ pub struct Run {
     /// many thousands of messages by then.
     #[arg(long, default_value_t = 600)]
     pub drain: u64,
+    /// Fail the run if a fault on a minority of the nodes stops sends to a queue for more than this
+    /// many seconds; 0 for no limit, as groups of fewer than three replicas need.
+    #[arg(long, default_value_t = 10)]
+    pub pause_max: u64,
     /// Keep the nodes' data also if nothing was wrong.
     #[arg(long)]
     pub keep_data: bool,

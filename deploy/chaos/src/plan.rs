@@ -22,6 +22,9 @@ pub struct Plan {
     pub calm_ms: u64,
     /// So long everything may take to be emptied afterwards.
     pub drain_ms: u64,
+    /// How long a fault on a minority may stop sends to a queue; 0 for no limit.
+    #[serde(default)]
+    pub pause_ms_max: u64,
     /// Where clients find the cluster: each attempt of a call goes to one of these.
     pub endpoints: Vec<String>,
     /// Queues of the steady load, by which availability is measured.

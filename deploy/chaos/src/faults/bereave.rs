@@ -16,6 +16,7 @@ pub(super) const BEREAVE: Fault = Fault {
     lasts_s: 2..6,
     heals_s: 90,
     once: false,
+    spares_majority: false,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

@@ -12,6 +12,7 @@ pub(super) const BLACKOUT: Fault = Fault {
     lasts_s: 1..4,
     heals_s: 6,
     once: false,
+    spares_majority: false,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

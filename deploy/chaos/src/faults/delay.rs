@@ -12,6 +12,7 @@ pub(super) const DELAY: Fault = Fault {
     lasts_s: 4..10,
     heals_s: 3,
     once: false,
+    spares_majority: true,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

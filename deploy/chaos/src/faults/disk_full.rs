@@ -11,6 +11,7 @@ pub(super) const DISK_FULL: Fault = Fault {
     lasts_s: 15..30,
     heals_s: 6,
     once: false,
+    spares_majority: true,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

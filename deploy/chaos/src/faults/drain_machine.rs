@@ -11,6 +11,7 @@ pub(super) const DRAIN_MACHINE: Fault = Fault {
     lasts_s: 5..15,
     heals_s: 30,
     once: false,
+    spares_majority: true,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

@@ -11,6 +11,7 @@ pub(super) const HIDE: Fault = Fault {
     lasts_s: 2..8,
     heals_s: 3,
     once: false,
+    spares_majority: true,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

@@ -12,6 +12,7 @@ pub(super) const ISOLATE_LEADER: Fault = Fault {
     lasts_s: 3..8,
     heals_s: 4,
     once: false,
+    spares_majority: true,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

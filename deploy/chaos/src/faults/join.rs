@@ -11,6 +11,7 @@ pub(super) const JOIN: Fault = Fault {
     lasts_s: 0..1,
     heals_s: 10,
     once: false,
+    spares_majority: true,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

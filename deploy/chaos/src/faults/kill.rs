@@ -11,6 +11,7 @@ pub(super) const KILL: Fault = Fault {
     lasts_s: 1..6,
     heals_s: 4,
     once: false,
+    spares_majority: true,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

@@ -12,6 +12,7 @@ pub(super) const LEAVE: Fault = Fault {
     lasts_s: 0..1,
     heals_s: 25,
     once: false,
+    spares_majority: true,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

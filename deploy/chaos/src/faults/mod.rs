@@ -47,6 +47,8 @@ pub struct Fault {
     pub heals_s: u64,
     /// Whether it makes sense only once in a run.
     pub once: bool,
+    /// Whether each group keeps a working majority. Then no queue may stop for long.
+    pub spares_majority: bool,
     /// Makes it happen, and mends it.
     pub run: fn(Rc<Stage>, Occasion) -> Run,
 }

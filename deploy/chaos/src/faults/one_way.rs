@@ -11,6 +11,7 @@ pub(super) const ONE_WAY: Fault = Fault {
     lasts_s: 3..10,
     heals_s: 4,
     once: false,
+    spares_majority: true,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

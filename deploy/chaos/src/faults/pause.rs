@@ -13,6 +13,7 @@ pub(super) const PAUSE: Fault = Fault {
     lasts_s: 2..10,
     heals_s: 3,
     once: false,
+    spares_majority: true,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

@@ -12,6 +12,7 @@ pub(super) const ROLLING_RESTART: Fault = Fault {
     lasts_s: 0..1,
     heals_s: 20,
     once: false,
+    spares_majority: true,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

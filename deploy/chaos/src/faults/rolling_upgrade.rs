@@ -11,6 +11,7 @@ pub(super) const ROLLING_UPGRADE: Fault = Fault {
     lasts_s: 0..1,
     heals_s: 20,
     once: true,
+    spares_majority: true,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

@@ -20,6 +20,7 @@ pub(super) const ROT: Fault = Fault {
     lasts_s: 1..4,
     heals_s: 30,
     once: false,
+    spares_majority: true,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

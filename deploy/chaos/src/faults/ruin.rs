@@ -12,6 +12,7 @@ pub(super) const RUIN: Fault = Fault {
     lasts_s: 1..2,
     heals_s: 5,
     once: true,
+    spares_majority: false,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

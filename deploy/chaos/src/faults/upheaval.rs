@@ -16,6 +16,7 @@ pub(super) const UPHEAVAL: Fault = Fault {
     lasts_s: 3..8,
     heals_s: 60,
     once: false,
+    spares_majority: false,
     run: |stage, occasion| -> Run { Box::pin(run(stage, occasion)) },
 };
 

@@ -14,6 +14,10 @@ use crate::journal::{self, Entry, Event};
 use crate::plan::Plan;
 use crate::record::{self, Read};
 
+mod pauses;
+
+pub use pauses::successes;
+
 /// A run as its folder tells it.
 pub struct Judged {
     /// What it was to be.
@@ -62,6 +66,7 @@ fn of(plan: Plan, seen: Read, events: Vec<Entry>) -> Judged {
         partitioned: plan.partitions.max(plan.partitions_max) > 1,
     };
     let mut violations = services::judge(&seen.history, &allowance);
+    violations.extend(pauses::check(&plan, &seen, &events));
     let at = seen.history.0.last().map(|call| call.ended).unwrap_or_default();
     for entry in &events {
         if let Event::Wrong { rule, what } = &entry.event {

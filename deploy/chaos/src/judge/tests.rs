@@ -138,6 +138,7 @@ fn plan() -> Plan {
         load_ms: 1_000,
         calm_ms: 100,
         drain_ms: 1_000,
+        pause_ms_max: 10_000,
         endpoints: Vec::new(),
         steady: Vec::new(),
         rate: 1,
@@ -294,4 +295,63 @@ fn what_the_harness_saw_counts() {
         what: "node 1 ended".to_owned(),
     };
     assert_eq!(story.verdict(&[wrong], true), ["nodes stay up"]);
+}
+
+/// The pauses that are found if sends succeed only in these seconds. Each fault is its kind, and
+/// the seconds in which it begins and is healed.
+fn pauses(sends: &[u64], faults: &[(&str, u64, u64)], pause_ms_max: u64) -> Vec<String> {
+    let mut story = Story::new();
+    for second in sends {
+        story.at = second * 1_000_000;
+        story.send(&second.to_string(), *second);
+    }
+    let mut events = Vec::new();
+    for (fault, (kind, begun, healed)) in faults.iter().copied().enumerate() {
+        let begin = Event::Begun {
+            fault,
+            kind: kind.to_owned(),
+            what: format!("{kind} lasts"),
+            hit: Vec::new(),
+        };
+        for (second, event) in [(begun, begin), (healed, Event::Healed { fault })] {
+            let unix_ms = 1_000 + second * 1_000;
+            events.push(Entry { unix_ms, event });
+        }
+    }
+    let plan = Plan {
+        load_ms: 60_000,
+        steady: vec![queue().label],
+        pause_ms_max,
+        ..plan()
+    };
+    let judged = of(plan, record::read(story.folder.path()).unwrap(), events);
+    judged
+        .violations
+        .into_iter()
+        .map(|violation| violation.what)
+        .collect()
+}
+
+#[test]
+fn a_fault_on_a_minority_must_not_stop_a_queue_for_long() {
+    let (full, none) = (("disk_full", 5, 33), [""; 0]);
+    let stopped = [4, 34];
+    let found = ["q.fifo took no send for 28.0 s while disk_full lasts"];
+    assert_eq!(pauses(&stopped, &[full], 10_000), found);
+    assert_eq!(pauses(&stopped, &[full, ("kill", 40, 45)], 10_000), found);
+    assert_eq!(pauses(&[4, 14, 23, 32, 34], &[full], 10_000), none);
+    assert_eq!(pauses(&stopped, &[full], 30_000), none);
+    assert_eq!(pauses(&stopped, &[full], 0), none);
+    assert_eq!(pauses(&stopped, &[("blackout", 5, 33)], 10_000), none);
+    assert_eq!(
+        pauses(&stopped, &[full, ("kill", 6, 30)], 10_000),
+        none,
+        "two faults"
+    );
+    assert_eq!(
+        pauses(&stopped, &[("kill", 5, 9)], 10_000),
+        none,
+        "it was over soon"
+    );
+    assert_eq!(pauses(&[4, 6], &[full], 10_000), none, "the run was cut short");
 }

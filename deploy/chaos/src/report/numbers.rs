@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use sim_tests::history::{Call, Outcome};
 
 use crate::journal::Event;
-use crate::judge::Judged;
+use crate::judge::{Judged, successes};
 
 /// After a fault was healed, so long its cost still counts as its own.
 const AFTERMATH_S: f64 = 5.0;
@@ -78,7 +78,7 @@ impl Numbers {
     /// The numbers of a run.
     pub fn of(judged: &Judged) -> Numbers {
         let load_end = judged.plan.load_ms as f64 / 1000.0;
-        let successes = successes(judged);
+        let successes = successes(&judged.plan, &judged.seen);
         let mut spans = spans(judged);
         for at in 0..spans.len() {
             let next = spans.get(at + 1).map_or(f64::MAX, |next| next.begun);
@@ -118,21 +118,6 @@ impl Numbers {
 
 fn is_failed(call: &Call) -> bool {
     matches!(call.outcome, Outcome::Unknown(_))
-}
-
-/// When sends to each queue of the steady load were acknowledged.
-fn successes(judged: &Judged) -> BTreeMap<&str, Vec<f64>> {
-    let steady = judged.plan.steady.iter();
-    let mut all: BTreeMap<&str, Vec<f64>> =
-        steady.map(|queue| (queue.as_str(), Vec::new())).collect();
-    for call in &judged.seen.history.0 {
-        let is_send = call.operation == "SendMessage" && matches!(call.outcome, Outcome::Done(_));
-        if let Some(times) = all.get_mut(call.resource.label.as_str()).filter(|_| is_send) {
-            times.push(call.ended.as_secs_f64());
-        }
-    }
-    all.values_mut().for_each(|times| times.sort_by(f64::total_cmp));
-    all
 }
 
 /// The longest time between two successes that overlaps a span; after the last one comes the end of
