@@ -86,7 +86,11 @@ fn receipt_handle(text: &str) {
 fn names(text: &str) {
     one_form(text, AccountId::parse(text));
     one_form(text, MessageId::parse(text));
-    one_form(text, QueueArn::read(text));
+    // The partition `aws` is accepted in every region, so a queue may have two ARNs.
+    if let Some(queue) = QueueArn::read(text) {
+        let after_partition = |arn: &str| arn.splitn(3, ':').nth(2).map(str::to_owned);
+        assert_eq!(after_partition(&queue.to_string()), after_partition(text));
+    }
     one_form(text, QueueName::parse(text));
     one_form(text, Region::parse(text));
     QueueArn::read(text).iter().for_each(bounds::arn);

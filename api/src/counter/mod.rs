@@ -40,11 +40,10 @@ fn name(name: Option<String>) -> Result<String, ApiError> {
 }
 
 fn arn<'a>(name: &'a str, caller: &'a Caller) -> Arn<'a> {
-    Arn {
-        partition: "aws",
-        service: SERVICE.signing_name,
-        region: caller.region.as_str(),
-        account: caller.account.as_str(),
-        resource: name,
-    }
+    Arn::new(
+        SERVICE.signing_name,
+        caller.region.as_str(),
+        caller.account.as_str(),
+        name,
+    )
 }

@@ -31,7 +31,8 @@ impl ConsumerRef {
             name: name.to_owned(),
             created_seconds: created.parse().ok()?,
         };
-        let valid = is_name(name) && name.len() <= LENGTH_MAX && consumer.to_string() == arn;
+        let is_canonical = consumer.created_seconds.to_string() == created;
+        let valid = is_name(name) && name.len() <= LENGTH_MAX && is_canonical;
         valid.then_some(consumer)
     }
 

@@ -6,6 +6,7 @@ use super::errors;
 use super::rules::{SHARD_ITERATOR, STREAM_ARN};
 use super::shape::{ChildShard, Record};
 use super::shard_iterator::ShardIterator;
+use super::stream_ref::StreamRef;
 use super::violations::Violations;
 use crate::arn::Arn;
 use crate::error::ApiError;
@@ -49,8 +50,8 @@ impl protocol::Input for Input {
         model.refuse()?;
         let iterator = ShardIterator::read(&iterator)?;
         iterator.stream.check_region(caller)?;
-        let stream = iterator.stream.to_string();
-        if wire.stream_arn.is_some_and(|arn| arn != stream) {
+        let is_other = |arn: String| StreamRef::read(&arn).as_ref() != Some(&iterator.stream);
+        if wire.stream_arn.is_some_and(is_other) {
             return Err(errors::invalid_iterator());
         }
         Ok(Input {

@@ -32,7 +32,7 @@ impl StreamRef {
             name: StreamName::of_resource(arn.resource)?,
         };
         // The same parts may name another service's resource.
-        (stream.arn() == arn).then_some(stream)
+        stream.arn().is_named_by(arn).then_some(stream)
     }
 
     /// The caller's own stream of that name.
@@ -87,13 +87,7 @@ impl StreamRef {
 
     /// The ARN of something in the same place, such as a consumer of the stream.
     pub(super) fn arn_of<'a>(&'a self, resource: &'a str) -> Arn<'a> {
-        Arn {
-            partition: "aws",
-            service: "kinesis",
-            region: self.region.as_str(),
-            account: self.account.as_str(),
-            resource,
-        }
+        Arn::new("kinesis", self.region.as_str(), self.account.as_str(), resource)
     }
 }
 

@@ -9,6 +9,7 @@ use super::json_text::{compact, object};
 use super::topic_arn::TopicRef;
 use super::topic_attributes::Map;
 use super::{add_permission, remove_permission};
+use crate::arn::Arn;
 use crate::error::ApiError;
 
 /// The attribute of a topic that holds it.
@@ -110,7 +111,7 @@ pub fn with_permission(
     }
     let accounts = permission.accounts.iter();
     let principals: Vec<String> = accounts
-        .map(|account| format!("arn:aws:iam::{account}:root"))
+        .map(|account| Arn::iam(topic.region.as_str(), account.as_str(), "root").to_string())
         .collect();
     let actions: Vec<String> = permission
         .actions

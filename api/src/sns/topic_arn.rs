@@ -54,7 +54,7 @@ impl TopicRef {
             name: TopicName::parse(arn.resource)?,
         };
         // The same parts may name another service's resource.
-        (topic.arn() == *arn).then_some(topic)
+        topic.arn().is_named_by(*arn).then_some(topic)
     }
 
     /// The caller's own topic of that name.
@@ -78,13 +78,7 @@ pub(super) fn topic_arn<'a>(
     account: &'a AccountId,
     name: &'a TopicName,
 ) -> Arn<'a> {
-    Arn {
-        partition: "aws",
-        service: "sns",
-        region: region.as_str(),
-        account: account.as_str(),
-        resource: name.as_str(),
-    }
+    Arn::new("sns", region.as_str(), account.as_str(), name.as_str())
 }
 
 /// The parts of an ARN that must be there.

@@ -43,7 +43,8 @@ impl protocol::Input for Input {
 
     fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
         let name = wire::required(wire.queue_name, "QueueName")?;
-        let given = wire.attributes.unwrap_or_default();
+        let mut given = wire.attributes.unwrap_or_default();
+        attributes::expand_principals(&mut given, &caller.region);
         let fifo = attributes::ask_for_fifo(&given);
         let redrive_policy = given.get(attributes::REDRIVE_POLICY).cloned();
         let in_region = attributes::check_region(&given, &caller.region);

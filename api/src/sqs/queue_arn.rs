@@ -37,7 +37,7 @@ impl QueueArn {
             name: QueueName::parse(arn.resource)?,
         };
         // The same parts may name another service's resource.
-        (queue.arn() == arn).then_some(QueueArn(queue))
+        queue.arn().is_named_by(arn).then_some(QueueArn(queue))
     }
 }
 

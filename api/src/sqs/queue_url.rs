@@ -28,13 +28,7 @@ pub(super) fn queue_arn<'a>(
     account: &'a AccountId,
     name: &'a QueueName,
 ) -> Arn<'a> {
-    Arn {
-        partition: "aws",
-        service: "sqs",
-        region: region.as_str(),
-        account: account.as_str(),
-        resource: name.as_str(),
-    }
+    Arn::new("sqs", region.as_str(), account.as_str(), name.as_str())
 }
 
 /// Which queue an operation is for.

@@ -37,7 +37,8 @@ impl protocol::Input for Input {
     fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
         let queue = wire::queue(wire.queue_url, caller)?;
         let given = wire.attributes.filter(|given| !given.is_empty());
-        let given = given.ok_or_else(|| missing_parameter("Attribute.Name"))?;
+        let mut given = given.ok_or_else(|| missing_parameter("Attribute.Name"))?;
+        attributes::expand_principals(&mut given, &queue.region);
         let redrive_policy = given.get(attributes::REDRIVE_POLICY).cloned();
         let in_region = attributes::check_region(&given, &queue.region);
         let changes = attributes::changes(given, queue.name.is_fifo())?;

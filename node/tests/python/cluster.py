@@ -29,7 +29,7 @@ def check(function):
     return function
 
 
-def client(endpoint, account="test", service="sqs", verify=None, **config):
+def client(endpoint, account="test", service="sqs", verify=None, region="us-east-1", **config):
     """A boto3 client as an application would make it; 12 digits are another account than the default one.
 
     `verify` is whom an `https` client trusts, as boto3 has it.
@@ -37,7 +37,7 @@ def client(endpoint, account="test", service="sqs", verify=None, **config):
     made = boto3.client(
         service,
         endpoint_url=endpoint,
-        region_name="us-east-1",
+        region_name=region,
         aws_access_key_id=account,
         aws_secret_access_key="test",
         verify=verify,

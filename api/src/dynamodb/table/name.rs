@@ -65,13 +65,12 @@ impl TableRef {
 
     /// Its ARN.
     pub fn arn(&self) -> Arn<'_> {
-        Arn {
-            partition: "aws",
-            service: "dynamodb",
-            region: self.region.as_str(),
-            account: self.account.as_str(),
-            resource: &self.resource,
-        }
+        Arn::new(
+            "dynamodb",
+            self.region.as_str(),
+            self.account.as_str(),
+            &self.resource,
+        )
     }
 }
 

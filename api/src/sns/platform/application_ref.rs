@@ -121,18 +121,12 @@ impl ApplicationRef {
             ApplicationName::parse(name)?,
         );
         // The same parts may name another service's resource.
-        (application.arn() == *arn).then_some(application)
+        application.arn().is_named_by(*arn).then_some(application)
     }
 
     /// The application's ARN.
     pub fn arn(&self) -> Arn<'_> {
-        Arn {
-            partition: "aws",
-            service: "sns",
-            region: self.region.as_str(),
-            account: self.account.as_str(),
-            resource: &self.resource,
-        }
+        Arn::new("sns", self.region.as_str(), self.account.as_str(), &self.resource)
     }
 }
 

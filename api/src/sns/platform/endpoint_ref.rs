@@ -82,7 +82,7 @@ impl EndpointRef {
         );
         let endpoint = EndpointRef::new(application, MessageId::parse(parts.next()?)?);
         // The same parts may name another service's resource.
-        (endpoint.arn() == *arn).then_some(endpoint)
+        endpoint.arn().is_named_by(*arn).then_some(endpoint)
     }
 
     /// The endpoint's ARN.

@@ -15,6 +15,7 @@ mod redrive;
 mod settings;
 mod table;
 
+pub(crate) use policy::expand_principals;
 pub use policy::{POLICY_BYTES_MAX, STATEMENTS_MAX};
 pub use redrive::Redrive;
 pub use settings::QueueSettings;

@@ -12,7 +12,7 @@ use crate::error::ApiError;
 use crate::parsing;
 use crate::sqs::Operation;
 use crate::sqs::errors::{self, OVER_LIMIT, invalid_attribute_value};
-use crate::types::AccountId;
+use crate::types::{AccountId, Region};
 
 /// A policy has at most this many statements.
 pub const STATEMENTS_MAX: u32 = 20;
@@ -31,6 +31,20 @@ const NAME: &str = "Policy";
 /// `OverLimit` if it has too much of something, `InvalidParameterValue` if an action is none of
 /// SQS, `InvalidAttributeValue` if it is no policy.
 pub(super) fn canonical(text: &str) -> Result<String, ApiError> {
+    canonical_in(text, &Region::default_region())
+}
+
+/// Replaces account ids in the policy among `attributes` by ARNs of the region's partition. An
+/// invalid policy stays as it is: it is rejected in its turn, with the other attributes.
+pub(crate) fn expand_principals(attributes: &mut super::Map, region: &Region) {
+    if let Some(policy) = attributes.get_mut(NAME)
+        && let Ok(expanded) = canonical_in(policy, region)
+    {
+        *policy = expanded;
+    }
+}
+
+fn canonical_in(text: &str, region: &Region) -> Result<String, ApiError> {
     let invalid = || invalid_attribute_value(NAME);
     let Ok(Value::Object(mut document)) = parsing::json(text) else {
         return Err(invalid());
@@ -38,12 +52,12 @@ pub(super) fn canonical(text: &str) -> Result<String, ApiError> {
     document.entry("Version").or_insert_with(|| VERSION.into());
     match document.get_mut("Statement") {
         // One alone needs no list around it.
-        Some(Value::Object(statement)) => check(statement)?,
+        Some(Value::Object(statement)) => check(statement, region)?,
         Some(Value::Array(statements)) if !statements.is_empty() => {
             let what = "statements were found in the submitted policy";
             bound(statements.len(), what, STATEMENTS_MAX as usize)?;
             for statement in statements {
-                check(statement.as_object_mut().ok_or_else(invalid)?)?;
+                check(statement.as_object_mut().ok_or_else(invalid)?, region)?;
             }
         }
         _ => return Err(invalid()),
@@ -68,7 +82,7 @@ fn bound(found: usize, what: &str, max: usize) -> Result<(), ApiError> {
     ))
 }
 
-fn check(statement: &mut Map<String, Value>) -> Result<(), ApiError> {
+fn check(statement: &mut Map<String, Value>, region: &Region) -> Result<(), ApiError> {
     let actions = one_or_more(statement.get("Action"));
     for action in actions {
         let action = action.as_str().ok_or_else(|| invalid_attribute_value(NAME))?;
@@ -87,8 +101,8 @@ fn check(statement: &mut Map<String, Value>) -> Result<(), ApiError> {
         return Ok(());
     };
     match &mut *principals {
-        Value::Array(list) => list.iter_mut().for_each(name_in_full),
-        one => name_in_full(one),
+        Value::Array(list) => list.iter_mut().for_each(|one| name_in_full(one, region)),
+        one => name_in_full(one, region),
     }
     let found = one_or_more(Some(principals)).iter().filter_map(Value::as_str);
     let found = found.collect::<BTreeSet<_>>().len();
@@ -109,15 +123,9 @@ fn one_or_more(value: Option<&Value>) -> &[Value] {
 }
 
 /// An account's number alone means the whole account, and is read back so.
-fn name_in_full(principal: &mut Value) {
+fn name_in_full(principal: &mut Value, region: &Region) {
     if let Some(account) = principal.as_str().and_then(AccountId::parse) {
-        let root = Arn {
-            partition: "aws",
-            service: "iam",
-            region: "",
-            account: account.as_str(),
-            resource: "root",
-        };
+        let root = Arn::iam(region.as_str(), account.as_str(), "root");
         *principal = root.to_string().into();
     }
 }

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use anyhow::Context;
+use api::arn::Arn;
 use clap::{Args, Subcommand};
 use raft::env::Env;
 use serde_json::Value;
@@ -123,7 +124,7 @@ impl Client {
 
     fn arn(&self, service: &str, name: &str) -> String {
         let (region, account) = (self.connection.region(), self.connection.account());
-        format!("arn:aws:{service}:{region}:{}:{name}", account.as_str())
+        Arn::new(service, region, account.as_str(), name).to_string()
     }
 
     /// All pages of a list.

@@ -135,13 +135,7 @@ fn admits(queue: &ResourceKey, topic: &str) -> bool {
     is_allowed(&Question {
         principal: "sns.amazonaws.com",
         action: "SendMessage",
-        resource: Some(Arn {
-            partition: "aws",
-            service: "sqs",
-            region: &queue.region,
-            account: &queue.account,
-            resource: &queue.name,
-        }),
+        resource: Some(Arn::new("sqs", &queue.region, &queue.account, &queue.name)),
         source: Some(topic),
     })
 }

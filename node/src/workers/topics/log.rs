@@ -1,5 +1,6 @@
 //! Logs deliveries to queues, if the topic wants that.
 
+use api::arn::Arn;
 use api::sns::delivery_status::DeliveryStatus;
 use api::timestamp::Timestamp;
 
@@ -25,7 +26,7 @@ impl Delivery {
             let time = |millis| Timestamp::from_millis(millis).unwrap_or_default();
             let queue = to.queue.as_ref();
             let destination = queue.map(|queue| {
-                format!("arn:aws:sqs:{}:{}:{}", queue.region, queue.account, queue.name)
+                Arn::new("sqs", &queue.region, &queue.account, &queue.name).to_string()
             });
             status_log::write(&DeliveryStatus {
                 message_id: message.id(),

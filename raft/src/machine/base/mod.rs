@@ -1,6 +1,7 @@
 //! The parts that machines of several kinds are made of. Each knows how it becomes rows, and what
 //! of it changed since the last cut.
 
+pub(super) mod arn_partition;
 pub(super) mod clock;
 pub(super) mod dedup;
 pub(super) mod idempotency;

@@ -5,6 +5,7 @@
 use super::refusal;
 use super::resources::{Attributes, Records, Rules};
 use crate::command::catalog::{CatalogRefusal, RefusalReason, ResourceKey};
+use crate::level::Level;
 
 /// The rules for resources that deliver, and for their deliveries.
 #[derive(Default)]
@@ -18,6 +19,7 @@ impl Rules for Deliveries {
 
     fn check(
         &self,
+        _level: Level,
         records: &Records,
         key: &ResourceKey,
         _attributes: &Attributes,

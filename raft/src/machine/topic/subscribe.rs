@@ -9,6 +9,7 @@ use crate::command::topic::{
     TopicRefusal, Unsubscribe,
 };
 use crate::level::Level;
+use crate::machine::base::arn_partition;
 use crate::machine::base::message_id::message_id;
 use crate::planted::{Bug, planted};
 use crate::types::Millis;
@@ -21,7 +22,10 @@ impl Topic {
     /// Makes a subscription, or finds the one of the same endpoint.
     pub(super) fn subscribe(&mut self, context: ApplyContext, command: Subscribe) -> TopicAnswer {
         let wanted = command.subscription.unwrap_or_default();
-        let existing = self.subscriptions.of_endpoint(&wanted.protocol, &wanted.endpoint);
+        let of_endpoint =
+            |endpoint: &str| self.subscriptions.of_endpoint(&wanted.protocol, endpoint);
+        let existing = of_endpoint(&wanted.endpoint)
+            .or_else(|| of_endpoint(&arn_partition::alias(self.level, &wanted.endpoint)?));
         if let Some(existing) = existing {
             let same = |(name, value): (&String, &String)| {
                 existing.attributes.get(name).map_or("", String::as_str) == value

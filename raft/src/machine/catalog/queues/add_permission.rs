@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use super::arn;
 use super::policy::{Permission, Policy};
 use crate::command::catalog::{AddPermission, CatalogAnswer, Done, RefusalReason};
+use crate::machine::base::arn_partition;
 use crate::machine::catalog::cluster::Cluster;
 use crate::machine::catalog::resources::Resources;
 use crate::machine::catalog::{Answer, refusal};
@@ -22,7 +23,7 @@ impl Resources {
         command: AddPermission,
     ) -> Answer {
         let key = command.key.unwrap_or_default();
-        let resource = arn::of_queue(&key);
+        let resource = arn::of_queue_at(cluster.level, &key);
         let queue = self.existing(&key)?;
         let present = queue.attributes.get(POLICY);
         let present = present.and_then(|text| Policy::parse(text));
@@ -36,6 +37,7 @@ impl Resources {
         }
         policy.add(&Permission::new(
             command.label,
+            arn_partition::of_region(cluster.level, &key.region),
             &command.accounts,
             &command.actions,
             resource,

@@ -1,24 +1,36 @@
-//! ARNs of queues, `arn:aws:sqs:<region>:<account>:<name>`: how queues' documents name queues.
+//! ARNs of queues, `arn:<partition>:sqs:<region>:<account>:<name>`: how documents name queues.
 
 use crate::command::catalog::ResourceKey;
+use crate::level::Level;
+use crate::machine::base::arn_partition::{self, STANDARD};
 
-/// The ARN of a queue.
+/// The ARN of a queue, as clients see it.
 pub fn of_queue(key: &ResourceKey) -> String {
-    format!("arn:aws:sqs:{}:{}:{}", key.region, key.account, key.name)
+    of_queue_at(Level::LATEST, key)
+}
+
+/// The ARN of a queue, as a catalog of this level writes it.
+pub(super) fn of_queue_at(level: Level, key: &ResourceKey) -> String {
+    let partition = arn_partition::of_region(level, &key.region);
+    format!("arn:{partition}:sqs:{}:{}:{}", key.region, key.account, key.name)
 }
 
 /// The queue of an ARN, if it is one.
 pub fn queue(arn: &str) -> Option<ResourceKey> {
-    let mut parts = arn.split(':');
-    for expected in ["arn", "aws", "sqs"] {
-        parts.next().filter(|part| *part == expected)?;
-    }
-    let (region, account, name) = (parts.next()?, parts.next()?, parts.next()?);
-    let key = ResourceKey {
+    queue_at(Level::LATEST, arn)
+}
+
+/// The queue of an ARN, if a catalog of this level accepts the ARN.
+pub(super) fn queue_at(level: Level, arn: &str) -> Option<ResourceKey> {
+    let parts: Vec<&str> = arn.splitn(7, ':').collect();
+    let ["arn", partition, "sqs", region, account, name] = parts[..] else {
+        return None;
+    };
+    let is_valid = [STANDARD, arn_partition::of_region(level, region)].contains(&partition);
+    is_valid.then(|| ResourceKey {
         account: account.to_owned(),
         region: region.to_owned(),
         name: name.to_owned(),
         ..ResourceKey::default()
-    };
-    parts.next().is_none().then_some(key)
+    })
 }

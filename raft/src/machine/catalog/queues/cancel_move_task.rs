@@ -21,10 +21,16 @@ impl Resources {
             .of(&source)
             .find(|task| task.id == command.id);
         let Some(task) = task else {
-            return Err(refusal(RefusalReason::NoSuchMoveTask, arn::of_queue(&source)));
+            return Err(refusal(
+                RefusalReason::NoSuchMoveTask,
+                arn::of_queue_at(cluster.level, &source),
+            ));
         };
         if task.status() != MoveStatus::Running {
-            return Err(refusal(RefusalReason::MoveTaskRunsNot, arn::of_queue(&source)));
+            return Err(refusal(
+                RefusalReason::MoveTaskRunsNot,
+                arn::of_queue_at(cluster.level, &source),
+            ));
         }
         let mut task = task.clone();
         self.change_move_task(cluster, task.number, |task| {

@@ -9,6 +9,7 @@ use std::ops::Bound;
 
 use super::redrive;
 use crate::command::catalog::ResourceKey;
+use crate::level::Level;
 use crate::machine::catalog::resources::Attributes;
 
 /// The names of sources by their target.
@@ -64,7 +65,8 @@ impl DeadLetterSources {
 }
 
 fn target(source: &ResourceKey, attributes: &Attributes) -> Option<ResourceKey> {
-    let target = redrive::target(attributes.get(redrive::POLICY)?)?;
+    // A stored policy was valid at its level, and later levels read it the same way.
+    let target = redrive::target(Level::LATEST, attributes.get(redrive::POLICY)?)?;
     let near = target.account == source.account && target.region == source.region;
     near.then_some(target)
 }

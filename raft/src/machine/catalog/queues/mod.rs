@@ -4,6 +4,7 @@
 use super::RowName;
 use super::resources::{Attributes, Records, Rules};
 use crate::command::catalog::{CatalogRefusal, ResourceKey};
+use crate::level::Level;
 
 mod add_permission;
 pub mod arn;
@@ -30,15 +31,16 @@ pub(super) struct Queues {
 impl Rules for Queues {
     fn check(
         &self,
+        level: Level,
         records: &Records,
         key: &ResourceKey,
         attributes: &Attributes,
     ) -> Result<(), CatalogRefusal> {
-        redrive::check(records, key, attributes)
+        redrive::check(level, records, key, attributes)
     }
 
-    fn are_same(&self, attribute: &str, left: &str, right: &str) -> bool {
-        left == right || (attribute == redrive::POLICY && redrive::are_same(left, right))
+    fn are_same(&self, level: Level, attribute: &str, left: &str, right: &str) -> bool {
+        left == right || (attribute == redrive::POLICY && redrive::are_same(level, left, right))
     }
 
     /// Message groups of a FIFO queue have their places for good.

@@ -50,11 +50,14 @@ impl Permission {
     /// Lets accounts do something with the resource of that ARN.
     pub(super) fn new(
         label: String,
+        partition: &str,
         accounts: &[String],
         actions: &[String],
         resource: String,
     ) -> Permission {
-        let roots = accounts.iter().map(|id| format!("arn:aws:iam::{id}:root"));
+        let roots = accounts
+            .iter()
+            .map(|id| format!("arn:{partition}:iam::{id}:root"));
         let actions = actions.iter().map(|action| format!("SQS:{action}"));
         Permission {
             action: OneOrMore::of(actions.collect()),

@@ -11,6 +11,8 @@ use serde_json::Value;
 
 use super::arn;
 use crate::command::catalog::{CatalogRefusal, RefusalReason, ResourceKey};
+use crate::level::Level;
+use crate::machine::base::arn_partition;
 use crate::machine::catalog::refusal;
 use crate::machine::catalog::resources::{Attributes, Records};
 
@@ -23,6 +25,7 @@ const FIFO_SUFFIX: &str = ".fifo";
 /// Checks the redrive policy that a queue, which need not exist yet, is about to have, if there is
 /// one among `attributes`. Empty is as good as none.
 pub(super) fn check(
+    level: Level,
     records: &Records,
     source: &ResourceKey,
     attributes: &Attributes,
@@ -30,14 +33,19 @@ pub(super) fn check(
     let Some(policy) = attributes.get(POLICY).filter(|policy| !policy.is_empty()) else {
         return Ok(());
     };
-    match objection(records, source, policy) {
+    match objection(level, records, source, policy) {
         Some(reason) => Err(refusal(reason, policy)),
         None => Ok(()),
     }
 }
 
-fn objection(records: &Records, source: &ResourceKey, policy: &str) -> Option<RefusalReason> {
-    let Some(target) = target(policy) else {
+fn objection(
+    level: Level,
+    records: &Records,
+    source: &ResourceKey,
+    policy: &str,
+) -> Option<RefusalReason> {
+    let Some(target) = target(level, policy) else {
         return Some(RefusalReason::NoDeadLetterTarget);
     };
     if target.account != source.account {
@@ -53,7 +61,7 @@ fn objection(records: &Records, source: &ResourceKey, policy: &str) -> Option<Re
         return Some(RefusalReason::NoDeadLetterTarget);
     };
     let allowed = queue.attributes.get(ALLOW_POLICY);
-    let denied = allowed.is_some_and(|allow| !admits(allow, source));
+    let denied = allowed.is_some_and(|allow| !admits(level, allow, source));
     denied.then_some(RefusalReason::DeadLetterTargetDenies)
 }
 
@@ -68,14 +76,18 @@ pub(super) fn is_fifo(queue: &ResourceKey) -> bool {
 }
 
 /// The queue that a policy names.
-pub(super) fn target(policy: &str) -> Option<ResourceKey> {
-    arn::queue(&read(policy)?.0)
+pub(super) fn target(level: Level, policy: &str) -> Option<ResourceKey> {
+    arn::queue_at(level, &read(policy)?.0)
 }
 
 /// Whether two policies say the same. Clients send the count as a number or as text, and it is kept
-/// as they sent it.
-pub(super) fn are_same(left: &str, right: &str) -> bool {
-    read(left).is_some_and(|policy| read(right) == Some(policy))
+/// as they sent it. The target may have two ARNs.
+pub(super) fn are_same(level: Level, left: &str, right: &str) -> bool {
+    let (Some((left, left_count)), Some((right, right_count))) = (read(left), read(right)) else {
+        return false;
+    };
+    left_count == right_count
+        && (left == right || arn_partition::alias(level, &left) == Some(right))
 }
 
 /// The target's ARN and how often a message may be received.
@@ -87,14 +99,15 @@ fn read(policy: &str) -> Option<(String, u64)> {
 }
 
 /// Whether a redrive allow policy lets a queue send its dead letters.
-fn admits(allow: &str, source: &ResourceKey) -> bool {
+fn admits(level: Level, allow: &str, source: &ResourceKey) -> bool {
     let allow: Value = serde_json::from_str(allow).unwrap_or_default();
     match allow["redrivePermission"].as_str() {
         Some("denyAll") => false,
         Some("byQueue") => {
-            let source = arn::of_queue(source);
+            let names =
+                [Level::ZERO, level].map(|level| Value::from(arn::of_queue_at(level, source)));
             let allowed = allow["sourceQueueArns"].as_array();
-            allowed.is_some_and(|arns| arns.iter().any(|arn| arn.as_str() == Some(&source)))
+            allowed.is_some_and(|arns| arns.iter().any(|arn| names.contains(arn)))
         }
         _ => true,
     }

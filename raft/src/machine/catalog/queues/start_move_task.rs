@@ -21,7 +21,7 @@ impl Resources {
         let groups = self.existing(&source)?.partitions.clone();
         if let Some(reason) = self.move_objection(&source, &command) {
             let subject = command.destination.as_ref().unwrap_or(&source);
-            return Err(refusal(reason, arn::of_queue(subject)));
+            return Err(refusal(reason, arn::of_queue_at(cluster.level, subject)));
         }
         let woken = groups.iter().map(|group| Wake::MoveTask(GroupId(*group)));
         cluster.changes.wakes.extend(woken);

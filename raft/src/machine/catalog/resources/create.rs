@@ -4,6 +4,7 @@
 use super::set_stream::place_shards;
 use super::{Attributes, Resources, Rules};
 use crate::command::catalog::{CatalogAnswer, CreateResource, RefusalReason, ResourceRecord};
+use crate::level::Level;
 use crate::machine::catalog::cluster::Cluster;
 use crate::machine::catalog::{Answer, RowName, refusal};
 use crate::planted::{Bug, POISON_QUEUE, planted};
@@ -27,7 +28,7 @@ impl Resources {
         let is_resting = self.deleted_names.contains(&key);
         let (records, rules) = self.with_rules(&key);
         if let Some(existing) = records.get(&key) {
-            return agree(existing, &command, rules);
+            return agree(cluster.level, existing, &command, rules);
         }
         if is_resting || cluster.closings.holds(&key) {
             return Err(refusal(RefusalReason::DeletedRecently, &key.name));
@@ -35,7 +36,7 @@ impl Resources {
         if cluster.nodes.is_empty() {
             return Err(refusal(RefusalReason::NoNodes, &key.name));
         }
-        rules.check(records, &key, &command.complete)?;
+        rules.check(cluster.level, records, &key, &command.complete)?;
         let partitions = match rules.has_groups() {
             true => command.partitions.clamp(1, MAX_PARTITIONS),
             false => 0,
@@ -70,10 +71,15 @@ impl Resources {
 }
 
 /// The existing resource, if it has the attributes that the caller gave (SQS compares only those).
-fn agree(existing: &ResourceRecord, command: &CreateResource, rules: &dyn Rules) -> Answer {
+fn agree(
+    level: Level,
+    existing: &ResourceRecord,
+    command: &CreateResource,
+    rules: &dyn Rules,
+) -> Answer {
     let same = |name: &str, value: &str| {
         let stored = existing.attributes.get(name).map_or("", String::as_str);
-        rules.are_same(name, stored, value)
+        rules.are_same(level, name, stored, value)
     };
     match command.given.iter().find(|(name, value)| !same(name, value)) {
         Some((name, _)) => Err(refusal(RefusalReason::ResourceDiffers, name)),

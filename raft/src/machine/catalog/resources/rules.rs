@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::Resources;
 use crate::command::catalog::{CatalogRefusal, ResourceKey, ResourceRecord, ResourceType};
+use crate::level::Level;
 use crate::machine::catalog::RowName;
 
 /// Values by their names, as `api` has checked them.
@@ -18,6 +19,7 @@ pub(in crate::machine::catalog) trait Rules {
     /// good as none.
     fn check(
         &self,
+        _level: Level,
         _records: &Records,
         _key: &ResourceKey,
         _attributes: &Attributes,
@@ -26,7 +28,7 @@ pub(in crate::machine::catalog) trait Rules {
     }
 
     /// Whether two values of an attribute say the same.
-    fn are_same(&self, _attribute: &str, left: &str, right: &str) -> bool {
+    fn are_same(&self, _level: Level, _attribute: &str, left: &str, right: &str) -> bool {
         left == right
     }
 
