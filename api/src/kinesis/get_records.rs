@@ -71,6 +71,8 @@ impl protocol::Input for Input {
 #[serde(rename_all = "PascalCase")]
 pub struct Output {
     records: Vec<Record>,
+    /// AWS omits this member at the end of a shard. Some readers take `null` for an iterator.
+    #[serde(skip_serializing_if = "Option::is_none")]
     next_shard_iterator: Option<String>,
     millis_behind_latest: u64,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -88,10 +90,11 @@ impl Output {
         }
     }
 
-    /// The last records of a closed shard, and where those go that would have come next.
-    pub fn last(records: Vec<Record>, child_shards: Vec<ChildShard>) -> Output {
+    /// The end of a closed shard, with its children. It has no records, because a reader may drop
+    /// those of a reply without an iterator.
+    pub fn end(child_shards: Vec<ChildShard>) -> Output {
         Output {
-            records,
+            records: Vec::new(),
             next_shard_iterator: None,
             millis_behind_latest: 0,
             child_shards,
@@ -159,7 +162,6 @@ mod tests {
         };
         let expected = json!({
             "Records": [],
-            "NextShardIterator": null,
             "MillisBehindLatest": 0,
             "ChildShards": [{
                 "ShardId": "shardId-000000000002",
@@ -170,7 +172,7 @@ mod tests {
                 },
             }],
         });
-        let output = Output::last(Vec::new(), vec![child]);
+        let output = Output::end(vec![child]);
         assert_eq!(serde_json::to_value(output).unwrap(), expected);
     }
 }

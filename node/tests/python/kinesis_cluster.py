@@ -1,6 +1,9 @@
 """A cluster's nodes as clients of Kinesis see them, with streams that exist for one check only."""
 
+import json
 import time
+import urllib.error
+import urllib.request
 
 from cluster import Cluster, client
 
@@ -28,6 +31,16 @@ class Streams(Cluster):
         """Clients of the nodes that make each call once."""
         once = {"total_max_attempts": 1}
         return [client(endpoint, service=service, retries=once) for endpoint in self.endpoints]
+
+    def raw(self, operation, **members):
+        """The JSON of a reply or an error as it is on the wire, where null differs from absent."""
+        headers = {"Content-Type": "application/x-amz-json-1.1", "X-Amz-Target": f"Kinesis_20131202.{operation}"}
+        request = urllib.request.Request(self.endpoints[0], json.dumps(members).encode(), headers)
+        try:
+            with urllib.request.urlopen(request, timeout=60) as reply:
+                return json.load(reply)
+        except urllib.error.HTTPError as error:
+            return json.load(error)
 
     def stream(self, shards=1, **settings):
         """A new stream, by its name."""

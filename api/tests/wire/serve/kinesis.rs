@@ -238,7 +238,7 @@ impl Server {
         let input: get_records::Input = self.decode()?;
         input.iterator.check_age(NOW_MS)?;
         if input.iterator.shard == 0 {
-            return self.reply(&get_records::Output::last(Vec::new(), vec![child()]));
+            return self.reply(&get_records::Output::end(vec![child()]));
         }
         let next = ShardIterator {
             from: 1,

@@ -63,7 +63,7 @@ pub(super) async fn records(
         return Err(errors::dry_run());
     }
     let Some(partition) = partition else {
-        return Ok(get_records::Output::last(Vec::new(), children(&view, shard)));
+        return Ok(get_records::Output::end(children(&view, shard)));
     };
     let question = ReadRecords {
         from: iterator.from,
@@ -85,11 +85,11 @@ pub(super) async fn records(
     let (next, behind) = (read.next, behind(&read, &span));
     count(streams, key, id, &read, behind);
     let records = shown(&view, shard, read);
-    if span.is_closed && next >= span.end {
+    if records.is_empty() && span.is_closed && next >= span.end {
         // This node may not have heard of its children.
         let view = context.stream_now(stream).await?;
         let (shard, _) = view.shard(iterator.shard).unwrap_or((shard, None));
-        return Ok(get_records::Output::last(records, children(&view, shard)));
+        return Ok(get_records::Output::end(children(&view, shard)));
     }
     let next = ShardIterator {
         from: next,

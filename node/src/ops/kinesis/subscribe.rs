@@ -30,6 +30,9 @@ use crate::routing::router::RouteError;
 const LASTS: Duration = Duration::from_secs(5 * 60);
 /// An event comes after this time even if there are no records: clients take silence for the end.
 const SILENCE_MAX: Duration = Duration::from_secs(5);
+/// How long a subscription stays open after the shard's last event. Flink's connector does not read
+/// an event if the stream ends right after it (FLINK-39540).
+const LINGER: Duration = Duration::from_secs(3);
 /// Bytes of an event's records, and one record more.
 const BYTES_MAX: u64 = 1 << 20;
 /// Records of an event.
@@ -68,7 +71,19 @@ struct Subscription {
     /// How long the next event waits for records. The first one does not: a consumer that begins
     /// at `LATEST` cannot resume without a gap before it has an event.
     silence: Duration,
-    has_ended: bool,
+    progress: Progress,
+}
+
+/// How much of its shard a subscription has sent.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Progress {
+    /// More records may come.
+    Reading,
+    /// All records of the closed shard were sent. The end follows in an event of its own, because
+    /// some readers drop the records of an event without a continuation.
+    Drained,
+    /// The end was sent, too.
+    Ended,
 }
 
 async fn begin(context: &Context<'_>, input: Input) -> Result<Subscription> {
@@ -110,7 +125,7 @@ async fn begin(context: &Context<'_>, input: Input) -> Result<Subscription> {
             is_limited: false,
         },
         until: Instant::now() + LASTS,
-        has_ended: false,
+        progress: Progress::Reading,
     };
     subscription.register().await?;
     Ok(subscription)
@@ -150,19 +165,26 @@ impl Subscription {
 
     /// The next event; none once the subscription has ended.
     async fn next(&mut self) -> Result<Option<SubscribeToShardEvent>> {
+        match self.progress {
+            Progress::Reading => {}
+            Progress::Drained => return self.end().await.map(Some),
+            Progress::Ended => {
+                tokio::time::sleep(LINGER).await;
+                return Ok(None);
+            }
+        }
         if let Some(given) = &self.given {
             tokio::time::sleep(given.room_in()).await;
         }
         let left = self.until.saturating_duration_since(Instant::now());
-        if self.has_ended || left.is_zero() {
+        if left.is_zero() {
             return Ok(None);
         }
         let view = self.view()?;
         consumers::find(&view, &ConsumerId::Arn(self.consumer.clone()))?;
         let Some(partition) = view.shard(self.shard.number).and_then(|(_, partition)| partition)
         else {
-            self.has_ended = true;
-            return Ok(Some(self.end(&view)));
+            return self.end().await.map(Some);
         };
         for _ in 0..TRIES {
             let wait = left.min(self.silence);
@@ -192,22 +214,18 @@ impl Subscription {
         self.question.from = read.next + u64::from(planted(Bug::RecordUnsent));
         self.silence = SILENCE_MAX;
         let continuation = SequenceNumber::continuation(shard, self.shard.born_seconds, read.next);
-        self.has_ended = span.is_closed && read.next >= span.end;
-        if self.has_ended {
-            // This node may not have heard of its children.
-            let caught_up = self.client.catalog.catch_up(SILENCE_MAX).await;
-            caught_up.map_err(|_| error::service_unavailable())?;
+        if span.is_closed && read.next >= span.end {
+            if read.records.is_empty() {
+                return self.end().await;
+            }
+            self.progress = Progress::Drained;
         }
         let view = self.view()?;
-        let child_shards = match self.has_ended {
-            true => reading::children(&view, &self.shard),
-            false => Vec::new(),
-        };
         Ok(SubscribeToShardEvent {
             records: reading::shown(&view, &self.shard, read),
-            continuation_sequence_number: (!self.has_ended).then_some(continuation),
+            continuation_sequence_number: Some(continuation),
             millis_behind_latest: behind,
-            child_shards,
+            child_shards: Vec::new(),
         })
     }
 
@@ -225,20 +243,24 @@ impl Subscription {
         view.ok_or_else(|| errors::stream_not_found(stream))
     }
 
-    /// The end of a shard that never had records.
-    fn end(&self, view: &StreamView) -> SubscribeToShardEvent {
-        SubscribeToShardEvent {
+    /// The last event of a closed shard: its children, and no records.
+    async fn end(&mut self) -> Result<SubscribeToShardEvent> {
+        // This node may not know the children yet.
+        let caught_up = self.client.catalog.catch_up(SILENCE_MAX).await;
+        caught_up.map_err(|_| error::service_unavailable())?;
+        let view = self.view()?;
+        self.progress = Progress::Ended;
+        self.release();
+        Ok(SubscribeToShardEvent {
             records: Vec::new(),
             continuation_sequence_number: None,
             millis_behind_latest: 0,
-            child_shards: reading::children(view, &self.shard),
-        }
+            child_shards: reading::children(&view, &self.shard),
+        })
     }
-}
 
-impl Drop for Subscription {
-    /// The consumer may subscribe again at once, if its connection has broken.
-    fn drop(&mut self) {
+    /// Tells the shard's leader that the consumer may subscribe again at once.
+    fn release(&mut self) {
         let (client, partition) = (self.client.clone(), self.partition.take());
         let (Some(partition), Some(subscription)) = (partition, self.question.subscription) else {
             return;
@@ -255,5 +277,11 @@ impl Drop for Subscription {
             let told = client.records(&partition, only_end, Duration::ZERO);
             let _ = tokio::time::timeout(SILENCE_MAX, told).await;
         });
+    }
+}
+
+impl Drop for Subscription {
+    fn drop(&mut self) {
+        self.release();
     }
 }

@@ -62,6 +62,24 @@ def records_are_pushed_as_they_come(cluster):
 
 
 @check
+def the_end_of_a_shard_is_an_event_of_its_own(cluster):
+    """the last records have a continuation, and the subscription stays open a while after the end"""
+    name = cluster.stream()
+    _, consumer = registered(cluster, name)
+    cluster[0].put_records(StreamName=name, Records=[{"PartitionKey": "k", "Data": b"x"}] * 3)
+    cluster[2].split_shard(StreamName=name, ShardToSplit=FIRST, NewStartingHashKey=str(2**127))
+    cluster.until_active(name)
+    begin = {"ConsumerARN": consumer["ConsumerARN"], "ShardId": FIRST, "StartingPosition": {"Type": "TRIM_HORIZON"}}
+    began = time.monotonic()
+    events = [event["SubscribeToShardEvent"] for event in cluster[1].subscribe_to_shard(**begin)["EventStream"]]
+    # A lower bound: a slow machine cannot break it.
+    lasted = time.monotonic() - began
+    shapes = [(len(one["Records"]), "ContinuationSequenceNumber" in one, "ChildShards" in one) for one in events]
+    equal(shapes, [(3, True, False), (0, False, True)], "records, continuation and children of each event")
+    assert lasted > 2, f"the subscription ended after {lasted:.1f} s"
+
+
+@check
 def a_consumer_has_one_subscription_to_a_shard(cluster):
     """a second one is refused at first, and ends the first one after five seconds"""
     name = cluster.stream()

@@ -30,6 +30,25 @@ def a_split_shard_gives_its_records_and_then_its_children(cluster):
     equal(min(numbers) > int(parent[0]["SequenceNumber"]), True, "numbers rise over a split")
 
 
+def _closed(cluster):
+    """A stream whose first shard has one record and is closed."""
+    name = cluster.stream()
+    cluster[0].put_record(StreamName=name, PartitionKey="k", Data=b"last")
+    cluster[1].split_shard(StreamName=name, ShardToSplit=FIRST, NewStartingHashKey=str(2**127))
+    cluster.until_active(name)
+    return name
+
+
+@check
+def the_end_of_a_shard_is_a_reply_of_its_own(cluster):
+    """the last records come with an iterator; the end has no such member, not even null"""
+    begin = {"StreamName": _closed(cluster), "ShardId": FIRST, "ShardIteratorType": "TRIM_HORIZON"}
+    last = cluster.raw("GetRecords", **cluster.raw("GetShardIterator", **begin))
+    equal((len(last["Records"]), sorted(last)), (1, ["MillisBehindLatest", "NextShardIterator", "Records"]))
+    end = cluster.raw("GetRecords", ShardIterator=last["NextShardIterator"])
+    equal((end["Records"], sorted(end)), ([], ["ChildShards", "MillisBehindLatest", "Records"]))
+
+
 @check
 def neighbours_are_merged(cluster):
     """the child has both ranges and both parents; others than neighbours are refused"""
