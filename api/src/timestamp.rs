@@ -17,7 +17,7 @@ const MILLIS_MAX: u64 = 253_402_300_799_999;
 /// The tag that CBOR gives to times. AWS counts milliseconds behind it, not seconds.
 const CBOR_TAG: u64 = 1;
 
-/// A time in milliseconds since 1970.
+/// A time in milliseconds since 1970. One from a request may lie beyond the year 9999.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timestamp(u64);
 
@@ -32,11 +32,11 @@ impl Timestamp {
         self.0
     }
 
-    /// From seconds since 1970, rounded to the nearest millisecond.
+    /// From seconds since 1970, rounded to the nearest millisecond. Any finite number is a time:
+    /// the operation decides whether it is too late. A time before 1970 becomes 1970.
     pub(crate) fn from_seconds(seconds: f64) -> Option<Timestamp> {
         let millis = (seconds * 1000.0).round();
-        let is_time = (0.0..=MILLIS_MAX as f64).contains(&millis);
-        is_time.then_some(Timestamp(millis as u64))
+        seconds.is_finite().then_some(Timestamp(millis as u64))
     }
 
     /// Reads `2026-01-31T12:00:00Z`, with or without a fraction of the second.
@@ -156,11 +156,13 @@ impl<'de> Deserialize<'de> for Millis {
         impl Visitor<'_> for Number {
             type Value = Millis;
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("milliseconds from 1970 to 9999")
+                f.write_str("milliseconds since 1970")
             }
             fn visit_u64<E: de::Error>(self, millis: u64) -> Result<Millis, E> {
-                let time = Timestamp::from_millis(millis).map(Millis);
-                time.ok_or_else(|| E::invalid_value(de::Unexpected::Unsigned(millis), &self))
+                Ok(Millis(Timestamp(millis)))
+            }
+            fn visit_i64<E: de::Error>(self, millis: i64) -> Result<Millis, E> {
+                self.visit_u64(u64::try_from(millis).unwrap_or(0))
             }
             fn visit_f64<E: de::Error>(self, millis: f64) -> Result<Millis, E> {
                 let time = Timestamp::from_seconds(millis / 1000.0).map(Millis);
@@ -192,13 +194,10 @@ mod tests {
         let fraction = [&b"\xc1\xfb"[..], &1500.4_f64.to_be_bytes()].concat();
         assert_eq!(from_cbor(&fraction), Some(1500));
         assert_eq!(from_cbor(b"\xf9\x65\xdc"), Some(1500));
-        for none in [
-            &b"\x20"[..],
-            b"\xc1\x61x",
-            b"\xf6",
-            b"\xfb\x7f\xf0\0\0\0\0\0\0",
-            b"\xc1",
-        ] {
+        // -1, and a time after the year 9999.
+        assert_eq!(from_cbor(b"\x20"), Some(0));
+        assert_eq!(from_cbor(b"\x1b\x01\0\0\0\0\0\0\0"), Some(1 << 56));
+        for none in [&b"\xc1\x61x"[..], b"\xf6", b"\xfb\x7f\xf0\0\0\0\0\0\0", b"\xc1"] {
             assert_eq!(from_cbor(none), None, "{none:x?}");
         }
         let mut written = Vec::new();

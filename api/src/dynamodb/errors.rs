@@ -7,6 +7,7 @@ use serde_json::{Map, json};
 use super::transaction::Reason;
 use super::value::Item;
 use crate::error::{ApiError, ErrorSpec, specs};
+use crate::integer::{Integer, in_range};
 
 specs! {
     /// An input or an expression is wrong.
@@ -108,4 +109,18 @@ pub(crate) fn throughput_exceeded() -> ApiError {
         &THROUGHPUT_EXCEEDED,
         "The level of configured provisioned throughput for the table was exceeded. Consider increasing your provisioning level with the UpdateTable API.",
     )
+}
+
+/// A number from `min` to `max`, or absent. Any other number is a `ValidationException`.
+pub(crate) fn within(
+    number: Option<Integer>,
+    member: &str,
+    min: u32,
+    max: u32,
+) -> Result<Option<u32>, ApiError> {
+    in_range(number, min, max).map_err(|number| {
+        invalid(format!(
+            "1 validation error detected: Value '{number}' at '{member}' failed to satisfy constraint: Member must have value between {min} and {max}"
+        ))
+    })
 }

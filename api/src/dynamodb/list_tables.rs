@@ -2,9 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::errors::invalid;
+use super::errors::within;
 use crate::arn::Arn;
 use crate::error::ApiError;
+use crate::integer::Integer;
 use crate::protocol;
 use crate::sigv4::Caller;
 
@@ -25,19 +26,15 @@ pub struct Input {
 #[serde(rename_all = "PascalCase")]
 pub struct Wire {
     exclusive_start_table_name: Option<String>,
-    limit: Option<usize>,
+    limit: Option<Integer>,
 }
 
 impl protocol::Input for Input {
     type Wire = Wire;
 
     fn check(wire: Wire, _: &Caller) -> Result<Input, ApiError> {
-        let limit = wire.limit.unwrap_or(PAGE_LENGTH);
-        if !(1..=PAGE_LENGTH).contains(&limit) {
-            return Err(invalid(format!(
-                "1 validation error detected: Value '{limit}' at 'limit' failed to satisfy constraint: Member must have value between 1 and {PAGE_LENGTH}"
-            )));
-        }
+        let limit = within(wire.limit, "limit", 1, PAGE_LENGTH as u32)?;
+        let limit = limit.map_or(PAGE_LENGTH, |limit| limit as usize);
         Ok(Input {
             after: wire.exclusive_start_table_name,
             limit,

@@ -2,12 +2,13 @@
 
 use serde::Deserialize;
 
-use super::errors::invalid;
+use super::errors::{invalid, within};
 use super::item::find::WireFind;
 use super::item::{Find, Page};
 use super::table::TableRef;
 use crate::arn::Arn;
 use crate::error::ApiError;
+use crate::integer::Integer;
 use crate::protocol;
 use crate::sigv4::Caller;
 
@@ -28,8 +29,8 @@ pub struct Input {
 #[serde(rename_all = "PascalCase")]
 pub struct Wire {
     table_name: Option<String>,
-    segment: Option<u32>,
-    total_segments: Option<u32>,
+    segment: Option<Integer>,
+    total_segments: Option<Integer>,
     #[serde(flatten)]
     find: WireFind,
 }
@@ -53,7 +54,12 @@ impl protocol::Input for Input {
     }
 }
 
-fn segment(segment: Option<u32>, total: Option<u32>) -> Result<Option<(u32, u32)>, ApiError> {
+fn segment(
+    segment: Option<Integer>,
+    total: Option<Integer>,
+) -> Result<Option<(u32, u32)>, ApiError> {
+    let segment = within(segment, "segment", 0, SEGMENTS_MAX - 1)?;
+    let total = within(total, "totalSegments", 1, SEGMENTS_MAX)?;
     match (segment, total) {
         (None, None) => Ok(None),
         (Some(_), None) => Err(invalid(
@@ -62,9 +68,6 @@ fn segment(segment: Option<u32>, total: Option<u32>) -> Result<Option<(u32, u32)
         (None, Some(_)) => Err(invalid(
             "The Segment parameter is required but was not present in the request when parameter TotalSegments is present",
         )),
-        (Some(_), Some(total)) if !(1..=SEGMENTS_MAX).contains(&total) => Err(invalid(format!(
-            "1 validation error detected: Value '{total}' at 'totalSegments' failed to satisfy constraint: Member must have value between 1 and {SEGMENTS_MAX}"
-        ))),
         (Some(segment), Some(total)) if segment >= total => Err(invalid(format!(
             "The Segment parameter is zero-based and must be less than parameter TotalSegments: Segment: {segment} is not less than TotalSegments: {total}"
         ))),

@@ -7,6 +7,7 @@ use super::table::TableRef;
 use super::table::name::missing;
 use crate::arn::Arn;
 use crate::error::ApiError;
+use crate::integer::{Integer, in_range};
 use crate::protocol;
 use crate::sigv4::Caller;
 
@@ -35,7 +36,7 @@ pub struct Wire {
 #[serde(rename_all = "PascalCase")]
 struct Specification {
     point_in_time_recovery_enabled: bool,
-    recovery_period_in_days: Option<u32>,
+    recovery_period_in_days: Option<Integer>,
 }
 
 impl protocol::Input for Input {
@@ -45,16 +46,13 @@ impl protocol::Input for Input {
         let specification = wire.point_in_time_recovery_specification;
         let specification =
             specification.ok_or_else(|| missing("pointInTimeRecoverySpecification"))?;
-        let days = specification.recovery_period_in_days.unwrap_or(DAYS);
-        if !(1..=DAYS).contains(&days) {
-            return Err(invalid_parameters(format!(
-                "RecoveryPeriodInDays must be between 1 and {DAYS}"
-            )));
-        }
+        let days = in_range(specification.recovery_period_in_days, 1, DAYS).map_err(|_| {
+            invalid_parameters(format!("RecoveryPeriodInDays must be between 1 and {DAYS}"))
+        })?;
         let is_on = specification.point_in_time_recovery_enabled;
         Ok(Input {
             table: TableRef::read(wire.table_name, caller)?,
-            recovery_days: is_on.then_some(days),
+            recovery_days: is_on.then_some(days.unwrap_or(DAYS)),
         })
     }
 

@@ -60,6 +60,8 @@ impl protocol::Input for Input {
         model.text("sequenceNumberForOrdering", after, &SEQUENCE_NUMBER);
         let (name, arn) = (wire.stream_name.as_deref(), wire.stream_arn.as_deref());
         let stream = wire::stream(model, name, arn, caller)?;
+        // Producers send "0" if they have no earlier record.
+        let after = after.filter(|number| !SequenceNumber::is_below_all(number));
         let after = after.map(|number| {
             let refuse = || errors::invalid_number_for_ordering(number, &stream);
             SequenceNumber::read(number).ok_or_else(refuse)
@@ -203,6 +205,15 @@ mod tests {
         };
         let future = input.check_order(1_699_999_999_999).unwrap_err();
         assert_eq!(future.to_string(), text(&earlier.to_string()));
-        assert_eq!(refusal::<Input>(order("5".to_owned())), text("5"));
+        let foreign = "9".repeat(56);
+        assert_eq!(refusal::<Input>(order(foreign.clone())), text(&foreign));
+    }
+
+    #[test]
+    fn a_number_below_all_records_asks_for_no_order() {
+        for number in ["0".to_owned(), "5".to_owned(), "9".repeat(55), "1".repeat(56)] {
+            let wire = put(json!({ "SequenceNumberForOrdering": number }));
+            assert_eq!(input::<Input>(wire).unwrap().after, None);
+        }
     }
 }

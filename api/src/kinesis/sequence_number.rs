@@ -87,7 +87,18 @@ impl SequenceNumber {
 
     /// Whether a shard that has had `records` records can have given out this number.
     pub fn is_within(self, records: u64) -> bool {
-        self.index == INDEX_MAX || self.index_after() <= records
+        self.is_last() || self.index_after() <= records
+    }
+
+    /// Whether the end of a closed shard has this number.
+    pub fn is_last(self) -> bool {
+        self.index == INDEX_MAX
+    }
+
+    /// Whether a decimal number without leading zeros is below all sequence numbers.
+    pub(super) fn is_below_all(digits: &str) -> bool {
+        let lowest = || SequenceNumber::first(ShardId(0), 0).to_string();
+        digits.len() < DIGITS || (digits.len() == DIGITS && digits < lowest().as_str())
     }
 
     /// Reads the digits. None if they have another form than those made here.

@@ -101,6 +101,16 @@ pub fn foreign_starting_number(
     ))
 }
 
+/// [`INVALID_ARGUMENT`]: reading is to begin after the `EndingSequenceNumber` of a closed shard.
+/// Spring Integration's adapter looks for the last words.
+pub fn after_end_of_shard() -> ApiError {
+    ApiError::new(
+        &INVALID_ARGUMENT,
+        "Invalid SequenceNumber for ShardIteratorType AFTER_SEQUENCE_NUMBER, SequenceNumber has \
+         reached max possible value for the shard.",
+    )
+}
+
 /// [`INVALID_ARGUMENT`]: the sequence number is that of another shard.
 pub(in crate::kinesis) fn number_of_other_shard(other: ShardId, shard: ShardId) -> ApiError {
     invalid(format!(

@@ -183,10 +183,13 @@ impl Context<'_> {
             }
         };
         // From beyond the end, a reader would pass over the next records without a word.
-        match number.born_seconds == shard.born_seconds && number.is_within(end().await?) {
-            true => Ok((from, 0)),
-            false => Err(errors::foreign_starting_number(number, id, stream)),
+        if number.born_seconds != shard.born_seconds || !number.is_within(end().await?) {
+            return Err(errors::foreign_starting_number(number, id, stream));
         }
+        if number.is_last() && matches!(position, StartingPosition::AfterSequenceNumber(_)) {
+            return Err(errors::after_end_of_shard());
+        }
+        Ok((from, 0))
     }
 
     /// Reads records of a shard, as many as there are now.

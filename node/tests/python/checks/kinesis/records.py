@@ -82,6 +82,19 @@ def a_sequence_number_beyond_the_last_record_is_refused(cluster):
 
 
 @check
+def values_out_of_range_are_judged_by_the_operation(cluster):
+    """0 asks for no order, a time before 1970 is the beginning, and milliseconds are the future"""
+    name = cluster.stream()
+    put = cluster[0].put_record(StreamName=name, PartitionKey="k", Data=b"x", SequenceNumberForOrdering="0")
+    begin = {"StreamName": name, "ShardId": put["ShardId"], "ShardIteratorType": "AT_TIMESTAMP"}
+    iterator = cluster.raw("GetShardIterator", Timestamp=-62135596800, **begin)
+    equal(len(cluster.raw("GetRecords", **iterator)["Records"]), 1, "records")
+    error = cluster.raw("GetShardIterator", Timestamp=1622282661795, **begin)
+    equal(error["__type"], "InvalidArgumentException")
+    assert "timestampInMillis: 1622282661795000," in error["message"], error
+
+
+@check
 def a_stream_that_ignores_partition_keys_stays_on_demand(cluster):
     """once provisioned, it could not go back to partition keys"""
     name = cluster.stream()

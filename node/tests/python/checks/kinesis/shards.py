@@ -50,6 +50,18 @@ def the_end_of_a_shard_is_a_reply_of_its_own(cluster):
 
 
 @check
+def nothing_is_read_after_the_end_of_a_shard(cluster):
+    """an iterator may begin at the EndingSequenceNumber, but not after it"""
+    name = _closed(cluster)
+    number = cluster.shards(name)[0]["SequenceNumberRange"]["EndingSequenceNumber"]
+    records, end = cluster.read(name, FIRST, ShardIteratorType="AT_SEQUENCE_NUMBER", StartingSequenceNumber=number)
+    equal((records, len(end["ChildShards"])), ([], 2), "records and children")
+    after = {"ShardId": FIRST, "ShardIteratorType": "AFTER_SEQUENCE_NUMBER", "StartingSequenceNumber": number}
+    message = refused("InvalidArgumentException", cluster[0].get_shard_iterator, StreamName=name, **after)
+    assert message.endswith("SequenceNumber has reached max possible value for the shard."), message
+
+
+@check
 def neighbours_are_merged(cluster):
     """the child has both ranges and both parents; others than neighbours are refused"""
     name = cluster.stream(3)
