@@ -67,16 +67,16 @@ pub(super) fn shard(id: &str, stream: &StreamRef) -> Result<ShardId, ApiError> {
 }
 
 /// Refuses a request for an earlier or later stream of the same name. Not all clients send
-/// fractions of the second.
+/// fractions of the second, and some lose a millisecond when they convert the time.
 pub(super) fn check_created(
     stream: &StreamRef,
     given: Option<Timestamp>,
     created_ms: u64,
 ) -> Result<(), ApiError> {
-    match given {
-        Some(given) if given.as_millis() / 1000 != created_ms / 1000 => {
-            Err(errors::stream_not_found(stream))
-        }
-        _ => Ok(()),
+    let fits =
+        |given_ms: u64| given_ms == created_ms / 1000 * 1000 || given_ms.abs_diff(created_ms) <= 1;
+    match given.map(Timestamp::as_millis).is_none_or(fits) {
+        true => Ok(()),
+        false => Err(errors::stream_not_found(stream)),
     }
 }

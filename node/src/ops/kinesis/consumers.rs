@@ -1,5 +1,7 @@
 //! Consumers with enhanced fan-out.
 
+use std::time::Duration;
+
 use api::kinesis::shape::{Consumer, ConsumerStatus};
 use api::kinesis::{
     CommitmentStatus, ConsumerId, ConsumerRef, Done, StreamMode, StreamRef,
@@ -68,6 +70,8 @@ pub(super) async fn deregister(
     input: deregister_stream_consumer::Input,
 ) -> Result<Done> {
     let id = input.consumer.id;
+    let view = context.stream_now(id.stream()).await?;
+    until_arns_are_spent(context, &view).await;
     let work_out = |view: &StreamView, _| {
         let consumer = find(view, &id)?;
         let mut content = view.content().clone();
@@ -81,6 +85,20 @@ pub(super) async fn deregister(
         .change_stream(id.stream(), work_out)
         .await
         .map(|_| Done {})
+}
+
+/// Waits until the second has passed in which a stream's newest consumer was registered. Only that
+/// second tells a consumer's ARN from the ARN of the next consumer with the same name.
+pub(super) async fn until_arns_are_spent(context: &Context<'_>, view: &StreamView) {
+    let consumers = view.content().consumers.iter();
+    let next_second = consumers.map(|consumer| (consumer.created_ms / 1000 + 1) * 1000);
+    let left_ms = next_second
+        .max()
+        .unwrap_or(0)
+        .saturating_sub(context.backend.catalog.time().0);
+    if left_ms > 0 {
+        tokio::time::sleep(Duration::from_millis(left_ms.min(1000))).await;
+    }
 }
 
 pub(super) async fn describe(

@@ -6,17 +6,20 @@ use api::kinesis::errors;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason};
 
 use super::Result;
+use super::consumers::until_arns_are_spent;
 use crate::ops::Context;
 use crate::ops::client::unexpected_reply;
 use crate::routing::catalog::stream_key;
 
 pub(super) async fn delete(context: &Context<'_>, input: Input) -> Result<Done> {
     let stream = input.stream;
-    if !input.enforce_consumer_deletion {
-        let view = context.stream_now(&stream).await?;
-        if !view.content().consumers.is_empty() {
-            return Err(errors::stream_has_consumers(&stream));
-        }
+    match context.stream_now(&stream).await {
+        Ok(view) if input.enforce_consumer_deletion => until_arns_are_spent(context, &view).await,
+        Ok(view) if view.content().consumers.is_empty() => {}
+        Ok(_) => return Err(errors::stream_has_consumers(&stream)),
+        // The call may be a retry. The catalog remembers its first answer.
+        Err(error) if error.is(&errors::RESOURCE_NOT_FOUND) && context.may_be_retry() => {}
+        Err(error) => return Err(error),
     }
     let delete = CatalogOp::DeleteResource(stream_key(&stream));
     match context.catalog_answer(delete).await? {

@@ -30,6 +30,17 @@ def a_consumer_is_registered_once(cluster):
 
 
 @check
+def a_new_consumer_has_a_new_arn(cluster):
+    """even if it is registered right after one of the same name"""
+    name, arns = cluster.stream(), set()
+    for _ in range(3):
+        arn = registered(cluster, name)[1]["ConsumerARN"]
+        arns.add(arn)
+        cluster[0].deregister_stream_consumer(ConsumerARN=arn)
+    equal(len(arns), 3, "different ARNs")
+
+
+@check
 def records_are_pushed_as_they_come(cluster):
     """a subscription gives old and new records in their order, and ends with a split shard"""
     name = cluster.stream()

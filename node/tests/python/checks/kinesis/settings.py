@@ -18,6 +18,21 @@ def a_stream_is_created_once(cluster):
 
 
 @check
+def a_new_stream_is_told_from_an_earlier_one(cluster):
+    """sequence numbers of a deleted stream are rejected, even if both were created in one second"""
+    name, numbers = cluster.stream(), []
+    after = {"StreamName": name, "ShardId": "shardId-000000000000", "ShardIteratorType": "AFTER_SEQUENCE_NUMBER"}
+    for _ in range(4):
+        put = cluster[0].put_record(StreamName=name, PartitionKey="k", Data=b"x")
+        for number in numbers:
+            message = refused("InvalidArgumentException", cluster[0].get_shard_iterator, StartingSequenceNumber=number, **after)
+            assert message.endswith("did not come from this stream."), message
+        numbers.append(put["SequenceNumber"])
+        cluster[0].delete_stream(StreamName=name)
+        cluster[0].create_stream(StreamName=name, ShardCount=1)
+
+
+@check
 def settings_are_changed_and_shown(cluster):
     """retention, encryption, monitoring, sizes and mode"""
     name = cluster.stream()

@@ -26,6 +26,7 @@ impl Resources {
             "a poisoned queue was created"
         );
         let is_resting = self.deleted_names.contains(&key);
+        let earliest_birth = self.deleted_names.earliest_birth(&key);
         let (records, rules) = self.with_rules(&key);
         if let Some(existing) = records.get(&key) {
             return agree(cluster.level, existing, &command, rules);
@@ -45,6 +46,9 @@ impl Resources {
         let mut stream = command.stream;
         if let Some(stream) = &mut stream {
             stream.shards.truncate(MAX_PARTITIONS as usize);
+            for shard in &mut stream.shards {
+                shard.born_seconds = shard.born_seconds.max(earliest_birth);
+            }
         }
         let partitions = match &mut stream {
             Some(stream) => place_shards(cluster, &key, stream, &[], replicas, candidates),

@@ -3,6 +3,7 @@
 
 use super::Resources;
 use crate::command::catalog::{CatalogAnswer, Done, RefusalReason, ResourceKey};
+use crate::level::Level;
 use crate::machine::catalog::cluster::Cluster;
 use crate::machine::catalog::{Answer, RowName, refusal};
 use crate::types::Millis;
@@ -37,9 +38,12 @@ impl Resources {
             cluster.delete_group(group);
         }
         cluster.changes.touch(RowName::Resource(key.clone()));
-        if name_rests {
+        let born = resource.stream.iter().flat_map(|stream| &stream.shards);
+        let born = born.map(|shard| Millis(shard.born_seconds.saturating_mul(1_000)));
+        let youngest = born.max().filter(|_| cluster.level >= Level::NINE);
+        if name_rests || youngest.is_some() {
             cluster.changes.touch(RowName::DeletedName(key.clone()));
-            self.deleted_names.insert(key, now);
+            self.deleted_names.insert(key, youngest.unwrap_or(now));
         }
         cluster.next_version();
         Ok(CatalogAnswer::Done(Done {}))

@@ -1,8 +1,11 @@
-//! Names that were freed a moment ago and may not be used again yet.
+//! Names that were freed a moment ago. A queue's name may not be used again yet.
+//!
+//! A stream's name may. Its tombstone has the birth time of its youngest shard. Sequence numbers
+//! contain that time in seconds, so the next stream's shards must be born in a later second.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::command::catalog::ResourceKey;
+use crate::command::catalog::{ResourceKey, ResourceType};
 use crate::types::Millis;
 
 /// SQS refuses a queue's name for this long after its deletion.
@@ -16,8 +19,17 @@ pub(in crate::machine::catalog) struct Tombstones {
 }
 
 impl Tombstones {
+    /// Whether a name may not be used again yet.
     pub(in crate::machine::catalog) fn contains(&self, key: &ResourceKey) -> bool {
-        self.by_key.contains_key(key)
+        key.resource_type() != ResourceType::Stream && self.by_key.contains_key(key)
+    }
+
+    /// The earliest second in which a shard of a new stream with this name may be born.
+    pub(super) fn earliest_birth(&self, key: &ResourceKey) -> u64 {
+        let born = self
+            .get(key)
+            .filter(|_| key.resource_type() == ResourceType::Stream);
+        born.map_or(0, |born| born.0 / 1_000 + 1)
     }
 
     /// When a name was deleted.
