@@ -115,8 +115,9 @@ impl Display for Within {
 /// # Errors
 /// `InvalidArgumentException`.
 pub(super) fn check(tags: Tags) -> Result<Tags, ApiError> {
-    let is_allowed =
-        |char: char| char.is_alphanumeric() || char.is_whitespace() || MARKS.contains(char);
+    // AWS rejects tabs and newlines.
+    let is_space = |char: char| char.is_whitespace() && !char.is_control();
+    let is_allowed = |char: char| char.is_alphanumeric() || is_space(char) || MARKS.contains(char);
     let is_text = |text: &String| text.chars().all(is_allowed);
     if !tags.iter().all(|(key, value)| is_text(key) && is_text(value)) {
         return Err(errors::invalid_tag_characters());

@@ -20,7 +20,7 @@ mod tags;
 pub use consumers::*;
 pub use reading::*;
 pub use records::*;
-pub(super) use resources::*;
+pub use resources::*;
 pub use scaling::*;
 pub use shards::*;
 pub use streams::*;

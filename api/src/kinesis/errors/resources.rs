@@ -2,10 +2,17 @@
 
 use super::{INVALID_ARGUMENT, RESOURCE_NOT_FOUND};
 use crate::error::ApiError;
+use crate::kinesis::Resource;
 
 /// [`RESOURCE_NOT_FOUND`]: the ARN is that of no stream and no consumer.
 pub(in crate::kinesis) fn resource_not_found(arn: &str) -> ApiError {
     ApiError::new(&RESOURCE_NOT_FOUND, format!("Resource {arn} not found."))
+}
+
+/// [`RESOURCE_NOT_FOUND`]: the stream or consumer has no policy to delete.
+pub fn no_policy(resource: &Resource) -> ApiError {
+    let message = format!("No resource policy found for resource ARN {}.", resource.arn());
+    ApiError::new(&RESOURCE_NOT_FOUND, message)
 }
 
 /// [`INVALID_ARGUMENT`]: what is called a policy is none.

@@ -106,11 +106,17 @@ fn record<'a>(view: &'a StreamView, id: &ConsumerId) -> Result<&'a ConsumerRecor
 }
 
 impl Context<'_> {
+    /// Sets a resource's policy. An empty `policy` deletes the one that it must have.
     async fn set_policy(&self, resource: &Resource, policy: &str) -> Result<Done> {
+        let check = |before: &str| match before.is_empty() && policy.is_empty() {
+            true => Err(api::kinesis::errors::no_policy(resource)),
+            false => Ok(()),
+        };
         match resource {
             Resource::Stream(stream) => {
                 let policy = Some(policy.to_owned()).filter(|policy| !policy.is_empty());
                 self.change_settings(stream, |settings| {
+                    check(settings.policy.as_deref().unwrap_or_default())?;
                     settings.policy = policy.clone();
                     Ok(())
                 })
@@ -118,6 +124,7 @@ impl Context<'_> {
             }
             Resource::Consumer(consumer) => {
                 self.change_consumer(&consumer.id, |consumer| {
+                    check(&consumer.policy)?;
                     policy.clone_into(&mut consumer.policy);
                     Ok(())
                 })

@@ -104,3 +104,17 @@ def tags_are_kept_in_both_styles(cluster):
     equal(tags, {"b": "2", "c": "3"}, "tags")
     by_arn = cluster[2].list_tags_for_resource(ResourceARN=arn)["Tags"]
     equal({tag["Key"]: tag["Value"] for tag in by_arn}, tags, "tags by ARN")
+    for invalid in ({"a\tb": "1"}, {"a": "1\n2"}):
+        refused("InvalidArgumentException", cluster[0].tag_resource, ResourceARN=arn, Tags=invalid)
+
+
+@check
+def a_policy_is_deleted_once(cluster):
+    """of a stream and of a consumer; without a policy there is nothing to delete"""
+    stream = cluster.until_active(cluster.stream())["StreamARN"]
+    consumer = cluster[0].register_stream_consumer(StreamARN=stream, ConsumerName="c")["Consumer"]["ConsumerARN"]
+    for arn in (stream, consumer):
+        statement = {"Effect": "Allow", "Principal": {"AWS": "111122223333"}, "Action": "kinesis:*", "Resource": arn}
+        cluster[0].put_resource_policy(ResourceARN=arn, Policy=json.dumps({"Statement": [statement]}))
+        cluster[1].delete_resource_policy(ResourceARN=arn)
+        refused("ResourceNotFoundException", cluster[2].delete_resource_policy, ResourceARN=arn)
