@@ -14,6 +14,11 @@ use crate::types::MessageId;
 
 /// Indexes that a table may have.
 const INDEXES_MAX: usize = 20;
+/// How long an item stays after its time to live. AWS deletes it "within a few days", and shows it
+/// until then. Programs that set too short a time depend on that.
+const DELETION_DELAY_SECONDS: u64 = 6 * 3_600;
+/// AWS never deletes an item whose time is more than five years ago. Programs write 0 for "never".
+const EXPIRY_AGE_MAX_SECONDS: u64 = (5 * 365 + 1) * 86_400;
 
 /// A table's schema and its settings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -173,12 +178,17 @@ impl TableSettings {
         check_size(item_bytes(item))
     }
 
-    /// Whether an item's time to live has passed.
+    /// Whether an item counts as deleted, because its time to live passed long enough ago.
     pub fn has_expired(&self, item: &Item, now_seconds: u64) -> bool {
         let ends = self.time_to_live.as_ref().and_then(|name| item.get(name));
         match ends {
             Some(AttributeValue::N(seconds)) => {
-                seconds.as_seconds().is_some_and(|ends| ends < now_seconds)
+                let age = seconds
+                    .as_seconds()
+                    .and_then(|ends| now_seconds.checked_sub(ends));
+                age.is_some_and(|age| {
+                    (DELETION_DELAY_SECONDS..=EXPIRY_AGE_MAX_SECONDS).contains(&age)
+                })
             }
             _ => false,
         }

@@ -125,15 +125,16 @@ def sort_keys_have_an_order(cluster):
 
 @check
 def items_end_with_their_time(cluster):
-    """An item whose time to live has passed is not there, and can be created again."""
+    """An item is deleted hours after its time, unless that is over five years ago. Then it can be created again."""
     table = cluster.table()
     specification = {"AttributeName": "ends", "Enabled": True}
     cluster.dynamodb(0).update_time_to_live(TableName=table, TimeToLiveSpecification=specification)
     described = cluster.dynamodb(1).describe_time_to_live(TableName=table)["TimeToLiveDescription"]
     equal(described, {"TimeToLiveStatus": "ENABLED", "AttributeName": "ends"})
-    past, future = number(int(time.time()) - 100), number(int(time.time()) + 10_000)
-    for key, ends in (("old", past), ("older", past), ("new", future)):
-        item = {"leaseKey": text(key), "ends": ends}
+    now, hour, year = int(time.time()), 3600, 365 * 86400
+    kept = {"new": now + hour, "expired": now - 5 * hour, "ancient": now - 6 * year, "never": 0}
+    for key, ends in {"old": now - 7 * hour, "older": now - 4 * year, **kept}.items():
+        item = {"leaseKey": text(key), "ends": number(ends)}
         cluster.dynamodb(1).put_item(TableName=table, Item=item)
     equal("Item" in cluster.dynamodb(2).get_item(TableName=table, Key={"leaseKey": text("old")}), False)
     cluster.dynamodb(0).put_item(
@@ -141,5 +142,9 @@ def items_end_with_their_time(cluster):
         Item={"leaseKey": text("older")},
         ConditionExpression="attribute_not_exists(leaseKey)",
     )
+    for key in kept:
+        at = {"TableName": table, "Key": {"leaseKey": text(key)}}
+        assert "Item" in cluster.dynamodb(2).get_item(**at), key
+        cluster.dynamodb(1).update_item(UpdateExpression="REMOVE a", ConditionExpression="attribute_exists(ends)", **at)
     found = cluster.dynamodb(0).scan(TableName=table)
-    equal({item["leaseKey"]["S"] for item in found["Items"]}, {"new", "older"})
+    equal({item["leaseKey"]["S"] for item in found["Items"]}, {"older", *kept})
