@@ -1,13 +1,15 @@
 //! `CreateTable`.
 
+use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
 use super::errors::{invalid, invalid_parameters};
 use super::item::parameters::not_in;
+use super::table::capacity::{OnDemand, Throughput, Warm};
+use super::table::encryption::SseSpecification;
 use super::table::index::Index;
 use super::table::keys::{AttributeDefinition, KeySchemaElement};
 use super::table::name::missing;
-use super::table::settings::Throughput;
 use super::table::{TableDescription, TableRef, TableSettings};
 use super::tags::{self, Tag, Tags};
 use crate::arn::Arn;
@@ -40,7 +42,15 @@ pub struct Wire {
     global_secondary_indexes: Vec<Index>,
     billing_mode: Option<String>,
     provisioned_throughput: Option<Throughput>,
+    on_demand_throughput: Option<OnDemand>,
+    warm_throughput: Option<Warm>,
+    #[serde(rename = "SSESpecification")]
+    sse_specification: Option<SseSpecification>,
     stream_specification: Option<StreamSpecification>,
+    resource_policy: Option<IgnoredAny>,
+    global_table_source_arn: Option<IgnoredAny>,
+    global_table_settings_replication_mode: Option<IgnoredAny>,
+    vector_indexes: Option<IgnoredAny>,
     table_class: Option<String>,
     deletion_protection_enabled: Option<bool>,
     #[serde(default)]
@@ -63,6 +73,13 @@ impl StreamSpecification {
             false => Ok(()),
         }
     }
+}
+
+/// Rejects a member that would have no effect.
+pub(super) fn not_served(member: &str, value: Option<IgnoredAny>) -> Result<(), ApiError> {
+    value.map_or(Ok(()), |_| {
+        Err(invalid_parameters(format!("{member} is not served here")))
+    })
 }
 
 /// The capacity of a table; none if it is paid by request.
@@ -88,8 +105,13 @@ impl protocol::Input for Input {
 
     fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
         StreamSpecification::check(wire.stream_specification.as_ref())?;
+        not_served("ResourcePolicy", wire.resource_policy)?;
+        not_served("GlobalTableSourceArn", wire.global_table_source_arn)?;
+        let mode = wire.global_table_settings_replication_mode;
+        not_served("GlobalTableSettingsReplicationMode", mode)?;
+        not_served("VectorIndexes", wire.vector_indexes)?;
         let table = TableRef::read(wire.table_name, caller)?;
-        let settings = TableSettings {
+        let mut settings = TableSettings {
             attribute_definitions: wire.attribute_definitions,
             key_schema: wire.key_schema.ok_or_else(|| missing("keySchema"))?,
             local_secondary_indexes: wire.local_secondary_indexes,
@@ -98,10 +120,13 @@ impl protocol::Input for Input {
                 wire.billing_mode.as_deref(),
                 wire.provisioned_throughput,
             )?,
+            warm_throughput: wire.warm_throughput,
+            kms_key: wire.sse_specification.map_or(Ok(None), SseSpecification::key)?,
             table_class: wire.table_class,
             deletion_protection_enabled: wire.deletion_protection_enabled == Some(true),
             ..TableSettings::default()
         };
+        OnDemand::change(&mut settings.on_demand_throughput, wire.on_demand_throughput);
         settings.check()?;
         let mut definitions = settings.attribute_definitions.iter();
         if definitions.any(|definition| !settings.uses(&definition.attribute_name)) {

@@ -1,12 +1,14 @@
 //! `UpdateTable`: adds and removes global indexes, and changes settings.
 
 use serde::Deserialize;
+use serde::de::IgnoredAny;
 
-use super::create_table::{self, StreamSpecification, throughput};
+use super::create_table::{self, StreamSpecification, not_served, throughput};
 use super::errors::{invalid, invalid_parameters};
+use super::table::capacity::{OnDemand, Throughput, Warm};
+use super::table::encryption::SseSpecification;
 use super::table::index::Index;
 use super::table::keys::AttributeDefinition;
-use super::table::settings::Throughput;
 use super::table::{TableRef, TableSettings};
 use crate::arn::Arn;
 use crate::error::ApiError;
@@ -27,6 +29,9 @@ pub struct Input {
 pub struct Wire {
     table_name: Option<String>,
     stream_specification: Option<StreamSpecification>,
+    replica_updates: Option<IgnoredAny>,
+    global_table_witness_updates: Option<IgnoredAny>,
+    vector_index_updates: Option<IgnoredAny>,
     #[serde(flatten)]
     changes: Changes,
 }
@@ -39,6 +44,10 @@ struct Changes {
     attribute_definitions: Vec<AttributeDefinition>,
     billing_mode: Option<String>,
     provisioned_throughput: Option<Throughput>,
+    on_demand_throughput: Option<OnDemand>,
+    warm_throughput: Option<Warm>,
+    #[serde(rename = "SSESpecification")]
+    sse_specification: Option<SseSpecification>,
     #[serde(default)]
     global_secondary_index_updates: Vec<IndexUpdate>,
     table_class: Option<String>,
@@ -58,6 +67,8 @@ enum IndexUpdate {
 struct IndexThroughput {
     index_name: String,
     provisioned_throughput: Option<Throughput>,
+    on_demand_throughput: Option<OnDemand>,
+    warm_throughput: Option<Warm>,
 }
 
 #[derive(Clone, Debug, Deserialize)]
@@ -71,6 +82,9 @@ impl protocol::Input for Input {
 
     fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
         StreamSpecification::check(wire.stream_specification.as_ref())?;
+        not_served("ReplicaUpdates", wire.replica_updates)?;
+        not_served("GlobalTableWitnessUpdates", wire.global_table_witness_updates)?;
+        not_served("VectorIndexUpdates", wire.vector_index_updates)?;
         Ok(Input {
             table: TableRef::read(wire.table_name, caller)?,
             changes: wire.changes,
@@ -108,6 +122,11 @@ impl Input {
         } else if units.is_some() {
             settings.provisioned_throughput = units;
         }
+        OnDemand::change(&mut settings.on_demand_throughput, changes.on_demand_throughput);
+        Warm::change(&mut settings.warm_throughput, changes.warm_throughput);
+        if let Some(specification) = changes.sse_specification {
+            settings.kms_key = specification.key()?;
+        }
         if let Some(class) = changes.table_class {
             settings.table_class = Some(class);
         }
@@ -116,6 +135,11 @@ impl Input {
         }
         for update in changes.global_secondary_index_updates {
             change_index(&mut settings.global_secondary_indexes, update)?;
+        }
+        if settings.provisioned_throughput.is_none() {
+            for index in &mut settings.global_secondary_indexes {
+                index.provisioned_throughput = None;
+            }
         }
         // Types of attributes that no key uses any more are forgotten.
         let definitions = std::mem::take(&mut settings.attribute_definitions);
@@ -148,7 +172,11 @@ fn change_index(indexes: &mut Vec<Index>, update: IndexUpdate) -> Result<(), Api
         },
         IndexUpdate::Update(update) => {
             let at = at(&update.index_name)?;
-            indexes[at].provisioned_throughput = update.provisioned_throughput;
+            let index = &mut indexes[at];
+            index.provisioned_throughput =
+                update.provisioned_throughput.or(index.provisioned_throughput);
+            OnDemand::change(&mut index.on_demand_throughput, update.on_demand_throughput);
+            Warm::change(&mut index.warm_throughput, update.warm_throughput);
         }
         IndexUpdate::Delete(name) => {
             let at = at(&name.index_name)?;

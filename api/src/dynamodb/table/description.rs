@@ -2,10 +2,12 @@
 
 use serde::Serialize;
 
+use super::capacity::{OnDemand, Throughput, WarmDescription};
+use super::encryption::SseDescription;
 use super::index::{Index, Projection};
 use super::keys::{AttributeDefinition, KeySchemaElement};
 use super::name::TableRef;
-use super::settings::{TableSettings, Throughput};
+use super::settings::TableSettings;
 
 /// A table, and what it has.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -33,6 +35,11 @@ pub struct TableDescription {
     table_size_bytes: u64,
     provisioned_throughput: ThroughputDescription,
     #[serde(skip_serializing_if = "Option::is_none")]
+    on_demand_throughput: Option<OnDemand>,
+    warm_throughput: WarmDescription,
+    #[serde(rename = "SSEDescription", skip_serializing_if = "Option::is_none")]
+    sse_description: Option<SseDescription>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     billing_mode_summary: Option<BillingModeSummary>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     local_secondary_indexes: Vec<IndexDescription>,
@@ -47,8 +54,8 @@ pub struct TableDescription {
 #[serde(rename_all = "PascalCase")]
 struct ThroughputDescription {
     number_of_decreases_today: u64,
-    read_capacity_units: u64,
-    write_capacity_units: u64,
+    read_capacity_units: i64,
+    write_capacity_units: i64,
 }
 
 #[derive(Debug, Serialize)]
@@ -75,6 +82,10 @@ struct IndexDescription {
     index_status: Option<&'static str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     provisioned_throughput: Option<ThroughputDescription>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    on_demand_throughput: Option<OnDemand>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    warm_throughput: Option<WarmDescription>,
 }
 
 impl TableDescription {
@@ -93,6 +104,9 @@ impl TableDescription {
             projection: index.projection,
             index_status: is_global.then_some("ACTIVE"),
             provisioned_throughput: is_global.then(|| throughput(index.provisioned_throughput)),
+            on_demand_throughput: index.on_demand_throughput.filter(|_| is_global),
+            warm_throughput: is_global
+                .then(|| WarmDescription::new(index.warm_throughput, index.provisioned_throughput)),
         };
         let is_on_demand = settings.provisioned_throughput.is_none();
         let (local, global) = (
@@ -109,6 +123,12 @@ impl TableDescription {
             item_count: contents.items,
             table_size_bytes: contents.bytes,
             provisioned_throughput: throughput(settings.provisioned_throughput),
+            on_demand_throughput: settings.on_demand_throughput,
+            warm_throughput: WarmDescription::new(
+                settings.warm_throughput,
+                settings.provisioned_throughput,
+            ),
+            sse_description: settings.kms_key.map(|key| SseDescription::new(table, key)),
             billing_mode_summary: is_on_demand.then_some(BillingModeSummary {
                 billing_mode: "PAY_PER_REQUEST",
             }),

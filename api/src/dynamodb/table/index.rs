@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
+use super::capacity::{self, OnDemand, Throughput, Warm};
 use super::keys::KeySchemaElement;
-use super::settings::Throughput;
 use crate::dynamodb::expression::path::Path;
 use crate::error::ApiError;
 
@@ -23,6 +23,12 @@ pub struct Index {
     /// Kept and shown only.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub provisioned_throughput: Option<Throughput>,
+    /// Kept and shown only.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) on_demand_throughput: Option<OnDemand>,
+    /// Kept and shown only.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) warm_throughput: Option<Warm>,
 }
 
 /// Which attributes an index shows.
@@ -40,6 +46,11 @@ pub struct Projection {
 impl Index {
     pub(super) fn check(&self) -> Result<(), ApiError> {
         super::name::check_name("indexName", &self.index_name)?;
+        capacity::check(
+            self.provisioned_throughput,
+            self.on_demand_throughput,
+            self.warm_throughput,
+        )?;
         let projection = &self.projection;
         let has_others = projection.non_key_attributes.is_some();
         match projection.projection_type.as_deref() {

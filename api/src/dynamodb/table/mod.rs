@@ -1,6 +1,8 @@
 //! Tables: their names, keys, indexes and settings.
 
+pub(crate) mod capacity;
 pub(crate) mod description;
+pub(crate) mod encryption;
 pub(crate) mod index;
 pub(crate) mod keys;
 pub(crate) mod name;

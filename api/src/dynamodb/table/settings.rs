@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
+use super::capacity::{self, OnDemand, Throughput, Warm};
 use super::index::Index;
 use super::keys::{AttributeDefinition, KeySchemaElement, Keys};
 use crate::dynamodb::errors::{invalid, invalid_parameters};
@@ -42,6 +43,15 @@ pub struct TableSettings {
     pub provisioned_throughput: Option<Throughput>,
     /// Kept and shown only.
     #[serde(default)]
+    pub(crate) on_demand_throughput: Option<OnDemand>,
+    /// Kept and shown only.
+    #[serde(default)]
+    pub(crate) warm_throughput: Option<Warm>,
+    /// The id, alias or ARN of a KMS key. Kept and shown only.
+    #[serde(default)]
+    pub(crate) kms_key: Option<String>,
+    /// Kept and shown only.
+    #[serde(default)]
     pub table_class: Option<String>,
     /// Whether the table cannot be deleted.
     #[serde(default)]
@@ -52,16 +62,6 @@ pub struct TableSettings {
     /// For how many days the table could be restored. Kept and shown only.
     #[serde(default)]
     pub recovery_days: Option<u32>,
-}
-
-/// Capacity units.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "PascalCase")]
-pub struct Throughput {
-    /// For reads.
-    pub read_capacity_units: u64,
-    /// For writes.
-    pub write_capacity_units: u64,
 }
 
 impl TableSettings {
@@ -107,6 +107,11 @@ impl TableSettings {
             }
         }
         self.keys()?;
+        capacity::check(
+            self.provisioned_throughput,
+            self.on_demand_throughput,
+            self.warm_throughput,
+        )?;
         let indexes: Vec<&Index> = self.indexes().collect();
         if indexes.len() > INDEXES_MAX {
             return Err(invalid_parameters(format!(

@@ -69,3 +69,46 @@ def settings_are_kept(cluster):
     equal(recovery["PointInTimeRecoveryStatus"], "ENABLED")
     pages = cluster.dynamodb(2).get_paginator("list_tables").paginate(PaginationConfig={"PageSize": 1})
     assert table in [name for page in pages for name in page["TableNames"]], "the table is not listed"
+
+
+@check
+def a_description_shows_every_setting(cluster):
+    """Warm throughput, for which Terraform waits, on-demand limits and the KMS key; also of an index."""
+
+    def warm(read, write):
+        return {"ReadUnitsPerSecond": read, "WriteUnitsPerSecond": write, "Status": "ACTIVE"}
+
+    units = {"ReadCapacityUnits": 10, "WriteCapacityUnits": 5}
+    keys = [{"AttributeName": "leaseKey", "KeyType": "HASH"}]
+    index = {"IndexName": "again", "KeySchema": keys, "Projection": {"ProjectionType": "ALL"}}
+    table = cluster.table(
+        BillingMode="PROVISIONED",
+        ProvisionedThroughput=units,
+        GlobalSecondaryIndexes=[{**index, "ProvisionedThroughput": units}],
+        SSESpecification={"Enabled": True, "SSEType": "KMS", "KMSMasterKeyId": "k"},
+    )
+
+    def described(**changes):
+        if changes:
+            cluster.dynamodb(0).update_table(TableName=table, **changes)
+        found = cluster.dynamodb(1).describe_table(TableName=table)["Table"]
+        return found, found["GlobalSecondaryIndexes"][0]
+
+    found, of_index = described()
+    equal([found["WarmThroughput"], of_index["WarmThroughput"]], [warm(10, 5)] * 2)
+    key = "arn:aws:kms:us-east-1:000000000000:key/k"
+    equal(found["SSEDescription"], {"Status": "ENABLED", "SSEType": "KMS", "KMSMasterKeyArn": key})
+    limits = {"MaxReadRequestUnits": 7, "MaxWriteRequestUnits": 8}
+    found, of_index = described(BillingMode="PAY_PER_REQUEST", OnDemandThroughput=limits)
+    equal([found["WarmThroughput"], of_index["WarmThroughput"]], [warm(12000, 4000)] * 2)
+    equal([found["OnDemandThroughput"], of_index["ProvisionedThroughput"]["ReadCapacityUnits"]], [limits, 0])
+    found, of_index = described(
+        OnDemandThroughput={"MaxReadRequestUnits": -1},
+        WarmThroughput={"WriteUnitsPerSecond": 5000},
+        SSESpecification={"Enabled": False},
+        GlobalSecondaryIndexUpdates=[{"Update": {"IndexName": "again", "OnDemandThroughput": limits}}],
+    )
+    equal([found["OnDemandThroughput"], of_index["OnDemandThroughput"]], [{"MaxWriteRequestUnits": 8}, limits])
+    equal([found["WarmThroughput"], found.get("SSEDescription")], [warm(12000, 5000), None])
+    replicas = [{"Create": {"RegionName": "eu-west-1"}}]
+    refused("ValidationException", cluster.dynamodb(0).update_table, TableName=table, ReplicaUpdates=replicas)
