@@ -25,6 +25,7 @@ mod add_permission;
 mod cancel_message_move_task;
 mod change_message_visibility;
 mod change_message_visibility_batch;
+mod claims;
 mod create_queue;
 mod delete_message;
 mod delete_message_batch;

@@ -21,7 +21,7 @@ use raft::command::queue::{
     Attributes, Fence, MessageAttribute, Outcome, QueueAnswer, QueueOp, Send, SendEntry, SentEntry,
 };
 
-use super::{Context, Result, message_id, sequence_number, unexpected_reply};
+use super::{Context, Result, claims, message_id, sequence_number, unexpected_reply};
 use crate::routing::catalog::{Partition, QueueView};
 
 /// How often a call looks for its place: once, and once more if this node did not know how the
@@ -43,6 +43,9 @@ pub(super) async fn put(
 ) -> Result<Vec<Result<Added>>> {
     let entries: Vec<SendEntry> = messages.into_iter().map(|m| entry(context, m)).collect();
     if queue.settings.fifo {
+        if queue.partitions.len() > 1 && !queue.settings.deduplicate_by_group {
+            return Box::pin(claims::put(context, queue, entries)).await;
+        }
         return put_by_group(context, queue, entries).await;
     }
     let wanted = entries.len();
@@ -53,7 +56,7 @@ pub(super) async fn put(
 }
 
 /// Each message where its group belongs.
-async fn put_by_group(
+pub(super) async fn put_by_group(
     context: &Context<'_>,
     queue: &QueueView,
     entries: Vec<SendEntry>,
@@ -143,7 +146,7 @@ fn same_number(answer: QueueAnswer, wanted: usize) -> Result<Vec<SentEntry>> {
     }
 }
 
-fn added(queue: &QueueView, partition: &Partition, sent: &SentEntry) -> Result<Added> {
+pub(super) fn added(queue: &QueueView, partition: &Partition, sent: &SentEntry) -> Result<Added> {
     Ok(Added {
         id: message_id(&sent.message_id)?,
         sequence: sequence_number(queue, partition.group, sent.sequence),

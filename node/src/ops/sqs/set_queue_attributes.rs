@@ -9,6 +9,8 @@ use api::sqs::set_queue_attributes::Input;
 use futures::future::join_all;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason, SetAttributes};
 use raft::command::queue::QueueOp;
+use raft::level::Level;
+use raft::machine::catalog::Catalog;
 
 use super::{Context, Result, refusals, unexpected_reply};
 
@@ -22,12 +24,13 @@ const TELLING_MAX: Duration = Duration::from_secs(1);
 pub(super) async fn set(context: &Context<'_>, input: Input) -> Result<Done> {
     for _ in 0..ATTEMPTS_MAX {
         let queue = context.queue_now(&input.queue).await?;
+        if queue.partitions.len() > 1 && context.backend.catalog.read(Catalog::level) < Level::NINE
+        {
+            input.changes.check_scope_stays()?;
+        }
         let command = SetAttributes {
             key: queue.record.key.clone(),
-            changes: input
-                .changes
-                .clone()
-                .against(&queue.record.attributes, queue.partitions.len())?,
+            changes: input.changes.clone().against(&queue.record.attributes)?,
             version: queue.record.version,
         };
         let op = CatalogOp::SetAttributes(command);

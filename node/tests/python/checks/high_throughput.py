@@ -3,7 +3,7 @@
 import collections
 import json
 
-from cluster import check, equal, none, receive_exactly, refused
+from cluster import check, equal, none, receive_exactly
 
 GROUPS = [f"customer-{number}" for number in range(12)]
 
@@ -133,18 +133,50 @@ def dead_letters_keep_their_order(cluster):
     equal({group: [body for body, _ in back[group]] for group in groups}, expected, "what came back")
 
 
-@check
-def the_scope_stays(cluster):
-    """a queue that was made for high throughput may get the limit of a queue, but not a wider scope of deduplication"""
-    url, sqs = _queue(cluster, "scope"), cluster.node(0)
-    sqs.set_queue_attributes(QueueUrl=url, Attributes={"FifoThroughputLimit": "perQueue"})
-    sqs.set_queue_attributes(QueueUrl=url, Attributes={"FifoThroughputLimit": "perMessageGroupId"})
-    refused(
-        "InvalidAttributeValue",
-        cluster.node(1).set_queue_attributes,
-        QueueUrl=url,
-        Attributes={"FifoThroughputLimit": "perQueue", "DeduplicationScope": "queue"},
+def _send_to_all(cluster, url, same):
+    """Sends a message with one deduplication id to each group; gives the different message ids."""
+    send = lambda n, group: cluster.node(n).send_message(
+        QueueUrl=url, MessageBody=same, MessageGroupId=group, MessageDeduplicationId=same
     )
+    return {send(n, group)["MessageId"] for n, group in enumerate(GROUPS)}
+
+
+def _set_scope(cluster, url, scope, limit):
+    cluster.node(0).set_queue_attributes(QueueUrl=url, Attributes={"DeduplicationScope": scope, "FifoThroughputLimit": limit})
+    # A node that answers this has the change.
+    for node in cluster.nodes:
+        _arn(node, url)
+
+
+@check
+def the_scope_may_become_the_queue(cluster):
+    """an id then counts in all groups, whichever partitions they have; ids from before count in their groups"""
+    url = _queue(cluster, "scope")
+    before = _send_to_all(cluster, url, "before")
+    equal(len(before), len(GROUPS), "messages")
+    _set_scope(cluster, url, "queue", "perQueue")
+    again = _batch(cluster.node(1), url, [(GROUPS[0], "before")])
+    assert again["before"]["MessageId"] in before, again
+    equal(len(_send_to_all(cluster, url, "after")), 1, "messages")
+    entries = [
+        {"Id": str(n), "MessageBody": "batch", "MessageGroupId": group, "MessageDeduplicationId": str(n % 2)}
+        for n, group in enumerate(GROUPS[:10])
+    ]
+    done = cluster.node(2).send_message_batch(QueueUrl=url, Entries=entries)["Successful"]
+    results = [(entry["MessageId"], entry["SequenceNumber"]) for entry in done]
+    equal(results, results[:2] * 5, "results of the batch")
+    found = _take_all(cluster, url, len(GROUPS) + 3)
+    equal([body for body, _ in found[GROUPS[0]]], ["before", "after", "batch"], "the first group")
+
+
+@check
+def an_id_outlasts_a_change_to_high_throughput(cluster):
+    """an id that was sent before the change still counts in all groups; a new one counts in its group"""
+    url = cluster.queue("scope", fifo=True)
+    before = _send_to_all(cluster, url, "before")
+    _set_scope(cluster, url, "messageGroup", "perMessageGroupId")
+    equal(_send_to_all(cluster, url, "before"), before, "message ids")
+    equal(len(_send_to_all(cluster, url, "after")), len(GROUPS), "messages")
 
 
 @check

@@ -2,6 +2,7 @@
 
 use bytes::Bytes;
 
+mod claim;
 mod moves;
 mod receive;
 mod received;
@@ -9,6 +10,7 @@ mod reply;
 mod send;
 mod upkeep;
 
+pub use claim::{Claim, ClaimEntry, Claimed, Holder};
 pub use moves::{Accept, Acknowledge, Incoming, Move, Moved, origin_of_subscription};
 pub use receive::{Delivered, Receive, Received};
 pub use received::{ChangeVisibility, Delete, Receipt, VisibilityEntry};
@@ -26,7 +28,7 @@ pub struct QueueCommand {
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
     /// What to do.
-    #[prost(oneof = "QueueOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 40, 50")]
+    #[prost(oneof = "QueueOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 15, 40, 50")]
     pub op: Option<QueueOp>,
 }
 
@@ -64,6 +66,9 @@ pub enum QueueOp {
     /// Finds what a send was answered, or keeps it from ever taking effect.
     #[prost(message, tag = "11")]
     Fence(Fence),
+    /// Decides which partition may add the message with a deduplication id.
+    #[prost(message, tag = "15")]
+    Claim(Claim),
     /// Raises the partition's level. Proposed by the group's leader whenever the cluster's is
     /// higher.
     #[prost(message, tag = "40")]

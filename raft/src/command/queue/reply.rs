@@ -1,5 +1,6 @@
 //! What a queue partition answers.
 
+use super::claim::Claimed;
 use super::receive::Received;
 use super::send::Sent;
 
@@ -7,7 +8,7 @@ use super::send::Sent;
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct QueueReply {
     /// The answer.
-    #[prost(oneof = "QueueAnswer", tags = "1, 2, 3, 4")]
+    #[prost(oneof = "QueueAnswer", tags = "1, 2, 3, 4, 5")]
     pub answer: Option<QueueAnswer>,
 }
 
@@ -26,6 +27,9 @@ pub enum QueueAnswer {
     /// The whole command was refused: one of [`Outcome`], as a number.
     #[prost(enumeration = "Outcome", tag = "4")]
     Refused(i32),
+    /// To [`Claim`](super::Claim).
+    #[prost(message, tag = "5")]
+    Claimed(Claimed),
 }
 
 /// To commands about received messages.

@@ -71,7 +71,7 @@ const fn tags(
 pub(crate) const QUEUE_OPS: Tags = tags(
     "command::queue::QueueOp",
     &[2..=11],
-    &[(SET_LEVEL, Level::ONE), (EXPIRE, Level::ONE)],
+    &[(15, Level::NINE), (SET_LEVEL, Level::ONE), (EXPIRE, Level::ONE)],
 );
 
 /// The operations of a counter, which exists in tests only.
@@ -210,7 +210,19 @@ const COMMANDS: &[Tags] = &[
     tags("command::counter::CounterCommand", &[1..=1], &[]),
     tags("command::counter::Add", &[1..=1], &[]),
     tags("command::counter::CounterReply", &[1..=1], &[]),
-    tags("command::queue::QueueAnswer", &[1..=4], &[]),
+    tags("command::queue::Claim", &[], &[(1, Level::NINE)]),
+    tags(
+        "command::queue::ClaimEntry",
+        &[],
+        &[(1, Level::NINE), (2, Level::NINE)],
+    ),
+    tags("command::queue::Claimed", &[], &[(1, Level::NINE)]),
+    tags(
+        "command::queue::Holder",
+        &[],
+        &[(1, Level::NINE), (2, Level::NINE)],
+    ),
+    tags("command::queue::QueueAnswer", &[1..=4], &[(5, Level::NINE)]),
     tags("command::queue::Sent", &[1..=1], &[]),
     tags("command::queue::SentEntry", &[1..=2], &[]),
     tags("command::queue::Received", &[1..=1], &[]),

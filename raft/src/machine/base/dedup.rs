@@ -56,6 +56,18 @@ impl Deduplication {
     pub(in crate::machine) fn empty() -> Deduplication {
         Window::new(limits(Level::ZERO))
     }
+
+    /// The message that an id stood for before the scope of deduplication changed. `within` is the
+    /// group if that was the scope. On AWS such an id still is a duplicate; here from level 9 on.
+    pub(in crate::machine) fn of_former_scope(
+        &self,
+        level: Level,
+        deduplication_id: &str,
+        within: Option<&str>,
+        now: Millis,
+    ) -> Option<&Original> {
+        (level >= Level::NINE).then(|| self.get_at(&key(deduplication_id, within), now))?
+    }
 }
 
 /// The key of a deduplication id, within a group or in the whole queue. A digest instead of the
@@ -70,6 +82,15 @@ pub(in crate::machine) fn key(deduplication_id: &str, within: Option<&str>) -> K
             digest.update(group);
         }
     }
+    finish(digest, deduplication_id)
+}
+
+/// The key of a claim on a deduplication id. It differs from all keys of messages.
+pub(in crate::machine) fn claim_key(deduplication_id: &str) -> Key {
+    finish(Sha256::new_with_prefix([2]), deduplication_id)
+}
+
+fn finish(mut digest: Sha256, deduplication_id: &str) -> Key {
     digest.update(deduplication_id);
     let digest: [u8; 32] = digest.finalize().into();
     let mut key = Key::default();

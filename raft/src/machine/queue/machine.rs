@@ -42,7 +42,9 @@ impl StateMachine for Queue {
             return false;
         };
         op.is_some_and(|op| match op {
-            QueueOp::Send(_) | QueueOp::Accept(_) => !self.knows_invocation(&invocation),
+            QueueOp::Send(_) | QueueOp::Accept(_) | QueueOp::Claim(_) => {
+                !self.knows_invocation(&invocation)
+            }
             QueueOp::Receive(_)
             | QueueOp::Delete(_)
             | QueueOp::ChangeVisibility(_)

@@ -42,6 +42,7 @@ mod attempts;
 mod backlog;
 mod change_visibility;
 mod chunk;
+mod claim;
 mod configure;
 mod delete;
 mod delivery_order;
@@ -263,6 +264,7 @@ impl Queue {
             QueueOp::Acknowledge(acknowledged) => self.acknowledge(&acknowledged),
             QueueOp::Move(command) => self.move_messages(command),
             QueueOp::Fence(Fence {}) => self.fence(),
+            QueueOp::Claim(claim) => self.claim(context, &claim),
             QueueOp::SetLevel(set) => self.set_level(set),
             QueueOp::Expire(_) => self.expire(context),
         }

@@ -46,6 +46,7 @@ impl Remembered {
             QueueAnswer::Outcomes(answer) => {
                 Some(Remembered::Outcomes(answer.outcomes.clone().into()))
             }
+            QueueAnswer::Claimed(_) => None,
             refused @ QueueAnswer::Refused(_) => {
                 fence::is_fenced(refused).then_some(Remembered::Fenced)
             }

@@ -28,7 +28,11 @@ impl Queue {
         }
         let within = self.settings.deduplicate_by_group.then_some(entry.group.as_str());
         let key = dedup::key(&entry.deduplication_id, within);
-        if let Some(original) = self.deduplication.get_at(&key, context.now) {
+        let former = within.is_none().then_some(entry.group.as_str());
+        let (known, id, now) = (&self.deduplication, &entry.deduplication_id, context.now);
+        let original = known.get_at(&key, now);
+        let original = original.or_else(|| known.of_former_scope(self.level, id, former, now));
+        if let Some(original) = original {
             return *original;
         }
         let sent = self.add(context, entry);

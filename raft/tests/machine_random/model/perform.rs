@@ -114,21 +114,20 @@ impl Model {
                 }
                 Told::Outcomes(Vec::new())
             }
-            QueueOp::Accept(_) | QueueOp::Acknowledge(_) | QueueOp::Move(_) => {
+            QueueOp::Accept(_) | QueueOp::Acknowledge(_) | QueueOp::Move(_) | QueueOp::Claim(_) => {
                 unreachable!("messages do not travel here")
             }
         }
     }
 
     fn send(&mut self, entry: &SendEntry) -> u64 {
-        let by_group = self.settings.deduplicate_by_group;
-        let scope = if by_group {
-            format!("in {}", entry.group)
-        } else {
-            String::new()
-        };
-        let key = (scope, entry.deduplication_id.clone());
-        if let Some((_, original)) = self.seen.get(&key).filter(|_| self.settings.fifo) {
+        let mut scopes = [String::new(), format!("in {}", entry.group)];
+        if self.settings.deduplicate_by_group {
+            scopes.reverse();
+        }
+        let [key, former] = scopes.map(|scope| (scope, entry.deduplication_id.clone()));
+        let former = self.seen.get(&former).filter(|_| self.level >= 9);
+        if let Some((_, original)) = self.seen.get(&key).or(former).filter(|_| self.settings.fifo) {
             return *original;
         }
         let sequence = self.next;

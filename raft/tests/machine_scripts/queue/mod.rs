@@ -5,6 +5,7 @@
 //!     configure version=1 [fifo] [by-group] [retention=4d] [delay=5s]
 //!     send body=a [group=g] [dedup=d] [delay=5s] [+ body=b …] [call=KEY]
 //!     receive [max=10] [visibility=30s] [receives-max=3 dead-letters=7] [attempt=id] [call=KEY]
+//!     claim x=0 y=2                    deduplication ids, each for a partition's place
 //!     outbox                           number, sequence, target
 //!     acknowledge 7 up-to=3 [returned]
 //!     accept origin=7 1=a 2=b [group=g] [sent=1000] [received=1000] [new] [published]
@@ -98,6 +99,13 @@ impl Script {
                 .collect(),
             QueueAnswer::Outcomes(answer) if answer.outcomes.is_empty() => vec!["ok".into()],
             QueueAnswer::Outcomes(answer) => answer.outcomes.into_iter().map(outcome).collect(),
+            QueueAnswer::Claimed(claimed) => {
+                let holders = claimed.holders.iter().map(|holder| match &holder.message {
+                    Some(message) => format!("place {}: {}", holder.place, self.tell_sent(message)),
+                    None => format!("place {}", holder.place),
+                });
+                holders.collect()
+            }
             QueueAnswer::Refused(why) => vec![format!("refused: {}", outcome(why))],
         }
     }

@@ -2,8 +2,9 @@
 
 use bytes::Bytes;
 use raft::command::queue::{
-    Accept, Acknowledge, ChangeVisibility, Configure, Delete, Expire, Fence, Incoming, Move, Moved,
-    Purge, QueueOp, Receipt, Receive, Send, SendEntry, SetLevel, VisibilityEntry,
+    Accept, Acknowledge, ChangeVisibility, Claim, ClaimEntry, Configure, Delete, Expire, Fence,
+    Incoming, Move, Moved, Purge, QueueOp, Receipt, Receive, Send, SendEntry, SetLevel,
+    VisibilityEntry,
 };
 
 use crate::words::{Line, number, span, value};
@@ -24,6 +25,17 @@ pub(super) fn op(line: &Line) -> QueueOp {
         }),
         "expire" => QueueOp::Expire(Expire {}),
         "fence" => QueueOp::Fence(Fence {}),
+        "claim" => QueueOp::Claim(Claim {
+            entries: ["x", "y"]
+                .into_iter()
+                .filter_map(|id| {
+                    Some(ClaimEntry {
+                        deduplication_id: id.to_owned(),
+                        place: line.number(id)?,
+                    })
+                })
+                .collect(),
+        }),
         "set-level" => QueueOp::SetLevel(SetLevel {
             to: number(line.words()[0]) as u32,
         }),
