@@ -40,6 +40,7 @@ pub mod services;
 pub mod sigv4;
 pub mod sns;
 pub mod sqs;
+pub mod sts;
 pub mod text;
 pub mod timestamp;
 pub mod types;

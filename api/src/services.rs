@@ -13,7 +13,7 @@ use http::request::Parts;
 use crate::counter;
 use crate::protocol::Codec::{AwsJson10, AwsJson11, Cbor, Query, RestJson};
 use crate::protocol::{self, Entry, Framing, OperationSpec, Recognised, Refused, Service};
-use crate::{cloudwatch, dynamodb, kinesis, sns, sqs};
+use crate::{cloudwatch, dynamodb, kinesis, sns, sqs, sts};
 
 /// An operation of any service that is served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -28,6 +28,8 @@ pub enum Operation {
     DynamoDb(dynamodb::Operation),
     /// Of CloudWatch.
     CloudWatch(cloudwatch::Operation),
+    /// Of the Security Token Service.
+    Sts(sts::Operation),
     /// Of a service that exists in tests only.
     #[cfg(feature = "counter")]
     Counter(counter::Operation),
@@ -41,6 +43,7 @@ impl protocol::Operation for Operation {
             Operation::Kinesis(operation) => operation.spec(),
             Operation::DynamoDb(operation) => operation.spec(),
             Operation::CloudWatch(operation) => operation.spec(),
+            Operation::Sts(operation) => operation.spec(),
             #[cfg(feature = "counter")]
             Operation::Counter(operation) => operation.spec(),
         }
@@ -153,14 +156,10 @@ static SERVICES: &[Entry<Operation>] = &[
         protocols: &[AwsJson11],
         ..Service::UNKNOWN
     }),
-    not_served(Service {
-        title: "AWS STS",
-        signing_name: "sts",
-        version: "2011-06-15",
-        protocols: &[Query],
-        xml_namespace: "https://sts.amazonaws.com/doc/2011-06-15/",
-        ..Service::UNKNOWN
-    }),
+    Entry {
+        service: sts::SERVICE,
+        operation: Some(|name| sts::Operation::named(name).map(Operation::Sts)),
+    },
     not_served(Service {
         title: "AWS IAM",
         signing_name: "iam",

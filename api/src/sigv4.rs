@@ -9,6 +9,7 @@ use std::borrow::Cow;
 use http::HeaderMap;
 use percent_encoding::percent_decode_str;
 
+use crate::arn::Arn;
 use crate::error::{self, ApiError};
 use crate::timestamp::Timestamp;
 use crate::types::{AccountId, Region};
@@ -111,15 +112,15 @@ impl Caller {
     /// The name follows IAM's rules: it is cut to 64 characters, and other characters than letters,
     /// digits and `+=,.@_-` become `_`.
     pub fn principal_arn(&self) -> String {
-        let account = &self.account;
+        let (account, region) = (&self.account, self.region.as_str());
         let key = self.access_key.as_deref();
         let Some(key) = key.filter(|key| *key != account.as_str()) else {
-            return format!("arn:aws:iam::{account}:root");
+            return Arn::iam(region, account.as_str(), "root").to_string();
         };
         let is_allowed = |c: char| c.is_ascii_alphanumeric() || "+=,.@_-".contains(c);
         let name = key.chars().map(|c| if is_allowed(c) { c } else { '_' });
         let name: String = name.take(USER_NAME_LENGTH_MAX).collect();
-        format!("arn:aws:iam::{account}:user/{name}")
+        Arn::iam(region, account.as_str(), &format!("user/{name}")).to_string()
     }
 }
 

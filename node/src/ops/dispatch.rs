@@ -4,7 +4,7 @@ use api::protocol::Body;
 use api::services::Operation;
 use http::Response;
 
-use super::{Context, cloudwatch, dynamodb, kinesis, sns, sqs};
+use super::{Context, cloudwatch, dynamodb, kinesis, sns, sqs, sts};
 
 /// Does what the call asks for.
 pub(crate) async fn dispatch(context: &mut Context<'_>) -> Response<Body> {
@@ -13,6 +13,7 @@ pub(crate) async fn dispatch(context: &mut Context<'_>) -> Response<Body> {
         Operation::Sns(operation) => sns::dispatch(context, operation).await,
         Operation::DynamoDb(operation) => dynamodb::dispatch(context, operation).await,
         Operation::CloudWatch(operation) => cloudwatch::dispatch(context, operation).await,
+        Operation::Sts(operation) => sts::dispatch(context, operation).await,
         Operation::Sqs(operation) => sqs::dispatch(context, operation).await,
         #[cfg(feature = "counter")]
         Operation::Counter(operation) => super::counter::dispatch(context, operation).await,
@@ -25,7 +26,8 @@ pub(crate) fn may_wait(operation: Operation) -> bool {
         Operation::CloudWatch(_)
         | Operation::DynamoDb(_)
         | Operation::Kinesis(_)
-        | Operation::Sns(_) => false,
+        | Operation::Sns(_)
+        | Operation::Sts(_) => false,
         Operation::Sqs(operation) => operation == api::sqs::Operation::ReceiveMessage,
         #[cfg(feature = "counter")]
         Operation::Counter(_) => false,

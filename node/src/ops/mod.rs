@@ -28,6 +28,7 @@ mod dynamodb;
 mod kinesis;
 mod sns;
 pub mod sqs;
+mod sts;
 
 pub use address::Addresses;
 pub use backend::Backend;

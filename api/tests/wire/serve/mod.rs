@@ -18,6 +18,7 @@ use api::sqs::receive_message::Delivered;
 use api::sqs::sequence_number::SequenceNumber;
 use api::sqs::tags::{TAGS_MAX, Tags};
 use api::sqs::{self, Done, dead_letters, errors};
+use api::sts::{self, get_caller_identity};
 use api::types::{AccountId, MessageId};
 use bytes::Bytes;
 use http::Response;
@@ -102,6 +103,10 @@ impl Server {
             services::Operation::CloudWatch(cloudwatch::Operation::PutMetricData) => {
                 let _: cloudwatch::put_metric_data::Input = self.decode()?;
                 self.reply(&cloudwatch::Done {})
+            }
+            services::Operation::Sts(sts::Operation::GetCallerIdentity) => {
+                let _: get_caller_identity::Input = self.decode()?;
+                self.reply(&get_caller_identity::Output::from(&self.call.caller))
             }
             #[allow(unreachable_patterns, reason = "tests may have another service")]
             other => panic!("{} is another test's", other.spec().name),
