@@ -101,6 +101,8 @@ pub enum Bug {
     ReadAgain,
     /// A subscription does not send the record that comes after an event.
     RecordUnsent,
+    /// A recovered group issues the numbers of its lost entries again.
+    NumbersReused,
 }
 
 /// See [`Bug::PoisonPanics`].
@@ -156,6 +158,7 @@ pub const BUGS: &[Bug] = &[
     Bug::SealedSkipped,
     Bug::ReadAgain,
     Bug::RecordUnsent,
+    Bug::NumbersReused,
 ];
 
 #[cfg(feature = "planted-bugs")]

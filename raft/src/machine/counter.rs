@@ -9,7 +9,7 @@ use super::base::window::{Limits, Remember, Window, WindowLoader};
 use super::kind::StateMachine;
 use super::row::{LoadError, single_key};
 use super::{
-    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, WindowStats, tables,
+    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, WindowStats, tables,
 };
 use crate::command::counter::{CounterCommand, CounterOp, CounterReply};
 use crate::command::{Batch, need};
@@ -140,6 +140,9 @@ impl StateMachine for Counter {
     fn stored_bytes(&self) -> u64 {
         0
     }
+
+    /// A counter issues no numbers: its value is data.
+    fn skip_numbers(&mut self, _skip: Skip) {}
 
     fn cut(&mut self) -> (Delta, Later) {
         let mut delta = Delta::default();

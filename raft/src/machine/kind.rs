@@ -16,7 +16,8 @@ use super::queue::{Chunk, Garbage, Queue, Stored};
 use super::shard::Shard;
 use super::topic::Topic;
 use super::{
-    Delta, Later, LoadError, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Wake, WindowStats,
+    Delta, Later, LoadError, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, Wake,
+    WindowStats,
 };
 use crate::command::Batch;
 use crate::command::catalog::{GroupRecord, ResourceKey, ResourceType};
@@ -39,6 +40,9 @@ pub(super) trait StateMachine: Any + Send + Sync {
     /// Has no default, so that no kind escapes admission. Match the operations without a wildcard.
     fn adds_bytes(&self, command: &Bytes) -> bool;
     fn stored_bytes(&self) -> u64;
+
+    /// This has no default: a kind that reused a number after a recovery would lose data silently.
+    fn skip_numbers(&mut self, skip: Skip);
 
     /// For kinds that leave something to do that no command does.
     fn take_wakes(&mut self) -> BTreeSet<Wake> {

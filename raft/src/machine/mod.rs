@@ -33,6 +33,7 @@ pub mod topic;
 mod wake;
 
 pub use crate::types::MachineKind;
+pub use base::skip::Skip;
 pub use base::window::WindowStats;
 pub use parked::ParkedMessages;
 pub use reply::{Answer, AnswerMessage, FromFiles, PendingReply, Reply};
@@ -106,6 +107,11 @@ impl Machine {
     /// changes nothing and answers [`Reply::Unintelligible`].
     pub fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
         self.0.apply(batch)
+    }
+
+    /// Raises every counter whose numbers other groups or clients remember, after a recovery.
+    pub(crate) fn skip_numbers(&mut self, skip: Skip) {
+        self.0.skip_numbers(skip);
     }
 
     /// What changed since the last call, or since the machine was made or loaded; marks all as

@@ -7,6 +7,7 @@
 //! - `disk`: a disk that takes no more
 //! - `startup`: folders and settings with which a node must not run
 //! - `membership`: wiped nodes, new nodes, lonely nodes
+//! - `numbers`: a survivor that has missed writes reuses none of their numbers
 //! - `quorum`: too few nodes, and a leader that is frozen
 //! - `operators`: what an operator is told in trouble
 //! - `overload`: more than the bounds allow, and nonsense
@@ -18,8 +19,10 @@
 pub(crate) mod addresses;
 mod behind;
 mod blackout;
+mod calls;
 mod disk;
 mod membership;
+mod numbers;
 mod operators;
 mod overload;
 mod overview;

@@ -18,7 +18,7 @@ fn bodies(name: &str) -> impl Iterator<Item = String> {
     (0..20).map(move |n| format!("{name}-{n:02}"))
 }
 
-fn group(cluster: &Cluster, asked: usize, queue: &str) -> Value {
+pub(super) fn group(cluster: &Cluster, asked: usize, queue: &str) -> Value {
     let status = cluster.operate(asked, &["status"]).unwrap_or_default();
     let mut groups = status["groups"].as_array().into_iter().flatten();
     let is_ours = |group: &&Value| {
@@ -28,7 +28,7 @@ fn group(cluster: &Cluster, asked: usize, queue: &str) -> Value {
     groups.find(is_ours).cloned().unwrap_or_default()
 }
 
-fn replicas(group: &Value) -> Vec<usize> {
+pub(super) fn replicas(group: &Value) -> Vec<usize> {
     let replicas = group["replicas"].as_array().into_iter().flatten();
     replicas
         .filter_map(|node| Some(node.as_u64()? as usize - 1))
@@ -98,7 +98,7 @@ async fn a_queue_goes_on_with_the_only_replica_that_is_left() {
 }
 
 /// Says whether `unsafe-recover catalog` of a stopped node went well, and what it said.
-fn recover_catalog(cluster: &Cluster, node: usize, flag: &str) -> (bool, String) {
+pub(super) fn recover_catalog(cluster: &Cluster, node: usize, flag: &str) -> (bool, String) {
     let data = cluster.data(node).display().to_string();
     let mut command = millrace_command();
     command.args(["cluster", "unsafe-recover", "catalog", "--data-dir", &data, flag]);
@@ -120,7 +120,7 @@ async fn lost_nodes_that_were_taken_out_do_not_go_on_by_themselves() {
     let (done, said) = recover_catalog(&cluster, 0, "--yes");
     assert!(done, "{said}");
     cluster.restart(&[0]);
-    recover_all(&cluster);
+    recover_all(&cluster, 0);
     for lost in ["2", "3"] {
         poll::until(WHOLE_LIMIT, "a lost node to be taken out", || {
             cluster.operate(0, &["remove", lost, "--lost"]).ok()
@@ -143,8 +143,8 @@ async fn lost_nodes_that_were_taken_out_do_not_go_on_by_themselves() {
 
 /// The catalog first takes all groups for unsettled: an order that was decided on before that is
 /// refused.
-fn recover_all(cluster: &Cluster) {
-    let recover = || cluster.operate(0, &["unsafe-recover", "all", "--yes"]).ok();
+pub(super) fn recover_all(cluster: &Cluster, asked: usize) {
+    let recover = || cluster.operate(asked, &["unsafe-recover", "all", "--yes"]).ok();
     poll::until(WHOLE_LIMIT, "the queue to be recovered", recover).unwrap();
 }
 
@@ -168,7 +168,7 @@ async fn a_cluster_goes_on_with_the_only_node_that_is_left() {
     cluster.restart(&[0]);
     let (running, said) = recover_catalog(&cluster, 0, "--yes");
     assert!(!running && said.contains("is the node stopped?"), "{said}");
-    recover_all(&cluster);
+    recover_all(&cluster, 0);
     let refused = cluster.operate(0, &["unsafe-recover", "never-used", "--yes"]);
     assert!(
         refused

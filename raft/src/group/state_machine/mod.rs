@@ -14,6 +14,7 @@ use prost::Message;
 use tokio::sync::Mutex;
 
 use super::entry::encode_entry;
+use super::epoch;
 use super::log::{BadEntry, mark};
 use super::replica::{Checkpointing, Replica, State};
 use super::snapshot::Hold;
@@ -113,6 +114,10 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
             let (entry, responder) = item.inspect_err(|error| self.refuse(error))?;
             let log_id = entry.log_id;
             let mark = self.probe.as_ref().map(|_| mark(&log_id, &encode_entry(&entry)));
+            let level = match &entry.payload {
+                EntryPayload::Normal(payload) => payload.level,
+                EntryPayload::Blank | EntryPayload::Membership(_) => Level::ZERO,
+            };
             let (batch, marked) = match &entry.payload {
                 EntryPayload::Normal(payload) => {
                     let marked = Mark::in_batch(payload.batch());
@@ -125,6 +130,7 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
                     s.membership = StoredMembership::new(Some(log_id), membership);
                 }
                 let before = s.applied.replace(log_id);
+                epoch::skip_numbers(&mut s.machine, before, log_id, level);
                 let replies = batch.map_or_else(Vec::new, |batch| s.machine.apply(&batch));
                 let cut = marked.and_then(|mark| self.replica.marked(self.group, &mark, s));
                 let mut wakes = s.machine.take_wakes();

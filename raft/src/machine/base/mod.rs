@@ -12,4 +12,5 @@ pub(super) mod outbox;
 pub(super) mod payload;
 pub(super) mod ring;
 pub(super) mod settings;
+pub(super) mod skip;
 pub(super) mod window;

@@ -63,6 +63,11 @@ impl<E: Outgoing> Outbox<E> {
         self.count
     }
 
+    /// Leaves the next `numbers` numbers unused.
+    pub(in crate::machine) fn skip(&mut self, numbers: u64) {
+        self.count += numbers;
+    }
+
     pub(in crate::machine) fn get(&self, number: u64) -> Option<&E> {
         self.entries.get(&number)
     }

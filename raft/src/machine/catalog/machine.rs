@@ -9,7 +9,7 @@ use crate::command::Batch;
 use crate::level::Level;
 use crate::machine::kind::StateMachine;
 use crate::machine::{
-    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Wake, WindowStats,
+    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, Wake, WindowStats,
 };
 use crate::types::Millis;
 
@@ -42,6 +42,10 @@ impl StateMachine for Catalog {
     fn stored_bytes(&self) -> u64 {
         0
     }
+
+    /// The catalog raises its group ids and versions with a command, at every level: see
+    /// `cluster/enter_epoch.rs`.
+    fn skip_numbers(&mut self, _skip: Skip) {}
 
     fn cut(&mut self) -> (Delta, Later) {
         (self.take_delta(), Later::default())

@@ -10,7 +10,7 @@ use crate::level::Level;
 use crate::machine::base::idempotency;
 use crate::machine::kind::StateMachine;
 use crate::machine::{
-    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, WindowStats,
+    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, WindowStats,
 };
 use crate::types::Millis;
 
@@ -56,6 +56,12 @@ impl StateMachine for Items {
 
     fn stored_bytes(&self) -> u64 {
         self.value_bytes + ITEM_BYTES * self.by_number.len() as u64
+    }
+
+    /// Conditional writes name versions, and page tokens name item numbers.
+    fn skip_numbers(&mut self, skip: Skip) {
+        self.version += skip.numbers();
+        self.last += skip.numbers();
     }
 
     fn cut(&mut self) -> (Delta, Later) {

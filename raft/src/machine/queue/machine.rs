@@ -11,7 +11,7 @@ use crate::command::queue::{QueueCommand, QueueOp};
 use crate::level::Level;
 use crate::machine::kind::StateMachine;
 use crate::machine::{
-    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Wake, WindowStats,
+    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, Wake, WindowStats,
 };
 use crate::types::Millis;
 
@@ -62,6 +62,13 @@ impl StateMachine for Queue {
         self.message_bytes()
     }
 
+    /// Receipt handles and FIFO sequence numbers contain sequences. Other partitions remember the
+    /// numbers of the outbox.
+    fn skip_numbers(&mut self, skip: Skip) {
+        self.next_sequence += skip.numbers();
+        self.backlog.outbox.skip(skip.numbers());
+    }
+
     fn cut(&mut self) -> (Delta, Later) {
         self.cut_rest()
     }
@@ -109,5 +116,28 @@ impl StateMachine for Queue {
 
     fn memory_bytes(&self) -> u64 {
         self.bytes_in_memory()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::testing::{apply, queue, receive, send};
+    use super::*;
+    use crate::command::queue::{Delete, QueueOp};
+    use crate::machine::base::skip::STEP;
+    use crate::types::GroupId;
+
+    #[test]
+    fn a_recovery_reuses_no_receipt_and_no_outbox_number() {
+        let [mut lost, mut survivor] = [(); 2].map(|()| queue(Level::LATEST, 60_000));
+        send(&mut lost, 1_000, 1);
+        let receipts = Vec::from_iter(receive(&mut lost, 1_000, 1, 0)[0].receipt);
+        survivor.skip_numbers(Skip::ONCE);
+        send(&mut survivor, 1_000, 1);
+        receive(&mut survivor, 1_000, 1, 0);
+        apply(&mut survivor, 1_000, QueueOp::Delete(Delete { receipts }));
+        assert_eq!(survivor.backlog.len(), 1, "an old receipt deleted a new message");
+        survivor.backlog.depart(STEP + 1, GroupId(2), 0);
+        assert_eq!(survivor.outbox(1, 1).0[0].number, STEP + 1);
     }
 }

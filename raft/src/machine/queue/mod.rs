@@ -3,8 +3,9 @@
 //!
 //! Invariants:
 //! - A message is in exactly one place: ready, delayed until a time, or in flight until a time.
-//! - Sequences rise by one with each message; with the clock clamped, sequence order is also order
-//!   of sending. A message that becomes ready again takes its old place in that order.
+//! - Sequences rise by one with each message, and jump after a recovery. With the clock clamped,
+//!   their order is also the order of sending. A message that becomes ready again takes its old
+//!   place in that order.
 //! - Standard queues hand out messages in that order, but those of quiet tenants before those of
 //!   noisy ones: `fair.rs`.
 //! - On FIFO queues no message is handed out while an earlier one of its group is in flight, and

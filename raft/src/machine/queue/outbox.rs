@@ -69,6 +69,11 @@ impl Outbox {
         self.entries.count()
     }
 
+    /// Leaves the next `numbers` numbers unused.
+    pub(super) fn skip(&mut self, numbers: u64) {
+        self.entries.skip(numbers);
+    }
+
     /// How many are on their way.
     pub(super) fn under_way(&self) -> usize {
         self.by_sequence.len()

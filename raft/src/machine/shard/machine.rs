@@ -11,7 +11,7 @@ use crate::machine::base::idempotency;
 use crate::machine::kind::StateMachine;
 use crate::machine::queue::Stored;
 use crate::machine::{
-    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, WindowStats,
+    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, WindowStats,
 };
 use crate::types::Millis;
 
@@ -50,6 +50,19 @@ impl StateMachine for Shard {
 
     fn stored_bytes(&self) -> u64 {
         self.message_bytes()
+    }
+
+    /// Sequence numbers, iterators and consumers' checkpoints contain record indexes. A block has
+    /// consecutive indexes, so the open one is sealed first. A closed shard has missed no record.
+    fn skip_numbers(&mut self, skip: Skip) {
+        if self.is_closed {
+            return;
+        }
+        if self.open.summary().count > 0 {
+            let (summary, payload) = self.open.seal();
+            self.blocks.push(summary, payload);
+        }
+        self.open.skip(skip.numbers());
     }
 
     fn cut(&mut self) -> (Delta, Later) {

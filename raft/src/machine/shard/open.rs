@@ -138,6 +138,12 @@ impl OpenBlock {
         std::mem::replace(&mut self.summary, next)
     }
 
+    /// Leaves the next `indexes` indexes unused. The block must be empty.
+    pub(super) fn skip(&mut self, indexes: u64) {
+        assert_eq!(self.summary.count, 0, "a block has consecutive indexes");
+        self.summary = Summary::before(self.summary.end() + indexes);
+    }
+
     /// Its records in pieces.
     pub(super) fn runs(&self) -> impl Iterator<Item = (&Summary, &Bytes)> {
         let runs = self.pages.iter().flat_map(|page| &page.runs);

@@ -4,6 +4,7 @@ use super::Shard;
 use super::found::{FoundRecords, Source, Wanted};
 use crate::command::shard::{Load, ReadRecords, Span};
 use crate::machine::ParkedMessages;
+use crate::machine::base::skip::STEP;
 use crate::planted::{Bug, planted};
 use crate::types::Millis;
 
@@ -93,7 +94,8 @@ impl Shard {
             return None;
         }
         Some(ParkedMessages {
-            count: open.end() - oldest.first,
+            // Recoveries skip whole steps, and a parked shard has fewer records than one step.
+            count: (open.end() - oldest.first) % STEP,
             bytes: self.bytes(),
             oldest_sent_ms: oldest.newest().0,
             newest_sent_ms: self.last_arrived.0,

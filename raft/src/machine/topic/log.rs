@@ -2,8 +2,9 @@
 
 use std::ops::Range;
 
+use super::gaps::Gaps;
 use crate::machine::base::payload::{Payload, Stored};
-use crate::machine::base::ring::Ring;
+use crate::machine::base::ring::{NUMBERS_END, Ring};
 use crate::machine::queue::MessageRow;
 use crate::machine::row::{Delta, LoadError, Row, RowValue, numbered_key};
 use crate::machine::tables;
@@ -17,7 +18,9 @@ const EXPIRED_MAX: usize = 1_024;
 
 /// The log. Sequences begin at 1.
 pub(super) struct Log {
+    /// By place: see [`Gaps`].
     messages: Ring<Payload>,
+    gaps: Gaps,
     /// About how many bytes they have.
     bytes: u64,
     /// About how many of them are in memory.
@@ -28,6 +31,7 @@ impl Log {
     pub(super) fn new() -> Log {
         Log {
             messages: Ring::after(0),
+            gaps: Gaps::default(),
             bytes: 0,
             memory_bytes: 0,
         }
@@ -37,15 +41,27 @@ impl Log {
     ///
     /// # Errors
     /// If some are missing, or have sequences that no message gets.
-    pub(super) fn load(messages: Vec<(u64, Payload)>, last: u64) -> Result<Log, LoadError> {
+    pub(super) fn load(mut messages: Vec<(u64, Payload)>, last: u64) -> Result<Log, LoadError> {
         if messages.iter().any(|(sequence, _)| *sequence == 0) {
             return Err(LoadError::Damaged("a message before the first one".into()));
         }
+        if last >= NUMBERS_END || messages.iter().any(|(sequence, _)| *sequence > last) {
+            return Err(LoadError::Damaged("a message after the last one".into()));
+        }
+        messages.sort_by_key(|(sequence, _)| *sequence);
+        let mut gaps = Gaps::default();
+        let mut place = messages.first().map_or(last + 1, |(first, _)| *first);
+        for (number, _) in &mut messages {
+            gaps.load(place, std::mem::replace(number, place))?;
+            place += 1;
+        }
+        gaps.load(place, last + 1)?;
         let payloads = || messages.iter().map(|(_, payload)| payload);
         let bytes = payloads().map(Payload::approximate_bytes).sum();
         let memory_bytes = payloads().map(Payload::memory_bytes).sum();
         Ok(Log {
-            messages: Ring::load(messages, last.saturating_add(1))?,
+            messages: Ring::load(messages, place)?,
+            gaps,
             bytes,
             memory_bytes,
         })
@@ -58,14 +74,19 @@ impl Log {
         self.messages.push(payload);
     }
 
-    /// The sequence of the next message.
-    pub(super) fn next(&self) -> u64 {
-        self.messages.end()
+    /// Leaves the next `sequences` sequences unused.
+    pub(super) fn skip(&mut self, sequences: u64) {
+        self.gaps.jump(self.messages.end(), self.next() + sequences);
     }
 
-    /// The sequence of the last message, whether it is still there or not; 0 before the first one.
+    /// The sequence of the next message.
+    pub(super) fn next(&self) -> u64 {
+        self.gaps.sequence(self.messages.end())
+    }
+
+    /// The last sequence that was used or skipped; 0 before the first message.
     pub(super) fn last(&self) -> u64 {
-        self.messages.end() - 1
+        self.next() - 1
     }
 
     pub(super) fn bytes(&self) -> u64 {
@@ -84,9 +105,13 @@ impl Log {
 
     /// Messages after a sequence.
     pub(super) fn after(&self, sequence: u64) -> impl Iterator<Item = (u64, &Payload)> {
-        let numbers = self.messages.numbers();
-        let numbers = numbers.start.max(sequence + 1)..numbers.end;
-        numbers.filter_map(|sequence| Some((sequence, self.messages.get(sequence)?)))
+        let places = self.messages.numbers();
+        let places = places.start.max(self.gaps.place(sequence + 1))..places.end;
+        places.filter_map(|place| self.at(place))
+    }
+
+    fn at(&self, place: u64) -> Option<(u64, &Payload)> {
+        Some((self.gaps.sequence(place), self.messages.get(place)?))
     }
 
     /// The sequence of the first message that was published at a time or later, or of the next one.
@@ -104,7 +129,7 @@ impl Log {
                 false => end = middle,
             }
         }
-        begin
+        self.gaps.sequence(begin)
     }
 
     /// When the oldest message was published.
@@ -115,7 +140,7 @@ impl Log {
     /// Drops messages up to a sequence, but for those that are younger than `archive`.
     pub(super) fn remove_until(&mut self, sequence: u64, now: Millis, archive: Millis) {
         let is_archived = |oldest: &Payload| archive.0 > 0 && oldest.sent().after(archive) > now;
-        while self.messages.numbers().start <= sequence
+        while self.gaps.sequence(self.messages.numbers().start) <= sequence
             && !self.messages.front().is_some_and(is_archived)
             && self.pop()
         {}
@@ -146,8 +171,9 @@ impl Log {
     pub(super) fn release(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
         let first = self.messages.numbers().start;
         for (sequence, stored) in stored {
-            if sequence >= first.saturating_add(front)
-                && let Some(payload) = self.messages.get_mut(sequence)
+            let place = self.gaps.place(sequence);
+            if place >= first.saturating_add(front)
+                && let Some(payload) = self.messages.get_mut(place)
             {
                 self.memory_bytes -= payload.memory_bytes();
                 *payload = Payload::OnDisk(stored);
@@ -162,7 +188,7 @@ impl Log {
 
     /// The sequence after those that the last cut held.
     pub(super) fn saved_end(&self) -> u64 {
-        self.messages.saved_end()
+        self.gaps.sequence(self.messages.saved_end())
     }
 
     pub(super) fn rows_in(&self, range: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
@@ -179,13 +205,11 @@ impl Log {
     /// Adds what changed since the last call, with so many new messages at most.
     pub(super) fn take_some(&mut self, max: usize, delta: &mut Delta) {
         let changes = self.messages.take_some(max);
-        let new = changes
-            .new
-            .filter_map(|sequence| Some((sequence, self.messages.get(sequence)?)));
+        let new = changes.new.filter_map(|place| self.at(place));
         delta.puts.extend(new.map(row));
         let gone = changes
             .gone
-            .map(|sequence| numbered_key(tables::MESSAGES, sequence));
+            .map(|place| numbered_key(tables::MESSAGES, self.gaps.sequence(place)));
         delta.deletes.extend(gone);
     }
 }

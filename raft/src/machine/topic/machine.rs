@@ -12,7 +12,7 @@ use crate::level::Level;
 use crate::machine::kind::StateMachine;
 use crate::machine::queue::Stored;
 use crate::machine::{
-    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Wake, WindowStats,
+    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, Wake, WindowStats,
 };
 use crate::types::Millis;
 
@@ -52,6 +52,10 @@ impl StateMachine for Topic {
 
     fn stored_bytes(&self) -> u64 {
         self.message_bytes()
+    }
+
+    fn skip_numbers(&mut self, skip: Skip) {
+        self.recover(skip);
     }
 
     fn cut(&mut self) -> (Delta, Later) {

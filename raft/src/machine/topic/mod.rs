@@ -30,10 +30,12 @@ use crate::types::Millis;
 
 mod advance;
 mod change_once;
+mod gaps;
 mod log;
 mod machine;
 mod progress;
 mod publish;
+mod recover;
 mod remembered;
 mod replay;
 mod rows;
@@ -171,6 +173,9 @@ impl Topic {
     fn trim(&mut self, now: Millis) {
         if !self.subscriptions.has_confirmed() {
             self.progress.advance(self.log.last());
+        }
+        if self.level >= Level::NINE {
+            self.pass_gap();
         }
         let archive = Millis(self.settings.archive_ms);
         self.log.remove_until(self.progress.least(), now, archive);

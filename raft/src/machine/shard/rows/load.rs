@@ -11,6 +11,7 @@ use crate::machine::base::clock::Clock;
 use crate::machine::base::idempotency;
 use crate::machine::base::payload::Payload;
 use crate::machine::base::ring::NUMBERS_END;
+use crate::machine::base::skip;
 use crate::machine::base::window::WindowLoader;
 use crate::machine::queue::{Chunk, MessageRow};
 use crate::machine::row::{LoadError, number_in_key};
@@ -111,7 +112,8 @@ fn check_order(
     let mut before: Option<&Summary> = None;
     for next in blocks.chain([open]) {
         let follows = before.is_none_or(|before| {
-            before.end() == next.first && (next.count == 0 || before.newest() <= next.oldest())
+            skip::follows(before.end(), next.first)
+                && (next.count == 0 || before.newest() <= next.oldest())
         });
         if !follows || next.oldest() > next.newest() {
             return Err(damaged("blocks that do not follow each other"));

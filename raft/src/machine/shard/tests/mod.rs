@@ -7,6 +7,7 @@ use crate::command::shard::{
 use crate::machine::{FromFiles, Machine, Row};
 
 mod blocks;
+mod recovery;
 mod retention;
 mod throughput;
 
