@@ -30,6 +30,10 @@ pub(crate) struct Options {
     #[arg(long, group = "task", hide = true)]
     pub(crate) worker: bool,
 
+    /// Plays seeds as recoveries of a topic that has subscribers.
+    #[arg(long, conflicts_with_all = ["scenario", "regressions"])]
+    pub(crate) recovery: bool,
+
     /// Only these faults of the schedule, by number; without a number, none.
     #[arg(long, value_delimiter = ',', num_args = 0..)]
     pub(crate) only: Option<Vec<usize>>,
@@ -78,7 +82,13 @@ impl Options {
     /// What is to be done.
     pub(crate) fn what(&self) -> anyhow::Result<What> {
         if let Some(seed) = self.seed {
-            return Ok(What::One(Box::new(Scenario::draw(seed))));
+            let drawn = Scenario::draw(seed);
+            let scenario = if self.recovery {
+                drawn.with_recovery()
+            } else {
+                drawn
+            };
+            return Ok(What::One(Box::new(scenario)));
         }
         if let Some(path) = &self.scenario {
             return Ok(What::One(Box::new(Case::read(path)?.scenario)));
@@ -88,6 +98,7 @@ impl Options {
                 seeds: seeds.clone(),
                 limit: self.minutes.map(|minutes| Duration::from_secs(60 * minutes)),
                 jobs: self.jobs(),
+                recovery: self.recovery,
             }));
         }
         anyhow::ensure!(
@@ -118,7 +129,8 @@ impl Options {
             (Some(path), _) => format!("--scenario {}", path.display()),
             (None, seed) => format!("--seed {}", seed.unwrap_or_default()),
         };
-        format!("cargo run --release -p sim-tests -- {what}{cut}")
+        let recovery = if self.recovery { " --recovery" } else { "" };
+        format!("cargo run --release -p sim-tests -- {what}{recovery}{cut}")
     }
 }
 

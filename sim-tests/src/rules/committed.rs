@@ -1,8 +1,10 @@
 //! State machine safety: no two replicas apply different entries at the same index; and leader
-//! completeness: what one has applied, no later leader's log lacks (Raft, figure 3).
+//! completeness: what one has applied, no later leader's log lacks (Raft, figure 3). Both hold
+//! within an epoch: a recovery loses entries, and reuses their indexes.
 
 use std::collections::BTreeMap;
 
+use raft::group::epoch;
 use raft::probe::EntryMark;
 use raft::types::{GroupId, LogIndex, NodeId};
 
@@ -10,7 +12,8 @@ use super::{Property, Step};
 
 #[derive(Default)]
 pub(super) struct Committed {
-    entries: BTreeMap<(GroupId, LogIndex), EntryMark>,
+    /// By group, epoch and index.
+    entries: BTreeMap<(GroupId, u64, LogIndex), EntryMark>,
     /// By group: the highest applied index, and the highest term of which an entry was seen.
     tips: BTreeMap<GroupId, (LogIndex, u64)>,
 }
@@ -19,8 +22,13 @@ impl Property for Committed {
     fn see(&mut self, node: NodeId, group: GroupId, step: &Step) -> Result<(), String> {
         match step {
             Step::Applied { entry, .. } => {
-                let first = *self.entries.entry((group, entry.index)).or_insert(*entry);
-                let tip = self.tips.entry(group).or_default();
+                let (tip, epoch) =
+                    (self.tips.entry(group).or_default(), epoch::of_term(entry.term));
+                // A survivor also applies entries that the old majority had replaced.
+                if epoch < epoch::of_term(tip.1) {
+                    return Ok(());
+                }
+                let first = *self.entries.entry((group, epoch, entry.index)).or_insert(*entry);
                 tip.0 = tip.0.max(entry.index);
                 if first == *entry {
                     return Ok(());
@@ -43,6 +51,9 @@ impl Committed {
         let tip = self.tips.entry(group).or_default();
         if entry.term <= tip.1 {
             return Ok(());
+        }
+        if epoch::of_term(entry.term) > epoch::of_term(tip.1) {
+            tip.0 = LogIndex::default();
         }
         tip.1 = entry.term;
         if entry.index <= tip.0 {

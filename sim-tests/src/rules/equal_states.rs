@@ -1,8 +1,10 @@
 //! Replicas that have applied the same entries have the same state (`raft/README.md`: replicas are
-//! equal), and apply each entry once, in order.
+//! equal), and apply each entry once, in order. After a recovery, only states of the new epoch are
+//! compared.
 
 use std::collections::BTreeMap;
 
+use raft::group::epoch;
 use raft::types::{GroupId, NodeId};
 
 use super::{Property, Step};
@@ -12,6 +14,8 @@ pub(super) struct EqualStates {
     digests: BTreeMap<(GroupId, u64), (u64, NodeId)>,
     /// By replica: how many entries it has applied.
     applied: BTreeMap<(NodeId, GroupId), u64>,
+    /// By recovered group: its epoch.
+    epochs: BTreeMap<GroupId, u64>,
 }
 
 impl Property for EqualStates {
@@ -23,7 +27,19 @@ impl Property for EqualStates {
             }
             Step::Installed { applied, digest } => {
                 self.applied.insert((node, group), *applied);
+                // The step does not say of which epoch the state is. The next digest shows a fault.
+                if self.epochs.contains_key(&group) {
+                    return Ok(());
+                }
                 self.compare(node, group, *applied, *digest)
+            }
+            Step::Appended(entries) => {
+                let epoch = entries.last().map_or(0, |last| epoch::of_term(last.term));
+                if epoch > self.epoch(group) {
+                    self.epochs.insert(group, epoch);
+                    self.digests.retain(|(of, _), _| *of != group);
+                }
+                Ok(())
             }
             Step::Applied { entry, digest } => {
                 let before = self.applied.insert((node, group), entry.index.0 + 1);
@@ -33,6 +49,7 @@ impl Property for EqualStates {
                         entry.index
                     ));
                 }
+                let digest = digest.filter(|_| epoch::of_term(entry.term) == self.epoch(group));
                 digest.map_or(Ok(()), |digest| {
                     self.compare(node, group, entry.index.0 + 1, digest)
                 })
@@ -43,6 +60,10 @@ impl Property for EqualStates {
 }
 
 impl EqualStates {
+    fn epoch(&self, group: GroupId) -> u64 {
+        self.epochs.get(&group).copied().unwrap_or(0)
+    }
+
     fn compare(
         &mut self,
         node: NodeId,

@@ -120,6 +120,20 @@ fn one_ms() -> Duration {
 /// piled up.
 const DRAIN: Duration = Duration::from_secs(240);
 
+/// The faults that [`Scenario::with_recovery`] keeps.
+const DURING_RECOVERIES: &[&str] = &[
+    "kill",
+    "power",
+    "partition",
+    "one_way",
+    "isolate",
+    "hide",
+    "delay",
+    "loss",
+    "disk_slow",
+    "hand_over",
+];
+
 impl Scenario {
     /// The same cluster with this fault alone, once, from `at` on. The load ends two seconds after
     /// it.
@@ -154,6 +168,16 @@ impl Scenario {
             .for_each(|client| client.workload = workload);
         self.deadline = self.end();
         self
+    }
+
+    /// The same cluster with one client, which recovers a topic that has subscribers. Only faults
+    /// that destroy no data stay, because the survivor's copy is the only one for a while.
+    #[must_use]
+    pub fn with_recovery(mut self) -> Scenario {
+        self.clients.truncate(1);
+        self.schedule
+            .retain(|occurrence| DURING_RECOVERIES.contains(&FAULTS[occurrence.fault].name));
+        self.with_workload("recovery")
     }
 
     /// By when the slowest of the workloads has to be at its end.

@@ -58,6 +58,9 @@ pub fn play(bug: Option<Bug>, is_planted: bool, seed: u64) -> Outcome {
             Some(workload) => scenario.with_workload(workload),
             None => scenario,
         };
+        if bug == Some(Bug::NumbersReused) {
+            scenario = scenario.with_recovery();
+        }
         if bug == Some(Bug::GrowthUnnoticed) {
             // Only queues that grow can show it, and the more often the better.
             (scenario.partitions, scenario.partitions_max) = (1, 8);

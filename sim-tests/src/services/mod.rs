@@ -16,6 +16,7 @@ mod kinesis;
 mod leases;
 mod operator;
 mod published;
+mod recovered;
 mod sns;
 pub mod sqs;
 mod wire;
@@ -64,6 +65,7 @@ pub const SERVICES: &[Service] = &[
     kinesis::KINESIS,
     leases::DYNAMODB,
     counter::COUNTER,
+    recovered::RECOVERED,
 ];
 
 /// The workloads of all services, and last the operator, who knows none of them.

@@ -23,7 +23,7 @@ pub(super) const OPERATOR: Workload = Workload {
 };
 
 /// How long one call may take.
-const CALL_MAX: Duration = Duration::from_secs(4);
+pub(super) const CALL_MAX: Duration = Duration::from_secs(4);
 /// A node keeps what it has by then.
 const PATIENCE: Duration = Duration::from_secs(15);
 /// At the end it is told for so long that it may have replicas again, or another one is.
@@ -103,14 +103,14 @@ async fn transfer(context: &mut Context, asked: u64) {
     }
 }
 
-async fn status(asked: u64) -> Option<pb::ClusterStatus> {
+pub(super) async fn status(asked: u64) -> Option<pb::ClusterStatus> {
     let mut admin = admin(asked).await?;
     let asked = tokio::time::timeout(CALL_MAX, admin.status(pb::StatusRequest {})).await;
     Some(asked.ok()?.ok()?.into_inner())
 }
 
 /// A way to a node's admin service, on a connection of its own.
-async fn admin(node: u64) -> Option<AdminClient<Channel>> {
+pub(super) async fn admin(node: u64) -> Option<AdminClient<Channel>> {
     let address = format!("{}:{PEER_PORT}", names::node(node));
     let connecting = raft::peers::connect(Arc::new(SimNet), &address);
     let channel = tokio::time::timeout(CALL_MAX, connecting).await.ok()?.ok()?;

@@ -23,15 +23,19 @@ pub struct Exploration {
     pub limit: Option<Duration>,
     /// so many at a time.
     pub jobs: usize,
+    /// Whether each is played as a recovery: see [`Scenario::with_recovery`].
+    pub recovery: bool,
 }
 
 /// Plays the seeds. Violations are printed as they are found.
 pub fn explore(what: &Exploration) -> anyhow::Result<Summary> {
     let began = Instant::now();
     let mut summary = Summary::new();
+    summary.recovery = what.recovery;
     let progress = Progress::new(what.seeds.end.saturating_sub(what.seeds.start));
     let in_time = |_: &u64| what.limit.is_none_or(|limit| began.elapsed() < limit);
     let scenarios = what.seeds.clone().take_while(in_time).map(Scenario::draw);
+    let scenarios = scenarios.map(|one| if what.recovery { one.with_recovery() } else { one });
     pool::play(scenarios, what.jobs, |_, report| {
         for violation in &report.violations {
             progress.say(&format!("seed {}: {violation}", report.seed));

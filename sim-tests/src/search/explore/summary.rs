@@ -21,6 +21,8 @@ pub struct Summary {
     pub simulated: Duration,
     /// Real time.
     pub wall: Duration,
+    /// Whether the seeds were played as recoveries.
+    pub recovery: bool,
     /// By rule: the seeds of the runs that broke it.
     pub broken: BTreeMap<String, BTreeSet<u64>>,
 }
@@ -78,7 +80,8 @@ impl fmt::Display for Summary {
         }
         write!(f, "to look at one, and to keep it:")?;
         for seed in self.seeds() {
-            let repeat = "cargo run --release -p sim-tests --";
+            let recovery = if self.recovery { " --recovery" } else { "" };
+            let repeat = format!("cargo run --release -p sim-tests --{recovery}");
             write!(f, "\n    {repeat} --seed {seed}")?;
             let case = format!("sim-tests/regressions/seed-{seed}.toml");
             write!(f, "\n    {repeat} --seed {seed} --shrink --export {case}")?;

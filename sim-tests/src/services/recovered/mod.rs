@@ -1,0 +1,30 @@
+//! Topics that an operator recovers while they have subscribers (`deploy/recovery.md`).
+//!
+//! A recovery loses acknowledged messages and repeats others, which the rules of SNS and SQS
+//! forbid. So these calls have a service name of their own, and only `rule.rs` judges them.
+
+use super::sns::SNS;
+use super::sqs::SQS;
+use super::{Lines, Service};
+
+mod operator;
+mod rule;
+mod workload;
+
+/// The calls to the topic.
+pub(super) const RECOVERED: Service = Service {
+    name: "recovered",
+    wire: SNS.wire,
+    workloads: &[&workload::RECOVERY],
+    judge: rule::judge,
+    tell: |_, _, _| Lines::new(),
+};
+
+/// The calls to its queues.
+const QUEUES: Service = Service {
+    wire: SQS.wire,
+    ..RECOVERED
+};
+
+/// The start of each message that is published once the recovery is complete.
+const AFTER: &str = "after";
