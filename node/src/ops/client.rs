@@ -81,9 +81,11 @@ impl Context<'_> {
         };
         let reply = match self.backend.router.command_waiting(command, waited).await {
             Ok(reply) => reply,
-            Err(RouteError::NoSuchGroup(_)) => return Ok(None),
+            Err(RouteError::NoSuchGroup(_)) => return self.deleted(partition).await,
             // What was deleted meanwhile has no leader any more.
-            Err(RouteError::Unavailable(group)) if self.is_gone(group).await => return Ok(None),
+            Err(RouteError::Unavailable(group)) if self.is_gone(group).await => {
+                return self.deleted(partition).await;
+            }
             Err(error) => return Err(self.route_error(&error)),
         };
         let reply = reply.into_message();
@@ -100,6 +102,17 @@ impl Context<'_> {
     pub(super) fn may_be_retry(&self) -> bool {
         let is_first = self.call.invocation.is_none() || self.call.attempt == Some(1);
         !is_first && !planted(Bug::GrowthUnnoticed)
+    }
+
+    /// No reply, for a partition whose group is gone. A node that was paused or cut off may have
+    /// taken it from an old view, while the caller means a new resource of the same name. That
+    /// caller gets an error that SDKs retry, and by then this node has caught up.
+    async fn deleted<R>(&self, partition: &Partition) -> Result<Option<R>, ApiError> {
+        self.catch_up().await?;
+        match partition.owner.is_replaced(&self.backend.catalog) {
+            true => Err(error::service_unavailable()),
+            false => Ok(None),
+        }
     }
 
     async fn is_gone(&self, group: GroupId) -> bool {

@@ -112,6 +112,12 @@ impl Context<'_> {
         }
     }
 
+    /// Whether the stream was deleted and created again since this node read `view`.
+    fn is_replaced(&self, view: &StreamView) -> bool {
+        let first = view.partitions.first();
+        first.is_some_and(|first| first.owner.is_replaced(&self.backend.catalog))
+    }
+
     /// Gets something done by a shard; none if the shard is gone.
     fn shard_answer(
         &self,

@@ -147,6 +147,9 @@ impl<'a> Call<'a> {
                 fill(&mut places, Box::pin(self.recall(&view)).await?);
             }
             self.put_missing(&view, &mut places).await;
+            if places.iter().flatten().any(Result::is_err) && self.context.is_replaced(&view) {
+                places.fill(None);
+            }
             // Records without a place belong to shards that are about to open.
             if places.iter().all(Option::is_some) || !self.context.until_other(&view, until).await {
                 let missing = || Err(error::service_unavailable());

@@ -1,5 +1,6 @@
 //! `GetShardIterator` and `GetRecords`.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use api::kinesis::errors;
@@ -24,12 +25,15 @@ use crate::routing::readers;
 /// An answer ends with the record that reaches this. AWS gives 10 MiB at most.
 const BYTES_MAX: u64 = 9 << 20;
 
+/// How long `GetShardIterator` waits for the catalog before it asks the shard instead.
+const CATALOG_PATIENCE: Duration = Duration::from_secs(1);
+
 pub(super) async fn iterator(
     context: &Context<'_>,
     input: get_shard_iterator::Input,
 ) -> Result<get_shard_iterator::Output> {
     let (stream, now_ms) = (input.stream, context.backend.catalog.time().0);
-    let view = context.stream_with(&stream, input.shard).await?;
+    let view = context.stream_confirmed(&stream, input.shard).await?;
     input.position.check_time(now_ms)?;
     let (from, since_ms) = context.begin(&view, &stream, input.shard, input.position).await?;
     if input.dry_run {
@@ -52,7 +56,11 @@ pub(super) async fn records(
 ) -> Result<get_records::Output> {
     let (iterator, now_ms) = (input.iterator, context.backend.catalog.time().0);
     let (stream, id) = (&iterator.stream, ShardId(iterator.shard));
-    let view = context.stream_with(stream, id).await?;
+    let mut view = context.stream_with(stream, id).await?;
+    if view.record.created_ms < iterator.stream_created_ms {
+        // This node has not heard yet that the stream was created again.
+        view = context.stream_now(stream).await?;
+    }
     if view.record.created_ms != iterator.stream_created_ms {
         return Err(errors::stream_not_found(stream));
     }
@@ -156,6 +164,17 @@ pub(super) fn children(view: &StreamView, shard: &ShardRecord) -> Vec<ChildShard
 }
 
 impl Context<'_> {
+    /// The stream that has this name now. An iterator of a deleted one would fail on other nodes.
+    /// While the catalog is away, the shard's leader confirms that its stream still exists.
+    async fn stream_confirmed(&self, stream: &StreamRef, id: ShardId) -> Result<Arc<StreamView>> {
+        let is_current = self.backend.catalog.catch_up(CATALOG_PATIENCE).await.is_ok();
+        let view = self.stream_with(stream, id).await?;
+        if !is_current && let Some((_, Some(partition))) = view.shard(id.0) {
+            self.read(stream, (id, partition), ReadRecords::default()).await?;
+        }
+        Ok(view)
+    }
+
     /// Where reading begins: the index of the first record, and how old it may be.
     pub(super) async fn begin(
         &self,

@@ -11,7 +11,10 @@ pub(super) async fn get(context: &Context<'_>, input: Input) -> Result<Output> {
     let queue = context.queue_now(&input.queue).await?;
     let mut counts = CountsReply::default();
     if input.wants_counts() {
-        for Partition { group, replicas } in &queue.partitions {
+        for Partition {
+            group, replicas, ..
+        } in &queue.partitions
+        {
             let counted = context.backend.router.counts(*group, replicas).await;
             let counted = counted.ok_or_else(error::service_unavailable)?;
             counts.visible += counted.visible;

@@ -42,6 +42,22 @@ pub struct Partition {
     pub group: GroupId,
     /// The nodes that have a replica, or may still have one.
     pub replicas: Arc<[NodeId]>,
+    /// The resource that it belongs to.
+    pub(crate) owner: Arc<Incarnation>,
+}
+
+/// One resource among those that have had the same name.
+pub(crate) struct Incarnation {
+    key: ResourceKey,
+    created_ms: u64,
+}
+
+impl Incarnation {
+    /// Whether this node knows that the resource was deleted, and that another one has its name.
+    pub(crate) fn is_replaced(&self, catalog: &CatalogView) -> bool {
+        let created = catalog.read(|c| c.resource(&self.key).map(|record| record.created_ms));
+        created.is_some_and(|created_ms| created_ms != self.created_ms)
+    }
 }
 
 impl<R> Deref for View<R> {
@@ -58,7 +74,12 @@ impl<R: Resource> View<R> {
         if key.resource_type != i32::from(R::TYPE) {
             return None;
         }
+        let owner = Arc::new(Incarnation {
+            key: key.clone(),
+            created_ms: record.created_ms,
+        });
         let partitions = record.partitions.iter().map(|group| Partition {
+            owner: owner.clone(),
             group: GroupId(*group),
             replicas: catalog
                 .group(GroupId(*group))

@@ -8,6 +8,7 @@
 //! - `startup`: folders and settings with which a node must not run
 //! - `membership`: wiped nodes, new nodes, lonely nodes
 //! - `numbers`: a survivor that has missed writes reuses none of their numbers
+//! - `paused`: a node that has missed that a resource was deleted and created again
 //! - `quorum`: too few nodes, and a leader that is frozen
 //! - `operators`: what an operator is told in trouble
 //! - `overload`: more than the bounds allow, and nonsense
@@ -26,6 +27,7 @@ mod numbers;
 mod operators;
 mod overload;
 mod overview;
+mod paused;
 mod quarantine;
 mod quorum;
 mod seeds;
