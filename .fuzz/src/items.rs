@@ -29,6 +29,7 @@ pub fn command(recipe: &mut Recipe) -> Bytes {
             items_max: recipe.small_number(),
             bytes_max: recipe.number(),
             invocation: name(recipe),
+            parameters: recipe.number(),
         }),
         _ => ItemsOp::Put(PutItem {
             key: name(recipe),

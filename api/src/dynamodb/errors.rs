@@ -24,6 +24,8 @@ specs! {
     TRANSACTION_CONFLICT = ErrorSpec::sender("TransactionConflictException");
     /// The account has as many tables as it may.
     LIMIT_EXCEEDED = ErrorSpec::sender("LimitExceededException");
+    /// A transaction's token was used with other parameters.
+    IDEMPOTENT_PARAMETER_MISMATCH = ErrorSpec::sender("IdempotentParameterMismatchException");
     /// A table is full. SDKs repeat calls that get other errors of limits.
     TABLE_FULL = ErrorSpec::sender("ItemCollectionSizeLimitExceededException");
     /// There is too much to do; SDKs try again.
@@ -88,6 +90,12 @@ pub fn transaction_canceled(reasons: &[Reason]) -> ApiError {
         ("Message".to_owned(), json!(message)),
     ]);
     ApiError::new(&TRANSACTION_CANCELED, message).with_members(members)
+}
+
+/// [`IDEMPOTENT_PARAMETER_MISMATCH`].
+pub fn token_reused() -> ApiError {
+    let message = "The ClientRequestToken was already used for a request with other parameters";
+    ApiError::new(&IDEMPOTENT_PARAMETER_MISMATCH, message)
 }
 
 /// [`TRANSACTION_CONFLICT`].

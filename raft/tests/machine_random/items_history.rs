@@ -71,6 +71,7 @@ impl History {
                 items_max: u32::MAX,
                 bytes_max: u64::MAX,
                 invocation: self.name(),
+                parameters: u64::from(self.random.chance(50)) + u64::from(self.random.chance(50)),
             }),
             _ => {
                 let key = self.name();

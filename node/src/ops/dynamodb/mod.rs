@@ -26,6 +26,7 @@ mod pending;
 mod records;
 mod tags;
 mod time_to_live;
+mod token;
 mod transact_write_items;
 mod update_table;
 mod write_item;

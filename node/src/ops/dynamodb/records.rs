@@ -10,6 +10,7 @@ use raft::command::items::{
     self, Found, ItemWrite, ItemsAnswer, ItemsOp, ListItems, ReadItems, TableItem, WriteItems,
 };
 
+use super::token::Token;
 use super::{Context, Result, is_gone, unexpected_reply};
 use crate::ops::fresh_invocation;
 use crate::routing::catalog::TableView;
@@ -133,8 +134,36 @@ impl Context<'_> {
             items_max: ITEMS_MAX,
             bytes_max: BYTES_MAX,
             invocation: fresh_invocation(&self.backend.env),
+            parameters: 0,
         };
         self.written(table, write).await
+    }
+
+    /// Writes records of one table, unless it has done that under the same token.
+    pub(super) async fn write_once(
+        &self,
+        table: &TableView,
+        writes: Vec<ItemWrite>,
+        token: &Token,
+    ) -> Result<Outcome> {
+        let write = WriteItems {
+            writes,
+            items_max: ITEMS_MAX,
+            bytes_max: BYTES_MAX,
+            invocation: token.invocation.clone(),
+            parameters: token.parameters,
+        };
+        self.written(table, write).await
+    }
+
+    /// Whether a table has done a write under this token. The question is a write that expects a
+    /// version which no item has, so only a remembered token makes it succeed.
+    pub(super) async fn has_written(&self, table: &TableView, token: &Token) -> Result<bool> {
+        let impossible = Record {
+            version: u64::MAX,
+            ..Record::default()
+        };
+        Ok(self.write_once(table, vec![impossible.kept()], token).await? == Outcome::Done)
     }
 
     /// Writes a record for which there has to be room.
@@ -148,6 +177,7 @@ impl Context<'_> {
             items_max: u32::MAX,
             bytes_max: u64::MAX,
             invocation: fresh_invocation(&self.backend.env),
+            parameters: 0,
         };
         self.written(table, write).await
     }
@@ -156,6 +186,7 @@ impl Context<'_> {
         match self.items_answer(table, ItemsOp::Write(write)).await? {
             Some(ItemsAnswer::Done(_)) => Ok(Outcome::Done),
             Some(ItemsAnswer::Conflict(_)) => Ok(Outcome::Conflict),
+            Some(ItemsAnswer::Mismatch(_)) => Err(errors::token_reused()),
             Some(ItemsAnswer::Full(_)) => Err(errors::table_full(ITEMS_MAX, BYTES_MAX)),
             Some(other) => Err(unexpected_reply(&other)),
             None => Err(is_gone()),

@@ -11,8 +11,9 @@ use bytes::Bytes;
 use raft::command::items::{ItemWrite, PendingWrite, TableItem};
 
 use super::records::{Outcome, Record, text};
+use super::token::Token;
 use super::{ATTEMPTS_MAX, Context, Known, Result, gives_up};
-use crate::ops::{fresh_invocation, invocation};
+use crate::ops::fresh_invocation;
 
 /// What a transaction makes of a record.
 struct Change {
@@ -27,10 +28,7 @@ struct Change {
 type Part<'a> = (&'a Known, Vec<Change>);
 
 pub(super) async fn write(context: &Context<'_>, input: Input) -> Result<Output> {
-    let writer = match &input.token {
-        Some(token) => invocation([0; 16], "TransactWriteItems", token.as_bytes()),
-        None => context.invocation.clone(),
-    };
+    let token = Token::of(context, &input);
     let named: BTreeSet<&TableRef> = input.writes.iter().map(|(table, _)| table).collect();
     let mut tables: BTreeMap<&TableRef, Known> = BTreeMap::new();
     for table in named {
@@ -46,10 +44,10 @@ pub(super) async fn write(context: &Context<'_>, input: Input) -> Result<Output>
         }
     }
     for _ in 0..ATTEMPTS_MAX {
-        let Some(parts) = changes(context, &tables, &input.writes, &writer).await? else {
+        let Some(parts) = changes(context, &tables, &input.writes, &token).await? else {
             return Ok(Output {});
         };
-        if commit(context, parts, &writer).await? == Outcome::Done {
+        if commit(context, parts, &token).await? == Outcome::Done {
             return Ok(Output {});
         }
     }
@@ -61,14 +59,14 @@ async fn changes<'a>(
     context: &Context<'_>,
     tables: &'a BTreeMap<&TableRef, Known>,
     writes: &[(TableRef, Write)],
-    writer: &Bytes,
+    token: &Token,
 ) -> Result<Option<Vec<Part<'a>>>> {
     let (mut parts, mut outcomes) = (BTreeMap::new(), Vec::new());
     for (table, write) in writes {
         let known = &tables[table];
         let place = known.keys.place(&write.key(&known.keys)?);
         let record = context.settled(&known.view, place).await?;
-        if record.stored.writer == *writer {
+        if record.stored.writer == token.writer {
             return Ok(None);
         }
         let before = record.item()?;
@@ -87,6 +85,12 @@ async fn changes<'a>(
     }
     if outcomes.iter().all(Result::is_ok) {
         return Ok(Some(parts.into_values().collect()));
+    }
+    // An earlier attempt may be why a condition fails now. The last table is the home.
+    if let Some(home) = tables.values().next_back()
+        && context.has_written(&home.view, token).await?
+    {
+        return Ok(None);
     }
     let reasons = outcomes
         .iter()
@@ -126,17 +130,14 @@ impl Change {
 }
 
 /// Does all of it, or nothing.
-async fn commit(
-    context: &Context<'_>,
-    mut parts: Vec<Part<'_>>,
-    writer: &Bytes,
-) -> Result<Outcome> {
+async fn commit(context: &Context<'_>, mut parts: Vec<Part<'_>>, token: &Token) -> Result<Outcome> {
+    let writer = &token.writer;
     let Some((home, changes)) = parts.pop() else {
         return Ok(Outcome::Done);
     };
     let mut writes: Vec<ItemWrite> = changes.iter().map(|change| change.write(writer)).collect();
     if parts.is_empty() {
-        return context.write(&home.view, writes).await;
+        return context.write_once(&home.view, writes, token).await;
     }
     let pending = PendingWrite {
         transaction: fresh_invocation(&context.backend.env),
@@ -150,11 +151,12 @@ async fn commit(
         let prepare = changes.iter().map(|change| change.prepare(&pending));
         is_prepared &= context.write(&table.view, prepare.collect()).await? == Outcome::Done;
     }
+    let mut is_done = false;
     if is_prepared {
         let mut decision = Record::default();
         decision.place.copy_from_slice(&pending.transaction);
         writes.push(decision.replaced(Some(&context.decision_record(true))));
-        context.write(&home.view, writes).await?;
+        is_done = context.write_once(&home.view, writes, token).await? == Outcome::Done;
     }
     // The command may have been done although a repetition of it was refused.
     let committed = context.decide(&pending).await?;
@@ -162,7 +164,8 @@ async fn commit(
     if let Err(error) = finish(context, &parts, &pending, committed).await {
         tracing::info!(%error, "a decided transaction is finished later");
     }
-    Ok(if committed {
+    // Done without a decision: the home knew the token, and this attempt was rolled back.
+    Ok(if committed || is_done {
         Outcome::Done
     } else {
         Outcome::Conflict

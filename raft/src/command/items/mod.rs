@@ -131,7 +131,7 @@ pub struct ListItems {
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct ItemsReply {
     /// The answer.
-    #[prost(oneof = "ItemsAnswer", tags = "1, 2, 3, 4, 5")]
+    #[prost(oneof = "ItemsAnswer", tags = "1, 2, 3, 4, 5, 6")]
     pub answer: Option<ItemsAnswer>,
 }
 
@@ -153,6 +153,9 @@ pub enum ItemsAnswer {
     /// Nothing was written, as there is no room for it.
     #[prost(message, tag = "5")]
     Full(Full),
+    /// Nothing was written, because the invocation was done with other parameters.
+    #[prost(message, tag = "6")]
+    Mismatch(Done),
 }
 
 /// Nothing more to say.

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 
 /// Writes several items, if each of them still has the version that its write names. Replies
-/// `Done`, `Conflict` or `Full`.
+/// `Done`, `Conflict`, `Full` or `Mismatch`.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct WriteItems {
     /// The writes. No two of them have the same key.
@@ -19,6 +19,10 @@ pub struct WriteItems {
     /// whatever became of the items since.
     #[prost(bytes = "bytes", tag = "4")]
     pub invocation: Bytes,
+    /// A digest of the call's parameters. From level 9 on, a write replies `Mismatch` if its
+    /// invocation was done with another digest.
+    #[prost(fixed64, tag = "5")]
+    pub parameters: u64,
 }
 
 /// What becomes of one item.

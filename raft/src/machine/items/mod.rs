@@ -21,6 +21,7 @@ use crate::command::items::{
 };
 use crate::command::{Batch, need};
 use crate::level::Level;
+use crate::types::Millis;
 
 mod machine;
 mod read;
@@ -30,9 +31,13 @@ mod tests;
 mod write;
 
 use rows::MetaRecord;
+use write::Parameters;
 
 /// About what an item costs beside its value.
 const ITEM_BYTES: u64 = 256;
+
+/// How long writes are remembered: DynamoDB honours a `ClientRequestToken` for 10 minutes.
+const TOKEN_SPAN: Millis = Millis(10 * 60 * 1000);
 
 /// Items by number, by key and by alias.
 pub struct Items {
@@ -47,7 +52,7 @@ pub struct Items {
     version: u64,
     value_bytes: u64,
     /// The writes of several items that were done.
-    invocations: Window<Done>,
+    invocations: Window<Parameters>,
     /// Numbers of items that were written or removed since the last cut.
     touched: BTreeSet<u64>,
     /// The greatest number that was in a cut, or in a portion of one.
@@ -67,7 +72,7 @@ impl Items {
             last: 0,
             version: 0,
             value_bytes: 0,
-            invocations: Window::new(limits(0)),
+            invocations: Window::new(limits(Level::LATEST, 0)),
             touched: BTreeSet::new(),
             saved_last: 0,
             saved_meta: None,
@@ -81,7 +86,7 @@ impl Items {
 
     fn apply_batch(&mut self, batch: &Batch) -> Vec<Reply> {
         let now = self.clock.advance(batch.now_ms);
-        self.invocations.limit(limits(batch.remember_bytes));
+        self.invocations.limit(limits(self.level, batch.remember_bytes));
         self.invocations.expire(now);
         let commands = batch.commands.iter();
         commands.map(|command| self.reply(command)).collect()
@@ -181,12 +186,16 @@ impl Items {
 }
 
 /// How much is remembered, by what a batch allows; 0 if it does not say.
-fn limits(remember_bytes: u64) -> Limits {
+fn limits(level: Level, remember_bytes: u64) -> Limits {
     let bytes = match remember_bytes {
         0 => idempotency::QUEUE_BYTES,
         bytes => bytes,
     };
-    idempotency::queue(Level::LATEST, bytes)
+    let mut limits = idempotency::queue(Level::LATEST, bytes);
+    if level >= Level::NINE {
+        limits.span = TOKEN_SPAN;
+    }
+    limits
 }
 
 fn reply(answer: ItemsAnswer) -> Reply {

@@ -256,6 +256,7 @@ fn comes_back(level: Level, pause_ms: u64) -> bool {
         items_max: 1,
         bytes_max: 1,
         invocation: name(9),
+        parameters: 7,
     });
     let batch = |now_ms, op| Batch {
         now_ms,
@@ -280,5 +281,7 @@ fn a_repeated_write_takes_effect_once_although_its_item_has_changed() {
         comes_back(Level::EIGHT, 300_000),
         "it is forgotten after five minutes"
     );
+    assert!(!comes_back(Level::NINE, 599_999));
+    assert!(comes_back(Level::NINE, 600_000));
     assert!(comes_back(Level::SEVEN, 0), "older replicas remember nothing");
 }

@@ -15,12 +15,20 @@ impl Items {
     /// After a conflict it would read the items again, and change them a second time.
     pub(super) fn write_once(&mut self, write: WriteItems) -> Option<ItemsAnswer> {
         let invocation = idempotency::key(&write.invocation).filter(|_| self.level >= Level::EIGHT);
-        if let Some(done) = invocation.and_then(|key| self.invocations.get(&key)) {
-            return Some(ItemsAnswer::Done(*done));
+        let parameters = Parameters(if self.level >= Level::NINE {
+            write.parameters
+        } else {
+            0
+        });
+        if let Some(first) = invocation.and_then(|key| self.invocations.get(&key)) {
+            return Some(match first.0 == 0 || *first == parameters {
+                true => ItemsAnswer::Done(Done {}),
+                false => ItemsAnswer::Mismatch(Done {}),
+            });
         }
         let answer = self.write(write)?;
-        if let (Some(key), ItemsAnswer::Done(done)) = (invocation, &answer) {
-            self.invocations.record(key, self.clock.now(), *done);
+        if let (Some(key), ItemsAnswer::Done(_)) = (invocation, &answer) {
+            self.invocations.record(key, self.clock.now(), parameters);
         }
         Some(answer)
     }
@@ -79,15 +87,28 @@ impl Items {
     }
 }
 
-/// Its key says all.
-impl Remember for Done {
+/// The digest of a remembered write's parameters; 0 if it is unknown.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct Parameters(u64);
+
+impl Remember for Parameters {
     fn to_bytes(&self) -> Bytes {
-        Bytes::new()
+        match self.0 {
+            0 => Bytes::new(),
+            digest => Bytes::copy_from_slice(&digest.to_le_bytes()),
+        }
     }
 
-    fn from_bytes(bytes: &Bytes) -> Result<Done, LoadError> {
-        let damaged = || LoadError::Damaged("a remembered write has an answer".into());
-        bytes.is_empty().then_some(Done {}).ok_or_else(damaged)
+    fn from_bytes(bytes: &Bytes) -> Result<Parameters, LoadError> {
+        if bytes.is_empty() {
+            return Ok(Parameters(0));
+        }
+        let digest = bytes[..].try_into().map(u64::from_le_bytes).ok();
+        let damaged = || LoadError::Damaged("a remembered write has no valid digest".into());
+        digest
+            .filter(|digest| *digest != 0)
+            .map(Parameters)
+            .ok_or_else(damaged)
     }
 
     fn heap_bytes(&self) -> u64 {

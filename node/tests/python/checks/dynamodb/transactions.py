@@ -3,7 +3,7 @@
 import concurrent.futures
 
 from botocore.exceptions import ClientError
-from cluster import check, code, equal
+from cluster import check, code, equal, refused
 from dynamodb_cluster import number, text
 
 
@@ -101,3 +101,32 @@ def a_transaction_with_a_token_takes_effect_once(cluster):
         cluster.dynamodb(n).transact_write_items(**arguments)
     found = cluster.dynamodb(0).get_item(TableName=table, Key={"leaseKey": text("counter")})
     equal(found["Item"]["hits"], number(1))
+
+
+@check
+def a_token_counts_although_its_items_were_written_since(cluster):
+    """Other writes in between change nothing, even if they make a condition fail."""
+    key = {"leaseKey": text("counter")}
+
+    def add(table, amount, **more):
+        values = {":n": number(amount)}
+        update = {"UpdateExpression": "ADD hits :n", "ExpressionAttributeValues": values}
+        return {"TableName": table, "Key": key, **update, **more}
+
+    only_once = {"ConditionExpression": "attribute_not_exists(hits)"}
+    for how_many, more in [(1, {}), (2, {}), (2, only_once)]:
+        tables = [cluster.table() for _ in range(how_many)]
+
+        def transact(node, amount):
+            items = [{"Update": add(table, amount, **more)} for table in tables]
+            client = cluster.dynamodb(node)
+            client.transact_write_items(TransactItems=items, ClientRequestToken="a-token")
+
+        transact(0, 100)
+        for table in tables:
+            cluster.dynamodb(1).update_item(**add(table, 1))
+        transact(2, 100)
+        for table in tables:
+            found = cluster.dynamodb(0).get_item(TableName=table, Key=key)
+            equal(found["Item"]["hits"], number(101))
+        refused("IdempotentParameterMismatchException", transact, node=1, amount=5)
