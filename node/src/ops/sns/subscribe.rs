@@ -59,6 +59,7 @@ pub(super) async fn subscribe(context: &Context<'_>, input: Input) -> Result<Out
                     errors::subscription_has_other_attributes()
                 }
                 Ok(TopicRefusal::TooManySubscriptions) => errors::too_many_subscriptions(),
+                Ok(TopicRefusal::TooManyReminders) => context.call.framing.throttled(),
                 _ => unexpected_reply(&why),
             });
         }

@@ -51,4 +51,6 @@ pub enum TopicRefusal {
     TooManySubscriptions = 4,
     /// The subscription would exceed [`SUBSCRIPTION_BYTES_MAX`](super::SUBSCRIPTION_BYTES_MAX).
     SubscriptionTooLarge = 8,
+    /// The endpoint was asked to confirm too often. From level 9 on.
+    TooManyReminders = 10,
 }

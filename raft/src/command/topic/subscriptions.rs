@@ -55,6 +55,9 @@ pub struct Subscription {
     /// It has ended, and its token restores it. Nobody sees it until then.
     #[prost(bool, tag = "22")]
     pub ended: bool,
+    /// How often `Subscribe` was repeated while it waited to be confirmed. From level 9 on.
+    #[prost(uint64, tag = "30")]
+    pub reminders: u64,
 }
 
 /// Has a subscription get messages of the topic's archive.

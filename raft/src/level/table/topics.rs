@@ -16,7 +16,11 @@ pub(super) const TOPICS: &[Tags] = &[
     tags("command::topic::MessageFields", &[1..=3], &[]),
     tags("command::topic::Advance", &[1..=3], &[]),
     tags("command::topic::Behind", &[1..=2], &[]),
-    tags("command::topic::Subscription", &[1..=12, 20..=22], &[]),
+    tags(
+        "command::topic::Subscription",
+        &[1..=12, 20..=22],
+        &[(30, Level::NINE)],
+    ),
     tags("command::topic::Replay", &[1..=2], &[]),
     tags("command::topic::Subscribe", &[1..=3], &[(8, Level::NINE)]),
     tags("command::topic::Confirm", &[1..=2], &[]),
@@ -31,6 +35,10 @@ pub(super) const TOPICS: &[Tags] = &[
     ),
     tags("command::topic::DeliveryKind", &[0..=2], &[]),
     tags("command::topic::TopicAnswer", &[1..=5], &[]),
-    tags("command::topic::TopicRefusal", &[0..=4], &[(8, Level::NINE)]),
+    tags(
+        "command::topic::TopicRefusal",
+        &[0..=4],
+        &[(8, Level::NINE), (10, Level::NINE)],
+    ),
     tags("machine::topic::rows::MetaRecord", &[1..=11], &[]),
 ];

@@ -37,6 +37,7 @@ mod progress;
 mod publish;
 mod recover;
 mod remembered;
+mod reminders;
 mod replay;
 mod rows;
 mod subscribe;

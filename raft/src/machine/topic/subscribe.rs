@@ -31,7 +31,7 @@ impl Topic {
                 existing.attributes.get(name).map_or("", String::as_str) == value
             };
             return match command.given.iter().all(same) {
-                true => TopicAnswer::Subscription((**existing).clone()),
+                true => self.subscribe_again(context.now, (**existing).clone()),
                 false => refused(TopicRefusal::SubscriptionDiffers),
             };
         }
@@ -59,6 +59,7 @@ impl Topic {
                 false => 0,
             },
             ended: false,
+            reminders: 0,
             ..wanted
         };
         match command.replay {
