@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::Duration;
 
 use anyhow::Context;
 use api::sns::delivery_policy::Outcome;
@@ -15,6 +16,7 @@ use http::{HeaderMap, StatusCode};
 use parking_lot::Mutex;
 use raft::command::catalog::ResourceKey;
 use raft::env::Net;
+use tokio::time::Instant;
 
 use super::super::client::{Answer, Client, Identity};
 use super::{Gateways, Sent};
@@ -26,6 +28,8 @@ mod tokens;
 
 use tokens::Tokens;
 
+/// The caches are swept at most this often.
+const SWEEP_INTERVAL: Duration = Duration::from_secs(60);
 /// Google's service.
 const FCM: &str = "https://fcm.googleapis.com";
 
@@ -46,6 +50,8 @@ pub(super) struct Pushes {
     apple: Client,
     /// The same for those with a certificate, by application and the version of its record.
     certified: Mutex<BTreeMap<ResourceKey, (u64, Arc<Client>)>>,
+    /// When deleted applications were last removed from `tokens` and `certified`.
+    swept: Mutex<Option<Instant>>,
 }
 
 /// An application as it sends.
@@ -62,6 +68,18 @@ impl Pushes {
             net,
             tokens: Tokens::default(),
             certified: Mutex::default(),
+            swept: Mutex::default(),
+        }
+    }
+
+    /// Drops the tokens, keys and connections of deleted applications. Only pushes add to these
+    /// caches, so it is enough that pushes sweep them.
+    fn sweep(&self, exists: impl Fn(&ResourceKey) -> bool) {
+        let mut swept = self.swept.lock();
+        if swept.is_none_or(|at| at.elapsed() >= SWEEP_INTERVAL) {
+            *swept = Some(Instant::now());
+            self.tokens.retain(&exists);
+            self.certified.lock().retain(|application, _| exists(application));
         }
     }
 
@@ -85,6 +103,9 @@ impl Pushes {
 impl Gateways {
     pub(super) async fn push(&self, push: &Push, text: &Bytes) -> Sent {
         let refuse = |reason: &str| Sent::new(Outcome::Refused, reason.to_owned());
+        let catalog = &self.internal.catalog;
+        self.pushes
+            .sweep(|key| catalog.read(|c| c.resource(key).is_some()));
         let key = application_key(&push.device.application);
         let Some(view) = self.internal.catalog.resource_here::<PlatformApplication>(&key) else {
             return refuse("the platform application does not exist");

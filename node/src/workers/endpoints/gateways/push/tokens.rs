@@ -75,6 +75,11 @@ impl Tokens {
         Ok(text)
     }
 
+    /// Keeps only the proofs of applications that still exist.
+    pub(super) fn retain(&self, exists: impl Fn(&ResourceKey) -> bool) {
+        self.0.lock().retain(|application, _| exists(application));
+    }
+
     /// The service does not take the proof any more.
     pub(super) fn forget(&self, application: &ResourceKey) {
         self.0.lock().remove(application);
@@ -129,4 +134,21 @@ async fn exchange(
     let granted = foreign::access_token(&answer.body);
     let (token, lifetime) = granted.context("no access token in the answer")?;
     Ok((token, lifetime.saturating_sub(MARGIN)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tokens_of_deleted_applications_are_dropped() {
+        let [kept, deleted] = ["kept", "deleted"].map(|name| ResourceKey {
+            name: name.to_owned(),
+            ..ResourceKey::default()
+        });
+        let places = [kept.clone(), deleted].map(|key| (key, Place::default()));
+        let tokens = Tokens(Mutex::new(places.into()));
+        tokens.retain(|key| *key == kept);
+        assert!(tokens.0.lock().keys().eq([&kept]));
+    }
 }
