@@ -34,6 +34,7 @@ mod integer;
 pub mod kinesis;
 mod page;
 mod parsing;
+mod policy;
 pub mod protocol;
 pub mod quotas;
 pub mod services;

@@ -1,6 +1,8 @@
 //! The access policies of topics: how they are checked, and the default one. What a policy
 //! permits is decided elsewhere.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
 
 use super::attribute_error::AttributeError;
@@ -11,6 +13,7 @@ use super::topic_attributes::Map;
 use super::{add_permission, remove_permission};
 use crate::arn::Arn;
 use crate::error::ApiError;
+use crate::policy::{is_well_formed, one_or_more};
 
 /// The attribute of a topic that holds it.
 const ATTRIBUTE: &str = "Policy";
@@ -61,17 +64,24 @@ pub(crate) fn default_policy(topic: &TopicRef) -> String {
 pub(super) fn canonical(text: &str) -> Result<String, AttributeError> {
     let no_policy = || AttributeError::Same(invalid("Policy Error: null"));
     let document = object(text).ok_or_else(no_policy)?;
-    let statements = one_or_more(document.get("Statement"));
-    if statements.is_empty() || !statements.iter().all(Value::is_object) {
+    if !is_well_formed(&document) {
         return Err(no_policy());
     }
-    let actions = statements
-        .iter()
-        .flat_map(|statement| one_or_more(statement.get("Action")));
-    for action in actions {
-        if !action.as_str().is_some_and(is_granted) {
-            return Err(AttributeError::Value(OUT_OF_SCOPE.to_owned()));
-        }
+    let mut labels = BTreeSet::new();
+    for statement in one_or_more(document.get("Statement")) {
+        let actions = one_or_more(statement.get("Action").or(statement.get("NotAction")));
+        // Two statements without a `Sid` count as having the same one, as on AWS.
+        let label = statement.get("Sid").and_then(Value::as_str).unwrap_or_default();
+        let reason = if !actions.iter().filter_map(Value::as_str).all(is_granted) {
+            OUT_OF_SCOPE
+        } else if one_or_more(statement.get("Resource")).len() > 1 {
+            "Policy statement must apply to a single resource!"
+        } else if !labels.insert(label) {
+            "Every policy statement must have a unique ID"
+        } else {
+            continue;
+        };
+        return Err(AttributeError::Value(reason.to_owned()));
     }
     let canonical = compact(text);
     if canonical.len() > POLICY_BYTES_MAX {
@@ -83,14 +93,6 @@ pub(super) fn canonical(text: &str) -> Result<String, AttributeError> {
 fn is_granted(action: &str) -> bool {
     let parts = action.split_once(':');
     parts.is_some_and(|(service, name)| service.eq_ignore_ascii_case("sns") && is_action(name))
-}
-
-fn one_or_more(value: Option<&Value>) -> &[Value] {
-    match value {
-        None => &[],
-        Some(Value::Array(list)) => list,
-        Some(one) => std::slice::from_ref(one),
-    }
 }
 
 /// The attributes of a topic whose policy has got another statement.
@@ -189,14 +191,15 @@ mod tests {
     #[test]
     fn a_policy_grants_actions_on_topics() {
         let of = |action: &str| {
-            let text = format!(r#"{{"Statement": [{{"Effect": "Allow", "Action": {action}}}]}}"#);
+            let text = format!(
+                r#"{{"Statement": [{{"Effect": "Allow", "Principal": "*", "Action": {action}}}]}}"#
+            );
             canonical(&text).map_err(|error| error.of_change().message().to_owned())
         };
         let good = of(r#"["sns:publish", "SNS:Subscribe"]"#);
-        let short =
-            r#"{"Statement":[{"Effect":"Allow","Action":["sns:publish","SNS:Subscribe"]}]}"#;
+        let short = r#"{"Statement":[{"Effect":"Allow","Principal":"*","Action":["sns:publish","SNS:Subscribe"]}]}"#;
         assert_eq!(good.as_deref(), Ok(short));
-        for action in [r#""SNS:*""#, r#""SNS:Publishx""#, r#""sqs:SendMessage""#, "1"] {
+        for action in [r#""SNS:*""#, r#""SNS:Publishx""#, r#""sqs:SendMessage""#] {
             assert_eq!(of(action), Err(format!("Invalid parameter: {OUT_OF_SCOPE}")));
         }
         for text in [
@@ -205,6 +208,7 @@ mod tests {
             "{}",
             r#"{"Statement":[]}"#,
             r#"{"Statement":[1]}"#,
+            r#"{"Statement":[{"Effect":"Allow","Principal":"*","Action":1}]}"#,
         ] {
             let error = canonical(text).unwrap_err().of_new();
             assert_eq!(error, invalid("Policy Error: null"), "{text}");

@@ -13,6 +13,8 @@ const KEY_LENGTH_MAX: usize = 128;
 const VALUE_LENGTH_MAX: usize = 256;
 /// Beginnings of keys that AWS keeps for itself, in any case.
 const RESERVED: &str = "aws:";
+/// What keys and values may contain besides letters, digits and spaces, in any script.
+const SYMBOLS: &str = "_.:/=+-@";
 
 /// Tags by key.
 pub type Tags = BTreeMap<String, String>;
@@ -43,7 +45,7 @@ pub(super) fn listed(tags: Tags) -> Vec<Tag> {
 ///
 /// # Errors
 /// `TagLimitExceeded` if there are too many, `ValidationError` for a length, `InvalidParameter`
-/// for a repeated or reserved key.
+/// for a repeated or reserved key, or for an invalid character.
 pub(super) fn check(wire: Vec<TagWire>) -> Result<Tags, ApiError> {
     let mut tags = Tags::new();
     let given = wire.len();
@@ -62,6 +64,13 @@ pub(super) fn check(wire: Vec<TagWire>) -> Result<Tags, ApiError> {
     if tags.len() > TAGS_MAX as usize {
         return Err(errors::too_many_tags());
     }
+    if !tags
+        .iter()
+        .all(|(key, value)| is_tag_text(key) && is_tag_text(value))
+    {
+        let reason = "The given tag(s) contain invalid characters";
+        return Err(invalid_because("Tags", reason));
+    }
     if tags.keys().any(|key| key.to_lowercase().starts_with(RESERVED)) {
         let reason = "Caller is an end user and not allowed to mutate system tags";
         return Err(invalid_because("Tags", reason));
@@ -75,6 +84,12 @@ pub(super) fn check_keys(keys: Vec<String>) -> Result<Vec<String>, ApiError> {
         check_key(key, &format!("tagKeys.{place}.member"))?;
     }
     Ok(keys)
+}
+
+fn is_tag_text(text: &str) -> bool {
+    let is_space = |c: char| c.is_whitespace() && !c.is_control();
+    text.chars()
+        .all(|c| c.is_alphanumeric() || is_space(c) || SYMBOLS.contains(c))
 }
 
 fn check_key(key: &str, place: &str) -> Result<(), ApiError> {

@@ -37,9 +37,10 @@ pub(super) async fn create(context: &Context<'_>, input: Input) -> Result<Output
         )
     }
     .await?;
-    // A topic that was there is as the caller wants it in all but, perhaps, its tags.
-    match input.tags.is_some_and(|tags| tags != record.tags) {
-        true => Err(errors::topic_has_other_tags()),
-        false => Ok(Output { topic_arn: topic }),
+    // An existing topic must have the given tags. It may have more.
+    let mut tags = input.tags.iter().flatten();
+    match tags.all(|(key, value)| record.tags.get(key) == Some(value)) {
+        true => Ok(Output { topic_arn: topic }),
+        false => Err(errors::topic_has_other_tags()),
     }
 }

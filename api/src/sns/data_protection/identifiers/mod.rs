@@ -167,9 +167,13 @@ pub(super) fn managed(identifier: &str) -> Refused<Arc<Finder>> {
     Ok(known.finder.get_or_init(|| Arc::new(finder)).clone())
 }
 
+/// AWS also accepts the ARN with a region, and without `aws` as its account.
 fn name(identifier: &str) -> Option<&str> {
-    let (partition, name) = identifier
-        .strip_prefix("arn:")?
-        .split_once(":dataprotection::aws:data-identifier/")?;
+    let (partition, rest) = identifier.strip_prefix("arn:")?.split_once(":dataprotection:")?;
+    let (_region, rest) = rest.split_once(':')?;
+    let name = rest
+        .strip_prefix("aws")
+        .unwrap_or(rest)
+        .strip_prefix(":data-identifier/")?;
     partition.starts_with("aws").then_some(name)
 }

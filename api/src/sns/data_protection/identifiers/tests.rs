@@ -426,6 +426,7 @@ fn what_cannot_be_found_is_refused() {
     }
     let china = "arn:aws-cn:dataprotection::aws:data-identifier/EmailAddress";
     assert!(managed(china).is_ok());
+    assert!(managed("arn:aws:dataprotection:us-east-1::data-identifier/EmailAddress").is_ok());
 }
 
 /// Values of all identifiers, cut and joined at random places.

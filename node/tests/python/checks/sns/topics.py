@@ -12,12 +12,14 @@ LONELY = "301030103010"
 @check
 def a_topic_is_created_once(cluster):
     """the same name with the same or fewer attributes and tags is the same topic, on every node"""
-    name, tags = cluster.name("again"), [{"Key": "team", "Value": "shop"}]
+    name, tags = cluster.name("again"), [{"Key": "team", "Value": "shop"}, {"Key": "stage", "Value": "test"}]
     full = {"Name": name, "Attributes": {"DisplayName": "Again"}, "Tags": tags}
     arn = cluster.remember_topic(cluster.sns(0).create_topic(**full)["TopicArn"])
     equal(arn, f"arn:aws:sns:us-east-1:000000000000:{name}", "ARN")
     equal(cluster.sns(1).create_topic(**full)["TopicArn"], arn, "ARN of the same")
     equal(cluster.sns(2).create_topic(Name=name)["TopicArn"], arn, "ARN with less")
+    equal(cluster.sns(0).create_topic(Name=name, Tags=tags[:1])["TopicArn"], arn, "ARN with some of the tags")
+    equal(len(cluster.sns(1).list_tags_for_resource(ResourceArn=arn)["Tags"]), 2, "tags")
 
 
 @check
