@@ -158,6 +158,19 @@ impl Endpoint {
     }
 }
 
+/// An endpoint's address as lists and logs show it: the password of a URL is `****`, as on AWS.
+/// Only `GetSubscriptionAttributes` shows the whole URL.
+pub fn hide_password(address: &str) -> String {
+    let hidden = || {
+        let (scheme, rest) = address.split_once("://")?;
+        let authority = rest.split(['/', '?', '#']).next()?;
+        let (credentials, _) = authority.rsplit_once('@')?;
+        let (user, _) = credentials.split_once(':')?;
+        Some(format!("{scheme}://{user}:****{}", &rest[credentials.len()..]))
+    };
+    hidden().unwrap_or_else(|| address.to_owned())
+}
+
 /// An address as it is kept. Phone numbers lose what only people need.
 fn check_address(protocol: Protocol, address: String) -> Result<String, ApiError> {
     let (fits, refusal) = match protocol {
@@ -257,6 +270,17 @@ mod tests {
             check("news", "sms", "+15/55-123.4567").as_deref(),
             Ok("+15551234567")
         );
+    }
+
+    #[test]
+    fn a_password_is_hidden() {
+        for secret in ["secret", "a:b@c", ""] {
+            let url = format!("https://user:{secret}@host:8/in?a=b@c");
+            assert_eq!(hide_password(&url), "https://user:****@host:8/in?a=b@c");
+        }
+        for plain in ["https://user@host:8/", "http://host:8/a:b@c", "a@example.com"] {
+            assert_eq!(hide_password(plain), plain);
+        }
     }
 
     #[test]

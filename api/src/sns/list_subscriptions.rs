@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::endpoint::Endpoint;
+use super::endpoint::{Endpoint, hide_password};
 use super::page::Page;
 use super::subscription_arn::SubscriptionRef;
 use super::topic_arn::TopicRef;
@@ -103,7 +103,7 @@ impl From<Listed> for Subscription {
             },
             owner: listed.owner.to_string(),
             protocol: listed.endpoint.protocol.as_str(),
-            endpoint: listed.endpoint.address,
+            endpoint: hide_password(&listed.endpoint.address),
             topic_arn: listed.subscription.topic,
         }
     }

@@ -197,6 +197,8 @@ pub struct Described {
     pub subscription: SubscriptionRef,
     /// The account that subscribed.
     pub owner: AccountId,
+    /// The ARN of the principal that subscribed. If it is unknown, the account's root is shown.
+    pub principal: Option<String>,
     /// What is subscribed.
     pub endpoint: Endpoint,
     /// Whether it waits for a confirmation.
@@ -230,7 +232,12 @@ pub fn shown(attributes: &Map, described: &Described) -> Map {
     show("SubscriptionArn", described.subscription.to_string());
     show("TopicArn", described.subscription.topic.to_string());
     show("Owner", owner.to_string());
-    show("SubscriptionPrincipal", format!("arn:aws:iam::{owner}:root"));
+    let region = described.subscription.topic.region.as_str();
+    let root = || Arn::iam(region, owner.as_str(), "root").to_string();
+    show(
+        "SubscriptionPrincipal",
+        described.principal.clone().unwrap_or_else(root),
+    );
     show("Protocol", described.endpoint.protocol.to_string());
     show("Endpoint", described.endpoint.address.clone());
     show("PendingConfirmation", described.pending.to_string());

@@ -180,6 +180,7 @@ fn a_scope_is_shown_with_its_policy() {
     let described = Described {
         subscription: SubscriptionRef::read(id).unwrap(),
         owner: AccountId::default_account(),
+        principal: None,
         endpoint: queue("orders"),
         pending: false,
         authenticated: true,

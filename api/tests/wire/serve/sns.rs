@@ -159,6 +159,7 @@ impl Server {
         let described = subscription_attributes::Described {
             subscription: input.subscription,
             owner: listed.owner,
+            principal: Some(self.call.caller.principal_arn()),
             endpoint: listed.endpoint,
             pending: listed.pending,
             authenticated: true,

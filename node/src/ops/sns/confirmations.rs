@@ -13,21 +13,37 @@ use raft::command::queue::{
     Accept, Incoming, QueueCommand, QueueOp, QueueReply, origin_of_subscription,
 };
 use raft::command::topic::{DeliveryFields, DeliveryKind, Subscription};
+use raft::types::GroupId;
 use ring::rand::{SecureRandom, SystemRandom};
 
 use super::{Context, Result, unexpected_reply};
 use crate::ops::fresh_invocation;
-use crate::routing::catalog::{Deliveries, Topic, TopicView, deliveries_key};
+use crate::routing::catalog::{Deliveries, Topic, TopicView, deliveries_key, topic_of};
 
 /// Those of AWS are about as long.
 const TOKEN_BYTES: usize = 64;
+/// The digits before the secret, which name the topic's group.
+const GROUP_DIGITS: usize = 16;
 
-/// A secret that only the endpoint gets to know: hexadecimal digits.
-pub(super) fn new_token() -> Result<String> {
+/// A token for a subscription of `topic`, in hexadecimal digits: the topic's group, then a secret
+/// that only the endpoint learns.
+pub(super) fn new_token(topic: &TopicView) -> Result<String> {
     let mut token = [0; TOKEN_BYTES];
     let filled = SystemRandom::new().fill(&mut token);
     filled.map_err(|_| error::internal_failure())?;
-    Ok(token.iter().map(|byte| format!("{byte:02x}")).collect())
+    let secret: String = token.iter().map(|byte| format!("{byte:02x}")).collect();
+    Ok(format!("{:0GROUP_DIGITS$x}{secret}", topic.log().group.0))
+}
+
+/// The topic that a token was made for, if this node knows it. Tokens of earlier versions name no
+/// topic.
+pub(super) fn topic_of_token(context: &Context<'_>, token: &str) -> Option<TopicRef> {
+    let group = GroupId(u64::from_str_radix(token.get(..GROUP_DIGITS)?, 16).ok()?);
+    let key = context
+        .backend
+        .catalog
+        .read(|catalog| catalog.group(group)?.resource.clone())?;
+    topic_of(&key)
 }
 
 /// Sends a confirmation to a subscription's endpoint. `token` is what it may answer with.

@@ -18,6 +18,7 @@ pub(super) async fn get(context: &Context<'_>, input: Input) -> Result<Output> {
     };
     let described = Described {
         owner: owner(&subscription)?,
+        principal: Some(subscription.principal.clone()).filter(|arn| !arn.is_empty()),
         endpoint,
         pending: subscription.is_pending(),
         authenticated: subscription.authenticated,

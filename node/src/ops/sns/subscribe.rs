@@ -26,7 +26,7 @@ pub(super) async fn subscribe(context: &Context<'_>, input: Input) -> Result<Out
         find_or_make::<Deliveries<Topic>>(context, &deliveries_key(&input.topic)).await?;
     }
     let token = match protocol.needs_confirmation() {
-        true => confirmations::new_token()?,
+        true => confirmations::new_token(&topic)?,
         false => String::new(),
     };
     let quotas = &context.backend.limits.quotas;
@@ -41,6 +41,7 @@ pub(super) async fn subscribe(context: &Context<'_>, input: Input) -> Result<Out
             protocol: protocol.to_string(),
             endpoint: input.endpoint.address,
             owner: context.call.caller.account.to_string(),
+            principal: context.call.caller.principal_arn(),
             attributes: input.attributes.clone(),
             token,
             ..Subscription::default()

@@ -20,7 +20,7 @@ pub(super) async fn unsubscribe(context: &Context<'_>, input: Input) -> Result<O
         return Err(errors::unsubscribe_needs_signature());
     }
     let token = match asks_endpoint(context, &subscription) {
-        true => confirmations::new_token()?,
+        true => confirmations::new_token(&topic)?,
         false => String::new(),
     };
     let end = Unsubscribe {

@@ -1,6 +1,7 @@
 //! Says what became of a message: in its topic's numbers, and in the log that its topic wants.
 
 use api::sns::delivery_status::DeliveryStatus;
+use api::sns::endpoint::hide_password;
 use api::timestamp::Timestamp;
 use api::types::MessageId;
 use raft::command::catalog::{ResourceKey, ResourceType};
@@ -55,7 +56,7 @@ impl Endpoints {
             topic_arn: subscribed.map(|subscribed| subscribed.topic_arn.as_str()),
             published: time(ended.fields.published_ms),
             ended: time(self.internal.catalog.time().0),
-            destination: &ended.target.to.address(),
+            destination: &hide_password(&ended.target.to.address()),
             response: ended.response,
             attempts: ended.message.receive_count,
             is_success: ended.is_success,

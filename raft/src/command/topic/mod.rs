@@ -48,6 +48,10 @@ impl TopicCommand {
 
 /// The operations of a topic.
 #[derive(Clone, PartialEq, prost::Oneof)]
+#[allow(
+    clippy::large_enum_variant,
+    reason = "a box would cost more than the rare move"
+)]
 pub enum TopicOp {
     /// Adds messages for all subscribers.
     #[prost(message, tag = "2")]

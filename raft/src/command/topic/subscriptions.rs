@@ -46,6 +46,9 @@ pub struct Subscription {
     /// In answers: whether its replay has not ended.
     #[prost(bool, tag = "12")]
     pub is_replaying: bool,
+    /// The ARN of the principal that subscribed. Empty if that happened below level 9.
+    #[prost(string, tag = "13")]
+    pub principal: String,
     /// The token that has confirmed it: whoever confirms twice is answered the same.
     #[prost(string, tag = "20")]
     pub used_token: String,

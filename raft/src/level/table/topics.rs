@@ -19,7 +19,7 @@ pub(super) const TOPICS: &[Tags] = &[
     tags(
         "command::topic::Subscription",
         &[1..=12, 20..=22],
-        &[(30, Level::NINE)],
+        &[(13, Level::NINE), (30, Level::NINE)],
     ),
     tags("command::topic::Replay", &[1..=2], &[]),
     tags("command::topic::Subscribe", &[1..=3], &[(8, Level::NINE)]),

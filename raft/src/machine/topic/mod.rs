@@ -145,7 +145,12 @@ impl Topic {
             TopicOp::Publish(publish) => self.publish_once(context, invocation, &publish),
             TopicOp::Advance(advance) => self.advance(&advance),
             TopicOp::CatchUp(subscriber) => self.catch_up(subscriber),
-            TopicOp::Subscribe(subscribe) => {
+            TopicOp::Subscribe(mut subscribe) => {
+                if let Some(wanted) = &mut subscribe.subscription
+                    && self.level < Level::NINE
+                {
+                    wanted.principal.clear();
+                }
                 let wanted = subscribe.subscription.clone().unwrap_or_default();
                 let change = |topic: &mut Topic| topic.subscribe(context, subscribe);
                 self.change_once(context, invocation, wanted, change)

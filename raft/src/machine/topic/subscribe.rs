@@ -199,4 +199,25 @@ mod tests {
         assert!(matches!(set("First"), TopicAnswer::Subscription(_)));
         assert!(set("Second") == refused(TopicRefusal::SubscriptionTooLarge));
     }
+
+    #[test]
+    fn the_principal_is_kept_from_level_nine_on() {
+        for (level, kept) in [(Level::EIGHT, ""), (Level::NINE, "user")] {
+            let mut topic = Topic::new();
+            topic.level = level;
+            let subscribe = Subscribe {
+                subscription: Some(Subscription {
+                    principal: "user".to_owned(),
+                    ..Subscription::default()
+                }),
+                ..Subscribe::default()
+            };
+            let context = ApplyContext {
+                now: Millis(1),
+                seed: 1,
+            };
+            topic.perform(context, b"", TopicOp::Subscribe(subscribe));
+            assert_eq!(topic.subscriptions.get(1).unwrap().principal, kept);
+        }
+    }
 }

@@ -6,6 +6,7 @@ import urllib.request
 from email import message_from_string, policy
 
 from cluster import check, equal
+from sns_cluster import wrong
 
 
 @check
@@ -28,6 +29,22 @@ def an_address_has_to_confirm(cluster):
     assert "Action=Unsubscribe" in link(text), text
     subject, text = letter(cluster, "json@example.com")
     equal((subject, json.loads(text)["Message"]), ("news", "hällo"), "email as JSON")
+
+
+@check
+def the_token_decides_what_is_confirmed(cluster):
+    """the ARN may be that of another topic in the region"""
+    topic, other, address = cluster.topic("meant"), cluster.topic("other"), "token@example.com"
+    reply = cluster.sns(0).subscribe(
+        TopicArn=topic, Protocol="email-json", Endpoint=address, ReturnSubscriptionArn=True
+    )
+    token = json.loads(letter(cluster, address)[1])["Token"]
+    forged = token[:-1] + ("1" if token.endswith("0") else "0")
+    wrong(cluster.sns(1).confirm_subscription, "Token", TopicArn=other, Token=forged)
+    arn = cluster.sns(2).confirm_subscription(TopicArn=other, Token=token)["SubscriptionArn"]
+    equal(arn, reply["SubscriptionArn"], "subscription")
+    shown = cluster.sns(0).get_subscription_attributes(SubscriptionArn=arn)["Attributes"]
+    equal(shown["PendingConfirmation"], "false", "pending")
 
 
 def letter(cluster, to):

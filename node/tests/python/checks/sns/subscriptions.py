@@ -50,7 +50,7 @@ def attributes_of_subscriptions(cluster):
     expected = {
         "SubscriptionArn": arn, "TopicArn": topic, "Owner": "000000000000", "Protocol": "sqs",
         "Endpoint": cluster.arn(url), "PendingConfirmation": "false", "RawMessageDelivery": "false",
-        "ConfirmationWasAuthenticated": "true", "SubscriptionPrincipal": "arn:aws:iam::000000000000:root",
+        "ConfirmationWasAuthenticated": "true", "SubscriptionPrincipal": "arn:aws:iam::000000000000:user/test",
     }
     equal(shown(0), expected, "attributes")
     redrive = json.dumps({"deadLetterTargetArn": cluster.arn(cluster.queue("dead"))})
@@ -81,6 +81,17 @@ def a_delivery_policy_is_shown_without_defaults(cluster):
     shown = cluster.sns(1).get_subscription_attributes(SubscriptionArn=arn)["Attributes"]
     for name, rest in [("DeliveryPolicy", dict.fromkeys(defaults)), ("EffectiveDeliveryPolicy", defaults)]:
         equal(json.loads(shown[name])["healthyRetryPolicy"], given | rest, name)
+
+
+@check
+def lists_hide_passwords(cluster):
+    """only GetSubscriptionAttributes shows the whole URL"""
+    topic, url = cluster.topic("password"), "http://user:secret@127.0.0.1:9/in"
+    reply = cluster.sns(0).subscribe(TopicArn=topic, Protocol="http", Endpoint=url, ReturnSubscriptionArn=True)
+    listed = cluster.sns(1).list_subscriptions_by_topic(TopicArn=topic)["Subscriptions"]
+    equal([one["Endpoint"] for one in listed], ["http://user:****@127.0.0.1:9/in"], "endpoints")
+    shown = cluster.sns(2).get_subscription_attributes(SubscriptionArn=reply["SubscriptionArn"])["Attributes"]
+    equal(shown["Endpoint"], url, "endpoint")
 
 
 @check
