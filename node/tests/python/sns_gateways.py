@@ -8,7 +8,7 @@ The nodes of the cluster must know the three ports as those of the gateways, whe
 
 import os
 
-from checks.sns import apple_push, emails, functions, google_push, text_messages  # noqa: F401
+from checks.sns import apple_push, emails, functions, google_push, other_platforms, text_messages  # noqa: F401
 from cluster import main
 from sns_cluster import Topics, needs_gateway
 from stand_ins import Http, Http2, Mail

@@ -6,12 +6,13 @@
 use std::fmt;
 
 use super::super::attribute_error::AttributeError;
-use super::super::errors::{invalid_because, missing};
+use super::super::errors::invalid_because;
 use super::super::feedback;
 use super::super::topic_arn::TopicRef;
 use super::super::topic_attributes::Map;
 use super::application_ref::ApplicationRef;
 use super::credentials::Credentials;
+use super::platforms::Platform;
 use crate::error::ApiError;
 use crate::types::AccountId;
 
@@ -31,7 +32,7 @@ pub struct ApplicationAttributes(Map);
 impl ApplicationAttributes {
     /// The attributes of a new application.
     pub(super) fn of_new(
-        given: Option<Map>,
+        given: Map,
         application: &ApplicationRef,
     ) -> Result<ApplicationAttributes, ApiError> {
         let mut checked = check(given, &application.account)?;
@@ -45,7 +46,7 @@ impl ApplicationAttributes {
 
     /// A change of an application's attributes. New credentials come as a whole.
     pub(super) fn of_change(
-        given: Option<Map>,
+        given: Map,
         application: &ApplicationRef,
     ) -> Result<ApplicationAttributes, ApiError> {
         let checked = check(given, &application.account)?;
@@ -92,9 +93,7 @@ impl fmt::Debug for ApplicationAttributes {
     }
 }
 
-fn check(given: Option<Map>, account: &AccountId) -> Result<Map, ApiError> {
-    let given = given.filter(|given| !given.is_empty());
-    let given = given.ok_or_else(|| missing("attributes"))?;
+fn check(given: Map, account: &AccountId) -> Result<Map, ApiError> {
     let check = |(name, value): (String, String)| {
         let value = canonical(&name, value, account)?;
         Ok((name, value))
@@ -139,7 +138,8 @@ fn canonical(name: &str, value: String, account: &AccountId) -> Result<String, A
 /// Checks that the credentials are there as a whole and have the form that the platform wants. The
 /// push service is not asked.
 fn check_credentials(attributes: &Map, application: &ApplicationRef) -> Result<(), ApiError> {
-    let is_apple = application.platform.is_apple();
+    let platform = application.platform;
+    let is_apple = platform.is_apple();
     let has = |name: &str| attributes.contains_key(name);
     let reason = match (has(CREDENTIAL), has(PRINCIPAL)) {
         _ if is_apple && has(TEAM_ID) != has(BUNDLE_ID) => MISSING_OF_KEY,
@@ -148,12 +148,14 @@ fn check_credentials(attributes: &Map, application: &ApplicationRef) -> Result<(
             "Missing one or more of the required attributes: PlatformPrincipal, PlatformCredential."
         }
         (false, true) => "PlatformPrincipal attribute provided without PlatformCredential",
-        (true, false) if is_apple => {
+        (true, false) if platform != Platform::Gcm => {
             "PlatformCredential attribute provided without PlatformPrincipal"
         }
+        // AWS accepts any principal and credential for these.
+        (true, _) if !platform.is_reachable() => return Ok(()),
         (true, _) => {
             let credentials = Credentials::of(attributes);
-            if credentials.is_some_and(|credentials| credentials.fit(application.platform)) {
+            if credentials.is_some_and(|credentials| credentials.fit(platform)) {
                 return Ok(());
             }
             "Platform credentials are invalid"
@@ -184,18 +186,17 @@ pub(super) fn shown(attributes: &Map) -> Map {
 pub struct ApplicationSettings {
     /// Whether its endpoints get notifications.
     pub enabled: bool,
-    /// What the push service knows the sender by.
-    pub credentials: Credentials,
+    /// What the push service knows the sender by. `None` if Millrace cannot use them.
+    pub credentials: Option<Credentials>,
 }
 
 impl ApplicationSettings {
-    /// Reads an application's attributes. None if its credentials cannot be read, which were
-    /// readable when they were set.
-    pub fn of(attributes: &Map) -> Option<ApplicationSettings> {
-        Some(ApplicationSettings {
+    /// Reads an application's attributes.
+    pub fn of(attributes: &Map) -> ApplicationSettings {
+        ApplicationSettings {
             enabled: attributes.get(ENABLED).is_none_or(|enabled| enabled == "true"),
-            credentials: Credentials::of(attributes)?,
-        })
+            credentials: Credentials::of(attributes),
+        }
     }
 }
 
@@ -246,11 +247,9 @@ mod tests {
                  allow SNS to write to Cloudwatch Logs",
             ),
         ] {
-            let given = Some(map(&[(name, value)]));
+            let given = map(&[(name, value)]);
             assert_eq!(refusal(ApplicationAttributes::of_change(given, &apns)), reason);
         }
-        let none = ApplicationAttributes::of_new(Some(Map::new()), &apns);
-        assert_eq!(none, Err(missing("attributes")));
     }
 
     #[test]
@@ -279,7 +278,7 @@ mod tests {
             ("GCM", &[credential, principal], invalid),
             ("GCM", &[(CREDENTIAL, "AAAAold-server-key")], invalid),
         ] {
-            let refused = ApplicationAttributes::of_new(Some(map(given)), &application(platform));
+            let refused = ApplicationAttributes::of_new(map(given), &application(platform));
             assert_eq!(refusal(refused), reason);
         }
     }
@@ -293,7 +292,7 @@ mod tests {
             ("SuccessFeedbackRoleArn", ROLE),
             ("SuccessFeedbackSampleRate", ""),
         ];
-        let new = ApplicationAttributes::of_new(Some(map(&given)), &application("APNS")).unwrap();
+        let new = ApplicationAttributes::of_new(map(&given), &application("APNS")).unwrap();
         let debug = format!("{new:?}");
         assert!(!debug.contains("BEGIN") && debug.contains(TOPIC), "{debug}");
         let attributes = new.into_map();
@@ -305,7 +304,7 @@ mod tests {
             ("SuccessFeedbackRoleArn", ROLE),
         ]);
         assert_eq!(shown(&attributes), expected);
-        assert!(ApplicationSettings::of(&attributes).unwrap().enabled);
+        assert!(ApplicationSettings::of(&attributes).enabled);
     }
 
     #[test]
@@ -318,21 +317,27 @@ mod tests {
             (BUNDLE_ID, "com.example.shop"),
             ("EventDeliveryFailure", TOPIC),
         ];
-        let current = ApplicationAttributes::of_new(Some(map(&key)), &apns)
+        let current = ApplicationAttributes::of_new(map(&key), &apns)
             .unwrap()
             .into_map();
         let change = |given: &[(&str, &str)], current: &Map| {
-            let change = ApplicationAttributes::of_change(Some(map(given)), &apns).unwrap();
+            let change = ApplicationAttributes::of_change(map(given), &apns).unwrap();
             change.against(current)
         };
         let disabled = change(&[(ENABLED, "False"), ("EventDeliveryFailure", "")], &current);
-        let settings = ApplicationSettings::of(&disabled).unwrap();
+        let settings = ApplicationSettings::of(&disabled);
         assert!(!settings.enabled);
-        assert!(matches!(settings.credentials, Credentials::SigningKey { .. }));
+        assert!(matches!(
+            settings.credentials,
+            Some(Credentials::SigningKey { .. })
+        ));
         assert!(!disabled.contains_key("EventDeliveryFailure"));
         let certificate = change(&[(CREDENTIAL, KEY), (PRINCIPAL, CERTIFICATE)], &disabled);
-        let settings = ApplicationSettings::of(&certificate).unwrap();
-        assert!(matches!(settings.credentials, Credentials::Certificate { .. }));
+        let settings = ApplicationSettings::of(&certificate);
+        assert!(matches!(
+            settings.credentials,
+            Some(Credentials::Certificate { .. })
+        ));
         assert!(!certificate.contains_key(TEAM_ID));
     }
 }

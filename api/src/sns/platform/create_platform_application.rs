@@ -36,10 +36,11 @@ impl protocol::Input for Input {
     fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
         let name = required(wire.name, "name")?;
         let platform = required(wire.platform, "platform")?;
+        let attributes = super::wire::attributes(wire.attributes)?;
         let name = ApplicationName::check(&name)?;
         let application = ApplicationRef::own(caller, Platform::of_new(&platform)?, name);
         Ok(Input {
-            attributes: ApplicationAttributes::of_new(wire.attributes, &application)?,
+            attributes: ApplicationAttributes::of_new(attributes, &application)?,
             application,
         })
     }

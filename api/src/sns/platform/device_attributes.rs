@@ -23,6 +23,8 @@ pub struct DeviceAttributes {
     pub user_data: String,
     /// Whether it gets notifications.
     pub enabled: bool,
+    /// `ChannelId` and `UserId`, which only Baidu's endpoints have.
+    pub baidu: Map,
 }
 
 /// New values for some of them.
@@ -34,6 +36,8 @@ pub struct DeviceChange {
     pub user_data: Option<String>,
     /// Whether it gets notifications from now on.
     pub enabled: Option<bool>,
+    /// New values of `ChannelId` and `UserId`.
+    pub baidu: Map,
 }
 
 impl DeviceAttributes {
@@ -52,6 +56,7 @@ impl DeviceAttributes {
             token,
             user_data: user_data.map_err(|e| invalid_because(USER_DATA, e))?,
             enabled: true,
+            baidu: Map::new(),
         };
         let change = DeviceChange::read(platform, attributes.unwrap_or_default())?;
         Ok(new.changed(change))
@@ -63,6 +68,7 @@ impl DeviceAttributes {
             token: change.token.unwrap_or(self.token),
             user_data: change.user_data.unwrap_or(self.user_data),
             enabled: change.enabled.unwrap_or(self.enabled),
+            baidu: self.baidu.into_iter().chain(change.baidu).collect(),
         }
     }
 
@@ -75,6 +81,7 @@ impl DeviceAttributes {
         if !self.user_data.is_empty() {
             map.insert(USER_DATA.to_owned(), self.user_data.clone());
         }
+        map.extend(self.baidu.clone());
         map
     }
 }
@@ -103,6 +110,10 @@ impl DeviceChange {
                 ENABLED => {
                     let enabled = value.to_ascii_lowercase().parse();
                     change.enabled = Some(enabled.map_err(|_| value_error(""))?);
+                }
+                "ChannelId" | "UserId" if platform == Platform::Baidu => {
+                    let id = check_user_data(value).map_err(because)?;
+                    change.baidu.insert(name, id);
                 }
                 _ => {
                     let reason = format!("Invalid attribute name: {name}");

@@ -86,14 +86,16 @@ impl Platform {
         matches!(self, ApnsSandbox | ApnsVoipSandbox | MacosSandbox)
     }
 
-    /// The platform of a new application, which must be one that Millrace delivers to.
+    /// Whether Millrace can reach its push service. The other platforms have applications and
+    /// endpoints, too, but their deliveries fail.
+    pub fn is_reachable(self) -> bool {
+        self == Platform::Gcm || self.is_apple()
+    }
+
+    /// The platform of a new application.
     pub(super) fn of_new(name: &str) -> Result<Platform, ApiError> {
-        let refuse = |reason| Err(invalid_because("Platform", reason));
-        match Platform::named(name) {
-            Some(platform) if platform == Platform::Gcm || platform.is_apple() => Ok(platform),
-            Some(platform) => refuse(format!("Millrace does not deliver to {platform}")),
-            None => refuse(format!("{name} is not supported")),
-        }
+        let unknown = || invalid_because("Platform", format_args!("{name} is not supported"));
+        Platform::named(name).ok_or_else(unknown)
     }
 }
 
@@ -113,17 +115,14 @@ mod tests {
     }
 
     #[test]
-    fn applications_are_for_google_and_apple() {
-        let refusal = |name| Platform::of_new(name).map_err(|error| error.message().to_owned());
-        for name in ["GCM", "APNS", "APNS_VOIP_SANDBOX", "MACOS"] {
-            assert_eq!(refusal(name), Ok(Platform::named(name).unwrap()));
+    fn applications_are_for_every_platform() {
+        for platform in Platform::ALL {
+            assert_eq!(Platform::of_new(platform.as_str()), Ok(platform));
         }
-        for (name, reason) in [
-            ("ADM", "Millrace does not deliver to ADM"),
-            ("AAA", "AAA is not supported"),
-        ] {
-            let message = format!("Invalid parameter: Platform Reason: {reason}");
-            assert_eq!(refusal(name), Err(message));
-        }
+        let error = Platform::of_new("AAA").unwrap_err();
+        assert_eq!(
+            error.message(),
+            "Invalid parameter: Platform Reason: AAA is not supported"
+        );
     }
 }

@@ -1,5 +1,7 @@
 //! `SetPlatformApplicationAttributes`.
 
+use std::fmt;
+
 use serde::Deserialize;
 
 use super::super::topic_attributes::Map;
@@ -12,12 +14,31 @@ use crate::protocol;
 use crate::sigv4::Caller;
 
 /// What to change of which application.
-#[derive(Debug)]
 pub struct Input {
     /// The application.
     pub application: ApplicationRef,
-    /// The change, to be applied [against](ApplicationAttributes::against) what there is.
-    pub change: ApplicationAttributes,
+    /// The attributes as they were given, credentials included.
+    given: Map,
+}
+
+impl Input {
+    /// The change, to be applied [against](ApplicationAttributes::against) the current attributes.
+    /// Call this once the application is found: AWS looks for it before it checks attributes.
+    ///
+    /// # Errors
+    /// `InvalidParameter` for an unknown name, an invalid value or incomplete credentials.
+    pub fn change(&self) -> Result<ApplicationAttributes, ApiError> {
+        ApplicationAttributes::of_change(self.given.clone(), &self.application)
+    }
+}
+
+impl fmt::Debug for Input {
+    /// Shows no credentials.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut input = f.debug_struct("Input");
+        input.field("application", &self.application);
+        input.field("given", &self.given.keys()).finish()
+    }
 }
 
 /// The request as it comes.
@@ -34,7 +55,7 @@ impl protocol::Input for Input {
     fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
         let application = wire::application(wire.platform_application_arn, caller)?;
         Ok(Input {
-            change: ApplicationAttributes::of_change(wire.attributes, &application)?,
+            given: wire::attributes(wire.attributes)?,
             application,
         })
     }

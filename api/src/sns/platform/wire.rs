@@ -2,6 +2,8 @@
 
 use serde::Deserialize;
 
+use super::super::topic_attributes::Map;
+use super::super::wire::required;
 use super::application_ref::ApplicationRef;
 use super::endpoint_ref::EndpointRef;
 use crate::error::ApiError;
@@ -31,6 +33,14 @@ impl OnlyEndpoint {
     pub(super) fn endpoint(self, caller: &Caller) -> Result<EndpointRef, ApiError> {
         endpoint(self.endpoint_arn, caller)
     }
+}
+
+/// The member `Attributes` where it is required. An empty map is no member in a form.
+pub(super) fn attributes(attributes: Option<Map>) -> Result<Map, ApiError> {
+    required(
+        attributes.filter(|attributes| !attributes.is_empty()),
+        "attributes",
+    )
 }
 
 /// The application that `PlatformApplicationArn` names.

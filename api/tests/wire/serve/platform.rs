@@ -57,7 +57,8 @@ impl Server {
             }
             SetPlatformApplicationAttributes => {
                 let input: platform::set_platform_application_attributes::Input = self.decode()?;
-                let after = input.change.against(&application(&input.application)?);
+                let current = application(&input.application)?;
+                let after = input.change()?.against(&current);
                 self.decoded.push(format!("after {after:?}"));
                 self.reply(&Done {})
             }
@@ -120,5 +121,6 @@ fn device(token: &str) -> DeviceAttributes {
         token: token.to_owned(),
         user_data: String::new(),
         enabled: true,
+        baidu: Default::default(),
     }
 }

@@ -8,9 +8,8 @@ use super::view::{Resource, View};
 
 /// A platform application's attributes in typed form.
 pub(crate) struct PlatformApplication {
-    /// Whether it gets messages, and by what the push service knows it. None if a later version has
-    /// credentials of another kind.
-    pub settings: Option<ApplicationSettings>,
+    /// Whether it gets messages, and by what the push service knows it.
+    pub settings: ApplicationSettings,
 }
 
 /// A platform application as requests need it. Its only partition has its endpoints.

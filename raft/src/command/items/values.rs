@@ -1,5 +1,7 @@
 //! What nodes keep in items. Machines do not look inside.
 
+use std::collections::BTreeMap;
+
 use bytes::Bytes;
 
 use crate::command::catalog::ResourceKey;
@@ -17,6 +19,9 @@ pub struct Device {
     /// Whether it gets messages.
     #[prost(bool, tag = "3")]
     pub enabled: bool,
+    /// The attributes that only Baidu's endpoints have, by name.
+    #[prost(btree_map = "string, string", tag = "4")]
+    pub baidu: BTreeMap<String, String>,
 }
 
 /// What an account knows of text messages. Keys are digests of the number, or of a word.

@@ -47,7 +47,7 @@ pub(in super::super) async fn set(context: &Context<'_>, input: set::Input) -> R
     let key = application_key(&input.application);
     let missing = errors::application_does_not_exist;
     change_attributes::change::<PlatformApplication>(context, &key, missing, |application| {
-        Ok(input.change.clone().against(&application.record.attributes))
+        Ok(input.change()?.against(&application.record.attributes))
     })
     .await?;
     Ok(set::Output {})

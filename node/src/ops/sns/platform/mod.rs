@@ -58,6 +58,7 @@ fn attributes(item: &Item) -> Result<DeviceAttributes> {
         token: device.token,
         user_data: device.user_data,
         enabled: device.enabled,
+        baidu: device.baidu,
     })
 }
 
@@ -67,6 +68,7 @@ fn put(id: MessageId, version: u64, attributes: DeviceAttributes) -> PutItem {
         token: attributes.token,
         user_data: attributes.user_data,
         enabled: attributes.enabled,
+        baidu: attributes.baidu,
     };
     PutItem {
         key: Bytes::copy_from_slice(&id.0),

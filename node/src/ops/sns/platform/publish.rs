@@ -18,11 +18,7 @@ pub(in super::super) async fn publish(
     let application = context.application(&endpoint.application, missing).await?;
     let found = context.device(&application, endpoint).await?;
     let (_, device) = found.ok_or_else(missing)?;
-    if !application
-        .settings
-        .as_ref()
-        .is_some_and(|settings| settings.enabled)
-    {
+    if !application.settings.enabled {
         return Err(errors::application_disabled());
     }
     if !device.enabled {

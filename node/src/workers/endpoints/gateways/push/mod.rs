@@ -110,8 +110,13 @@ impl Gateways {
         let Some(view) = self.internal.catalog.resource_here::<PlatformApplication>(&key) else {
             return refuse("the platform application does not exist");
         };
-        let Some(settings) = view.settings.as_ref().filter(|settings| settings.enabled) else {
+        if !view.settings.enabled {
             return refuse("the platform application is disabled");
+        }
+        let (platform, credentials) =
+            (push.device.application.platform, &view.settings.credentials);
+        let Some(credentials) = credentials.as_ref().filter(|_| platform.is_reachable()) else {
+            return refuse(&format!("Millrace cannot deliver to {platform}"));
         };
         let device = match self.device(&view, &push.device).await {
             Ok(Some(device)) if device.enabled => device,
@@ -130,7 +135,7 @@ impl Gateways {
         }
         let sender = Sender {
             view: &view,
-            credentials: &settings.credentials,
+            credentials,
             key,
         };
         let outcome = match sender.credentials {
