@@ -45,16 +45,13 @@ impl Phones {
         {
             return Ok(Some("the phone number is opted out"));
         }
-        let Some(limit) = settings.spend_limit_usd else {
-            return Ok(None);
-        };
         let (_, spent) = read(client, group, SPEND).await?;
         let month = month(client.catalog.time());
         let spent = match spent {
             Some(TextItemKind::Spend(spend)) if spend.month == month => spend.micro_usd,
             _ => 0,
         };
-        let is_left = spent < u64::from(limit) * MICRO as u64;
+        let is_left = spent < u64::from(settings.spend_limit_usd) * MICRO as u64;
         Ok((!is_left).then_some("the account's monthly spend limit is reached"))
     }
 

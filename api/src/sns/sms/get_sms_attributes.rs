@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::super::topic_attributes::Map;
+use super::sms_attributes::{SPEND_LIMIT, SmsSettings};
 use crate::arn::Arn;
 use crate::error::ApiError;
 use crate::protocol;
@@ -42,7 +43,7 @@ impl protocol::Input for Input {
     }
 }
 
-/// The attributes that are set.
+/// The attributes that are set, and the spend limit that applies.
 #[derive(Debug, Serialize)]
 pub struct Output {
     attributes: Map,
@@ -51,6 +52,8 @@ pub struct Output {
 impl Output {
     /// Chooses from all attributes of the account.
     pub fn new(input: &Input, mut attributes: Map) -> Output {
+        let limit = SmsSettings::of(&attributes).spend_limit_usd;
+        attributes.insert(SPEND_LIMIT.to_owned(), limit.to_string());
         attributes.retain(|name, _| input.names.is_empty() || input.names.contains(name));
         Output { attributes }
     }

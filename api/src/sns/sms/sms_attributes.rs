@@ -7,12 +7,15 @@ use super::super::topic_attributes::Map;
 use crate::error::ApiError;
 use crate::types::{AccountId, text};
 
-const SPEND_LIMIT: &str = "MonthlySpendLimit";
+pub(super) const SPEND_LIMIT: &str = "MonthlySpendLimit";
 const STATUS_ROLE: &str = "DeliveryStatusIAMRole";
 const STATUS_RATE: &str = "DeliveryStatusSuccessSamplingRate";
 const SENDER_ID: &str = "DefaultSenderID";
 const SMS_TYPE: &str = "DefaultSMSType";
 const REPORT_BUCKET: &str = "UsageReportS3Bucket";
+
+/// The monthly limit of a new account on AWS.
+const SPEND_LIMIT_USD_DEFAULT: u32 = 1;
 
 /// New values of some of the attributes, in canonical form. An empty value removes one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -102,7 +105,7 @@ text!(SmsType);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SmsSettings {
     /// How much an account may spend in a month.
-    pub spend_limit_usd: Option<u32>,
+    pub spend_limit_usd: u32,
     /// What phones show as the sender: a name, or a number of the account's.
     pub sender: Option<String>,
     /// What messages are for.
@@ -114,7 +117,9 @@ impl SmsSettings {
     pub fn of(attributes: &Map) -> SmsSettings {
         let text = |name| attributes.get(name).map(String::as_str);
         SmsSettings {
-            spend_limit_usd: text(SPEND_LIMIT).and_then(|text| text.parse().ok()),
+            spend_limit_usd: text(SPEND_LIMIT)
+                .and_then(|text| text.parse().ok())
+                .unwrap_or(SPEND_LIMIT_USD_DEFAULT),
             sender: text(SENDER_ID).map(str::to_owned),
             sms_type: text(SMS_TYPE)
                 .and_then(SmsType::named)
@@ -197,7 +202,7 @@ mod tests {
     fn a_message_has_settings_of_its_own() {
         let default = SmsSettings::of(&Map::new());
         assert_eq!(default.sms_type, SmsType::Promotional);
-        assert_eq!((&default.spend_limit_usd, &default.sender), (&None, &None));
+        assert_eq!((&default.spend_limit_usd, &default.sender), (&1, &None));
         let account = [
             (SPEND_LIMIT, "50"),
             (SENDER_ID, "Shop"),
@@ -205,7 +210,7 @@ mod tests {
         ];
         let own = |(name, value): (&str, &str)| (name.to_owned(), value.to_owned());
         let account = SmsSettings::of(&account.map(own).into());
-        assert_eq!(account.spend_limit_usd, Some(50));
+        assert_eq!(account.spend_limit_usd, 50);
         assert_eq!(account.clone().for_message(&[]), account);
         let attribute = |name: &str, value: &'static str| MessageAttribute {
             name: name.to_owned(),

@@ -66,12 +66,13 @@ def an_account_has_settings_for_its_texts(cluster):
     """those that are asked for, on every node"""
     account = "".join(random.choices("123456789", k=12))
     nodes = [client(endpoint, account, service="sns") for endpoint in cluster.endpoints]
-    equal(nodes[0].get_sms_attributes()["attributes"], {}, "attributes")
+    limit = {"MonthlySpendLimit": "1"}
+    equal(nodes[0].get_sms_attributes()["attributes"], limit, "attributes")
     nodes[0].set_sms_attributes(attributes={"DefaultSMSType": "Transactional", "DefaultSenderID": "Me"})
     nodes[1].set_sms_attributes(attributes={"DefaultSenderID": ""})
     for node in nodes:
-        equal(node.get_sms_attributes()["attributes"], {"DefaultSMSType": "Transactional"}, "attributes")
-    equal(nodes[2].get_sms_attributes(attributes=["MonthlySpendLimit"])["attributes"], {}, "attributes")
+        equal(node.get_sms_attributes()["attributes"], {"DefaultSMSType": "Transactional"} | limit, "attributes")
+    equal(nodes[2].get_sms_attributes(attributes=["DefaultSenderID"])["attributes"], {}, "attributes")
     equal(nodes[2].get_sms_sandbox_account_status()["IsInSandbox"], False, "sandbox")
     equal(nodes[2].list_origination_numbers()["PhoneNumbers"], [], "numbers")
 
