@@ -90,7 +90,8 @@ fn check_value(
     wire: ValueWire,
 ) -> Result<MessageAttribute, ApiError> {
     let (base, custom) = data_type.split_once('.').unwrap_or((&data_type, "custom"));
-    if !matches!(base, "Binary" | "Number" | "String") || custom.is_empty() {
+    let is_label = !custom.is_empty() && bad_character(custom.as_bytes()).is_none();
+    if !matches!(base, "Binary" | "Number" | "String") || !is_label {
         return Err(refuse(format!(
             "The message attribute '{name}' has an invalid message attribute type, the set of \
              supported type prefixes is Binary, Number, and String."

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use bytes::Bytes;
+
 /// A character that no message may have, shown as AWS shows it: `#x1F`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BadCharacter(char);
@@ -36,6 +38,19 @@ pub fn bad_character(text: &[u8]) -> Option<BadCharacter> {
     rest.chars().next().map(BadCharacter)
 }
 
+/// The text with U+FFFD for each character that no message may have. Whatever puts text into a
+/// queue without rejecting it must call this: XML replies replace such characters, and the checksum
+/// would no longer fit.
+pub fn sanitize(text: Bytes) -> Bytes {
+    if bad_character(&text).is_none() {
+        return text;
+    }
+    let is_bad = |c: char| {
+        matches!(c, '\0'..='\u{1f}' | '\u{fffe}' | '\u{ffff}') && !matches!(c, '\t' | '\n' | '\r')
+    };
+    String::from_utf8_lossy(&text).replace(is_bad, "\u{fffd}").into()
+}
+
 /// So many bytes are looked at together: one at a time took a twentieth of a node under sends.
 const BLOCK_BYTES: usize = 64;
 
@@ -48,7 +63,13 @@ fn is_plain(block: &[u8]) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{BLOCK_BYTES, bad_character};
+    use super::{BLOCK_BYTES, bad_character, sanitize};
+
+    #[test]
+    fn bad_characters_are_replaced() {
+        let text = sanitize("\u{1b}é\t\r\n\0\u{ffff}\u{7f}".into());
+        assert_eq!(text, "\u{fffd}é\t\r\n\u{fffd}\u{fffd}\u{7f}");
+    }
 
     #[test]
     fn the_first_bad_character_is_found() {

@@ -2,6 +2,8 @@
 
 use std::fmt::Display;
 
+use crate::sqs::body::bad_character;
+
 /// An object that is being written.
 pub(super) struct Object {
     text: Vec<u8>,
@@ -49,7 +51,14 @@ impl Object {
     }
 }
 
-/// Appends a text with its quotes. Only quotes, backslashes and control characters are escaped.
+/// Appends a text with its quotes. Only quotes, backslashes and control characters are escaped,
+/// and U+FFFE and U+FFFF, which a queue's message may not contain.
 pub(super) fn push_string(to: &mut Vec<u8>, text: &str) {
-    serde_json::to_writer(to, text).expect("a vector takes every text");
+    let start = to.len();
+    serde_json::to_writer(&mut *to, text).expect("a vector takes every text");
+    if bad_character(&to[start..]).is_some() {
+        let written = to.split_off(start);
+        let written = String::from_utf8_lossy(&written).replace('\u{fffe}', "\\uFFFE");
+        to.extend_from_slice(written.replace('\u{ffff}', "\\uFFFF").as_bytes());
+    }
 }

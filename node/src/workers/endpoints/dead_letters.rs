@@ -1,5 +1,6 @@
 //! What becomes of messages that an endpoint does not take.
 
+use api::sqs::body::sanitize;
 use bytes::Bytes;
 use prost::Message;
 use raft::command::queue::{Delivered, QueueOp, Send, SendEntry};
@@ -43,7 +44,7 @@ impl Endpoints {
             return Ok(());
         };
         let entry = SendEntry {
-            body,
+            body: sanitize(body),
             attributes: attributes(ended.fields, is_raw),
             delay_ms: queue.settings.delay_ms,
             ..SendEntry::default()

@@ -60,12 +60,15 @@ impl Delivery {
             queue.is_some_and(|queue| message.fits(queue, to.raw))
         };
         let (taken, dead): (Vec<&Message>, Vec<&Message>) = messages.iter().partition(fits);
-        let incoming = |messages: &[&Message]| {
+        let incoming = |messages: &[&Message], queue: &QueueView| {
             let messages = messages.iter();
-            messages.map(|message| message.incoming(topic, to)).collect()
+            messages
+                .map(|message| message.incoming(topic, to, queue))
+                .collect()
         };
         if let Some(queue) = queue.filter(|_| !taken.is_empty()) {
-            self.hand_over(&queue, accept(false), incoming(&taken)).await?;
+            self.hand_over(&queue, accept(false), incoming(&taken, &queue))
+                .await?;
             self.log(topic, to, &taken, true);
             let delivered = taken.len() as u64;
             self.totals
@@ -89,7 +92,8 @@ impl Delivery {
             });
             return Ok(());
         };
-        self.hand_over(&queue, accept(true), incoming(&dead)).await?;
+        self.hand_over(&queue, accept(true), incoming(&dead, &queue))
+            .await?;
         self.totals.count(&topic.key, |totals| {
             totals.failed += failed;
             totals.redriven += failed;

@@ -4,6 +4,7 @@ use std::sync::OnceLock;
 
 use api::sns::endpoint::Protocol;
 use api::sns::notification::{Envelope, Notification};
+use api::sqs::body::sanitize;
 use api::sqs::message_attributes::MessageAttribute;
 use api::sqs::sequence_number::SequenceNumber;
 use api::timestamp::Timestamp;
@@ -35,6 +36,8 @@ pub(super) struct Message {
     origin: Attributes,
     /// Each made for the first queue that needs it: as a new message, and as a replayed one.
     envelopes: [OnceLock<Envelope>; 2],
+    /// What queues with raw delivery get, made for the first of them.
+    raw: OnceLock<Bytes>,
     /// If the topic's messages are signed for queues, too.
     signature: OnceLock<Signature>,
     /// What subscribers get that may not have all of it.
@@ -53,6 +56,7 @@ impl Message {
             fields,
             origin,
             envelopes: Default::default(),
+            raw: OnceLock::new(),
             signature: OnceLock::new(),
             forms: Forms::default(),
         }
@@ -77,6 +81,12 @@ impl Message {
         own.map_or(&self.message.body, |text| text.as_bytes())
     }
 
+    /// The body in queues with raw delivery. A topic accepts characters that a queue does not.
+    fn raw(&self) -> &Bytes {
+        self.raw
+            .get_or_init(|| sanitize(self.text_for(Protocol::Sqs.as_str())))
+    }
+
     /// Its id.
     pub(super) fn id(&self) -> MessageId {
         MessageId(self.message.id.as_ref().try_into().unwrap_or_default())
@@ -91,15 +101,16 @@ impl Message {
     pub(super) fn fits(&self, queue: &QueueView, raw: bool) -> bool {
         let attributes = self.attributes.iter().map(MessageAttribute::size).sum::<usize>();
         let has_group = !queue.settings.fifo || !self.message.group.is_empty();
+        let text = if raw { self.raw() } else { self.text() };
         has_group
-            && self.text().len() + attributes <= queue.settings.message_bytes_max
+            && text.len() + attributes <= queue.settings.message_bytes_max
             && (!raw || self.attributes.len() <= ATTRIBUTES_MAX)
     }
 
     /// The message as a subscriber's queue takes it in.
-    pub(super) fn incoming(&self, topic: &Sender, to: &Subscriber) -> Incoming {
+    pub(super) fn incoming(&self, topic: &Sender, to: &Subscriber, queue: &QueueView) -> Incoming {
         let (body, attributes) = if to.raw {
-            (self.text_for(to.text_key), self.fields.attributes.clone())
+            (self.raw().clone(), self.fields.attributes.clone())
         } else {
             let is_replayed = self.sequence <= to.replayed_until;
             let envelope = &self.envelopes[usize::from(is_replayed)];
@@ -107,12 +118,17 @@ impl Message {
             let body = envelope.for_subscriber(&to.unsubscribe_url);
             (body, self.origin.encode_to_vec().into())
         };
+        // On AWS, a FIFO topic's message loses both ids in a standard queue.
+        let (group, deduplication_id) = match topic.fifo && !queue.settings.fifo {
+            true => Default::default(),
+            false => (self.message.group.clone(), self.message.deduplication_id.clone()),
+        };
         Incoming {
             number: self.sequence,
             body,
             attributes,
-            group: self.message.group.clone(),
-            deduplication_id: self.message.deduplication_id.clone(),
+            group,
+            deduplication_id,
             // A queue whose level does not know yet what is published takes it for moved.
             made_new: true,
             published: true,

@@ -71,7 +71,10 @@ def standard_queues_of_fifo_topics(cluster):
     cluster.subscribe(topic, url, RawMessageDelivery="true")
     for node, text in enumerate("abca"):
         publish(cluster, topic, text, node, MessageGroupId="g")
-    equal(sorted(message["Body"] for message in drain(cluster, url, 3)), ["a", "b", "c"], "messages")
+    messages = drain(cluster, url, 3)
+    equal(sorted(message["Body"] for message in messages), ["a", "b", "c"], "messages")
+    for message in messages:
+        assert not {"MessageGroupId", "MessageDeduplicationId"} & message["Attributes"].keys(), message
     queue = {"Protocol": "sqs", "Endpoint": cluster.arn(cluster.queue("fifo", fifo=True))}
     refusal = "Invalid parameter: Endpoint Reason: FIFO SQS Queues can not be subscribed to standard SNS topics"
     wrong(cluster.sns(1).subscribe, refusal, TopicArn=cluster.topic("standard"), **queue)

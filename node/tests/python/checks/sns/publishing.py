@@ -1,6 +1,7 @@
 """What is published, and what queues get of it."""
 
 import concurrent.futures
+import hashlib
 import json
 import re
 
@@ -45,6 +46,20 @@ def a_message_with_an_envelope(cluster):
     cluster.sns(2).publish(TopicArn=topic, Message="plain")
     body = json.loads(one(cluster.node(0), url)["Body"])
     assert not {"Subject", "MessageAttributes", "SequenceNumber"} & body.keys(), body
+
+
+@check
+def queues_get_only_characters_that_they_allow(cluster):
+    """XML cannot carry the others, so the checksum would not fit; an envelope escapes them"""
+    topic, text = cluster.topic("characters"), "\x1b[31mred\uffff"
+    raw, enveloped = cluster.subscriber(topic, RawMessageDelivery="true"), cluster.subscriber(topic)
+    cluster.sns(0).publish(TopicArn=topic, Message=text)
+    message = one(cluster.node(1), raw)
+    equal(message["Body"], "\ufffd[31mred\ufffd", "raw body")
+    equal(message["MD5OfBody"], hashlib.md5(message["Body"].encode()).hexdigest(), "checksum")
+    body = one(cluster.node(2), enveloped)["Body"]
+    assert body.isascii(), body
+    equal(json.loads(body)["Message"], text, "message in the envelope")
 
 
 @check
