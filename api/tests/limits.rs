@@ -139,10 +139,13 @@ fn every_changed_character_of_a_receipt_handle_is_noticed() {
 
 #[test]
 fn sequence_numbers_have_twenty_digits_and_rise() {
-    let text =
-        [0, 1, 9, 10, u64::MAX - 1, u64::MAX].map(|number| SequenceNumber(number).to_string());
-    assert!(text.iter().all(|text| text.len() == 20));
-    assert!(text.is_sorted_by(|a, b| a < b));
+    let starts = (0..1_000).map(SequenceNumber::start);
+    for start in starts.chain([SequenceNumber(0)]) {
+        let counts = [0, 1, 9, 10, 1 << 40, u64::MAX - 1, u64::MAX];
+        let text = counts.map(|count| start.plus(count.into()).to_string());
+        assert!(text.iter().all(|text| text.len() == 20));
+        assert!(text.is_sorted_by(|a, b| a < b));
+    }
 }
 
 fn json<T: serde::Serialize>(value: &T) -> String {

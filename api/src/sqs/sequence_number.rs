@@ -1,4 +1,4 @@
-//! Sequence numbers of FIFO queues' messages.
+//! Sequence numbers of the messages of FIFO queues and topics.
 
 use std::fmt;
 
@@ -10,11 +10,30 @@ const FIRST: u128 = 10_000_000_000_000_000_000;
 /// A message's number within its queue, shown to clients as 20 digits. Strictly rises within a
 /// message group, because a group never leaves its partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct SequenceNumber(pub u64);
+pub struct SequenceNumber(pub u128);
+
+impl SequenceNumber {
+    /// Where a resource's numbers start, for any `seed` that distinguishes it from others. On AWS,
+    /// a topic and a queue give a message unrelated numbers, so programs must not find them equal
+    /// here.
+    ///
+    /// The result lies between 10^18 and 5 × 10^18. That leaves room for more than 2^64 messages.
+    pub fn start(seed: u64) -> SequenceNumber {
+        const LOWEST: u64 = 1_000_000_000_000_000_000;
+        // Multiplying by 2^64 divided by the golden ratio moves neighbouring seeds far apart.
+        let spread = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15);
+        SequenceNumber(u128::from(LOWEST + spread % (4 * LOWEST)))
+    }
+
+    /// The number that comes `count` after this one.
+    pub fn plus(self, count: u128) -> SequenceNumber {
+        SequenceNumber(self.0 + count)
+    }
+}
 
 impl fmt::Display for SequenceNumber {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}", FIRST + u128::from(self.0))
+        write!(f, "{}", FIRST + self.0)
     }
 }
 

@@ -210,5 +210,8 @@ async fn the_data_folder_of_the_level_before_is_read_and_takes_the_level() {
             .await
             .unwrap();
         assert!(sent.sequence_number().unwrap() > last, "{sent:?} after {last}");
+        // An older queue gets no start of its own: nodes of two versions must show the same
+        // numbers.
+        assert_eq!(sent.sequence_number().unwrap()[..16], last[..16]);
     }
 }

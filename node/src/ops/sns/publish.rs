@@ -80,7 +80,10 @@ fn added(topic: &TopicView, sent: &SentEntry) -> Result<Added> {
     let id = id.map_err(|_| unexpected_reply(sent))?;
     Ok(Added {
         id: MessageId(id),
-        sequence: topic.settings.fifo.then_some(SequenceNumber(sent.sequence)),
+        sequence: topic
+            .settings
+            .fifo
+            .then(|| topic.first_sequence_number().plus(sent.sequence.into())),
     })
 }
 

@@ -169,7 +169,10 @@ fn message_id(bytes: &Bytes) -> Result<MessageId> {
 /// No two messages of a queue have the same: their partitions, which never become more, take turns.
 fn sequence_number(queue: &QueueView, group: GroupId, sequence: u64) -> Option<SequenceNumber> {
     let mut partitions = queue.partitions.iter();
-    let place = partitions.position(|partition| partition.group == group)? as u64;
-    let number = sequence * queue.partitions.len() as u64 + place;
-    queue.settings.fifo.then_some(SequenceNumber(number))
+    let place = partitions.position(|partition| partition.group == group)? as u128;
+    let count = u128::from(sequence) * queue.partitions.len() as u128 + place;
+    queue
+        .settings
+        .fifo
+        .then(|| queue.first_sequence_number().plus(count))
 }

@@ -5,6 +5,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use api::sqs::sequence_number::SequenceNumber;
 use raft::command::catalog::{GroupRecord, ResourceKey, ResourceRecord, ResourceType};
 use raft::machine::catalog::{Catalog, GROWTH_SPAN};
 use raft::types::{GroupId, Millis, NodeId};
@@ -118,6 +119,16 @@ impl<R: Resource> View<R> {
 }
 
 impl<R> View<R> {
+    /// What clients see as the sequence number 0 of a FIFO queue or topic. It never changes, so
+    /// shown numbers rise whenever the counters do.
+    pub(crate) fn first_sequence_number(&self) -> SequenceNumber {
+        let record = &self.record;
+        match record.partitions.first().filter(|_| record.has_own_numbers) {
+            Some(group) => SequenceNumber::start(group ^ record.created_ms.rotate_left(20)),
+            None => SequenceNumber(0),
+        }
+    }
+
     /// The partition for whatever has this number: the same one for the same number.
     pub fn partition(&self, number: u64) -> &Partition {
         &self.partitions[(number % self.partitions.len() as u64) as usize]

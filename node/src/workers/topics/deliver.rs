@@ -7,6 +7,7 @@ use api::arn::Arn;
 use api::sns::data_protection::Protection;
 use api::sns::delivery_status::StatusLog;
 use api::sns::topic_attributes::SignatureVersion;
+use api::sqs::sequence_number::SequenceNumber;
 use raft::command::catalog::ResourceKey;
 use raft::command::queue::{Incoming, QueueOp};
 use raft::planted::{Bug, planted};
@@ -28,6 +29,8 @@ pub(super) struct Sender {
     pub(super) group: GroupId,
     pub(super) arn: String,
     pub(super) fifo: bool,
+    /// Where the sequence numbers of a FIFO topic start.
+    pub(super) first_number: SequenceNumber,
     /// What its endpoints get.
     pub(super) deliveries: ResourceKey,
     /// How its messages to queues are signed, if they are.

@@ -6,7 +6,6 @@ use api::sns::endpoint::Protocol;
 use api::sns::notification::{Envelope, Notification};
 use api::sqs::body::sanitize;
 use api::sqs::message_attributes::MessageAttribute;
-use api::sqs::sequence_number::SequenceNumber;
 use api::timestamp::Timestamp;
 use api::types::MessageId;
 use bytes::Bytes;
@@ -198,7 +197,7 @@ impl Message {
             subject,
             message: std::str::from_utf8(self.text()).unwrap_or_default(),
             timestamp: timestamp.unwrap_or_default(),
-            sequence_number: topic.fifo.then_some(SequenceNumber(self.sequence)),
+            sequence_number: topic.fifo.then(|| topic.first_number.plus(self.sequence.into())),
             is_replayed,
             attributes: &self.attributes,
         }

@@ -213,6 +213,7 @@ impl Delivery {
             group,
             arn: topic.to_string(),
             fifo: topic.name.is_fifo(),
+            first_number: view.first_sequence_number(),
             deliveries: deliveries_key(&topic),
             signature: view
                 .settings

@@ -139,7 +139,11 @@ const COMMANDS: &[Tags] = &[
     tags("command::catalog::RemovePermission", &[1..=2], &[]),
     tags("command::catalog::AddPartitions", &[1..=4], &[(5, Level::ONE)]),
     tags("command::catalog::Growth", &[1..=2], &[]),
-    tags("command::catalog::ResourceRecord", &[1..=8], &[(9, Level::SEVEN)]),
+    tags(
+        "command::catalog::ResourceRecord",
+        &[1..=8],
+        &[(9, Level::SEVEN), (15, Level::NINE)],
+    ),
     tags(
         "command::catalog::GroupRecord",
         &[1..=8],

@@ -22,6 +22,7 @@ def groups_keep_their_order(cluster):
         groups, bodies = {}, []
         for message in drain(cluster, url, 30):
             bodies.append(message["Body"])
+            assert message["Attributes"]["SequenceNumber"] not in numbers, "a queue has numbers of its own"
             text = message["Body"] if node else json.loads(message["Body"])["Message"]
             groups.setdefault(message["Attributes"]["MessageGroupId"], []).append(text)
         equal(groups, expected, "messages by group")

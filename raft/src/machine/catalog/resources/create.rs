@@ -66,6 +66,7 @@ impl Resources {
             partitions,
             growths: Vec::new(),
             stream,
+            has_own_numbers: cluster.level >= Level::NINE,
         };
         cluster.changes.touch(RowName::Resource(key.clone()));
         rules.changed(&key, &Attributes::new(), &record.attributes);
