@@ -108,6 +108,11 @@ pub struct Dev {
     /// restart [default: a new certificate for localhost].
     #[arg(long, env = "MILLRACE_API_TLS_DIR")]
     pub api_tls_dir: Option<PathBuf>,
+    /// Leave out the signature of notifications to queues, unless the topic sets SignatureVersion.
+    /// AWS always signs them, and some parsers require it, but a signature takes milliseconds of
+    /// CPU time.
+    #[arg(long, env = "MILLRACE_UNSIGNED_QUEUE_NOTIFICATIONS")]
+    pub unsigned_queue_notifications: bool,
     /// Services through which topics reach people, apps and functions.
     #[command(flatten)]
     pub gateways: gateways::GatewayFlags,

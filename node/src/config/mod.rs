@@ -19,6 +19,7 @@ mod function_calls;
 mod gateways;
 pub mod mistakes;
 mod quotas;
+mod signatures;
 
 pub(crate) use fit_disk::fit_disk;
 pub(crate) use function_calls::CallLimit;
@@ -26,6 +27,7 @@ pub use function_calls::FunctionCalls;
 pub(crate) use gateways::is_http;
 pub use gateways::{Functions, Gateways, Mail};
 pub use quotas::Quotas;
+pub use signatures::{Cryptography, NewKey, Signatures, SigningKey};
 
 /// The configuration of one node.
 #[derive(Clone, Debug)]
@@ -79,6 +81,8 @@ pub struct Config {
     pub http: HttpOptions,
     /// Whether topics also deliver to HTTP endpoints with private addresses.
     pub private_endpoints: bool,
+    /// How notifications are signed.
+    pub signatures: Signatures,
     /// Whether shards of provisioned streams take and give only as much as AWS's.
     pub limits_shards: bool,
     /// When on-demand streams get more shards, or fewer.

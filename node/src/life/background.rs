@@ -19,7 +19,6 @@ use crate::cluster::{membership, notices, quorum, states, strangers};
 use crate::ops::Addresses;
 use crate::placement::moves::{self, Moves};
 use crate::placement::planner::{self, Planner, Policy};
-use crate::signing::Signing;
 use crate::workers::courier::Courier;
 use crate::workers::endpoints::{self, Endpoints};
 use crate::workers::expiry::Expiry;
@@ -217,7 +216,7 @@ impl Member {
     fn work_for_topics(&self, tasks: &mut Tasks, frame: &Frame) {
         let core = &self.core;
         let endpoint = Addresses::new(&core.config).own();
-        let signing = Arc::new(Signing::new(self.internal.clone(), endpoint.clone()));
+        let signing = self.signing.clone();
         let delivery = Arc::new(Delivery::new(
             self.internal.clone(),
             core.groups.clone(),

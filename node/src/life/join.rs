@@ -10,8 +10,10 @@ use raft::types::{GroupId, NodeId};
 
 use super::core::Core;
 use crate::cluster::{bootstrap, readiness};
+use crate::ops::Addresses;
 use crate::routing::catalog::{self, CatalogView};
 use crate::routing::internal_client::InternalClient;
+use crate::signing::Signing;
 
 /// Pause between attempts to get a lost state from the other nodes.
 const STATE_PAUSE: Duration = Duration::from_millis(250);
@@ -21,6 +23,7 @@ pub(super) struct Member {
     pub(super) core: Core,
     pub(super) catalog: Arc<CatalogView>,
     pub(super) internal: InternalClient,
+    pub(super) signing: Arc<Signing>,
 }
 
 impl Core {
@@ -46,10 +49,13 @@ impl Core {
             router: self.router.clone(),
         };
         *self.peer_handler.internal.write() = Some(internal.clone());
+        let endpoint = Addresses::new(&self.config).own();
+        let signing = Signing::new(internal.clone(), endpoint, &self.config.signatures);
         Ok(Member {
             core: self.clone(),
             catalog,
             internal,
+            signing: Arc::new(signing),
         })
     }
 

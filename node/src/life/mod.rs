@@ -142,6 +142,7 @@ impl Member {
             limits_shards: core.config.limits_shards,
             addresses: Addresses::new(&core.config),
             gateways: core.config.gateways.clone(),
+            signing: self.signing.clone(),
             partitions: core.config.partitions,
         };
         let (readiness, metrics) = (core.readiness.clone(), core.live.requests.clone());

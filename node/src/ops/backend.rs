@@ -9,6 +9,7 @@ use crate::config::{Gateways, Limits, Partitions};
 use crate::metrics::{Requests, Streams, Topics};
 use crate::routing::catalog::CatalogView;
 use crate::routing::router::Router;
+use crate::signing::Signing;
 
 /// The parts of the node that operations use.
 pub struct Backend {
@@ -32,6 +33,8 @@ pub struct Backend {
     pub addresses: Addresses,
     /// Services through which topics reach people, apps and functions.
     pub gateways: Gateways,
+    /// Signs notifications.
+    pub(crate) signing: Arc<Signing>,
     /// How new queues are divided.
     pub partitions: Partitions,
 }

@@ -1,9 +1,12 @@
 //! The key: how it is made, kept and used.
 
+use std::sync::{Arc, LazyLock};
+
 use anyhow::Context;
 use api::sns::notification::SignatureVersion;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use futures::future::BoxFuture;
 use rand::rngs::SysRng;
 use rcgen::{CertificateParams, DnType, KeyPair, PKCS_RSA_SHA256};
 use ring::digest::{SHA1_FOR_LEGACY_USE_ONLY, SHA256, digest};
@@ -11,8 +14,11 @@ use ring::rand::SystemRandom;
 use ring::signature::{RSA_PKCS1_SHA256, RsaKeyPair};
 use rsa::Pkcs1v15Sign;
 use rsa::pkcs8::{DecodePrivateKey, EncodePrivateKey};
+use tokio::sync::Semaphore;
 use tokio_rustls::rustls::pki_types::PrivatePkcs8KeyDer;
 use x509_parser::pem::parse_x509_pem;
+
+use crate::config::{Cryptography, NewKey, SigningKey};
 
 const BITS: usize = 2048;
 /// AWS's library for Java takes no certificate with another name.
@@ -25,31 +31,70 @@ const SHA1_BYTES: usize = 20;
 /// Of the certificate's SHA-256 digest; AWS's names have 32 hexadecimal digits, too.
 const FINGERPRINT_BYTES: usize = 16;
 
-/// A new key and its certificate, as the catalog keeps them.
-pub(super) struct NewKey {
-    /// The fingerprint of the certificate, and the key as PKCS #8 in base64.
-    pub(super) private_key: String,
-    pub(super) certificate: String,
+/// One permit for each thread that may sign at a time. A busy topic would otherwise take every
+/// core from the runtime, whose heartbeats must not be late.
+static THREADS: LazyLock<Semaphore> = LazyLock::new(|| {
+    let cores = std::thread::available_parallelism().map_or(1, usize::from);
+    Semaphore::new(cores.saturating_sub(1).max(1))
+});
+
+/// RSA with 2,048 bits, as SNS uses it.
+#[derive(Debug)]
+pub(super) struct Rsa;
+
+impl Cryptography for Rsa {
+    fn generate(&self) -> BoxFuture<'static, anyhow::Result<NewKey>> {
+        Box::pin(compute(generate))
+    }
+
+    fn read(&self, private_key: &str) -> anyhow::Result<Arc<dyn SigningKey>> {
+        Ok(Arc::new(Key::read(private_key)?))
+    }
 }
 
-impl NewKey {
-    /// Takes up to some seconds.
-    pub(super) fn generate() -> anyhow::Result<NewKey> {
-        let key = rsa::PrivateKey::new(&mut SysRng, BITS)?;
-        let key = key.to_pkcs8_der()?;
-        let pair = PrivatePkcs8KeyDer::from(key.as_bytes());
-        let pair = KeyPair::from_pkcs8_der_and_sign_algo(&pair, &PKCS_RSA_SHA256)?;
-        let mut params = CertificateParams::default();
-        let name = &mut params.distinguished_name;
-        name.push(DnType::CommonName, COMMON_NAME);
-        name.push(DnType::OrganizationName, "Millrace");
-        let certificate = params.self_signed(&pair)?.pem();
-        let fingerprint = fingerprint(&certificate).context("a certificate without a digest")?;
-        Ok(NewKey {
-            private_key: format!("{fingerprint} {}", STANDARD.encode(key.as_bytes())),
-            certificate,
-        })
+impl SigningKey for Key {
+    fn fingerprint(&self) -> &str {
+        &self.fingerprint
     }
+
+    fn sign(
+        self: Arc<Self>,
+        version: SignatureVersion,
+        text: String,
+    ) -> BoxFuture<'static, anyhow::Result<String>> {
+        Box::pin(compute(move || self.signature(version, &text)))
+    }
+}
+
+/// Runs `work` off the runtime's threads. Callers take turns in the order of their arrival.
+async fn compute<T: Send + 'static>(
+    work: impl FnOnce() -> anyhow::Result<T> + Send + 'static,
+) -> anyhow::Result<T> {
+    let permit = THREADS.acquire().await?;
+    let work = move || {
+        let _held_until_done = permit;
+        work()
+    };
+    tokio::task::spawn_blocking(work).await?
+}
+
+/// Takes up to some seconds. The private key is kept as the certificate's fingerprint, a space, and
+/// PKCS #8 in base64.
+fn generate() -> anyhow::Result<NewKey> {
+    let key = rsa::PrivateKey::new(&mut SysRng, BITS)?;
+    let key = key.to_pkcs8_der()?;
+    let pair = PrivatePkcs8KeyDer::from(key.as_bytes());
+    let pair = KeyPair::from_pkcs8_der_and_sign_algo(&pair, &PKCS_RSA_SHA256)?;
+    let mut params = CertificateParams::default();
+    let name = &mut params.distinguished_name;
+    name.push(DnType::CommonName, COMMON_NAME);
+    name.push(DnType::OrganizationName, "Millrace");
+    let certificate = params.self_signed(&pair)?.pem();
+    let fingerprint = fingerprint(&certificate).context("a certificate without a digest")?;
+    Ok(NewKey {
+        private_key: format!("{fingerprint} {}", STANDARD.encode(key.as_bytes())),
+        certificate,
+    })
 }
 
 /// What the path of a certificate says of it.
@@ -61,9 +106,9 @@ pub(super) fn fingerprint(certificate: &str) -> Option<String> {
 }
 
 /// The cluster's key.
-pub(super) struct Key {
+struct Key {
     /// That of its certificate.
-    pub(super) fingerprint: String,
+    fingerprint: String,
     /// For SHA-1, which `ring` does not sign.
     sha1: rsa::PrivateKey,
     /// For SHA-256: `ring` takes a third of the time.
@@ -72,7 +117,7 @@ pub(super) struct Key {
 
 impl Key {
     /// Reads [`NewKey::private_key`].
-    pub(super) fn read(text: &str) -> anyhow::Result<Key> {
+    fn read(text: &str) -> anyhow::Result<Key> {
         let (fingerprint, key) = text.split_once(' ').context("the key is malformed")?;
         let key = STANDARD.decode(key)?;
         let sha256 = RsaKeyPair::from_pkcs8(&key);
@@ -84,7 +129,7 @@ impl Key {
     }
 
     /// Signs a text. Gives the signature in base64.
-    pub(super) fn sign(&self, version: SignatureVersion, text: &str) -> anyhow::Result<String> {
+    fn signature(&self, version: SignatureVersion, text: &str) -> anyhow::Result<String> {
         let signature = match version {
             SignatureVersion::Sha1 => {
                 let scheme = Pkcs1v15Sign {
@@ -118,7 +163,7 @@ mod tests {
 
     #[test]
     fn who_has_the_certificate_can_check_signatures() {
-        let new = NewKey::generate().unwrap();
+        let new = generate().unwrap();
         let key = Key::read(&new.private_key).unwrap();
         assert_eq!(key.fingerprint.len(), 32);
         assert_eq!(fingerprint(&new.certificate), Some(key.fingerprint.clone()));
@@ -126,7 +171,9 @@ mod tests {
         let certificate = pem.parse_x509().unwrap();
         let public = &*certificate.public_key().subject_public_key.data;
         let check = |algorithm: &'static dyn VerificationAlgorithm, version| {
-            let signature = STANDARD.decode(key.sign(version, "a text").unwrap()).unwrap();
+            let signature = STANDARD
+                .decode(key.signature(version, "a text").unwrap())
+                .unwrap();
             let public = UnparsedPublicKey::new(algorithm, public);
             public.verify(b"a text", &signature).unwrap();
             assert!(public.verify(b"another text", &signature).is_err());

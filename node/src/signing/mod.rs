@@ -4,27 +4,29 @@
 //! that needs the key makes it. If several do so at a time, the first record counts for all.
 //! Messages say where any node shows the certificate.
 //!
-//! A signature costs about a millisecond of a processor. It is made once for a message, however
-//! many endpoints get that, and on no thread of the runtime.
+//! A signature costs milliseconds of a processor. It is made once for a message, however many
+//! subscribers get that, and on no thread of the runtime.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use anyhow::Context;
 use api::endpoint::Endpoint;
 use api::sns::notification::SignatureVersion;
-use api::sns::topic_attributes;
+use api::sns::topic_attributes::{self, TopicSettings};
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, CreateResource, ResourceKey, ResourceRecord, ResourceType,
 };
-use tokio::sync::OnceCell;
+use tokio::sync::{Mutex, OnceCell};
 
+use crate::config::{Cryptography, Signatures, SigningKey};
 use crate::routing::catalog::CatalogView;
 use crate::routing::internal_client::InternalClient;
 
 mod key;
 mod recent;
 
-use key::{Key, NewKey};
+use key::Rsa;
 use recent::Recent;
 
 /// How the path of a certificate begins, before the key's fingerprint.
@@ -33,14 +35,25 @@ const EXTENSION: &str = ".pem";
 /// The attributes of the record.
 const PRIVATE_KEY: &str = "PrivateKey";
 const CERTIFICATE: &str = "Certificate";
+/// How long the catalog may take to say whether there is a key.
+const CATALOG_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Signs messages with the cluster's key.
 pub(crate) struct Signing {
-    internal: InternalClient,
     /// Where certificates are found.
     endpoint: Endpoint,
-    key: OnceCell<Arc<Key>>,
+    unsigned_for_queues: bool,
+    source: Arc<KeySource>,
     recent: Recent,
+}
+
+/// Finds the cluster's key, or makes it.
+struct KeySource {
+    internal: InternalClient,
+    cryptography: Arc<dyn Cryptography>,
+    key: OnceCell<Arc<dyn SigningKey>>,
+    /// Held while the key is looked for or made.
+    finding: Arc<Mutex<()>>,
 }
 
 /// A signature, and how to check it.
@@ -67,13 +80,39 @@ impl Signature {
 
 impl Signing {
     /// Links in messages lead to `endpoint`.
-    pub(crate) fn new(internal: InternalClient, endpoint: Endpoint) -> Signing {
+    pub(crate) fn new(
+        internal: InternalClient,
+        endpoint: Endpoint,
+        config: &Signatures,
+    ) -> Signing {
         Signing {
-            internal,
             endpoint,
-            key: OnceCell::new(),
+            unsigned_for_queues: config.unsigned_for_queues,
+            source: Arc::new(KeySource {
+                internal,
+                cryptography: config.cryptography.clone().unwrap_or_else(|| Arc::new(Rsa)),
+                key: OnceCell::new(),
+                finding: Arc::default(),
+            }),
             recent: Recent::default(),
         }
+    }
+
+    /// How a topic's envelopes for queues are signed, if they are. Those of FIFO topics are not, as
+    /// on AWS.
+    pub(crate) fn for_queues(
+        &self,
+        topic: &TopicSettings,
+    ) -> Option<topic_attributes::SignatureVersion> {
+        let is_signed = !topic.fifo && (topic.sets_signature_version || !self.unsigned_for_queues);
+        is_signed.then_some(topic.signature_version)
+    }
+
+    /// Whether the cluster's key is ready within `timeout`. If there is none, this has one made,
+    /// and that goes on after the timeout.
+    pub(crate) async fn has_key(&self, timeout: Duration) -> bool {
+        let key = tokio::time::timeout(timeout, self.source.key()).await;
+        matches!(key, Ok(Ok(_)))
     }
 
     /// Signs a text of a message.
@@ -85,12 +124,12 @@ impl Signing {
         version: topic_attributes::SignatureVersion,
         text: String,
     ) -> anyhow::Result<Signature> {
-        let key = self.key.get_or_try_init(|| self.find_key()).await?.clone();
+        let key = self.source.key().await?;
         let version = match version {
             topic_attributes::SignatureVersion::V1 => SignatureVersion::Sha1,
             topic_attributes::SignatureVersion::V2 => SignatureVersion::Sha256,
         };
-        let certificate_url = format!("{}{PATH}{}{EXTENSION}", self.endpoint, key.fingerprint);
+        let certificate_url = format!("{}{PATH}{}{EXTENSION}", self.endpoint, key.fingerprint());
         let value = self.recent.get(version, text, key).await?;
         Ok(Signature {
             version,
@@ -98,8 +137,26 @@ impl Signing {
             certificate_url,
         })
     }
+}
 
-    async fn find_key(&self) -> anyhow::Result<Arc<Key>> {
+impl KeySource {
+    /// The key is made by a task of its own, so that a caller's timeout does not discard the work.
+    async fn key(self: &Arc<Self>) -> anyhow::Result<Arc<dyn SigningKey>> {
+        if let Some(key) = self.key.get() {
+            return Ok(key.clone());
+        }
+        // One task at a time: callers that time out must not leave tasks to pile up.
+        let turn = self.finding.clone().lock_owned().await;
+        let this = self.clone();
+        let find = async move {
+            let _held_until_done = turn;
+            let key = this.key.get_or_try_init(|| this.find_key()).await.cloned();
+            key.inspect_err(|error| tracing::warn!(%error, "there is no key to sign notifications"))
+        };
+        tokio::spawn(find).await?
+    }
+
+    async fn find_key(&self) -> anyhow::Result<Arc<dyn SigningKey>> {
         let known = self.internal.catalog.read(|c| c.resource(&name()).cloned());
         let record = match known {
             Some(record) => record,
@@ -109,12 +166,21 @@ impl Signing {
             .attributes
             .get(PRIVATE_KEY)
             .context("the record has no key")?;
-        Ok(Arc::new(Key::read(text)?))
+        self.cryptography.read(text)
     }
 
     async fn create_key(&self) -> anyhow::Result<ResourceRecord> {
+        // Another node may have made it. Without the catalog, a new key could not be kept either.
+        let catalog = &self.internal.catalog;
+        anyhow::ensure!(
+            catalog.catch_up(CATALOG_TIMEOUT).await.is_ok(),
+            "the catalog is unavailable"
+        );
+        if let Some(record) = catalog.read(|c| c.resource(&name()).cloned()) {
+            return Ok(record);
+        }
         tracing::info!("making the key that signs notifications");
-        let new = tokio::task::spawn_blocking(NewKey::generate).await??;
+        let new = self.cryptography.generate().await?;
         let create = CreateResource {
             key: Some(name()),
             complete: [

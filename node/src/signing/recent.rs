@@ -8,7 +8,7 @@ use parking_lot::Mutex;
 use ring::digest::{SHA256, digest};
 use tokio::sync::OnceCell;
 
-use super::key::Key;
+use crate::config::SigningKey;
 
 /// Signatures that are kept: about 2 MB.
 const KEPT_MAX: usize = 4_096;
@@ -32,15 +32,12 @@ impl Recent {
         &self,
         version: SignatureVersion,
         text: String,
-        key: Arc<Key>,
+        key: Arc<dyn SigningKey>,
     ) -> anyhow::Result<String> {
         let mut name = (version as u8, [0; 32]);
         name.1.copy_from_slice(digest(&SHA256, text.as_bytes()).as_ref());
         let signature = self.0.lock().place(name);
-        let sign = async || {
-            let signed = tokio::task::spawn_blocking(move || key.sign(version, &text));
-            signed.await?
-        };
+        let sign = || key.sign(version, text);
         signature.get_or_try_init(sign).await.cloned()
     }
 }

@@ -1,6 +1,12 @@
 """A cluster's nodes as clients of SNS see them, with topics that exist for one check only."""
 
+import base64
 import json
+import urllib.request
+
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes
+from cryptography.hazmat.primitives.asymmetric import padding
 
 from cluster import Cluster, client, equal, refused
 
@@ -83,3 +89,13 @@ def texts(messages):
 def needs_gateway(source):
     """Whether the operation in this source file succeeds only with a stand-in for another service."""
     return source.parent.name in ("platform", "sms") or source.stem == "confirm_subscription"
+
+
+def verify(envelope):
+    """Checks a notification's signature as AWS documents it."""
+    names = ["Message", "MessageId", "Subject", "Timestamp", "TopicArn", "Type"]
+    signed = "".join(f"{name}\n{envelope[name]}\n" for name in names if name in envelope)
+    with urllib.request.urlopen(envelope["SigningCertURL"], timeout=30) as reply:
+        key = x509.load_pem_x509_certificate(reply.read()).public_key()
+    digest = {"1": hashes.SHA1, "2": hashes.SHA256}[envelope["SignatureVersion"]]
+    key.verify(base64.b64decode(envelope["Signature"]), signed.encode(), padding.PKCS1v15(), digest())

@@ -1,12 +1,13 @@
 //! The simulated cluster, and how its nodes are configured: with limits so small that a short run
 //! reaches them.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use node::admission::Marks;
 use node::config::{
     Config, Gateways, HttpOptions, Limits, Partitions, PeerSecurity, REPLACE_AFTER, Saturation,
-    ShardScaling,
+    ShardScaling, Signatures,
 };
 use raft::group::Timing;
 use raft::peers::snapshot::SnapshotOptions;
@@ -108,6 +109,10 @@ impl Cluster {
             limits: Limits::default(),
             http: HttpOptions::default(),
             private_endpoints: true,
+            signatures: Signatures {
+                unsigned_for_queues: false,
+                cryptography: Some(Arc::new(crate::world::Checksums::default())),
+            },
             limits_shards: true,
             shard_scaling: ShardScaling::default(),
             gateways: Gateways::default(),

@@ -18,6 +18,7 @@ pub(crate) mod names;
 mod net;
 mod pages;
 mod readers;
+mod signatures;
 mod workers;
 
 pub(crate) use checkpoints::{lose_checkpoint, spoil_checkpoint};
@@ -29,6 +30,7 @@ use disk::SimDisk;
 use host::SimHost;
 pub(crate) use net::SimNet;
 use readers::TaskReaders;
+pub(crate) use signatures::Checksums;
 use workers::TaskWorkers;
 
 /// The world of one life of a host. `seed` is this life's; the dials are the host's.

@@ -31,8 +31,8 @@ pub struct TopicSettings {
     pub message_bytes_max: usize,
     /// How notifications are signed.
     pub signature_version: SignatureVersion,
-    /// Whether notifications to queues are signed, too: if the topic says how.
-    pub signs_for_queues: bool,
+    /// Whether the topic has the attribute `SignatureVersion`.
+    pub sets_signature_version: bool,
     /// How long messages are kept for replays, if they are.
     pub archive_ms: Option<u64>,
 }
@@ -51,7 +51,7 @@ impl TopicSettings {
                 Some("2") => SignatureVersion::V2,
                 _ => SignatureVersion::V1,
             },
-            signs_for_queues: text(SIGNATURE_VERSION).is_some(),
+            sets_signature_version: text(SIGNATURE_VERSION).is_some(),
             archive_ms: text(ARCHIVE_POLICY)
                 .and_then(archive::days)
                 .map(|days| days * DAY_MS),

@@ -20,7 +20,7 @@ use crate::admission::Marks;
 use crate::config::mistakes::Mistakes;
 use crate::config::{
     ApiTls, CHECKPOINT_BYTES, Config, Gateways, HttpOptions, Limits, PARK_AFTER, Partitions,
-    PeerSecurity, REPLACE_AFTER, ShardScaling,
+    PeerSecurity, REPLACE_AFTER, ShardScaling, Signatures,
 };
 
 mod ports;
@@ -74,6 +74,10 @@ async fn live(dev: Dev, limits: Limits, env: Env, stop: CancellationToken) -> an
     for index in 0..NODES {
         let config = Config {
             gateways: gateways.clone(),
+            signatures: Signatures {
+                unsigned_for_queues: dev.unsigned_queue_notifications,
+                cryptography: None,
+            },
             http: HttpOptions {
                 tls: ApiTls {
                     server: Some(tls.clone()),
@@ -161,6 +165,7 @@ fn config(data_dir: &Path, port: u16, index: u16, limits: Limits) -> Config {
         limits,
         http: HttpOptions::default(),
         private_endpoints: true,
+        signatures: Signatures::default(),
         limits_shards: true,
         shard_scaling: ShardScaling::default(),
         gateways: Gateways::default(),

@@ -32,7 +32,7 @@ impl Server {
             heartbeat_ms election_min_ms election_max_ms checkpoint_bytes segment_bytes
             snapshot_bytes_per_second disk_high_percent disk_low_percent memory_limit_bytes
             max_connections max_requests level_max max_polls api_tls_dir api_tls_required
-            public_url trust_forwarded cors_origins
+            public_url trust_forwarded cors_origins unsigned_queue_notifications
             private_endpoints unlimited_shards split_after_seconds merge_after_seconds gateways
             quotas
         }

@@ -181,6 +181,11 @@ pub struct Server {
     /// false].
     #[arg(long, env = "MILLRACE_PRIVATE_ENDPOINTS", num_args = 0..=1, default_missing_value = "true")]
     pub private_endpoints: Option<bool>,
+    /// Leave out the signature of notifications to queues, unless the topic sets SignatureVersion.
+    /// AWS always signs them, and some parsers require it, but a signature takes milliseconds of
+    /// CPU time. To be set on all nodes alike [default: false].
+    #[arg(long, env = "MILLRACE_UNSIGNED_QUEUE_NOTIFICATIONS", num_args = 0..=1, default_missing_value = "true")]
+    pub unsigned_queue_notifications: Option<bool>,
     /// Let a shard of a provisioned stream take and give as much as it can. Without this, it has
     /// the throughput of AWS's: 1 MiB or 1,000 records a second in, 2 MiB a second and 5 calls a
     /// second out. To be set on all nodes alike [default: false].

@@ -18,7 +18,7 @@ use crate::admission::Marks;
 use crate::config::mistakes::Mistakes;
 use crate::config::{
     ApiTls, CHECKPOINT_BYTES, Config, HttpOptions, Limits, Origins, PARK_AFTER, Partitions,
-    REPLACE_AFTER, Saturation, ShardScaling,
+    REPLACE_AFTER, Saturation, ShardScaling, Signatures,
 };
 
 /// More partitions than a queue needs on any cluster of today.
@@ -92,6 +92,10 @@ impl Server {
                 tls: api_tls,
             },
             private_endpoints: self.private_endpoints.unwrap_or(false),
+            signatures: Signatures {
+                unsigned_for_queues: self.unsigned_queue_notifications.unwrap_or(false),
+                cryptography: None,
+            },
             limits_shards: !self.unlimited_shards.unwrap_or(false),
             shard_scaling,
             gateways,

@@ -1,6 +1,8 @@
 //! Subscribe. A resource of an account, such as a queue, gets messages at once. HTTP endpoints and
 //! email addresses have to confirm that they want them. The same call asks them again.
 
+use std::time::Duration;
+
 use api::sns::endpoint::{Endpoint, Protocol};
 use api::sns::errors;
 use api::sns::platform::EndpointRef;
@@ -17,13 +19,24 @@ use crate::routing::catalog::{
     Deliveries, PlatformApplication, Topic, application_key, deliveries_key,
 };
 
+/// How long a call waits for the key that signs notifications. Making it usually takes less than a
+/// second.
+const KEY_TIMEOUT: Duration = Duration::from_secs(5);
+
 pub(super) async fn subscribe(context: &Context<'_>, input: Input) -> Result<Output> {
     let topic = context.topic(&input.topic).await?;
     input.check_with(&topic.settings)?;
     let protocol = input.endpoint.protocol;
     check(context, &input.endpoint).await?;
+    let signing = &context.backend.signing;
     if protocol != Protocol::Sqs {
         find_or_make::<Deliveries<Topic>>(context, &deliveries_key(&input.topic)).await?;
+    } else if signing.for_queues(&topic.settings).is_some()
+        && !SubscriptionSettings::of(&input.attributes).raw
+    {
+        // Then the first message need not wait for the key, or for the catalog that keeps it.
+        // Without a key the subscription is made all the same.
+        signing.has_key(KEY_TIMEOUT).await;
     }
     let token = match protocol.needs_confirmation() {
         true => confirmations::new_token(&topic)?,

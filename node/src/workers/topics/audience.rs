@@ -67,6 +67,10 @@ impl Subscriber {
         })
     }
 
+    pub(super) fn is_queue_with_envelopes(&self) -> bool {
+        self.queue.is_some() && !self.raw
+    }
+
     /// Whether a message is one of those for which the subscription holds.
     fn is_for(&self, message: &Message) -> bool {
         let is_too_late = self.until.is_some_and(|until| message.published() > until);
@@ -79,6 +83,8 @@ pub(super) struct Audience {
     pub(super) subscribers: BTreeMap<u64, Subscriber>,
     /// Those that get all messages.
     unfiltered: Vec<u64>,
+    /// Whether a queue gets envelopes.
+    has_envelopes: bool,
     matcher: Matcher<u64>,
 }
 
@@ -116,6 +122,7 @@ impl Audience {
         }
         let policies = policies.iter().map(|(number, policy)| (*number, policy));
         Audience {
+            has_envelopes: subscribers.values().any(Subscriber::is_queue_with_envelopes),
             subscribers,
             unfiltered,
             matcher: Matcher::new(policies),
@@ -220,6 +227,16 @@ struct Known {
 pub(super) enum Found {
     Known(Arc<Audience>),
     Changed(u64, Vec<Arc<Subscription>>),
+}
+
+impl Found {
+    /// Whether a queue may get envelopes. If that is not known yet, one may.
+    pub(super) fn may_have_envelopes(&self) -> bool {
+        match self {
+            Found::Known(audience) => audience.has_envelopes,
+            Found::Changed(..) => true,
+        }
+    }
 }
 
 impl Audiences {

@@ -117,9 +117,10 @@ impl Delivery {
         let (sender, topic) = self.sender(group.id())?;
         let found = group.replica().read(|machine| {
             let topic = machine.as_topic()?;
-            let (most, bytes_max) = (sender.messages_max(), sender.bytes_max());
+            let found = self.audiences.find(group, topic);
+            let (most, bytes_max) = (sender.messages_max(&found), sender.bytes_max());
             let messages = topic.messages_after(done, most, bytes_max);
-            Some((self.audiences.find(group, topic), messages, topic.done()))
+            Some((found, messages, topic.done()))
         });
         let (found, messages, end) = found?;
         let audience = self
@@ -132,7 +133,6 @@ impl Delivery {
         // The rest is for the rounds.
         let messages = messages.into_iter().take_while(|message| message.sequence <= end);
         let messages: Vec<Message> = messages.map(Message::new).collect();
-        self.sign(&sender, &messages).await.ok()?;
         let to = messages.last().map_or(end, |last| last.sequence);
         let gets = |message: &&Message| {
             let receivers = audience.of_message(message);

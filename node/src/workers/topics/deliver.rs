@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::Duration;
 
 use api::arn::Arn;
 use api::sns::data_protection::Protection;
@@ -46,8 +47,25 @@ impl Delivery {
     /// become dead letters, or are lost if there is no queue for them.
     ///
     /// # Errors
-    /// If a queue does not answer. All messages may be delivered again then.
+    /// If a queue does not answer within `timeout`, or there is no key to sign with. All messages
+    /// may be delivered again then. The time for signatures does not count.
     pub(super) async fn deliver_all(
+        &self,
+        topic: &Sender,
+        to: &Subscriber,
+        messages: &[&Message],
+        timeout: Duration,
+    ) -> Result<(), RouteError> {
+        if topic.signs_for(to) {
+            let signed = self.sign(topic, messages).await;
+            signed.map_err(|_| RouteError::Unavailable(GroupId::CATALOG))?;
+        }
+        let delivered =
+            tokio::time::timeout(timeout, self.deliver_signed(topic, to, messages)).await;
+        delivered.map_err(|_| RouteError::Unavailable(topic.group))?
+    }
+
+    async fn deliver_signed(
         &self,
         topic: &Sender,
         to: &Subscriber,

@@ -37,7 +37,7 @@ pub(super) struct Message {
     envelopes: [OnceLock<Envelope>; 2],
     /// What queues with raw delivery get, made for the first of them.
     raw: OnceLock<Bytes>,
-    /// If the topic's messages are signed for queues, too.
+    /// Made for the first queue that gets a signed envelope.
     signature: OnceLock<Signature>,
     /// What subscribers get that may not have all of it.
     pub(super) forms: Forms,
@@ -172,6 +172,10 @@ impl Message {
     /// What a signature for queues signs.
     pub(super) fn string_to_sign(&self, topic: &Sender) -> String {
         self.notification(topic, false).string_to_sign()
+    }
+
+    pub(super) fn is_signed(&self) -> bool {
+        self.signature.get().is_some()
     }
 
     /// To be called before the message is delivered.

@@ -100,24 +100,16 @@ impl Delivery {
         messages: &[&Message],
         timeout: Duration,
     ) -> Result<(), RouteError> {
-        let late = |_| RouteError::Unavailable(topic.group);
         let protection = topic.protection.as_ref();
         let ruled = protection.and_then(|p| Some((p, p.for_subscriber(&to.owner)?)));
         let Some((protection, rules)) = ruled else {
-            let delivery = self.deliver_all(topic, to, messages);
-            return tokio::time::timeout(timeout, delivery).await.map_err(late)?;
+            return self.deliver_all(topic, to, messages, timeout).await;
         };
         let mut forms = Vec::with_capacity(messages.len());
         for message in messages {
             let form = message.form(protection, &rules, to.text_key).await;
             forms.push(form.map_err(|_| RouteError::Unavailable(topic.group))?);
         }
-        let changed = forms.iter().filter_map(|form| match form {
-            Form::Changed(message) => Some(message.as_ref()),
-            Form::Whole | Form::Denied => None,
-        });
-        let signed = self.sign(topic, changed).await;
-        signed.map_err(|_| RouteError::Unavailable(topic.group))?;
         let allowed = messages
             .iter()
             .zip(&forms)
@@ -128,8 +120,7 @@ impl Delivery {
             });
         let allowed: Vec<&Message> = allowed.collect();
         if !allowed.is_empty() {
-            let delivery = self.deliver_all(topic, to, &allowed);
-            tokio::time::timeout(timeout, delivery).await.map_err(late)??;
+            self.deliver_all(topic, to, &allowed, timeout).await?;
         }
         let denied = (messages.len() - allowed.len()) as u64;
         if denied > 0 {

@@ -46,7 +46,7 @@ struct Round {
 
 impl Round {
     fn of(topic: &Topic, sender: &Sender, found: Found) -> Round {
-        let (most, bytes_max) = (sender.messages_max(), sender.bytes_max());
+        let (most, bytes_max) = (sender.messages_max(&found), sender.bytes_max());
         Round {
             number: topic.round(),
             done: topic.done(),
@@ -150,7 +150,6 @@ impl Delivery {
         let messages = group.read_payloads(round.messages).await.ok()?;
         held.keep(bytes_of(&messages));
         let messages: Vec<Message> = messages.into_iter().map(Message::new).collect();
-        self.sign(&sender, &messages).await.ok()?;
         let to = messages.last().map_or(round.done, |last| last.sequence);
 
         let is_left_out = |number: &u64| {
@@ -159,6 +158,7 @@ impl Delivery {
         };
         let (mut shares, filtered) = share(&messages, &audience).await;
         shares.retain(|number, _| !is_left_out(number));
+        self.sign_ahead(&sender, &audience, &shares).await;
         let deliveries = shares.into_iter().map(|(number, messages)| {
             let subscriber = &audience.subscribers[&number];
             self.deliver_soon(&sender, subscriber, messages).boxed()
@@ -215,10 +215,7 @@ impl Delivery {
             fifo: topic.name.is_fifo(),
             first_number: view.first_sequence_number(),
             deliveries: deliveries_key(&topic),
-            signature: view
-                .settings
-                .signs_for_queues
-                .then_some(view.settings.signature_version),
+            signature: self.signing.for_queues(&view.settings),
             log: StatusLog::of_topic(&view.record.attributes, Protocol::Sqs),
             protection: outbound(&view),
         };

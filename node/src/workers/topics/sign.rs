@@ -1,42 +1,75 @@
-//! Signs messages for queues, of topics that have the attribute `SignatureVersion`. A queue vouches
-//! for its messages by itself, and a signature costs a hundred times what a delivery costs. So
-//! other topics sign only what they send to HTTP endpoints.
+//! Signs the envelopes that queues get, once for each message.
+//!
+//! A signature costs a hundred times what a delivery costs. So a message is signed only if a queue
+//! gets it in an envelope. Without the cluster's key such a queue falls behind and catches up
+//! later.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
 
 use futures::{FutureExt, StreamExt, TryFutureExt, TryStreamExt, stream};
 
+use super::audience::{Audience, Found, Subscriber};
 use super::deliver::Sender;
 use super::message::Message;
 use super::{Delivery, MESSAGES_MAX};
 
-/// Signatures that are made at a time.
+/// Signatures that are asked for at a time.
 const AT_ONCE: usize = 8;
-/// Messages that are read at a time if they are signed: these take about a tenth of a second.
+/// Messages that are signed in one round: they take a few tenths of a second.
 const SIGNED_MAX: usize = 100;
+/// How long a delivery waits for the key. The other subscribers of its round wait, too.
+const KEY_TIMEOUT: Duration = Duration::from_millis(500);
 
 impl Sender {
-    /// Messages that are read at a time.
-    pub(super) fn messages_max(&self) -> usize {
-        match self.signature {
-            Some(_) => SIGNED_MAX,
-            None => MESSAGES_MAX,
+    /// Whether a subscriber gets signed envelopes from the topic's leader. Other endpoints than
+    /// queues get their signatures from the node that calls them.
+    pub(super) fn signs_for(&self, to: &Subscriber) -> bool {
+        self.signature.is_some() && to.is_queue_with_envelopes()
+    }
+
+    /// Messages that are read at a time for these subscribers.
+    pub(super) fn messages_max(&self, found: &Found) -> usize {
+        match self.signature.is_some() && found.may_have_envelopes() {
+            true => SIGNED_MAX,
+            false => MESSAGES_MAX,
         }
     }
 }
 
 impl Delivery {
-    /// Signs messages if the topic wants that. FIFO topics have none signed, as on AWS.
+    /// Signs what a round's subscribers need, given their messages by their numbers. This comes
+    /// before the deliveries, which would otherwise each hash every message to find its signature.
+    pub(super) async fn sign_ahead(
+        &self,
+        topic: &Sender,
+        audience: &Audience,
+        shares: &BTreeMap<u64, Vec<&Message>>,
+    ) {
+        for (number, messages) in shares {
+            if topic.signs_for(&audience.subscribers[number])
+                && let Err(error) = self.sign(topic, messages).await
+            {
+                tracing::info!(topic = topic.arn, %error, "notifications wait for the signing key");
+                return;
+            }
+        }
+    }
+
+    /// Signs the messages that have no signature yet, if the topic's envelopes are signed.
     ///
     /// # Errors
     /// If the cluster has no key yet.
-    pub(super) async fn sign(
-        &self,
-        topic: &Sender,
-        messages: impl IntoIterator<Item = &Message>,
-    ) -> anyhow::Result<()> {
-        let Some(version) = topic.signature.filter(|_| !topic.fifo) else {
+    pub(super) async fn sign(&self, topic: &Sender, messages: &[&Message]) -> anyhow::Result<()> {
+        let Some(version) = topic.signature else {
             return Ok(());
         };
-        let signed = messages.into_iter().map(|message| {
+        anyhow::ensure!(
+            self.signing.has_key(KEY_TIMEOUT).await,
+            "the cluster has no key yet"
+        );
+        let unsigned = messages.iter().filter(|message| !message.is_signed());
+        let signed = unsigned.map(|message| {
             let signature = self.signing.sign(version, message.string_to_sign(topic));
             signature.map_ok(|signature| message.sign(signature)).boxed()
         });

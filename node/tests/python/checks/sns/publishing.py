@@ -6,7 +6,7 @@ import json
 import re
 
 from cluster import check, client, equal, none, one, receive_exactly, refused
-from sns_cluster import texts, wrong
+from sns_cluster import texts, verify, wrong
 
 ATTRIBUTES = {
     "city": {"DataType": "String", "StringValue": "Zürich"},
@@ -42,6 +42,8 @@ def a_message_with_an_envelope(cluster):
     equal({name: body.get(name) for name in expected}, expected, "envelope")
     assert re.fullmatch(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z", body["Timestamp"]), body["Timestamp"]
     assert body["UnsubscribeURL"].endswith(f"/?Action=Unsubscribe&SubscriptionArn={subscription}"), body
+    equal(body["SignatureVersion"], "1", "version of the signature")
+    verify(body)
 
     cluster.sns(2).publish(TopicArn=topic, Message="plain")
     body = json.loads(one(cluster.node(0), url)["Body"])
@@ -60,6 +62,7 @@ def queues_get_only_characters_that_they_allow(cluster):
     body = one(cluster.node(2), enveloped)["Body"]
     assert body.isascii(), body
     equal(json.loads(body)["Message"], text, "message in the envelope")
+    verify(json.loads(body))
 
 
 @check

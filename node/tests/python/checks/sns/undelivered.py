@@ -3,7 +3,7 @@
 import json
 
 from cluster import check, equal, one, receive_exactly
-from sns_cluster import texts, wrong
+from sns_cluster import texts, verify, wrong
 
 
 @check
@@ -19,6 +19,7 @@ def a_deleted_queue_has_dead_letters(cluster):
     sent = cluster.sns(2).publish(TopicArn=topic, Message="to nobody", MessageAttributes=attributes)
     letter = json.loads(one(cluster.node(0), dead)["Body"])
     equal((letter["Message"], letter["MessageId"]), ("to nobody", sent["MessageId"]), "dead letter")
+    verify(letter)
     letter = one(cluster.node(1), raw_dead, MessageAttributeNames=["All"])
     equal((letter["Body"], letter["MessageAttributes"]), ("to nobody", attributes), "raw dead letter")
     equal(texts([one(cluster.node(2), stays)]), ["to nobody"], "messages")

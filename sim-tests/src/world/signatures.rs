@@ -1,0 +1,59 @@
+//! Keys and signatures that take simulated time, and are the same in each run of a seed.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering};
+use std::time::Duration;
+
+use api::sns::notification::SignatureVersion;
+use futures::future::BoxFuture;
+use node::config::{Cryptography, NewKey, SigningKey};
+use tokio::time::sleep;
+
+/// About what RSA takes.
+const GENERATE_TIME: Duration = Duration::from_millis(500);
+const SIGN_TIME: Duration = Duration::from_millis(2);
+
+/// A node's first attempts to make a key fail. So runs have messages that wait for the key, and the
+/// rule `missing` sees that none of them is dropped.
+const FAILURES: u32 = 2;
+
+/// Signs with a checksum.
+#[derive(Debug, Default)]
+pub(crate) struct Checksums {
+    attempts: AtomicU32,
+}
+
+impl Cryptography for Checksums {
+    fn generate(&self) -> BoxFuture<'static, anyhow::Result<NewKey>> {
+        let attempt = self.attempts.fetch_add(1, Ordering::Relaxed);
+        Box::pin(async move {
+            sleep(GENERATE_TIME).await;
+            anyhow::ensure!(attempt >= FAILURES, "a simulated failure");
+            Ok(NewKey {
+                private_key: "key".to_owned(),
+                certificate: "certificate".to_owned(),
+            })
+        })
+    }
+
+    fn read(&self, _: &str) -> anyhow::Result<Arc<dyn SigningKey>> {
+        Ok(Arc::new(Checksums::default()))
+    }
+}
+
+impl SigningKey for Checksums {
+    fn fingerprint(&self) -> &str {
+        "0"
+    }
+
+    fn sign(
+        self: Arc<Self>,
+        _: SignatureVersion,
+        text: String,
+    ) -> BoxFuture<'static, anyhow::Result<String>> {
+        Box::pin(async move {
+            sleep(SIGN_TIME).await;
+            Ok(format!("{:08x}", crc32c::crc32c(text.as_bytes())))
+        })
+    }
+}
