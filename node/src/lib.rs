@@ -23,6 +23,7 @@ pub mod clock;
 pub mod cluster;
 pub mod config;
 pub(crate) mod edge;
+mod inbox;
 mod life;
 pub mod metrics;
 pub mod ops;

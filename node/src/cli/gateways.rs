@@ -11,13 +11,14 @@ use crate::config::{FunctionCalls, Functions, Gateways, Mail, is_http};
 #[serde(deny_unknown_fields)]
 pub struct GatewayFlags {
     /// Mail server for subscribers with an email address, such as
-    /// `smtps://user:password@smtp.example.com` [default: no emails].
+    /// `smtps://user:password@smtp.example.com` [default: no emails; in dev, its inbox].
     #[arg(long, env = "MILLRACE_SMTP_URL", hide_env_values = true)]
     pub smtp_url: Option<String>,
     /// Sender of these emails, such as `Orders <orders@example.com>`.
     #[arg(long, env = "MILLRACE_EMAIL_FROM")]
     pub email_from: Option<String>,
-    /// URL that takes text messages, as JSON in a POST [default: no text messages].
+    /// URL that takes text messages, as JSON in a POST [default: no text messages; in dev,
+    /// its inbox].
     #[arg(long, env = "MILLRACE_SMS_GATEWAY", hide_env_values = true)]
     pub sms_gateway: Option<String>,
     /// Where subscribed functions are invoked: a service with the Invoke API of Lambda. Write
@@ -108,6 +109,7 @@ impl GatewayFlags {
         Gateways {
             mail: smtp.zip(from).map(|(url, from)| Mail { url, from }),
             texts,
+            inbox: None,
             functions,
             function_calls,
             fcm,

@@ -1,5 +1,9 @@
 //! Services of others through which topics reach people, apps and functions.
 
+use std::sync::Arc;
+
+use crate::inbox::Inbox;
+
 /// Where they are. What is missing cannot be subscribed.
 #[derive(Clone, Debug, Default)]
 pub struct Gateways {
@@ -7,6 +11,8 @@ pub struct Gateways {
     pub mail: Option<Mail>,
     /// The URL that takes text messages.
     pub texts: Option<String>,
+    /// Where emails and text messages go that have no gateway. Only `dev` has one.
+    pub inbox: Option<Arc<Inbox>>,
     /// Where functions are invoked.
     pub functions: Vec<Functions>,
     /// How many calls a function gets at a time.

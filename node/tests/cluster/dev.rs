@@ -125,6 +125,18 @@ fn the_printed_commands_work() {
     dev.stop();
 }
 
+#[test]
+fn topics_reach_an_inbox_and_may_leave_out_signatures() {
+    let ports = Ports::reserve().unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let flags = ["--ephemeral", "--unsigned-queue-notifications"];
+    let (dev, said) = Dev::start(folder.path(), ports.address(0).port(), &flags);
+    let endpoint = format!("http://{}", ports.address(0));
+    assert!(said.contains("/_millrace/inbox"), "{said}");
+    run(venv::script("sns_dev.py").arg(endpoint)).unwrap();
+    dev.stop();
+}
+
 /// Who tries it out reads every line. None alarms about nothing, from the start to the end.
 #[test]
 fn it_starts_and_ends_without_an_alarm() {

@@ -68,7 +68,10 @@ async fn live(dev: Dev, limits: Limits, env: Env, stop: CancellationToken) -> an
     tracing::info!(data = %data_dir.display(), "starting three nodes");
     let stop = stop.child_token();
     let (tls, certificate) = certify(&env, dev.api_tls_dir, &data_dir)?;
-    let gateways = dev.gateways.checked(&mut Mistakes::default());
+    let gateways = Gateways {
+        inbox: Some(Arc::default()),
+        ..dev.gateways.checked(&mut Mistakes::default())
+    };
     let runtime = tokio::runtime::Handle::current();
     let mut nodes = JoinSet::new();
     for index in 0..NODES {
@@ -225,6 +228,7 @@ fn announce(data_dir: &Path, certificate: &Path, port: u16, ephemeral: bool) {
         "\nMillrace is ready: three nodes, every write on the disks of at least two. Data: {place}
 Any node takes any request; the others are at {}. Stop with Ctrl-C.
 They also answer https://, with the certificate in {certificate}.
+Emails and text messages without a gateway are kept at http://127.0.0.1:{port}{inbox}
 
 Paste this into another shell:
 
@@ -241,7 +245,8 @@ The SDKs for Python, JavaScript, Java and Go need no more than that. To try it w
 (Version 1 of the AWS CLI needs --endpoint-url for SQS; version 2 and the SDKs go by the variable alone.)
 ",
         others.join(" and "),
-        certificate = certificate.display()
+        certificate = certificate.display(),
+        inbox = crate::inbox::PATH,
     );
 }
 

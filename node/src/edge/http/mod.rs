@@ -102,6 +102,9 @@ impl Frontend {
         if simple.is_none() {
             simple = ops::certificate(&self.backend, &head).await;
         }
+        if let (None, Some(inbox)) = (&simple, &self.backend.gateways.inbox) {
+            simple = inbox.answer(&head);
+        }
         let answered = match simple {
             Some(response) => Answered::unknown(response),
             None => self.answer_call(&head, body, &request_id).await,

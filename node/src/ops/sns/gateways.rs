@@ -12,9 +12,12 @@ use crate::workers::endpoints::invoke_url;
 /// `InvalidParameter` with the flag that gives it one.
 pub(super) fn check(context: &Context<'_>, protocol: Protocol) -> Result<()> {
     let gateways = &context.backend.gateways;
+    let has_inbox = gateways.inbox.is_some();
     let (is_there, flag) = match protocol {
-        Protocol::Email | Protocol::EmailJson => (gateways.mail.is_some(), "--smtp-url"),
-        Protocol::Sms => (gateways.texts.is_some(), "--sms-gateway"),
+        Protocol::Email | Protocol::EmailJson => {
+            (has_inbox || gateways.mail.is_some(), "--smtp-url")
+        }
+        Protocol::Sms => (has_inbox || gateways.texts.is_some(), "--sms-gateway"),
         Protocol::Lambda => (!gateways.functions.is_empty(), "--lambda-endpoint"),
         Protocol::Firehose => return Err(errors::not_delivered(protocol)),
         Protocol::Application | Protocol::Http | Protocol::Https | Protocol::Sqs => (true, ""),

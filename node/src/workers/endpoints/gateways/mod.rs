@@ -12,6 +12,7 @@ use tokio::sync::OwnedSemaphorePermit;
 use super::client::{Answer, Client};
 use super::parcel::{Parcel, Way};
 use crate::config;
+use crate::inbox::Received;
 use crate::routing::internal_client::InternalClient;
 
 pub(super) mod functions;
@@ -105,11 +106,24 @@ impl Gateways {
             Way::Mail(letter) => match &self.mail {
                 Some(Ok(mail)) => mail.send(letter, &body).await,
                 Some(Err(error)) => Sent::new(Outcome::Retry, error.to_string()),
-                None => missing("--smtp-url"),
+                None => self.keep(&letter.to, Some(&letter.subject), &body, "--smtp-url"),
             },
             Way::Text(text) => self.send_text(text, &body).await,
             Way::Push(push) => self.push(push, &body).await,
         }
+    }
+
+    /// Puts a message for which `flag` names no gateway into the inbox, if there is one.
+    fn keep(&self, to: &str, subject: Option<&str>, message: &[u8], flag: &str) -> Sent {
+        let Some(inbox) = &self.config.inbox else {
+            return missing(flag);
+        };
+        inbox.put(Received {
+            to: to.to_owned(),
+            subject: subject.map(str::to_owned),
+            message: String::from_utf8_lossy(message).into_owned(),
+        });
+        Sent::new(Outcome::Delivered, "the inbox has it".to_owned())
     }
 }
 

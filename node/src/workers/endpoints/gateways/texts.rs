@@ -10,7 +10,7 @@ use http::header::{CONTENT_TYPE, HeaderValue};
 use http::{HeaderMap, StatusCode};
 use serde::Serialize;
 
-use super::{Gateways, Sent, missing};
+use super::{Gateways, Sent};
 use crate::routing::phones::Phones;
 
 /// A text message to one phone.
@@ -38,9 +38,6 @@ struct Request<'a> {
 
 impl Gateways {
     pub(super) async fn send_text(&self, text: &Text, message: &[u8]) -> Sent {
-        let Some(url) = &self.config.texts else {
-            return missing("--sms-gateway");
-        };
         let refuse = |reason: &str| Sent::new(Outcome::Refused, reason.to_owned());
         match text
             .phones
@@ -51,6 +48,9 @@ impl Gateways {
             Ok(Some(reason)) => return refuse(reason),
             Err(error) => return Sent::new(Outcome::Retry, error.to_string()),
         }
+        let Some(url) = &self.config.texts else {
+            return self.keep(&text.number, None, message, "--sms-gateway");
+        };
         let request = Request {
             phone_number: &text.number,
             message: &String::from_utf8_lossy(message),
