@@ -11,7 +11,7 @@ use aws_sdk_sqs::types::{DeleteMessageBatchRequestEntry, Message};
 
 use crate::harness::{Cluster, client_within, poll, venv};
 
-const DISK_BYTES: u64 = 384 << 20;
+const DISK_BYTES: u64 = 256 << 20;
 const BODY_BYTES: usize = 200_000;
 const LIMIT: Duration = Duration::from_secs(60);
 /// Sends refused in a row after which the disks count as full: one refusal may come of a burst.
@@ -177,11 +177,11 @@ async fn when_all_disks_are_full_consumers_make_room_and_nothing_is_lost() {
     }
 }
 
-/// Runs a script on three nodes with disks of 256 MiB. No node may end.
+/// Runs a script on three nodes with small disks. No node may end.
 fn passes_on_small_disks(script: &str) {
     let mut script = venv::script(script);
     // Without their own limits, shards throttle only for lack of room.
-    let mut cluster = Cluster::start_on_disks(3, 256 << 20, &["--unlimited-shards"]);
+    let mut cluster = Cluster::start_on_disks(3, DISK_BYTES, &["--unlimited-shards"]);
     for node in 0..3 {
         script.args([
             cluster.endpoint(node),
