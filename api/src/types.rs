@@ -48,7 +48,7 @@ impl Region {
     }
 
     /// The region of requests without a credential scope.
-    pub(crate) fn default_region() -> Region {
+    pub fn default_region() -> Region {
         Region("us-east-1".to_owned())
     }
 

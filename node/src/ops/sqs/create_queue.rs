@@ -6,10 +6,11 @@ use api::sqs::errors;
 use api::sqs::queue_url::QueueRef;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, CreateResource};
 
+use super::urls::Urls;
 use super::{Context, Result, refusals, unexpected_reply};
 
 pub(super) async fn create(context: &Context<'_>, input: Input) -> Result<Output> {
-    let endpoint = context.endpoint()?;
+    let urls = Urls::new(context, &context.call.caller.region)?;
     let queue = QueueRef::of(&context.call.caller, input.name);
     let partitions = partitions(context, &QueueSettings::of(&input.attributes.complete));
     let command = CreateResource {
@@ -30,7 +31,7 @@ pub(super) async fn create(context: &Context<'_>, input: Input) -> Result<Output
             Err(errors::queue_has_other_tags())
         }
         CatalogAnswer::Resource(_) => Ok(Output {
-            queue_url: queue.url(&endpoint),
+            queue_url: urls.of(&queue.account, queue.name.as_str()),
         }),
         other => Err(unexpected_reply(&other)),
     }

@@ -3,6 +3,7 @@
 use api::sqs::get_queue_url::{Input, Output};
 use api::sqs::queue_url::QueueRef;
 
+use super::urls::Urls;
 use super::{Context, Result};
 
 pub(super) async fn get(context: &Context<'_>, input: Input) -> Result<Output> {
@@ -10,6 +11,6 @@ pub(super) async fn get(context: &Context<'_>, input: Input) -> Result<Output> {
     queue.account = input.owner.unwrap_or(queue.account);
     context.queue_now(&queue).await?;
     Ok(Output {
-        queue_url: queue.url(&context.endpoint()?),
+        queue_url: Urls::new(context, &queue.region)?.of(&queue.account, queue.name.as_str()),
     })
 }

@@ -1,13 +1,14 @@
 //! ListQueues.
 
 use api::sqs::list_queues::{Input, Output};
-use api::sqs::queue_url::queue_url;
 use raft::command::catalog::ResourceKey;
 
+use super::urls::Urls;
 use super::{Context, Result};
 
 pub(super) async fn list(context: &Context<'_>, input: Input) -> Result<Output> {
-    let (caller, endpoint) = (&context.call.caller, context.endpoint()?);
+    let caller = &context.call.caller;
+    let urls = Urls::new(context, &caller.region)?;
     let page = input.page(caller)?;
     // Whoever has just created a queue through another node wants to see it here.
     context.catch_up().await?;
@@ -20,7 +21,7 @@ pub(super) async fn list(context: &Context<'_>, input: Input) -> Result<Output> 
     Ok(context.backend.catalog.read(|catalog| {
         let queues = catalog.resources(&first, page.after());
         let names = queues.filter_map(|queue| Some(queue.key.as_ref()?.name.as_str()));
-        let url = |name: &str| queue_url(&endpoint, &caller.region, &caller.account, name);
+        let url = |name: &str| urls.of(&caller.account, name);
         Output::new(&page, names, url)
     }))
 }

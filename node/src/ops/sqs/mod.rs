@@ -50,6 +50,7 @@ mod set_queue_attributes;
 mod start_message_move_task;
 mod tag_queue;
 mod untag_queue;
+mod urls;
 
 type Result<T> = std::result::Result<T, ApiError>;
 

@@ -47,6 +47,19 @@ def a_queue_has_the_partition_of_its_region(cluster):
 
 
 @check
+def terraform_gets_urls_without_the_region(cluster):
+    """its provider rejects a longer path than AWS's; other clients find the queue by that URL too"""
+    endpoint, name = cluster.endpoints[0], cluster.name("terraform")
+    provider = client(endpoint, region=REGION, user_agent_extra="terraform-provider-aws/6.46.0")
+    url = provider.create_queue(QueueName=name)["QueueUrl"]
+    equal(url, f"{endpoint}/{ACCOUNT}/{name}")
+    equal(provider.get_queue_url(QueueName=name)["QueueUrl"], url)
+    equal(provider.list_queues(QueueNamePrefix=name)["QueueUrls"], [url])
+    equal(_attribute(_client(cluster, "sqs"), url, "QueueArn"), _arn("sqs", name))
+    provider.delete_queue(QueueUrl=url)
+
+
+@check
 def messages_travel_by_arns_of_another_partition(cluster):
     """from a topic to a queue, to its dead-letter queue and back; ARNs of earlier versions work too"""
     sqs, sns = _client(cluster, "sqs"), _client(cluster, "sns")
