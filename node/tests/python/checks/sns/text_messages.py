@@ -79,6 +79,8 @@ def an_account_has_settings_for_its_texts(cluster):
 
 # Numbers whose owners want no messages.
 gone = set()
+# The requests that checks have taken.
+seen = set()
 
 
 def is_opted_out(sns, phone):
@@ -94,7 +96,11 @@ def number():
 
 
 def next_text(cluster, phone):
-    def is_wanted(request):
-        return request.path == "/sms" and json.loads(request.body)["PhoneNumber"] == phone
+    """Skips repeats: delivery is at least once, and a new leader sends again what was under way."""
 
-    return json.loads(cluster.http.notes.take(is_wanted, "a text message").body)
+    def is_wanted(request):
+        return request.path == "/sms" and json.loads(request.body)["PhoneNumber"] == phone and request.body not in seen
+
+    body = cluster.http.notes.take(is_wanted, "a text message").body
+    seen.add(body)
+    return json.loads(body)
