@@ -4,7 +4,7 @@
 //! as `1.5`. The digest in the reply to the sender is still of what was sent.
 
 /// A number with a greater exponent stays as it came: written out, it would be long and all zeros.
-const EXPONENT_MAX: i32 = 400;
+const EXPONENT_MAX: u32 = 400;
 
 /// Whether a text is a decimal number, perhaps with a fraction and an exponent.
 pub(crate) fn is_number(text: &str) -> bool {
@@ -41,7 +41,8 @@ pub(crate) fn scale(number: &str) -> Option<i64> {
 /// A number in plain notation.
 pub(super) fn plain(number: &str) -> String {
     let (mantissa, exponent) = number.split_once(['e', 'E']).unwrap_or((number, "0"));
-    let Some(exponent) = exponent.parse().ok().filter(|e: &i32| e.abs() <= EXPONENT_MAX) else {
+    let is_small = |exponent: &i32| exponent.unsigned_abs() <= EXPONENT_MAX;
+    let Some(exponent) = exponent.parse().ok().filter(is_small) else {
         return number.to_owned();
     };
     let sign = if mantissa.starts_with('-') { "-" } else { "" };
@@ -108,6 +109,7 @@ mod tests {
             ("12.", "12"),
             ("1.25E-3", "0.00125"),
             ("12.345e1", "123.45"),
+            ("1e-2147483648", "1e-2147483648"),
             ("-0", "0"),
             ("1e-999999999", "1e-999999999"),
             ("1e99999999999", "1e99999999999"),
