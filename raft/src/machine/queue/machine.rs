@@ -137,7 +137,9 @@ mod tests {
         receive(&mut survivor, 1_000, 1, 0);
         apply(&mut survivor, 1_000, QueueOp::Delete(Delete { receipts }));
         assert_eq!(survivor.backlog.len(), 1, "an old receipt deleted a new message");
+        assert!(survivor.messages_to_park(survivor.now()).is_some());
         survivor.backlog.depart(STEP + 1, GroupId(2), 0);
+        assert!(survivor.messages_to_park(survivor.now()).is_none());
         assert_eq!(survivor.outbox(1, 1).0[0].number, STEP + 1);
     }
 }

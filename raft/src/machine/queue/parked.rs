@@ -12,7 +12,7 @@ impl Queue {
     /// Its messages, if they wait only for consumers and timers. None if there is more to do, or if
     /// there are too many.
     pub(super) fn messages_to_park(&self, now: Millis) -> Option<ParkedMessages> {
-        if self.outbox_count() > 0 || self.redelay.is_some() || self.backlog.len() > PARKED_MAX {
+        if self.has_outgoing() || self.redelay.is_some() || self.backlog.len() > PARKED_MAX {
             return None;
         }
         if self.backlog.len() == 0 {
