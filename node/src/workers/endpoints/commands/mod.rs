@@ -22,6 +22,9 @@ pub(super) const RECEIVE_MAX: u32 = 10;
 /// ([`free_unanswered`]).
 const VISIBILITY: Duration = Duration::from_secs(45);
 const VISIBILITY_MS: u64 = VISIBILITY.as_millis() as u64;
+/// How long a command may wait for its commit. The worker holds part of the node's budget
+/// meanwhile, and a group without a majority must not keep that from the others.
+const COMMIT_TIMEOUT: Duration = Duration::from_secs(10);
 /// Messages that one command makes visible.
 const FREED_AT_ONCE: usize = 1_000;
 
@@ -111,7 +114,8 @@ async fn propose(group: &Group, op: QueueOp) -> Option<QueueAnswer> {
         invocation: Bytes::new(),
         op: Some(op),
     };
-    let reply = group.propose(command.encode_to_vec().into()).await;
+    let reply = group.propose(command.encode_to_vec().into());
+    let reply = tokio::time::timeout(COMMIT_TIMEOUT, reply).await.ok()?;
     reply.ok()?.into_message::<QueueReply>()?.answer
 }
 
