@@ -58,7 +58,7 @@ async fn commands_follow_the_settings_of_aws_and_show_a_whole_topic() {
     assert_eq!(list(&[profile]).trim(), "shop");
     assert_eq!(list(&[profile, key]).trim(), "paris");
     assert_eq!(list(&[profile, key, region]).trim(), "ireland");
-    let flagged = topic(&cluster, &[region], &["--region", "eu-west-3", "list"]);
+    let flagged = topic(&cluster, &[region], &["list", "--region", "eu-west-3"]);
     assert_eq!(flagged.unwrap().trim(), "paris");
     let typo = topic(&cluster, &[], &["--profile", "shpo", "list"]).unwrap_err();
     assert!(typo.contains("the profile shpo is neither in"), "{typo}");
