@@ -29,6 +29,7 @@ impl FunctionCalls {
     /// Adds a limit of the form `[NAME=]CALLS`. Returns `None` if it is malformed.
     pub(crate) fn add(&mut self, limit: &str) -> Option<()> {
         let (name, calls) = match limit.split_once('=') {
+            Some(("", _)) => return None,
             Some((name, calls)) => (Some(name.to_owned()), calls),
             None => (None, limit),
         };
