@@ -233,12 +233,22 @@ fn a_list_that_names_less_than_a_payload_is_refused() {
 /// Payloads for which there was room, of rows for which there was none, are nobody's.
 #[test]
 fn payloads_of_a_write_that_found_no_space_give_theirs_back() {
+    // In new files, and at the end of the previous write's file.
+    space_is_given_back(OPTIONS.file_bytes);
+    space_is_given_back(1 << 20);
+}
+
+fn space_is_given_back(file_bytes: u64) {
     let mut written = 0;
     for room in 0.. {
         let disk = CrashDisk::default();
         let rows: Arc<dyn Store> = Arc::new(open_on(&disk).unwrap());
+        let options = BlobOptions {
+            file_bytes,
+            ..OPTIONS
+        };
         let store =
-            BlobStore::open(rows, Arc::new(disk.clone()), Path::new("/letters"), OPTIONS).unwrap();
+            BlobStore::open(rows, Arc::new(disk.clone()), Path::new("/letters"), options).unwrap();
         let mut machine = Machine::new(MachineKind::Queue);
         let mut unwritten = Delta::default();
         let mut write = |clear: bool, number: usize| {
@@ -259,6 +269,9 @@ fn payloads_of_a_write_that_found_no_space_give_theirs_back() {
         };
         write(true, 0).unwrap();
         let files = disk.paths();
+        let payloads = |path: &&PathBuf| path.starts_with("/letters");
+        let bytes = || files.iter().filter(payloads).map(|path| disk.read(path).len());
+        let bytes_before: usize = bytes().sum();
         disk.set_room(Some(room));
         match write(false, 100) {
             Ok(_) => break,
@@ -266,11 +279,11 @@ fn payloads_of_a_write_that_found_no_space_give_theirs_back() {
             other => panic!("room for {room}: {other:?}"),
         }
         assert_eq!(disk.paths(), files, "room for {room}");
+        assert_eq!(bytes().sum::<usize>(), bytes_before, "room for {room}");
         disk.set_room(None);
         // What had no space goes with the next changes.
         write(false, 200).unwrap();
         write(false, 300).unwrap();
-        let payloads = |path: &&PathBuf| path.starts_with("/letters");
         let there = disk.paths();
         let mut before = files.iter().filter(payloads);
         assert!(

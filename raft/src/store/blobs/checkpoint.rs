@@ -4,6 +4,7 @@ use bytes::Bytes;
 
 use super::BlobStore;
 use super::index::{BlobIndex, Placed};
+use super::last::Last;
 use crate::machine::Delta;
 use crate::store::StoreError;
 use crate::types::GroupId;
@@ -70,7 +71,7 @@ impl BlobStore {
             true => self.options.bytes_min.min(TIGHT_BYTES_MIN),
             false => self.options.bytes_min,
         };
-        let first_new = index.next_file;
+        let (first_new, last) = (index.next_file, index.last.clone());
         let written = index.put_away(delta).and_then(|(rows, stored)| {
             write_rows(rows)?;
             Ok(stored)
@@ -78,6 +79,7 @@ impl BlobStore {
         if let Err(StoreError::Full(_)) = &written {
             index.remove_from(first_new)?;
             self.take_back(group)?;
+            last.map_or(Ok(()), Last::truncate)?;
         }
         Ok(Begun {
             group,

@@ -9,6 +9,7 @@ use crate::store::StoreError;
 /// What is written without waiting for the disk: more would keep the log waiting for it.
 const UNSYNCED_BYTES_MAX: u64 = 2 << 20;
 /// The file that chunks are added to.
+#[derive(Clone)]
 pub(super) struct Last {
     pub(super) number: u64,
     pub(super) file: Arc<dyn DiskFile>,
@@ -26,6 +27,13 @@ impl Last {
             self.sync()?;
         }
         Ok(())
+    }
+
+    /// Frees what a failed write has appended after `end`. Those bytes were the last free ones of
+    /// the disk, and the checkpoint that deletes this file needs some.
+    pub(super) fn truncate(self) -> Result<(), StoreError> {
+        self.file.allocate(self.end).map_err(failed)?;
+        self.file.sync_data().map_err(failed)
     }
 
     pub(super) fn sync(&mut self) -> Result<(), StoreError> {
