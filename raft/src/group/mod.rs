@@ -56,6 +56,7 @@ mod follow;
 mod followers;
 mod footprint;
 mod initial_members;
+mod laggards;
 mod leadership;
 pub mod log;
 mod members;

@@ -1,7 +1,7 @@
 //! What a group does while nodes are short of room (`shortages.rs`). A full node costs it no more
 //! than a dead one.
 //!
-//! - The group grows while a majority of its voters is reachable and has room for it.
+//! - The group grows while a majority of its voters keeps up and has room for it.
 //! - Its leader then holds entries and snapshots back from a full follower, which falls behind.
 //!   Heartbeats go on, so the follower knows where to forward requests.
 //! - A full follower is sent what makes its replica smaller. Otherwise it would never see the
@@ -16,9 +16,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
+use openraft::LogIdOptionExt;
 use openraft::async_runtime::WatchReceiver;
 use parking_lot::Mutex;
 
+use super::laggards::Laggards;
 use super::replica::Replica;
 use super::shortages::Shortages;
 use super::{Group, GroupDeps, Metrics, RaftHandle};
@@ -51,6 +53,7 @@ pub(super) struct Room {
     metrics: OnceLock<Metrics>,
     /// The size of each full follower's replica, from its last reply.
     follower_bytes: Mutex<BTreeMap<NodeId, u64>>,
+    laggards: Mutex<Laggards>,
 }
 
 /// What a leader knows when it is about to send something to a full follower. Sizes are in bytes.
@@ -89,6 +92,7 @@ impl Room {
             log: log.clone(),
             metrics: OnceLock::new(),
             follower_bytes: Mutex::default(),
+            laggards: Mutex::default(),
         })
     }
 
@@ -150,18 +154,32 @@ impl Room {
         self.has_majority(|node| !self.shortages.is_full(node))
     }
 
-    /// Whether the reachable voters with room are a majority, in both halves of a joint
+    /// Whether the voters that keep up and have room are a majority, in both halves of a joint
     /// configuration.
     fn has_majority(&self, has_room: impl Fn(NodeId) -> bool) -> bool {
-        let counts = |node: &&NodeId| {
-            has_room(**node) && self.peers.is_connected(**node) && !self.support.is_silent(**node)
-        };
-        let is_majority =
-            |voters: &BTreeSet<NodeId>| voters.iter().filter(counts).count() > voters.len() / 2;
         let Some(metrics) = self.metrics.get() else {
             return false;
         };
-        let members = metrics.borrow_watched().membership_config.clone();
+        let (members, replication, term, end) = {
+            let metrics = metrics.borrow_watched();
+            let end = metrics.last_log_index.map_or(0, |index| index + 1);
+            let members = metrics.membership_config.clone();
+            (members, metrics.replication.clone(), metrics.current_term, end)
+        };
+        let keeps_up = |node: NodeId| match replication.as_ref().and_then(|all| all.get(&node)) {
+            Some(matched) if node != self.peers.me() => {
+                self.laggards
+                    .lock()
+                    .keeps_up(node, term, matched.next_index(), end)
+            }
+            _ => true,
+        };
+        let counts = |node: &&NodeId| {
+            let is_reachable = self.peers.is_connected(**node) && !self.support.is_silent(**node);
+            has_room(**node) && is_reachable && keeps_up(**node)
+        };
+        let is_majority =
+            |voters: &BTreeSet<NodeId>| voters.iter().filter(counts).count() > voters.len() / 2;
         let sets = members.membership().get_joint_config();
         !sets.is_empty() && sets.iter().all(is_majority)
     }
