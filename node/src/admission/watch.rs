@@ -129,7 +129,10 @@ async fn report(
         let on_disk = space.map_or(u64::MAX, |space| space.free_bytes);
         let on_disk = if is_log_short { 0 } else { on_disk };
         let free_bytes = on_disk.saturating_add(groups.wal().free_bytes());
-        Some(Shortage::Full { free_bytes })
+        Some(Shortage::Full {
+            free_bytes,
+            only_memory: !full.disk,
+        })
     } else if full.any() {
         match groups.shortages().of(groups.me()) {
             known @ Some(Shortage::Largest(_)) if !is_stale && full == admission.own() => known,

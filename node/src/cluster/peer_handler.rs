@@ -82,7 +82,7 @@ impl PeerService for PeerHandler {
         };
         match self.groups.shortages().of(self.groups.me()) {
             None => return state,
-            Some(Shortage::Full { free_bytes }) => state.free_bytes = Some(free_bytes),
+            Some(Shortage::Full { free_bytes, .. }) => state.free_bytes = Some(free_bytes),
             Some(Shortage::Largest(groups)) => {
                 state.only_largest = true;
                 state.largest = groups.iter().map(|id| id.0).collect();

@@ -119,7 +119,10 @@ fn shortage(state: pb::NodeStateReply) -> Option<Shortage> {
         ));
     }
     let free_bytes = state.free_bytes.unwrap_or(u64::MAX);
-    (state.disk_full || state.memory_full).then_some(Shortage::Full { free_bytes })
+    (state.disk_full || state.memory_full).then_some(Shortage::Full {
+        free_bytes,
+        only_memory: !state.disk_full,
+    })
 }
 
 fn state_in(node: NodeId, body: Body) -> Result<Option<pb::NodeStateReply>, CallError> {

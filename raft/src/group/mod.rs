@@ -48,6 +48,7 @@ use crate::types::{GroupId, NodeId};
 use crate::wal::GroupLog;
 
 mod acks;
+mod catch_up;
 mod changes;
 pub mod entry;
 pub mod epoch;

@@ -30,6 +30,7 @@ impl Group {
     /// The same. If only the checkpoint is missing, it is asked for.
     pub(crate) async fn rest(&self) -> Option<LastEntry> {
         self.last_if_applied()?;
+        self.room.note_parking();
         if self.at_rest().is_none() {
             // One that has stopped is found by whoever looks after faults.
             let _ = self.checkpoint().await;

@@ -5,7 +5,8 @@
 //! - Its leader then holds entries and snapshots back from a full follower, which falls behind.
 //!   Heartbeats go on, so the follower knows where to forward requests.
 //! - A full follower is sent what makes its replica smaller. Otherwise it would never see the
-//!   deletes that give it room.
+//!   deletes that give it room. If only a snapshot fits, the leader purges its log.
+//! - A follower that is short of memory is sent the rest of an unused group, which can then park.
 //! - Without such a majority the group does not grow. Full followers then get its entries again,
 //!   because deletes need them.
 //! - A leader cannot fall behind, so a full one gives up its leadership.
@@ -14,12 +15,14 @@
 //! delays messages, so Raft's safety does not depend on the reports being right.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
 
 use openraft::LogIdOptionExt;
 use openraft::async_runtime::WatchReceiver;
 use parking_lot::Mutex;
 
+use super::catch_up::CatchUp;
 use super::laggards::Laggards;
 use super::replica::Replica;
 use super::shortages::Shortages;
@@ -54,31 +57,10 @@ pub(super) struct Room {
     /// The size of each full follower's replica, from its last reply.
     follower_bytes: Mutex<BTreeMap<NodeId, u64>>,
     laggards: Mutex<Laggards>,
-}
-
-/// What a leader knows when it is about to send something to a full follower. Sizes are in bytes.
-#[derive(Clone, Copy)]
-struct CatchUp {
-    /// What the follower has to take in to catch up.
-    bytes: u64,
-    free_bytes: u64,
-    leader_bytes: u64,
-    follower_bytes: Option<u64>,
-    /// Whether the group has a majority without full nodes.
-    is_spared: bool,
-}
-
-impl CatchUp {
-    fn waits(self) -> bool {
-        // Entries are written twice: to the log, and to a checkpoint. A catch-up that stopped
-        // halfway would leave no room for the checkpoint that frees space.
-        let fits = self.bytes.saturating_mul(2) <= self.free_bytes;
-        // The reply to the first message tells the follower's size.
-        let shrinks = self.follower_bytes.is_none_or(|bytes| self.leader_bytes < bytes);
-        // An empty group can be parked, which frees memory, once all replicas have caught up.
-        let is_empty = self.leader_bytes == 0;
-        !fits || (self.is_spared && !shrinks && !is_empty)
-    }
+    /// A full follower needs a snapshot, which openraft sends only in place of purged entries.
+    wants_purge: AtomicBool,
+    /// The end of the log at the last attempt to park the group.
+    parking_end: AtomicU64,
 }
 
 impl Room {
@@ -93,6 +75,8 @@ impl Room {
             metrics: OnceLock::new(),
             follower_bytes: Mutex::default(),
             laggards: Mutex::default(),
+            wants_purge: AtomicBool::new(false),
+            parking_end: AtomicU64::new(0),
         })
     }
 
@@ -122,32 +106,48 @@ impl Room {
 
     /// Whether a follower must not be sent the entries from `first` on now.
     pub(super) fn holds_back_entries(&self, follower: NodeId, first: LogIndex) -> bool {
-        self.holds_back(follower, |_| {
-            let all = self.log.bytes_since_purge();
-            all.saturating_sub(self.log.bytes_before(first))
-        })
+        let Some(mut catch_up) = self.catch_up(follower) else {
+            return false;
+        };
+        let all = self.log.bytes_since_purge();
+        catch_up.bytes = all.saturating_sub(self.log.bytes_before(first));
+        if catch_up.needs_snapshot() {
+            self.wants_purge.store(true, Ordering::Relaxed);
+            self.replica.note_update();
+        }
+        catch_up.waits()
     }
 
     /// Whether a follower must not be sent a snapshot now.
     pub(super) fn holds_back_snapshot(&self, follower: NodeId) -> bool {
-        self.holds_back(follower, |leader_bytes| leader_bytes)
+        self.catch_up(follower).is_some_and(CatchUp::waits)
     }
 
-    fn holds_back(&self, follower: NodeId, bytes: impl FnOnce(u64) -> u64) -> bool {
+    /// Whether a full follower has needed a snapshot since the last call.
+    pub(super) fn take_purge_request(&self) -> bool {
+        self.wants_purge.swap(false, Ordering::Relaxed)
+    }
+
+    /// Notes that the group is unused, and is to be parked unless its log grows.
+    pub(super) fn note_parking(&self) {
+        self.parking_end.store(self.log.range().end, Ordering::Relaxed);
+    }
+
+    /// A follower's catch-up by snapshot, or `None` if nothing is held back from it.
+    fn catch_up(&self, follower: NodeId) -> Option<CatchUp> {
         let free_bytes = self.shortages.free_bytes_if_full(follower);
-        let Some(free_bytes) = free_bytes.filter(|_| self.group != GroupId::CATALOG) else {
-            return false;
-        };
+        let free_bytes = free_bytes.filter(|_| self.group != GroupId::CATALOG)?;
         let leader_bytes = self.replica.read(Machine::stored_bytes);
         let follower_bytes = self.follower_bytes.lock().get(&follower).copied();
-        let catch_up = CatchUp {
-            bytes: bytes(leader_bytes),
+        let is_parking = self.parking_end.load(Ordering::Relaxed) == self.log.range().end;
+        Some(CatchUp {
+            bytes: leader_bytes,
             free_bytes,
             leader_bytes,
             follower_bytes,
             is_spared: self.spares_full_nodes(),
-        };
-        catch_up.waits()
+            frees_memory: is_parking && self.shortages.lacks_only_memory(follower),
+        })
     }
 
     fn spares_full_nodes(&self) -> bool {
@@ -219,43 +219,5 @@ impl Group {
     /// Whether this node's log takes no entry at all, not even the catalog's.
     pub fn is_log_stalled(&self) -> bool {
         self.deps.wal.space() == LogSpace::Full
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_full_follower_gets_what_fits_if_it_is_needed_or_shrinks() {
-        let behind = CatchUp {
-            bytes: 50,
-            free_bytes: 100,
-            leader_bytes: 1_000,
-            follower_bytes: Some(1_000),
-            is_spared: true,
-        };
-        assert!(behind.waits());
-        let needed = CatchUp {
-            is_spared: false,
-            ..behind
-        };
-        let shrinks = CatchUp {
-            leader_bytes: 999,
-            ..behind
-        };
-        let unknown = CatchUp {
-            follower_bytes: None,
-            ..behind
-        };
-        let empty = CatchUp {
-            leader_bytes: 0,
-            follower_bytes: Some(0),
-            ..behind
-        };
-        for sent in [needed, shrinks, unknown, empty] {
-            assert!(!sent.waits());
-            assert!(CatchUp { bytes: 51, ..sent }.waits());
-        }
     }
 }

@@ -23,6 +23,8 @@ pub enum Shortage {
     Full {
         /// What its disk and its log can still take, in bytes.
         free_bytes: u64,
+        /// Whether its disk is below the high watermark.
+        only_memory: bool,
     },
 }
 
@@ -81,9 +83,13 @@ impl Shortages {
             return None;
         }
         match self.0.nodes.read().get(&node)? {
-            (Shortage::Full { free_bytes }, _) => Some(*free_bytes),
+            (Shortage::Full { free_bytes, .. }, _) => Some(*free_bytes),
             (Shortage::Largest(_), _) => None,
         }
+    }
+
+    pub(super) fn lacks_only_memory(&self, node: NodeId) -> bool {
+        matches!(self.of(node), Some(Shortage::Full { only_memory, .. }) if only_memory)
     }
 
     /// Whether a group must not grow on a node.
@@ -105,7 +111,13 @@ mod tests {
         let shortages = Shortages::default();
         let (one, two) = (NodeId(1), NodeId(2));
         shortages.report(one, Some(Shortage::Largest([GroupId(7)].into())));
-        shortages.report(two, Some(Shortage::Full { free_bytes: 9 }));
+        shortages.report(
+            two,
+            Some(Shortage::Full {
+                free_bytes: 9,
+                only_memory: false,
+            }),
+        );
         assert!(shortages.stops(one, GroupId(7)) && !shortages.stops(one, GroupId(8)));
         assert!(shortages.stops(two, GroupId(8)));
         assert!(!shortages.is_full(one) && shortages.is_full(two));

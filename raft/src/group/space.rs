@@ -112,6 +112,10 @@ impl Group {
         pressure: Pressure,
     ) -> Result<(), ProposeError> {
         self.tend_senders();
+        let pressure = match (self.room.take_purge_request(), pressure) {
+            (true, Pressure::None | Pressure::Disk) => Pressure::Some,
+            _ => pressure,
+        };
         if pressure == Pressure::Disk {
             self.purge_checkpointed(0, false).await?;
             let covered = self.log.bytes_before(LogIndex(self.replica.checkpointed()));
