@@ -12,8 +12,8 @@ use crate::parsing::budget;
 /// A key has at most this many parts. The deepest one in any model is CloudWatch's
 /// `EntityMetricData.member.1.MetricData.member.1.Dimensions.member.1.Name`.
 const PARTS_MAX: usize = 10;
-/// The memory that a pair takes: its slot, room for sorting, and its node while it is read.
-const PAIR_BYTES: usize = 128;
+/// The memory that a pair takes: its slot, and as much for sorting or for its node later.
+const PAIR_BYTES: usize = 2 * size_of::<Pair<'static>>();
 
 /// The pairs of a form, undecoded keys and values split at `&` and `=`.
 fn pairs(form: &[u8]) -> impl Iterator<Item = (&[u8], &[u8])> {
