@@ -8,7 +8,7 @@
 use std::borrow::Cow;
 use std::fmt;
 
-use serde_json::{Map, Value};
+use crate::json::ErrorMembers;
 
 /// Whose fault an error is; decides whether SDKs blame the caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -109,7 +109,7 @@ impl ErrorSpec {
 pub struct ApiError {
     spec: &'static ErrorSpec,
     message: Cow<'static, str>,
-    members: Option<Box<Map<String, Value>>>,
+    members: Option<Box<ErrorMembers>>,
 }
 
 impl ApiError {
@@ -123,13 +123,13 @@ impl ApiError {
     }
 
     /// The same with further members, which the JSON protocols show beside the message.
-    pub(crate) fn with_members(mut self, members: Map<String, Value>) -> ApiError {
+    pub(crate) fn with_members(mut self, members: ErrorMembers) -> ApiError {
         self.members = Some(Box::new(members));
         self
     }
 
     /// Its further members, if it has some.
-    pub(crate) fn members(&self) -> Option<&Map<String, Value>> {
+    pub(crate) fn members(&self) -> Option<&ErrorMembers> {
         self.members.as_deref()
     }
 

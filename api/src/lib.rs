@@ -31,6 +31,7 @@ pub mod endpoint;
 pub mod error;
 pub mod foreign;
 mod integer;
+pub mod json;
 pub mod kinesis;
 mod page;
 mod parsing;

@@ -12,11 +12,14 @@ use super::value::Item;
 use super::value::wire::{self, WireItem};
 use crate::arn::Arn;
 use crate::error::ApiError;
+use crate::json::Json;
 use crate::protocol;
 use crate::sigv4::Caller;
 
 /// Items that one request may ask for.
 const KEYS_MAX: usize = 100;
+/// The items of one reply have at most 16 MiB, as on AWS. They are measured as JSON.
+const BYTES_MAX: usize = 16 << 20;
 
 /// Items that are asked for.
 #[derive(Debug)]
@@ -35,6 +38,7 @@ pub struct Asked {
     /// As the request names the table.
     name: String,
     shown: Shown,
+    options: Options,
 }
 
 /// The request as it comes.
@@ -48,6 +52,16 @@ pub struct Wire {
 #[serde(rename_all = "PascalCase")]
 struct WireAsked {
     keys: Vec<WireItem>,
+    #[serde(flatten)]
+    options: Options,
+}
+
+/// The members beside a table's keys. `UnprocessedKeys` repeats them.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(rename_all = "PascalCase")]
+struct Options {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    consistent_read: Option<bool>,
     #[serde(flatten)]
     shown: WireShown,
 }
@@ -67,7 +81,8 @@ impl protocol::Input for Input {
                 table: TableRef::read(Some(name.clone()), caller)?,
                 keys,
                 name,
-                shown: asked.shown.check()?,
+                shown: asked.options.shown.clone().check()?,
+                options: asked.options,
             })
         });
         let tables: Vec<Asked> = tables.collect::<Result<_, _>>()?;
@@ -87,15 +102,41 @@ impl protocol::Input for Input {
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct Output {
-    responses: BTreeMap<String, Vec<Item>>,
-    /// Always empty.
-    unprocessed_keys: BTreeMap<String, ()>,
+    responses: BTreeMap<String, Vec<Json>>,
+    unprocessed_keys: BTreeMap<String, Unprocessed>,
+    /// The length of the items that were added, including one that did not fit.
+    #[serde(skip)]
+    bytes: usize,
+}
+
+/// The keys of a table that the client has to ask for again.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "PascalCase")]
+struct Unprocessed {
+    keys: Vec<Item>,
+    #[serde(flatten)]
+    options: Options,
 }
 
 impl Output {
-    /// Adds what was found in a table.
-    pub fn add(&mut self, asked: &Asked, items: impl Iterator<Item = Item>) {
-        let items = items.map(|item| asked.shown.of(item)).collect();
-        self.responses.insert(asked.name.clone(), items);
+    /// Whether all further keys stay unprocessed, so that their items need not be read.
+    pub fn is_full(&self) -> bool {
+        self.bytes > BYTES_MAX
+    }
+
+    /// Adds the item of a key, if there is one. The key stays unprocessed if the reply is full.
+    pub fn add(&mut self, asked: &Asked, key: &Item, item: Option<Item>) {
+        let item = item.map(|item| Json::of(&asked.shown.of(item)));
+        self.bytes += item.as_ref().map_or(0, Json::bytes);
+        if !self.is_full() {
+            self.responses.entry(asked.name.clone()).or_default().extend(item);
+            return;
+        }
+        let unprocessed = self.unprocessed_keys.entry(asked.name.clone());
+        let unprocessed = unprocessed.or_insert_with(|| Unprocessed {
+            keys: Vec::new(),
+            options: asked.options.clone(),
+        });
+        unprocessed.keys.push(key.clone());
     }
 }

@@ -2,12 +2,11 @@
 
 use std::borrow::Cow;
 
-use serde_json::{Map, json};
-
 use super::transaction::Reason;
 use super::value::Item;
 use crate::error::{ApiError, ErrorSpec, specs};
 use crate::integer::{Integer, in_range};
+use crate::json::Json;
 
 specs! {
     /// An input or an expression is wrong.
@@ -72,7 +71,7 @@ pub fn table_exists(name: &str) -> ApiError {
 pub(crate) fn condition_failed(item: Option<&Item>) -> ApiError {
     let error = ApiError::new(&CONDITIONAL_CHECK_FAILED, "The conditional request failed");
     match item {
-        Some(item) => error.with_members(Map::from_iter([("Item".to_owned(), json!(item))])),
+        Some(item) => error.with_members([("Item", Json::of(item))].into()),
         None => error,
     }
 }
@@ -84,12 +83,12 @@ pub fn transaction_canceled(reasons: &[Reason]) -> ApiError {
         "Transaction cancelled, please refer cancellation reasons for specific reasons [{}]",
         codes.join(", ")
     );
-    let members = Map::from_iter([
-        ("CancellationReasons".to_owned(), json!(reasons)),
+    let members = [
+        ("CancellationReasons", Json::of(&reasons)),
         // The model writes it so, for this error alone.
-        ("Message".to_owned(), json!(message)),
-    ]);
-    ApiError::new(&TRANSACTION_CANCELED, message).with_members(members)
+        ("Message", Json::of(&message)),
+    ];
+    ApiError::new(&TRANSACTION_CANCELED, message).with_members(members.into())
 }
 
 /// [`IDEMPOTENT_PARAMETER_MISMATCH`].

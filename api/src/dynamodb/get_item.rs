@@ -43,11 +43,14 @@ pub struct Wire {
 }
 
 /// Which attributes are asked for, as it comes.
-#[derive(Debug, Default, Deserialize)]
+#[derive(Clone, Debug, Default, Deserialize, Serialize)]
 #[serde(rename_all = "PascalCase", default)]
 pub(super) struct WireShown {
+    #[serde(skip_serializing_if = "Option::is_none")]
     attributes_to_get: Option<Vec<String>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     projection_expression: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     expression_attribute_names: Option<BTreeMap<String, String>>,
 }
 

@@ -7,10 +7,12 @@ use super::get_item::{Shown, WireShown};
 use super::table::TableRef;
 use super::table::name::missing;
 use super::transact_write_items::WRITES_MAX;
+use super::transaction::check_total;
 use super::value::Item;
 use super::value::wire::{self, WireItem};
 use crate::arn::Arn;
 use crate::error::ApiError;
+use crate::json::Json;
 use crate::protocol;
 use crate::sigv4::Caller;
 
@@ -82,29 +84,31 @@ impl protocol::Input for Input {
 }
 
 /// The items, in the order in which they were asked for.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct Output {
     responses: Vec<Response>,
+    #[serde(skip)]
+    bytes: usize,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "PascalCase")]
 struct Response {
     /// None if there is no such item.
     #[serde(skip_serializing_if = "Option::is_none")]
-    item: Option<Item>,
+    item: Option<Json>,
 }
 
 impl Output {
-    /// What was found for each item.
-    pub fn new(input: &Input, found: Vec<Option<Item>>) -> Output {
-        let found = input.items.iter().zip(found);
-        let responses = found.map(|(asked, item)| Response {
-            item: item.map(|item| asked.shown.of(item)),
-        });
-        Output {
-            responses: responses.collect(),
-        }
+    /// Adds what was found for the next item.
+    ///
+    /// # Errors
+    /// `ValidationException` if the items are too large for one transaction.
+    pub fn add(&mut self, asked: &Asked, item: Option<Item>) -> Result<(), ApiError> {
+        let item = item.map(|item| Json::of(&asked.shown.of(item)));
+        self.bytes += item.as_ref().map_or(0, Json::bytes);
+        self.responses.push(Response { item });
+        check_total(self.bytes)
     }
 }

@@ -1,10 +1,27 @@
 //! Why a transaction was not done.
 
 use serde::Serialize;
-use serde_json::Value;
 
 use super::errors;
 use crate::error::ApiError;
+use crate::json::Json;
+
+/// The items of one transaction may have 4 MiB, as on AWS. They are measured as JSON, because that
+/// is what a node holds and replicates.
+const BYTES_MAX: usize = 4 << 20;
+
+/// Checks the total length of a transaction's items as JSON.
+///
+/// # Errors
+/// `ValidationException` if it exceeds 4 MiB.
+pub fn check_total(bytes: usize) -> Result<(), ApiError> {
+    match bytes > BYTES_MAX {
+        true => Err(errors::invalid(format!(
+            "The items of a transaction cannot be larger than {BYTES_MAX} bytes of JSON in total"
+        ))),
+        false => Ok(()),
+    }
+}
 
 /// `CancellationReason`: what one write of a transaction says.
 #[derive(Debug, Serialize)]
@@ -12,11 +29,11 @@ use crate::error::ApiError;
 pub struct Reason {
     /// `None` if the write could have been done.
     pub(crate) code: &'static str,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    message: Option<String>,
     /// The item that is not as its condition says, if the caller wants to see it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    item: Option<Value>,
+    item: Option<Json>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    message: Option<String>,
 }
 
 impl Reason {

@@ -4,11 +4,12 @@ use std::borrow::Cow;
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde_json::{Map, Value};
+use serde_json::Value;
 
 use super::codec::Codec;
 use super::framing::Framing;
 use crate::error::{self, ApiError};
+use crate::json::ErrorMembers;
 use crate::parsing;
 
 /// The name space of errors of AWS's common framework.
@@ -54,7 +55,7 @@ pub(super) struct ErrorObject<'a> {
     __type: Cow<'a, str>,
     message: &'a str,
     #[serde(flatten)]
-    members: Option<&'a Map<String, Value>>,
+    members: Option<&'a ErrorMembers>,
 }
 
 impl<'a> ErrorObject<'a> {

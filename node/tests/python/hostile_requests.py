@@ -162,6 +162,7 @@ def with_stored_item():
     return {
         "copies of an attribute": update("SET " + ",".join(f"a{i}=big" for i in range(400))),
         "appended copies": update(f"SET a={nested}"),
+        "waiting copies": update("SET a=" + "list_append(big," * 25 + "big" + ")" * 25),
     }
 
 
@@ -189,17 +190,81 @@ def memory(field):
     return next(int(line.split()[1]) << 10 for line in lines if line.startswith(field))
 
 
-def is_bounded(name, request):
+def is_bounded(name, request, check=None, stored=0):
+    """With `check`, which gets the parsed reply, the reply counts. `stored` bytes count too."""
     (PROCESS / "clear_refs").write_text("5")
     before = memory("VmRSS")
     status, body = answer(request)
-    rise, limit = memory("VmHWM") - before, 10 * len(request[1]) + 16 * MIB
+    size = len(request[1]) + stored + (len(body) if check else 0)
+    rise, limit = memory("VmHWM") - before, 10 * size + 16 * MIB
+    assert not check or check(json.loads(body)), (name, body[:300])
     # An error for the size of the body would mean that the parser never saw the request.
     is_parsed = status < 500 and (b"must not be longer than 6291456" not in body)
     word = "ok  " if rise <= limit and is_parsed else "FAIL"
-    sizes = f"{len(request[1]) / MIB:.2f} MiB took {rise / MIB:.1f} of {limit / MIB:.1f} MiB"
+    sizes = f"{size / MIB:.2f} MiB took {rise / MIB:.1f} of {limit / MIB:.1f} MiB"
     print(f"{word} {name}: {sizes}, {status} {body[:90]}")
     return word != "FAIL"
+
+
+def stored_items_are_bounded():
+    """Short requests for many items whose trees or JSON are far larger than their size on AWS."""
+    def table(operation, **members):
+        return call("dynamodb", operation, json.dumps(members))
+
+    def store(partition, count, value):
+        keys = [{"id": {"S": partition}, "at": {"N": str(n)}} for n in range(count)]
+        for key in keys:
+            succeeds(table("PutItem", TableName="trees", Item={**key, "big": value}))
+        return keys
+
+    def transact(operation, kind, keys, **members):
+        return table(operation, TransactItems=[{kind: {"TableName": "trees", "Key": key, **members}} for key in keys])
+
+    def is_too_large(reply):
+        return "cannot be larger" in reply["message"]
+
+    succeeds(table("CreateTable", TableName="trees", BillingMode="PAY_PER_REQUEST",
+        KeySchema=[{"AttributeName": "id", "KeyType": "HASH"}, {"AttributeName": "at", "KeyType": "RANGE"}],
+        AttributeDefinitions=[{"AttributeName": "id", "AttributeType": "S"}, {"AttributeName": "at", "AttributeType": "N"}]))
+    maps = store("maps", 25, {"L": [{"M": {"": {"S": ""}}}] * 2_400})
+    nulls = store("nulls", 9, {"L": [{"NULL": True}] * 30_000})
+    escapes = store("escapes", 36, {"S": "\x01" * 65_000})
+    fails = {"ConditionExpression": "attribute_not_exists(id)", "ReturnValuesOnConditionCheckFailure": "ALL_OLD"}
+    options = {"ConsistentRead": True, "ProjectionExpression": "#b", "ExpressionAttributeNames": {"#b": "big"}}
+    query = {"TableName": "trees", "KeyConditionExpression": "id = :p", "ExpressionAttributeValues": {":p": {"S": "maps"}}}
+    every = nulls + escapes
+    cases = {
+        "a canceled transaction": (transact("TransactWriteItems", "ConditionCheck", nulls, **fails),
+            lambda reply: [len(reason["Item"]["big"]["L"]) for reason in reply["CancellationReasons"]] == [30_000] * 9),
+        "too many checks": (transact("TransactWriteItems", "ConditionCheck", every, **fails), is_too_large),
+        "too many updates": (transact("TransactWriteItems", "Update", every, UpdateExpression="REMOVE z"), is_too_large),
+        "too many gets": (transact("TransactGetItems", "Get", every), is_too_large),
+        "gets of maps": (transact("TransactGetItems", "Get", maps), lambda reply: len(reply["Responses"]) == 25),
+        "a batch of maps": (table("BatchGetItem", RequestItems={"trees": {"Keys": maps}}),
+            lambda reply: len(reply["Responses"]["trees"]) == 25),
+        "a batch above 16 MiB": (table("BatchGetItem", RequestItems={"trees": {"Keys": every, **options}}),
+            lambda reply: len(reply["Responses"]["trees"]) == 42
+            and reply["UnprocessedKeys"] == {"trees": {"Keys": every[42:], **options}}),
+        "a query": (table("Query", **query, Limit=2, ScanIndexForward=False),
+            lambda reply: reply["Count"] == 2 and reply["LastEvaluatedKey"] == maps[-2]),
+        "a scan": (table("Scan", TableName="trees", Select="COUNT", ExclusiveStartKey=maps[0]), lambda reply: "Count" in reply),
+        "a growing item": (table("UpdateItem", TableName="trees", Key=maps[0], UpdateExpression="SET a = big"),
+            lambda reply: "too many nested maps" in reply["message"]),
+    }
+    results = [is_bounded(name, *case) for name, case in cases.items()]
+    updates = transact("TransactWriteItems", "Update", nulls, UpdateExpression="REMOVE z")
+    deletes = table("BatchWriteItem", RequestItems={"trees": [{"DeleteRequest": {"Key": key}} for key in maps]})
+    results.append(is_bounded("the largest transaction", updates, lambda reply: reply == {}, stored=9 * 420_000))
+    results.append(is_bounded("a batch of deletes", deletes, lambda reply: "UnprocessedItems" in reply))
+    return all(results)
+
+
+def many_dimensions():
+    """A valid form of 42,000 parameters."""
+    metric = "MetricData.member.{0}."
+    dimensions = [f"{metric}Dimensions.member.{n}.{part}" for n in range(1, 21) for part in (f"Name=d{n}", "Value=v")]
+    metrics = pairs("&".join([f"{metric}MetricName=m", f"{metric}Value=1", *dimensions]), 1000)
+    return form("PutMetricData", f"Namespace=n&{metrics}", "2010-08-01")
 
 
 def unread_replies_are_bounded():
@@ -241,6 +306,8 @@ def main():
     # The longest list that an item can have fits the parser's budget.
     succeeds(put('{"L":' + items('{"NULL":true}', 32_000) + "}"))
     results += [is_bounded(name, request) for name, request in with_stored_item().items()]
+    results += [stored_items_are_bounded(), is_bounded("many dimensions", many_dimensions())]
+    succeeds(many_dimensions())
     unread_replies_are_bounded()
     sys.exit(0 if all(results) else 1)
 

@@ -4,7 +4,7 @@ use super::parser::Parser;
 use super::path::{NoPlace, Path};
 use super::placeholders::Placeholders;
 use crate::dynamodb::errors::invalid;
-use crate::dynamodb::value::{AttributeValue, Item, check_size};
+use crate::dynamodb::value::{AttributeValue, Item, check_memory, check_size};
 use crate::error::ApiError;
 
 const MEMBER: &str = "UpdateExpression";
@@ -53,9 +53,9 @@ impl Update {
         };
         let mut after = before.clone();
         // A short expression can copy one large attribute hundreds of times.
-        let mut set_bytes = 0;
+        let (mut set_bytes, mut memory) = (0, 0);
         for (path, source) in &self.set {
-            let value = source.of(before)?;
+            let value = source.of(before, &mut memory)?;
             set_bytes += value.bytes();
             check_size(set_bytes)?;
             path.set(&mut after, value).map_err(no_place)?;
@@ -82,19 +82,25 @@ impl Update {
 }
 
 impl Source {
-    fn of(&self, item: &Item) -> Result<AttributeValue, ApiError> {
+    /// Its value. `memory` sums up the copies, which all end up in the item.
+    fn of(&self, item: &Item, memory: &mut usize) -> Result<AttributeValue, ApiError> {
+        let mut copy = |value: &AttributeValue| {
+            check_size(value.bytes())?;
+            *memory += value.memory_bytes();
+            check_memory(*memory).map(|()| value.clone())
+        };
         match self {
-            Source::Value(value) => Ok(value.clone()),
-            Source::Path(path) => path.get(item).cloned().ok_or_else(|| {
+            Source::Value(value) => copy(value),
+            Source::Path(path) => copy(path.get(item).ok_or_else(|| {
                 invalid(
                     "The provided expression refers to an attribute that does not exist in the item",
                 )
-            }),
+            })?),
             Source::IfNotExists(path, other) => match path.get(item) {
-                Some(value) => Ok(value.clone()),
-                None => other.of(item),
+                Some(value) => copy(value),
+                None => other.of(item, memory),
             },
-            Source::ListAppend(first, second) => match (first.of(item)?, second.of(item)?) {
+            Source::ListAppend(first, second) => match (first.of(item, memory)?, second.of(item, memory)?) {
                 (AttributeValue::L(mut list), AttributeValue::L(more)) => {
                     list.extend(more);
                     let list = AttributeValue::L(list);
@@ -102,13 +108,13 @@ impl Source {
                 }
                 _ => Err(wrong_type()),
             },
-            Source::Plus(left, right) => match (left.of(item)?, right.of(item)?) {
+            Source::Plus(left, right) => match (left.of(item, memory)?, right.of(item, memory)?) {
                 (AttributeValue::N(left), AttributeValue::N(right)) => {
                     Ok(AttributeValue::N(left.plus(&right)?))
                 }
                 _ => Err(wrong_type()),
             },
-            Source::Minus(left, right) => match (left.of(item)?, right.of(item)?) {
+            Source::Minus(left, right) => match (left.of(item, memory)?, right.of(item, memory)?) {
                 (AttributeValue::N(left), AttributeValue::N(right)) => {
                     Ok(AttributeValue::N(left.minus(&right)?))
                 }

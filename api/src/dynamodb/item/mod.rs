@@ -10,7 +10,7 @@ use serde::Serialize;
 
 pub use capacity::{ConsumedCapacity, ShowsCapacity};
 pub use find::{Find, Places};
-pub use page::{Looked, Page};
+pub use page::{Page, Pager};
 pub use write::{Action, ReturnValues, Write};
 
 use super::table::TableRef;

@@ -9,7 +9,7 @@ use super::capacity::{self, OnDemand, Throughput, Warm};
 use super::index::Index;
 use super::keys::{AttributeDefinition, KeySchemaElement, Keys};
 use crate::dynamodb::errors::{invalid, invalid_parameters};
-use crate::dynamodb::value::{AttributeValue, Item, check_size, item_bytes};
+use crate::dynamodb::value::{AttributeValue, Item, check_limits};
 use crate::error::ApiError;
 use crate::types::MessageId;
 
@@ -180,7 +180,7 @@ impl TableSettings {
         for index in self.indexes() {
             self.keys_of(index)?.check_index(&index.index_name, item)?;
         }
-        check_size(item_bytes(item))
+        check_limits(item)
     }
 
     /// Whether an item counts as deleted, because its time to live passed long enough ago.

@@ -15,6 +15,9 @@ use number::Number;
 const DEPTH_MAX: usize = 32;
 /// The size of the largest item, as [`item_bytes`] counts it.
 const ITEM_BYTES_MAX: usize = 64 << 10;
+/// The memory that a decoded item may take, and twice the length of its JSON. A write holds several
+/// copies of both, and [`ITEM_BYTES_MAX`] alone would allow 12 MiB of maps.
+const ITEM_MEMORY_MAX: usize = 2 << 20;
 /// The memory of a map's entry, and of the first node of a `BTreeMap`, which has eleven slots.
 const ENTRY_BYTES: usize = size_of::<(String, AttributeValue)>();
 const MAP_BYTES: usize = 11 * ENTRY_BYTES;
@@ -103,7 +106,7 @@ impl AttributeValue {
             AttributeValue::SS(texts) => texts.iter().map(String::len).sum(),
             AttributeValue::NS(numbers) => numbers.iter().map(Number::bytes).sum(),
             AttributeValue::BS(all) => all.iter().map(Vec::len).sum(),
-            AttributeValue::M(map) => 3 + item_bytes(map),
+            AttributeValue::M(map) => 3 + map.len() + item_bytes(map),
             AttributeValue::L(list) => {
                 3 + list.iter().map(|value| 1 + value.bytes()).sum::<usize>()
             }
@@ -126,6 +129,22 @@ pub(crate) fn check_size(bytes: usize) -> Result<(), ApiError> {
         ))),
         false => Ok(()),
     }
+}
+
+/// Checks the memory of an item, or of a part of it.
+pub(crate) fn check_memory(bytes: usize) -> Result<(), ApiError> {
+    match bytes > ITEM_MEMORY_MAX {
+        true => Err(invalid("Item has too many nested maps, list elements or digits")),
+        false => Ok(()),
+    }
+}
+
+/// Checks all limits of an item that is to be stored.
+pub(crate) fn check_limits(item: &Item) -> Result<(), ApiError> {
+    check_size(item_bytes(item))?;
+    check_memory(item.values().map(AttributeValue::memory_bytes).sum())?;
+    // `1e125` counts as two bytes, and is written with all its digits.
+    check_memory(2 * item_text(item).len())
 }
 
 /// An item as text, which [`read_item`] reads.
@@ -168,6 +187,13 @@ mod tests {
             item_bytes(&item(r#"{"ab":{"S":"cde"},"n":{"N":"123"}}"#).unwrap()),
             9
         );
+    }
+
+    #[test]
+    fn each_element_of_a_map_or_a_list_costs_one_more_byte() {
+        let bytes = |text| item_bytes(&item(text).unwrap());
+        assert_eq!(bytes(r#"{"m":{"M":{"a":{"S":"b"}}}}"#), 1 + 3 + (1 + 2));
+        assert_eq!(bytes(r#"{"l":{"L":[{"S":"b"}]}}"#), 1 + 3 + (1 + 1));
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! The same for tables: each has one schema and one item.
 
-use api::dynamodb::item::{Looked, WriteInput, WriteOutput};
+use api::dynamodb::item::{Find, Page, WriteInput, WriteOutput};
 use api::dynamodb::table::{Contents, TableDescription, TableRef, TableSettings};
 use api::dynamodb::transaction::Reason;
 use api::dynamodb::value::{Item, read_item};
@@ -33,11 +33,12 @@ fn item() -> Item {
     read_item(ITEM.as_bytes()).unwrap()
 }
 
-fn looked() -> Looked {
-    Looked {
-        items: vec![item()],
-        ..Looked::default()
-    }
+fn page(table: &TableRef, find: &Find) -> Result<Page, ApiError> {
+    let settings = settings();
+    find.places(&settings)?;
+    let mut pager = find.pager(&settings, 0)?;
+    pager.add(item());
+    Ok(pager.finish(table, false))
 }
 
 fn description(table: &TableRef, settings: TableSettings) -> TableDescription {
@@ -56,7 +57,7 @@ impl Server {
                 let input: batch_get_item::Input = self.decode()?;
                 let mut output = batch_get_item::Output::default();
                 for asked in &input.tables {
-                    output.add(asked, [item()].into_iter());
+                    output.add(asked, &asked.keys[0], Some(item()));
                 }
                 self.reply(&output)
             }
@@ -79,18 +80,19 @@ impl Server {
             }
             Query => {
                 let input: query::Input = self.decode()?;
-                input.find.places(&settings())?;
-                self.reply(&input.find.query(&input.table, &settings(), looked())?)
+                self.reply(&page(&input.table, &input.find)?)
             }
             Scan => {
                 let input: scan::Input = self.decode()?;
-                input.find.places(&settings())?;
-                self.reply(&input.find.scan(&input.table, &settings(), looked())?)
+                self.reply(&page(&input.table, &input.find)?)
             }
             TransactGetItems => {
                 let input: transact_get_items::Input = self.decode()?;
-                let found = input.items.iter().map(|_| Some(item())).collect();
-                self.reply(&transact_get_items::Output::new(&input, found))
+                let mut output = transact_get_items::Output::default();
+                for asked in &input.items {
+                    output.add(asked, Some(item()))?;
+                }
+                self.reply(&output)
             }
             TransactWriteItems => self.transact(),
             UpdateItem => {

@@ -24,7 +24,7 @@ pub(super) async fn write(context: &Context<'_>, input: Input) -> Result<Output>
     }
     let writes = tables.iter().flat_map(|(table, writes)| {
         let writes = writes.iter();
-        writes.map(|write| write_one(context, table, write, ReturnValues::None))
+        writes.map(|write| write_one(context, table, write, ReturnValues::None, |_, _| None))
     });
     try_join_all(writes).await?;
     Ok(Output::default())

@@ -1,8 +1,7 @@
 //! Query and Scan.
 
-use api::dynamodb::item::{Find, Looked, Page, Places};
+use api::dynamodb::item::{Find, Page, Pager, Places};
 use api::dynamodb::table::TableRef;
-use api::dynamodb::value::Item;
 use api::dynamodb::{errors, query, scan};
 
 use super::records::Record;
@@ -15,33 +14,24 @@ const DECISION_SECONDS: u64 = 3_600;
 /// Looks at everything that the query may find: tables are small.
 pub(super) async fn query(context: &Context<'_>, input: query::Input) -> Result<Page> {
     let (table, places) = table(context, &input.table, &input.find).await?;
-    let mut looked = Looked {
-        now_seconds: context.now_seconds(),
-        ..Looked::default()
-    };
+    let mut pager = input.find.pager(&table.settings, context.now_seconds())?;
     let mut left = places;
     while let Some(places) = left {
-        let (items, rest) = next(context, &table, places, usize::MAX).await?;
-        looked.items.extend(items);
-        left = rest;
+        left = next(context, &table, places, usize::MAX, &mut pager).await?;
     }
-    input.find.query(&table.table, &table.settings, looked)
+    Ok(pager.finish(&table.table, false))
 }
 
 pub(super) async fn scan(context: &Context<'_>, input: scan::Input) -> Result<Page> {
     let (table, places) = table(context, &input.table, &input.find).await?;
-    let mut looked = Looked {
-        now_seconds: context.now_seconds(),
-        ..Looked::default()
-    };
+    let mut pager = input.find.pager(&table.settings, context.now_seconds())?;
     let mut left = places;
     // A page needs an item, with which the next one can begin.
-    while let Some(places) = left.filter(|_| looked.items.is_empty()) {
+    while let Some(places) = left.filter(|_| pager.is_empty()) {
         let max = input.find.limit().unwrap_or(usize::MAX);
-        (looked.items, left) = next(context, &table, places, max).await?;
+        left = next(context, &table, places, max, &mut pager).await?;
     }
-    looked.more = left.is_some();
-    input.find.scan(&table.table, &table.settings, looked)
+    Ok(pager.finish(&table.table, left.is_some()))
 }
 
 /// The table, and where to look. An index may be newer than what this node knows of the table.
@@ -59,20 +49,21 @@ async fn table(
     Ok((known, places))
 }
 
-/// The next items at some places, and where there may be others.
+/// Adds the next items at some places to a page. Returns where there may be others.
 async fn next(
     context: &Context<'_>,
     table: &Known,
     places: Places,
     max: usize,
-) -> Result<(Vec<Item>, Option<Places>)> {
+    pager: &mut Pager<'_>,
+) -> Result<Option<Places>> {
     let (records, more) = context.records(&table.view, places, max).await?;
     let rest = records
         .last()
         .filter(|_| more)
         .and_then(|last| places.after(last.place));
     let now = context.now_seconds();
-    let (mut items, mut gone) = (Vec::new(), Vec::new());
+    let mut gone = Vec::new();
     for record in records {
         let record = context.seen(&table.view, record).await?;
         if is_forgotten(&record, now) {
@@ -83,11 +74,11 @@ async fn next(
             if table.settings.has_expired(&item, now) {
                 gone.push(record);
             }
-            items.push(item);
+            pager.add(item);
         }
     }
     context.drop_records(&table.view, gone).await;
-    Ok((items, rest))
+    Ok(rest)
 }
 
 /// Whether it is a decision that nobody needs: its transaction ended long ago, without effect.

@@ -18,11 +18,13 @@ pub(super) async fn batch(
     let mut output = batch_get_item::Output::default();
     for asked in &input.tables {
         let table = context.table(&asked.table, errors::no_such_table).await?;
-        let mut items = Vec::new();
         for key in &asked.keys {
-            items.push(context.item(&table, key).await?.1);
+            let item = match output.is_full() {
+                true => table.keys.check_key(key).map(|()| None)?,
+                false => context.item(&table, key).await?.1,
+            };
+            output.add(asked, key, item);
         }
-        output.add(asked, items.into_iter().flatten());
     }
     Ok(output)
 }
@@ -38,13 +40,16 @@ pub(super) async fn transact(
     }
     let mut before = None;
     for _ in 0..ATTEMPTS_MAX {
-        let mut found = Vec::new();
+        let (mut versions, mut output) = (Vec::new(), transact_get_items::Output::default());
         for (asked, table) in input.items.iter().zip(&tables) {
-            found.push(context.item(table, &asked.key).await?);
+            let (version, item) = context.item(table, &asked.key).await?;
+            versions.push(version);
+            output.add(asked, item)?;
         }
+        // A pending write takes effect without a new version, so the items are compared too.
+        let found = (versions, output);
         if before.as_ref() == Some(&found) {
-            let items = found.into_iter().map(|(_, item)| item);
-            return Ok(transact_get_items::Output::new(&input, items.collect()));
+            return Ok(found.1);
         }
         before = Some(found);
     }

@@ -6,7 +6,7 @@ use api::dynamodb::errors;
 use api::dynamodb::item::{Action, Write};
 use api::dynamodb::table::TableRef;
 use api::dynamodb::transact_write_items::{Input, Output};
-use api::dynamodb::transaction::Reason;
+use api::dynamodb::transaction::{Reason, check_total};
 use bytes::Bytes;
 use raft::command::items::{ItemWrite, PendingWrite, TableItem};
 
@@ -62,6 +62,7 @@ async fn changes<'a>(
     token: &Token,
 ) -> Result<Option<Vec<Part<'a>>>> {
     let (mut parts, mut outcomes) = (BTreeMap::new(), Vec::new());
+    let mut bytes = 0;
     for (table, write) in writes {
         let known = &tables[table];
         let place = known.keys.place(&write.key(&known.keys)?);
@@ -73,17 +74,25 @@ async fn changes<'a>(
         let now = context.now_seconds();
         let before = before.filter(|item| !known.settings.has_expired(item, now));
         let after = write.apply(&known.settings, before.as_ref());
-        if let Ok(after) = &after {
+        let after = after.map(|after| text(after.as_ref()));
+        bytes += after
+            .as_ref()
+            .map_or(0, Bytes::len)
+            .max(record.stored.attributes.len());
+        outcomes.push(after.map(|attributes| {
             let (_, changes) = parts.entry(table).or_insert_with(|| (known, Vec::new()));
             changes.push(Change {
-                attributes: text(after.as_ref()),
+                attributes,
                 stays: matches!(write.action, Action::Check(_)),
                 record,
             });
+        }));
+        if check_total(bytes).is_err() {
+            break;
         }
-        outcomes.push(after.map(drop));
     }
-    if outcomes.iter().all(Result::is_ok) {
+    let total = check_total(bytes);
+    if total.is_ok() && outcomes.iter().all(Result::is_ok) {
         return Ok(Some(parts.into_values().collect()));
     }
     // An earlier attempt may be why a condition fails now. The last table is the home.
@@ -92,6 +101,7 @@ async fn changes<'a>(
     {
         return Ok(None);
     }
+    total?;
     let reasons = outcomes
         .iter()
         .map(|outcome| Reason::of(outcome.as_ref().copied()));

@@ -3,7 +3,7 @@
 //! The item is read with its version, and written if it still has that. Otherwise the write begins
 //! again. An item knows the call that wrote it last, so that a repetition finds its answer.
 
-use api::dynamodb::item::{ReturnValues, Write, WriteInput, WriteOutput};
+use api::dynamodb::item::{ConsumedCapacity, ReturnValues, Write, WriteInput, WriteOutput};
 use api::dynamodb::value::{Item, read_item};
 use api::dynamodb::{delete_item, errors, put_item, update_item};
 use raft::command::items::TableItem;
@@ -31,41 +31,31 @@ pub(super) async fn delete(
 
 async fn write(context: &Context<'_>, input: WriteInput) -> Result<WriteOutput> {
     let table = context.table(&input.table, errors::no_such_table).await?;
-    let done = write_one(context, &table, &input.write, input.returns).await?;
-    let (before, after) = (done.before.as_ref(), done.after.as_ref());
-    Ok(WriteOutput {
-        consumed_capacity: input.capacity.of_write(&input.table, before, after),
-        attributes: done.answer,
-    })
+    let capacity = |before: Option<&Item>, after: Option<&Item>| {
+        input.capacity.of_write(&input.table, before, after)
+    };
+    write_one(context, &table, &input.write, input.returns, capacity).await
 }
 
-/// What a write did.
-#[derive(Default)]
-pub(super) struct Done {
-    before: Option<Item>,
-    after: Option<Item>,
-    answer: Option<Item>,
-}
-
-/// Writes one item.
+/// Writes one item. `capacity` gets the item before and after the write.
 pub(super) async fn write_one(
     context: &Context<'_>,
     table: &Known,
     write: &Write,
     returns: ReturnValues,
-) -> Result<Done> {
+    capacity: impl Fn(Option<&Item>, Option<&Item>) -> Option<ConsumedCapacity>,
+) -> Result<WriteOutput> {
     let place = table.keys.place(&write.key(&table.keys)?);
     for _ in 0..ATTEMPTS_MAX {
         let record = context.settled(&table.view, place).await?;
         let before = record.item()?;
         if record.stored.writer == context.invocation {
-            return Ok(Done {
-                answer: match record.stored.answer.is_empty() {
+            return Ok(WriteOutput {
+                attributes: match record.stored.answer.is_empty() {
                     true => None,
                     false => Some(read_item(&record.stored.answer)?),
                 },
-                after: before,
-                ..Done::default()
+                consumed_capacity: capacity(None, before.as_ref()),
             });
         }
         let now = context.now_seconds();
@@ -80,11 +70,13 @@ pub(super) async fn write_one(
         });
         let is_nothing = stored.is_none() && record.version == 0;
         let write = record.replaced(stored.as_ref());
+        let consumed_capacity = capacity(before.as_ref(), after.as_ref());
+        // The writes of a batch wait together, and must not all hold their items meanwhile.
+        drop((before, after, record, stored));
         if is_nothing || context.write(&table.view, vec![write]).await? == Outcome::Done {
-            return Ok(Done {
-                before,
-                after,
-                answer,
+            return Ok(WriteOutput {
+                attributes: answer,
+                consumed_capacity,
             });
         }
     }
