@@ -24,6 +24,7 @@ pub(crate) fn client_within(endpoint: &str, attempt: Duration, call: Duration) -
         .build();
     let config = Config::builder()
         .behavior_version(BehaviorVersion::latest())
+        .http_client(aws_smithy_http_client::Builder::new().build_http())
         .region(Region::new("us-east-1"))
         .credentials_provider(Credentials::new("test", "test", None, None, "tests"))
         .endpoint_url(endpoint)

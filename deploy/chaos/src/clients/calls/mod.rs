@@ -36,10 +36,12 @@ impl Clients {
         let credentials = Credentials::new("test", "test", None, None, "chaos");
         let sqs = aws_sdk_sqs::Config::builder()
             .behavior_version(BehaviorVersion::latest())
+            .http_client(aws_smithy_http_client::Builder::new().build_http())
             .region(region.clone())
             .credentials_provider(credentials.clone());
         let sns = aws_sdk_sns::Config::builder()
             .behavior_version(BehaviorVersion::latest())
+            .http_client(aws_smithy_http_client::Builder::new().build_http())
             .region(region)
             .credentials_provider(credentials);
         Clients {
