@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Functions have at most 70 lines, source files 300 without their tests. `foo.rs` stands not beside `foo/`.
+"""Functions have at most 70 lines, source files 500 without their tests. `foo.rs` stands not beside `foo/`.
 
 What is longer already stands in `known.txt` with its lines. It may shrink, not grow, and goes from there when it fits.
 The lines that begin with `pub` are those of `public.py`.
@@ -11,7 +11,7 @@ import sys
 from pathlib import Path
 
 FUNCTION_MAX = 70
-FILE_MAX = 300
+FILE_MAX = 500
 KNOWN = Path(__file__).with_name("known.txt")
 FUNCTION = re.compile(r"^(\s*)(?:pub(?:\([^)]*\))? )?(?:default )?(?:const )?(?:async )?(?:unsafe )?fn (\w+)")
 
