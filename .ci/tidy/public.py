@@ -13,9 +13,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import narrow
+from crates import crate_of, crates, dependents
 
-# From the lowest to the highest: none uses a later one.
-CRATES = ["api", "raft", "node", "sim-tests"]
 KNOWN = Path(__file__).with_name("known.txt")
 ITEM = re.compile(r"^(\s*)pub (?:(?:const|async) )*(fn|struct|enum|const|static|type|trait|mod) (\w+)")
 EXPORT = re.compile(r"^\s*pub use ([^;]+);", re.M)
@@ -71,13 +70,14 @@ def items(path, text):
 
 def too_public(crate, texts):
     """The items of a crate that nobody outside of it uses."""
-    lower = CRATES[: CRATES.index(crate)]
+    # Fuzz targets belong to no crate of the workspace.
+    users = dependents(crate) | {crate, None}
     own = library(crate, texts)
-    others = [text for path, text in texts.items() if path not in own and path.parts[0] not in lower]
+    others = [text for path, text in texts.items() if path not in own and crate_of(path) in users]
     used = set(WORD.findall("\n".join(others)))
     for text in own.values():
         used.update(*map(WORD.findall, ASSOCIATED.findall(text)))
-    left = [item for path, text in own.items() for item in items(path, text)]
+    left = [item for path, text in own.items() if path.name != "generated.rs" for item in items(path, text)]
     while True:
         shown = [item for item in left if item.name in used]
         if not shown:
@@ -92,7 +92,8 @@ def main():
     paths = [path for path in map(Path, filter(None, listed.stdout.split("\0"))) if path.is_file()]
     # A comment leaves an empty line.
     texts = {path: re.sub(r"^ *//.*", "", path.read_text(), flags=re.M) for path in paths}
-    found = [(f"pub {crate} {item.name}", item) for crate in CRATES for item in too_public(crate, texts)]
+    libraries = [crate for crate in crates() if (crate / "src/lib.rs").exists() and dependents(crate)]
+    found = [(f"pub {crate} {item.name}", item) for crate in libraries for item in too_public(crate, texts)]
     if sys.argv[1:] == ["--fix"]:
         narrow.narrow((item.path, item.line, item.name) for _, item in found)
         return 0

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The rooms of each crate (its top modules) use each other in one direction only: no circles."""
+"""The top modules ("rooms") of each crate use each other in one direction only: no cycles."""
 
 import re
 import subprocess
@@ -7,9 +7,8 @@ import sys
 from collections import defaultdict
 from pathlib import Path
 
-CRATES = ["api", "raft", "node", "sim-tests", "deploy/chaos"]
-# Circles that were there before this check. Open them, and take them from here.
-KNOWN = {}
+from crates import crates
+
 # `crate::a::b`, `super::a`, and the start of a list of either.
 PATH = re.compile(r"\b(crate|super)((?:::(?:super|[a-z_0-9]+|[A-Z]\w*|\{))+)")
 WORD = re.compile(r"[A-Za-z_]\w*")
@@ -96,21 +95,14 @@ def circles(pairs):
 
 def main():
     wrong = 0
-    for crate in CRATES:
-        found, known = arrows(crate), KNOWN.get(crate, [])
-        knots = [set(knot) for knot in circles(found)]
-        for knot in knots:
-            if any(knot <= old for old in known):
-                continue
+    for crate in crates():
+        found = arrows(crate)
+        for knot in circles(found):
             wrong += 1
-            print(f"{crate}: a circle of {', '.join(sorted(knot))}")
+            print(f"{crate}: a cycle of {', '.join(knot)}")
             for (a, b), files in sorted(found.items()):
                 if a in knot and b in knot:
                     print(f"  {a} -> {b}: {', '.join(sorted(files)[:4])}")
-        for old in known:
-            if old not in knots:
-                wrong += 1
-                print(f"{crate}: the circle of {', '.join(sorted(old))} has become smaller: say so in {sys.argv[0]}")
     return wrong > 0
 
 
