@@ -11,7 +11,7 @@ use http::request::Parts;
 
 #[cfg(feature = "counter")]
 use crate::counter;
-use crate::protocol::Codec::{AwsJson10, AwsJson11, Cbor, Query, RestJson};
+use crate::protocol::Codec::{AwsJson11, Query, RestJson};
 use crate::protocol::{self, Entry, Framing, OperationSpec, Recognised, Refused, Service};
 use crate::{cloudwatch, dynamodb, kinesis, sns, sqs, sts};
 
@@ -36,6 +36,7 @@ pub enum Operation {
 }
 
 impl protocol::Operation for Operation {
+    #[inline]
     fn spec(self) -> &'static OperationSpec {
         match self {
             Operation::Sqs(operation) => operation.spec(),
@@ -80,48 +81,19 @@ pub fn framing_of(head: &Parts) -> Framing {
 /// Whether a request is `PutRecord` or `PutRecords` of Kinesis. They have the longest bodies.
 pub fn puts_records(head: &Parts) -> bool {
     let target = head.headers.get("x-amz-target");
-    let operation = target.and_then(|name| name.as_bytes().strip_prefix(KINESIS_TARGET.as_bytes()));
+    let prefix = kinesis::SERVICE.target_prefix.as_bytes();
+    let operation = target.and_then(|name| name.as_bytes().strip_prefix(prefix));
     matches!(operation, Some(b".PutRecord" | b".PutRecords"))
 }
-
-const KINESIS_TARGET: &str = "Kinesis_20131202";
 
 /// All services. The first one gets the requests that name none.
 static SERVICES: &[Entry<Operation>] = &[
     Entry {
-        service: Service {
-            title: "Amazon SQS",
-            signing_name: "sqs",
-            target_prefix: "AmazonSQS",
-            version: "2012-11-05",
-            protocols: &[AwsJson10, AwsJson11, Query],
-            json_namespace: "com.amazonaws.sqs",
-            query_compatible: true,
-            xml_namespace: "http://queue.amazonaws.com/doc/2012-11-05/",
-            xml_errors_have_detail: true,
-            members: sqs::MEMBERS,
-            query_json_names: sqs::QUERY_JSON_NAMES,
-            resource_member: Some("QueueUrl"),
-            routes: &[],
-            takes_gzip: false,
-            omits_empty_output: false,
-            throttled: sqs::errors::request_throttled,
-            invalid: &crate::error::INVALID_PARAMETER_VALUE,
-        },
+        service: sqs::SERVICE,
         operation: Some(|name| sqs::Operation::named(name).map(Operation::Sqs)),
     },
     Entry {
-        service: Service {
-            title: "Amazon SNS",
-            signing_name: "sns",
-            version: "2010-03-31",
-            protocols: &[Query],
-            xml_namespace: "http://sns.amazonaws.com/doc/2010-03-31/",
-            xml_errors_have_detail: false,
-            members: sns::MEMBERS,
-            invalid: &sns::errors::INVALID_PARAMETER,
-            ..Service::UNKNOWN
-        },
+        service: sns::SERVICE,
         operation: Some(|name| sns::Operation::named(name).map(Operation::Sns)),
     },
     Entry {
@@ -138,15 +110,7 @@ static SERVICES: &[Entry<Operation>] = &[
         operation: Some(|name| counter::Operation::named(name).map(Operation::Counter)),
     },
     Entry {
-        service: Service {
-            title: "Amazon Kinesis",
-            signing_name: "kinesis",
-            target_prefix: KINESIS_TARGET,
-            protocols: &[AwsJson11, Cbor],
-            omits_empty_output: true,
-            invalid: &kinesis::errors::INVALID_ARGUMENT,
-            ..Service::UNKNOWN
-        },
+        service: kinesis::SERVICE,
         operation: Some(|name| kinesis::Operation::named(name).map(Operation::Kinesis)),
     },
     not_served(Service {

@@ -33,7 +33,8 @@ fn form(operation: Operation) -> String {
 
 /// The members of operations on devices, some of which topics do not take.
 fn device_form(operation: Operation) -> String {
-    let key = include_str!("../src/sns/platform/credentials/examples/key.pem").replace('+', "%2B");
+    let key = include_str!("../services/sns/src/platform/credentials/examples/key.pem")
+        .replace('+', "%2B");
     let attributes: &[(&str, &str)] = match operation {
         Operation::CreatePlatformApplication => &[
             ("PlatformCredential", &key),

@@ -21,7 +21,7 @@ import cbor
 
 # Makes boto3 speak the protocol of the Java clients to Kinesis.
 KINESIS_PROTOCOL = "cbor" if os.environ.get("KINESIS_IN_CBOR") else "json"
-API_SOURCES = Path(__file__).parents[3] / "api/src"
+API_SOURCES = Path(__file__).parents[3] / "api/services"
 
 # Where AWS itself departs from its model: (shape, member, fault). Each needs a source.
 EXCEPTIONS = {
@@ -81,8 +81,8 @@ def unseen(service, protocol, is_wanted=lambda source: True):
 
     `is_wanted` selects operations by the path of their source file.
     """
-    sources = API_SOURCES / service
-    served = re.findall(r"^    (\w+) \{\s+on_resource:", (sources / "mod.rs").read_text(), re.MULTILINE)
+    sources = API_SOURCES / service / "src"
+    served = re.findall(r"^    (\w+) \{\s+on_resource:", (sources / "lib.rs").read_text(), re.MULTILINE)
     assert served, f"no operations in {sources}"
     files = {file.stem.replace("_", ""): file for file in sources.rglob("*.rs")}
     wanted = [operation for operation in served if is_wanted(files.get(operation.lower(), sources))]

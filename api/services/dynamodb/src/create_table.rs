@@ -1,0 +1,155 @@
+//! `CreateTable`.
+
+use api_wire::arn::Arn;
+use api_wire::error::ApiError;
+use api_wire::protocol;
+use api_wire::sigv4::Caller;
+use serde::de::IgnoredAny;
+use serde::{Deserialize, Serialize};
+
+use super::errors::{invalid, invalid_parameters};
+use super::item::parameters::not_in;
+use super::table::capacity::{OnDemand, Throughput, Warm};
+use super::table::encryption::SseSpecification;
+use super::table::index::Index;
+use super::table::keys::{AttributeDefinition, KeySchemaElement};
+use super::table::name::missing;
+use super::table::{TableDescription, TableRef, TableSettings};
+use super::tags::{self, Tag, Tags};
+
+/// A new table.
+#[derive(Debug)]
+pub struct Input {
+    /// The table.
+    pub table: TableRef,
+    /// Its schema and settings.
+    pub settings: TableSettings,
+    /// Its tags.
+    pub tags: Tags,
+}
+
+/// The request as it comes.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct Wire {
+    table_name: Option<String>,
+    #[serde(default)]
+    attribute_definitions: Vec<AttributeDefinition>,
+    key_schema: Option<Vec<KeySchemaElement>>,
+    #[serde(default)]
+    local_secondary_indexes: Vec<Index>,
+    #[serde(default)]
+    global_secondary_indexes: Vec<Index>,
+    billing_mode: Option<String>,
+    provisioned_throughput: Option<Throughput>,
+    on_demand_throughput: Option<OnDemand>,
+    warm_throughput: Option<Warm>,
+    #[serde(rename = "SSESpecification")]
+    sse_specification: Option<SseSpecification>,
+    stream_specification: Option<StreamSpecification>,
+    resource_policy: Option<IgnoredAny>,
+    global_table_source_arn: Option<IgnoredAny>,
+    global_table_settings_replication_mode: Option<IgnoredAny>,
+    vector_indexes: Option<IgnoredAny>,
+    table_class: Option<String>,
+    deletion_protection_enabled: Option<bool>,
+    #[serde(default)]
+    tags: Vec<Tag>,
+}
+
+/// Whether changes are to be published, as it comes.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct StreamSpecification {
+    #[serde(default)]
+    stream_enabled: bool,
+}
+
+impl StreamSpecification {
+    /// Nobody would read what is published.
+    pub(super) fn check(specification: Option<&Self>) -> Result<(), ApiError> {
+        match specification.is_some_and(|specification| specification.stream_enabled) {
+            true => Err(invalid_parameters("Streams of tables are not served here")),
+            false => Ok(()),
+        }
+    }
+}
+
+/// Rejects a member that would have no effect.
+pub(super) fn not_served(member: &str, value: Option<IgnoredAny>) -> Result<(), ApiError> {
+    value.map_or(Ok(()), |_| {
+        Err(invalid_parameters(format!("{member} is not served here")))
+    })
+}
+
+/// The capacity of a table; none if it is paid by request.
+pub(super) fn throughput(
+    billing_mode: Option<&str>,
+    throughput: Option<Throughput>,
+) -> Result<Option<Throughput>, ApiError> {
+    match (billing_mode, throughput) {
+        (None | Some("PROVISIONED"), Some(units)) => Ok(Some(units)),
+        (None | Some("PROVISIONED"), None) => Err(invalid_parameters(
+            "ReadCapacityUnits and WriteCapacityUnits must both be specified when BillingMode is PROVISIONED",
+        )),
+        (Some("PAY_PER_REQUEST"), None) => Ok(None),
+        (Some("PAY_PER_REQUEST"), Some(_)) => Err(invalid_parameters(
+            "Neither ReadCapacityUnits nor WriteCapacityUnits can be specified when BillingMode is PAY_PER_REQUEST",
+        )),
+        (Some(other), _) => Err(not_in(other, "billingMode", "PROVISIONED, PAY_PER_REQUEST")),
+    }
+}
+
+impl protocol::Input for Input {
+    type Wire = Wire;
+
+    fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
+        StreamSpecification::check(wire.stream_specification.as_ref())?;
+        not_served("ResourcePolicy", wire.resource_policy)?;
+        not_served("GlobalTableSourceArn", wire.global_table_source_arn)?;
+        let mode = wire.global_table_settings_replication_mode;
+        not_served("GlobalTableSettingsReplicationMode", mode)?;
+        not_served("VectorIndexes", wire.vector_indexes)?;
+        let table = TableRef::read(wire.table_name, caller)?;
+        let mut settings = TableSettings {
+            attribute_definitions: wire.attribute_definitions,
+            key_schema: wire.key_schema.ok_or_else(|| missing("keySchema"))?,
+            local_secondary_indexes: wire.local_secondary_indexes,
+            global_secondary_indexes: wire.global_secondary_indexes,
+            provisioned_throughput: throughput(
+                wire.billing_mode.as_deref(),
+                wire.provisioned_throughput,
+            )?,
+            warm_throughput: wire.warm_throughput,
+            kms_key: wire.sse_specification.map_or(Ok(None), SseSpecification::key)?,
+            table_class: wire.table_class,
+            deletion_protection_enabled: wire.deletion_protection_enabled == Some(true),
+            ..TableSettings::default()
+        };
+        OnDemand::change(&mut settings.on_demand_throughput, wire.on_demand_throughput);
+        settings.check()?;
+        let mut definitions = settings.attribute_definitions.iter();
+        if definitions.any(|definition| !settings.uses(&definition.attribute_name)) {
+            return Err(invalid(
+                "One or more parameter values were invalid: Number of attributes in KeySchema does not exactly match number of attributes defined in AttributeDefinitions",
+            ));
+        }
+        Ok(Input {
+            table,
+            settings,
+            tags: tags::check(wire.tags)?,
+        })
+    }
+
+    fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        Some(self.table.arn())
+    }
+}
+
+/// The new table.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct Output {
+    /// As it is.
+    pub table_description: TableDescription,
+}

@@ -1,0 +1,140 @@
+//! The errors of DynamoDB, with AWS's texts.
+
+use std::borrow::Cow;
+
+use api_wire::error::{ApiError, ErrorSpec, specs};
+use api_wire::integer::{Integer, in_range};
+use api_wire::json::Json;
+
+use super::transaction::Reason;
+use super::value::Item;
+
+specs! {
+    /// An input or an expression is wrong.
+    VALIDATION = ErrorSpec::sender("ValidationException").common(400);
+    /// There is no such table, or no such resource.
+    RESOURCE_NOT_FOUND = ErrorSpec::sender("ResourceNotFoundException");
+    /// There is such a table.
+    RESOURCE_IN_USE = ErrorSpec::sender("ResourceInUseException");
+    /// The item is not as the condition says.
+    CONDITIONAL_CHECK_FAILED = ErrorSpec::sender("ConditionalCheckFailedException");
+    /// A write of a transaction could not be done, and so none was.
+    TRANSACTION_CANCELED = ErrorSpec::sender("TransactionCanceledException");
+    /// Other writes of the same item came first, again and again.
+    TRANSACTION_CONFLICT = ErrorSpec::sender("TransactionConflictException");
+    /// The account has as many tables as it may.
+    LIMIT_EXCEEDED = ErrorSpec::sender("LimitExceededException");
+    /// A transaction's token was used with other parameters.
+    IDEMPOTENT_PARAMETER_MISMATCH = ErrorSpec::sender("IdempotentParameterMismatchException");
+    /// A table is full. SDKs repeat calls that get other errors of limits.
+    TABLE_FULL = ErrorSpec::sender("ItemCollectionSizeLimitExceededException");
+    /// There is too much to do; SDKs try again.
+    THROUGHPUT_EXCEEDED = ErrorSpec::sender("ProvisionedThroughputExceededException");
+}
+
+/// [`VALIDATION`].
+pub fn invalid(message: impl Into<Cow<'static, str>>) -> ApiError {
+    ApiError::new(&VALIDATION, message)
+}
+
+/// [`VALIDATION`] with the words that AWS puts before most reasons.
+pub(crate) fn invalid_parameters(reason: impl std::fmt::Display) -> ApiError {
+    invalid(format!("One or more parameter values were invalid: {reason}"))
+}
+
+pub(crate) fn too_many_digits() -> ApiError {
+    invalid("Attempting to store more than 38 significant digits in a Number")
+}
+
+/// [`RESOURCE_NOT_FOUND`] for operations on items.
+pub fn no_such_table() -> ApiError {
+    ApiError::new(&RESOURCE_NOT_FOUND, "Requested resource not found")
+}
+
+/// [`RESOURCE_NOT_FOUND`] for operations on tables.
+pub fn table_not_found(name: &str) -> ApiError {
+    let message = format!("Requested resource not found: Table: {name} not found");
+    ApiError::new(&RESOURCE_NOT_FOUND, message)
+}
+
+/// [`RESOURCE_NOT_FOUND`] for operations on tags.
+pub fn no_such_resource(arn: &str) -> ApiError {
+    let message = format!("Requested resource not found: ResourcArn: {arn} not found");
+    ApiError::new(&RESOURCE_NOT_FOUND, message)
+}
+
+/// [`RESOURCE_IN_USE`].
+pub fn table_exists(name: &str) -> ApiError {
+    ApiError::new(&RESOURCE_IN_USE, format!("Table already exists: {name}"))
+}
+
+/// [`CONDITIONAL_CHECK_FAILED`], with the item if the caller wants it.
+pub(crate) fn condition_failed(item: Option<&Item>) -> ApiError {
+    let error = ApiError::new(&CONDITIONAL_CHECK_FAILED, "The conditional request failed");
+    match item {
+        Some(item) => error.with_members([("Item", Json::of(item))].into()),
+        None => error,
+    }
+}
+
+/// [`TRANSACTION_CANCELED`], with a reason for each write.
+pub fn transaction_canceled(reasons: &[Reason]) -> ApiError {
+    let codes: Vec<&str> = reasons.iter().map(|reason| reason.code).collect();
+    let message = format!(
+        "Transaction cancelled, please refer cancellation reasons for specific reasons [{}]",
+        codes.join(", ")
+    );
+    let members = [
+        ("CancellationReasons", Json::of(&reasons)),
+        // The model writes it so, for this error alone.
+        ("Message", Json::of(&message)),
+    ];
+    ApiError::new(&TRANSACTION_CANCELED, message).with_members(members.into())
+}
+
+/// [`IDEMPOTENT_PARAMETER_MISMATCH`].
+pub fn token_reused() -> ApiError {
+    let message = "The ClientRequestToken was already used for a request with other parameters";
+    ApiError::new(&IDEMPOTENT_PARAMETER_MISMATCH, message)
+}
+
+/// [`TRANSACTION_CONFLICT`].
+pub fn conflict() -> ApiError {
+    ApiError::new(&TRANSACTION_CONFLICT, "Transaction is ongoing for the item")
+}
+
+/// [`TABLE_FULL`].
+pub fn table_full(items_max: u32, bytes_max: u64) -> ApiError {
+    let message = format!(
+        "The table is full: it takes at most {items_max} items and {bytes_max} bytes, as it is made for leases and locks"
+    );
+    ApiError::new(&TABLE_FULL, message)
+}
+
+/// [`THROUGHPUT_EXCEEDED`].
+pub(crate) fn throughput_exceeded() -> ApiError {
+    ApiError::new(
+        &THROUGHPUT_EXCEEDED,
+        "The level of configured provisioned throughput for the table was exceeded. Consider increasing your provisioning level with the UpdateTable API.",
+    )
+}
+
+/// A number from `min` to `max`, or absent. Any other number is a `ValidationException`.
+pub(crate) fn within(
+    number: Option<Integer>,
+    member: &str,
+    min: u32,
+    max: u32,
+) -> Result<Option<u32>, ApiError> {
+    in_range(number, min, max).map_err(|number| {
+        invalid(format!(
+            "1 validation error detected: Value '{number}' at '{member}' failed to satisfy constraint: Member must have value between {min} and {max}"
+        ))
+    })
+}
+
+/// The account has reached its quota of tables.
+pub fn too_many_tables(limit: u64) -> ApiError {
+    let reason = api_wire::error::quota_reached(limit, "tables");
+    ApiError::new(&LIMIT_EXCEEDED, format!("Subscriber limit exceeded: {reason}"))
+}

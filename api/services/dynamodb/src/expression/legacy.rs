@@ -1,0 +1,156 @@
+//! What there was before expressions: `Expected`, `AttributeUpdates` and their like. The Kinesis
+//! Client Library renews its leases with them. They become what expressions become.
+
+use std::collections::BTreeMap;
+
+use api_wire::error::ApiError;
+use serde::Deserialize;
+
+use super::condition::{Comparison, Condition, Operand};
+use super::path::Path;
+use super::update::{Source, Update};
+use crate::errors::{invalid, invalid_parameters};
+use crate::value::AttributeValue;
+use crate::value::wire::{self, Wire};
+
+/// What is expected of an attribute.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(rename_all = "PascalCase", default)]
+pub(crate) struct Expectation {
+    value: Option<Wire>,
+    exists: Option<bool>,
+    comparison_operator: Option<String>,
+    attribute_value_list: Option<Vec<Wire>>,
+}
+
+/// What becomes of an attribute.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(rename_all = "PascalCase", default)]
+pub(crate) struct AttributeUpdate {
+    value: Option<Wire>,
+    action: Option<String>,
+}
+
+/// The condition that all attributes are as expected, or one is if `operator` is `OR`.
+pub(crate) fn condition(
+    expected: BTreeMap<String, Expectation>,
+    operator: Option<&str>,
+) -> Result<Condition, ApiError> {
+    let conditions = expected.into_iter();
+    let conditions = conditions.map(|(name, expectation)| expectation.condition(&name));
+    let conditions: Vec<Condition> = conditions.collect::<Result<_, _>>()?;
+    match operator {
+        None | Some("AND") => Ok(Condition::All(conditions)),
+        Some("OR") => Ok(Condition::Any(conditions)),
+        Some(other) => Err(invalid(format!(
+            "1 validation error detected: Value '{other}' at 'conditionalOperator' failed to satisfy constraint: Member must satisfy enum value set: [OR, AND]"
+        ))),
+    }
+}
+
+impl Expectation {
+    fn condition(self, name: &str) -> Result<Condition, ApiError> {
+        let path = Path::attribute(name);
+        if let Some(operator) = &self.comparison_operator {
+            if self.exists.is_some() || self.value.is_some() && self.attribute_value_list.is_some()
+            {
+                return Err(invalid_parameters(format!(
+                    "Value or Exists cannot be used with ComparisonOperator for Attribute: {name}"
+                )));
+            }
+            let list = self.attribute_value_list.or(self.value.map(|value| vec![value]));
+            let list = list.unwrap_or_default().into_iter().map(wire::value);
+            return compare(path, operator, list.collect::<Result<_, _>>()?);
+        }
+        match (self.exists, self.value) {
+            (Some(false), None) => Ok(Condition::Not(Box::new(Condition::Exists(path)))),
+            (None | Some(true), Some(value)) => {
+                let value = Operand::Value(wire::value(value)?);
+                Ok(Condition::Compare(Operand::Path(path), Comparison::Equal, value))
+            }
+            (Some(false), Some(_)) => Err(invalid_parameters(format!(
+                "Value cannot be used when Exists is set to false for Attribute: {name}"
+            ))),
+            (exists, None) => Err(invalid_parameters(format!(
+                "Value must be provided when Exists is {} for Attribute: {name}",
+                exists.map_or("null".to_owned(), |exists| exists.to_string())
+            ))),
+        }
+    }
+}
+
+fn compare(path: Path, operator: &str, values: Vec<AttributeValue>) -> Result<Condition, ApiError> {
+    let count = values.len();
+    let wrong_count = || {
+        invalid_parameters(format!(
+            "Invalid number of argument(s) for the {operator} ComparisonOperator"
+        ))
+    };
+    let mut values = values.into_iter().map(Operand::Value);
+    let left = Operand::Path(path.clone());
+    let exists = Condition::Exists(path);
+    if operator == "IN" && count > 0 {
+        return Ok(Condition::In(left, values.collect()));
+    }
+    let (first, second) = (values.next(), values.next());
+    let comparison = match operator {
+        "NULL" if count == 0 => return Ok(Condition::Not(Box::new(exists))),
+        "NOT_NULL" if count == 0 => return Ok(exists),
+        "BETWEEN" if count == 2 => {
+            let bounds = first.zip(second).ok_or_else(wrong_count)?;
+            return Ok(Condition::Between(left, bounds.0, bounds.1));
+        }
+        "EQ" => Comparison::Equal,
+        "NE" => Comparison::NotEqual,
+        "LT" => Comparison::Less,
+        "LE" => Comparison::AtMost,
+        "GT" => Comparison::Greater,
+        "GE" => Comparison::AtLeast,
+        "BEGINS_WITH" | "CONTAINS" | "NOT_CONTAINS" if count == 1 => {
+            let value = first.ok_or_else(wrong_count)?;
+            return Ok(match operator {
+                "BEGINS_WITH" => Condition::BeginsWith(left, value),
+                "CONTAINS" => Condition::Contains(left, value),
+                _ => Condition::Not(Box::new(Condition::Contains(left, value))),
+            });
+        }
+        "NULL" | "NOT_NULL" | "BETWEEN" | "IN" | "BEGINS_WITH" | "CONTAINS" | "NOT_CONTAINS" => {
+            return Err(wrong_count());
+        }
+        _ => {
+            return Err(invalid(format!(
+                "1 validation error detected: Value '{operator}' at 'comparisonOperator' failed to satisfy constraint: Member must satisfy enum value set: [IN, NULL, BETWEEN, LT, NOT_CONTAINS, EQ, GT, NOT_NULL, NE, LE, BEGINS_WITH, GE, CONTAINS]"
+            )));
+        }
+    };
+    match (first, second) {
+        (Some(value), None) => Ok(Condition::Compare(left, comparison, value)),
+        _ => Err(wrong_count()),
+    }
+}
+
+/// The update that does all of these.
+pub(crate) fn update(updates: BTreeMap<String, AttributeUpdate>) -> Result<Update, ApiError> {
+    let mut update = Update::default();
+    for (name, AttributeUpdate { value, action }) in updates {
+        let path = Path::attribute(&name);
+        let value = value.map(wire::value).transpose()?;
+        match (action.as_deref().unwrap_or("PUT"), value) {
+            ("PUT", Some(value)) => update.set.push((path, Source::Value(value))),
+            ("ADD", Some(value)) => update.add.push((path, value)),
+            ("DELETE", Some(value)) => update.delete.push((path, value)),
+            ("DELETE", None) => update.remove.push(path),
+            ("PUT" | "ADD", None) => {
+                return Err(invalid_parameters(format!(
+                    "Only DELETE action is allowed when no attribute value is specified for Attribute: {name}"
+                )));
+            }
+            (action, _) => {
+                return Err(invalid(format!(
+                    "1 validation error detected: Value '{action}' at 'attributeUpdates.{name}.member.action' failed to satisfy constraint: Member must satisfy enum value set: [ADD, PUT, DELETE]"
+                )));
+            }
+        }
+    }
+    Ok(update)
+}

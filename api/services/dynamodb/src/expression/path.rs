@@ -1,0 +1,115 @@
+//! Document paths, such as `owner`, `shards[2].name` and `#a.#b`.
+
+use std::fmt;
+
+use crate::value::{AttributeValue, Item};
+
+/// Where a value is in an item.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Path {
+    /// The attribute of the item.
+    pub(crate) root: String,
+    /// The way from there.
+    pub(crate) steps: Vec<Step>,
+}
+
+/// A step of a path.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Step {
+    /// To a member of a map.
+    Member(String),
+    /// To a member of a list.
+    Index(usize),
+}
+
+/// There is no place for a value, as what it would be a member of does not exist.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct NoPlace;
+
+impl Path {
+    /// The attribute of this name.
+    pub(crate) fn attribute(name: &str) -> Path {
+        Path {
+            root: name.to_owned(),
+            steps: Vec::new(),
+        }
+    }
+
+    /// The value there, if there is one.
+    pub(crate) fn get<'a>(&self, item: &'a Item) -> Option<&'a AttributeValue> {
+        let mut steps = self.steps.iter();
+        steps.try_fold(item.get(&self.root)?, |value, step| match (value, step) {
+            (AttributeValue::M(map), Step::Member(name)) => map.get(name),
+            (AttributeValue::L(list), Step::Index(index)) => list.get(*index),
+            _ => None,
+        })
+    }
+
+    /// Puts a value there. One behind the end of a list becomes its last member.
+    pub(crate) fn set(&self, item: &mut Item, value: AttributeValue) -> Result<(), NoPlace> {
+        let Some((last, before)) = self.steps.split_last() else {
+            item.insert(self.root.clone(), value);
+            return Ok(());
+        };
+        match (self.parent(item, before).ok_or(NoPlace)?, last) {
+            (AttributeValue::M(map), Step::Member(name)) => {
+                map.insert(name.clone(), value);
+            }
+            (AttributeValue::L(list), Step::Index(index)) => match list.get_mut(*index) {
+                Some(place) => *place = value,
+                None => list.push(value),
+            },
+            _ => return Err(NoPlace),
+        }
+        Ok(())
+    }
+
+    /// Takes a value away, if there is one.
+    pub(crate) fn remove(&self, item: &mut Item) -> Result<(), NoPlace> {
+        let Some((last, before)) = self.steps.split_last() else {
+            item.remove(&self.root);
+            return Ok(());
+        };
+        match (self.parent(item, before).ok_or(NoPlace)?, last) {
+            (AttributeValue::M(map), Step::Member(name)) => {
+                map.remove(name);
+            }
+            (AttributeValue::L(list), Step::Index(index)) => {
+                if *index < list.len() {
+                    list.remove(*index);
+                }
+            }
+            _ => return Err(NoPlace),
+        }
+        Ok(())
+    }
+
+    fn parent<'a>(&self, item: &'a mut Item, steps: &[Step]) -> Option<&'a mut AttributeValue> {
+        let mut steps = steps.iter();
+        steps.try_fold(item.get_mut(&self.root)?, |value, step| match (value, step) {
+            (AttributeValue::M(map), Step::Member(name)) => map.get_mut(name),
+            (AttributeValue::L(list), Step::Index(index)) => list.get_mut(*index),
+            _ => None,
+        })
+    }
+
+    /// Whether one of the two leads through the other, or they are the same.
+    pub(crate) fn overlaps(&self, other: &Path) -> bool {
+        let both = self.steps.iter().zip(&other.steps);
+        self.root == other.root && both.into_iter().all(|(own, other)| own == other)
+    }
+}
+
+impl fmt::Display for Path {
+    /// As AWS shows paths in errors: `[shards, [2], name]`.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "[{}", self.root)?;
+        for step in &self.steps {
+            match step {
+                Step::Member(name) => write!(f, ", {name}")?,
+                Step::Index(index) => write!(f, ", [{index}]")?,
+            }
+        }
+        f.write_str("]")
+    }
+}

@@ -1,0 +1,126 @@
+//! `GetItem`.
+
+use std::collections::BTreeMap;
+
+use api_wire::arn::Arn;
+use api_wire::error::ApiError;
+use api_wire::protocol;
+use api_wire::sigv4::Caller;
+use serde::{Deserialize, Serialize};
+
+use super::expression::path::Path;
+use super::expression::placeholders::Placeholders;
+use super::expression::projection::{self, project};
+use super::item::capacity::WireCapacity;
+use super::item::parameters::check_mix;
+use super::item::{ConsumedCapacity, ShowsCapacity};
+use super::table::TableRef;
+use super::table::name::missing;
+use super::value::wire::{self, WireItem};
+use super::value::{Item, item_bytes};
+
+/// An item that is asked for.
+#[derive(Debug)]
+pub struct Input {
+    /// The table.
+    pub table: TableRef,
+    /// The item's key.
+    pub key: Item,
+    shown: Shown,
+    capacity: ShowsCapacity,
+}
+
+/// The request as it comes.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct Wire {
+    table_name: Option<String>,
+    key: Option<WireItem>,
+    #[serde(flatten)]
+    shown: WireShown,
+    #[serde(flatten)]
+    capacity: WireCapacity,
+}
+
+/// Which attributes are asked for, as it comes.
+#[derive(Clone, Debug, Default, Deserialize, Serialize)]
+#[serde(rename_all = "PascalCase", default)]
+pub(super) struct WireShown {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    attributes_to_get: Option<Vec<String>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    projection_expression: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    expression_attribute_names: Option<BTreeMap<String, String>>,
+}
+
+/// Which attributes are asked for; none for all.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Shown(Option<Vec<Path>>);
+
+impl WireShown {
+    pub(super) fn check(self) -> Result<Shown, ApiError> {
+        check_mix(
+            &[("AttributesToGet", self.attributes_to_get.is_some())],
+            &[("ProjectionExpression", self.projection_expression.is_some())],
+        )?;
+        let has_expressions = self.projection_expression.is_some();
+        let names = self.expression_attribute_names;
+        let mut placeholders = Placeholders::of(names, None, has_expressions)?;
+        let paths = match (self.projection_expression, self.attributes_to_get) {
+            (Some(text), _) => Some(projection::read(&text, &mut placeholders)?),
+            (None, Some(names)) => Some(names.iter().map(|name| Path::attribute(name)).collect()),
+            (None, None) => None,
+        };
+        placeholders.finish()?;
+        Ok(Shown(paths))
+    }
+}
+
+impl Shown {
+    /// The part of an item that is asked for.
+    pub(super) fn of(&self, item: Item) -> Item {
+        match &self.0 {
+            Some(paths) => project(&item, paths),
+            None => item,
+        }
+    }
+}
+
+impl protocol::Input for Input {
+    type Wire = Wire;
+
+    fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
+        Ok(Input {
+            table: TableRef::read(wire.table_name, caller)?,
+            key: wire::item(wire.key.ok_or_else(|| missing("key"))?)?,
+            shown: wire.shown.check()?,
+            capacity: wire.capacity.check()?,
+        })
+    }
+
+    fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        Some(self.table.arn())
+    }
+}
+
+/// The item, if there is one.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct Output {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    item: Option<Item>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    consumed_capacity: Option<ConsumedCapacity>,
+}
+
+impl Output {
+    /// What was found.
+    pub fn new(input: &Input, item: Option<Item>) -> Output {
+        let bytes = item.as_ref().map_or(0, item_bytes);
+        Output {
+            item: item.map(|item| input.shown.of(item)),
+            consumed_capacity: input.capacity.of_read(&input.table, bytes),
+        }
+    }
+}

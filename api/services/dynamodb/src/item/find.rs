@@ -1,0 +1,279 @@
+//! What `Query` and `Scan` have in common, and what becomes of it once the table is known.
+
+use std::collections::BTreeMap;
+
+use api_wire::error::ApiError;
+use serde::Deserialize;
+
+use super::capacity::{ShowsCapacity, WireCapacity};
+use super::parameters::{check_mix, not_in};
+use crate::errors::{invalid, invalid_parameters};
+use crate::expression::condition::{Comparison, Condition, Operand};
+use crate::expression::legacy::{self, Expectation};
+use crate::expression::path::Path;
+use crate::expression::placeholders::Placeholders;
+use crate::expression::projection;
+use crate::table::{Keys, Place, TableSettings};
+use crate::value::wire::{self, WireItem};
+use crate::value::{AttributeValue, Item};
+
+/// Members that both have, as they come.
+#[derive(Debug, Default, Deserialize)]
+#[serde(rename_all = "PascalCase", default)]
+pub(crate) struct WireFind {
+    index_name: Option<String>,
+    select: Option<String>,
+    attributes_to_get: Option<Vec<String>>,
+    limit: Option<i64>,
+    consistent_read: Option<bool>,
+    conditional_operator: Option<String>,
+    exclusive_start_key: Option<WireItem>,
+    projection_expression: Option<String>,
+    filter_expression: Option<String>,
+    key_condition_expression: Option<String>,
+    expression_attribute_names: Option<BTreeMap<String, String>>,
+    expression_attribute_values: Option<WireItem>,
+    /// The older language, in which each operation has a name of its own for its filter.
+    #[serde(alias = "ScanFilter")]
+    query_filter: Option<BTreeMap<String, Expectation>>,
+    key_conditions: Option<BTreeMap<String, Expectation>>,
+    #[serde(flatten)]
+    capacity: WireCapacity,
+}
+
+/// Items that are looked for.
+#[derive(Debug)]
+pub struct Find {
+    /// The index that has them, if not the table itself.
+    pub(crate) index: Option<String>,
+    /// Only the keys of queries say more than where to look.
+    pub(crate) keys: Option<Condition>,
+    pub(crate) filter: Option<Condition>,
+    /// None for all attributes.
+    pub(crate) projection: Option<Vec<Path>>,
+    pub(crate) only_counts: bool,
+    /// Items that are looked at, at most.
+    pub(crate) limit: Option<usize>,
+    pub(crate) after: Option<Item>,
+    pub(crate) is_consistent: bool,
+    pub(crate) is_backward: bool,
+    /// Which part of how many a scan is for.
+    pub(crate) segment: Option<(u32, u32)>,
+    pub(crate) capacity: ShowsCapacity,
+}
+
+/// Where to look: the first and the last place.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Places {
+    /// The first one.
+    pub first: Place,
+    /// The last one.
+    pub last: Place,
+}
+
+impl Places {
+    /// Those behind one of them.
+    pub fn after(self, place: Place) -> Option<Places> {
+        let next = u128::from_be_bytes(place).checked_add(1)?;
+        let first = self.first.max(next.to_be_bytes());
+        (first <= self.last).then_some(Places { first, ..self })
+    }
+}
+
+impl WireFind {
+    pub(crate) fn check(self) -> Result<Find, ApiError> {
+        let keys_in_older_words = self.key_conditions.is_some();
+        check_mix(
+            &[
+                ("AttributesToGet", self.attributes_to_get.is_some()),
+                ("QueryFilter", self.query_filter.is_some()),
+                ("KeyConditions", keys_in_older_words),
+            ],
+            &[
+                ("ProjectionExpression", self.projection_expression.is_some()),
+                ("FilterExpression", self.filter_expression.is_some()),
+                ("KeyConditionExpression", self.key_condition_expression.is_some()),
+            ],
+        )?;
+        let has_expressions = self.projection_expression.is_some()
+            || self.filter_expression.is_some()
+            || self.key_condition_expression.is_some();
+        let (names, values) = (self.expression_attribute_names, self.expression_attribute_values);
+        let mut placeholders = Placeholders::of(names, values, has_expressions)?;
+        let mut condition = |member, text: Option<String>, older, operator| match (text, older) {
+            (Some(text), _) => Condition::read(member, &text, &mut placeholders).map(Some),
+            (None, Some(older)) => legacy::condition(older, operator).map(Some),
+            (None, None) => Ok(None),
+        };
+        let operator = self.conditional_operator.as_deref();
+        let (text, older) = (self.key_condition_expression, self.key_conditions);
+        let keys = condition("KeyConditionExpression", text, older, None)?;
+        let (text, older) = (self.filter_expression, self.query_filter);
+        let filter = condition("FilterExpression", text, older, operator)?;
+        let projection = match (self.projection_expression, self.attributes_to_get) {
+            (Some(text), _) => Some(projection::read(&text, &mut placeholders)?),
+            (None, Some(names)) => Some(names.iter().map(|name| Path::attribute(name)).collect()),
+            (None, None) => None,
+        };
+        placeholders.finish()?;
+        let only_counts = match self.select.as_deref() {
+            Some("COUNT") => true,
+            None | Some("ALL_ATTRIBUTES" | "ALL_PROJECTED_ATTRIBUTES" | "SPECIFIC_ATTRIBUTES") => {
+                false
+            }
+            Some(other) => {
+                let values = "SPECIFIC_ATTRIBUTES, COUNT, ALL_ATTRIBUTES, ALL_PROJECTED_ATTRIBUTES";
+                return Err(not_in(other, "select", values));
+            }
+        };
+        let limit = self.limit.map(|limit| match usize::try_from(limit) {
+            Ok(limit @ 1..) => Ok(limit),
+            _ => Err(invalid(format!(
+                "1 validation error detected: Value '{limit}' at 'limit' failed to satisfy constraint: Member must have value greater than or equal to 1"
+            ))),
+        });
+        Ok(Find {
+            index: self.index_name,
+            keys,
+            filter,
+            projection,
+            only_counts,
+            limit: limit.transpose()?,
+            after: self.exclusive_start_key.map(wire::item).transpose()?,
+            is_consistent: self.consistent_read == Some(true),
+            is_backward: false,
+            segment: None,
+            capacity: self.capacity.check()?,
+        })
+    }
+}
+
+impl Find {
+    /// How many items one page has, at most.
+    pub fn limit(&self) -> Option<usize> {
+        self.limit
+    }
+
+    /// Whether the table has the index that has the items, if it is not the table itself.
+    pub fn has_index(&self, settings: &TableSettings) -> bool {
+        let index = self.index.as_ref();
+        index.is_none_or(|name| settings.index(name).is_ok())
+    }
+
+    /// The keys by which the items are looked for: the table's, or those of the index.
+    pub(crate) fn keys_in(&self, settings: &TableSettings) -> Result<Keys, ApiError> {
+        let Some(name) = &self.index else {
+            return settings.keys();
+        };
+        let index = settings.index(name)?;
+        let mut global = settings.global_secondary_indexes.iter();
+        if self.is_consistent && global.any(|global| global.index_name == *name) {
+            return Err(invalid(
+                "Consistent reads are not supported on global secondary indexes",
+            ));
+        }
+        settings.keys_of(index)
+    }
+
+    /// Where the items are that it may find.
+    ///
+    /// # Errors
+    /// If it does not fit the table.
+    pub fn places(&self, settings: &TableSettings) -> Result<Option<Places>, ApiError> {
+        let keys = self.keys_in(settings)?;
+        let table_keys = settings.keys()?;
+        let (mut first, mut last) = ([0; 16], [u8::MAX; 16]);
+        if let Some(condition) = &self.keys {
+            let partition = partition(condition, &keys)?;
+            if let Some(filter) = &self.filter {
+                check_filter(filter, &keys)?;
+            }
+            if self.index.is_none() {
+                (first, last) = table_keys.places_of_partition(partition);
+            }
+        }
+        if let Some((segment, segments)) = self.segment {
+            let begin = |segment: u32| (u64::from(segment) << 32).div_ceil(u64::from(segments));
+            let Some(end) = begin(segment + 1).checked_sub(1) else {
+                return Ok(None);
+            };
+            // What begins behind the last place has none.
+            let (Ok(begin), Ok(end)) = (u32::try_from(begin(segment)), u32::try_from(end)) else {
+                return Ok(None);
+            };
+            first[..4].copy_from_slice(&begin.to_be_bytes());
+            last[..4].copy_from_slice(&end.to_be_bytes());
+        }
+        if let Some(after) = &self.after {
+            let key = table_keys.of_item(after);
+            let is_complete = key.is_some() && keys.of_item(after).is_some();
+            let key = key.filter(|_| is_complete);
+            let key = key.ok_or_else(|| invalid("The provided starting key is invalid"))?;
+            // A query has its own order, in which the rest may be anywhere.
+            if self.keys.is_none() {
+                return Ok(Places { first, last }.after(table_keys.place(&key)));
+            }
+        }
+        Ok((first <= last).then_some(Places { first, last }))
+    }
+}
+
+/// The value that a query has for the partition key. Beside it there may be one condition for the
+/// sort key.
+fn partition<'a>(condition: &'a Condition, keys: &Keys) -> Result<&'a AttributeValue, ApiError> {
+    let conditions = match condition {
+        Condition::All(conditions) => &conditions[..],
+        one => std::slice::from_ref(one),
+    };
+    let (mut partition, mut sort) = (None, false);
+    for condition in conditions {
+        let (Condition::Compare(Operand::Path(path), _, Operand::Value(_))
+        | Condition::Between(Operand::Path(path), Operand::Value(_), Operand::Value(_))
+        | Condition::BeginsWith(Operand::Path(path), Operand::Value(_))) = condition
+        else {
+            return Err(invalid("Query key condition not supported"));
+        };
+        let is_plain = path.steps.is_empty();
+        match condition {
+            Condition::Compare(_, Comparison::Equal, Operand::Value(value))
+                if is_plain && path.root == keys.partition() && partition.is_none() =>
+            {
+                partition = Some(value);
+            }
+            Condition::Compare(_, Comparison::NotEqual, _) => {
+                return Err(invalid("Query key condition not supported"));
+            }
+            _ if is_plain && Some(path.root.as_str()) == keys.sort() && !sort => sort = true,
+            _ if is_plain && path.root == keys.partition() => {
+                return Err(invalid("Query key condition not supported"));
+            }
+            _ => return Err(missed(keys, partition.is_some())),
+        }
+    }
+    let value = partition.ok_or_else(|| missed(keys, false))?;
+    let key = Item::from([(keys.partition().to_owned(), value.clone())]);
+    match keys.has_partition_of(&key) {
+        true => Ok(value),
+        false => Err(invalid_parameters(
+            "Condition parameter type does not match schema type",
+        )),
+    }
+}
+
+fn missed(keys: &Keys, has_partition: bool) -> ApiError {
+    let name = match (has_partition, keys.sort()) {
+        (true, Some(sort)) => sort,
+        _ => keys.partition(),
+    };
+    invalid(format!("Query condition missed key schema element: {name}"))
+}
+
+/// The filter of a query is for what keys do not say.
+fn check_filter(filter: &Condition, keys: &Keys) -> Result<(), ApiError> {
+    match keys.names().find(|name| filter.asks_for(name)) {
+        Some(name) => Err(invalid(format!(
+            "Filter Expression can only contain non-primary key attributes: Primary key attribute: {name}"
+        ))),
+        None => Ok(()),
+    }
+}

@@ -1,0 +1,101 @@
+//! Tables as requests name them: by a name, or by an ARN.
+
+use api_wire::arn::Arn;
+use api_wire::error::ApiError;
+use api_wire::sigv4::Caller;
+use api_wire::types::{AccountId, Region};
+
+use crate::errors::{self, invalid};
+
+/// What stands before a table's name in its ARN.
+const PREFIX: &str = "table/";
+
+/// A table, which need not exist.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct TableRef {
+    /// Where it is.
+    pub region: Region,
+    /// Whose it is.
+    pub account: AccountId,
+    /// `table/` and its name, as its ARN has it.
+    resource: String,
+}
+
+impl TableRef {
+    /// The caller's own table of a valid name.
+    pub fn own(caller: &Caller, name: &str) -> TableRef {
+        TableRef {
+            region: caller.region.clone(),
+            account: caller.account.clone(),
+            resource: format!("{PREFIX}{name}"),
+        }
+    }
+
+    /// Reads the member `TableName`, which may be an ARN.
+    pub(crate) fn read(text: Option<String>, caller: &Caller) -> Result<TableRef, ApiError> {
+        let text = text.ok_or_else(|| missing("tableName"))?;
+        match text.starts_with("arn:") {
+            true => TableRef::of_arn(&text),
+            false => {
+                check_name("tableName", &text)?;
+                Ok(TableRef::own(caller, &text))
+            }
+        }
+    }
+
+    /// Reads the ARN of a table.
+    pub(crate) fn of_arn(text: &str) -> Result<TableRef, ApiError> {
+        let read = Arn::parse(text)
+            .filter(|arn| arn.service == "dynamodb")
+            .and_then(|arn| {
+                let name = arn.resource.strip_prefix(PREFIX)?;
+                check_name("tableName", name).ok()?;
+                Some(TableRef {
+                    region: Region::parse(arn.region)?,
+                    account: AccountId::parse(arn.account)?,
+                    resource: arn.resource.to_owned(),
+                })
+            });
+        read.ok_or_else(|| errors::invalid(format!("Invalid TableArn: {text}")))
+    }
+
+    /// Its name.
+    pub fn name(&self) -> &str {
+        &self.resource[PREFIX.len()..]
+    }
+
+    /// Its ARN.
+    pub fn arn(&self) -> Arn<'_> {
+        Arn::new(
+            "dynamodb",
+            self.region.as_str(),
+            self.account.as_str(),
+            &self.resource,
+        )
+    }
+}
+
+/// Checks the name of a table or an index: 3 to 255 letters, digits, `_`, `-` and `.`.
+pub(super) fn check_name(member: &str, name: &str) -> Result<(), ApiError> {
+    let wrong = |rule: &str| {
+        Err(invalid(format!(
+            "1 validation error detected: Value '{name}' at '{member}' failed to satisfy constraint: Member must {rule}"
+        )))
+    };
+    let is_valid = |byte: u8| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte);
+    match name.len() {
+        0..3 => wrong("have length greater than or equal to 3"),
+        256.. => wrong("have length less than or equal to 255"),
+        _ if !name.bytes().all(is_valid) => {
+            wrong("satisfy regular expression pattern: [a-zA-Z0-9_.-]+")
+        }
+        _ => Ok(()),
+    }
+}
+
+/// A member is missing.
+pub(crate) fn missing(member: &str) -> ApiError {
+    invalid(format!(
+        "1 validation error detected: Value null at '{member}' failed to satisfy constraint: Member must not be null"
+    ))
+}

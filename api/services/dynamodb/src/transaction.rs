@@ -1,0 +1,66 @@
+//! Why a transaction was not done.
+
+use api_wire::error::ApiError;
+use api_wire::json::Json;
+use serde::Serialize;
+
+use super::errors;
+
+/// The items of one transaction may have 4 MiB, as on AWS. They are measured as JSON, because that
+/// is what a node holds and replicates.
+const BYTES_MAX: usize = 4 << 20;
+
+/// Checks the total length of a transaction's items as JSON.
+///
+/// # Errors
+/// `ValidationException` if it exceeds 4 MiB.
+pub fn check_total(bytes: usize) -> Result<(), ApiError> {
+    match bytes > BYTES_MAX {
+        true => Err(errors::invalid(format!(
+            "The items of a transaction cannot be larger than {BYTES_MAX} bytes of JSON in total"
+        ))),
+        false => Ok(()),
+    }
+}
+
+/// `CancellationReason`: what one write of a transaction says.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct Reason {
+    /// `None` if the write could have been done.
+    pub(crate) code: &'static str,
+    /// The item that is not as its condition says, if the caller wants to see it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    item: Option<Json>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    message: Option<String>,
+}
+
+impl Reason {
+    /// What became of a write.
+    ///
+    /// # Errors
+    /// The error itself, if it concerns the whole request and not just one write.
+    pub fn of(outcome: Result<(), &ApiError>) -> Result<Reason, ApiError> {
+        let Err(error) = outcome else {
+            return Ok(Reason {
+                code: "None",
+                message: None,
+                item: None,
+            });
+        };
+        let code = if error.is(&errors::CONDITIONAL_CHECK_FAILED) {
+            "ConditionalCheckFailed"
+        } else if error.is(&errors::VALIDATION) {
+            "ValidationError"
+        } else {
+            return Err(error.clone());
+        };
+        let item = error.members().and_then(|members| members.get("Item"));
+        Ok(Reason {
+            code,
+            message: Some(error.message().to_owned()),
+            item: item.cloned(),
+        })
+    }
+}

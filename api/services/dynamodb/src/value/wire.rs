@@ -1,0 +1,189 @@
+//! Attribute values as AWS JSON has them: an object with one member, whose name is the type.
+
+use std::collections::BTreeMap;
+
+use api_wire::error::ApiError;
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde::ser::SerializeMap;
+use serde::{Deserialize, Serialize, Serializer};
+
+use super::number::Number;
+use super::{AttributeValue, DEPTH_MAX, Item};
+use crate::errors::{invalid, invalid_parameters};
+
+/// An attribute value as it comes, unchecked. It is a sixth the size of its [`Members`], so that
+/// long lists fit the budget of a request.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(from = "Members")]
+pub(crate) enum Wire {
+    Text(String),
+    Number(String),
+    Binary(String),
+    Texts(Vec<String>),
+    Numbers(Vec<String>),
+    Binaries(Vec<String>),
+    Map(WireItem),
+    List(Vec<Wire>),
+    Boolean(bool),
+    Null(bool),
+    /// An object that names no type.
+    Empty,
+    /// An object that names several types.
+    Ambiguous,
+}
+
+/// The object that holds an attribute value.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Members {
+    #[serde(rename = "S")]
+    text: Option<String>,
+    #[serde(rename = "N")]
+    number: Option<String>,
+    #[serde(rename = "B")]
+    binary: Option<String>,
+    #[serde(rename = "SS")]
+    texts: Option<Vec<String>>,
+    #[serde(rename = "NS")]
+    numbers: Option<Vec<String>>,
+    #[serde(rename = "BS")]
+    binaries: Option<Vec<String>>,
+    #[serde(rename = "M")]
+    map: Option<WireItem>,
+    #[serde(rename = "L")]
+    list: Option<Vec<Wire>>,
+    #[serde(rename = "BOOL")]
+    boolean: Option<bool>,
+    #[serde(rename = "NULL")]
+    null: Option<bool>,
+}
+
+impl From<Members> for Wire {
+    fn from(members: Members) -> Wire {
+        let given = [
+            members.text.map(Wire::Text),
+            members.number.map(Wire::Number),
+            members.binary.map(Wire::Binary),
+            members.texts.map(Wire::Texts),
+            members.numbers.map(Wire::Numbers),
+            members.binaries.map(Wire::Binaries),
+            members.map.map(Wire::Map),
+            members.list.map(Wire::List),
+            members.boolean.map(Wire::Boolean),
+            members.null.map(Wire::Null),
+        ];
+        let mut given = given.into_iter().flatten();
+        match (given.next(), given.next()) {
+            (Some(value), None) => value,
+            (None, _) => Wire::Empty,
+            (Some(_), Some(_)) => Wire::Ambiguous,
+        }
+    }
+}
+
+/// Attributes as they come.
+pub(crate) type WireItem = BTreeMap<String, Wire>;
+
+/// Checks attributes.
+pub(crate) fn item(wire: WireItem) -> Result<Item, ApiError> {
+    attributes(wire, 0)
+}
+
+/// Checks a value.
+pub(crate) fn value(wire: Wire) -> Result<AttributeValue, ApiError> {
+    nested(wire, 0)
+}
+
+fn attributes(wire: WireItem, depth: usize) -> Result<Item, ApiError> {
+    let attributes = wire.into_iter();
+    attributes
+        .map(|(name, wire)| Ok((name, nested(wire, depth)?)))
+        .collect()
+}
+
+fn nested(wire: Wire, depth: usize) -> Result<AttributeValue, ApiError> {
+    if depth > DEPTH_MAX {
+        return Err(invalid(
+            "Nesting Levels have exceeded supported limits: Attributes in the item have nested levels beyond supported limit",
+        ));
+    }
+    match wire {
+        Wire::Text(text) => Ok(AttributeValue::S(text)),
+        Wire::Number(text) => Number::parse(&text).map(AttributeValue::N),
+        Wire::Binary(text) => binary(&text).map(AttributeValue::B),
+        Wire::Texts(all) => set("string", all, Ok).map(AttributeValue::SS),
+        Wire::Numbers(all) => {
+            set("number", all, |text| Number::parse(&text)).map(AttributeValue::NS)
+        }
+        Wire::Binaries(all) => set("binary", all, |text| binary(&text)).map(AttributeValue::BS),
+        Wire::Map(map) => attributes(map, depth + 1).map(AttributeValue::M),
+        Wire::List(list) => {
+            let list = list.into_iter().map(|value| nested(value, depth + 1));
+            list.collect::<Result<_, _>>().map(AttributeValue::L)
+        }
+        Wire::Boolean(value) => Ok(AttributeValue::Bool(value)),
+        Wire::Null(true) => Ok(AttributeValue::Null),
+        Wire::Null(false) => Err(invalid_parameters(
+            "Null attribute value types must have the value of true",
+        )),
+        Wire::Empty => Err(invalid(
+            "Supplied AttributeValue is empty, must contain exactly one of the supported datatypes",
+        )),
+        Wire::Ambiguous => Err(invalid(
+            "Supplied AttributeValue has more than one datatypes set, must contain exactly one of the supported datatypes",
+        )),
+    }
+}
+
+fn binary(text: &str) -> Result<Vec<u8>, ApiError> {
+    let bytes = STANDARD.decode(text);
+    bytes.map_err(|_| invalid("The parameter cannot be converted to a binary value: no base64"))
+}
+
+/// Members of a set in their order. The article is AWS's.
+fn set<T: Ord>(
+    kind: &str,
+    texts: Vec<String>,
+    read: impl Fn(String) -> Result<T, ApiError>,
+) -> Result<Vec<T>, ApiError> {
+    if texts.is_empty() {
+        return Err(invalid_parameters(format!("An {kind} set  may not be empty")));
+    }
+    let given = texts.join(", ");
+    let members = texts.into_iter().map(read);
+    let mut members: Vec<T> = members.collect::<Result<_, _>>()?;
+    members.sort_unstable();
+    match members.windows(2).any(|pair| pair[0] == pair[1]) {
+        true => Err(invalid_parameters(format!(
+            "Input collection [{given}] contains duplicates."
+        ))),
+        false => Ok(members),
+    }
+}
+
+impl Serialize for AttributeValue {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut object = serializer.serialize_map(Some(1))?;
+        let name = self.type_name();
+        match self {
+            AttributeValue::S(text) => object.serialize_entry(name, text),
+            AttributeValue::N(number) => object.serialize_entry(name, &number.to_string()),
+            AttributeValue::B(bytes) => object.serialize_entry(name, &STANDARD.encode(bytes)),
+            AttributeValue::SS(texts) => object.serialize_entry(name, texts),
+            AttributeValue::NS(numbers) => {
+                let numbers: Vec<String> = numbers.iter().map(Number::to_string).collect();
+                object.serialize_entry(name, &numbers)
+            }
+            AttributeValue::BS(all) => {
+                let all: Vec<String> = all.iter().map(|bytes| STANDARD.encode(bytes)).collect();
+                object.serialize_entry(name, &all)
+            }
+            AttributeValue::M(map) => object.serialize_entry(name, map),
+            AttributeValue::L(list) => object.serialize_entry(name, list),
+            AttributeValue::Bool(value) => object.serialize_entry(name, value),
+            AttributeValue::Null => object.serialize_entry(name, &true),
+        }?;
+        object.end()
+    }
+}

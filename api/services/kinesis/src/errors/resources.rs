@@ -1,0 +1,25 @@
+//! Refusals of resources by their ARN, and of policies.
+
+use api_wire::error::ApiError;
+
+use super::{INVALID_ARGUMENT, RESOURCE_NOT_FOUND};
+use crate::Resource;
+
+/// [`RESOURCE_NOT_FOUND`]: the ARN is that of no stream and no consumer.
+pub(crate) fn resource_not_found(arn: &str) -> ApiError {
+    ApiError::new(&RESOURCE_NOT_FOUND, format!("Resource {arn} not found."))
+}
+
+/// [`RESOURCE_NOT_FOUND`]: the stream or consumer has no policy to delete.
+pub fn no_policy(resource: &Resource) -> ApiError {
+    let message = format!("No resource policy found for resource ARN {}.", resource.arn());
+    ApiError::new(&RESOURCE_NOT_FOUND, message)
+}
+
+/// [`INVALID_ARGUMENT`]: what is called a policy is none.
+pub(crate) fn invalid_policy() -> ApiError {
+    ApiError::new(
+        &INVALID_ARGUMENT,
+        "Policy must be a JSON object with statements, and have at most 20 KB.",
+    )
+}

@@ -1,0 +1,104 @@
+//! What the tests of this service share.
+
+use api_wire::error::ApiError;
+use api_wire::protocol::Input;
+use api_wire::sigv4::Caller;
+use api_wire::timestamp::Timestamp;
+use api_wire::types::{AccountId, Blob, Region};
+use bytes::Bytes;
+
+use super::hash_range::HashRange;
+use super::sequence_number::SequenceNumber;
+use super::shape::{Record, SequenceNumberRange, Shard, StreamState, StreamStatus};
+use super::shard_id::ShardId;
+use super::shard_iterator::ShardIterator;
+use super::stream_name::StreamName;
+use super::stream_ref::StreamRef;
+use super::stream_settings::StreamSettings;
+
+/// A caller with credentials.
+pub(super) fn caller() -> Caller {
+    Caller {
+        account: AccountId::default_account(),
+        region: Region::default_region(),
+        access_key: Some("test".to_owned()),
+    }
+}
+
+/// A stream of that caller.
+pub(super) fn stream(name: &str) -> StreamRef {
+    StreamRef::own(&caller(), StreamName::parse(name).unwrap())
+}
+
+/// Reads and checks an operation's input as that caller sends it, in JSON.
+pub(super) fn input<I: Input>(wire: serde_json::Value) -> Result<I, ApiError> {
+    I::check(serde_json::from_value(wire).unwrap(), &caller())
+}
+
+/// What a refusal says, after the shape of its error.
+pub(super) fn refusal<I: Input>(wire: serde_json::Value) -> String {
+    input::<I>(wire)
+        .err()
+        .map(|error| error.to_string())
+        .unwrap_or_default()
+}
+
+/// SplitMix64. Seeds are fixed, so that a failure comes back.
+pub(super) struct Random(pub(super) u64);
+
+impl Random {
+    pub(super) fn next(&mut self) -> u64 {
+        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let mut z = self.0;
+        z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        z ^ (z >> 31)
+    }
+}
+
+/// An active stream.
+pub(super) fn state(name: &str) -> StreamState {
+    StreamState {
+        stream: stream(name),
+        status: StreamStatus::Active,
+        created: Timestamp::from_millis(1_700_000_000_250).unwrap(),
+        settings: StreamSettings::default(),
+    }
+}
+
+/// An open shard with all hash keys.
+pub(super) fn shard(number: u32) -> Shard {
+    Shard {
+        shard_id: ShardId(number),
+        parent_shard_id: None,
+        adjacent_parent_shard_id: None,
+        hash_key_range: HashRange::evenly(1)[0],
+        sequence_number_range: SequenceNumberRange {
+            starting_sequence_number: SequenceNumber::first(ShardId(number), 1_700_000_000),
+            ending_sequence_number: None,
+        },
+    }
+}
+
+/// The beginning of shard 1.
+pub(super) fn iterator(name: &str) -> ShardIterator {
+    ShardIterator {
+        stream: stream(name),
+        stream_created_ms: 1_700_000_000_250,
+        shard: 1,
+        from: 0,
+        since_ms: 0,
+        issued_ms: 1_700_000_000_250,
+    }
+}
+
+/// The first record of shard 1.
+pub(super) fn record() -> Record {
+    Record {
+        sequence_number: SequenceNumber::first(ShardId(1), 1_700_000_000),
+        approximate_arrival_timestamp: Timestamp::from_millis(1_700_000_000_250).unwrap(),
+        data: Blob(Bytes::from_static(b"\xff\xfe")),
+        partition_key: "k".to_owned(),
+        encryption_type: None,
+    }
+}

@@ -1,0 +1,45 @@
+//! `GetResourcePolicy`.
+
+use api_wire::arn::Arn;
+use api_wire::error::ApiError;
+use api_wire::protocol;
+use api_wire::sigv4::Caller;
+use serde::Serialize;
+
+use super::resource::{OnlyResource, Resource};
+
+/// Whose policy to show.
+#[derive(Debug)]
+pub struct Input {
+    /// The resource.
+    pub resource: Resource,
+}
+
+impl protocol::Input for Input {
+    type Wire = OnlyResource;
+
+    fn check(wire: OnlyResource, caller: &Caller) -> Result<Input, ApiError> {
+        let resource = wire.resource(caller)?;
+        Ok(Input { resource })
+    }
+
+    fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        Some(self.resource.arn())
+    }
+}
+
+/// The policy.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct Output {
+    policy: String,
+}
+
+impl From<Option<String>> for Output {
+    /// Without a policy, AWS answers an empty object.
+    fn from(policy: Option<String>) -> Output {
+        Output {
+            policy: policy.unwrap_or_else(|| "{}".to_owned()),
+        }
+    }
+}

@@ -1,0 +1,147 @@
+//! Pages of lists, and the tokens that lead to the next ones. A token is good for five minutes.
+
+use std::fmt::Display;
+
+use api_wire::error::ApiError;
+use api_wire::page::{self, List};
+
+use super::errors;
+
+const TOKEN_AGE_MS_MAX: u64 = 300_000;
+
+/// What a token stands for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Token {
+    issued_ms: u64,
+    /// Where the list goes on.
+    pub(super) place: String,
+}
+
+impl Token {
+    /// Reads a token of that list.
+    pub(super) fn open(list: List, token: &str) -> Result<Token, ApiError> {
+        let content = list.open(token).ok();
+        let read = |content: String| {
+            let (issued, place) = content.split_once(' ')?;
+            Some(Token {
+                issued_ms: issued.parse().ok()?,
+                place: place.to_owned(),
+            })
+        };
+        content.and_then(read).ok_or_else(errors::invalid_next_token)
+    }
+
+    /// The text of a new token of that list.
+    pub(super) fn seal(list: List, place: impl Display, now_ms: u64) -> String {
+        list.token(&format!("{now_ms} {place}"))
+    }
+
+    /// Refuses a token that is too old.
+    pub(super) fn check_age(&self, now_ms: u64) -> Result<(), ApiError> {
+        if now_ms.saturating_sub(self.issued_ms) <= TOKEN_AGE_MS_MAX {
+            return Ok(());
+        }
+        Err(errors::expired_next_token(TOKEN_AGE_MS_MAX))
+    }
+}
+
+/// A page yet to be filled, of a list that is sorted by `K`.
+#[derive(Debug)]
+pub struct Page<K> {
+    list: List,
+    token: Option<Token>,
+    after: Option<K>,
+    length: usize,
+}
+
+impl<K: Display> Page<K> {
+    /// The page of a list, which `parts` name in full; `read` is the reverse of `Display`.
+    pub(super) fn check(
+        token: Option<&str>,
+        parts: &[&str],
+        length: u32,
+        read: impl Fn(&str) -> Option<K>,
+    ) -> Result<Page<K>, ApiError> {
+        let list = List::of(parts);
+        let token = token.map(|token| Token::open(list, token)).transpose()?;
+        let after = token.as_ref().map(|token| {
+            let after = read(&token.place);
+            after.ok_or_else(errors::invalid_next_token)
+        });
+        Ok(Page {
+            list,
+            after: after.transpose()?,
+            token,
+            length: length as usize,
+        })
+    }
+
+    /// The page that begins behind `start`, if there is no token.
+    pub(super) fn or_after(self, start: Option<K>) -> Page<K> {
+        let after = self.after.or(start);
+        Page { after, ..self }
+    }
+
+    /// Only items behind this one are of interest.
+    pub fn after(&self) -> Option<&K> {
+        self.after.as_ref()
+    }
+
+    /// Fills the page from the list's items, which are in ascending order and all behind
+    /// [`Page::after`]. Reads at most one item more than the page holds. Gives the items and the
+    /// token for the next page.
+    ///
+    /// # Errors
+    /// `ExpiredNextTokenException`.
+    pub(super) fn fill<T>(
+        &self,
+        items: impl Iterator<Item = T>,
+        key: impl Fn(&T) -> K,
+        now_ms: u64,
+    ) -> Result<(Vec<T>, Option<String>), ApiError> {
+        if let Some(token) = &self.token {
+            token.check_age(now_ms)?;
+        }
+        let (page, others) = page::take(items, self.length);
+        let last = page.last().filter(|_| others);
+        let token = last.map(|last| Token::seal(self.list, key(last), now_ms));
+        Ok((page, token))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const NOW_MS: u64 = 1_700_000_000_000;
+
+    fn page(token: Option<&str>, list: &str) -> Result<Page<u32>, ApiError> {
+        Page::check(token, &[list], 100, |text| text.parse().ok())
+    }
+
+    #[test]
+    fn pages_follow_one_another() {
+        let first = page(None, "a").unwrap().or_after(Some(50));
+        assert_eq!(first.after(), Some(&50));
+        let (items, token) = first.fill(51..=200, |item| *item, NOW_MS).unwrap();
+        assert_eq!(items.len(), 100);
+        let second = page(token.as_deref(), "a").unwrap().or_after(Some(7));
+        assert_eq!(second.after(), Some(&150));
+        let (_, end) = second.fill(151..=200, |item| *item, NOW_MS).unwrap();
+        assert_eq!(end, None);
+        for (token, list) in [(token.as_deref(), "b"), (Some("made up"), "a")] {
+            assert_eq!(page(token, list).unwrap_err(), errors::invalid_next_token());
+        }
+    }
+
+    #[test]
+    fn a_token_is_good_for_five_minutes() {
+        let first = page(None, "a").unwrap();
+        let (_, token) = first.fill(0.., |item| *item, NOW_MS).unwrap();
+        let second = page(token.as_deref(), "a").unwrap();
+        let fill = |now_ms| second.fill(0..1, |item| *item, now_ms).map(|_| ());
+        assert_eq!(fill(NOW_MS + 300_000), Ok(()));
+        let error = fill(NOW_MS + 300_001).unwrap_err();
+        assert!(error.is(&errors::EXPIRED_NEXT_TOKEN));
+    }
+}

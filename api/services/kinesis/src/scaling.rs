@@ -1,0 +1,249 @@
+//! How `UpdateShardCount` gets from the open shards to as many as are wanted, all equally wide.
+//!
+//! AWS scales by splits and merges only, and clients follow them: a shard has one parent, or two
+//! that were next to each other, and a parent that was split has two children. So shards are cut
+//! where the wanted ones begin, and the pieces of each wanted one are merged. What comes between
+//! takes no records: it only stands in the lineage.
+
+use super::hash_key::HashKey;
+use super::hash_range::HashRange;
+
+/// Boundaries that are this close count as the same. Rounding moves one by less than a key for each
+/// shard before it.
+const ROUNDING_KEYS_MAX: u128 = 10_000;
+
+/// A shard to be made.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NewShard {
+    /// Its hash keys.
+    pub range: HashRange,
+    /// The shard that was split, or the two that were merged, the lower one first.
+    pub parents: Vec<Parent>,
+    /// Whether it only stands between others, and never takes records.
+    pub is_passing: bool,
+}
+
+/// A shard that a new one comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Parent {
+    /// An open shard, by its place among them.
+    Old(usize),
+    /// A new shard, by its place among them, which is before that of its children.
+    New(usize),
+}
+
+/// The shards to be made so that there are `target` equally wide ones. The ranges of the open
+/// shards have each hash key once, in any order. Those that are right as they are stay open: they
+/// are nobody's parents.
+pub fn plan(open: &[HashRange], target: usize) -> Vec<NewShard> {
+    let wanted = nearly_even(open, target);
+    let mut steps = Steps::default();
+    let mut places: Vec<usize> = (0..open.len()).collect();
+    places.sort_by_key(|place| open[*place].first);
+    for place in places {
+        let range = open[place];
+        let first = wanted.partition_point(|wanted| wanted.last < range.first);
+        let touched = wanted[first..]
+            .iter()
+            .take_while(|wanted| wanted.first <= range.last);
+        let parts: Vec<HashRange> = touched
+            .map(|wanted| HashRange {
+                first: wanted.first.max(range.first),
+                last: wanted.last.min(range.last),
+            })
+            .collect();
+        steps.split(Parent::Old(place), &parts);
+    }
+    let pieces = std::mem::take(&mut steps.pieces);
+    let mut pieces = pieces.as_slice();
+    for wanted in wanted {
+        let (own, rest) = pieces.split_at(pieces.partition_point(|(of, _)| of.last <= wanted.last));
+        pieces = rest;
+        if let Some(Parent::New(last)) = steps.merge(own) {
+            steps.new[last].is_passing = false;
+        }
+    }
+    steps.new
+}
+
+/// Even ranges, but for boundaries that nearly exist already. Divisions are rounded: three even
+/// ranges end a few keys from where six do. Each such difference would cost a split and a merge.
+fn nearly_even(open: &[HashRange], target: usize) -> Vec<HashRange> {
+    let mut ranges = HashRange::evenly(target);
+    for place in 1..ranges.len() {
+        let distance = |range: &&HashRange| range.first.0.abs_diff(ranges[place].first.0);
+        let nearest = open.iter().min_by_key(distance);
+        if let Some(nearest) = nearest.filter(|nearest| distance(nearest) <= ROUNDING_KEYS_MAX) {
+            ranges[place].first = nearest.first;
+            ranges[place - 1].last = HashKey(nearest.first.0 - 1);
+        }
+    }
+    ranges
+}
+
+/// What has been planned so far.
+#[derive(Default)]
+struct Steps {
+    new: Vec<NewShard>,
+    /// The shards after all splits, by their hash keys.
+    pieces: Vec<(HashRange, Parent)>,
+}
+
+impl Steps {
+    fn add(&mut self, range: HashRange, parents: Vec<Parent>) -> Parent {
+        self.new.push(NewShard {
+            range,
+            parents,
+            is_passing: true,
+        });
+        Parent::New(self.new.len() - 1)
+    }
+
+    /// Splits a shard in two until it has come apart into these ranges.
+    fn split(&mut self, shard: Parent, parts: &[HashRange]) {
+        let (low, high) = parts.split_at(parts.len() / 2);
+        if let (Some(low_range), Some(high_range)) = (hull(low), hull(high)) {
+            let low_shard = self.add(low_range, vec![shard]);
+            let high_shard = self.add(high_range, vec![shard]);
+            self.split(low_shard, low);
+            self.split(high_shard, high);
+        } else if let [part] = parts {
+            self.pieces.push((*part, shard));
+        }
+    }
+
+    /// Merges neighbours in pairs until one is left.
+    fn merge(&mut self, pieces: &[(HashRange, Parent)]) -> Option<Parent> {
+        let ((first, shard), (last, _)) = (pieces.first()?, pieces.last()?);
+        let (low, high) = pieces.split_at(pieces.len() / 2);
+        if low.is_empty() {
+            return Some(*shard);
+        }
+        let range = HashRange {
+            first: first.first,
+            last: last.last,
+        };
+        let parents = vec![self.merge(low)?, self.merge(high)?];
+        Some(self.add(range, parents))
+    }
+}
+
+/// The range from the first to the last one.
+fn hull(ranges: &[HashRange]) -> Option<HashRange> {
+    let (first, last) = (ranges.first()?.first, ranges.last()?.last);
+    Some(HashRange { first, last })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::example::Random;
+
+    /// All hash keys in ranges of any width, in any order.
+    fn any(random: &mut Random) -> Vec<HashRange> {
+        let mut ranges = vec![HashRange::evenly(1)[0]];
+        for _ in 0..random.next() % 40 {
+            let place = random.next() as usize % ranges.len();
+            let range = ranges[place];
+            let inside = (range.last.0 - range.first.0) / 100 * u128::from(random.next() % 100);
+            if let Some((low, high)) = range.split_at(HashKey(range.first.0 + inside)) {
+                ranges[place] = high;
+                ranges.push(low);
+            }
+        }
+        ranges
+    }
+
+    /// The range of a parent.
+    fn range(open: &[HashRange], new: &[NewShard], parent: Parent) -> HashRange {
+        match parent {
+            Parent::Old(place) => open[place],
+            Parent::New(place) => new[place].range,
+        }
+    }
+
+    /// Checks a plan, and gives the number of children of each parent.
+    fn check(open: &[HashRange], target: usize) -> Vec<(Parent, usize)> {
+        let new = plan(open, target);
+        let mut parents = Vec::new();
+        for (place, shard) in new.iter().enumerate() {
+            let of_parents: Vec<HashRange> = shard
+                .parents
+                .iter()
+                .map(|parent| range(open, &new, *parent))
+                .collect();
+            match of_parents[..] {
+                [split] => assert!(split.contains(shard.range.first) && split != shard.range),
+                [low, high] => {
+                    assert!(low.first < high.first);
+                    assert_eq!(low.merge(&high), Some(shard.range));
+                }
+                _ => panic!("{shard:?}"),
+            }
+            let comes_later = |parent: &Parent| *parent >= Parent::New(place);
+            assert!(!shard.parents.iter().any(comes_later), "parents come first");
+            parents.extend(&shard.parents);
+        }
+        parents.sort_unstable();
+        let (is_parent, of_new) = (
+            |parent| parents.binary_search(&parent).is_ok(),
+            new.iter().enumerate(),
+        );
+        for (place, shard) in of_new.clone() {
+            assert_eq!(shard.is_passing, is_parent(Parent::New(place)));
+        }
+        let stay = open
+            .iter()
+            .enumerate()
+            .filter(|(place, _)| !is_parent(Parent::Old(*place)));
+        let taking = of_new.filter(|(_, shard)| !shard.is_passing);
+        let mut left: Vec<HashRange> = stay
+            .map(|(_, range)| *range)
+            .chain(taking.map(|(_, shard)| shard.range))
+            .collect();
+        left.sort_unstable();
+        assert_eq!(left.len(), target);
+        assert!(left.windows(2).all(|two| two[0].ends_before(&two[1])));
+        for (range, even) in left.iter().zip(HashRange::evenly(target)) {
+            assert!(range.first.0.abs_diff(even.first.0) <= ROUNDING_KEYS_MAX);
+        }
+        assert_eq!(
+            (left[0].first, left[target - 1].last),
+            (HashKey::MIN, HashKey::MAX)
+        );
+        let counted = parents.chunk_by(|one, other| one == other);
+        counted.map(|same| (same[0], same.len())).collect()
+    }
+
+    #[test]
+    fn every_plan_ends_in_even_ranges_by_splits_and_merges() {
+        let mut random = Random(2);
+        for _ in 0..500 {
+            let open = any(&mut random);
+            let target = 1 + random.next() as usize % 50;
+            for (parent, children) in check(&open, target) {
+                assert!(children <= 2, "{parent:?} has {children} children");
+            }
+        }
+    }
+
+    #[test]
+    fn doubling_splits_and_halving_merges_each_shard_once() {
+        for (from, to) in [(2, 4), (4, 2), (16, 8), (3, 6), (10, 5), (250, 500)] {
+            let open = HashRange::evenly(from);
+            let new = plan(&open, to);
+            assert_eq!(new.len(), to);
+            assert!(!new.iter().any(|shard| shard.is_passing));
+        }
+    }
+
+    #[test]
+    fn what_is_right_stays() {
+        assert_eq!(plan(&HashRange::evenly(5), 5), []);
+        let quarters = HashRange::evenly(4);
+        let uneven = [HashRange::evenly(2)[1], quarters[0], quarters[1]];
+        let new = plan(&uneven, 2);
+        assert_eq!(new.len(), 1);
+        assert_eq!(new[0].parents, [Parent::Old(1), Parent::Old(2)]);
+    }
+}

@@ -1,0 +1,271 @@
+//! Sequence numbers of records: 56 decimal digits, which rise within a shard.
+//!
+//! Programs of AWS read the shard and the time out of them, so they are made as AWS makes them. As
+//! a hexadecimal number of 47 digits one is
+//!
+//! ```text
+//! 2  when the shard was born (9)  0  index (16)  00  when the record arrived (9)  shard (8)  2
+//! ```
+//!
+//! where times are seconds since 1970. 9 digits are enough for 2100 years.
+//!
+//! Some numbers lie between records. Their time of arrival is one that no record has: 0 for the
+//! place before the record with their index, and the greatest time for the place behind it.
+
+use std::fmt;
+
+use serde::{Serialize, Serializer};
+
+use super::shard_id::ShardId;
+
+/// Decimal digits of all sequence numbers.
+const DIGITS: usize = 56;
+/// How many of them one part has while digits are made and read.
+const PART_DIGITS: usize = 19;
+const PART: u64 = 10_u64.pow(PART_DIGITS as u32);
+/// Bits of a time.
+const SECONDS: u64 = (1 << 36) - 1;
+/// The greatest index that AWS knows. No record has it.
+const INDEX_MAX: u64 = i64::MAX as u64;
+
+/// The place of a record in the stream. Its order is that of the numbers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct SequenceNumber {
+    /// When the shard was made, in seconds since 1970.
+    pub born_seconds: u64,
+    /// How many records the shard had before.
+    pub index: u64,
+    /// When the record arrived, in seconds since 1970.
+    pub arrived_seconds: u64,
+    /// The number of the shard.
+    pub shard: u32,
+}
+
+impl SequenceNumber {
+    /// Where a shard begins: its `StartingSequenceNumber`, which is before all its records.
+    pub fn first(shard: ShardId, born_seconds: u64) -> SequenceNumber {
+        SequenceNumber {
+            born_seconds,
+            index: 0,
+            arrived_seconds: 0,
+            shard: shard.0,
+        }
+    }
+
+    /// A `ContinuationSequenceNumber`. Reading at it and after it both begin with index `next`.
+    pub fn continuation(shard: ShardId, born_seconds: u64, next: u64) -> SequenceNumber {
+        let first = SequenceNumber::first(shard, born_seconds);
+        // It names the record before `next`, because older nodes look at the index only.
+        next.checked_sub(1).map_or(first, |index| SequenceNumber {
+            index,
+            arrived_seconds: SECONDS,
+            ..first
+        })
+    }
+
+    /// The index of the first record whose number is this one or greater.
+    pub fn index_at(self) -> u64 {
+        self.index
+            .saturating_add(u64::from(self.arrived_seconds == SECONDS))
+    }
+
+    /// The index of the first record whose number is greater.
+    pub fn index_after(self) -> u64 {
+        self.index.saturating_add(u64::from(self.arrived_seconds != 0))
+    }
+
+    /// Where a closed shard ends: its `EndingSequenceNumber`, which is behind all its records. Open
+    /// shards have none.
+    pub fn last(shard: ShardId, born_seconds: u64, closed_seconds: u64) -> SequenceNumber {
+        SequenceNumber {
+            born_seconds,
+            index: INDEX_MAX,
+            arrived_seconds: closed_seconds,
+            shard: shard.0,
+        }
+    }
+
+    /// Whether a shard that has had `records` records can have given out this number.
+    pub fn is_within(self, records: u64) -> bool {
+        self.is_last() || self.index_after() <= records
+    }
+
+    /// Whether the end of a closed shard has this number.
+    pub fn is_last(self) -> bool {
+        self.index == INDEX_MAX
+    }
+
+    /// Whether a decimal number without leading zeros is below all sequence numbers.
+    pub(super) fn is_below_all(digits: &str) -> bool {
+        let lowest = || SequenceNumber::first(ShardId(0), 0).to_string();
+        digits.len() < DIGITS || (digits.len() == DIGITS && digits < lowest().as_str())
+    }
+
+    /// Reads the digits. None if they have another form than those made here.
+    pub fn read(text: &str) -> Option<SequenceNumber> {
+        let is_number = text.len() == DIGITS && text.bytes().all(|digit| digit.is_ascii_digit());
+        let (high, rest) = text.split_at_checked(DIGITS - 2 * PART_DIGITS)?;
+        let (middle, low) = rest.split_at_checked(PART_DIGITS)?;
+        let mut limbs = [0; 3];
+        for part in [high, middle, low] {
+            add_part(&mut limbs, part.parse().ok().filter(|_| is_number)?);
+        }
+        let [high, middle, low] = limbs;
+        let number = SequenceNumber {
+            born_seconds: high >> 20 & SECONDS,
+            index: high << 48 | middle >> 16,
+            arrived_seconds: (middle << 28 | low >> 36) & SECONDS,
+            shard: u32::try_from(low >> 4 & u64::from(u32::MAX)).ok()?,
+        };
+        (number.limbs() == limbs).then_some(number)
+    }
+
+    /// The number in three parts of 64 bits, the most significant first.
+    fn limbs(self) -> [u64; 3] {
+        let SequenceNumber {
+            born_seconds,
+            index,
+            arrived_seconds,
+            shard,
+        } = self;
+        [
+            2 << 56 | (born_seconds & SECONDS) << 20 | index >> 48,
+            index << 16 | (arrived_seconds & SECONDS) >> 28,
+            arrived_seconds << 36 | u64::from(shard) << 4 | 2,
+        ]
+    }
+}
+
+/// Puts digits behind those of a number. What has 56 digits fits.
+fn add_part(limbs: &mut [u64; 3], digits: u64) {
+    let mut carry = digits;
+    for limb in limbs.iter_mut().rev() {
+        let product = u128::from(*limb) * u128::from(PART) + u128::from(carry);
+        (*limb, carry) = halves(product);
+    }
+}
+
+/// Takes the last digits away from a number, and gives them.
+fn take_part(limbs: &mut [u64; 3]) -> u64 {
+    let mut rest = 0;
+    for limb in limbs {
+        let number = u128::from(rest) << 64 | u128::from(*limb);
+        *limb = halves(number / u128::from(PART)).0;
+        rest = halves(number % u128::from(PART)).0;
+    }
+    rest
+}
+
+/// The lower and the upper half.
+fn halves(number: u128) -> (u64, u64) {
+    (number as u64, (number >> 64) as u64)
+}
+
+impl fmt::Display for SequenceNumber {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut limbs = self.limbs();
+        let low = take_part(&mut limbs);
+        let middle = take_part(&mut limbs);
+        write!(f, "{}{middle:019}{low:019}", limbs[2])
+    }
+}
+
+impl Serialize for SequenceNumber {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::example::Random;
+
+    fn any(random: &mut Random) -> SequenceNumber {
+        SequenceNumber {
+            born_seconds: random.next() & SECONDS,
+            index: random.next() >> (random.next() % 64),
+            arrived_seconds: random.next() & SECONDS,
+            shard: random.next() as u32,
+        }
+    }
+
+    #[test]
+    fn numbers_are_read_as_they_are_written_and_sort_as_their_digits_do() {
+        let mut random = Random(1);
+        for _ in 0..10_000 {
+            let (one, other) = (any(&mut random), any(&mut random));
+            let (text, others) = (one.to_string(), other.to_string());
+            assert_eq!(text.len(), DIGITS, "{one:?}");
+            assert_eq!(SequenceNumber::read(&text), Some(one));
+            assert_eq!(one.cmp(&other), text.cmp(&others), "{one:?} {other:?}");
+        }
+    }
+
+    /// The event that AWS documents for functions: a record of shard 6, which arrived at
+    /// 2018-12-17T22:10:50Z. Where this has 0, AWS has the shard's last digit.
+    #[test]
+    fn numbers_have_the_form_of_aws() {
+        let record = SequenceNumber {
+            born_seconds: 0x5_bff_e7b,
+            index: 1,
+            arrived_seconds: 1_545_084_650,
+            shard: 6,
+        };
+        let [high, middle, low] = record.limbs();
+        let hex = format!("{high:x}{middle:016x}{low:016x}");
+        assert_eq!(hex, "2005bffe7b000000000000000010005c181eea000000062");
+        assert!(record.to_string().starts_with("49"));
+    }
+
+    #[test]
+    fn a_shard_begins_before_its_records_and_ends_behind_them() {
+        let (first, last) = (
+            SequenceNumber::first(ShardId(3), 1_700_000_000),
+            SequenceNumber::last(ShardId(3), 1_700_000_000, 1_700_000_000),
+        );
+        let record = SequenceNumber {
+            index: 1 << 40,
+            arrived_seconds: 1_800_000_000,
+            ..first
+        };
+        assert!(first < record && record < last);
+    }
+
+    #[test]
+    fn a_continuation_lies_between_two_records() {
+        let before = |next| SequenceNumber::continuation(ShardId(3), 1_700_000_000, next);
+        for index in 0..3 {
+            let record = SequenceNumber {
+                index,
+                arrived_seconds: 1_700_000_000,
+                ..before(0)
+            };
+            assert!(before(index) < record && record < before(index + 1));
+            assert_eq!((record.index_at(), record.index_after()), (index, index + 1));
+            let read = SequenceNumber::read(&before(index).to_string()).unwrap();
+            assert_eq!((read.index_at(), read.index_after()), (index, index));
+        }
+    }
+
+    #[test]
+    fn numbers_of_another_form_are_refused() {
+        let number = SequenceNumber::first(ShardId(3), 1_700_000_000).to_string();
+        let next = format!("{}{}", &number[..55], (number.as_bytes()[55] - b'0' + 1) % 10);
+        for text in [
+            "",
+            "0",
+            "5",
+            &number[1..],
+            &format!("{number}0"),
+            &format!("+{}", &number[1..]),
+            &next,
+            &"9".repeat(56),
+            &"é".repeat(28),
+            // As AWS numbers them: this is one of its examples.
+            "49590338271490256608559692538361571095921575989136588898",
+        ] {
+            assert_eq!(SequenceNumber::read(text), None, "{text}");
+        }
+    }
+}

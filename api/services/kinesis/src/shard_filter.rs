@@ -1,0 +1,173 @@
+//! Which shards of a stream are listed.
+
+use std::fmt;
+
+use api_wire::error::ApiError;
+use api_wire::timestamp::Timestamp;
+use serde::Deserialize;
+
+use super::choices::{self, choices};
+use super::errors;
+use super::rules::NAME;
+use super::shard_id::ShardId;
+use super::stream_ref::StreamRef;
+use super::violations::Violations;
+use super::wire;
+
+choices! {
+    /// The kinds of filters.
+    pub(super) FilterType {
+        /// See [`ShardFilter::AfterShardId`].
+        AfterShardId = "AFTER_SHARD_ID",
+        /// See [`ShardFilter::AtTrimHorizon`].
+        AtTrimHorizon = "AT_TRIM_HORIZON",
+        /// See [`ShardFilter::FromTrimHorizon`].
+        FromTrimHorizon = "FROM_TRIM_HORIZON",
+        /// See [`ShardFilter::AtLatest`].
+        AtLatest = "AT_LATEST",
+        /// See [`ShardFilter::AtTimestamp`].
+        AtTimestamp = "AT_TIMESTAMP",
+        /// See [`ShardFilter::FromTimestamp`].
+        FromTimestamp = "FROM_TIMESTAMP",
+    }
+}
+
+/// A filter of shards.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ShardFilter {
+    /// Those with greater numbers.
+    AfterShardId(ShardId),
+    /// Those that were open when the oldest records were put that are still kept.
+    AtTrimHorizon,
+    /// All that may have records.
+    FromTrimHorizon,
+    /// Those that are open.
+    AtLatest,
+    /// Those that were open then.
+    AtTimestamp(Timestamp),
+    /// Those that were open then, or later.
+    FromTimestamp(Timestamp),
+}
+
+/// When a shard took records, in milliseconds since 1970.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Opening {
+    /// From then on.
+    pub opened_ms: u64,
+    /// Until then, if it is closed.
+    pub closed_ms: Option<u64>,
+}
+
+impl ShardFilter {
+    /// Whether a shard is listed. `horizon_ms` is how old records can be: as old as the stream, or
+    /// as its retention period allows.
+    pub fn has(&self, shard: ShardId, opening: Opening, horizon_ms: u64) -> bool {
+        let is_until = |ms| opening.closed_ms.is_none_or(|closed_ms| closed_ms > ms);
+        let is_at = |ms| opening.opened_ms <= ms && is_until(ms);
+        match self {
+            ShardFilter::AfterShardId(other) => shard > *other,
+            ShardFilter::AtTrimHorizon => is_at(horizon_ms),
+            ShardFilter::FromTrimHorizon => is_until(horizon_ms),
+            ShardFilter::AtLatest => opening.closed_ms.is_none(),
+            ShardFilter::AtTimestamp(time) => is_at(time.as_millis().max(horizon_ms)),
+            ShardFilter::FromTimestamp(time) => is_until(time.as_millis().max(horizon_ms)),
+        }
+    }
+
+    fn of(kind: FilterType, shard: Option<ShardId>, time: Option<Timestamp>) -> Option<Self> {
+        Some(match kind {
+            FilterType::AfterShardId => ShardFilter::AfterShardId(shard?),
+            FilterType::AtTrimHorizon => ShardFilter::AtTrimHorizon,
+            FilterType::FromTrimHorizon => ShardFilter::FromTrimHorizon,
+            FilterType::AtLatest => ShardFilter::AtLatest,
+            FilterType::AtTimestamp => ShardFilter::AtTimestamp(time?),
+            FilterType::FromTimestamp => ShardFilter::FromTimestamp(time?),
+        })
+    }
+
+    /// The reverse of `Display`.
+    pub(super) fn read(text: &str) -> Option<ShardFilter> {
+        let (kind, value) = text.split_once('=')?;
+        let time = value.parse().ok().and_then(Timestamp::from_millis);
+        ShardFilter::of(choices::read(kind)?, ShardId::read(value), time)
+    }
+}
+
+/// How tokens of lists keep a filter.
+impl fmt::Display for ShardFilter {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (kind, value) = match self {
+            ShardFilter::AfterShardId(shard) => (FilterType::AfterShardId, u64::from(shard.0)),
+            ShardFilter::AtTrimHorizon => (FilterType::AtTrimHorizon, 0),
+            ShardFilter::FromTrimHorizon => (FilterType::FromTrimHorizon, 0),
+            ShardFilter::AtLatest => (FilterType::AtLatest, 0),
+            ShardFilter::AtTimestamp(time) => (FilterType::AtTimestamp, time.as_millis()),
+            ShardFilter::FromTimestamp(time) => (FilterType::FromTimestamp, time.as_millis()),
+        };
+        write!(f, "{kind}={value}")
+    }
+}
+
+/// A filter as requests have it.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct FilterWire {
+    r#type: Option<String>,
+    shard_id: Option<String>,
+    timestamp: Option<Timestamp>,
+}
+
+impl FilterWire {
+    /// Checks the filter against the model.
+    pub(super) fn kind(&self, model: &mut Violations) -> FilterType {
+        model.text("shardFilter.shardId", self.shard_id.as_deref(), &NAME);
+        model.needed_choice("shardFilter.type", self.r#type.as_deref())
+    }
+
+    /// The filter, once the whole request keeps the bounds of the model.
+    pub(super) fn check(
+        self,
+        kind: FilterType,
+        stream: &StreamRef,
+    ) -> Result<ShardFilter, ApiError> {
+        let shard = self
+            .shard_id
+            .map(|shard| wire::shard(&shard, stream))
+            .transpose()?;
+        let filter = ShardFilter::of(kind, shard, self.timestamp);
+        filter.ok_or_else(|| errors::incomplete_shard_filter(kind))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn filters_look_at_the_life_of_a_shard() {
+        let at = |ms| ShardFilter::AtTimestamp(Timestamp::from_millis(ms).unwrap());
+        let from = |ms| ShardFilter::FromTimestamp(Timestamp::from_millis(ms).unwrap());
+        let shard = |opened_ms, closed_ms| Opening {
+            opened_ms,
+            closed_ms,
+        };
+        // Gone with its records, closed since, and open.
+        let shards = [shard(0, Some(90)), shard(50, Some(200)), shard(200, None)];
+        for (filter, listed) in [
+            (ShardFilter::AfterShardId(ShardId(0)), [false, true, true]),
+            (ShardFilter::AtTrimHorizon, [false, true, false]),
+            (ShardFilter::FromTrimHorizon, [false, true, true]),
+            (ShardFilter::AtLatest, [false, false, true]),
+            (at(0), [false, true, false]),
+            (at(199), [false, true, false]),
+            (at(200), [false, false, true]),
+            (from(150), [false, true, true]),
+            (from(200), [false, false, true]),
+        ] {
+            let numbered = (0..).map(ShardId).zip(shards);
+            let found: Vec<bool> = numbered.map(|(id, shard)| filter.has(id, shard, 100)).collect();
+            assert_eq!(found, listed, "{filter}");
+            assert_eq!(ShardFilter::read(&filter.to_string()), Some(filter));
+        }
+    }
+}

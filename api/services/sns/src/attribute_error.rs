@@ -1,0 +1,39 @@
+//! Why an attribute of a topic or a subscription is refused. AWS words it in one way when the
+//! attribute comes with others for something new, and in another when it is set alone.
+
+use api_wire::error::ApiError;
+
+use super::errors::{invalid, invalid_because};
+
+/// What is wrong with an attribute.
+#[derive(Debug)]
+pub(super) enum AttributeError {
+    /// Resources of this kind have no attribute of that name.
+    Unknown(String),
+    /// Its value is not allowed, for this reason.
+    Value(String),
+    /// It is refused in the same words everywhere.
+    Same(ApiError),
+}
+
+impl AttributeError {
+    /// For `CreateTopic` and `Subscribe`.
+    pub(super) fn of_new(self) -> ApiError {
+        match self {
+            AttributeError::Unknown(name) => {
+                invalid_because("Attributes", format_args!("Unknown attribute {name}"))
+            }
+            AttributeError::Value(reason) => invalid_because("Attributes", reason),
+            AttributeError::Same(error) => error,
+        }
+    }
+
+    /// For `SetTopicAttributes` and `SetSubscriptionAttributes`.
+    pub(super) fn of_change(self) -> ApiError {
+        match self {
+            AttributeError::Unknown(_) => invalid("AttributeName"),
+            AttributeError::Value(reason) => invalid(reason),
+            AttributeError::Same(error) => error,
+        }
+    }
+}

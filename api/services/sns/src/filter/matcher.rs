@@ -1,0 +1,147 @@
+//! All filter policies of a topic.
+
+use std::collections::BTreeMap;
+
+use api_sqs::message_attributes::MessageAttribute;
+
+use super::fields::Fields;
+use super::index::Index;
+use super::policy::FilterPolicy;
+use super::scope::Scope;
+use super::{attributes, body};
+
+/// What policies look at in a published message.
+#[derive(Clone, Copy, Debug)]
+pub struct Published<'a> {
+    /// Its attributes.
+    pub attributes: &'a [MessageAttribute],
+    /// Its body, as subscribers would get it.
+    pub body: &'a [u8],
+}
+
+/// Why a policy does not match a message.
+///
+/// AWS has a metric for each: `NumberOfNotificationsFilteredOut` with one of these endings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Unmatched {
+    /// `-MessageAttributes`: the attributes are others than the policy wants.
+    ByAttributes,
+    /// `-NoMessageAttributes`: there are none.
+    NoAttributes,
+    /// `-InvalidAttributes`: one that policies name is malformed, such as a `String.Array` that is
+    /// no JSON array.
+    InvalidAttributes,
+    /// `-MessageBody`: the body is another than the policy wants.
+    ByBody,
+    /// `-InvalidMessageBody`: it is no JSON object.
+    InvalidBody,
+}
+
+/// What the policies of a topic say of a message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Filtered<T> {
+    /// The subscriptions that get it, in ascending order.
+    pub matching: Vec<T>,
+    /// How many of the others do not get it for which reason. Every number is greater than 0.
+    pub unmatched: BTreeMap<Unmatched, usize>,
+}
+
+/// The filter policies of a topic, compiled together. `T` identifies a subscription.
+///
+/// Subscriptions with equal policies cost as much as one.
+#[derive(Clone, Debug)]
+pub struct Matcher<T> {
+    by_attributes: Group<T>,
+    by_body: Group<T>,
+}
+
+/// The policies of one scope.
+#[derive(Clone, Debug)]
+struct Group<T> {
+    index: Index,
+    /// The subscriptions of each policy.
+    subscriptions: Vec<Vec<T>>,
+    /// How many subscriptions there are.
+    size: usize,
+}
+
+impl<T: Copy + Ord> Matcher<T> {
+    /// Compiles the policies of subscriptions. Each subscription has one.
+    pub fn new<'a>(policies: impl IntoIterator<Item = (T, &'a FilterPolicy)>) -> Matcher<T> {
+        let (by_attributes, by_body) = policies
+            .into_iter()
+            .partition::<Vec<_>, _>(|(_, policy)| policy.scope() == Scope::MessageAttributes);
+        Matcher {
+            by_attributes: Group::new(&by_attributes),
+            by_body: Group::new(&by_body),
+        }
+    }
+
+    /// The subscriptions that get a message, in ascending order.
+    pub fn matching(&self, message: &Published<'_>) -> Vec<T> {
+        self.filter(message).matching
+    }
+
+    /// The subscriptions that get a message, and why the others do not.
+    ///
+    /// The body is parsed once, and only if there is a policy of scope `MessageBody`.
+    pub fn filter(&self, message: &Published<'_>) -> Filtered<T> {
+        let mut filtered = Filtered {
+            matching: Vec::new(),
+            unmatched: BTreeMap::new(),
+        };
+        if self.by_attributes.size > 0 {
+            let fields = attributes::read(message.attributes, self.by_attributes.index.keys());
+            self.by_attributes.filter(fields, &mut filtered);
+        }
+        if self.by_body.size > 0 {
+            let fields = body::read(message.body, self.by_body.index.keys());
+            let fields = fields.map(|fields| (fields, Unmatched::ByBody));
+            self.by_body
+                .filter(fields.ok_or(Unmatched::InvalidBody), &mut filtered);
+        }
+        filtered.matching.sort_unstable();
+        filtered
+    }
+}
+
+impl<T: Copy> Group<T> {
+    fn new(policies: &[(T, &FilterPolicy)]) -> Group<T> {
+        let mut different = BTreeMap::<_, Vec<T>>::new();
+        for (subscription, policy) in policies {
+            different
+                .entry(policy.branches())
+                .or_default()
+                .push(*subscription);
+        }
+        let mut index = Index::default();
+        for (id, branches) in different.keys().enumerate() {
+            branches.iter().for_each(|branch| index.add(id, branch));
+        }
+        Group {
+            index,
+            subscriptions: different.into_values().collect(),
+            size: policies.len(),
+        }
+    }
+
+    /// Adds what this scope's policies say of a message, which nothing matches if it has no fields.
+    fn filter(
+        &self,
+        fields: Result<(Fields<'_>, Unmatched), Unmatched>,
+        filtered: &mut Filtered<T>,
+    ) {
+        let (policies, reason) = match fields {
+            Ok((fields, reason)) => (self.index.matching(fields), reason),
+            Err(reason) => (Vec::new(), reason),
+        };
+        let before = filtered.matching.len();
+        for policy in policies {
+            filtered.matching.extend(&self.subscriptions[policy]);
+        }
+        let unmatched = self.size - (filtered.matching.len() - before);
+        if unmatched > 0 {
+            filtered.unmatched.insert(reason, unmatched);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+//! Texts with gaps: `*` stands for any characters, or none.
+
+use crate::filter::error::PolicyError;
+
+/// A pattern, cut at its wildcards.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::filter) struct Wildcard {
+    /// The texts between the wildcards: always one more than there are wildcards.
+    pieces: Vec<String>,
+}
+
+impl Wildcard {
+    /// Reads a pattern, where `\*` is an asterisk and `\\` a backslash.
+    ///
+    /// # Errors
+    /// Two wildcards in a row and other escapes. AWS counts positions from a quote that it puts
+    /// before the pattern.
+    pub(super) fn parse(pattern: &str) -> Result<Wildcard, PolicyError> {
+        let refuse = |what: &str, at: usize| {
+            let reason = format!("{what} at pos {}", at + 1);
+            Err(PolicyError::new(reason))
+        };
+        let mut pieces = vec![];
+        let mut piece = String::new();
+        let mut rest = pattern.char_indices().peekable();
+        while let Some((at, character)) = rest.next() {
+            let next = rest.peek().map(|(_, next)| *next);
+            match (character, next) {
+                ('*', Some('*')) => return refuse("Consecutive wildcard characters", at),
+                ('*', _) => pieces.push(std::mem::take(&mut piece)),
+                ('\\', Some(escaped @ ('*' | '\\'))) => {
+                    piece.push(escaped);
+                    rest.next();
+                }
+                ('\\', _) => return refuse("Invalid escape character", at),
+                _ => piece.push(character),
+            }
+        }
+        pieces.push(piece);
+        Ok(Wildcard { pieces })
+    }
+
+    /// How many wildcards it has.
+    pub(in crate::filter) fn wildcards(&self) -> usize {
+        self.pieces.len() - 1
+    }
+
+    /// Whether a text fits. The first place where a piece fits is good enough for the rest.
+    pub(in crate::filter) fn matches(&self, text: &str) -> bool {
+        let (first, last, middle) = match self.pieces.as_slice() {
+            [only] => return text == only,
+            [first, middle @ .., last] => (first, last, middle),
+            [] => return false,
+        };
+        let rest = text.strip_prefix(first.as_str());
+        let Some(mut rest) = rest.and_then(|rest| rest.strip_suffix(last.as_str())) else {
+            return false;
+        };
+        middle.iter().all(|piece| {
+            let found = rest.split_once(piece.as_str());
+            rest = found.map_or("", |(_, after)| after);
+            found.is_some()
+        })
+    }
+}

@@ -1,0 +1,46 @@
+//! `GetSubscriptionAttributes`.
+
+use api_wire::arn::Arn;
+use api_wire::error::ApiError;
+use api_wire::protocol;
+use api_wire::sigv4::Caller;
+use serde::{Deserialize, Serialize};
+
+use super::subscription_arn::SubscriptionRef;
+use super::subscription_attributes::Map;
+
+/// Whose attributes to get.
+#[derive(Debug)]
+pub struct Input {
+    /// The subscription.
+    pub subscription: SubscriptionRef,
+}
+
+/// The request as it comes.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct Wire {
+    subscription_arn: Option<String>,
+}
+
+impl protocol::Input for Input {
+    type Wire = Wire;
+
+    fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
+        Ok(Input {
+            subscription: SubscriptionRef::parse(wire.subscription_arn.as_deref(), caller)?,
+        })
+    }
+
+    fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        Some(self.subscription.topic.arn())
+    }
+}
+
+/// All that the subscription [shows](super::subscription_attributes::shown).
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct Output {
+    /// By name.
+    pub attributes: Map,
+}

@@ -1,0 +1,138 @@
+//! Messages with a text for each protocol: `MessageStructure=json`.
+
+use std::collections::BTreeMap;
+
+use api_wire::error::ApiError;
+use api_wire::parsing;
+use bytes::Bytes;
+use serde_json::Value;
+
+use super::endpoint::Protocol;
+use super::errors::invalid;
+use super::platform::Platform;
+
+/// The key of the text for all protocols that have none of their own.
+const DEFAULT: &str = "default";
+
+/// Texts by protocol. Platforms of apps have keys of their own, such as `GCM`, in this case only.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ByProtocol {
+    default: Bytes,
+    others: BTreeMap<String, Bytes>,
+}
+
+impl ByProtocol {
+    /// Reads a message. The last one of several members of a name counts, and members that are no
+    /// texts do not. A message for a single endpoint needs no default if it has a text of the
+    /// endpoint's own key, `only_key`.
+    pub(super) fn read(message: &[u8], only_key: Option<&str>) -> Result<ByProtocol, ApiError> {
+        let refuse = |reason: &str| invalid(format_args!("Message Structure - {reason}"));
+        let members: BTreeMap<String, Value> =
+            parsing::json(message).map_err(|_| refuse("JSON message body failed to parse"))?;
+        let text = |(name, value): (String, Value)| match value {
+            Value::String(text) => Some((name, Bytes::from(text))),
+            _ => None,
+        };
+        let mut texts: BTreeMap<String, Bytes> = members.into_iter().filter_map(text).collect();
+        let default = texts.remove(DEFAULT);
+        let default = default.or_else(|| texts.get(only_key?).cloned());
+        let default = default.ok_or_else(|| match only_key {
+            Some(key) => invalid(format_args!(
+                "JSON must contain an entry for 'default' or '{key}'."
+            )),
+            None => refuse("No default entry in JSON message body"),
+        });
+        Ok(ByProtocol {
+            default: default?,
+            others: texts,
+        })
+    }
+
+    /// The default, and the texts for single protocols and platforms.
+    pub fn into_parts(self) -> (Bytes, BTreeMap<String, String>) {
+        let text = |text: Bytes| String::from_utf8_lossy(&text).into_owned();
+        let others = self.others.into_iter();
+        (
+            self.default,
+            others.map(|(key, other)| (key, text(other))).collect(),
+        )
+    }
+
+    /// All texts.
+    pub(super) fn all(&self) -> impl Iterator<Item = &Bytes> {
+        std::iter::once(&self.default).chain(self.others.values())
+    }
+
+    /// The same, to be changed.
+    pub(super) fn all_mut(&mut self) -> impl Iterator<Item = &mut Bytes> {
+        std::iter::once(&mut self.default).chain(self.others.values_mut())
+    }
+
+    /// The text for a protocol.
+    pub fn text(&self, protocol: Protocol) -> &Bytes {
+        self.text_for(protocol.as_str())
+    }
+
+    /// The text for a platform of apps, and whether it is the platform's own: then it is what the
+    /// push service is to get.
+    pub fn for_platform(&self, platform: Platform) -> (&Bytes, bool) {
+        let own = self.others.get(platform.as_str());
+        (own.unwrap_or(&self.default), own.is_some())
+    }
+
+    /// The text for a key, which may be a platform of apps.
+    pub fn text_for(&self, key: &str) -> &Bytes {
+        self.others.get(key).unwrap_or(&self.default)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read(message: &str) -> Result<ByProtocol, String> {
+        let refusal = |error: ApiError| {
+            let text = error
+                .message()
+                .strip_prefix("Invalid parameter: Message Structure - ");
+            text.unwrap_or_default().to_owned()
+        };
+        ByProtocol::read(message.as_bytes(), None).map_err(refusal)
+    }
+
+    #[test]
+    fn a_protocol_without_a_text_gets_the_default() {
+        let message = r#"{"default":"a","sqs":"{\"b\":1}","http":5,"default":"c"}"#;
+        let texts = read(message).unwrap();
+        assert_eq!(texts.text(Protocol::Sqs), r#"{"b":1}"#);
+        assert_eq!(texts.text(Protocol::Http), "c");
+        assert_eq!(texts.text_for("GCM"), "c");
+    }
+
+    #[test]
+    fn a_platform_has_a_text_of_its_own() {
+        let message = br#"{"default":"a","GCM":"{}","apns":"b"}"#;
+        let texts = ByProtocol::read(message, None).unwrap();
+        assert_eq!(texts.for_platform(Platform::Gcm), (&Bytes::from("{}"), true));
+        assert_eq!(texts.for_platform(Platform::Apns), (&Bytes::from("a"), false));
+    }
+
+    #[test]
+    fn a_single_endpoint_needs_no_default() {
+        let read = |key| ByProtocol::read(br#"{"GCM":"{}"}"#, Some(key));
+        let texts = read("GCM").unwrap();
+        assert_eq!(texts.for_platform(Platform::Gcm), (&Bytes::from("{}"), true));
+        let refusal = "JSON must contain an entry for 'default' or 'APNS'.";
+        assert_eq!(read("APNS"), Err(invalid(refusal)));
+    }
+
+    #[test]
+    fn there_must_be_a_default() {
+        let missing = Err("No default entry in JSON message body".to_owned());
+        let broken = Err("JSON message body failed to parse".to_owned());
+        assert_eq!(read(r#"{"sqs":"a"}"#), missing);
+        assert_eq!(read(r#"{"default":{"a":1}}"#), missing);
+        assert_eq!(read("{\"default\": }"), broken);
+        assert_eq!(read("plain"), broken);
+    }
+}

@@ -1,0 +1,64 @@
+//! JSON as AWS lays it out: each member on a line of its own, a space on both sides of the colon.
+
+use std::fmt::Display;
+
+use api_sqs::body::bad_character;
+
+/// An object that is being written.
+pub(super) struct Object {
+    text: Vec<u8>,
+}
+
+impl Object {
+    /// Room for `bytes` without growing.
+    pub(super) fn with_capacity(bytes: usize) -> Object {
+        let mut text = Vec::with_capacity(bytes);
+        text.push(b'{');
+        Object { text }
+    }
+
+    /// A member whose value is text.
+    pub(super) fn member(&mut self, name: &str, value: &str) {
+        self.name(name);
+        push_string(&mut self.text, value);
+    }
+
+    /// A member whose value is shown as text.
+    pub(super) fn display(&mut self, name: &str, value: impl Display) {
+        self.member(name, &value.to_string());
+    }
+
+    /// Begins a member. Its value must follow.
+    pub(super) fn name(&mut self, name: &str) {
+        let separator: &[u8] = match self.text.len() {
+            1 => b"\n  ",
+            _ => b",\n  ",
+        };
+        self.text.extend_from_slice(separator);
+        push_string(&mut self.text, name);
+        self.text.extend_from_slice(b" : ");
+    }
+
+    /// What is written so far. The object is still open.
+    pub(super) fn into_open(self) -> Vec<u8> {
+        self.text
+    }
+
+    /// The whole object.
+    pub(super) fn close(mut self) -> Vec<u8> {
+        self.text.extend_from_slice(b"\n}");
+        self.text
+    }
+}
+
+/// Appends a text with its quotes. Only quotes, backslashes and control characters are escaped,
+/// and U+FFFE and U+FFFF, which a queue's message may not contain.
+pub(super) fn push_string(to: &mut Vec<u8>, text: &str) {
+    let start = to.len();
+    serde_json::to_writer(&mut *to, text).expect("a vector takes every text");
+    if bad_character(&to[start..]).is_some() {
+        let written = to.split_off(start);
+        let written = String::from_utf8_lossy(&written).replace('\u{fffe}', "\\uFFFE");
+        to.extend_from_slice(written.replace('\u{ffff}', "\\uFFFF").as_bytes());
+    }
+}

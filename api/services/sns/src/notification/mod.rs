@@ -1,0 +1,59 @@
+//! What SNS sends to its subscribers: envelopes, confirmations, headers.
+//!
+//! A message is signed once. Each subscriber then receives its own body, because `UnsubscribeURL`
+//! differs:
+//!
+//! ```text
+//! notification.envelope(signer)  -> Envelope           one signature
+//!   envelope.for_subscriber(unsubscribe_url) -> Bytes  one allocation for each subscriber
+//! ```
+//!
+//! SQS, HTTP(S) and `email-json` receive the same text. Its layout, spaces included, matches bodies
+//! that AWS sent to queues and to HTTPS endpoints.
+//!
+//! What is absent: I/O, clocks, randomness and keys. The caller passes a function that signs.
+
+mod confirmation;
+mod email;
+mod envelope;
+mod headers;
+mod json;
+mod lambda;
+mod signature;
+mod urls;
+
+pub use confirmation::{Confirmation, ConfirmationKind};
+pub use email::Email;
+pub use envelope::Envelope;
+pub use headers::{Headers, MessageType};
+pub use signature::{SignatureVersion, Signer};
+pub use urls::{subscribe_url, unsubscribe_url};
+
+use api_sqs::message_attributes::MessageAttribute;
+use api_sqs::sequence_number::SequenceNumber;
+use api_wire::timestamp::Timestamp;
+use api_wire::types::MessageId;
+
+/// A published message, as subscribers of one protocol see it.
+#[derive(Clone, Copy, Debug)]
+pub struct Notification<'a> {
+    /// The same for all subscribers and for every retry.
+    pub message_id: MessageId,
+    /// The topic that it was published to.
+    pub topic_arn: &'a str,
+    /// The publisher's `Subject`.
+    pub subject: Option<&'a str>,
+    /// The text for this protocol. `MessageStructure=json` may choose it.
+    pub message: &'a str,
+    /// When it was published.
+    pub timestamp: Timestamp,
+    /// Present for FIFO topics, whose messages AWS does not sign.
+    pub sequence_number: Option<SequenceNumber>,
+    /// Whether it comes from the topic's archive.
+    pub is_replayed: bool,
+    /// Written in this order. AWS has no fixed order.
+    pub attributes: &'a [MessageAttribute],
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,124 @@
+//! Pages of lists. Callers can choose the length of few of them.
+
+use std::fmt::Display;
+
+use api_wire::error::ApiError;
+use api_wire::integer::{Integer, in_range};
+use api_wire::page::{self, List};
+
+use super::errors::{constraint, invalid};
+
+/// A page has at most this many items, if the caller does not say it.
+pub const PAGE_LENGTH: usize = 100;
+
+/// A page yet to be filled, of a list that is sorted by `K`.
+#[derive(Debug)]
+pub struct Page<K> {
+    list: List,
+    after: Option<K>,
+    length: usize,
+}
+
+impl<K: Display> Page<K> {
+    /// The page of a list, which `parts` name in full; `read` is the reverse of `Display`.
+    ///
+    /// # Errors
+    /// `InvalidParameter` if the token is made up or belongs to another list.
+    pub(super) fn check(
+        token: Option<String>,
+        parts: &[&str],
+        read: impl Fn(&str) -> Option<K>,
+    ) -> Result<Page<K>, ApiError> {
+        let list = List::of(parts);
+        let open = |token: String| {
+            let last = list.open(&token).ok();
+            last.and_then(|last| read(&last))
+                .ok_or_else(|| invalid("NextToken"))
+        };
+        let token = token.filter(|token| !token.is_empty());
+        Ok(Page {
+            list,
+            after: token.map(open).transpose()?,
+            length: PAGE_LENGTH,
+        })
+    }
+
+    /// The page with as many items as `MaxResults` says, which may be up to `most`.
+    pub(super) fn of_length(
+        self,
+        max_results: Option<Integer>,
+        most: u32,
+    ) -> Result<Page<K>, ApiError> {
+        let length = in_range(max_results, 1, most).map_err(|number| {
+            let bound = match number {
+                ..1 => "have value greater than or equal to 1".to_owned(),
+                _ => format!("have value less than or equal to {most}"),
+            };
+            constraint(Some(&number.to_string()), "maxResults", bound)
+        })?;
+        Ok(Page {
+            length: length.unwrap_or(most) as usize,
+            ..self
+        })
+    }
+
+    /// The last item of the page before: only items behind it are of interest.
+    pub fn after(&self) -> Option<&K> {
+        self.after.as_ref()
+    }
+
+    /// Fills the page from the list's items, which are in ascending order and all behind
+    /// [`Page::after`]. Reads at most one item more than the page holds. Gives the items and the
+    /// token for the next page.
+    pub(super) fn fill<T>(
+        &self,
+        items: impl Iterator<Item = T>,
+        key: impl Fn(&T) -> K,
+    ) -> (Vec<T>, Option<String>) {
+        let (page, others) = page::take(items, self.length);
+        let last = page.last().filter(|_| others);
+        let token = last.map(|last| self.list.token(&key(last).to_string()));
+        (page, token)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn pages_follow_one_another() {
+        let page = |token, list| Page::check(token, &[list], |text| text.parse::<u32>().ok());
+        let first = page(None, "a").unwrap();
+        let (items, token) = first.fill(1..=150, |item| *item);
+        assert_eq!((items.len(), first.after()), (100, None));
+        let second = page(token.clone(), "a").unwrap();
+        assert_eq!(second.after(), Some(&100));
+        assert_eq!(second.fill(101..=150, |item| *item).1, None);
+        for (token, list) in [(token, "b"), (Some("not-a-real-token==".to_owned()), "a")] {
+            assert_eq!(page(token, list).unwrap_err(), invalid("NextToken"));
+        }
+    }
+
+    #[test]
+    fn some_pages_have_the_length_that_callers_want() {
+        let page = |length: i64| {
+            let page = Page::check(None, &["a"], |text| text.parse::<u32>().ok()).unwrap();
+            let length = serde_json::from_value(length.into()).unwrap();
+            page.of_length(length, 30)
+                .map(|page| page.fill(1..=50, |item| *item))
+        };
+        let (items, token) = page(2).unwrap();
+        assert_eq!((items.as_slice(), token.is_some()), (&[1, 2][..], true));
+        for (length, bound) in [
+            (0, "greater than or equal to 1"),
+            (31, "less than or equal to 30"),
+        ] {
+            let message = format!(
+                "1 validation error detected: Value '{length}' at 'maxResults' failed to satisfy \
+                 constraint: Member must have value {bound}"
+            );
+            assert_eq!(page(length).unwrap_err().message(), message);
+        }
+    }
+}

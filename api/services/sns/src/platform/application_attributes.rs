@@ -1,0 +1,344 @@
+//! Attributes of platform applications: which there are, what they may be, and what is shown.
+//!
+//! The credentials are among them. They are kept as they came, because the push service takes
+//! nothing else, and are never shown.
+
+use std::fmt;
+
+use api_wire::error::ApiError;
+use api_wire::types::AccountId;
+
+use super::super::attribute_error::AttributeError;
+use super::super::errors::invalid_because;
+use super::super::feedback;
+use super::super::topic_arn::TopicRef;
+use super::super::topic_attributes::Map;
+use super::application_ref::ApplicationRef;
+use super::credentials::Credentials;
+use super::platforms::Platform;
+
+pub(super) const CREDENTIAL: &str = "PlatformCredential";
+pub(super) const PRINCIPAL: &str = "PlatformPrincipal";
+pub(super) const TEAM_ID: &str = "ApplePlatformTeamID";
+pub(super) const BUNDLE_ID: &str = "ApplePlatformBundleID";
+pub(super) const ENABLED: &str = "Enabled";
+
+/// The attributes that make up the credentials: one of them alone is never changed.
+const CREDENTIALS: [&str; 4] = [CREDENTIAL, PRINCIPAL, TEAM_ID, BUNDLE_ID];
+
+/// Attributes that are right by themselves, in canonical form. An empty value removes one.
+#[derive(Clone, PartialEq, Eq)]
+pub struct ApplicationAttributes(Map);
+
+impl ApplicationAttributes {
+    /// The attributes of a new application.
+    pub(super) fn of_new(
+        given: Map,
+        application: &ApplicationRef,
+    ) -> Result<ApplicationAttributes, ApiError> {
+        let mut checked = check(given, &application.account)?;
+        checked.retain(|_, value| !value.is_empty());
+        check_credentials(&checked, application)?;
+        checked
+            .entry(ENABLED.to_owned())
+            .or_insert_with(|| "true".to_owned());
+        Ok(ApplicationAttributes(checked))
+    }
+
+    /// A change of an application's attributes. New credentials come as a whole.
+    pub(super) fn of_change(
+        given: Map,
+        application: &ApplicationRef,
+    ) -> Result<ApplicationAttributes, ApiError> {
+        let checked = check(given, &application.account)?;
+        if CREDENTIALS.iter().any(|name| checked.contains_key(*name)) {
+            let mut set = checked.clone();
+            set.retain(|_, value| !value.is_empty());
+            check_credentials(&set, application)?;
+        }
+        Ok(ApplicationAttributes(checked))
+    }
+
+    /// All attributes of an application that now has `current`, after the change.
+    pub fn against(self, current: &Map) -> Map {
+        let mut after = current.clone();
+        if self.0.contains_key(CREDENTIAL) {
+            after.retain(|name, _| !CREDENTIALS.contains(&name.as_str()));
+        }
+        after.extend(self.0);
+        after.retain(|_, value| !value.is_empty());
+        after
+    }
+
+    /// All attributes of the new application: what is kept, and what one of the same name must have
+    /// for `CreatePlatformApplication` to find it.
+    pub fn into_map(self) -> Map {
+        self.0
+    }
+}
+
+impl fmt::Debug for ApplicationAttributes {
+    /// Shows no credentials.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let hidden = |name: &str| matches!(name, CREDENTIAL | PRINCIPAL);
+        let shown = |(name, value)| {
+            if hidden(name) {
+                (name, "...")
+            } else {
+                (name, value)
+            }
+        };
+        let attributes = self.0.iter();
+        let attributes = attributes.map(|(name, value)| (name.as_str(), value.as_str()));
+        f.debug_map().entries(attributes.map(shown)).finish()
+    }
+}
+
+fn check(given: Map, account: &AccountId) -> Result<Map, ApiError> {
+    let check = |(name, value): (String, String)| {
+        let value = canonical(&name, value, account)?;
+        Ok((name, value))
+    };
+    given.into_iter().map(check).collect()
+}
+
+fn canonical(name: &str, value: String, account: &AccountId) -> Result<String, ApiError> {
+    let refuse = |reason: String| Err(invalid_because("Attributes", reason));
+    let checked = match name {
+        _ if CREDENTIALS.contains(&name) => return Ok(value),
+        "EventDeliveryFailure"
+        | "EventEndpointCreated"
+        | "EventEndpointDeleted"
+        | "EventEndpointUpdated" => {
+            if value.is_empty() || TopicRef::read(&value).is_some() {
+                return Ok(value);
+            }
+            return refuse(format!("Invalid Topic ARN: {value} for event attribute: {name}"));
+        }
+        "FailureFeedbackRoleArn" | "SuccessFeedbackRoleArn" | "SuccessFeedbackSampleRate"
+            if value.is_empty() =>
+        {
+            return Ok(value);
+        }
+        "FailureFeedbackRoleArn" | "SuccessFeedbackRoleArn" => feedback::role(name, value, account),
+        "SuccessFeedbackSampleRate" => feedback::percent(name, &value),
+        ENABLED => match value.to_ascii_lowercase() {
+            value if value == "true" || value == "false" => Ok(value),
+            _ => Err(AttributeError::Value(name.to_owned())),
+        },
+        _ => return refuse(format!("Invalid attribute name: {name}")),
+    };
+    checked.map_err(|error| match error {
+        AttributeError::Value(reason) => {
+            AttributeError::Value(format!("Invalid value for attribute: {reason}")).of_new()
+        }
+        other => other.of_new(),
+    })
+}
+
+/// Checks that the credentials are there as a whole and have the form that the platform wants. The
+/// push service is not asked.
+fn check_credentials(attributes: &Map, application: &ApplicationRef) -> Result<(), ApiError> {
+    let platform = application.platform;
+    let is_apple = platform.is_apple();
+    let has = |name: &str| attributes.contains_key(name);
+    let reason = match (has(CREDENTIAL), has(PRINCIPAL)) {
+        _ if is_apple && has(TEAM_ID) != has(BUNDLE_ID) => MISSING_OF_KEY,
+        (false, false) if has(TEAM_ID) => MISSING_OF_KEY,
+        (false, false) => {
+            "Missing one or more of the required attributes: PlatformPrincipal, PlatformCredential."
+        }
+        (false, true) => "PlatformPrincipal attribute provided without PlatformCredential",
+        (true, false) if platform != Platform::Gcm => {
+            "PlatformCredential attribute provided without PlatformPrincipal"
+        }
+        // AWS accepts any principal and credential for these.
+        (true, _) if !platform.is_reachable() => return Ok(()),
+        (true, _) => {
+            let credentials = Credentials::of(attributes);
+            if credentials.is_some_and(|credentials| credentials.fit(platform)) {
+                return Ok(());
+            }
+            "Platform credentials are invalid"
+        }
+    };
+    Err(invalid_because("Attributes", reason))
+}
+
+const MISSING_OF_KEY: &str = "Missing one or more of the required attributes: PlatformPrincipal, \
+                              PlatformCredential, ApplePlatformTeamID, ApplePlatformBundleID.";
+
+/// The attributes that `GetPlatformApplicationAttributes` and `ListPlatformApplications` show.
+pub(super) fn shown(attributes: &Map) -> Map {
+    let mut shown = attributes.clone();
+    shown.retain(|name, _| !matches!(name.as_str(), CREDENTIAL | PRINCIPAL));
+    if let Some(credentials) = Credentials::of(attributes) {
+        let method = credentials.method().to_owned();
+        shown.insert("AuthenticationMethod".to_owned(), method);
+        if let Some(expires) = credentials.expires() {
+            shown.insert("AppleCertificateExpirationDate".to_owned(), expires);
+        }
+    }
+    shown
+}
+
+/// The settings that delivering obeys.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ApplicationSettings {
+    /// Whether its endpoints get notifications.
+    pub enabled: bool,
+    /// What the push service knows the sender by. `None` if Millrace cannot use them.
+    pub credentials: Option<Credentials>,
+}
+
+impl ApplicationSettings {
+    /// Reads an application's attributes.
+    pub fn of(attributes: &Map) -> ApplicationSettings {
+        ApplicationSettings {
+            enabled: attributes.get(ENABLED).is_none_or(|enabled| enabled == "true"),
+            credentials: Credentials::of(attributes),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::credentials::examples::{CERTIFICATE, KEY};
+    use super::*;
+
+    const TOPIC: &str = "arn:aws:sns:us-east-1:000000000000:events";
+    const ROLE: &str = "arn:aws:iam::000000000000:role/logs";
+
+    fn application(platform: &str) -> ApplicationRef {
+        let arn = format!("arn:aws:sns:us-east-1:000000000000:app/{platform}/shop");
+        ApplicationRef::read(&arn).unwrap()
+    }
+
+    fn map(attributes: &[(&str, &str)]) -> Map {
+        let own = |(name, value): &(&str, &str)| ((*name).to_owned(), (*value).to_owned());
+        attributes.iter().map(own).collect()
+    }
+
+    fn refusal(refused: Result<ApplicationAttributes, ApiError>) -> String {
+        let message = refused.unwrap_err().message().to_owned();
+        message.replace("Invalid parameter: Attributes Reason: ", "")
+    }
+
+    #[test]
+    fn attributes_are_refused_in_the_words_of_aws() {
+        let apns = application("APNS");
+        for (name, value, reason) in [
+            ("Other", "1", "Invalid attribute name: Other"),
+            (
+                "SuccessFeedbackSampleRate",
+                "101",
+                "Invalid value for attribute: SuccessFeedbackSampleRate: 101 value provided is not \
+                 an integer between 0-100",
+            ),
+            ("Enabled", "yes", "Invalid value for attribute: Enabled"),
+            (
+                "EventEndpointCreated",
+                "x",
+                "Invalid Topic ARN: x for event attribute: EventEndpointCreated",
+            ),
+            (
+                "SuccessFeedbackRoleArn",
+                "x",
+                "Invalid value for attribute: SuccessFeedbackRoleArn: x is not a valid role to \
+                 allow SNS to write to Cloudwatch Logs",
+            ),
+        ] {
+            let given = map(&[(name, value)]);
+            assert_eq!(refusal(ApplicationAttributes::of_change(given, &apns)), reason);
+        }
+    }
+
+    #[test]
+    fn credentials_come_as_a_whole() {
+        let (credential, principal) = ((CREDENTIAL, KEY), (PRINCIPAL, CERTIFICATE));
+        let neither = "Missing one or more of the required attributes: PlatformPrincipal, PlatformCredential.";
+        let invalid = "Platform credentials are invalid";
+        for (platform, given, reason) in [
+            ("APNS", &[("SuccessFeedbackSampleRate", "5")][..], neither),
+            (
+                "APNS",
+                &[credential],
+                "PlatformCredential attribute provided without PlatformPrincipal",
+            ),
+            (
+                "APNS",
+                &[principal],
+                "PlatformPrincipal attribute provided without PlatformCredential",
+            ),
+            (
+                "APNS",
+                &[credential, principal, (TEAM_ID, "TEAM456789")],
+                MISSING_OF_KEY,
+            ),
+            ("APNS", &[credential, (PRINCIPAL, "x")], invalid),
+            ("GCM", &[credential, principal], invalid),
+            ("GCM", &[(CREDENTIAL, "AAAAold-server-key")], invalid),
+        ] {
+            let refused = ApplicationAttributes::of_new(map(given), &application(platform));
+            assert_eq!(refusal(refused), reason);
+        }
+    }
+
+    #[test]
+    fn an_application_shows_no_credentials() {
+        let given = [
+            (CREDENTIAL, KEY),
+            (PRINCIPAL, CERTIFICATE),
+            ("EventDeliveryFailure", TOPIC),
+            ("SuccessFeedbackRoleArn", ROLE),
+            ("SuccessFeedbackSampleRate", ""),
+        ];
+        let new = ApplicationAttributes::of_new(map(&given), &application("APNS")).unwrap();
+        let debug = format!("{new:?}");
+        assert!(!debug.contains("BEGIN") && debug.contains(TOPIC), "{debug}");
+        let attributes = new.into_map();
+        let expected = map(&[
+            ("AppleCertificateExpirationDate", "2126-11-29T22:31:16Z"),
+            ("AuthenticationMethod", "Certificate"),
+            (ENABLED, "true"),
+            ("EventDeliveryFailure", TOPIC),
+            ("SuccessFeedbackRoleArn", ROLE),
+        ]);
+        assert_eq!(shown(&attributes), expected);
+        assert!(ApplicationSettings::of(&attributes).enabled);
+    }
+
+    #[test]
+    fn new_credentials_replace_all_of_the_old_ones() {
+        let apns = application("APNS");
+        let key = [
+            (CREDENTIAL, KEY),
+            (PRINCIPAL, "KEY4567890"),
+            (TEAM_ID, "TEAM456789"),
+            (BUNDLE_ID, "com.example.shop"),
+            ("EventDeliveryFailure", TOPIC),
+        ];
+        let current = ApplicationAttributes::of_new(map(&key), &apns)
+            .unwrap()
+            .into_map();
+        let change = |given: &[(&str, &str)], current: &Map| {
+            let change = ApplicationAttributes::of_change(map(given), &apns).unwrap();
+            change.against(current)
+        };
+        let disabled = change(&[(ENABLED, "False"), ("EventDeliveryFailure", "")], &current);
+        let settings = ApplicationSettings::of(&disabled);
+        assert!(!settings.enabled);
+        assert!(matches!(
+            settings.credentials,
+            Some(Credentials::SigningKey { .. })
+        ));
+        assert!(!disabled.contains_key("EventDeliveryFailure"));
+        let certificate = change(&[(CREDENTIAL, KEY), (PRINCIPAL, CERTIFICATE)], &disabled);
+        let settings = ApplicationSettings::of(&certificate);
+        assert!(matches!(
+            settings.credentials,
+            Some(Credentials::Certificate { .. })
+        ));
+        assert!(!certificate.contains_key(TEAM_ID));
+    }
+}

@@ -1,0 +1,217 @@
+//! The access policies of topics: how they are checked, and the default one. What a policy
+//! permits is decided elsewhere.
+
+use std::collections::BTreeSet;
+
+use api_policy::{is_well_formed, one_or_more};
+use api_wire::arn::Arn;
+use api_wire::error::ApiError;
+use serde_json::{Value, json};
+
+use super::attribute_error::AttributeError;
+use super::errors::{self, invalid};
+use super::json_text::{compact, object};
+use super::topic_arn::TopicRef;
+use super::topic_attributes::Map;
+use super::{add_permission, remove_permission};
+
+/// The attribute of a topic that holds it.
+const ATTRIBUTE: &str = "Policy";
+
+/// A policy is at most this long.
+pub const POLICY_BYTES_MAX: usize = 30_720;
+
+/// What can be granted for a topic. `SNS:*` cannot: it has operations that are about no topic.
+const ACTIONS: [&str; 12] = [
+    "AddPermission",
+    "DeleteTopic",
+    "GetDataProtectionPolicy",
+    "GetTopicAttributes",
+    "ListSubscriptionsByTopic",
+    "ListTagsForResource",
+    "Publish",
+    "PutDataProtectionPolicy",
+    "Receive",
+    "RemovePermission",
+    "SetTopicAttributes",
+    "Subscribe",
+];
+pub(super) const OUT_OF_SCOPE: &str = "Policy statement action out of service scope!";
+
+/// Whether a permission can be for that action.
+pub(super) fn is_action(name: &str) -> bool {
+    ACTIONS.iter().any(|action| action.eq_ignore_ascii_case(name))
+}
+
+/// The policy that AWS gives to every topic: the owner may do everything.
+pub(crate) fn default_policy(topic: &TopicRef) -> String {
+    let account = &topic.account;
+    format!(
+        concat!(
+            r#"{{"Version":"2008-10-17","Id":"__default_policy_ID","Statement":[{{"#,
+            r#""Sid":"__default_statement_ID","Effect":"Allow","Principal":{{"AWS":"*"}},"#,
+            r#""Action":["SNS:GetTopicAttributes","SNS:SetTopicAttributes","SNS:AddPermission","#,
+            r#""SNS:RemovePermission","SNS:DeleteTopic","SNS:Subscribe","#,
+            r#""SNS:ListSubscriptionsByTopic","SNS:Publish"],"Resource":"{topic}","#,
+            r#""Condition":{{"StringEquals":{{"AWS:SourceOwner":"{account}"}}}}}}]}}"#
+        ),
+        topic = topic,
+        account = account
+    )
+}
+
+/// The canonical form of a policy: its members in the order in which they came, without spaces.
+pub(super) fn canonical(text: &str) -> Result<String, AttributeError> {
+    let no_policy = || AttributeError::Same(invalid("Policy Error: null"));
+    let document = object(text).ok_or_else(no_policy)?;
+    if !is_well_formed(&document) {
+        return Err(no_policy());
+    }
+    let mut labels = BTreeSet::new();
+    for statement in one_or_more(document.get("Statement")) {
+        let actions = one_or_more(statement.get("Action").or(statement.get("NotAction")));
+        // Two statements without a `Sid` count as having the same one, as on AWS.
+        let label = statement.get("Sid").and_then(Value::as_str).unwrap_or_default();
+        let reason = if !actions.iter().filter_map(Value::as_str).all(is_granted) {
+            OUT_OF_SCOPE
+        } else if one_or_more(statement.get("Resource")).len() > 1 {
+            "Policy statement must apply to a single resource!"
+        } else if !labels.insert(label) {
+            "Every policy statement must have a unique ID"
+        } else {
+            continue;
+        };
+        return Err(AttributeError::Value(reason.to_owned()));
+    }
+    let canonical = compact(text);
+    if canonical.len() > POLICY_BYTES_MAX {
+        return Err(AttributeError::Value("Policy".to_owned()));
+    }
+    Ok(canonical)
+}
+
+fn is_granted(action: &str) -> bool {
+    let parts = action.split_once(':');
+    parts.is_some_and(|(service, name)| service.eq_ignore_ascii_case("sns") && is_action(name))
+}
+
+/// The attributes of a topic whose policy has got another statement.
+///
+/// # Errors
+/// `InvalidParameter` if it has one with that label, or would become too long.
+pub fn with_permission(
+    attributes: &Map,
+    permission: &add_permission::Input,
+) -> Result<Map, ApiError> {
+    let topic = &permission.topic;
+    let mut policy = statements(attributes, topic);
+    if policy
+        .iter()
+        .any(|statement| has_label(statement, &permission.label))
+    {
+        return Err(errors::statement_exists());
+    }
+    let accounts = permission.accounts.iter();
+    let principals: Vec<String> = accounts
+        .map(|account| Arn::iam(topic.region.as_str(), account.as_str(), "root").to_string())
+        .collect();
+    let actions: Vec<String> = permission
+        .actions
+        .iter()
+        .map(|action| format!("SNS:{action}"))
+        .collect();
+    policy.push(json!({
+        "Sid": permission.label,
+        "Effect": "Allow",
+        "Principal": { "AWS": one_or_all(principals) },
+        "Action": one_or_all(actions),
+        "Resource": topic.to_string(),
+    }));
+    let attributes = with_statements(attributes, policy);
+    match attributes[ATTRIBUTE].len() > POLICY_BYTES_MAX {
+        true => Err(invalid(ATTRIBUTE)),
+        false => Ok(attributes),
+    }
+}
+
+/// The attributes of a topic whose policy has lost the statement of that label, if it had one.
+pub fn without_permission(attributes: &Map, permission: &remove_permission::Input) -> Map {
+    let mut policy = statements(attributes, &permission.topic);
+    policy.retain(|statement| !has_label(statement, &permission.label));
+    with_statements(attributes, policy)
+}
+
+fn statements(attributes: &Map, topic: &TopicRef) -> Vec<Value> {
+    let default = || default_policy(topic);
+    let policy = attributes.get(ATTRIBUTE).cloned().unwrap_or_else(default);
+    let document = object(&policy).unwrap_or_default();
+    one_or_more(document.get("Statement")).to_vec()
+}
+
+fn has_label(statement: &Value, label: &str) -> bool {
+    statement.get("Sid").and_then(Value::as_str) == Some(label)
+}
+
+/// AWS writes a list of one as that one.
+fn one_or_all(mut list: Vec<String>) -> Value {
+    match list.len() {
+        1 => Value::from(list.remove(0)),
+        _ => Value::from(list),
+    }
+}
+
+fn with_statements(attributes: &Map, statements: Vec<Value>) -> Map {
+    let before = attributes.get(ATTRIBUTE).and_then(|policy| object(policy));
+    let mut document = before.unwrap_or_default();
+    let mut put = |name: &str, value: &str| {
+        document
+            .entry(name.to_owned())
+            .or_insert_with(|| Value::from(value));
+    };
+    put("Version", "2008-10-17");
+    put("Id", "__default_policy_ID");
+    document.insert("Statement".to_owned(), Value::from(statements));
+    let mut attributes = attributes.clone();
+    let policy = Value::Object(document.into_iter().collect()).to_string();
+    attributes.insert(ATTRIBUTE.to_owned(), policy);
+    attributes
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_default_policy_is_a_policy() {
+        let topic = TopicRef::read("arn:aws:sns:us-east-1:000000000000:news").unwrap();
+        let policy = default_policy(&topic);
+        assert_eq!(canonical(&policy).unwrap(), policy);
+    }
+
+    #[test]
+    fn a_policy_grants_actions_on_topics() {
+        let of = |action: &str| {
+            let text = format!(
+                r#"{{"Statement": [{{"Effect": "Allow", "Principal": "*", "Action": {action}}}]}}"#
+            );
+            canonical(&text).map_err(|error| error.of_change().message().to_owned())
+        };
+        let good = of(r#"["sns:publish", "SNS:Subscribe"]"#);
+        let short = r#"{"Statement":[{"Effect":"Allow","Principal":"*","Action":["sns:publish","SNS:Subscribe"]}]}"#;
+        assert_eq!(good.as_deref(), Ok(short));
+        for action in [r#""SNS:*""#, r#""SNS:Publishx""#, r#""sqs:SendMessage""#] {
+            assert_eq!(of(action), Err(format!("Invalid parameter: {OUT_OF_SCOPE}")));
+        }
+        for text in [
+            "{not json",
+            "null",
+            "{}",
+            r#"{"Statement":[]}"#,
+            r#"{"Statement":[1]}"#,
+            r#"{"Statement":[{"Effect":"Allow","Principal":"*","Action":1}]}"#,
+        ] {
+            let error = canonical(text).unwrap_err().of_new();
+            assert_eq!(error, invalid("Policy Error: null"), "{text}");
+        }
+    }
+}

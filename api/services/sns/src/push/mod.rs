@@ -1,0 +1,111 @@
+//! Requests to push services: what is published to an endpoint in the service's own form, and what
+//! the service's answer means for the endpoint.
+//!
+//! Nothing here connects or signs.
+
+use api_wire::parsing;
+use serde_json::{Map, Value};
+
+use super::message_attributes::MessageAttribute;
+use super::platform::Platform;
+
+pub mod apns;
+pub mod fcm;
+#[cfg(test)]
+mod nonsense;
+
+/// What is published to the endpoints of one platform.
+#[derive(Clone, Copy, Debug)]
+pub struct Message<'a> {
+    /// The text for the platform.
+    pub text: &'a str,
+    /// Whether the text is the platform's own. Then it is what the push service is to get.
+    pub structured: bool,
+    /// The message's attributes, some of which are for push services.
+    pub attributes: &'a [MessageAttribute],
+}
+
+/// What became of a notification.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum PushOutcome {
+    /// The push service has it.
+    Delivered,
+    /// The push service may take it later, for this reason.
+    Retry(String),
+    /// The push service will never take it. The endpoint is not to blame.
+    Refused(String),
+    /// The device's token is no longer valid: the endpoint gets nothing until it has another one.
+    Gone(String),
+}
+
+impl<'a> Message<'a> {
+    /// How long a push service is to keep trying, counted from the publication. After that AWS does
+    /// not send it at all.
+    pub fn ttl_seconds(&self, platform: Platform) -> Option<u64> {
+        let own = self.attribute(&format!("AWS.SNS.MOBILE.{platform}.TTL"));
+        let former = || match platform {
+            Platform::Gcm => self.attribute("AWS.SNS.MOBILE.FCM.TTL"),
+            _ => None,
+        };
+        own.or_else(former)?.trim().parse().ok()
+    }
+
+    fn attribute(&self, name: &str) -> Option<&'a str> {
+        let mut attributes = self.attributes.iter();
+        let attribute = attributes.find(|attribute| attribute.name == name)?;
+        std::str::from_utf8(&attribute.value).ok()
+    }
+
+    /// The text as the platform's payload, if it is one.
+    fn payload(&self) -> Option<Map<String, Value>> {
+        let own = self.structured.then_some(self.text);
+        own.and_then(|text| parsing::json(text).ok())
+    }
+}
+
+/// Whether a request that failed with this status may succeed later.
+fn may_pass(status: u16) -> bool {
+    matches!(status, 408 | 429 | 500..)
+}
+
+#[cfg(test)]
+fn attribute(name: &str, value: &'static str) -> MessageAttribute {
+    MessageAttribute {
+        name: format!("AWS.SNS.MOBILE.{name}"),
+        data_type: "String".to_owned(),
+        value: bytes::Bytes::from_static(value.as_bytes()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_platform_has_a_time_to_live_of_its_own() {
+        let attributes = [
+            attribute("APNS.TTL", "60"),
+            attribute("APNS_SANDBOX.TTL", "soon"),
+            attribute("FCM.TTL", "30"),
+        ];
+        let message = Message {
+            text: "a",
+            structured: false,
+            attributes: &attributes,
+        };
+        for (platform, ttl) in [
+            (Platform::Apns, Some(60)),
+            (Platform::ApnsSandbox, None),
+            (Platform::ApnsVoip, None),
+            (Platform::Gcm, Some(30)),
+        ] {
+            assert_eq!(message.ttl_seconds(platform), ttl, "{platform}");
+        }
+        let both = [attribute("FCM.TTL", "30"), attribute("GCM.TTL", "20")];
+        let message = Message {
+            attributes: &both,
+            ..message
+        };
+        assert_eq!(message.ttl_seconds(Platform::Gcm), Some(20));
+    }
+}

@@ -1,0 +1,33 @@
+//! `OptInPhoneNumber`.
+
+use api_wire::arn::Arn;
+use api_wire::error::ApiError;
+use api_wire::protocol;
+use api_wire::sigv4::Caller;
+
+use super::phone_number::PhoneNumber;
+use super::wire::OnlyNumber;
+
+/// Which number gets messages again.
+#[derive(Debug)]
+pub struct Input {
+    /// The number.
+    pub number: PhoneNumber,
+}
+
+impl protocol::Input for Input {
+    type Wire = OnlyNumber;
+
+    fn check(wire: OnlyNumber, _: &Caller) -> Result<Input, ApiError> {
+        Ok(Input {
+            number: wire.number()?,
+        })
+    }
+
+    fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+        None
+    }
+}
+
+/// Nothing.
+pub type Output = super::super::Done;

@@ -1,0 +1,56 @@
+//! The settings that delivering obeys.
+
+use api_sqs::queue_arn::QueueArn;
+use api_wire::timestamp::Timestamp;
+
+use super::documents::{dead_letter_queue, replay};
+use super::{
+    DELIVERY_POLICY, FILTER_POLICY, FILTER_SCOPE, Map, RAW_DELIVERY, REDRIVE_POLICY, REPLAY_POLICY,
+    ROLE,
+};
+use crate::filter::Scope;
+
+/// What a subscription's attributes demand.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SubscriptionSettings {
+    /// Whether messages come without the envelope around them.
+    pub raw: bool,
+    /// Which messages the subscription gets, if not all, and what this is decided by.
+    pub filter: Option<(String, Scope)>,
+    /// Where messages go that cannot be delivered.
+    pub dead_letters: Option<QueueArn>,
+    /// How deliveries are tried again.
+    pub delivery_policy: Option<String>,
+    /// The role that writes to a delivery stream.
+    pub role: Option<String>,
+    /// What to replay of the topic's archive.
+    pub replay: Option<Replay>,
+}
+
+/// The time of a topic's archive that is replayed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Replay {
+    /// From when on.
+    pub from: Timestamp,
+    /// Until when. Without an end, the subscription also gets what is published afterwards.
+    pub until: Option<Timestamp>,
+}
+
+impl SubscriptionSettings {
+    /// Reads a subscription's canonical attributes.
+    pub fn of(attributes: &Map) -> SubscriptionSettings {
+        let text = |name| attributes.get(name).filter(|text| !text.is_empty()).cloned();
+        let scope = attributes.get(FILTER_SCOPE);
+        let scope = scope.and_then(|scope| scope.parse().ok()).unwrap_or_default();
+        SubscriptionSettings {
+            raw: attributes.get(RAW_DELIVERY).is_some_and(|raw| raw == "true"),
+            filter: text(FILTER_POLICY).map(|policy| (policy, scope)),
+            dead_letters: attributes
+                .get(REDRIVE_POLICY)
+                .and_then(|policy| dead_letter_queue(policy)),
+            delivery_policy: text(DELIVERY_POLICY),
+            role: text(ROLE),
+            replay: attributes.get(REPLAY_POLICY).and_then(|policy| replay(policy)),
+        }
+    }
+}

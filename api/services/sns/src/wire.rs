@@ -1,0 +1,54 @@
+//! Small checks that many operations' wire forms need.
+
+use api_wire::error::ApiError;
+use api_wire::sigv4::Caller;
+use serde::Deserialize;
+
+use super::errors;
+use super::topic_arn::TopicRef;
+
+/// The wire form of operations that take a topic and nothing else.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct OnlyTopic {
+    topic_arn: Option<String>,
+}
+
+impl OnlyTopic {
+    pub(super) fn topic(self, caller: &Caller) -> Result<TopicRef, ApiError> {
+        topic(self.topic_arn, caller)
+    }
+}
+
+/// The wire form of operations that take a resource and nothing else.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub struct OnlyResource {
+    resource_arn: Option<String>,
+}
+
+impl OnlyResource {
+    pub(super) fn topic(self, caller: &Caller) -> Result<TopicRef, ApiError> {
+        resource(self.resource_arn, caller)
+    }
+}
+
+/// The topic that `TopicArn` names.
+pub(super) fn topic(arn: Option<String>, caller: &Caller) -> Result<TopicRef, ApiError> {
+    TopicRef::parse(arn.as_deref(), "TopicArn", caller)
+}
+
+/// The topic that `ResourceArn` names. Nothing else has tags or a data protection policy.
+pub(super) fn resource(arn: Option<String>, caller: &Caller) -> Result<TopicRef, ApiError> {
+    TopicRef::parse(arn.as_deref(), "ResourceArn", caller)
+}
+
+/// A member that must be there. `place` is its name as AWS quotes it, with a small first letter.
+pub(super) fn required<T>(value: Option<T>, place: &str) -> Result<T, ApiError> {
+    value.ok_or_else(|| errors::missing(place))
+}
+
+/// A flag that is written as text.
+pub(super) fn flag(value: Option<String>) -> bool {
+    value.is_some_and(|value| value.eq_ignore_ascii_case("true"))
+}

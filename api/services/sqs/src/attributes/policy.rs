@@ -1,0 +1,184 @@
+//! The attribute `Policy`: who may do what with a queue. Here its form is checked and put in order;
+//! what it says is for those who enforce it to judge.
+//!
+//! The bounds and their texts are those that AWS's emulator evaluation suite has recorded.
+
+use std::collections::BTreeSet;
+
+use api_wire::arn::Arn;
+use api_wire::error::ApiError;
+use api_wire::parsing;
+use api_wire::types::{AccountId, Region};
+use serde_json::{Map, Value};
+
+use crate::Operation;
+use crate::errors::{self, OVER_LIMIT, invalid_attribute_value};
+
+/// A policy has at most this many statements.
+pub const STATEMENTS_MAX: u32 = 20;
+/// A policy is at most this long.
+pub const POLICY_BYTES_MAX: u32 = 8192;
+const ACTIONS_MAX: usize = 7;
+const CONDITIONS_MAX: usize = 10;
+const PRINCIPALS_MAX: usize = 50;
+/// What a policy without a version gets.
+const VERSION: &str = "2008-10-17";
+const NAME: &str = "Policy";
+
+/// The canonical form of a policy.
+///
+/// # Errors
+/// `OverLimit` if it has too much of something, `InvalidParameterValue` if an action is none of
+/// SQS, `InvalidAttributeValue` if it is no policy.
+pub(super) fn canonical(text: &str) -> Result<String, ApiError> {
+    canonical_in(text, &Region::default_region())
+}
+
+/// Replaces account ids in the policy among `attributes` by ARNs of the region's partition. An
+/// invalid policy stays as it is: it is rejected in its turn, with the other attributes.
+pub(crate) fn expand_principals(attributes: &mut super::Map, region: &Region) {
+    if let Some(policy) = attributes.get_mut(NAME)
+        && let Ok(expanded) = canonical_in(policy, region)
+    {
+        *policy = expanded;
+    }
+}
+
+fn canonical_in(text: &str, region: &Region) -> Result<String, ApiError> {
+    let invalid = || invalid_attribute_value(NAME);
+    let Ok(Value::Object(mut document)) = parsing::json(text) else {
+        return Err(invalid());
+    };
+    document.entry("Version").or_insert_with(|| VERSION.into());
+    match document.get_mut("Statement") {
+        // One alone needs no list around it.
+        Some(Value::Object(statement)) => check(statement, region)?,
+        Some(Value::Array(statements)) if !statements.is_empty() => {
+            let what = "statements were found in the submitted policy";
+            bound(statements.len(), what, STATEMENTS_MAX as usize)?;
+            for statement in statements {
+                check(statement.as_object_mut().ok_or_else(invalid)?, region)?;
+            }
+        }
+        _ => return Err(invalid()),
+    }
+    let canonical = Value::Object(document).to_string();
+    if canonical.len() > POLICY_BYTES_MAX as usize {
+        return Err(ApiError::new(
+            &OVER_LIMIT,
+            "Submitted policy is over max allowed size.",
+        ));
+    }
+    Ok(canonical)
+}
+
+fn bound(found: usize, what: &str, max: usize) -> Result<(), ApiError> {
+    if found <= max {
+        return Ok(());
+    }
+    Err(ApiError::new(
+        &OVER_LIMIT,
+        format!("{found} {what}, max allowed is {max}"),
+    ))
+}
+
+fn check(statement: &mut Map<String, Value>, region: &Region) -> Result<(), ApiError> {
+    let actions = one_or_more(statement.get("Action"));
+    for action in actions {
+        let action = action.as_str().ok_or_else(|| invalid_attribute_value(NAME))?;
+        if !is_action(action) {
+            return Err(errors::unknown_action(action));
+        }
+    }
+    let what = "actions were found in a statement from the submitted policy";
+    bound(actions.len(), what, ACTIONS_MAX)?;
+    let conditions = statement.get("Condition").and_then(Value::as_object);
+    let conditions = conditions.into_iter().flat_map(Map::values);
+    let conditions = conditions.map(|keys| keys.as_object().map_or(0, Map::len)).sum();
+    let what = "conditions were found in a statement from the submitted policy";
+    bound(conditions, what, CONDITIONS_MAX)?;
+    let Some(principals) = statement.get_mut("Principal").and_then(|who| who.get_mut("AWS")) else {
+        return Ok(());
+    };
+    match &mut *principals {
+        Value::Array(list) => list.iter_mut().for_each(|one| name_in_full(one, region)),
+        one => name_in_full(one, region),
+    }
+    let found = one_or_more(Some(principals)).iter().filter_map(Value::as_str);
+    let found = found.collect::<BTreeSet<_>>().len();
+    if found > PRINCIPALS_MAX {
+        return Err(invalid_attribute_value(&format!(
+            "{found} principals were found in a statement from the submitted policy, max allowed is {PRINCIPALS_MAX}"
+        )));
+    }
+    Ok(())
+}
+
+fn one_or_more(value: Option<&Value>) -> &[Value] {
+    match value {
+        None => &[],
+        Some(Value::Array(list)) => list,
+        Some(one) => std::slice::from_ref(one),
+    }
+}
+
+/// An account's number alone means the whole account, and is read back so.
+fn name_in_full(principal: &mut Value, region: &Region) {
+    if let Some(account) = principal.as_str().and_then(AccountId::parse) {
+        let root = Arn::iam(region.as_str(), account.as_str(), "root");
+        *principal = root.to_string().into();
+    }
+}
+
+/// Whether a text names an operation of SQS, or all of them as `sqs:*`. Letter case does not
+/// matter. AWS takes no other wildcard, and a batch is granted with its single action.
+fn is_action(text: &str) -> bool {
+    let Some((service, name)) = text.split_once(':') else {
+        return false;
+    };
+    let is_known = |operation: &Operation| {
+        let known = operation.spec().name;
+        known.eq_ignore_ascii_case(name) && !known.ends_with("Batch")
+    };
+    service.eq_ignore_ascii_case("sqs") && (name == "*" || Operation::ALL.iter().any(is_known))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::canonical;
+
+    fn of_statement(members: &str) -> Result<String, String> {
+        let policy = format!(r#"{{"Statement":{{"Effect":"Allow",{members}}}}}"#);
+        canonical(&policy).map_err(|error| error.to_string())
+    }
+
+    #[test]
+    fn a_policy_without_a_version_gets_the_old_one_and_accounts_their_full_name() {
+        assert_eq!(
+            of_statement(r#""Action":"SQS:*","Principal":{"AWS":["111122223333","*"]}"#).as_deref(),
+            Ok(
+                r#"{"Statement":{"Action":"SQS:*","Effect":"Allow","Principal":{"AWS":["arn:aws:iam::111122223333:root","*"]}},"Version":"2008-10-17"}"#
+            )
+        );
+    }
+
+    #[test]
+    fn actions_are_those_of_sqs() {
+        for good in ["sqs:*", "SQS:SendMessage", "sqs:sendmessage"] {
+            let of = of_statement(&format!(r#""Action":"{good}""#));
+            assert!(of.is_ok(), "{good}: {of:?}");
+        }
+        for bad in [
+            "*",
+            "sqs:Send*",
+            "sqs:SendMessageBatch",
+            "s3:GetObject",
+            "SendMessage",
+            "",
+        ] {
+            let refused = of_statement(&format!(r#""Action":["sqs:*","{bad}"]"#)).unwrap_err();
+            let value = format!("Value {bad} for parameter ActionName is invalid.");
+            assert!(refused.contains(&value), "{refused}");
+        }
+    }
+}

@@ -1,0 +1,43 @@
+//! Why a queue may not send its dead letters where its redrive policy says. Whether it may depends
+//! on the other queue, which only the catalog knows.
+
+use api_wire::error::{ApiError, invalid_value};
+
+use super::attributes::{REDRIVE_POLICY, Redrive};
+
+macro_rules! refusals {
+    ($($(#[$doc:meta])* $name:ident = $reason:literal;)*) => {
+        $($(#[$doc])* pub fn $name(redrive_policy: &str) -> ApiError {
+            invalid_value(redrive_policy, REDRIVE_POLICY, $reason)
+        })*
+    };
+}
+
+refusals! {
+    /// There is no such queue.
+    target_does_not_exist = "Dead letter target does not exist.";
+    /// It is somebody else's.
+    target_of_other_account = "Dead-letter target owner should be same as the source.";
+    /// It is elsewhere.
+    target_of_other_region = "Dead-letter target must be in same region as the source.";
+    /// FIFO queues need FIFO queues for their dead letters, standard queues standard ones. The text
+    /// ends in two dots on AWS, too.
+    target_of_other_type = "Dead-letter queue must be same type of queue as the source..";
+}
+
+/// Its redrive allow policy does not admit the source. AWS shows the policy in another form here.
+pub fn target_denies(redrive_policy: &str) -> ApiError {
+    let policy = Redrive::read(redrive_policy).map_or_else(
+        || redrive_policy.to_owned(),
+        |policy| {
+            let Redrive {
+                receives_max,
+                target,
+            } = policy;
+            format!("RedrivePolicy(maxReceiveCount={receives_max}, deadLetterTargetArn={target})")
+        },
+    );
+    let reason = "The value for the dead-letter queue's RedriveAllowPolicy attribute prevents you from completing \
+                  this request.";
+    invalid_value(policy, REDRIVE_POLICY, reason)
+}

@@ -1,0 +1,97 @@
+//! Queue URLs: `<endpoint>/<account>/<queue>`, and in other regions than the default one
+//! `<endpoint>/queue/<region>/<account>/<queue>`.
+//!
+//! The endpoint is the one that the client used, because that is the one it can reach. On the way
+//! in only the path counts: clients may keep URLs while the cluster moves, or send none but the
+//! path. A queue's name alone means the caller's own queue, as on AWS.
+
+use api_wire::arn::Arn;
+use api_wire::endpoint::{Endpoint, REGION_MARK};
+use api_wire::error::ApiError;
+use api_wire::sigv4::Caller;
+use api_wire::types::{AccountId, Region};
+
+use super::errors;
+use super::queue_name::QueueName;
+
+/// The URL of the queue that is known to have this name.
+pub fn queue_url(endpoint: &Endpoint, region: &Region, account: &AccountId, name: &str) -> String {
+    if *region == Region::default_region() {
+        format!("{endpoint}/{account}/{name}")
+    } else {
+        format!("{endpoint}/{REGION_MARK}/{region}/{account}/{name}")
+    }
+}
+
+/// The ARN of the queue of this name.
+pub(super) fn queue_arn<'a>(
+    region: &'a Region,
+    account: &'a AccountId,
+    name: &'a QueueName,
+) -> Arn<'a> {
+    Arn::new("sqs", region.as_str(), account.as_str(), name.as_str())
+}
+
+/// Which queue an operation is for.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct QueueRef {
+    /// Where it is.
+    pub region: Region,
+    /// Whose queue.
+    pub account: AccountId,
+    /// Its name.
+    pub name: QueueName,
+}
+
+impl QueueRef {
+    /// The queue of a URL, of its path alone, or of a name. A URL without a region means the
+    /// caller's.
+    ///
+    /// # Errors
+    /// `InvalidAddress` if it is neither a queue's URL nor a name. `QueueDoesNotExist` if no queue
+    /// could have such a name, or if the request is signed for another region than the URL's: on
+    /// AWS each region serves its own queues only
+    /// (`queue-url-from-another-region-not-served-rejected` of AWS's emulator evaluation suite).
+    pub fn parse(url: &str, caller: &Caller) -> Result<QueueRef, ApiError> {
+        let end = url.find(['?', '#']).unwrap_or(url.len());
+        let mut parts = url[..end].trim_end_matches('/').rsplit('/');
+        let name = parts.next().unwrap_or("");
+        let Some(account) = parts.next() else {
+            let name = QueueName::parse(name).ok_or_else(|| errors::invalid_address(url))?;
+            return Ok(QueueRef::of(caller, name));
+        };
+        let account = AccountId::parse(account).ok_or_else(|| errors::invalid_address(url))?;
+        let name = QueueName::parse(name).ok_or_else(errors::queue_does_not_exist)?;
+        let region = match (parts.next().and_then(Region::parse), parts.next()) {
+            (Some(region), Some(REGION_MARK)) => region,
+            _ => caller.region.clone(),
+        };
+        if caller.access_key.is_some() && region != caller.region {
+            return Err(errors::queue_does_not_exist());
+        }
+        Ok(QueueRef {
+            region,
+            account,
+            name,
+        })
+    }
+
+    /// The caller's own queue of that name.
+    pub fn of(caller: &Caller, name: QueueName) -> QueueRef {
+        QueueRef {
+            region: caller.region.clone(),
+            account: caller.account.clone(),
+            name,
+        }
+    }
+
+    /// The queue's URL for a client that reaches the service there.
+    pub fn url(&self, endpoint: &Endpoint) -> String {
+        queue_url(endpoint, &self.region, &self.account, self.name.as_str())
+    }
+
+    /// The queue's ARN.
+    pub fn arn(&self) -> Arn<'_> {
+        queue_arn(&self.region, &self.account, &self.name)
+    }
+}

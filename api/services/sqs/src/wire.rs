@@ -1,0 +1,39 @@
+//! Small checks that many operations' wire forms need.
+
+use api_wire::error::{self, ApiError};
+use api_wire::sigv4::Caller;
+
+use super::queue_url::QueueRef;
+
+pub(super) use api_wire::integer::{Integer, in_range};
+
+/// The wire form of operations that take a queue and nothing else.
+#[derive(Debug, serde::Deserialize)]
+pub struct OnlyQueue {
+    #[serde(rename = "QueueUrl")]
+    pub queue_url: Option<String>,
+}
+
+/// A member that must be there and not be empty.
+pub(super) fn required(value: Option<String>, member: &str) -> Result<String, ApiError> {
+    value
+        .filter(|text| !text.is_empty())
+        .ok_or_else(|| error::missing_parameter(member))
+}
+
+/// The queue that an operation is for.
+pub(super) fn queue(url: Option<String>, caller: &Caller) -> Result<QueueRef, ApiError> {
+    QueueRef::parse(&required(url, "QueueUrl")?, caller)
+}
+
+/// A number between two others, or absent.
+pub(super) fn ranged(
+    value: Option<Integer>,
+    member: &str,
+    min: u32,
+    max: u32,
+    reason: &str,
+) -> Result<Option<u32>, ApiError> {
+    let refuse = |number| error::invalid_value(number, member, reason);
+    in_range(value, min, max).map_err(refuse)
+}

@@ -1,0 +1,50 @@
+//! Whole numbers in requests.
+
+use std::fmt;
+
+use serde::de::{self, Deserialize, Deserializer, Unexpected, Visitor};
+
+/// A whole number. JSON may write it as `5.0`; a form may leave it empty, which is as good as
+/// absent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Integer(Option<i64>);
+
+impl<'de> Deserialize<'de> for Integer {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Integer, D::Error> {
+        struct Whole;
+        impl Visitor<'_> for Whole {
+            type Value = Integer;
+            fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                f.write_str("an integer")
+            }
+            fn visit_i64<E: de::Error>(self, number: i64) -> Result<Integer, E> {
+                Ok(Integer(Some(number)))
+            }
+            fn visit_u64<E: de::Error>(self, number: u64) -> Result<Integer, E> {
+                Ok(Integer(Some(i64::try_from(number).unwrap_or(i64::MAX))))
+            }
+            fn visit_f64<E: de::Error>(self, number: f64) -> Result<Integer, E> {
+                if number.fract() == 0.0 {
+                    // What is too great becomes the greatest integer, which no member takes.
+                    Ok(Integer(Some(number as i64)))
+                } else {
+                    Err(E::invalid_type(Unexpected::Float(number), &self))
+                }
+            }
+            fn visit_unit<E: de::Error>(self) -> Result<Integer, E> {
+                Ok(Integer(None))
+            }
+        }
+        deserializer.deserialize_i64(Whole)
+    }
+}
+
+/// A number between two others, or absent. Refused with the number that does not fit.
+#[inline]
+pub fn in_range(value: Option<Integer>, min: u32, max: u32) -> Result<Option<u32>, i64> {
+    let Some(Integer(Some(number))) = value else {
+        return Ok(None);
+    };
+    let fits = u32::try_from(number).ok().filter(|n| (min..=max).contains(n));
+    fits.map(Some).ok_or(number)
+}

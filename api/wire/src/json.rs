@@ -1,0 +1,35 @@
+//! Values that are kept as JSON until they are sent.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+use serde_json::value::{RawValue, to_raw_value};
+
+/// The members of an error beside its message, by name.
+pub type ErrorMembers = BTreeMap<&'static str, Json>;
+
+/// A serialized part of a reply in a JSON protocol. A tree of small values takes up to a hundred
+/// times the memory of its JSON, so replies collect these instead.
+#[derive(Clone, Debug, Serialize)]
+#[serde(transparent)]
+pub struct Json(Box<RawValue>);
+
+impl Json {
+    /// Serializes a value whose maps have strings as keys.
+    pub fn of(value: &impl Serialize) -> Json {
+        Json(to_raw_value(value).expect("the keys of maps are strings"))
+    }
+
+    /// Its length in bytes.
+    pub fn bytes(&self) -> usize {
+        self.0.get().len()
+    }
+}
+
+impl PartialEq for Json {
+    fn eq(&self, other: &Json) -> bool {
+        self.0.get() == other.0.get()
+    }
+}
+
+impl Eq for Json {}

@@ -1,0 +1,33 @@
+//! AWS's wire protocols, and the types that all services share. It names no service.
+//!
+//! A request takes this path, and its reply the same path back:
+//!
+//! ```text
+//! protocol::recognise(table, head, body) -> Recognised { operation, framing, … }
+//!   request.authenticate() -> Call { caller, … }
+//!   call.decode::<Input>()           a decoder of `protocol`, then the operation's checks
+//!   … the node does the work …
+//! call.reply(&output, request_id)    an encoder of `protocol`
+//! call.fail(&error, request_id)
+//! ```
+//!
+//! Protocols know no service, and operations know no protocol. What differs between services is
+//! data: [`protocol::Service`], [`protocol::OperationSpec`] and [`error::ErrorSpec`].
+//!
+//! Absent on purpose, here and in the services' crates: I/O, `async`, clocks and randomness.
+//! Signatures are parsed, not verified.
+
+pub mod arn;
+pub mod base64_text;
+pub mod endpoint;
+pub mod error;
+pub mod foreign;
+pub mod integer;
+pub mod json;
+pub mod page;
+pub mod parsing;
+pub mod protocol;
+pub mod sigv4;
+pub mod text;
+pub mod timestamp;
+pub mod types;

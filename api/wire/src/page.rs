@@ -1,0 +1,91 @@
+//! Tokens of lists that come in pages.
+//!
+//! To clients a token is opaque text. It holds the last name of its page, not a position: what is
+//! created or deleted meanwhile moves nothing. It belongs to one list, and says so when it is used
+//! for another. The checksum finds made-up tokens. It protects nothing, because a caller who may
+//! list names may start the list at any name.
+
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+
+/// The layout of tokens: this number, the list's checksum, the name, a checksum of all of these.
+const VERSION: u8 = 1;
+
+/// A list, known by a checksum of what names it in full.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct List(u32);
+
+/// Why a token is not taken.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BadToken {
+    /// No list issued it.
+    Unknown,
+    /// It is another list's.
+    OfOtherList,
+}
+
+impl List {
+    /// The list that these parts name together.
+    pub fn of(parts: &[&str]) -> List {
+        List(crc32c::crc32c(parts.join("\0").as_bytes()))
+    }
+
+    /// The token for what comes after a name.
+    pub fn token(self, name: &str) -> String {
+        let mut bytes = vec![VERSION];
+        bytes.extend(self.0.to_be_bytes());
+        bytes.extend(name.as_bytes());
+        bytes.extend(crc32c::crc32c(&bytes).to_be_bytes());
+        URL_SAFE_NO_PAD.encode(bytes)
+    }
+
+    /// The name in a token of this list.
+    pub fn open(self, token: &str) -> Result<String, BadToken> {
+        let (list, name) = decode(token).ok_or(BadToken::Unknown)?;
+        if list == self {
+            Ok(name)
+        } else {
+            Err(BadToken::OfOtherList)
+        }
+    }
+}
+
+fn decode(token: &str) -> Option<(List, String)> {
+    let bytes = URL_SAFE_NO_PAD.decode(token).ok()?;
+    let (content, checksum) = bytes.split_last_chunk::<4>()?;
+    let (version, rest) = content.split_first()?;
+    let (list, name) = rest.split_first_chunk::<4>()?;
+    let whole = crc32c::crc32c(content) == u32::from_be_bytes(*checksum);
+    let name = String::from_utf8(name.to_vec()).ok()?;
+    (*version == VERSION && whole).then_some((List(u32::from_be_bytes(*list)), name))
+}
+
+/// At most `size` items, and whether there are others. Reads one item more than it gives.
+pub fn take<T>(items: impl Iterator<Item = T>, size: usize) -> (Vec<T>, bool) {
+    let mut rest = items.peekable();
+    let page = rest.by_ref().take(size).collect();
+    (page, rest.peek().is_some())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_token_is_good_for_its_own_list() {
+        let (topics, others) = (List::of(&["topics", "a"]), List::of(&["topicsa"]));
+        let token = topics.token("news");
+        assert_eq!(topics.open(&token).as_deref(), Ok("news"));
+        assert_eq!(others.open(&token), Err(BadToken::OfOtherList));
+        for made_up in ["", "news", &token[1..], &format!("{token}AA")] {
+            assert_eq!(topics.open(made_up), Err(BadToken::Unknown), "{made_up}");
+        }
+    }
+
+    #[test]
+    fn a_page_knows_whether_there_is_another() {
+        assert_eq!(take(0..3, 2), (vec![0, 1], true));
+        assert_eq!(take(0..2, 2), (vec![0, 1], false));
+        assert_eq!(take(0..0, 2), (vec![], false));
+    }
+}

@@ -1,0 +1,156 @@
+//! A request on its way to an operation: recognised, then authenticated, then decoded.
+
+use futures::Stream;
+use http::Response;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use super::body::Body;
+use super::event_stream::Event;
+use super::framing::Framing;
+use super::input::Encoded;
+use super::retry::Retry;
+use super::service::Operation;
+use crate::arn::Arn;
+use crate::error::ApiError;
+use crate::parsing::budget;
+use crate::sigv4::{Caller, Signature};
+
+/// A request whose operation is known, and whose caller is not. Nothing of its input can be read
+/// yet.
+#[derive(Debug)]
+pub struct Recognised<'a, O> {
+    /// What is asked for.
+    pub operation: O,
+    /// How to answer.
+    pub framing: Framing,
+    /// What the request is signed with.
+    pub signature: Signature<'a>,
+    pub(super) retry: Retry,
+    pub(super) trace: Option<String>,
+    pub(super) input: Encoded,
+}
+
+/// A request whose operation and caller are known.
+#[derive(Debug)]
+pub struct Call<O> {
+    /// What is asked for.
+    pub operation: O,
+    /// Who asks.
+    pub caller: Caller,
+    /// How to answer.
+    pub framing: Framing,
+    /// The id that an SDK gives to all tries of one call (`amz-sdk-invocation-id`).
+    pub invocation: Option<[u8; 16]>,
+    /// Which of the tries of the call this is, from 1 (`amz-sdk-request`), if the SDK says so.
+    pub attempt: Option<u32>,
+    /// The X-Ray trace that the request belongs to (`X-Amzn-Trace-Id`).
+    pub trace: Option<String>,
+    input: Encoded,
+}
+
+/// A request that is answered without being dispatched.
+#[derive(Debug)]
+pub struct Refused {
+    /// How to answer.
+    pub framing: Framing,
+    /// What to answer.
+    pub error: ApiError,
+}
+
+impl Refused {
+    /// The response.
+    pub fn respond(&self, request_id: &str) -> Response<Body> {
+        self.framing.fail(&self.error, request_id)
+    }
+}
+
+impl<O: Operation> Recognised<'_, O> {
+    /// Finds out who asks. This is the place of authentication: only a [`Call`] can be decoded, and
+    /// only this makes one. Signatures are not verified yet.
+    ///
+    /// # Errors
+    /// If the request has credentials that cannot be read.
+    pub fn authenticate(self) -> Result<Call<O>, Refused> {
+        let framing = self.framing;
+        let caller = Caller::of(&self.signature).map_err(|error| Refused { framing, error })?;
+        Ok(Call {
+            operation: self.operation,
+            caller,
+            framing,
+            invocation: self.retry.invocation,
+            attempt: self.retry.attempt,
+            trace: self.trace,
+            input: self.input,
+        })
+    }
+}
+
+/// The input of one operation: read from its wire form, valid by construction.
+pub trait Input: Sized {
+    /// What the wire says, unchecked.
+    type Wire: DeserializeOwned;
+
+    /// Checks all that can be checked without knowing the resource. What the caller leaves out of a
+    /// resource's name, such as its account, is the caller's own.
+    fn check(wire: Self::Wire, caller: &Caller) -> Result<Self, ApiError>;
+
+    /// The resource that the operation is about, as policies name it. None if it is about all
+    /// resources of an account.
+    fn resource<'a>(&'a self, caller: &'a Caller) -> Option<Arn<'a>>;
+}
+
+impl<O: Operation> Call<O> {
+    /// Reads and checks the input. `I` must be the input of [`Call::operation`].
+    ///
+    /// # Errors
+    /// If the input is invalid, or has more values than a request of its size may have.
+    pub fn decode<I: Input>(&self) -> Result<I, ApiError> {
+        budget::within(self.input.body.len(), || {
+            match self.input.read(self.framing, self.operation.spec()) {
+                Ok(wire) => I::check(wire, &self.caller),
+                Err(_) if budget::is_exceeded() => Err(budget::too_many_values()),
+                Err(error) => Err(error),
+            }
+        })
+    }
+
+    /// The same call with its operation in another type, such as that of a single service.
+    pub fn with_operation<P>(self, operation: P) -> Call<P> {
+        Call {
+            operation,
+            caller: self.caller,
+            framing: self.framing,
+            invocation: self.invocation,
+            attempt: self.attempt,
+            trace: self.trace,
+            input: self.input,
+        }
+    }
+
+    /// Drops the request's body, once the input is read. It must not be read again.
+    pub fn forget_body(&mut self) {
+        self.input = Encoded::default();
+    }
+
+    /// The response to a success.
+    pub fn reply<T: Serialize>(&self, output: &T, request_id: &str) -> Response<Body> {
+        self.framing.reply(self.operation.spec(), output, request_id)
+    }
+
+    /// The response to a success that goes on with events. `first` is the output as far as it is
+    /// known at once. The stream ends with the first error.
+    pub fn stream<T: Serialize, E: Serialize + 'static>(
+        &self,
+        first: &T,
+        events: impl Stream<Item = Result<Event<E>, ApiError>> + Send + 'static,
+        request_id: &str,
+    ) -> Response<Body> {
+        self.framing.stream(first, events, request_id)
+    }
+
+    /// The response to a failure.
+    pub fn fail(&self, error: &ApiError, request_id: &str) -> Response<Body> {
+        self.framing.fail(error, request_id)
+    }
+}

@@ -1,0 +1,102 @@
+//! How a service names the members of its lists and maps where a format has no lists and maps.
+//!
+//! JSON needs nothing of this. The query protocol writes `Attribute.1.Name=…` for the first pair of
+//! the map `Attributes`, and XML replies repeat an element for each item. AWS models call this
+//! *flattened*; the names are each model's `locationName`s and follow no rule, so they are rows.
+//!
+//! Other models wrap the items in the member's own name: `Attributes.entry.1.key=…`, and
+//! `<Attributes><entry>…</entry></Attributes>` in XML. There the items' names are always the same.
+
+/// A row: one member that holds a list or a map.
+#[derive(Debug)]
+pub struct Member {
+    /// The member's name in the model, which is its name in JSON.
+    pub name: &'static str,
+    /// What one item of it is called in a form and in XML.
+    pub item: &'static str,
+    /// What it holds.
+    pub kind: Kind,
+    /// Whether the items stand inside the member's own name.
+    pub wrapped: bool,
+}
+
+/// What a member holds.
+#[derive(Debug)]
+pub enum Kind {
+    /// Items.
+    List,
+    /// Pairs.
+    Map {
+        /// The name of an item's key.
+        key: &'static str,
+        /// The name of an item's value.
+        value: &'static str,
+    },
+}
+
+impl Member {
+    /// A list.
+    pub const fn list(name: &'static str, item: &'static str) -> Member {
+        Member {
+            name,
+            item,
+            kind: Kind::List,
+            wrapped: false,
+        }
+    }
+
+    /// A map.
+    pub const fn map(
+        name: &'static str,
+        item: &'static str,
+        key: &'static str,
+        value: &'static str,
+    ) -> Member {
+        Member {
+            name,
+            item,
+            kind: Kind::Map { key, value },
+            wrapped: false,
+        }
+    }
+
+    /// A list that wraps its items.
+    pub const fn wrapped_list(name: &'static str) -> Member {
+        Member {
+            wrapped: true,
+            ..Member::list(name, "member")
+        }
+    }
+
+    /// A map that wraps its pairs.
+    pub const fn wrapped_map(name: &'static str, key: &'static str, value: &'static str) -> Member {
+        Member {
+            wrapped: true,
+            ..Member::map(name, "entry", key, value)
+        }
+    }
+
+    /// What the member's keys in a form begin with.
+    pub(super) fn form_name(&self) -> &'static str {
+        if self.wrapped { self.name } else { self.item }
+    }
+}
+
+/// The rows that hold for one operation: its own come before its service's.
+#[derive(Clone, Copy, Debug)]
+pub struct Members {
+    /// Rows of the operation.
+    pub operation: &'static [Member],
+    /// Rows of the whole service.
+    pub service: &'static [Member],
+}
+
+impl Members {
+    /// The row of the member `name`.
+    pub fn get(&self, name: &str) -> Option<&'static Member> {
+        self.operation
+            .iter()
+            .chain(self.service)
+            .find(|member| member.name == name)
+    }
+}

@@ -1,0 +1,45 @@
+//! Wire protocols: which operation a request asks for, and how inputs, outputs and errors look.
+//!
+//! Knows no service and no operation: all that differs between them comes from a table that is
+//! handed in ([`Entry`], [`Service`], [`OperationSpec`], [`Member`]).
+
+mod asked;
+mod aws_json;
+mod body;
+mod call;
+mod cbor;
+mod choose;
+mod codec;
+mod event_reader;
+mod event_stream;
+mod framing;
+mod gzip;
+mod input;
+mod members;
+mod operations;
+mod query;
+mod query_json;
+mod recognise;
+mod rest_json;
+mod retry;
+mod route;
+mod service;
+mod xml;
+
+pub use body::Body;
+pub use call::{Call, Input, Recognised, Refused};
+pub use codec::Codec;
+pub use event_reader::{EventMessage, EventReader};
+pub use event_stream::Event;
+pub use framing::Framing;
+pub use gzip::plain_body;
+pub use members::{Kind, Member, Members};
+pub use operations::operations;
+pub use recognise::{framing_of, recognise};
+pub use route::{Binding, Place, Route, Scalar};
+pub use service::{Entry, Operation, OperationSpec, Service};
+
+/// A body without the byte order mark that some programs begin UTF-8 with.
+fn without_mark(body: &[u8]) -> &[u8] {
+    body.strip_prefix(b"\xef\xbb\xbf").unwrap_or(body)
+}

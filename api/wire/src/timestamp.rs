@@ -1,0 +1,242 @@
+//! Times on the wire. Each protocol has a form of its own: AWS JSON has seconds since 1970 with a
+//! fraction, CBOR has milliseconds with the tag of times, and forms and XML have
+//! `2026-01-31T12:00:00.250Z`.
+
+use std::fmt;
+
+use ciborium::tag::{Captured, Required};
+use serde::de::{self, Deserialize, Deserializer, Visitor};
+use serde::ser::{Serialize, Serializer};
+
+/// What a [`Timestamp`] is called towards serializers, for those that write dates.
+pub(crate) const NAME: &str = "Timestamp";
+
+/// The milliseconds of a day.
+pub const DAY_MS: u64 = 86_400_000;
+/// The last millisecond of the year 9999. Dates have four digits for the year.
+const MILLIS_MAX: u64 = 253_402_300_799_999;
+/// The tag that CBOR gives to times. AWS counts milliseconds behind it, not seconds.
+const CBOR_TAG: u64 = 1;
+
+/// A time in milliseconds since 1970. One from a request may lie beyond the year 9999.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Timestamp(u64);
+
+impl Timestamp {
+    /// A time from 1970 to 9999.
+    pub fn from_millis(millis: u64) -> Option<Timestamp> {
+        (millis <= MILLIS_MAX).then_some(Timestamp(millis))
+    }
+
+    /// Milliseconds since 1970.
+    pub fn as_millis(self) -> u64 {
+        self.0
+    }
+
+    /// From seconds since 1970, rounded to the nearest millisecond. Any finite number is a time:
+    /// the operation decides whether it is too late. A time before 1970 becomes 1970.
+    pub fn from_seconds(seconds: f64) -> Option<Timestamp> {
+        let millis = (seconds * 1000.0).round();
+        seconds.is_finite().then_some(Timestamp(millis as u64))
+    }
+
+    /// Reads `2026-01-31T12:00:00Z`, with or without a fraction of the second.
+    pub fn parse(text: &str) -> Option<Timestamp> {
+        let (date, time) = text.strip_suffix('Z')?.split_once('T')?;
+        let (time, fraction) = time.split_once('.').unwrap_or((time, "0"));
+        let [year, month, day] = numbers(date, '-')?;
+        let [hour, minute, second] = numbers(time, ':')?;
+        let is_time = hour < 24 && minute < 60 && second < 60;
+        let is_fraction = fraction.bytes().all(|digit| digit.is_ascii_digit());
+        let millis: u64 = format!("{fraction:0<3}").get(..3)?.parse().ok()?;
+        let seconds = (hour * 60 + minute) * 60 + second;
+        let days = (is_time && is_fraction).then(|| days(year, month, day))??;
+        Some(Timestamp(days * DAY_MS + seconds * 1000 + millis))
+    }
+}
+
+/// Three numbers of digits only.
+fn numbers(text: &str, separator: char) -> Option<[u64; 3]> {
+    let number = |part: &str| {
+        let is_number = (1..=4).contains(&part.len()) && part.bytes().all(|b| b.is_ascii_digit());
+        is_number.then(|| part.parse().ok()).flatten()
+    };
+    let numbers: Option<Vec<u64>> = text.split(separator).map(number).collect();
+    numbers?.try_into().ok()
+}
+
+/// The days from 1970 to a date, if there is such a date.
+fn days(year: u64, month: u64, day: u64) -> Option<u64> {
+    // Years begin in March here, so that a leap day is the last one.
+    let (of_year, months) = match month {
+        1 | 2 => (year.checked_sub(1)?, month + 9),
+        3..=12 => (year, month - 3),
+        _ => return None,
+    };
+    let leap_days = of_year / 4 - of_year / 100 + of_year / 400;
+    let days = of_year * 365 + leap_days + (months * 153 + 2) / 5 + day.checked_sub(1)?;
+    let since_1970 = days.checked_sub(DAYS_TO_1970)?;
+    (date(since_1970) == (year, month, day)).then_some(since_1970)
+}
+
+/// The days from March of the year 0 to 1970.
+const DAYS_TO_1970: u64 = 719_468;
+
+/// The date of a day, counted from 1 January 1970: year, month, day of the month.
+pub fn date(since_1970: u64) -> (u64, u64, u64) {
+    let days = since_1970 + DAYS_TO_1970;
+    let (era, day) = (days / 146_097, days % 146_097);
+    let year = (day - day / 1460 + day / 36_524 - day / 146_096) / 365;
+    let day = day - (year * 365 + year / 4 - year / 100);
+    let month = (day * 5 + 2) / 153;
+    let day_of_month = day - (month * 153 + 2) / 5 + 1;
+    let year = era * 400 + year + month / 10;
+    (year, (month + 2) % 12 + 1, day_of_month)
+}
+
+impl fmt::Display for Timestamp {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (year, month, day) = date(self.0 / DAY_MS);
+        let (seconds, millis) = (self.0 % DAY_MS / 1000, self.0 % 1000);
+        let (hour, minute, second) = (seconds / 3600, seconds / 60 % 60, seconds % 60);
+        write!(
+            f,
+            "{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{millis:03}Z"
+        )
+    }
+}
+
+impl Serialize for Timestamp {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        if serializer.is_human_readable() {
+            serializer.serialize_newtype_struct(NAME, &(self.0 as f64 / 1000.0))
+        } else {
+            Required::<u64, CBOR_TAG>(self.0).serialize(serializer)
+        }
+    }
+}
+
+impl<'de> Deserialize<'de> for Timestamp {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Timestamp, D::Error> {
+        if !deserializer.is_human_readable() {
+            // AWS's own clients tag times. Others leave that out.
+            let Captured(_, Millis(time)) = Captured::deserialize(deserializer)?;
+            return Ok(time);
+        }
+        struct SecondsOrDate;
+        impl Visitor<'_> for SecondsOrDate {
+            type Value = Timestamp;
+            fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                f.write_str("a time")
+            }
+            fn visit_u64<E: de::Error>(self, seconds: u64) -> Result<Timestamp, E> {
+                self.visit_f64(seconds as f64)
+            }
+            fn visit_i64<E: de::Error>(self, seconds: i64) -> Result<Timestamp, E> {
+                self.visit_f64(seconds as f64)
+            }
+            fn visit_f64<E: de::Error>(self, seconds: f64) -> Result<Timestamp, E> {
+                let time = Timestamp::from_seconds(seconds);
+                time.ok_or_else(|| E::invalid_value(de::Unexpected::Float(seconds), &self))
+            }
+            fn visit_str<E: de::Error>(self, text: &str) -> Result<Timestamp, E> {
+                let time = Timestamp::parse(text);
+                time.ok_or_else(|| E::invalid_value(de::Unexpected::Str(text), &self))
+            }
+        }
+        deserializer.deserialize_any(SecondsOrDate)
+    }
+}
+
+/// A time in CBOR: milliseconds, as a whole number or with a fraction.
+struct Millis(Timestamp);
+
+impl<'de> Deserialize<'de> for Millis {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Millis, D::Error> {
+        struct Number;
+        impl Visitor<'_> for Number {
+            type Value = Millis;
+            fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                f.write_str("milliseconds since 1970")
+            }
+            fn visit_u64<E: de::Error>(self, millis: u64) -> Result<Millis, E> {
+                Ok(Millis(Timestamp(millis)))
+            }
+            fn visit_i64<E: de::Error>(self, millis: i64) -> Result<Millis, E> {
+                self.visit_u64(u64::try_from(millis).unwrap_or(0))
+            }
+            fn visit_f64<E: de::Error>(self, millis: f64) -> Result<Millis, E> {
+                let time = Timestamp::from_seconds(millis / 1000.0).map(Millis);
+                time.ok_or_else(|| E::invalid_value(de::Unexpected::Float(millis), &self))
+            }
+        }
+        deserializer.deserialize_any(Number)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn from_cbor(bytes: &[u8]) -> Option<u64> {
+        let time: Result<Timestamp, _> = ciborium::from_reader(bytes);
+        time.ok().map(Timestamp::as_millis)
+    }
+
+    #[test]
+    fn cbor_has_milliseconds_with_or_without_a_tag() {
+        let whole = b"\x1b\x00\x00\x01\x9b\x76\xda\xa8\xfa";
+        assert_eq!(from_cbor(whole), Some(1_767_225_600_250));
+        assert_eq!(
+            from_cbor(&[b"\xc1", &whole[..]].concat()),
+            Some(1_767_225_600_250)
+        );
+        // 1500.4 as a double, and 1500 as a half.
+        let fraction = [&b"\xc1\xfb"[..], &1500.4_f64.to_be_bytes()].concat();
+        assert_eq!(from_cbor(&fraction), Some(1500));
+        assert_eq!(from_cbor(b"\xf9\x65\xdc"), Some(1500));
+        // -1, and a time after the year 9999.
+        assert_eq!(from_cbor(b"\x20"), Some(0));
+        assert_eq!(from_cbor(b"\x1b\x01\0\0\0\0\0\0\0"), Some(1 << 56));
+        for none in [&b"\xc1\x61x"[..], b"\xf6", b"\xfb\x7f\xf0\0\0\0\0\0\0", b"\xc1"] {
+            assert_eq!(from_cbor(none), None, "{none:x?}");
+        }
+        let mut written = Vec::new();
+        let time = Timestamp::from_millis(1_767_225_600_250).unwrap();
+        ciborium::into_writer(&time, &mut written).unwrap();
+        assert_eq!(written, [b"\xc1", &whole[..]].concat());
+    }
+
+    #[test]
+    fn dates_are_read_as_they_are_written() {
+        for (millis, text) in [
+            (0, "1970-01-01T00:00:00.000Z"),
+            (951_782_400_000, "2000-02-29T00:00:00.000Z"),
+            (1_767_225_599_999, "2025-12-31T23:59:59.999Z"),
+            (4_107_542_400_000, "2100-03-01T00:00:00.000Z"),
+            (MILLIS_MAX, "9999-12-31T23:59:59.999Z"),
+        ] {
+            let time = Timestamp::from_millis(millis).unwrap();
+            assert_eq!(time.to_string(), text);
+            assert_eq!(Timestamp::parse(text), Some(time));
+        }
+        let short = Timestamp::parse("2026-01-31T12:00:00Z");
+        assert_eq!(short, Timestamp::parse("2026-01-31T12:00:00.0004Z"));
+        assert_eq!(short.map(Timestamp::as_millis), Some(1_769_860_800_000));
+        for text in [
+            "2026-02-29T00:00:00Z",
+            "2100-02-29T00:00:00Z",
+            "1969-12-31T23:59:59Z",
+            "2026-13-01T00:00:00Z",
+            "2026-01-00T00:00:00Z",
+            "2026-01-01T24:00:00Z",
+            "2026-01-01T00:00:00.+1Z",
+            "2026-01-01T00:00:00.é1Z",
+            "2026-01-01",
+            "TZ",
+            "",
+        ] {
+            assert_eq!(Timestamp::parse(text), None, "{text}");
+        }
+    }
+}
