@@ -1,0 +1,37 @@
+//! Frameworks, older SDKs and tools, each in a short run by a program in `node/clients`.
+//!
+//! KEDA's scaler takes minutes to build: `.ci/heavy-clients` tests it.
+
+use std::process::Command;
+
+use crate::tools::{all_pass, compiled, npm, venv};
+
+#[test]
+fn clients() {
+    let mut php = Command::new("php");
+    php.arg("clients/php/async_aws.php");
+    let clients = [
+        venv::script("boto2.py"),
+        venv::script("dramatiq_actors.py"),
+        venv::ansible(),
+        npm::script("consumer.js"),
+        compiled::java("Jms"),
+        compiled::java("Leases"),
+        compiled::java("SdkV1"),
+        compiled::java("SdkV2"),
+        compiled::java("SpringListener"),
+        compiled::java("CamelRoutes"),
+        Command::new(compiled::go("go-sdk", "../go/sdk.go")),
+        php,
+    ];
+    all_pass(clients, &[]);
+}
+
+/// Receivers check what topics send to HTTP endpoints with these libraries of AWS. They take
+/// certificates from AWS's hosts only, so links begin with one of those.
+#[test]
+fn signatures() {
+    let receivers = [npm::script("signatures.js"), compiled::java("Signatures")];
+    let public_url = "https://sns.us-east-1.amazonaws.com";
+    all_pass(receivers, &["--private-endpoints", "--public-url", public_url]);
+}

@@ -1,0 +1,32 @@
+//! The leader of a shard dies again and again. Whoever reads the shard gets all records in order,
+//! and who reads it with a plain SDK gets each once.
+
+use harness::streams::STREAM;
+
+use super::application::Application;
+use super::producer::Producer;
+use super::stage::Stage;
+use crate::tools::venv;
+
+const DEATHS: usize = 10;
+/// Records that are written after each death before the node comes back.
+const PROGRESS: usize = 60;
+
+#[tokio::test(flavor = "multi_thread")]
+async fn readers_get_all_records_while_leaders_die() {
+    let mut stage = Stage::new(1).await;
+    let mut traffic = venv::script("kinesis_traffic.py");
+    traffic.args([&format!("http://{}", stage.address), STREAM]);
+    let mut traffic = Producer::start(traffic, stage.folder());
+    let mut application = Application::start(&stage, "subscribes", "fan-out");
+    application.until_reading(&stage.open_shards());
+
+    for death in 0..DEATHS {
+        let victim = stage.cluster.leader_of(STREAM);
+        println!("death {death}: node {}", victim + 1);
+        stage.cluster.kill(victim);
+        traffic.progress(PROGRESS);
+        stage.cluster.restart(&[victim]);
+    }
+    application.finish(&traffic.finish());
+}

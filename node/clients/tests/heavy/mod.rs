@@ -1,0 +1,15 @@
+//! Clients that take minutes or need a large installation. `.ci/heavy-clients` runs them.
+//!
+//! Most are applications of Kinesis. The Kinesis Producer Library speaks HTTPS only, and the
+//! Kinesis Client Library keeps its leases in DynamoDB.
+
+mod application;
+mod browser;
+mod history;
+mod leaders;
+mod libraries;
+mod producer;
+mod program;
+mod rules;
+mod stage;
+mod takeover;

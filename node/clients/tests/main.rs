@@ -1,0 +1,17 @@
+//! Real clusters with clients in other languages, and tests that need other programs, such as
+//! `unshare`. `.ci/clients` installs what they need and runs them. A missing tool is a failure.
+
+#![allow(clippy::unwrap_used, reason = "a panic is how a test reports")]
+
+mod bench;
+mod dev;
+mod frameworks;
+mod full_disks;
+mod heavy;
+mod https;
+mod javascript;
+mod memory;
+mod metrics;
+mod python;
+mod tools;
+mod words;

@@ -1,0 +1,10 @@
+//! Installs the clients under test and runs their programs.
+
+pub(crate) mod compiled;
+pub(crate) mod first_call;
+mod installed;
+pub(crate) mod npm;
+mod script;
+pub(crate) mod venv;
+
+pub(crate) use script::{all_pass, passes, passes_with, run_script};

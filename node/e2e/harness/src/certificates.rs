@@ -1,0 +1,88 @@
+//! A cluster whose nodes show certificates, each on a host of its own.
+
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use super::cluster::Cluster;
+use super::process::millrace_command;
+
+/// The authority of a cluster, as `millrace certs` makes it.
+pub struct Authority {
+    folder: PathBuf,
+}
+
+impl Authority {
+    /// Makes one in a new folder.
+    pub fn new(folder: &Path, cluster: &str) -> Self {
+        let folder = folder.to_owned();
+        certs(&folder, &["ca", cluster]).unwrap();
+        Self { folder }
+    }
+
+    /// The folder that it is in, with its key.
+    pub fn folder(&self) -> &Path {
+        &self.folder
+    }
+
+    /// Makes a certificate for a node. Gives the folder.
+    pub fn node(&self, host: &str) -> PathBuf {
+        certs(&self.folder, &["node", host]).unwrap();
+        self.folder.join(host)
+    }
+
+    /// Makes a certificate for clients of the AWS API. Gives the folder.
+    pub fn api(&self, host: &str) -> PathBuf {
+        certs(&self.folder, &["api", host]).unwrap();
+        self.folder.join(format!("api-{host}"))
+    }
+
+    /// Makes a certificate for an operator.
+    pub fn operator(&self) -> PathBuf {
+        certs(&self.folder, &["operator"]).unwrap();
+        self.folder.join("operator")
+    }
+}
+
+/// `millrace certs`: what it prints, or why it fails.
+pub fn certs(folder: &Path, arguments: &[&str]) -> Result<String, String> {
+    let mut command = millrace_command();
+    command.arg("certs").args(arguments).arg("--dir").arg(folder);
+    run(&mut command)
+}
+
+/// What a program prints, or why it fails.
+pub fn run(command: &mut Command) -> Result<String, String> {
+    let out = command.output().map_err(|error| error.to_string())?;
+    let text = |bytes| String::from_utf8_lossy(bytes).into_owned();
+    match out.status.success() {
+        true => Ok(text(&out.stdout)),
+        false => Err(text(&out.stderr)),
+    }
+}
+
+impl Cluster {
+    /// The host of node `i` in [`Cluster::describe_apart`].
+    pub fn host(i: usize) -> String {
+        format!("127.0.0.{}", i + 1)
+    }
+
+    /// Nodes that do not run yet, each on a host of its own.
+    pub fn describe_apart(size: usize) -> Self {
+        let mut cluster = Self::describe_only(size);
+        for (i, node) in cluster.nodes.iter_mut().enumerate() {
+            let last = u8::try_from(i + 1).expect("a small number");
+            let host = IpAddr::from(Ipv4Addr::new(127, 0, 0, last));
+            let there = |address: SocketAddr| SocketAddr::new(host, address.port());
+            node.move_to([there(node.api), there(node.peer), there(node.admin)]);
+            node.set_flag("--advertise", Some(&Self::host(i)));
+        }
+        cluster.tell_seeds();
+        cluster
+    }
+
+    /// From its next start on, node `i` shows the certificate in this folder.
+    pub fn certify(&mut self, i: usize, folder: &Path) {
+        self.nodes[i].certify(folder);
+    }
+}

@@ -1,0 +1,36 @@
+//! The leader of a topic's deliveries dies while an endpoint keeps it waiting.
+
+use std::time::Duration;
+
+use harness::{Cluster, poll};
+
+use super::receiver::Receiver;
+use super::{element, publish, sns, subscribe};
+
+/// Far less than the 45 seconds for which a message is invisible that is being sent.
+const SOON: Duration = Duration::from_secs(25);
+
+#[test]
+fn what_a_dead_leader_was_sending_arrives_soon() {
+    let mut cluster = Cluster::start_with(3, &["--private-endpoints"]);
+    let receiver = Receiver::start();
+    let topic = sns(&cluster, 0, "CreateTopic", &[("Name", "slow")]);
+    let topic = element(&topic, "TopicArn");
+    subscribe(&cluster, topic, &receiver, "/slow", &[]);
+    receiver.keep_waiting("/slow");
+    let wanted: Vec<String> = (0..5).map(|n| format!("in hand {n}")).collect();
+    wanted
+        .iter()
+        .for_each(|message| publish(&cluster, topic, message));
+    for _ in &wanted {
+        receiver.next("/slow", "Notification");
+    }
+    let leader = cluster.leader_of("slow (deliveries)");
+    cluster.kill(leader);
+    receiver.answer("/slow", 200);
+    let all = poll::until(SOON, "all messages to arrive again", || {
+        let taken = receiver.taken("/slow");
+        wanted.iter().all(|message| taken.contains(message)).then_some(())
+    });
+    all.unwrap_or_else(|reason| panic!("{reason}: {:?}", receiver.taken("/slow")));
+}

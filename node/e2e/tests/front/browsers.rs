@@ -1,0 +1,63 @@
+//! Pages of other origins may use the API and read its answers, as on AWS.
+
+use std::net::SocketAddr;
+
+use harness::{Answer, Cluster, raw};
+
+const PAGE: (&str, &str) = ("origin", "https://app.example.com");
+const EXPOSED: &str =
+    "access-control-expose-headers: x-amzn-requestid,x-amzn-errortype,x-amzn-errormessage,date";
+
+fn preflight(node: SocketAddr, path: &str) -> Answer {
+    let asked = [
+        PAGE,
+        ("access-control-request-method", "POST"),
+        ("access-control-request-headers", "content-type,x-amz-target"),
+    ];
+    raw(node, "OPTIONS", path, &asked, b"").unwrap()
+}
+
+#[test]
+fn other_origins_are_served() {
+    let cluster = Cluster::start(1);
+    let node = cluster.addresses()[0];
+    for path in ["/", "/000000000000/orders", "/any/path?with=query"] {
+        let answer = preflight(node, path);
+        assert_eq!((answer.status, answer.body.as_str()), (200, ""), "{answer:?}");
+        for header in [
+            "access-control-allow-origin: *",
+            "access-control-allow-headers: content-type,x-amz-target",
+            "access-control-allow-methods: post",
+            "access-control-max-age: 172800",
+            EXPOSED,
+        ] {
+            assert!(answer.head.contains(header), "no {header} in {answer:?}");
+        }
+    }
+    let failure = raw(node, "POST", "/", &[PAGE], b"Action=MakeCoffee").unwrap();
+    assert_eq!(failure.status, 400, "{failure:?}");
+    for header in ["access-control-allow-origin: *", EXPOSED] {
+        assert!(failure.head.contains(header), "no {header} in {failure:?}");
+    }
+}
+
+#[test]
+fn origins_can_be_named() {
+    let cluster = Cluster::start_with(
+        1,
+        &[
+            "--cors-origins",
+            "https://app.example.com,https://other.example.com",
+        ],
+    );
+    let node = cluster.addresses()[0];
+    let own = preflight(node, "/");
+    let allowed = "access-control-allow-origin: https://app.example.com\r\n";
+    assert!(own.head.contains(allowed), "{own:?}");
+    let stranger = [("origin", "https://evil.example.com")];
+    let refused = raw(node, "OPTIONS", "/", &stranger, b"").unwrap();
+    assert!(
+        !refused.head.contains("access-control-allow-origin"),
+        "{refused:?}"
+    );
+}

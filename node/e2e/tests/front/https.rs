@@ -1,0 +1,165 @@
+//! HTTPS at the port that takes plain HTTP, too.
+
+use std::fs;
+use std::io::{Read, Write};
+use std::net::{SocketAddr, TcpStream};
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+
+use harness::{Authority, Cluster, INSECURE, millrace_command, poll, raw, run, send_raw};
+use http::{Request, Version};
+use http_body_util::{BodyExt, Empty};
+use hyper::body::Bytes;
+use hyper::client::conn::http2::{SendRequest, handshake};
+use hyper_util::rt::{TokioExecutor, TokioIo};
+use tokio_rustls::TlsConnector;
+use tokio_rustls::rustls::crypto::ring;
+use tokio_rustls::rustls::pki_types::pem::PemObject;
+use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName};
+use tokio_rustls::rustls::{ClientConfig, RootCertStore};
+
+const LIMIT: Duration = Duration::from_secs(60);
+const HOST: &str = "127.0.0.1";
+const ASK: &str = "/?Action=GetQueueUrl&QueueName=secure";
+
+/// A client that speaks HTTP/2 over TLS, as Java's asynchronous one does.
+pub(crate) struct Http2 {
+    node: SocketAddr,
+    sender: SendRequest<Empty<Bytes>>,
+}
+
+impl Http2 {
+    /// Connects, if this authority vouches for the node.
+    pub(crate) async fn connect(node: SocketAddr, authority: &Path) -> anyhow::Result<Http2> {
+        let mut roots = RootCertStore::empty();
+        roots.add(CertificateDer::from_pem_file(authority)?)?;
+        let mut config = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
+            .with_safe_default_protocol_versions()?
+            .with_root_certificates(roots)
+            .with_no_client_auth();
+        config.alpn_protocols = vec![b"h2".to_vec()];
+        let stream = tokio::net::TcpStream::connect(node).await?;
+        let name = ServerName::try_from(node.ip().to_string())?;
+        let stream = TlsConnector::from(Arc::new(config)).connect(name, stream).await?;
+        assert_eq!(stream.get_ref().1.alpn_protocol(), Some(&b"h2"[..]));
+        let (sender, connection) = handshake(TokioExecutor::new(), TokioIo::new(stream)).await?;
+        tokio::spawn(connection);
+        Ok(Http2 { node, sender })
+    }
+
+    pub(crate) async fn get(&mut self, path: &str) -> anyhow::Result<String> {
+        let request = Request::get(format!("https://{}{path}", self.node));
+        let answer = self.sender.send_request(request.body(Empty::new())?).await?;
+        assert_eq!(answer.version(), Version::HTTP_2);
+        let body = answer.into_body().collect().await?.to_bytes();
+        Ok(String::from_utf8(body.to_vec())?)
+    }
+}
+
+/// A node with a certificate of this authority, and further flags.
+fn start(authority: &Authority, flags: &[&str]) -> Cluster {
+    let folder = authority.api(HOST);
+    let folder = folder.to_str().unwrap();
+    Cluster::start_with(1, &[&["--api-tls-dir", folder], flags].concat())
+}
+
+fn create_queue(node: SocketAddr) {
+    let form = ("content-type", "application/x-www-form-urlencoded");
+    let create = b"Action=CreateQueue&QueueName=secure";
+    let answer = raw(node, "POST", "/", &[form], create).unwrap();
+    assert_eq!(answer.status, 200, "{answer:?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_new_certificate_is_shown_while_the_node_runs() {
+    let folder = tempfile::tempdir().unwrap();
+    let [before, after] =
+        ["before", "after"].map(|name| Authority::new(&folder.path().join(name), name));
+    let [old, new] = [&before, &after].map(|authority| authority.folder().join("ca.crt"));
+    let cluster = start(&before, &[]);
+    let node = cluster.addresses()[0];
+    create_queue(node);
+    let mut early = Http2::connect(node, &old).await.unwrap();
+    let expected = format!("<QueueUrl>https://{node}/000000000000/secure</QueueUrl>");
+    let answer = early.get(ASK).await.unwrap();
+    assert!(answer.contains(&expected), "{answer}");
+    Http2::connect(node, &new)
+        .await
+        .err()
+        .expect("nobody vouches for the node");
+
+    let renewed = after.api(HOST);
+    for file in ["tls.key", "tls.crt"] {
+        let there = before.folder().join(format!("api-{HOST}")).join(file);
+        fs::copy(renewed.join(file), there).unwrap();
+    }
+    let runtime = tokio::runtime::Handle::current();
+    let connect = || runtime.block_on(Http2::connect(node, &new)).ok();
+    let late = tokio::task::block_in_place(|| poll::until(LIMIT, "the certificate", connect));
+    assert!(late.unwrap().get(ASK).await.unwrap().contains(&expected));
+    // An open connection stays.
+    assert!(early.get(ASK).await.unwrap().contains(&expected));
+}
+
+/// Half of the places are taken by clients that say nothing, half by handshakes that go no further.
+#[tokio::test(flavor = "multi_thread")]
+async fn silent_clients_and_broken_handshakes_lock_nobody_out() {
+    let folder = tempfile::tempdir().unwrap();
+    let authority = Authority::new(&folder.path().join("made"), "orders");
+    let cluster = start(&authority, &["--max-connections", "8"]);
+    let node = cluster.addresses()[0];
+    create_queue(node);
+    let mut held: Vec<TcpStream> = (0..12).map(|_| TcpStream::connect(node).unwrap()).collect();
+    for stream in held.iter_mut().step_by(2) {
+        // The first ones may have had to leave already.
+        let _ = stream.write_all(b"\x16\x03\x01");
+    }
+    let trusted = authority.folder().join("ca.crt");
+    let mut secure = Http2::connect(node, &trusted).await.unwrap();
+    assert!(secure.get(ASK).await.unwrap().contains("<QueueUrl>https://"));
+    assert!(
+        raw(node, "GET", ASK, &[], b"")
+            .unwrap()
+            .body
+            .contains("<QueueUrl>http://")
+    );
+
+    // A greeting of one byte gets an alert, and the end.
+    let answer = send_raw(node, b"\x16\x03\x01\x00\x05\x01\x00\x00\x01\x00").unwrap();
+    assert_eq!(answer.first(), Some(&0x15), "{answer:?}");
+    assert!(secure.get(ASK).await.unwrap().contains("<QueueUrl>https://"));
+    let first = &mut held[0];
+    first.set_read_timeout(Some(LIMIT)).unwrap();
+    let left = first.read(&mut [0]);
+    assert!(
+        !matches!(left, Ok(1..)),
+        "who said nothing was answered: {left:?}"
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn plain_http_can_be_refused() {
+    let mut server = millrace_command();
+    server
+        .envs([INSECURE])
+        .args(["server", "--node-id", "1", "--data-dir", "/nowhere"]);
+    let refused = run(server.arg("--api-tls-required")).unwrap_err();
+    assert!(
+        refused.contains("--api-tls-required needs --api-tls-dir"),
+        "{refused}"
+    );
+
+    let folder = tempfile::tempdir().unwrap();
+    let authority = Authority::new(&folder.path().join("made"), "orders");
+    let cluster = start(&authority, &["--api-tls-required"]);
+    let node = cluster.addresses()[0];
+    let answer = raw(node, "GET", ASK, &[], b"").unwrap();
+    assert_eq!(answer.status, 403, "{answer:?}");
+    assert!(answer.body.contains("<Code>InvalidSecurity</Code>"), "{answer:?}");
+    let mut secure = Http2::connect(node, &authority.folder().join("ca.crt"))
+        .await
+        .unwrap();
+    let answer = secure.get("/?Action=CreateQueue&QueueName=secure").await.unwrap();
+    assert!(answer.contains("<QueueUrl>https://"), "{answer}");
+}

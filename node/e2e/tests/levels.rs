@@ -1,0 +1,217 @@
+//! Rolling upgrades and roll-backs under load, between the level before and this one.
+//!
+//! Without `MILLRACE_BINARY_BEFORE`, the binary under test stands in for the one before: it acts as
+//! one that knows no levels.
+
+use std::path::Path;
+use std::process::Command;
+use std::time::Duration;
+
+use aws_sdk_sqs::types::QueueAttributeName;
+use harness::{Balancer, Cluster, Release, client, client_within, poll};
+use raft::level::Level;
+use serde_json::Value;
+
+use crate::failover::{
+    ATTEMPT_LIMIT, CALL_LIMIT, History, Queue, Traffic, VISIBILITY, progress, violations,
+};
+
+/// How long levels may take to be everywhere.
+const LEVEL_LIMIT: Duration = Duration::from_secs(60);
+/// How long a node may take to find out that it is refused.
+const REFUSED_LIMIT: Duration = Duration::from_secs(60);
+
+/// `millrace cluster upgrade`, asked of node `i`.
+fn levels(cluster: &Cluster, i: usize, flags: &[&str]) -> Value {
+    let arguments: Vec<&str> = std::iter::once("upgrade").chain(flags.iter().copied()).collect();
+    cluster
+        .operate(i, &arguments)
+        .unwrap_or_else(|reason| panic!("{reason}"))
+}
+
+/// Restarts the nodes one by one with another version, under load.
+async fn roll(cluster: &mut Cluster, release: Release, traffic: &[Traffic], hold: bool) {
+    for i in 0..3 {
+        progress(traffic).await;
+        cluster.terminate(i);
+        progress(traffic).await;
+        cluster.run_as(i, release);
+        cluster.restart(&[i]);
+        if hold && i == 0 {
+            let held = levels(cluster, i, &["--hold"]);
+            assert_eq!(held["held"], true, "{held:#}");
+        }
+    }
+    progress(traffic).await;
+}
+
+/// Each node leads each queue once, so that each has to be right about their states.
+async fn lead_in_turn(cluster: &Cluster, queues: &[Queue], traffic: &[Traffic]) {
+    for node in 0..3 {
+        for queue in queues {
+            let status = cluster.status(node);
+            let groups = status["groups"].as_array().expect("groups");
+            let name = format!("/{}", queue.name);
+            let of_queue = groups
+                .iter()
+                .filter(|group| group["queue"].as_str().is_some_and(|full| full.ends_with(&name)));
+            for group in of_queue {
+                let (id, to) = (group["id"].to_string(), (node + 1).to_string());
+                poll::until(LEVEL_LIMIT, "a leader to be moved", || {
+                    cluster.operate(0, &["transfer", &id, &to]).ok()
+                })
+                .unwrap_or_else(|reason| panic!("{reason}"));
+            }
+        }
+        progress(traffic).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn nodes_are_upgraded_and_rolled_back_under_load() {
+    // Small, so that states travel and checkpoints are written by both versions.
+    let flags = ["--checkpoint-bytes", "65536"];
+    let mut cluster = Cluster::start_as(Release::Before, 3, &flags);
+    let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
+    let client = client_within(balancer.endpoint(), ATTEMPT_LIMIT, CALL_LIMIT);
+    let queues = [
+        Queue::create(&client, "rolled", VISIBILITY).await,
+        Queue::create(&client, "rolled.fifo", VISIBILITY).await,
+    ];
+    let traffic = queues.each_ref().map(|queue| Traffic::start(&client, queue));
+
+    // There and back again while the level is held, and there once more.
+    roll(&mut cluster, Release::Current, &traffic, true).await;
+    let held = levels(&cluster, 2, &[]);
+    assert_eq!(
+        (&held["level"], &held["held"]),
+        (&0.into(), &true.into()),
+        "{held:#}"
+    );
+    lead_in_turn(&cluster, &queues, &traffic).await;
+    roll(&mut cluster, Release::Before, &traffic, false).await;
+    roll(&mut cluster, Release::Current, &traffic, true).await;
+    assert_eq!(levels(&cluster, 1, &[])["level"], 0);
+
+    // Released, it rises by itself, in all groups.
+    levels(&cluster, 1, &["--release"]);
+    let mut seen = Value::Null;
+    let risen = poll::until(LEVEL_LIMIT, "the level to rise", || {
+        seen = levels(&cluster, 0, &[]);
+        (seen["level"] == Level::LATEST.0 && seen["groups_below"] == 0).then_some(())
+    });
+    risen.unwrap_or_else(|reason| panic!("{reason}: {seen:#}"));
+    progress(&traffic).await;
+    lead_in_turn(&cluster, &queues, &traffic).await;
+
+    the_version_before_refuses(&mut cluster, 2);
+    progress(&traffic).await;
+    cluster.run_as(2, Release::Current);
+    cluster.restart(&[2]);
+    progress(&traffic).await;
+
+    for (traffic, queue) in traffic.into_iter().zip(&queues) {
+        is_served_well(&traffic.drain().await, queue);
+    }
+    cluster.await_caught_up();
+}
+
+/// The version before does not start on what this version wrote, and leaves it as it is.
+fn the_version_before_refuses(cluster: &mut Cluster, node: usize) {
+    cluster.terminate(node);
+    cluster.run_as(node, Release::Before);
+    cluster.launch(node);
+    let ended = cluster.await_end(node, REFUSED_LIMIT);
+    assert!(
+        !ended.success(),
+        "a version that cannot read the folder has started"
+    );
+    let log = cluster.log(node);
+    let own = format!("has level {}, and this node knows levels up to 0", Level::LATEST);
+    let old = "format 2, this version reads 1";
+    assert!(log.contains(&own) || log.contains(old), "{log}");
+}
+
+/// No send failed beyond the SDK's retries, and no guarantee was broken.
+fn is_served_well(history: &History, queue: &Queue) {
+    let failed = history
+        .sends
+        .iter()
+        .filter(|send| send.acknowledged.is_none())
+        .count();
+    eprintln!(
+        "{}: {} sends, {failed} failed beyond the SDK's retries, {} deliveries",
+        queue.name,
+        history.sends.len(),
+        history.deliveries.len(),
+    );
+    assert_eq!(violations(history), Vec::<String>::new(), "{}", queue.name);
+    assert_eq!(
+        failed, 0,
+        "{}: a send failed beyond the SDK's retries",
+        queue.name
+    );
+}
+
+/// Made by `make` in it, with a binary of the level before.
+const FOLDER_BEFORE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../.ci/level-before");
+
+/// Unpacks the data folder of the level before, as a node's.
+fn unpack(folder: &Path) {
+    std::fs::create_dir_all(folder).unwrap();
+    let mut tar = Command::new("tar");
+    tar.args([
+        "xzf",
+        &format!("{FOLDER_BEFORE}/data.tar.gz"),
+        "--strip-components=1",
+        "-C",
+    ]);
+    let status = tar.arg(folder).status().expect("tar can be started");
+    assert!(status.success(), "tar ended with {status}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_data_folder_of_the_level_before_is_read_and_takes_the_level() {
+    let mut cluster = Cluster::describe_only(1);
+    unpack(cluster.data(0));
+    let made = std::fs::read(format!("{FOLDER_BEFORE}/data.json")).unwrap();
+    let made: Value = serde_json::from_slice(&made).unwrap();
+    cluster.restart(&[0]);
+    let seen = || levels(&cluster, 0, &[]);
+    let risen =
+        || (seen()["level"] == Level::LATEST.0 && seen()["groups_below"] == 0).then_some(());
+    poll::until(LEVEL_LIMIT, "the level to rise", risen)
+        .unwrap_or_else(|reason| panic!("{reason}"));
+
+    cluster.terminate(0);
+    cluster.restart(&[0]);
+    let client = client(&cluster.endpoint(0));
+    for (name, made) in made.as_object().unwrap() {
+        let url = client.get_queue_url().queue_name(name).send().await.unwrap();
+        let url = url.queue_url().unwrap();
+        let all = client.get_queue_attributes().queue_url(url);
+        let all = all.attribute_names(QueueAttributeName::All).send().await.unwrap();
+        for (attribute, value) in made["attributes"].as_object().unwrap() {
+            let found = all.attributes().unwrap().get(&attribute.as_str().into());
+            assert_eq!(found.map(String::as_str), value.as_str(), "{name} {attribute}");
+        }
+        let tags = client.list_queue_tags().queue_url(url).send().await.unwrap();
+        let tags = tags.tags().unwrap();
+        assert_eq!(tags.get("made").map(String::as_str), Some("before"), "{name}");
+        // The partition goes on where it stopped.
+        let Some(last) = made["last_sequence"].as_str() else {
+            continue;
+        };
+        let send = client.send_message().queue_url(url).message_body("after");
+        let sent = send
+            .message_group_id("g")
+            .message_deduplication_id("after")
+            .send()
+            .await
+            .unwrap();
+        assert!(sent.sequence_number().unwrap() > last, "{sent:?} after {last}");
+        // An older queue gets no start of its own: nodes of two versions must show the same
+        // numbers.
+        assert_eq!(sent.sequence_number().unwrap()[..16], last[..16]);
+    }
+}

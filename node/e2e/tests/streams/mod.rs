@@ -1,0 +1,5 @@
+//! Kinesis streams: the largest record, shards that split and merge by themselves, and retention.
+
+mod large;
+mod on_demand;
+mod retention;

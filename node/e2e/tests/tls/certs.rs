@@ -1,0 +1,63 @@
+//! `millrace certs`, and starts without what it makes.
+
+use std::os::unix::fs::PermissionsExt;
+
+use harness::{certs, millrace_command, run};
+
+use super::NAME;
+
+#[test]
+fn keys_are_secret_and_nothing_is_overwritten() {
+    let folder = tempfile::tempdir().unwrap();
+    let dir = folder.path().join("made");
+    let early = certs(&dir, &["node", "host"]).unwrap_err();
+    assert!(early.contains("millrace certs ca"), "{early}");
+    let said = certs(&dir, &["ca", NAME]).unwrap();
+    assert!(said.contains("millrace certs node"), "{said}");
+    let said = certs(&dir, &["node", "host", "10.0.0.1"]).unwrap();
+    assert!(said.contains("--peer-tls-dir"), "{said}");
+    let said = certs(&dir, &["api", "*.example.com"]).unwrap();
+    assert!(said.contains("--api-tls-dir"), "{said}");
+    let said = certs(&dir, &["operator"]).unwrap();
+    assert!(said.contains("--tls-dir"), "{said}");
+    for key in [
+        "ca.key",
+        "host/tls.key",
+        "api-_.example.com/tls.key",
+        "operator/tls.key",
+    ] {
+        let mode = std::fs::metadata(dir.join(key)).unwrap().permissions().mode();
+        assert_eq!(mode & 0o777, 0o600, "{key}");
+    }
+    let before = std::fs::read(dir.join("ca.key")).unwrap();
+    for again in [&["ca", NAME][..], &["node", "host"], &["operator"]] {
+        let refused = certs(&dir, again).unwrap_err();
+        assert!(refused.contains("exists already"), "{refused}");
+    }
+    assert_eq!(std::fs::read(dir.join("ca.key")).unwrap(), before);
+    let refused = certs(&folder.path().join("other"), &["ca", "My Cluster"]).unwrap_err();
+    assert!(refused.contains("lower-case letters"), "{refused}");
+}
+
+#[test]
+fn a_server_needs_certificates_or_the_word_that_it_does_without() {
+    let folder = tempfile::tempdir().unwrap();
+    let data = folder.path().join("data");
+    let server = || {
+        let mut command = millrace_command();
+        command
+            .args(["server", "--node-id", "1", "--data-dir"])
+            .arg(&data);
+        command
+    };
+    let refused = run(&mut server()).unwrap_err();
+    for words in ["--peer-tls-dir is missing", "millrace certs", "--insecure-peers"] {
+        assert!(refused.contains(words), "no {words} in {refused}");
+    }
+    let dir = folder.path().join("made");
+    certs(&dir, &["ca", NAME]).unwrap();
+    certs(&dir, &["node", "elsewhere"]).unwrap();
+    let refused = run(server().arg("--peer-tls-dir").arg(dir.join("elsewhere"))).unwrap_err();
+    assert!(refused.contains("is not for 127.0.0.1"), "{refused}");
+    assert!(!data.exists(), "a refused node has made its folder");
+}

@@ -1,9 +1,0 @@
-//! The AWS API's port, and the admin port beside it, as real programs and strangers meet them.
-
-mod addresses;
-mod admin_port;
-mod browsers;
-mod early;
-mod https;
-mod lockout;
-mod memory;
