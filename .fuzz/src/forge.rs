@@ -1,5 +1,5 @@
 //! The log's files with any contents and valid checksums. The layout is the one that
-//! `raft/src/wal/format` shows.
+//! `raft/wal/src/format` shows.
 
 use crate::recipe::Recipe;
 

@@ -5,18 +5,20 @@
 //! Nothing here speaks HTTP or an AWS protocol.
 
 pub mod cadence;
-pub mod command;
-pub mod env;
 pub mod group;
 pub mod groups;
-pub mod histogram;
-pub mod level;
-pub mod machine;
 pub mod peers;
-pub mod planted;
-pub mod probe;
 pub mod quarantine;
 pub mod store;
 mod support;
-pub mod types;
-pub mod wal;
+
+pub use raft_env::{self as env, histogram, probe};
+pub use raft_machine::{command, level, machine};
+pub use raft_types::planted;
+pub use raft_wal as wal;
+
+/// Ids and times, so that one kind of number is not mistaken for another.
+pub mod types {
+    pub use raft_machine::machine::MachineKind;
+    pub use raft_types::{GroupId, LogIndex, Millis, NodeId};
+}

@@ -9,13 +9,11 @@ use std::path::{Path, PathBuf};
 
 use raft::level::{Level, table};
 
-/// Where what logs and states are made of is declared.
-const SOURCES: [&str; 5] = [
-    "command",
-    "machine",
-    "types.rs",
-    "group/entry.rs",
-    "group/wire.rs",
+/// The sources that declare what logs and states contain, each with its module's path.
+const SOURCES: [(&str, &str); 3] = [
+    ("machine/src", "machine"),
+    ("src/group/entry.rs", "group/entry"),
+    ("src/group/wire.rs", "group/wire"),
 ];
 
 /// Tags by the path of the type that has them.
@@ -33,14 +31,12 @@ fn rust_files(path: &Path, found: &mut Vec<PathBuf>) {
 
 /// The path by which others name what a source file declares. `command/queue` and its neighbours
 /// re-export what their files have.
-fn module(root: &Path, file: &Path) -> String {
-    let path = file.strip_prefix(root).unwrap().with_extension("");
-    let parts = path.iter().map(|part| part.to_str().unwrap());
-    let depth = if path.starts_with("command") {
-        2
-    } else {
-        usize::MAX
+fn module(path: &Path) -> String {
+    let (path, depth) = match path.strip_prefix("machine") {
+        Ok(inner) if inner.starts_with("command") => (inner.with_extension(""), 2),
+        _ => (path.with_extension(""), usize::MAX),
     };
+    let parts = path.iter().map(|part| part.to_str().unwrap());
     let parts = parts.filter(|part| *part != "mod").take(depth);
     parts.collect::<Vec<_>>().join("::")
 }
@@ -117,19 +113,20 @@ fn scan_proto(source: &str, found: &mut Found) {
 }
 
 fn in_the_sources() -> Found {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
-    let mut files = Vec::new();
-    for source in SOURCES {
-        rust_files(&root.join(source), &mut files);
-    }
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let mut found = Found::new();
-    for file in files {
-        let source = fs::read_to_string(&file).unwrap();
-        let source = source.split("#[cfg(test)]").next().unwrap();
-        scan_rust(&module(&root, &file), source, &mut found);
+    for (source, name) in SOURCES {
+        let (source, mut files) = (root.join(source), Vec::new());
+        rust_files(&source, &mut files);
+        for file in files {
+            let path = Path::new(name).join(file.strip_prefix(&source).unwrap());
+            let text = fs::read_to_string(&file).unwrap();
+            let text = text.split("#[cfg(test)]").next().unwrap();
+            scan_rust(&module(&path), text, &mut found);
+        }
     }
     scan_proto(
-        &fs::read_to_string(root.join("../proto/peer.proto")).unwrap(),
+        &fs::read_to_string(root.join("proto/peer.proto")).unwrap(),
         &mut found,
     );
     found

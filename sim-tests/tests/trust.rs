@@ -15,7 +15,7 @@ const SEEDS: u64 = 200;
 /// Not demanded of seeds. The first for MoveUnclosed was 47 one day and 188 on another; a story of
 /// the catalog shows what it breaks. The first for AttemptOvertaken was 246: a reply has to come
 /// too late while one partition of several is slow. For the two of the log, no seeds have been
-/// played yet; the tests in `raft/tests/wal/crash` show at which call of the disk each breaks.
+/// played yet; the tests in `raft/tests/wal_crash` show at which call of the disk each breaks.
 const RARE: &[Bug] = &[
     Bug::MoveUnclosed,
     Bug::AttemptOvertaken,

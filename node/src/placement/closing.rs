@@ -1,5 +1,5 @@
 //! Tells the catalog that replicas of deleted groups are closed here for ever: see
-//! `raft/src/machine/catalog/cluster/closings.rs`.
+//! `raft/machine/src/catalog/cluster/closings.rs`.
 
 use raft::command::catalog::CatalogOp;
 use raft::command::cluster::CloseReplicas;

@@ -152,7 +152,7 @@ impl Moves {
         let id = group.id();
         // Members change by the catalog's latest word only. By an older one, nodes could become
         // members that the catalog does not know of, and go on with a queue that was deleted
-        // (`raft/src/machine/catalog/cluster/closings.rs`).
+        // (`raft/machine/src/catalog/cluster/closings.rs`).
         if self.catalog.catch_up(STEP_MAX).await.is_err() {
             let reason = "the catalog has no leader".to_owned();
             return self.stalls.failed(id, reason, Instant::now());

@@ -3,7 +3,7 @@
 //! Any node proposes such a command, but only the catalog's leader knows who answers, and only at
 //! the moment at which it puts the command into the log. So the leader writes the candidates into
 //! the command there; the machine chooses among them
-//! (`raft/src/machine/catalog/cluster/placement.rs`).
+//! (`raft/machine/src/catalog/cluster/placement.rs`).
 
 use std::time::Duration;
 

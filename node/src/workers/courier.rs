@@ -1,5 +1,5 @@
 //! Carries messages that leave a partition to the one that they go to: see `raft::machine::queue`,
-//! `raft/src/machine/queue/outbox.rs`.
+//! `raft/machine/src/queue/outbox.rs`.
 //!
 //! The leader of the partition that they leave does so. It repeats itself until the other side has
 //! them, in the order in which they left; whoever leads next goes on from there. Nothing here has

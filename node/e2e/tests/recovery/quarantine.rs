@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::{create, receive, send};
 
-/// What the body is, and what has the machine panic on it: see `raft/src/planted.rs`.
+/// What the body is, and what has the machine panic on it: see `raft/types/src/planted.rs`.
 const POISON: &str = "poison: the machine panics on this message";
 const POISON_QUEUE: &str = "the-catalog-panics-on-this-queue";
 const PLANTED: [(&str, &str); 1] = [("MILLRACE_POISON_PANICS", "1")];

@@ -1,5 +1,5 @@
 //! `millrace certs`: an authority for a cluster, and certificates for its nodes and operators. What
-//! stands in them is explained in `raft/src/env/tls`.
+//! stands in them is explained in `raft/env/src/tls`.
 
 use std::path::{Path, PathBuf};
 

@@ -1,4 +1,4 @@
-//! Levels in a running cluster: see `raft/src/level/mod.rs` for what they are.
+//! Levels in a running cluster: see `raft/types/src/level.rs` for what they are.
 //!
 //! A node registers with the level that it knows. The catalog's leader raises the cluster's level
 //! as soon as every node knows a higher one and none is held (`raise`). The leader of each group

@@ -46,7 +46,7 @@ use views::Views;
 /// name, unless the catalog [holds names](Catalog::holds_names). A deleted queue's name may stand
 /// for another queue after 60 seconds: a node that knew only the old one would take messages that
 /// nobody ever gets. If names are held, the old queue's groups can commit nothing by then
-/// (`raft/src/machine/catalog/cluster/closings.rs`), so that a partition's leader vouches for its
+/// (`raft/machine/src/catalog/cluster/closings.rs`), so that a partition's leader vouches for its
 /// queue with each commit, and messages go on while the catalog is away.
 const RECENT: Duration = Duration::from_secs(40);
 
@@ -136,7 +136,7 @@ impl CatalogView {
 }
 
 /// Has the catalog enter an epoch before anything else is done in it: see
-/// `raft/src/machine/catalog/cluster/enter_epoch.rs`.
+/// `raft/machine/src/catalog/cluster/enter_epoch.rs`.
 pub(crate) fn enters(epoch: u64) -> Option<Arc<Prelude>> {
     let enter = move |machine: &Machine| match machine.as_catalog() {
         Some(catalog) if catalog.epoch() < epoch => {

@@ -7,6 +7,7 @@ use futures::stream::{self, Stream, StreamExt};
 use tokio::sync::mpsc;
 use tokio::time::timeout;
 
+use super::connection::GrpcConnection;
 use super::frames::read_frames;
 use super::{REPLIES_MAX, Service};
 use crate::env::{Accepted, Acceptor, Caller, Listener};
@@ -26,7 +27,7 @@ const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
 pub(super) fn incoming(
     listener: Box<dyn Listener>,
     service: Service,
-) -> impl Stream<Item = io::Result<Accepted>> {
+) -> impl Stream<Item = io::Result<GrpcConnection>> {
     let acceptor = Acceptor::new(listener, CONNECTIONS_MAX);
     let accepted = stream::unfold(acceptor, |acceptor| async move {
         Some((acceptor.accept().await, acceptor))
@@ -36,7 +37,12 @@ pub(super) fn incoming(
         .buffer_unordered(CONNECTIONS_MAX + 1)
         .filter_map(async |sorted| {
             let refused = |error: &io::Error| tracing::debug!(%error, "a connection was refused");
-            sorted.inspect_err(refused).ok().flatten().map(Ok)
+            sorted
+                .inspect_err(refused)
+                .ok()
+                .flatten()
+                .map(GrpcConnection)
+                .map(Ok)
         })
 }
 

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use tokio::sync::mpsc;
 use tokio_stream::{Stream, StreamExt};
 use tokio_util::sync::CancellationToken;
-use tonic::transport::server::Connected;
 use tonic::{Request, Response, Status, Streaming};
 
 use super::channel::{HTTP_FRAME_BYTES_MAX, WINDOW_BYTES};
@@ -15,11 +14,12 @@ use super::pb::frame::Body;
 use super::pb::peers_server::PeersServer;
 use super::pb::{self, Frames};
 use super::{MESSAGE_BYTES_MAX, Peers, level};
-use crate::env::{Accepted, BoxFuture, Caller, Listener};
+use crate::env::{BoxFuture, Caller, Listener};
 use crate::level::Level;
 use crate::types::{GroupId, NodeId};
 
 mod callers;
+mod connection;
 mod frames;
 mod incoming;
 mod prefix;
@@ -234,13 +234,5 @@ impl pb::peers_server::Peers for Service {
         self.check_meant(request.to)?;
         let group = self.inbound.group(GroupId(request.group));
         group.read_snapshot(request).await.map(Response::new)
-    }
-}
-
-impl Connected for Accepted {
-    type ConnectInfo = Caller;
-
-    fn connect_info(&self) -> Caller {
-        self.caller().clone()
     }
 }

@@ -1,5 +1,5 @@
 //! A queue gets what is published while it is subscribed: nothing from before `Subscribe` began,
-//! nothing from after `Unsubscribe` was acknowledged (`raft/src/machine/topic`: a subscriber gets
+//! nothing from after `Unsubscribe` was acknowledged (`raft/machine/src/topic`: a subscriber gets
 //! what is published after its subscription, and before its end).
 
 use super::{Allowance, Finding, Topic};

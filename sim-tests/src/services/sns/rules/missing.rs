@@ -1,5 +1,5 @@
 //! Each subscribed queue gets every message that was acknowledged and that its filter lets pass
-//! (Millrace: a topic delivers at least once, whatever fails; `raft/src/machine/topic`).
+//! (Millrace: a topic delivers at least once, whatever fails; `raft/machine/src/topic`).
 //!
 //! Nothing is promised of messages that are published before a subscription is acknowledged, or
 //! that are not delivered yet when its end begins, or before the queue is made again. A filter that

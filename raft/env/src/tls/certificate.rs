@@ -1,0 +1,128 @@
+//! What a certificate says about its owner.
+
+use tokio_rustls::rustls::client::verify_server_name;
+use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName};
+use tokio_rustls::rustls::server::ParsedCertificate;
+use x509_parser::certificate::X509Certificate;
+use x509_parser::extensions::GeneralName;
+
+use super::CredentialsError;
+use raft_types::Millis;
+
+/// The last label of the names that give roles. No public domain ends with it.
+const DOMAIN: &str = "millrace";
+
+/// A certificate that names a cluster, and what its owner may do there.
+#[derive(Debug)]
+pub struct Certificate {
+    der: CertificateDer<'static>,
+    cluster: String,
+    roles: Roles,
+    expiry: Millis,
+}
+
+/// What a certificate's owner may do.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Roles {
+    /// Take part as a node: vote, and read and write everything.
+    pub(crate) node: bool,
+    /// Look after the cluster.
+    pub(crate) operator: bool,
+}
+
+/// The DNS name that gives a role in a cluster: `node` or `operator`.
+pub fn role_name(role: &str, cluster: &str) -> String {
+    format!("{role}.{cluster}.{DOMAIN}")
+}
+
+impl Certificate {
+    /// Reads a certificate. This does not check who has signed it.
+    ///
+    /// # Errors
+    /// If it gives no role, or roles in several clusters.
+    pub fn read(der: &CertificateDer<'_>) -> Result<Certificate, CredentialsError> {
+        let parsed = parse(der)?;
+        let names = parsed
+            .subject_alternative_name()
+            .map_err(|error| CredentialsError::Unreadable(error.to_string()))?;
+        let names = names.map_or(&[][..], |names| &names.value.general_names);
+        let (mut cluster, mut roles) = (None, Roles::default());
+        for name in names {
+            let GeneralName::DNSName(name) = name else {
+                continue;
+            };
+            let Some((role, of)) = role_in(name) else {
+                continue;
+            };
+            match role {
+                "node" => roles.node = true,
+                "operator" => roles.operator = true,
+                _ => continue,
+            }
+            if cluster.is_some_and(|known| known != of) {
+                return Err(CredentialsError::SeveralClusters);
+            }
+            cluster = Some(of);
+        }
+        Ok(Certificate {
+            cluster: cluster.ok_or(CredentialsError::NoRole)?.to_owned(),
+            roles,
+            expiry: expiry_in(&parsed),
+            der: der.clone().into_owned(),
+        })
+    }
+
+    /// The name of the cluster that it is for.
+    pub fn cluster(&self) -> &str {
+        &self.cluster
+    }
+
+    /// What its owner may do.
+    pub(crate) fn roles(&self) -> Roles {
+        self.roles
+    }
+
+    /// When it expires.
+    pub fn expiry(&self) -> Millis {
+        self.expiry
+    }
+
+    /// Whether it has the host of `address`, which is `host:port` or a host alone.
+    pub(crate) fn is_for(&self, address: &str) -> bool {
+        let Ok(name) = ServerName::try_from(host_of(address)) else {
+            return false;
+        };
+        let parsed = ParsedCertificate::try_from(&self.der);
+        parsed.is_ok_and(|parsed| verify_server_name(&parsed, &name).is_ok())
+    }
+}
+
+fn parse<'a>(der: &'a CertificateDer<'_>) -> Result<X509Certificate<'a>, CredentialsError> {
+    let parsed = x509_parser::parse_x509_certificate(der);
+    let (_, parsed) = parsed.map_err(|error| CredentialsError::Unreadable(error.to_string()))?;
+    Ok(parsed)
+}
+
+/// When any certificate expires, whatever it is for.
+pub(super) fn expiry_of(der: &CertificateDer<'_>) -> Result<Millis, CredentialsError> {
+    Ok(expiry_in(&parse(der)?))
+}
+
+fn expiry_in(parsed: &X509Certificate<'_>) -> Millis {
+    let seconds = parsed.validity().not_after.timestamp();
+    Millis(u64::try_from(seconds).unwrap_or(0).saturating_mul(1000))
+}
+
+/// The role and the cluster in a name such as `node.orders.millrace`.
+fn role_in(name: &str) -> Option<(&str, &str)> {
+    name.strip_suffix(DOMAIN)?.strip_suffix('.')?.split_once('.')
+}
+
+/// The host of `host:port`, without the brackets of an IPv6 address.
+pub(super) fn host_of(address: &str) -> &str {
+    let host = match address.rsplit_once(':') {
+        Some((host, port)) if port.bytes().all(|byte| byte.is_ascii_digit()) => host,
+        _ => address,
+    };
+    host.trim_matches(['[', ']'])
+}

@@ -1,0 +1,163 @@
+//! A network on which nodes show certificates.
+
+use std::io;
+use std::net::SocketAddr;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use tokio::io::{AsyncBufReadExt, BufReader};
+use tokio_rustls::rustls::pki_types::ServerName;
+use tokio_rustls::rustls::{self, pki_types};
+use tokio_rustls::{TlsAcceptor, TlsConnector};
+
+use super::certificate::host_of;
+use super::credentials::Credentials;
+use super::files::Files;
+use super::reload::Current;
+use super::{Certificate, CredentialsError, HANDSHAKE};
+use crate::{BoxFuture, Caller, Io, Listener, Net, Stream};
+use raft_types::Millis;
+
+/// The TLS library reads 4 KiB at a time. With this buffer, that is not a system call each time.
+const READ_BYTES: usize = 32 << 10;
+
+/// Who uses the network.
+#[derive(Clone, Debug)]
+pub enum Side {
+    /// A node.
+    Node {
+        /// The host by which others reach it.
+        host: String,
+        /// Whether it also talks to those that know no TLS, while a cluster changes over.
+        or_plain: bool,
+    },
+    /// An operator's command. Any node of the cluster answers for it, so that the host at which it
+    /// is reached does not matter: it may be a forwarded port.
+    Operator,
+}
+
+/// Another network, with TLS between nodes.
+pub struct SecureNet {
+    net: Arc<dyn Net>,
+    folder: PathBuf,
+    side: Side,
+    current: Arc<Current<Credentials>>,
+}
+
+impl SecureNet {
+    /// Uses the certificates in `folder`: see [`FILES`](super::FILES).
+    ///
+    /// # Errors
+    /// If they cannot be used.
+    pub fn open(
+        net: Arc<dyn Net>,
+        folder: PathBuf,
+        side: Side,
+    ) -> Result<SecureNet, CredentialsError> {
+        let files = Files::read(&folder)?;
+        let own_side = side.clone();
+        let current = Current::new(files, move |files| Credentials::new(files, &own_side))?;
+        Ok(SecureNet {
+            net,
+            folder,
+            side,
+            current: Arc::new(current),
+        })
+    }
+
+    /// Uses new files as soon as they fit together. Open connections keep the old ones. Never
+    /// returns.
+    pub async fn follow_files(self: Arc<Self>, io: Io) {
+        let (current, folder) = (self.current.clone(), self.folder.clone());
+        current.follow(folder, Files::read, io).await;
+    }
+
+    /// Looks at the files once.
+    #[cfg(test)]
+    pub(super) fn look(&self) -> Result<(), String> {
+        self.current.look(&self.folder, Files::read)
+    }
+
+    fn credentials(&self) -> Arc<Credentials> {
+        self.current.get()
+    }
+
+    fn talks_plainly(&self) -> bool {
+        matches!(self.side, Side::Node { or_plain: true, .. })
+    }
+
+    async fn connect_by_tls(&self, address: &str) -> io::Result<Box<dyn Stream>> {
+        let name = ServerName::try_from(host_of(address).to_owned());
+        let name = name.map_err(|error: pki_types::InvalidDnsNameError| io::Error::other(error))?;
+        let stream = BufReader::with_capacity(READ_BYTES, self.net.connect(address).await?);
+        let connector = TlsConnector::from(self.credentials().client.clone());
+        Ok(Box::new(connector.connect(name, stream).await?))
+    }
+}
+
+impl Net for SecureNet {
+    fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn Stream>>> {
+        self.net.connect(address)
+    }
+
+    fn resolve<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Vec<SocketAddr>>> {
+        self.net.resolve(address)
+    }
+
+    fn bind<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn Listener>>> {
+        self.net.bind(address)
+    }
+
+    fn connect_node<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn Stream>>> {
+        Box::pin(async move {
+            match self.connect_by_tls(address).await {
+                Err(error) if self.talks_plainly() && knows_no_tls(&error) => {
+                    self.net.connect(address).await
+                }
+                connected => connected,
+            }
+        })
+    }
+
+    fn identify<'a>(
+        &'a self,
+        stream: Box<dyn Stream>,
+    ) -> BoxFuture<'a, io::Result<(Box<dyn Stream>, Caller)>> {
+        Box::pin(async move {
+            let mut stream = BufReader::with_capacity(READ_BYTES, stream);
+            if stream.fill_buf().await?.first() != Some(&HANDSHAKE) {
+                let caller = match self.talks_plainly() {
+                    true => Caller::Anyone,
+                    false => Caller::Stranger,
+                };
+                return Ok((Box::new(stream) as Box<dyn Stream>, caller));
+            }
+            let acceptor = TlsAcceptor::from(self.credentials().server.clone());
+            let stream = acceptor.accept(stream).await?;
+            let shown = stream.get_ref().1.peer_certificates();
+            let certificate = shown.and_then(|shown| Certificate::read(shown.first()?).ok());
+            // The handshake fails without a certificate of this cluster.
+            let caller = certificate.map_or(Caller::Stranger, |certificate| {
+                Caller::Certified(Arc::new(certificate))
+            });
+            Ok((Box::new(stream) as Box<dyn Stream>, caller))
+        })
+    }
+
+    fn certificate_expiry(&self) -> Option<Millis> {
+        Some(self.credentials().own.expiry())
+    }
+}
+
+/// Whether what listens there answered something else than TLS, or broke off.
+fn knows_no_tls(error: &io::Error) -> bool {
+    let cause = error.get_ref().and_then(|cause| cause.downcast_ref());
+    match cause {
+        Some(rustls::Error::InvalidMessage(_)) => true,
+        Some(_) => false,
+        None => matches!(
+            error.kind(),
+            io::ErrorKind::UnexpectedEof | io::ErrorKind::ConnectionReset
+        ),
+    }
+}

@@ -1,0 +1,92 @@
+//! New certificates take effect without a restart.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::time::Duration;
+
+use parking_lot::RwLock;
+
+use super::CredentialsError;
+use super::files::Files;
+use crate::Io;
+use raft_types::Millis;
+
+/// How often the files are read. Kubernetes replaces a link to their folder, which tools that watch
+/// files do not notice everywhere.
+const INTERVAL: Duration = Duration::from_secs(5);
+
+type Result<T> = std::result::Result<T, CredentialsError>;
+
+type Make<T> = Box<dyn Fn(&Files) -> Result<T> + Send + Sync>;
+
+/// What new connections use, and the files that it was made of.
+pub(super) struct Current<T> {
+    made: RwLock<(Files, Arc<T>)>,
+    make: Make<T>,
+}
+
+impl<T: Send + Sync + 'static> Current<T> {
+    pub(super) fn new(
+        files: Files,
+        make: impl Fn(&Files) -> Result<T> + Send + Sync + 'static,
+    ) -> Result<Current<T>> {
+        let first = Arc::new(make(&files)?);
+        Ok(Current {
+            made: RwLock::new((files, first)),
+            make: Box::new(make),
+        })
+    }
+
+    pub(super) fn get(&self) -> Arc<T> {
+        self.made.read().1.clone()
+    }
+
+    /// When the certificate in use expires.
+    pub(super) fn expiry(&self) -> Option<Millis> {
+        self.made.read().0.expiry().ok()
+    }
+
+    /// Uses new files as soon as they fit together. Open connections keep the old ones. Never
+    /// returns.
+    pub(super) async fn follow(
+        self: Arc<Self>,
+        folder: PathBuf,
+        read: fn(&Path) -> Result<Files>,
+        io: Io,
+    ) {
+        // Each state of the files is told of once.
+        let mut refused: Option<String> = None;
+        loop {
+            tokio::time::sleep(INTERVAL).await;
+            let (current, from) = (self.clone(), folder.clone());
+            let looked = io.run(move || current.look(&from, read)).await;
+            let outcome = looked.unwrap_or_else(|error| Err(error.to_string()));
+            if let Err(reason) = &outcome
+                && refused.as_ref() != Some(reason)
+            {
+                tracing::error!(
+                    folder = %folder.display(), reason,
+                    "the new certificates cannot be used; the old ones stay in use"
+                );
+            }
+            refused = outcome.err();
+        }
+    }
+
+    /// Looks at the files once.
+    pub(super) fn look(
+        &self,
+        folder: &Path,
+        read: fn(&Path) -> Result<Files>,
+    ) -> std::result::Result<(), String> {
+        let files = read(folder).map_err(|error| error.to_string())?;
+        if self.made.read().0 == files {
+            return Ok(());
+        }
+        let made = (self.make)(&files).map_err(|error| error.to_string())?;
+        let expiry = files.expiry().map_err(|error| error.to_string())?;
+        *self.made.write() = (files, Arc::new(made));
+        tracing::info!(%expiry, folder = %folder.display(), "new certificates are in use");
+        Ok(())
+    }
+}

@@ -1,0 +1,178 @@
+use std::path::Path;
+use std::time::{Duration, SystemTime};
+
+use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair};
+use tempfile::TempDir;
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+
+use super::*;
+use crate::real::TokioNet;
+use crate::{Caller, Net, Stream};
+
+const HOST: &str = "127.0.0.1";
+const HOUR: Duration = Duration::from_secs(3_600);
+const PATIENCE: Duration = Duration::from_secs(20);
+
+type Authority = CertifiedIssuer<'static, KeyPair>;
+
+fn authority() -> Authority {
+    let mut params = CertificateParams::default();
+    params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
+    params.distinguished_name.push(DnType::CommonName, "authority");
+    CertifiedIssuer::self_signed(params, KeyPair::generate().unwrap()).unwrap()
+}
+
+/// Writes a certificate with these names, which expires in an hour.
+fn certify(folder: &Path, authority: &Authority, names: &[&str]) {
+    certify_until(folder, authority, names, SystemTime::now() + HOUR);
+}
+
+fn certify_until(folder: &Path, authority: &Authority, names: &[&str], end: SystemTime) {
+    let names: Vec<String> = names.iter().map(ToString::to_string).collect();
+    let mut params = CertificateParams::new(names).unwrap();
+    params.not_after = end.into();
+    let key = KeyPair::generate().unwrap();
+    let certificate = params.signed_by(&key, authority).unwrap();
+    std::fs::write(folder.join("ca.crt"), authority.pem()).unwrap();
+    std::fs::write(folder.join("tls.crt"), certificate.pem()).unwrap();
+    std::fs::write(folder.join("tls.key"), key.serialize_pem()).unwrap();
+}
+
+fn node(or_plain: bool) -> Side {
+    Side::Node {
+        host: HOST.to_owned(),
+        or_plain,
+    }
+}
+
+fn open(folder: &TempDir, side: Side) -> Result<SecureNet, CredentialsError> {
+    SecureNet::open(std::sync::Arc::new(TokioNet), folder.path().to_owned(), side)
+}
+
+fn secure(authority: &Authority, names: &[&str], side: Side) -> (SecureNet, TempDir) {
+    let folder = tempfile::tempdir().unwrap();
+    certify(folder.path(), authority, names);
+    (open(&folder, side).unwrap(), folder)
+}
+
+/// Connects, and has both ends exchange a byte. TLS 1.3 tells a client only then that its
+/// certificate was refused.
+async fn meet(client: &dyn Net, server: &dyn Net) -> Result<Caller, String> {
+    let listener = server.bind("127.0.0.1:0").await.unwrap();
+    let address = listener.local_address().unwrap();
+    let accepting = async {
+        let (stream, _) = listener.accept().await.unwrap();
+        let (mut stream, caller) = server.identify(stream).await.map_err(|e| e.to_string())?;
+        let heard = stream.read_u8().await.map_err(|e| e.to_string())?;
+        stream.write_all(&[heard + 1]).await.unwrap();
+        stream.flush().await.unwrap();
+        Ok(caller)
+    };
+    let connecting = async {
+        let mut stream: Box<dyn Stream> =
+            client.connect_node(&address).await.map_err(|e| e.to_string())?;
+        stream.write_all(b"a").await.map_err(|e| e.to_string())?;
+        stream.flush().await.map_err(|e| e.to_string())?;
+        let heard = stream.read_u8().await.map_err(|e| e.to_string())?;
+        assert_eq!(heard, b'b');
+        Ok(())
+    };
+    let both = async { tokio::join!(accepting, connecting) };
+    let (caller, connected) = tokio::time::timeout(PATIENCE, both).await.unwrap();
+    connected.and(caller)
+}
+
+#[tokio::test]
+async fn nodes_and_operators_know_each_other() {
+    let authority = authority();
+    let (one, _one) = secure(&authority, &[HOST, "node.a.millrace"], node(false));
+    let caller = meet(&one, &one).await.unwrap();
+    assert!(caller.is_node() && !caller.is_operator());
+    assert!(caller.is_at("127.0.0.1:4567") && caller.is_at(HOST));
+    assert!(!caller.is_at("127.0.0.2:4567") && !caller.is_at(""));
+    let (operator, _operator) = secure(&authority, &["operator.a.millrace"], Side::Operator);
+    let caller = meet(&operator, &one).await.unwrap();
+    assert!(caller.is_operator() && !caller.is_node() && !caller.is_at(HOST));
+}
+
+#[tokio::test]
+async fn certificates_of_others_are_refused_on_both_sides() {
+    let authority = authority();
+    let (one, _one) = secure(&authority, &[HOST, "node.a.millrace"], node(false));
+    let (foreign, _foreign) = secure(&self::authority(), &[HOST, "node.a.millrace"], node(false));
+    let (neighbour, _neighbour) = secure(&authority, &[HOST, "node.b.millrace"], node(false));
+    for other in [&foreign, &neighbour] {
+        meet(other, &one).await.unwrap_err();
+        meet(&one, other).await.unwrap_err();
+    }
+    // A node checks the host, an operator does not.
+    let elsewhere = Side::Node {
+        host: "elsewhere".to_owned(),
+        or_plain: false,
+    };
+    let (elsewhere, _elsewhere) = secure(&authority, &["elsewhere", "node.a.millrace"], elsewhere);
+    let (operator, _operator) = secure(&authority, &["operator.a.millrace"], Side::Operator);
+    meet(&one, &elsewhere).await.unwrap_err();
+    meet(&operator, &elsewhere).await.unwrap();
+    // An operator is no server.
+    meet(&one, &operator).await.unwrap_err();
+}
+
+#[tokio::test]
+async fn who_knows_no_tls_is_a_stranger_unless_all_are_welcome() {
+    let authority = authority();
+    let names = [HOST, "node.a.millrace"];
+    let (strict, _strict) = secure(&authority, &names, node(false));
+    let (open, _open) = secure(&authority, &names, node(true));
+    let caller = meet(&TokioNet, &strict).await.unwrap();
+    assert!(matches!(caller, Caller::Stranger));
+    assert!(!caller.is_node() && !caller.is_operator() && !caller.is_at(HOST));
+    assert!(matches!(meet(&TokioNet, &open).await.unwrap(), Caller::Anyone));
+    assert!(matches!(
+        meet(&open, &strict).await.unwrap(),
+        Caller::Certified(_)
+    ));
+}
+
+#[test]
+fn certificates_that_others_would_refuse_are_not_used() {
+    let (authority, folder) = (authority(), tempfile::tempdir().unwrap());
+    let refusal = |side| open(&folder, side).err().unwrap().to_string();
+    assert!(refusal(node(false)).contains("cannot read"));
+    certify(folder.path(), &authority, &[HOST]);
+    assert!(refusal(node(false)).contains("gives no role"));
+    certify(folder.path(), &authority, &["elsewhere", "node.a.millrace"]);
+    assert!(refusal(node(false)).contains("is not for 127.0.0.1"));
+    certify(folder.path(), &authority, &[HOST, "operator.a.millrace"]);
+    assert!(refusal(node(false)).contains("no node's"));
+    certify(
+        folder.path(),
+        &authority,
+        &["node.a.millrace", "operator.b.millrace"],
+    );
+    assert!(refusal(Side::Operator).contains("several clusters"));
+    let past = SystemTime::now() - HOUR;
+    certify_until(folder.path(), &authority, &[HOST, "node.a.millrace"], past);
+    assert!(refusal(node(false)).contains("expired"));
+}
+
+#[tokio::test]
+async fn new_files_are_used_once_they_fit_together() {
+    let (before, after) = (authority(), authority());
+    let names = [HOST, "node.a.millrace"];
+    let (one, folder) = secure(&before, &names, node(false));
+    let (two, _two) = secure(&after, &names, node(false));
+    meet(&two, &one).await.unwrap_err();
+    let key = std::fs::read(folder.path().join("tls.key")).unwrap();
+    let expiry = one.certificate_expiry();
+    let end = SystemTime::now() + 3 * HOUR;
+    certify_until(folder.path(), &after, &names, end);
+    let new_key = std::fs::read(folder.path().join("tls.key")).unwrap();
+    std::fs::write(folder.path().join("tls.key"), key).unwrap();
+    assert!(one.look().unwrap_err().contains("do not fit together"));
+    assert_eq!(one.certificate_expiry(), expiry);
+    std::fs::write(folder.path().join("tls.key"), new_key).unwrap();
+    one.look().unwrap();
+    assert!(one.certificate_expiry() > expiry);
+    meet(&two, &one).await.unwrap();
+}

@@ -1,0 +1,293 @@
+//! What was sent: id, time, body and the rest of a message that never changes.
+//!
+//! In memory all of it lies in one allocation of its own. A slice of the batch that brought it
+//! would keep the whole batch, and at a backlog of millions each further allocation counts.
+//! Checkpoints and replies share it.
+//!
+//! A long backlog would not fit into memory. So a payload that a checkpoint has put into a file may
+//! leave it: what is needed to hand the message out, or not, stays here. Where a payload lies is
+//! this replica's own business, nothing of the state. It is read by whoever needs it, never while
+//! entries are applied.
+
+use std::io;
+use std::ops::Range;
+use std::sync::Arc;
+
+use bytes::Bytes;
+
+use super::message_id::MessageId;
+use crate::types::DiskFile;
+use crate::types::Millis;
+
+/// A guess of what a message costs in memory beside its payload.
+const OVERHEAD_BYTES: u64 = 150;
+
+/// The parts of a payload before they are packed.
+pub(in crate::machine) struct PayloadFields<'a> {
+    pub(in crate::machine) id: MessageId,
+    pub(in crate::machine) sent: Millis,
+    pub(in crate::machine) group: &'a str,
+    pub(in crate::machine) deduplication_id: &'a str,
+    pub(in crate::machine) body: &'a [u8],
+    pub(in crate::machine) attributes: &'a [u8],
+}
+
+/// What was sent. Clones share it.
+#[derive(Clone)]
+pub(in crate::machine) enum Payload {
+    /// In memory.
+    InMemory(Packed),
+    /// In a file.
+    OnDisk(Stored),
+}
+
+/// A payload in one piece.
+#[derive(Clone)]
+pub(in crate::machine) struct Packed {
+    /// Id (16 bytes), time (8), the lengths of group, deduplication id and body (4 each), all
+    /// little-endian, then these three and the attributes. Files of payloads have this layout, too;
+    /// rows have their own.
+    bytes: Arc<[u8]>,
+}
+
+/// A payload in a file, and what of it is always at hand.
+#[derive(Clone)]
+pub struct Stored {
+    pub(in crate::machine) file: Arc<dyn DiskFile>,
+    /// Where its record begins.
+    pub(in crate::machine) at: u32,
+    /// The record's length: a checksum and the packed payload.
+    pub(in crate::machine) length: u32,
+    pub(in crate::machine) sent: Millis,
+    pub(in crate::machine) group: Option<Arc<str>>,
+}
+
+const ID: Range<usize> = 0..16;
+const SENT: Range<usize> = 16..24;
+const LENGTHS: [Range<usize>; 3] = [24..28, 28..32, 32..36];
+const HEADER: usize = 36;
+/// Before each packed payload in a file: its CRC-32C.
+const CHECKSUM: usize = 4;
+
+impl Payload {
+    pub(in crate::machine) fn new(fields: &PayloadFields) -> Payload {
+        let texts = [
+            fields.group.as_bytes(),
+            fields.deduplication_id.as_bytes(),
+            fields.body,
+        ];
+        let parts = texts.into_iter().chain([fields.attributes]);
+        Payload::pack(fields.id, fields.sent, texts.map(<[u8]>::len), parts)
+    }
+
+    /// A body that is in parts, and nothing else.
+    pub(in crate::machine) fn of_parts(sent: Millis, body: &[&[u8]]) -> Payload {
+        let parts = body.iter().copied();
+        let length = parts.clone().map(<[u8]>::len).sum();
+        Payload::pack(MessageId::default(), sent, [0, 0, length], parts)
+    }
+
+    /// Copies parts into one piece. The lengths are those of group, deduplication id and body.
+    fn pack<'a>(
+        id: MessageId,
+        sent: Millis,
+        lengths: [usize; 3],
+        parts: impl Iterator<Item = &'a [u8]> + Clone,
+    ) -> Payload {
+        let length = HEADER + parts.clone().map(<[u8]>::len).sum::<usize>();
+        // Written in place: a vector would be copied into the shared slice.
+        let mut bytes: Arc<[u8]> = std::iter::repeat_n(0, length).collect();
+        let packed = Arc::get_mut(&mut bytes).expect("nobody else has it yet");
+        packed[ID].copy_from_slice(&id);
+        packed[SENT].copy_from_slice(&sent.0.to_le_bytes());
+        for (place, length) in LENGTHS.into_iter().zip(lengths) {
+            let length = u32::try_from(length).expect("a message is far smaller than 4 GiB");
+            packed[place].copy_from_slice(&length.to_le_bytes());
+        }
+        let mut end = HEADER;
+        for part in parts {
+            packed[end..][..part.len()].copy_from_slice(part);
+            end += part.len();
+        }
+        Payload::InMemory(Packed { bytes })
+    }
+
+    /// When it was sent.
+    pub(in crate::machine) fn sent(&self) -> Millis {
+        match self {
+            Payload::InMemory(packed) => packed.sent(),
+            Payload::OnDisk(stored) => stored.sent,
+        }
+    }
+
+    /// Its message group; empty for none.
+    pub(in crate::machine) fn group(&self) -> &str {
+        match self {
+            Payload::InMemory(packed) => packed.group(),
+            Payload::OnDisk(stored) => stored.group.as_deref().unwrap_or_default(),
+        }
+    }
+
+    /// About how many bytes of memory it takes with its message.
+    pub(in crate::machine) fn memory_bytes(&self) -> u64 {
+        let held = match self {
+            Payload::InMemory(packed) => packed.bytes.len() as u64,
+            Payload::OnDisk(_) => 0,
+        };
+        held + OVERHEAD_BYTES
+    }
+
+    /// About how many bytes the message has, wherever they are.
+    pub(in crate::machine) fn approximate_bytes(&self) -> u64 {
+        let payload = match self {
+            Payload::InMemory(packed) => packed.bytes.len(),
+            Payload::OnDisk(stored) => stored.length as usize - CHECKSUM,
+        };
+        payload as u64 + OVERHEAD_BYTES
+    }
+
+    /// All of it. Blocks on the disk if it is stored.
+    ///
+    /// # Errors
+    /// If its file cannot be read, or has something else there.
+    pub(in crate::machine) fn fetch(&self) -> io::Result<Packed> {
+        match self {
+            Payload::InMemory(packed) => Ok(packed.clone()),
+            Payload::OnDisk(stored) => stored.read(),
+        }
+    }
+}
+
+impl Stored {
+    /// Whether a payload can take so many bytes of its file.
+    pub(in crate::machine) fn may_have(length: u32) -> bool {
+        length as usize >= CHECKSUM + HEADER
+    }
+
+    /// Several payloads in their order. Neighbours in a file, as a receive from the front of a
+    /// backlog takes them, cost one read together.
+    pub(in crate::machine) fn read_all(payloads: &[Stored]) -> io::Result<Vec<Packed>> {
+        let mut packed = Vec::with_capacity(payloads.len());
+        for run in payloads.chunk_by(Stored::is_followed_by) {
+            let bytes = run.iter().map(|payload| payload.length as usize).sum();
+            let mut records = vec![0; bytes];
+            run[0].file.read_exact_at(&mut records, u64::from(run[0].at))?;
+            let mut rest = &records[..];
+            for payload in run {
+                let (record, after) = rest.split_at(payload.length as usize);
+                packed.push(payload.unpack(record)?);
+                rest = after;
+            }
+        }
+        Ok(packed)
+    }
+
+    /// For each run of payloads in one file: the file, and the range that has them.
+    pub fn spans<'a>(
+        payloads: impl Iterator<Item = &'a Stored>,
+    ) -> Vec<(Arc<dyn DiskFile>, Range<u64>)> {
+        let mut spans: Vec<(Arc<dyn DiskFile>, Range<u64>)> = Vec::new();
+        for payload in payloads {
+            let start = u64::from(payload.at);
+            let end = start + u64::from(payload.length);
+            match spans
+                .last_mut()
+                .filter(|(file, _)| Arc::ptr_eq(file, &payload.file))
+            {
+                Some((_, span)) => *span = span.start.min(start)..span.end.max(end),
+                None => spans.push((payload.file.clone(), start..end)),
+            }
+        }
+        spans
+    }
+
+    fn is_followed_by(&self, next: &Stored) -> bool {
+        Arc::ptr_eq(&self.file, &next.file) && self.at.checked_add(self.length) == Some(next.at)
+    }
+
+    fn read(&self) -> io::Result<Packed> {
+        let mut record = vec![0; self.length as usize];
+        self.file.read_exact_at(&mut record, u64::from(self.at))?;
+        self.unpack(&record)
+    }
+
+    /// The payload of its record.
+    fn unpack(&self, record: &[u8]) -> io::Result<Packed> {
+        let whole = record.split_first_chunk::<CHECKSUM>();
+        let packed = whole
+            .filter(|(checksum, packed)| u32::from_le_bytes(**checksum) == crc32c::crc32c(packed))
+            .map(|(_, packed)| Packed {
+                bytes: packed.into(),
+            });
+        packed.filter(Packed::is_sound).ok_or_else(|| {
+            let what = format!("no payload at {} of its file", self.at);
+            io::Error::new(io::ErrorKind::InvalidData, what)
+        })
+    }
+}
+
+impl Packed {
+    /// Its record in a file.
+    pub(in crate::machine) fn write_record(&self, to: &mut Vec<u8>) {
+        to.extend_from_slice(&crc32c::crc32c(&self.bytes).to_le_bytes());
+        to.extend_from_slice(&self.bytes);
+    }
+
+    /// Its parts.
+    pub(in crate::machine) fn fields(&self) -> PayloadFields<'_> {
+        let [group, deduplication_id, body] = self.ranges();
+        PayloadFields {
+            id: self.array(ID),
+            sent: self.sent(),
+            group: self.text(group),
+            deduplication_id: self.text(deduplication_id),
+            attributes: &self.bytes[body.end..],
+            body: &self.bytes[body],
+        }
+    }
+
+    /// Id, body and attributes, without copying them.
+    pub(in crate::machine) fn shared(&self) -> [Bytes; 3] {
+        let [_, _, body] = self.ranges();
+        let all = Bytes::from_owner(self.bytes.clone());
+        [all.slice(ID), all.slice(body.clone()), all.slice(body.end..)]
+    }
+
+    fn sent(&self) -> Millis {
+        Millis(u64::from_le_bytes(self.array(SENT)))
+    }
+
+    fn group(&self) -> &str {
+        let [group, _, _] = self.ranges();
+        self.text(group)
+    }
+
+    /// Whether its lengths fit it.
+    fn is_sound(&self) -> bool {
+        self.bytes.len() >= HEADER
+            && self.ranges()[2].end <= self.bytes.len()
+            && self.ranges()[..2]
+                .iter()
+                .all(|text| std::str::from_utf8(&self.bytes[text.clone()]).is_ok())
+    }
+
+    /// Where group, deduplication id and body are.
+    fn ranges(&self) -> [Range<usize>; 3] {
+        let mut end = HEADER;
+        LENGTHS.map(|length| {
+            let start = end;
+            end += u32::from_le_bytes(self.array(length)) as usize;
+            start..end
+        })
+    }
+
+    fn text(&self, range: Range<usize>) -> &str {
+        std::str::from_utf8(&self.bytes[range]).expect("it was packed as a text")
+    }
+
+    fn array<const N: usize>(&self, range: Range<usize>) -> [u8; N] {
+        self.bytes[range]
+            .try_into()
+            .expect("the ranges of the header fit its fields")
+    }
+}

@@ -1,0 +1,43 @@
+//! What travels in a Raft log: batches of commands, and the parts of replies.
+//!
+//! These are the *log types*: protobuf, so that nodes of neighbouring versions understand each
+//! other. Tags are permanent: a field that goes leaves its number unused for ever. Wire types (in
+//! `api`) and state types (in `machine`) are others and change freely.
+
+use bytes::Bytes;
+
+pub mod catalog;
+pub mod cluster;
+#[cfg(feature = "counter")]
+pub mod counter;
+pub mod items;
+pub mod move_tasks;
+mod need;
+pub mod queue;
+mod set_level;
+pub mod shard;
+pub mod topic;
+
+pub(crate) use need::operation_tag;
+pub use need::{Need, need, without_newer};
+pub use set_level::set_level;
+
+/// The payload of one normal log entry: commands that were gathered while the previous append was
+/// in flight, with the leader's time and a seed for everything that must look random.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Batch {
+    /// The leader's clock when the batch was formed, in milliseconds since the Unix epoch. The
+    /// machine clamps it so that it never goes back.
+    #[prost(uint64, tag = "1")]
+    pub now_ms: u64,
+    /// Random bits from the leader; the machine derives message ids from it.
+    #[prost(uint64, tag = "2")]
+    pub seed: u64,
+    /// Encoded commands of the group's kind, in order.
+    #[prost(bytes = "bytes", repeated, tag = "3")]
+    pub commands: Vec<Bytes>,
+    /// How many bytes the machine may remember of answered calls; 0 for as many as it does without
+    /// being told. From level 1 on.
+    #[prost(uint64, tag = "6")]
+    pub remember_bytes: u64,
+}

@@ -1,0 +1,200 @@
+//! What every kind of state machine does, and which kinds there are.
+//!
+//! A further kind is a file or folder beside this one that implements [`StateMachine`], a number in
+//! [`MachineKind`], a line in [`KINDS`], and one in `level/table/mod.rs` with its operations.
+
+use std::any::Any;
+use std::collections::BTreeSet;
+
+use bytes::Bytes;
+
+use super::catalog::Catalog;
+#[cfg(feature = "counter")]
+use super::counter::Counter;
+use super::items::Items;
+use super::queue::{Chunk, Garbage, Queue, Stored};
+use super::shard::Shard;
+use super::topic::Topic;
+use super::{
+    Delta, Later, LoadError, ParkedMessages, Reply, Row, ScanCursor, Skip, Wake, WindowStats,
+};
+use crate::command::Batch;
+use crate::command::catalog::{GroupRecord, ResourceKey, ResourceType};
+use crate::level::Level;
+use crate::types::Millis;
+
+/// The state of one replica of one group. [`super::Machine`] says what each function promises.
+pub(super) trait StateMachine: Any + Send + Sync {
+    fn kind(&self) -> MachineKind;
+    fn now(&self) -> Millis;
+    fn level(&self) -> Level;
+    fn apply(&mut self, batch: &Batch) -> Vec<Reply>;
+    fn cut(&mut self) -> (Delta, Later);
+    fn rows(&self) -> Vec<Row>;
+    fn scan(&self) -> ScanCursor;
+    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row>;
+    fn remembered(&self) -> WindowStats;
+    fn parked_messages(&self, now: Millis) -> Option<ParkedMessages>;
+
+    /// Has no default, so that no kind escapes admission. Match the operations without a wildcard.
+    fn adds_bytes(&self, command: &Bytes) -> bool;
+    fn stored_bytes(&self) -> u64;
+
+    /// This has no default: a kind that reused a number after a recovery would lose data silently.
+    fn skip_numbers(&mut self, skip: Skip);
+
+    /// For kinds that leave something to do that no command does.
+    fn take_wakes(&mut self) -> BTreeSet<Wake> {
+        BTreeSet::new()
+    }
+
+    /// For kinds whose changes may be too many for one cut.
+    fn cut_some(&mut self, _rows_max: usize) -> Option<Delta> {
+        None
+    }
+
+    /// For kinds whose payloads go to files.
+    fn release(&mut self, _stored: Vec<(u64, Stored)>, _front: u64) {}
+
+    /// For kinds that drop much at a time.
+    fn take_garbage(&mut self) -> Option<Garbage> {
+        None
+    }
+
+    /// For kinds whose states grow large.
+    fn message_bytes(&self) -> u64 {
+        0
+    }
+
+    /// It has no default: a node throttles by this number, so every kind must count.
+    fn memory_bytes(&self) -> u64;
+}
+
+/// Rows of a state, keys and encoded values.
+type Rows<'a> = &'a mut dyn Iterator<Item = (Bytes, Bytes)>;
+
+/// Builds a machine from rows, and from payloads in files.
+type Load = fn(Rows<'_>, Vec<Chunk>) -> Result<Box<dyn StateMachine>, LoadError>;
+
+/// How machines of a kind come into being.
+pub(super) struct Kind {
+    pub(super) number: MachineKind,
+    /// What operators call it.
+    name: &'static str,
+    /// The types of the resources that have groups of it; none for the catalog.
+    resources: &'static [ResourceType],
+    pub(super) new: fn() -> Box<dyn StateMachine>,
+    pub(super) load: Load,
+}
+
+/// All kinds.
+static KINDS: &[Kind] = &[
+    Kind {
+        number: MachineKind::Catalog,
+        name: "catalog",
+        resources: &[],
+        new: || Box::new(Catalog::new()),
+        load: |rows, _| Ok(Box::new(Catalog::load(rows)?)),
+    },
+    Kind {
+        number: MachineKind::Queue,
+        name: "queue",
+        resources: &[
+            ResourceType::Queue,
+            ResourceType::Deliveries,
+            ResourceType::PushDeliveries,
+            ResourceType::TextDeliveries,
+        ],
+        new: || Box::new(Queue::new()),
+        load: |rows, chunks| Ok(Box::new(Queue::load(rows, chunks)?)),
+    },
+    Kind {
+        number: MachineKind::Topic,
+        name: "topic",
+        resources: &[ResourceType::Topic],
+        new: || Box::new(Topic::new()),
+        load: |rows, chunks| Ok(Box::new(Topic::load(rows, chunks)?)),
+    },
+    Kind {
+        number: MachineKind::Items,
+        name: "items",
+        resources: &[
+            ResourceType::PlatformApplication,
+            ResourceType::TextMessages,
+            ResourceType::Table,
+        ],
+        new: || Box::new(Items::new()),
+        load: |rows, _| Ok(Box::new(Items::load(rows)?)),
+    },
+    Kind {
+        number: MachineKind::Shard,
+        name: "shard",
+        resources: &[ResourceType::Stream],
+        new: || Box::new(Shard::new()),
+        load: |rows, chunks| Ok(Box::new(Shard::load(rows, chunks)?)),
+    },
+    #[cfg(feature = "counter")]
+    Kind {
+        number: MachineKind::Counter,
+        name: "counter",
+        resources: &[ResourceType::Counter],
+        new: || Box::new(Counter::new()),
+        load: |rows, _| Ok(Box::new(Counter::load(rows)?)),
+    },
+];
+
+impl Kind {
+    pub(super) fn of(number: MachineKind) -> &'static Kind {
+        let found = KINDS.iter().find(|kind| kind.number == number);
+        found.expect("every number of a kind has its line")
+    }
+}
+
+/// The kinds of groups. The numbers are on disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[repr(u8)]
+pub enum MachineKind {
+    /// What exists and where.
+    Catalog = 1,
+    /// One partition of a queue.
+    Queue = 2,
+    /// A topic.
+    Topic = 3,
+    /// Items that are found by a key.
+    Items = 4,
+    /// A shard of a stream.
+    Shard = 5,
+    /// A counter, which exists in tests only.
+    #[cfg(feature = "counter")]
+    Counter = 100,
+}
+
+impl MachineKind {
+    /// What operators call it.
+    pub fn name(self) -> &'static str {
+        Kind::of(self).name
+    }
+
+    /// What a group holds that the catalog has placed.
+    pub fn of_group(group: &GroupRecord) -> MachineKind {
+        let key = group.resource.as_ref();
+        let resource = key.map_or(ResourceType::Queue, ResourceKey::resource_type);
+        let found = KINDS.iter().find(|kind| kind.resources.contains(&resource));
+        found
+            .expect("every type of resource with groups has a kind")
+            .number
+    }
+}
+
+impl TryFrom<u8> for MachineKind {
+    type Error = LoadError;
+
+    fn try_from(number: u8) -> Result<MachineKind, LoadError> {
+        let found = KINDS.iter().find(|kind| kind.number as u8 == number);
+        found.map(|kind| kind.number).ok_or_else(|| {
+            LoadError::TooNew(format!(
+                "kind {number} of machine, which this version does not know"
+            ))
+        })
+    }
+}

@@ -1,0 +1,273 @@
+//! One partition of a queue: messages, who holds them and until when, and for FIFO queues the
+//! order and deduplication that SQS promises.
+//!
+//! Invariants:
+//! - A message is in exactly one place: ready, delayed until a time, or in flight until a time.
+//! - Sequences rise by one with each message, and jump after a recovery. With the clock clamped,
+//!   their order is also the order of sending. A message that becomes ready again takes its old
+//!   place in that order.
+//! - Standard queues hand out messages in that order, but those of quiet tenants before those of
+//!   noisy ones: `fair.rs`.
+//! - On FIFO queues no message is handed out while an earlier one of its group is in flight, and
+//!   groups take turns: `message_groups.rs`.
+//! - Nothing happens by itself: what time has brought is worked off when a batch arrives, a bounded
+//!   number of messages at a time (`due.rs`, `expire.rs`). The read-only accessors therefore take
+//!   the reader's time into account.
+//!
+//! Messages that leave for another partition, such as dead letters, concern two groups:
+//! `outbox.rs`.
+
+use std::collections::BTreeSet;
+
+use bytes::Bytes;
+use prost::Message as _;
+
+use crate::command::Batch;
+use crate::command::need;
+use crate::command::queue::{
+    Delivered, Fence, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receipt,
+};
+use crate::level::Level;
+use crate::machine::MachineKind;
+use crate::machine::Reply;
+use crate::machine::Wake;
+use crate::machine::base::clock::Clock;
+use crate::machine::base::idempotency;
+use crate::machine::base::inbox::Inbox;
+use crate::machine::base::window::Window;
+use crate::types::Millis;
+
+mod accept;
+mod ages;
+mod attempts;
+mod backlog;
+mod change_visibility;
+mod chunk;
+mod claim;
+mod configure;
+mod delete;
+mod delivery_order;
+mod due;
+mod expire;
+mod fair;
+mod fence;
+mod garbage;
+mod machine;
+mod memory;
+mod message;
+mod message_groups;
+mod moves;
+mod outbox;
+mod pages;
+mod parked;
+mod portions;
+mod purge;
+mod receive;
+mod recent;
+mod record;
+mod redelay;
+mod remembered;
+mod rows;
+mod send;
+mod set_level;
+mod share;
+mod stats;
+mod tenants;
+#[cfg(test)]
+mod testing;
+mod timers;
+mod turns;
+mod unanswered;
+mod unread;
+mod view;
+
+pub use crate::machine::base::payload::Stored;
+pub use chunk::ChunkWriter;
+pub use chunk::{Bits, Chunk};
+pub use due::DUE_MAX;
+pub use expire::EXPIRED_MAX;
+pub use garbage::Garbage;
+pub use moves::Progress;
+pub use outbox::OutboxEntry;
+pub use receive::LEAVING_MAX;
+pub use record::MessageRow;
+pub use share::share;
+pub use stats::{QueueStats, Totals};
+pub use unread::Unread;
+pub use view::MessageCounts;
+
+use crate::machine::base::dedup::{self, Deduplication};
+use attempts::Attempts;
+use backlog::Backlog;
+use configure::Settings;
+use moves::Moves;
+use redelay::Redelay;
+use remembered::Remembered;
+
+/// The state of a queue partition.
+pub struct Queue {
+    clock: Clock,
+    /// What the machine behaves by: see `level.rs`.
+    level: Level,
+    settings: Settings,
+    next_sequence: u64,
+    last_purge: Option<Millis>,
+    /// Messages that were sent until then were too old by earlier settings: `expire.rs`.
+    gone_until: Option<Millis>,
+    /// When the present settings last decided what is too old. No part of the state: a batch says
+    /// so before it uses it.
+    judged_at: Millis,
+    /// Delayed messages are to get another delay.
+    redelay: Option<Redelay>,
+    backlog: Backlog,
+    deduplication: Deduplication,
+    attempts: Attempts,
+    invocations: Window<Remembered>,
+    inbox: Inbox,
+    moves: Moves,
+    since_cut: rows::SinceCut,
+    totals: Totals,
+    /// Delays and timeouts that were worked off since this replica was opened. No part of the
+    /// state.
+    timers_handled: u64,
+    /// What was purged, until `take_garbage`.
+    garbage: Garbage,
+    /// Until `take_wakes`.
+    wakes: BTreeSet<Wake>,
+}
+
+/// What a batch gives to each of its commands.
+#[derive(Clone, Copy)]
+struct ApplyContext {
+    now: Millis,
+    seed: u64,
+}
+
+impl Queue {
+    /// An empty partition: standard, until it is configured.
+    pub(super) fn new() -> Queue {
+        Queue {
+            clock: Clock::default(),
+            level: Level::ZERO,
+            settings: Settings::default(),
+            next_sequence: 1,
+            last_purge: None,
+            gone_until: None,
+            judged_at: Millis::default(),
+            redelay: None,
+            backlog: Backlog::new(false, Level::ZERO),
+            deduplication: Deduplication::empty(),
+            attempts: Attempts::empty(),
+            invocations: Window::new(idempotency::queue(Level::ZERO, u64::MAX)),
+            inbox: Inbox::default(),
+            moves: Moves::default(),
+            since_cut: rows::SinceCut::default(),
+            totals: Totals::default(),
+            timers_handled: 0,
+            garbage: Garbage::default(),
+            wakes: BTreeSet::new(),
+        }
+    }
+
+    fn apply_batch(&mut self, batch: &Batch) -> Vec<Reply> {
+        self.judged_at = self.clock.now();
+        let now = self.clock.advance(batch.now_ms);
+        let remember_bytes = match batch.remember_bytes {
+            0 => idempotency::QUEUE_BYTES,
+            bytes => bytes,
+        };
+        self.invocations
+            .limit(idempotency::queue(self.level, remember_bytes));
+        self.deduplication.limit(dedup::limits(self.level));
+        self.attempts.limit(attempts::limits(self.level));
+        self.invocations.expire(now);
+        self.deduplication.expire(now);
+        self.attempts.expire(now);
+        self.end_timers(now);
+        self.redelay_more(now);
+        if !self.begins_with_newer_settings(now, batch) {
+            self.drop_expired(now);
+            self.judged_at = now;
+        }
+        let context = ApplyContext {
+            now,
+            seed: batch.seed,
+        };
+        let commands = batch.commands.iter();
+        commands.map(|command| self.reply(context, command)).collect()
+    }
+
+    fn reply(&mut self, context: ApplyContext, command: &Bytes) -> Reply {
+        if !need(MachineKind::Queue, command).is_met_by(self.level) {
+            return Reply::Unintelligible;
+        }
+        match QueueCommand::decode(command.clone()) {
+            Ok(QueueCommand {
+                invocation,
+                op: Some(op),
+            }) => {
+                let answer = self.once(context, &invocation, op);
+                match self.complete(answer) {
+                    Ok(answer) => Reply::of(QueueReply {
+                        answer: Some(answer),
+                    }),
+                    Err(unread) => Reply::Pending(Box::new(unread)),
+                }
+            }
+            Ok(QueueCommand { op: None, .. }) | Err(_) => Reply::Unintelligible,
+        }
+    }
+
+    /// Performs an operation unless it was performed before under the same invocation.
+    fn once(&mut self, context: ApplyContext, invocation: &[u8], op: QueueOp) -> QueueAnswer {
+        let Some(key) = idempotency::key(invocation) else {
+            return self.perform(context, op);
+        };
+        let remembered = self.invocations.get(&key);
+        if let Some(first) =
+            remembered.and_then(|first| first.again(&op, |receipt| self.held(receipt)))
+        {
+            if idempotency::renews(self.level) {
+                let interval = idempotency::RENEWED_AFTER;
+                self.invocations.renew(&key, context.now, interval);
+            }
+            return first;
+        }
+        // What is deleted stays deleted: repeating that does no harm, and leaves the window to
+        // others.
+        let worth_remembering = !matches!(
+            op,
+            QueueOp::Delete(_) | QueueOp::Configure(_) | QueueOp::SetLevel(_)
+        );
+        let answer = self.perform(context, op);
+        if worth_remembering && let Some(remembered) = Remembered::of(&answer) {
+            self.invocations.record(key, context.now, remembered);
+        }
+        answer
+    }
+
+    /// A delivery, if its message still is in flight under it.
+    fn held(&self, receipt: &Receipt) -> Option<Delivered> {
+        let message = self.within_reach(receipt.sequence)?;
+        let is_held = self.is_held_by(receipt);
+        is_held.then(|| message.delivered(receipt.sequence))
+    }
+
+    fn perform(&mut self, context: ApplyContext, op: QueueOp) -> QueueAnswer {
+        match op {
+            QueueOp::Send(send) => self.send(context, send),
+            QueueOp::Receive(receive) => self.receive(context, receive),
+            QueueOp::Delete(delete) => self.delete(delete),
+            QueueOp::ChangeVisibility(change) => self.change_visibility(context, change),
+            QueueOp::Purge(purge) => self.purge(context, &purge),
+            QueueOp::Configure(configure) => self.configure(context, configure),
+            QueueOp::Accept(accept) => self.accept(context, accept),
+            QueueOp::Acknowledge(acknowledged) => self.acknowledge(&acknowledged),
+            QueueOp::Move(command) => self.move_messages(command),
+            QueueOp::Fence(Fence {}) => self.fence(),
+            QueueOp::Claim(claim) => self.claim(context, &claim),
+            QueueOp::SetLevel(set) => self.set_level(set),
+            QueueOp::Expire(_) => self.expire(context),
+        }
+    }
+}

@@ -1,0 +1,237 @@
+//! A message as a row's value.
+
+use bytes::Bytes;
+use prost::Message as _;
+
+use super::message::{History, Message, MessageState};
+use super::turns::Turn;
+use crate::machine::base::message_id::MessageId;
+use crate::machine::base::payload::{Payload, PayloadFields, Stored};
+use crate::machine::row::LoadError;
+use crate::machine::tables;
+use crate::planted::{Bug, planted};
+use crate::types::Millis;
+
+/// A message as a row's value, not yet encoded. Shares what was sent with the machine, or knows
+/// where it is.
+#[derive(Clone)]
+pub struct MessageRow {
+    payload: Payload,
+    history: History,
+    is_block: bool,
+}
+
+/// A message as a row holds it.
+#[derive(Clone, PartialEq, prost::Message)]
+struct MessageRecord {
+    #[prost(bytes = "bytes", tag = "1")]
+    id: Bytes,
+    #[prost(bytes = "bytes", tag = "2")]
+    body: Bytes,
+    #[prost(bytes = "bytes", tag = "3")]
+    attributes: Bytes,
+    #[prost(uint64, tag = "4")]
+    sent_ms: u64,
+    #[prost(string, tag = "5")]
+    group: String,
+    #[prost(string, tag = "6")]
+    deduplication_id: String,
+    #[prost(uint64, optional, tag = "7")]
+    delayed_until_ms: Option<u64>,
+    #[prost(uint64, optional, tag = "8")]
+    in_flight_until_ms: Option<u64>,
+    #[prost(uint64, tag = "9")]
+    first_received_ms: u64,
+    #[prost(uint64, tag = "10")]
+    last_received_ms: u64,
+    #[prost(uint32, tag = "11")]
+    receive_count: u32,
+    #[prost(bool, tag = "12")]
+    leaving: bool,
+    #[prost(bool, tag = "13")]
+    changed: bool,
+    /// See [`super::turns`].
+    #[prost(uint64, tag = "14")]
+    turn: u64,
+    /// See [`MessageRow::is_block`].
+    #[prost(bool, tag = "15")]
+    is_block: bool,
+}
+
+impl MessageRecord {
+    fn of(value: Bytes) -> Result<MessageRecord, LoadError> {
+        MessageRecord::decode(value)
+            .map_err(|error| LoadError::undecodable(tables::MESSAGES, error))
+    }
+
+    fn message(&self) -> Result<Message, LoadError> {
+        let id = MessageId::try_from(self.id.as_ref())
+            .map_err(|_| LoadError::Damaged(format!("a message id of {} bytes", self.id.len())))?;
+        let payload = Payload::new(&PayloadFields {
+            id,
+            sent: Millis(self.sent_ms),
+            group: &self.group,
+            deduplication_id: &self.deduplication_id,
+            body: &self.body,
+            attributes: &self.attributes,
+        });
+        Ok(Message::with_history(payload, self.history()?))
+    }
+
+    fn state(&self) -> Result<MessageState, LoadError> {
+        Ok(match (self.delayed_until_ms, self.in_flight_until_ms) {
+            (None, None) if self.leaving => MessageState::Leaving,
+            (None, None) => MessageState::Ready,
+            (Some(until), None) => MessageState::Delayed(Millis(until)),
+            (None, Some(_)) if planted(Bug::InFlightForgotten) => MessageState::Ready,
+            (None, Some(until)) => MessageState::InFlight(Millis(until)),
+            (Some(_), Some(_)) => return Err(LoadError::Damaged("a message in two states".into())),
+        })
+    }
+
+    fn history(&self) -> Result<History, LoadError> {
+        Ok(History {
+            state: self.state()?,
+            first_received: Millis(self.first_received_ms),
+            last_received: Millis(self.last_received_ms),
+            receive_count: self.receive_count,
+            changed: self.changed,
+            turn: Turn(self.turn),
+        })
+    }
+}
+
+impl MessageRow {
+    /// Of a message as it now is.
+    pub(super) fn new(message: &Message) -> MessageRow {
+        MessageRow {
+            payload: message.payload().clone(),
+            history: message.history(),
+            is_block: false,
+        }
+    }
+
+    /// Of a block of a shard's records.
+    pub(in crate::machine) fn block(payload: Payload) -> MessageRow {
+        MessageRow {
+            is_block: true,
+            ..MessageRow::unreceived(payload)
+        }
+    }
+
+    /// Whether it is a block of records. Its payload goes to a file even if it comes alone: a shard
+    /// keeps it for long, and would have all of them in memory otherwise.
+    pub fn is_block(&self) -> bool {
+        self.is_block
+    }
+
+    /// Of a message that nobody has received.
+    pub(in crate::machine) fn unreceived(payload: Payload) -> MessageRow {
+        let message = Message::new(payload, MessageState::Ready);
+        MessageRow::new(&message)
+    }
+
+    /// What was sent.
+    pub(in crate::machine) fn into_payload(self) -> Payload {
+        self.payload
+    }
+
+    /// About how many bytes of memory it takes, with what it shares with the machine.
+    pub(in crate::machine) fn memory_bytes(&self) -> usize {
+        usize::try_from(self.payload.memory_bytes()).unwrap_or(usize::MAX)
+    }
+
+    /// The value as it is stored. Blocks on the disk if the payload is in a file.
+    ///
+    /// # Panics
+    /// If the payload's file cannot be read: then nothing can be said about the message.
+    pub fn encode(&self) -> Bytes {
+        self.try_encode()
+            .unwrap_or_else(|error| panic!("a message cannot be read: {error}"))
+    }
+
+    /// The same, for who can do something about it.
+    ///
+    /// # Errors
+    /// If the payload's file cannot be read.
+    pub fn try_encode(&self) -> std::io::Result<Bytes> {
+        let payload = self.payload.fetch()?;
+        let fields = payload.fields();
+        let [id, body, attributes] = payload.shared();
+        let record = MessageRecord {
+            id,
+            body,
+            attributes,
+            sent_ms: fields.sent.0,
+            group: fields.group.to_owned(),
+            deduplication_id: fields.deduplication_id.to_owned(),
+            is_block: self.is_block,
+            ..self.history_record()
+        };
+        Ok(record.encode_to_vec().into())
+    }
+
+    /// The value of a message whose payload is in a chunk: what has happened to it; none if nothing
+    /// has.
+    pub fn encode_history(&self) -> Option<Bytes> {
+        let record = self.history_record();
+        (record != MessageRecord::default()).then(|| record.encode_to_vec().into())
+    }
+
+    fn history_record(&self) -> MessageRecord {
+        let history = &self.history;
+        let (delayed_until_ms, in_flight_until_ms) = match history.state {
+            MessageState::Ready | MessageState::Leaving => (None, None),
+            MessageState::Delayed(until) => (Some(until.0), None),
+            MessageState::InFlight(until) => (None, Some(until.0)),
+        };
+        MessageRecord {
+            delayed_until_ms,
+            in_flight_until_ms,
+            first_received_ms: history.first_received.0,
+            last_received_ms: history.last_received.0,
+            receive_count: history.receive_count,
+            leaving: history.state == MessageState::Leaving,
+            changed: history.changed,
+            turn: history.turn.0,
+            ..MessageRecord::default()
+        }
+    }
+
+    /// What was sent is in a file now, and leaves memory.
+    pub fn release(&mut self, stored: Stored) {
+        self.payload = Payload::OnDisk(stored);
+    }
+
+    /// About how many bytes it takes.
+    pub fn approximate_bytes(&self) -> u64 {
+        self.payload.approximate_bytes()
+    }
+
+    pub(super) fn payload(&self) -> &Payload {
+        &self.payload
+    }
+
+    /// A message whose payload is in a chunk, with what has happened to it.
+    pub(super) fn restore(payload: Payload, history: Option<Bytes>) -> Result<Message, LoadError> {
+        let record = MessageRecord::of(history.unwrap_or_default())?;
+        Ok(Message::with_history(payload, record.history()?))
+    }
+
+    /// What a row's value holds.
+    ///
+    /// # Errors
+    /// If it makes no sense.
+    pub fn from_encoded(value: Bytes) -> Result<MessageRow, LoadError> {
+        let record = MessageRecord::of(value)?;
+        Ok(MessageRow {
+            is_block: record.is_block,
+            ..MessageRow::new(&record.message()?)
+        })
+    }
+
+    /// The message that a row's value holds.
+    pub(super) fn decode(value: Bytes) -> Result<Message, LoadError> {
+        MessageRecord::of(value)?.message()
+    }
+}

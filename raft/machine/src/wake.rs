@@ -1,0 +1,120 @@
+//! Why workers are woken: what a committed entry left to do that no command does.
+//!
+//! A machine notes wakes while it applies entries. They are hints for the node, and no part of the
+//! state: one that is lost costs time, and replicas compute the same with or without them.
+
+use crate::types::GroupId;
+
+/// A reason to look at a group, for the node that leads it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Wake {
+    /// The group may have another leader: the first entry of a term was applied, or the replica was
+    /// opened. Every worker is woken, to continue the work of the last leader.
+    NewLeader,
+    /// Messages have begun to leave the partition. The courier takes them to the next one.
+    Outbox,
+    /// Messages have come from other groups. If they are for endpoints, the partition's leader
+    /// delivers them.
+    Arrived,
+    /// A topic has messages that not all of its subscribers have. The courier of topics delivers
+    /// them.
+    Published,
+    /// The partition has other settings, by which more messages may be too old, or due. Expiry has
+    /// them dropped, or made visible.
+    Settings,
+    /// The catalog has another record of this group. The group's leader changes its members, or
+    /// hands it over.
+    Placement(GroupId),
+    /// A move task has begun that moves messages out of this partition. The partition's leader runs
+    /// its part.
+    MoveTask(GroupId),
+}
+
+impl Wake {
+    /// The group to look at, if an entry of `own` is the reason.
+    pub fn group(self, own: GroupId) -> GroupId {
+        match self {
+            Wake::NewLeader | Wake::Outbox | Wake::Arrived | Wake::Published | Wake::Settings => {
+                own
+            }
+            Wake::Placement(group) | Wake::MoveTask(group) => group,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use bytes::Bytes;
+    use prost::Message as _;
+
+    use super::*;
+    use crate::command::Batch;
+    use crate::command::catalog::{
+        CatalogCommand, CatalogOp, CreateResource, NodeRecord, ResourceKey,
+    };
+    use crate::command::move_tasks::StartMoveTask;
+    use crate::machine::{Machine, MachineKind};
+
+    fn key(name: &str) -> ResourceKey {
+        ResourceKey {
+            account: "000000000000".to_owned(),
+            region: "us-east-1".to_owned(),
+            name: name.to_owned(),
+            ..ResourceKey::default()
+        }
+    }
+
+    fn create(name: &str, attributes: &[(&str, &str)]) -> CatalogOp {
+        let attributes = attributes
+            .iter()
+            .map(|(key, value)| ((*key).into(), (*value).into()));
+        CatalogOp::CreateResource(CreateResource {
+            key: Some(key(name)),
+            complete: attributes.collect(),
+            partitions: 2,
+            replicas: 1,
+            ..CreateResource::default()
+        })
+    }
+
+    fn wakes(catalog: &mut Machine, op: CatalogOp) -> BTreeSet<Wake> {
+        let command = CatalogCommand {
+            invocation: Bytes::new(),
+            op: Some(op),
+        };
+        catalog.apply(&Batch {
+            now_ms: 1_000,
+            commands: vec![command.encode_to_vec().into()],
+            ..Batch::default()
+        });
+        catalog.take_wakes()
+    }
+
+    #[test]
+    fn the_catalog_wakes_the_leaders_of_groups_that_are_to_change() {
+        let mut catalog = Machine::new(MachineKind::Catalog);
+        let node = NodeRecord {
+            node_id: 1,
+            ..NodeRecord::default()
+        };
+        let none = BTreeSet::new();
+        assert_eq!(wakes(&mut catalog, CatalogOp::RegisterNode(node)), none);
+        let placed = |groups: [u64; 2]| groups.map(|id| Wake::Placement(GroupId(id))).into();
+        assert_eq!(wakes(&mut catalog, create("dead", &[])), placed([1, 2]));
+        let arn = "arn:aws:sqs:us-east-1:000000000000:dead";
+        let policy = format!(r#"{{"deadLetterTargetArn":"{arn}","maxReceiveCount":1}}"#);
+        let source = create("source", &[("RedrivePolicy", &policy)]);
+        assert_eq!(wakes(&mut catalog, source), placed([3, 4]));
+
+        let start = CatalogOp::StartMoveTask(StartMoveTask {
+            source: Some(key("dead")),
+            tasks_max: 1,
+            ..StartMoveTask::default()
+        });
+        let parts = [1, 2].map(|id| Wake::MoveTask(GroupId(id)));
+        assert_eq!(wakes(&mut catalog, start.clone()), parts.into());
+        assert_eq!(wakes(&mut catalog, start), none, "one runs already");
+    }
+}

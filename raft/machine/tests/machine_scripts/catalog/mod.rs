@@ -1,0 +1,182 @@
+//! Stories of the catalog. Queues belong to account 1 in region r unless written
+//! `account/region/name`.
+//!
+//!     node 1 [disk=a] [zone=z] [peer=host:1] [runs=0.2.0+level.1]
+//!     create NAME [partitions=1] [replicas=3] [there=1,2] [quota=5] [Attribute=value …] [call=KEY]
+//!     grow NAME [from=1] [to=2] [replicas=3] [there=1,2]
+//!     delete NAME [call=KEY]
+//!     set NAME Attribute=value … [version=3] [call=KEY]   an empty value removes
+//!     tag NAME key=value … [max=50] [call=KEY]
+//!     untag NAME key … [call=KEY]
+//!     permit NAME label=l accounts=1,2 actions=A,B [statements=20] [bytes=8192] [call=KEY]
+//!     forbid NAME label=l [call=KEY]
+//!     queues [prefix=p] [after=name]
+//!     sources NAME [after=name]                 queues whose dead letters go there
+//!     start NAME id=a [to=NAME] [rate=5] [most=100] [call=KEY]
+//!     cancel NAME id=a [call=KEY]
+//!     report NUMBER group=1 [to-move=5] [moved=5] [ended] [failure=text]
+//!     tasks NAME                                move tasks, the latest first
+//!     admit NUMBER [disk=a] [above=3]
+//!     raise LEVEL                               the cluster's level
+//!     drain NUMBER, undrain NUMBER, remove NUMBER
+//!     place GROUP on=1,2,3 [version=0]
+//!     settle GROUP [version=1]
+//!     close NUMBER groups=1,2                   a node has closed its replicas of deleted groups
+//!     recover GROUP on=1 [version=0] [epoch=1]  a group goes on with one replica
+//!     recover GROUP on=1 empty                  the same for one that has no replica any more
+//!     epoch NUMBER                              the catalog goes on without its majority
+//!     closings                                  deleted groups that nodes have not closed
+//!     placement                                 where groups are and where they are to be
+//!     queue NAME, groups, nodes, version, level, restart, garbage
+
+use bytes::Bytes;
+use prost::Message;
+use raft_machine::command::catalog::{CatalogCommand, CatalogOp, CatalogReply};
+use raft_machine::machine::catalog::Catalog;
+use raft_machine::machine::{Machine, MachineKind};
+
+use crate::check::Interpreter;
+use crate::words::{Line, apply, reload};
+
+mod ops;
+mod tell;
+
+use ops::{cluster_op, key, queue_op};
+use tell::{tell, tell_queue, tell_task};
+
+pub(crate) struct Script {
+    machine: Machine,
+    now: u64,
+}
+
+impl Script {
+    pub(crate) fn new() -> Script {
+        Script {
+            machine: Machine::new(MachineKind::Catalog),
+            now: 0,
+        }
+    }
+
+    fn catalog(&self) -> &Catalog {
+        self.machine.as_catalog().expect("it was made as a catalog")
+    }
+
+    fn perform(&mut self, invocation: Bytes, op: CatalogOp) -> Vec<String> {
+        let command = CatalogCommand {
+            invocation,
+            op: Some(op),
+        };
+        let reply = apply(&mut self.machine, self.now, command.encode_to_vec());
+        let told = match reply.message::<CatalogReply>() {
+            Some(CatalogReply {
+                answer: Some(answer),
+            }) => tell(answer.clone()),
+            _ => format!("{reply:?}"),
+        };
+        vec![told]
+    }
+
+    fn queues(&self, line: &Line) -> Vec<String> {
+        let prefix = line.value("prefix").unwrap_or("");
+        let first = ops::key(prefix);
+        let queues = self.catalog().resources(&first, line.value("after"));
+        queues
+            .filter_map(|queue| Some(queue.key.as_ref()?.name.clone()))
+            .collect()
+    }
+
+    fn closings(&self) -> Vec<String> {
+        let nodes = (1..10).map(|node| (node, self.catalog().to_close(node).collect::<Vec<u64>>()));
+        let waiting = nodes.filter(|(_, groups)| !groups.is_empty());
+        waiting
+            .map(|(node, groups)| format!("n{node} is to close {groups:?}"))
+            .collect()
+    }
+
+    fn groups(&self) -> Vec<String> {
+        let groups = self.catalog().groups().map(|group| {
+            let queue = group.resource.clone().unwrap_or_default();
+            format!("g{} on {:?} of {}", group.group_id, group.replicas, queue.name)
+        });
+        groups.collect()
+    }
+
+    fn placement(&self) -> Vec<String> {
+        let groups = self.catalog().groups().map(|group| {
+            let mut told = format!(
+                "g{} version {} on {:?}",
+                group.group_id, group.version, group.replicas
+            );
+            if !group.is_settled() {
+                told += &format!(" members {:?}", group.members);
+            }
+            if !group.joined.is_empty() {
+                told += &format!(" founded on {:?} joined by {:?}", group.founders, group.joined);
+            }
+            if group.epoch > 0 {
+                told += &format!(" epoch {} from node {}", group.epoch, group.survivor);
+            }
+            told
+        });
+        groups.collect()
+    }
+
+    fn nodes(&self) -> Vec<String> {
+        let nodes = self.catalog().nodes();
+        let told = nodes.map(|node| {
+            let drains = if self.catalog().drains(node.node_id) {
+                ", drains"
+            } else {
+                ""
+            };
+            format!("{} at {:?}{drains}", node.node_id, node.peer_address)
+        });
+        told.collect()
+    }
+
+    /// The answer to a line that is no command to the catalog.
+    fn told(&mut self, line: &Line) -> Option<Vec<String>> {
+        Some(match line.verb {
+            "closings" => self.closings(),
+            "placement" => self.placement(),
+            "tasks" => {
+                let tasks = self.catalog().move_tasks_of(&key(line.words()[0]));
+                tasks.map(tell_task).collect()
+            }
+            "queues" => self.queues(line),
+            "sources" => {
+                let target = key(line.words()[0]);
+                let sources = self.catalog().dead_letter_sources(&target, line.value("after"));
+                sources.map(str::to_owned).collect()
+            }
+            "queue" => {
+                let queue = self.catalog().resource(&key(line.words()[0]));
+                vec![queue.map_or("no such queue".into(), tell_queue)]
+            }
+            "groups" => self.groups(),
+            "nodes" => self.nodes(),
+            "version" => vec![self.catalog().version().to_string()],
+            "level" => vec![self.catalog().level().to_string()],
+            "restart" => {
+                self.machine = reload(&self.machine);
+                Vec::new()
+            }
+            "garbage" => {
+                let reply = apply(&mut self.machine, self.now, Bytes::from_static(b"\xff\xff"));
+                vec![format!("{reply:?}")]
+            }
+            _ => return None,
+        })
+    }
+}
+
+impl Interpreter for Script {
+    fn obey(&mut self, line: &str) -> Vec<String> {
+        let line = Line::parse(line, &mut self.now);
+        if let Some(told) = self.told(&line) {
+            return told;
+        }
+        let op = cluster_op(&line).unwrap_or_else(|| queue_op(&line));
+        self.perform(line.invocation(), op)
+    }
+}

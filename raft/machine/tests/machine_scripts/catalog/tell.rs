@@ -1,0 +1,56 @@
+//! What stories show of the catalog's answers.
+
+use raft_machine::command::catalog::{CatalogAnswer, RefusalReason, ResourceRecord};
+use raft_machine::command::move_tasks::MoveTask;
+
+pub(super) fn tell(answer: CatalogAnswer) -> String {
+    match answer {
+        CatalogAnswer::Done(_) => "done".into(),
+        CatalogAnswer::Resource(queue) => tell_queue(&queue),
+        CatalogAnswer::MoveTask(task) => tell_task(&task),
+        CatalogAnswer::Node(node) => format!("node {}", node.node_id),
+        CatalogAnswer::Refused(refusal) => {
+            let reason = RefusalReason::try_from(refusal.reason).expect("a reason of this version");
+            format!("refused: {reason:?} {}", refusal.subject)
+        }
+    }
+}
+
+pub(super) fn tell_task(task: &MoveTask) -> String {
+    let id = String::from_utf8_lossy(&task.id);
+    let destination = task.destination.as_ref().map_or("its sources", |to| &to.name);
+    let to_move = task.to_move().map_or("?".into(), |count| count.to_string());
+    let mut told = format!("{}: {id} to {destination} {:?}", task.number, task.status());
+    told += &format!(" moved {} of {to_move}", task.moved());
+    told += &format!(" started {} rate {}", task.started_ms, task.rate_max);
+    if !task.failure.is_empty() {
+        told += &format!(" failure {}", task.failure);
+    }
+    told
+}
+
+pub(super) fn tell_queue(queue: &ResourceRecord) -> String {
+    let name = queue.key.clone().unwrap_or_default().name;
+    let attributes: Vec<String> = queue
+        .attributes
+        .iter()
+        .map(|(name, value)| format!("{name}={value}"))
+        .collect();
+    let tags = if queue.tags.is_empty() {
+        String::new()
+    } else {
+        format!(" tags {:?}", queue.tags)
+    };
+    let growths = queue.growths.iter();
+    let growths: String = growths
+        .map(|growth| format!(" beyond {} at {}", growth.partitions, growth.at_ms))
+        .collect();
+    format!(
+        "{name} version {} created {} modified {} groups {:?} {}{tags}{growths}",
+        queue.version,
+        queue.created_ms,
+        queue.modified_ms,
+        queue.partitions,
+        attributes.join(" ")
+    )
+}

@@ -1,0 +1,281 @@
+//! Stories of a queue partition.
+//!
+//! Messages are shown as `#sequence.delivery "body" mID`, where ids are numbered as they turn up.
+//!
+//!     configure version=1 [fifo] [by-group] [retention=4d] [delay=5s]
+//!     send body=a [group=g] [dedup=d] [delay=5s] [+ body=b …] [call=KEY]
+//!     receive [max=10] [visibility=30s] [receives-max=3 dead-letters=7] [attempt=id] [call=KEY]
+//!     claim x=0 y=2                    deduplication ids, each for a partition's place
+//!     outbox                           number, sequence, target
+//!     acknowledge 7 up-to=3 [returned]
+//!     accept origin=7 1=a 2=b [group=g] [sent=1000] [received=1000] [new] [published]
+//!     move 9 [1=7 2=7] [close]             task, and of each message sequence and target
+//!     progress 9                           of a move task, and what it could move now
+//!     delete 1.1 2.1 [call=KEY]            receipts: sequence.delivery
+//!     visibility 1.1=60s 2.1=0s [call=KEY]
+//!     purge [forced] [call=KEY]
+//!     set-level N                          the machine's level
+//!     remember BYTES                       how much it may remember of calls from now on
+//!     remembered                           how much it does
+//!     fill N                               sends N messages and receives them all for 1 h
+//!     many N [group=g] [delay=5s]          sends N messages with one command
+//!     expire                               a leader's tick
+//!     figures                              what is too old and still held, and since when the oldest other one is there
+//!     look                                 counts, what is visible, the next change
+//!     config, level, knows KEY, knows-attempt ID, oldest, restart, garbage
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use prost::Message;
+use raft_machine::command::Batch;
+use raft_machine::command::queue::{
+    Delivered, Outcome, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receive, Send, SendEntry,
+    SentEntry,
+};
+use raft_machine::machine::queue::Queue;
+use raft_machine::machine::{FromFiles, Machine, MachineKind};
+use raft_types::Millis;
+
+use crate::check::Interpreter;
+use crate::words::{Line, apply, batch, invocation, number, reload, span};
+
+mod ops;
+
+use ops::{many, op};
+
+pub(crate) struct Script {
+    machine: Machine,
+    now: u64,
+    /// What the leader lets it remember.
+    remember_bytes: u64,
+    /// The numbers of message ids, in the order in which they turned up.
+    ids: BTreeMap<Bytes, usize>,
+}
+
+impl Script {
+    pub(crate) fn new() -> Script {
+        Script {
+            machine: Machine::new(MachineKind::Queue),
+            now: 0,
+            remember_bytes: 0,
+            ids: BTreeMap::new(),
+        }
+    }
+
+    fn queue(&self) -> &Queue {
+        self.machine.as_queue().expect("it was made as a queue")
+    }
+
+    fn perform(&mut self, invocation: Bytes, op: QueueOp) -> Vec<String> {
+        let command = QueueCommand {
+            invocation,
+            op: Some(op),
+        };
+        let batch = Batch {
+            remember_bytes: self.remember_bytes,
+            ..batch(self.now, command.encode_to_vec())
+        };
+        let mut replies = self.machine.apply(&batch);
+        let reply = replies.pop().expect("one reply for one command");
+        match reply.message::<QueueReply>() {
+            Some(QueueReply {
+                answer: Some(answer),
+            }) => self.tell(answer.clone()),
+            _ => vec![format!("{reply:?}")],
+        }
+    }
+
+    fn tell(&mut self, answer: QueueAnswer) -> Vec<String> {
+        match answer {
+            QueueAnswer::Sent(sent) => sent.entries.iter().map(|e| self.tell_sent(e)).collect(),
+            QueueAnswer::Received(received) if received.messages.is_empty() => {
+                vec!["nothing".into()]
+            }
+            QueueAnswer::Received(received) => received
+                .messages
+                .iter()
+                .map(|message| self.tell_delivered(message))
+                .collect(),
+            QueueAnswer::Outcomes(answer) if answer.outcomes.is_empty() => vec!["ok".into()],
+            QueueAnswer::Outcomes(answer) => answer.outcomes.into_iter().map(outcome).collect(),
+            QueueAnswer::Claimed(claimed) => {
+                let holders = claimed.holders.iter().map(|holder| match &holder.message {
+                    Some(message) => format!("place {}: {}", holder.place, self.tell_sent(message)),
+                    None => format!("place {}", holder.place),
+                });
+                holders.collect()
+            }
+            QueueAnswer::Refused(why) => vec![format!("refused: {}", outcome(why))],
+        }
+    }
+
+    fn tell_sent(&mut self, sent: &SentEntry) -> String {
+        format!("#{} {}", sent.sequence, self.id(&sent.message_id))
+    }
+
+    fn tell_delivered(&mut self, message: &Delivered) -> String {
+        let receipt = message.receipt.expect("a delivery has a receipt");
+        assert_eq!(receipt.delivery, message.receive_count);
+        let body = String::from_utf8_lossy(&message.body).into_owned();
+        let mut told = format!("#{}.{} {body:?}", receipt.sequence, receipt.delivery);
+        told += &format!(" {} sent {}", self.id(&message.message_id), message.sent_ms);
+        told += &format!(" first received {}", message.first_received_ms);
+        for (name, text) in [("group", &message.group), ("dedup", &message.deduplication_id)] {
+            if !text.is_empty() {
+                told += &format!(" {name}={text}");
+            }
+        }
+        told
+    }
+
+    fn id(&mut self, id: &Bytes) -> String {
+        assert_eq!(id.len(), 16);
+        assert_eq!((id[6] >> 4, id[8] >> 6), (4, 2), "a version 4 UUID");
+        let next = self.ids.len() + 1;
+        let number = self.ids.entry(id.clone()).or_insert(next);
+        format!("m{number}")
+    }
+
+    fn look(&self) -> String {
+        let (queue, now) = (self.queue(), Millis(self.now));
+        let counts = queue.counts(now);
+        let next = queue
+            .next_change(now)
+            .map_or("never".into(), |next| next.to_string());
+        assert_eq!(queue.has_visible(now), queue.visible_count(now) > 0);
+        format!(
+            "visible {} in flight {} delayed {}; receivable {}; next change {next}",
+            counts.visible,
+            counts.in_flight,
+            counts.delayed,
+            queue.visible_count(now)
+        )
+    }
+
+    fn outbox(&self) -> Vec<String> {
+        let (outbox, messages) = self.queue().outbox(100, usize::MAX);
+        let messages = messages.read().expect("all payloads are in memory");
+        assert_eq!(self.queue().has_outgoing(), !outbox.is_empty());
+        let told = outbox.iter().zip(&messages).map(|(entry, message)| {
+            let body = String::from_utf8_lossy(&message.body);
+            format!(
+                "{}: #{} {body:?} to {}, received {}",
+                entry.number, entry.sequence, entry.target, message.receive_count
+            )
+        });
+        told.collect()
+    }
+
+    fn progress(&self, task: u64) -> String {
+        let Some(progress) = self.queue().move_progress(task) else {
+            return "not begun".into();
+        };
+        let movable = self.queue().movable(100).read();
+        let movable = movable.expect("all payloads are in memory");
+        let movable: Vec<u64> = movable
+            .iter()
+            .map(|message| message.receipt.expect("a message has a sequence").sequence)
+            .collect();
+        format!(
+            "moved {} of {}, under way {}, some left: {}, closed: {}, movable {movable:?}",
+            progress.moved,
+            progress.to_move,
+            progress.under_way,
+            progress.some_left,
+            progress.closed
+        )
+    }
+
+    /// Brings `count` messages in flight, a multiple of ten.
+    fn fill(&mut self, count: u64) {
+        let entries = vec![
+            SendEntry {
+                body: "x".into(),
+                ..SendEntry::default()
+            };
+            10
+        ];
+        let receive = Receive {
+            max: 10,
+            visibility_ms: span("1h"),
+            ..Receive::default()
+        };
+        let ops = [QueueOp::Send(Send { entries }), QueueOp::Receive(receive)];
+        let commands = ops.map(|op| QueueCommand {
+            invocation: Bytes::new(),
+            op: Some(op),
+        });
+        let commands: Vec<Bytes> = commands.iter().map(|c| c.encode_to_vec().into()).collect();
+        let all = (0..count / 10).flat_map(|_| commands.clone());
+        let commands = all.collect();
+        self.machine.apply(&Batch {
+            now_ms: self.now,
+            seed: 1,
+            commands,
+            ..Batch::default()
+        });
+    }
+
+    /// The answer to a line that is no command to the queue.
+    fn told(&mut self, line: &Line) -> Option<Vec<String>> {
+        Some(match line.verb {
+            "many" => {
+                self.perform(Bytes::new(), many(line));
+                vec![self.look()]
+            }
+            "stats" => {
+                let stats = self.queue().stats(Millis(self.now), usize::MAX);
+                vec![format!(
+                    "expired {}, oldest {:?}",
+                    stats.expired, stats.oldest_sent
+                )]
+            }
+            "remember" => {
+                self.remember_bytes = number(line.words()[0]);
+                Vec::new()
+            }
+            "remembered" => vec![format!("{:?}", self.machine.remembered())],
+            "level" => vec![self.machine.level().to_string()],
+            "outbox" => self.outbox(),
+            "progress" => vec![self.progress(number(line.words()[0]))],
+            "look" => vec![self.look()],
+            "config" => vec![format!("version {}", self.queue().config_version())],
+            "oldest" => vec![format!("{:?}", self.queue().oldest_sent())],
+            "knows" => {
+                let known = self.queue().knows_invocation(&invocation(line.words()[0]));
+                vec![known.to_string()]
+            }
+            "knows-attempt" => {
+                vec![self.queue().knows_attempt(line.words()[0]).to_string()]
+            }
+            "fill" => {
+                self.fill(number(line.words()[0]));
+                vec![self.look()]
+            }
+            "restart" => {
+                self.machine = reload(&self.machine);
+                Vec::new()
+            }
+            "garbage" => {
+                let reply = apply(&mut self.machine, self.now, Bytes::from_static(b"\xff\xff"));
+                vec![format!("{reply:?}")]
+            }
+            _ => return None,
+        })
+    }
+}
+
+impl Interpreter for Script {
+    fn obey(&mut self, line: &str) -> Vec<String> {
+        let line = Line::parse(line, &mut self.now);
+        if let Some(told) = self.told(&line) {
+            return told;
+        }
+        self.perform(line.invocation(), op(&line))
+    }
+}
+
+fn outcome(number: i32) -> String {
+    Outcome::try_from(number).map_or_else(|_| number.to_string(), |outcome| format!("{outcome:?}"))
+}

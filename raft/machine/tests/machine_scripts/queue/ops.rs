@@ -1,0 +1,175 @@
+//! The commands that lines stand for.
+
+use bytes::Bytes;
+use raft_machine::command::queue::{
+    Accept, Acknowledge, ChangeVisibility, Claim, ClaimEntry, Configure, Delete, Expire, Fence,
+    Incoming, Move, Moved, Purge, QueueOp, Receipt, Receive, Send, SendEntry, SetLevel,
+    VisibilityEntry,
+};
+
+use crate::words::{Line, number, span, value};
+
+pub(super) fn op(line: &Line) -> QueueOp {
+    match line.verb {
+        "configure" => configure(line),
+        "send" => send(line),
+        "receive" => QueueOp::Receive(Receive {
+            max: line.number("max").map_or(10, |max| max as u32),
+            visibility_ms: span(line.value("visibility").unwrap_or("30s")),
+            receives_max: line.number("receives-max").map_or(0, |max| max as u32),
+            dead_letters: numbers(line.value("dead-letters")),
+            attempt: line.value("attempt").unwrap_or_default().to_owned(),
+            again: line.words().contains(&"again"),
+            partitions: 1,
+            ..Receive::default()
+        }),
+        "expire" => QueueOp::Expire(Expire {}),
+        "fence" => QueueOp::Fence(Fence {}),
+        "claim" => QueueOp::Claim(Claim {
+            entries: ["x", "y"]
+                .into_iter()
+                .filter_map(|id| {
+                    Some(ClaimEntry {
+                        deduplication_id: id.to_owned(),
+                        place: line.number(id)?,
+                    })
+                })
+                .collect(),
+        }),
+        "set-level" => QueueOp::SetLevel(SetLevel {
+            to: number(line.words()[0]) as u32,
+        }),
+        "acknowledge" => QueueOp::Acknowledge(Acknowledge {
+            target: number(line.words()[0]),
+            up_to: line.number("up-to").expect("a number"),
+            returned: line.words().contains(&"returned"),
+        }),
+        "accept" => accept(line),
+        "move" => QueueOp::Move(Move {
+            task: number(line.words()[0]),
+            messages: moved(line).collect(),
+            close: line.words().contains(&"close"),
+        }),
+        "delete" => QueueOp::Delete(Delete {
+            receipts: receipts(line).collect(),
+        }),
+        "visibility" => visibility(line),
+        "purge" => QueueOp::Purge(Purge {
+            forced: line.words().contains(&"forced"),
+        }),
+        verb => panic!("no such verb: {verb}"),
+    }
+}
+
+/// Numbers with commas between them.
+fn numbers(text: Option<&str>) -> Vec<u64> {
+    let numbers = text.into_iter().flat_map(|text| text.split(','));
+    numbers.map(number).collect()
+}
+
+fn accept(line: &Line) -> QueueOp {
+    let pairs = line.words().iter().filter_map(|word| word.split_once('='));
+    let numbers = pairs.filter_map(|(name, body)| Some((name.parse().ok()?, body)));
+    let messages = numbers.map(|(number, body): (u64, &str)| Incoming {
+        number,
+        // A version 4 UUID of the body's letters.
+        message_id: uuid(body),
+        body: body.to_owned().into(),
+        attributes: Bytes::new(),
+        sent_ms: line.value("sent").map_or(0, span),
+        first_received_ms: line.value("received").map_or(0, span),
+        group: line.value("group").unwrap_or_default().to_owned(),
+        deduplication_id: String::new(),
+        made_new: line.words().contains(&"new"),
+        published: line.words().contains(&"published"),
+        delay_ms: line.value("delay").map_or(0, span),
+    });
+    QueueOp::Accept(Accept {
+        origin: line.number("origin").expect("an origin"),
+        messages: messages.collect(),
+        ended_before: line.number("ended-before").unwrap_or_default(),
+    })
+}
+
+pub(super) fn moved(line: &Line) -> impl Iterator<Item = Moved> {
+    let pairs = line.words().iter().filter_map(|word| word.split_once('='));
+    pairs.map(|(sequence, target)| Moved {
+        sequence: number(sequence),
+        target: number(target),
+    })
+}
+
+fn uuid(body: &str) -> Bytes {
+    let mut id = [0; 16];
+    id.iter_mut().zip(body.bytes()).for_each(|(to, from)| *to = from);
+    id[6] = 0x40;
+    id[8] = 0x80;
+    Bytes::copy_from_slice(&id)
+}
+
+fn configure(line: &Line) -> QueueOp {
+    QueueOp::Configure(Configure {
+        version: line.number("version").expect("a version"),
+        fifo: line.words().contains(&"fifo"),
+        retention_ms: span(line.value("retention").unwrap_or("4d")),
+        deduplicate_by_group: line.words().contains(&"by-group"),
+        delay_ms: line.value("delay").map(span),
+        partitions: line.number("partitions").unwrap_or(1) as u32,
+    })
+}
+
+fn send(line: &Line) -> QueueOp {
+    let entries = line.words().split(|word| *word == "+").map(|words| SendEntry {
+        body: Bytes::copy_from_slice(value(words, "body").expect("a body").as_bytes()),
+        attributes: Bytes::new(),
+        delay_ms: value(words, "delay").map_or(0, span),
+        group: value(words, "group").unwrap_or("").to_owned(),
+        deduplication_id: value(words, "dedup").unwrap_or("").to_owned(),
+    });
+    QueueOp::Send(Send {
+        entries: entries.collect(),
+    })
+}
+
+pub(super) fn many(line: &Line) -> QueueOp {
+    let count = number(line.words()[0]);
+    let entries = (0..count).map(|number| SendEntry {
+        body: "x".into(),
+        attributes: Bytes::new(),
+        delay_ms: line.value("delay").map_or(0, span),
+        group: line.value("group").unwrap_or("").to_owned(),
+        deduplication_id: format!("many-{number}"),
+    });
+    QueueOp::Send(Send {
+        entries: entries.collect(),
+    })
+}
+
+fn receipts(line: &Line) -> impl Iterator<Item = Receipt> {
+    line.words()
+        .iter()
+        .filter(|word| !word.starts_with("call="))
+        .map(|word| receipt(word))
+}
+
+pub(super) fn receipt(text: &str) -> Receipt {
+    let (sequence, delivery) = text.split_once('.').expect("sequence.delivery");
+    Receipt {
+        sequence: number(sequence),
+        delivery: number(delivery) as u32,
+    }
+}
+
+fn visibility(line: &Line) -> QueueOp {
+    let words = line.words().iter().filter(|word| !word.starts_with("call="));
+    let entries = words.map(|word| {
+        let (text, timeout) = word.split_once('=').expect("receipt=timeout");
+        VisibilityEntry {
+            receipt: Some(receipt(text)),
+            visibility_ms: span(timeout),
+        }
+    });
+    QueueOp::ChangeVisibility(ChangeVisibility {
+        entries: entries.collect(),
+    })
+}

@@ -1,0 +1,226 @@
+//! The node's write-ahead log, shared by all its groups.
+//!
+//! Raft's promises (votes, entries) are kept here before they are given. One log for all groups,
+//! because a disk that syncs once for a hundred groups does a hundred times the work of one that
+//! syncs for each: what is queued while a sync runs shares the next one.
+//!
+//! - [`Wal::open`] takes the folder, replays it, cuts a torn tail and refuses damage.
+//! - [`Wal::group`] gives the handle through which one group appends, votes, truncates, purges and
+//!   reads.
+//! - Space comes back when groups purge: [`Wal::pressure`] names those that hold the oldest
+//!   segments.
+//! - A disk without space is no failure: [`Wal::space`] says so, and writing waits.
+//! - [`Wal::tend`] notes how far an idle log is durable.
+//! - A failed write or sync ends the log for good: [`Wal::until_failed`].
+//!
+//! It does not know what an entry means, does not decide when to purge, and never retries.
+//!
+//! A write's way: `group_log.rs` (memory, queue) → `writer` (batch, write, sync, callbacks) →
+//! `segment.rs` (one file), `folder` (all of them); the bytes are described in `format`. The
+//! way back: `scan.rs` and `replay`, with `found.rs` for the files. `live.rs` knows which
+//! segments are needed.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use tokio::sync::oneshot;
+
+use raft_env::{Env, Waker};
+use raft_types::GroupId;
+
+mod entries;
+mod error;
+mod folder;
+mod format;
+mod found;
+mod group_log;
+mod hint;
+mod live;
+mod manifest;
+mod options;
+mod read;
+mod replay;
+mod room;
+mod scan;
+mod seal;
+mod segment;
+mod shared;
+mod space;
+mod spares;
+mod stats;
+mod window;
+mod writer;
+
+pub use error::WalError;
+use folder::Folder;
+use format::SEGMENT_HEADER_BYTES;
+pub use group_log::GroupLog;
+use group_log::{GroupIndex, GroupIndexState};
+pub use options::WalOptions;
+pub use read::Run;
+pub use shared::Done;
+use shared::{Action, Op, Shared};
+pub use space::LogSpace;
+pub use stats::{BatchObserver, BatchStats, WalBatches, WalStats};
+use writer::Writer;
+
+/// The log of a node; clones share it. The writer ends with the last of its handles.
+#[derive(Clone)]
+pub struct Wal {
+    shared: Arc<Shared>,
+    waker: Waker,
+    /// Of the worker that makes spares.
+    maker: Waker,
+}
+
+impl Wal {
+    /// Takes the folder `path`, making it if need be, and reads what it holds. Blocks on the disk.
+    pub fn open(env: &Env, path: &Path, mut options: WalOptions) -> Result<Wal, WalError> {
+        let allowed = WalOptions::SEGMENT_BYTES_MIN..=WalOptions::SEGMENT_BYTES_MAX;
+        options.segment_bytes = options
+            .segment_bytes
+            .next_multiple_of(SEGMENT_HEADER_BYTES)
+            .clamp(*allowed.start(), *allowed.end());
+        let (mut folder, segments) = Folder::open(env, path, options.segment_bytes)?;
+        let recovered = replay::replay(&mut folder, segments)?;
+        let groups = recovered.groups.into_iter();
+        let groups = groups.map(|(id, state)| (id, GroupIndex::new(id, state)));
+        let segments = recovered.segments.into_iter();
+        let segments = segments.map(|segment| (segment.sequence, segment));
+        let shared = Arc::new(Shared::new(
+            options,
+            groups.collect(),
+            segments.collect(),
+            folder.spares().clone(),
+        ));
+        shared.seals.sealed(folder.sealed());
+        let mut maker = folder.maker();
+        let maker = env.workers.run("wal-spares", Box::new(move || maker.step()));
+        maker.wake();
+        let mut writer = Writer::new(
+            shared.clone(),
+            folder,
+            recovered.live,
+            recovered.tail,
+            maker.clone(),
+        );
+        let waker = env.workers.run("wal", Box::new(move || writer.step()));
+        Ok(Wal {
+            shared,
+            waker,
+            maker,
+        })
+    }
+
+    /// The log of a group, empty if it is not known yet.
+    pub fn group(&self, id: GroupId) -> GroupLog {
+        let known = self.shared.groups.read().get(&id).cloned();
+        let group = known.unwrap_or_else(|| {
+            let mut groups = self.shared.groups.write();
+            let new = || GroupIndex::new(id, GroupIndexState::default());
+            groups.entry(id).or_insert_with(new).clone()
+        });
+        self.handle(group)
+    }
+
+    /// The groups that are known: those with anything in the log, and those asked for by
+    /// [`Wal::group`].
+    pub fn groups(&self) -> Vec<GroupId> {
+        self.shared.groups.read().keys().copied().collect()
+    }
+
+    /// Whether a group is known, and has never had an entry here.
+    pub fn has_empty_log(&self, id: GroupId) -> bool {
+        let group = self.shared.groups.read().get(&id).cloned();
+        group.is_some_and(|group| group.state.lock().entries.end() == 0)
+    }
+
+    /// Removes all that the log has of a group; durable when it returns. Handles that exist stop
+    /// working, and a new one begins an empty log.
+    pub async fn forget(&self, id: GroupId) -> Result<(), WalError> {
+        let (done, forgotten) = oneshot::channel();
+        {
+            let mut groups = self.shared.groups.write();
+            let Some(group) = groups.remove(&id) else {
+                return Ok(());
+            };
+            self.handle(group).forget(answer(done))?;
+        }
+        outcome(forgotten).await
+    }
+
+    /// What the log did so far.
+    pub fn stats(&self) -> WalStats {
+        let queued = self.shared.queued_bytes() as u64;
+        self.shared.counters.snapshot(queued)
+    }
+
+    /// How large its batches were and how long they took.
+    pub fn batches(&self) -> WalBatches {
+        self.shared.counters.batches()
+    }
+
+    /// The failure that ended the log, if one did.
+    pub fn failed(&self) -> Option<WalError> {
+        let ended = self.shared.check().err()?;
+        (!matches!(ended, WalError::Closed)).then_some(ended)
+    }
+
+    /// Waits until the log ends: with the failure, or with [`WalError::Closed`].
+    pub async fn until_failed(&self) -> WalError {
+        self.shared.ended.cancelled().await;
+        self.shared.check().err().unwrap_or(WalError::Closed)
+    }
+
+    /// To be called about once a second: seals the last batch once the log is idle, so that a
+    /// recovery misses it should it rot, and looks for space if there was none.
+    ///
+    /// # Errors
+    /// If the log has ended.
+    pub fn tend(&self) -> Result<(), WalError> {
+        if self.shared.seals.are_due() {
+            self.shared.push(self.for_no_group(Action::Seal, None))?;
+            self.waker.wake();
+        }
+        self.maker.wake();
+        if self.space() != LogSpace::Ample || self.shared.spares.failure().is_some() {
+            self.waker.wake();
+        }
+        Ok(())
+    }
+
+    /// Makes all that is queued durable, then ends the log and lets go of the folder.
+    pub async fn close(&self) -> Result<(), WalError> {
+        let (done, closed) = oneshot::channel();
+        let done = Some(answer(done));
+        self.shared.push(self.for_no_group(Action::Close, done))?;
+        self.waker.wake();
+        outcome(closed).await
+    }
+
+    fn for_no_group(&self, action: Action, done: Option<Done>) -> Op {
+        let group = GroupIndex::new(GroupId(u64::MAX), GroupIndexState::default());
+        Op {
+            group,
+            action,
+            done,
+        }
+    }
+
+    fn handle(&self, group: Arc<GroupIndex>) -> GroupLog {
+        GroupLog {
+            shared: self.shared.clone(),
+            group,
+            waker: self.waker.clone(),
+        }
+    }
+}
+
+fn answer(sender: oneshot::Sender<Result<(), WalError>>) -> Done {
+    // Nobody listening any more is no error of the log.
+    Box::new(move |result| drop(sender.send(result)))
+}
+
+async fn outcome(receiver: oneshot::Receiver<Result<(), WalError>>) -> Result<(), WalError> {
+    receiver.await.unwrap_or(Err(WalError::Closed))
+}

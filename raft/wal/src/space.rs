@@ -1,0 +1,157 @@
+//! How much space the log takes, has left, and gets back when groups purge.
+
+use std::collections::BTreeMap;
+use std::sync::atomic::Ordering;
+
+use super::shared::Shared;
+use super::{GroupLog, Wal};
+use raft_types::GroupId;
+
+/// On a full disk, the last half of a segment is kept for the catalog. So a resource can still be
+/// deleted when the other groups have used up the reserve.
+const CATALOG_SHARES_PER_SEGMENT: u64 = 2;
+
+/// Whether the log finds space for what is written to it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LogSpace {
+    /// It does.
+    Ample,
+    /// The disk has no space for another segment, and the log goes on in its reserve. What frees
+    /// space should go on, and nothing else should come.
+    Low {
+        /// Bytes of segments that are there and not in use.
+        reserve_bytes: u64,
+    },
+    /// The reserve is used up. Entries wait, unacknowledged, until groups purge or the disk has
+    /// space; votes and purges are still written.
+    Full,
+}
+
+impl Wal {
+    /// The groups whose entries hold the oldest segments, oldest first, if more segments are in use
+    /// than the budget allows: the caller should checkpoint and purge them. A disk without space
+    /// allows none but the one that is written.
+    pub fn pressure(&self) -> Vec<GroupId> {
+        let allowed = self.budget() as u64 * self.segment_bytes();
+        let Some((excess, _)) = self.bytes_from().into_iter().rfind(|(_, bytes)| *bytes > allowed)
+        else {
+            return Vec::new();
+        };
+        let mut pinning: Vec<(u64, GroupId)> = self
+            .shared
+            .groups
+            .read()
+            .values()
+            .filter_map(|group| {
+                let first = group.state.lock().entries.oldest_segment()?;
+                (first <= excess).then_some((first, group.id))
+            })
+            .collect();
+        pinning.sort_unstable();
+        pinning.into_iter().map(|(_, group)| group).collect()
+    }
+
+    /// How much of the log each group holds, with anything in it: the bytes of the segments from
+    /// that of its oldest entry to the last one. None of them can be used again before the group
+    /// purges.
+    pub fn holds(&self) -> Vec<(GroupId, u64)> {
+        let bytes_from = self.bytes_from();
+        let groups = self.shared.groups.read();
+        let holds = groups.values().filter_map(|group| {
+            let oldest = group.state.lock().entries.oldest_segment()?;
+            // Its segment may have been begun just now.
+            Some((group.id, bytes_from.get(&oldest).copied().unwrap_or(0)))
+        });
+        holds.collect()
+    }
+
+    /// Bytes of the segments in use.
+    pub fn used_bytes(&self) -> u64 {
+        self.bytes_from().into_values().next().unwrap_or(0)
+    }
+
+    /// For each segment in use, its bytes and those of all newer ones. A short one counts with the
+    /// usual size. So does the active one, because no purge frees it.
+    fn bytes_from(&self) -> BTreeMap<u64, u64> {
+        let segments = self.shared.segments.read();
+        let mut sizes: BTreeMap<u64, u64> = segments
+            .values()
+            .map(|segment| (segment.sequence, segment.capacity))
+            .collect();
+        let (usual, mut sum) = (self.segment_bytes(), 0);
+        for (age, bytes) in sizes.values_mut().rev().enumerate() {
+            sum += if age == 0 { usual } else { usual.max(*bytes) };
+            *bytes = sum;
+        }
+        sizes
+    }
+
+    /// Bytes of a group's entries that were not purged.
+    pub fn bytes_since_purge(&self, id: GroupId) -> u64 {
+        let group = self.shared.groups.read().get(&id).cloned();
+        group.map_or(0, |group| group.state.lock().entries.live_bytes())
+    }
+
+    /// Bytes of a segment.
+    pub fn segment_bytes(&self) -> u64 {
+        self.shared.options.segment_bytes
+    }
+
+    /// Segments that may be in use.
+    fn budget(&self) -> usize {
+        match self.space() {
+            LogSpace::Ample => self.shared.options.live_segments_budget,
+            LogSpace::Low { .. } | LogSpace::Full => 1,
+        }
+    }
+
+    /// Bytes that the log's segments may have before [`Wal::pressure`] names groups.
+    pub fn budget_bytes(&self) -> u64 {
+        self.shared.options.segment_bytes * self.shared.options.live_segments_budget as u64
+    }
+
+    /// Whether there is space for more.
+    pub fn space(&self) -> LogSpace {
+        self.shared.space()
+    }
+
+    /// Bytes of entries that the log's own files can still take, without the catalog's share.
+    pub fn free_bytes(&self) -> u64 {
+        self.shared.free_bytes()
+    }
+}
+
+impl GroupLog {
+    /// Whether entries of `bytes` can be written without waiting and without using the catalog's
+    /// share. Entries that wait would hold up those of all groups behind them.
+    pub fn has_space_for(&self, bytes: u64) -> bool {
+        self.shared.space() == LogSpace::Ample || bytes < self.shared.free_bytes()
+    }
+}
+
+impl Shared {
+    fn space(&self) -> LogSpace {
+        if self.is_stalled.load(Ordering::Relaxed) {
+            LogSpace::Full
+        } else if self.spares.is_disk_full() {
+            LogSpace::Low {
+                reserve_bytes: self.reserve_bytes(),
+            }
+        } else {
+            LogSpace::Ample
+        }
+    }
+
+    fn reserve_bytes(&self) -> u64 {
+        self.spares.available() as u64 * self.options.segment_bytes
+    }
+
+    fn free_bytes(&self) -> u64 {
+        if self.is_stalled.load(Ordering::Relaxed) {
+            return 0;
+        }
+        let free = self.tail_bytes.load(Ordering::Relaxed) + self.reserve_bytes();
+        let kept = self.options.segment_bytes / CATALOG_SHARES_PER_SEGMENT;
+        free.saturating_sub(self.queued_bytes() as u64 + kept)
+    }
+}

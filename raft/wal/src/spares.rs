@@ -1,0 +1,163 @@
+//! Files for new segments, made ahead of their use by a worker of their own.
+//!
+//! A spare is as long as a segment, and its space is reserved. Files that segments have left are
+//! used first: they need no zeros (`writer/zeros.rs`).
+//!
+//! ```text
+//! 00000007.new     in the making; removed at the next opening
+//! 00000007.spare   whole; renamed to 00000007.wal when it becomes a segment
+//! ```
+//!
+//! The last [`RESERVE_FILES`] are for emergencies: the writer takes them when it must go on to
+//! another segment and the disk has no space for one. That gives receives, deletes and purges the
+//! room they need to free some. A disk without space is no failure here: the worker tries again at
+//! the next [`super::Wal::tend`]. Any other error ends the log, once the writer sees it.
+
+use std::collections::VecDeque;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+
+use parking_lot::Mutex;
+
+use super::error::WalError;
+use super::found::FreeFile;
+use raft_env::{Disk, is_no_space};
+
+/// Files that only an emergency may use.
+pub(super) const RESERVE_FILES: usize = 2;
+pub(super) const SPARE_SUFFIX: &str = "spare";
+pub(super) const NEW_SUFFIX: &str = "new";
+
+/// What the worker, the writer and the log's handle share.
+#[derive(Default)]
+pub(super) struct Spares {
+    files: Mutex<VecDeque<FreeFile>>,
+    /// Files that segments have left, and that the writer holds.
+    recycled: AtomicUsize,
+    /// The last attempt to make a file found no space.
+    is_disk_full: AtomicBool,
+    failure: Mutex<Option<WalError>>,
+    /// Held during each step of the worker; set once the folder is another process's to take.
+    has_ended: Mutex<bool>,
+}
+
+impl Spares {
+    /// Whether more files should be made.
+    pub(super) fn are_wanted(&self) -> bool {
+        self.available() <= RESERVE_FILES
+    }
+
+    /// Files that can become segments at once.
+    pub(super) fn available(&self) -> usize {
+        self.files.lock().len() + self.recycled.load(Ordering::Relaxed)
+    }
+
+    pub(super) fn set_recycled(&self, files: usize) {
+        self.recycled.store(files, Ordering::Relaxed);
+    }
+
+    pub(super) fn is_disk_full(&self) -> bool {
+        self.is_disk_full.load(Ordering::Relaxed)
+    }
+
+    pub(super) fn set_disk_full(&self, is_full: bool) {
+        if self.is_disk_full.swap(is_full, Ordering::Relaxed) != is_full {
+            if is_full {
+                tracing::warn!("the disk has no space for another segment of the write-ahead log");
+            } else {
+                tracing::info!("the disk has space for segments of the write-ahead log again");
+            }
+        }
+    }
+
+    pub(super) fn add(&self, file: FreeFile) {
+        self.files.lock().push_back(file);
+    }
+
+    pub(super) fn take(&self) -> Option<FreeFile> {
+        self.files.lock().pop_front()
+    }
+
+    /// The highest number in a name, as `number` reads it.
+    pub(super) fn last_name(&self, number: fn(&Path) -> Option<u64>) -> Option<u64> {
+        let files = self.files.lock();
+        files.iter().filter_map(|file| number(&file.path)).max()
+    }
+
+    /// Ends the worker: it changes nothing any more once this returns.
+    pub(super) fn end(&self) {
+        *self.has_ended.lock() = true;
+    }
+
+    /// What ended the worker, if anything did.
+    pub(super) fn failure(&self) -> Option<WalError> {
+        self.failure.lock().clone()
+    }
+}
+
+/// Makes spares, one at each step.
+pub(super) struct Maker {
+    spares: Arc<Spares>,
+    disk: Arc<dyn Disk>,
+    folder: PathBuf,
+    segment_bytes: u64,
+    /// The number in the next name; no file has it that is there already.
+    next_name: u64,
+}
+
+impl Maker {
+    pub(super) fn new(
+        spares: Arc<Spares>,
+        disk: Arc<dyn Disk>,
+        folder: PathBuf,
+        segment_bytes: u64,
+        next_name: u64,
+    ) -> Maker {
+        Maker {
+            spares,
+            disk,
+            folder,
+            segment_bytes,
+            next_name,
+        }
+    }
+
+    /// Makes a file, if one is wanted.
+    pub(super) fn step(&mut self) {
+        let spares = self.spares.clone();
+        let has_ended = spares.has_ended.lock();
+        if *has_ended || spares.failure().is_some() {
+            return;
+        }
+        if !self.spares.are_wanted() {
+            self.spares.set_disk_full(false);
+            return;
+        }
+        match self.make() {
+            Ok(file) => {
+                spares.set_disk_full(false);
+                spares.add(file);
+            }
+            Err(WalError::Io { source, .. }) if is_no_space(&source) => spares.set_disk_full(true),
+            Err(error) => *spares.failure.lock() = Some(error),
+        }
+    }
+
+    fn make(&mut self) -> Result<FreeFile, WalError> {
+        let new = self.folder.join(format!("{:08}.{NEW_SUFFIX}", self.next_name));
+        self.next_name += 1;
+        let (path, bytes) = (new.with_extension(SPARE_SUFFIX), self.segment_bytes);
+        let file = self.disk.open(&new, true);
+        let file = file.map_err(|error| WalError::io("create", &new, error))?;
+        let reserved = file.reserve(bytes).and_then(|()| file.sync_data());
+        if let Err(error) = reserved.and_then(|()| self.disk.rename(&new, &path)) {
+            if is_no_space(&error) {
+                let removed = self.disk.remove_file(&new);
+                removed.map_err(|error| WalError::io("remove", &new, error))?;
+            }
+            return Err(WalError::io("reserve space for", &new, error));
+        }
+        Ok(FreeFile::new(path, file, bytes))
+    }
+}

@@ -1,0 +1,108 @@
+//! Goes on from segment to segment, and frees those that nobody needs.
+
+use std::io;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+
+use super::Writer;
+use crate::error::WalError;
+use crate::folder::Need;
+use crate::format::SEGMENT_HEADER_BYTES;
+
+impl Writer {
+    pub(super) fn seal(&mut self) -> Result<(), WalError> {
+        let durable = self.tail.next_batch - 1;
+        self.shared.seals.durable(durable);
+        if std::mem::take(&mut self.seal_asked)
+            && let Some(folder) = &mut self.folder
+            && folder.sealed() < durable
+        {
+            folder.seal(durable)?;
+            self.shared.seals.sealed(durable);
+        }
+        Ok(())
+    }
+
+    /// Goes on to the next segment.
+    pub(super) fn rotate(&mut self) -> Result<(), WalError> {
+        self.prepare(Need::Now)?;
+        let Some(next) = self.tail.next.take() else {
+            // Records are placed only if there is room.
+            let full = io::Error::from(io::ErrorKind::StorageFull);
+            let path = &self.live.active().path;
+            return Err(WalError::io("go on after", path, full));
+        };
+        let next = Arc::new(next);
+        self.shared.segments.write().insert(next.sequence, next.clone());
+        self.live.advance(next);
+        self.tail.position = SEGMENT_HEADER_BYTES;
+        self.maker.wake();
+        self.report_segments();
+        Ok(())
+    }
+
+    pub(crate) fn prepare(&mut self, need: Need) -> Result<(), WalError> {
+        if self.tail.next.is_none()
+            && let Some(folder) = &mut self.folder
+        {
+            let sequence = self.live.active().sequence + 1;
+            self.tail.next = folder.prepare(sequence, need)?;
+        }
+        Ok(())
+    }
+
+    /// Makes the prepared segment so long, if the disk has the space.
+    pub(crate) fn enlarge_next(&mut self, bytes: u64) -> Result<(), WalError> {
+        match (&mut self.folder, &mut self.tail.next) {
+            (Some(folder), Some(next)) => folder.enlarge(next, bytes),
+            _ => Ok(()),
+        }
+    }
+
+    /// Frees what is not needed and prepares what will be, after the callers have their answers.
+    /// Says whether it freed anything.
+    pub(super) fn tidy(&mut self) -> Result<bool, WalError> {
+        let before = self.live.segments();
+        self.recycle()?;
+        // With nothing else to write, marks would hold their segments for as long as the log is
+        // idle.
+        while self.folder.is_some() && self.live.is_held_by_marks() {
+            if self.waiting.is_empty() {
+                self.waiting = self.shared.take_queue();
+            }
+            if !self.waiting.is_empty() {
+                break;
+            }
+            if !self.write_batch()? {
+                break;
+            }
+            self.recycle()?;
+        }
+        let has_freed = self.live.segments() < before;
+        self.report_segments();
+        if self.tail.position > self.live.active().capacity / 2 {
+            self.prepare(Need::Later)?;
+        }
+        Ok(has_freed)
+    }
+
+    fn recycle(&mut self) -> Result<(), WalError> {
+        let Some(folder) = &mut self.folder else {
+            return Ok(());
+        };
+        while let Some(unneeded) = self.live.take_unneeded() {
+            self.shared.segments.write().remove(&unneeded.sequence);
+            folder.recycle(&unneeded)?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn report_segments(&self) {
+        let segments = self.live.segments() as u64;
+        let gauge = &self.shared.counters.live_segments;
+        gauge.store(segments, Ordering::Relaxed);
+        let next = self.tail.next.as_ref().map_or(0, |next| next.capacity);
+        let left = self.live.active().capacity.saturating_sub(self.tail.position);
+        self.shared.tail_bytes.store(left + next, Ordering::Relaxed);
+    }
+}

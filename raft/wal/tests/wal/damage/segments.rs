@@ -1,0 +1,158 @@
+//! Segments that are missing, or have lost their beginning.
+
+use std::fs::OpenOptions;
+use std::path::Path;
+
+use bytes::Bytes;
+use raft_types::{GroupId, LogIndex};
+use raft_wal::WalError;
+
+use super::{refused, three_batches};
+use crate::support::{append, copy, end_of_data, entries, flip, open, segments, try_open};
+
+/// Entries over at least four segments.
+pub(super) async fn many_segments(dir: &Path) {
+    let wal = open(dir);
+    let log = wal.group(GroupId(1));
+    let body = "x".repeat(1_000);
+    for index in 1..50 {
+        append(&log, index, &[&body]);
+    }
+    wal.close().await.unwrap();
+    assert!(segments(dir).len() >= 4);
+}
+
+#[tokio::test]
+async fn the_last_batch_of_an_older_segment_is_no_torn_tail() {
+    let dir = tempfile::tempdir().unwrap();
+    many_segments(dir.path()).await;
+    let damaged = copy(dir.path());
+    let oldest = segments(damaged.path())[0].clone();
+    flip(&oldest, end_of_data(&oldest) - 1);
+    let error = refused(damaged.path());
+    assert!(matches!(&error, WalError::Damaged { path, .. } if *path == oldest));
+
+    let damaged = copy(dir.path());
+    let oldest = segments(damaged.path())[0].clone();
+    let file = OpenOptions::new().write(true).open(&oldest).unwrap();
+    file.set_len(9_000).unwrap();
+    let error = refused(damaged.path());
+    assert!(matches!(&error, WalError::Damaged { path, .. } if *path == oldest));
+}
+
+#[tokio::test]
+async fn a_missing_segment_is_refused() {
+    let dir = tempfile::tempdir().unwrap();
+    many_segments(dir.path()).await;
+    let damaged = copy(dir.path());
+    std::fs::remove_file(&segments(damaged.path())[1]).unwrap();
+    assert!(matches!(refused(damaged.path()), WalError::Damaged { .. }));
+}
+
+#[tokio::test]
+async fn the_newest_segments_are_missed() {
+    let dir = tempfile::tempdir().unwrap();
+    many_segments(dir.path()).await;
+    let count = segments(dir.path()).len();
+    for left in 0..count {
+        let damaged = copy(dir.path());
+        for file in &segments(damaged.path())[left..] {
+            std::fs::remove_file(file).unwrap();
+        }
+        let error = refused(damaged.path());
+        assert!(
+            matches!(error, WalError::Missing { prepared, found, .. }
+                if (prepared, found) == (count as u64, left as u64)),
+            "{error}"
+        );
+        assert!(error.to_string().contains("a new number"), "{error}");
+        // It stays so.
+        assert!(matches!(refused(damaged.path()), WalError::Missing { .. }));
+    }
+}
+
+#[tokio::test]
+async fn a_folder_of_an_earlier_version_gets_a_manifest() {
+    let dir = tempfile::tempdir().unwrap();
+    many_segments(dir.path()).await;
+    std::fs::remove_file(dir.path().join("wal.manifest")).unwrap();
+    let wal = open(dir.path());
+    assert_eq!(entries(&wal, 1).len(), 49);
+    wal.close().await.unwrap();
+    let damaged = copy(dir.path());
+    std::fs::remove_file(segments(damaged.path()).last().unwrap()).unwrap();
+    assert!(matches!(refused(damaged.path()), WalError::Missing { .. }));
+
+    // Neither slot is readable: nothing is known of the newest segments.
+    let mut manifest = std::fs::read(dir.path().join("wal.manifest")).unwrap();
+    manifest[40] ^= 1;
+    std::fs::write(dir.path().join("wal.manifest"), &manifest).unwrap();
+    open(dir.path()).close().await.unwrap();
+    let mut manifest = std::fs::read(dir.path().join("wal.manifest")).unwrap();
+    manifest[40] ^= 1;
+    manifest[4096 + 40] ^= 1;
+    std::fs::write(dir.path().join("wal.manifest"), manifest).unwrap();
+    assert!(matches!(refused(dir.path()), WalError::Damaged { .. }));
+}
+
+#[tokio::test]
+async fn the_oldest_segment_is_missed_once_something_was_purged() {
+    let dir = tempfile::tempdir().unwrap();
+    let wal = open(dir.path());
+    let log = wal.group(GroupId(1));
+    let body = "x".repeat(1_000);
+    for index in 1..30 {
+        append(&log, index, &[&body]);
+    }
+    log.purge(LogIndex(2), Bytes::new()).unwrap();
+    wal.close().await.unwrap();
+    std::fs::remove_file(&segments(dir.path())[0]).unwrap();
+    let error = refused(dir.path());
+    assert!(error.to_string().contains("is missing"), "{error}");
+}
+
+#[tokio::test]
+async fn a_lost_header_is_restored_from_the_batches_that_follow_it() {
+    for which in 0..4 {
+        let dir = tempfile::tempdir().unwrap();
+        many_segments(dir.path()).await;
+        let file = segments(dir.path())[which].clone();
+        flip(&file, 20);
+        for _ in 0..2 {
+            let wal = open(dir.path());
+            assert_eq!(entries(&wal, 1).len(), 49);
+            wal.close().await.unwrap();
+        }
+    }
+    // With nothing else to tell the salt, there is no way to know.
+    let dir = tempfile::tempdir().unwrap();
+    three_batches(dir.path()).await;
+    flip(&segments(dir.path())[0], 20);
+    assert!(matches!(refused(dir.path()), WalError::Damaged { .. }));
+}
+
+/// Zeros over the header and the first batch: what several lost pages in a row leave.
+fn lose_the_beginning(file: &Path) {
+    let mut bytes = std::fs::read(file).unwrap();
+    bytes[..4096 + 24].fill(0);
+    std::fs::write(file, bytes).unwrap();
+}
+
+#[tokio::test]
+async fn a_segment_without_its_beginning_is_no_free_file() {
+    let dir = tempfile::tempdir().unwrap();
+    many_segments(dir.path()).await;
+    let count = segments(dir.path()).len();
+    for which in 0..count {
+        let damaged = copy(dir.path());
+        let file = segments(damaged.path())[which].clone();
+        lose_the_beginning(&file);
+        // The last one may be prepared and not used yet, but nothing tells.
+        let opened = try_open(damaged.path());
+        assert!(opened.is_err(), "segment {which} of {count}");
+    }
+    let dir = tempfile::tempdir().unwrap();
+    three_batches(dir.path()).await;
+    lose_the_beginning(&segments(dir.path())[0]);
+    assert!(matches!(refused(dir.path()), WalError::Damaged { .. }));
+}

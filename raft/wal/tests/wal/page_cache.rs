@@ -1,0 +1,37 @@
+//! What is durable leaves the page cache, and is read from the disk when it is needed.
+
+use std::sync::Arc;
+
+use raft_env::Env;
+use raft_types::GroupId;
+use raft_wal::{Wal, WalOptions};
+
+use crate::disk::TestDisk;
+use crate::support::{append, entries};
+
+const MIB: u64 = 1 << 20;
+
+#[test]
+fn whole_stretches_behind_the_writer_leave_the_cache_and_no_entry_changes() {
+    let (dir, disk) = (tempfile::tempdir().unwrap(), TestDisk::default());
+    let mut env = Env::real().unwrap();
+    env.disk = Arc::new(disk.clone());
+    let options = WalOptions {
+        segment_bytes: 4 * MIB,
+        ..WalOptions::default()
+    };
+    // Small batches follow each other within a block, between large ones.
+    let bodies: Vec<String> = (0..150).map(|n| "y".repeat([7, 333, 100_001][n % 3])).collect();
+    let wal = Wal::open(&env, dir.path(), options.clone()).unwrap();
+    for (index, body) in (1..).zip(&bodies) {
+        append(&wal.group(GroupId(1)), index, &[body]);
+    }
+    assert_eq!(
+        disk.faults.lock().uncached,
+        [0..MIB, MIB..2 * MIB, 2 * MIB..3 * MIB]
+    );
+
+    let left = disk.crash(dir.path());
+    let wal = Wal::open(&env, left.path(), options).unwrap();
+    assert!(entries(&wal, 1).iter().map(|(_, body)| body).eq(&bodies));
+}
