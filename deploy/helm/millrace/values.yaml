@@ -1,8 +1,8 @@
-# What each value means is in the README; `values.schema.json` refuses what is not one of these.
+# The README describes each value. `values.schema.json` rejects unknown values.
 
 image:
   repository: millrace
-  # The chart's appVersion unless another is given.
+  # Defaults to the chart's appVersion.
   tag: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
@@ -12,10 +12,10 @@ fullnameOverride: ""
 clusterDomain: cluster.local
 
 replicas: 3
-# How many empty nodes found the cluster together. Fixed when the chart is installed; it does not follow `replicas`.
+# The number of nodes that bootstrap the cluster. Fixed at install, and independent of `replicas`.
 bootstrapExpect: 3
 
-# Settings of `millrace server`, by the names of its environment variables without MILLRACE_, such as REPLICAS: "3".
+# Settings for `millrace server`, named as environment variables without MILLRACE_, such as REPLICAS: "3".
 settings: {}
 log:
   format: json
@@ -53,7 +53,7 @@ service:
   internalTrafficPolicy: ""
   sessionAffinity: None
   labels: {}
-  # A service for each node, for clients outside that choose their node themselves.
+  # A service for each node, for external clients that choose a node.
   perPod:
     enabled: false
     type: ClusterIP
@@ -72,21 +72,21 @@ http:
   privateEndpoints: false
   corsOrigins: ["*"]
 
-# HTTPS for clients, at the same port as plain HTTP. Without a secret each node makes a certificate that no client can check.
+# HTTPS for clients, on the same port as plain HTTP. Without a secret, each node uses a self-signed certificate.
 apiTls:
-  # With tls.crt and tls.key, for the names that clients use.
+  # A secret with tls.crt and tls.key, valid for the names that clients use.
   secret: ""
 
-# TLS between the nodes. Without a secret or an issuer the chart makes certificates itself, once.
+# TLS between nodes. Without a secret or an issuer, the chart creates certificates at install.
 peerTls:
   enabled: true
   secret: ""
   certManager:
     issuer: ""
     kind: Issuer
-  # Also talk to nodes without TLS, while a release changes over to it.
+  # Also accept peers without TLS, while a release migrates to TLS.
   acceptPlain: false
-  # Show metrics without a certificate, as Prometheus usually comes.
+  # Serve metrics without a client certificate, because Prometheus usually has none.
   openMetrics: true
 
 serviceAccount:
@@ -159,7 +159,7 @@ serviceMonitor:
 prometheusRule:
   enabled: false
   labels: {}
-  # Alerts to leave out, and other expressions, times and severities, by an alert's name.
+  # Alerts to omit, and overrides of `expr`, `for` and `severity` by alert name.
   disabled: []
   changes: {}
 dashboard:
