@@ -255,3 +255,41 @@ fn stuck_threads_are_abandoned_up_to_a_bound() {
     });
     assert_eq!(recovered.unwrap()[0].action, "reset");
 }
+
+#[test]
+fn a_full_journal_needs_well_under_its_disk_bound() {
+    let (directory, limits) = (tempfile::tempdir().unwrap(), Limits::DEFAULT);
+    let mut store = Store::open(directory.path(), limits).unwrap();
+    let large = event(Kind::Api, 1).of("tested", "x".repeat(1000));
+    let count = limits.bytes_per_kind / serde_json::to_vec(&large).unwrap().len();
+    let mut disk_bytes = 0;
+    for kind in Kind::ALL {
+        let event = Event {
+            kind,
+            ..large.clone()
+        };
+        disk_bytes = store.append(&vec![event; count]).unwrap();
+    }
+    println!("{disk_bytes} bytes on disk");
+    // Otherwise one rewrite would soon follow another.
+    assert!(disk_bytes < limits.disk_bytes * 3 / 4);
+}
+
+#[test]
+fn damage_anywhere_in_the_file_leaves_a_working_journal() {
+    for sixteenth in 0..16 {
+        let directory = tempfile::tempdir().unwrap();
+        let mut store = Store::open(directory.path(), Limits::DEFAULT).unwrap();
+        store
+            .append(&Vec::from_iter((0..100).map(|time| event(Kind::Api, time))))
+            .unwrap();
+        drop(store);
+        let path = directory.path().join("db-1/db");
+        let mut bytes = std::fs::read(&path).unwrap();
+        let at = bytes.iter().rposition(|byte| *byte != 0).unwrap() * sixteenth / 16;
+        bytes[at..at + 64].fill(0xff);
+        std::fs::write(path, bytes).unwrap();
+        let (mut supervisor, _) = supervisor(directory.path());
+        assert!(supervisor.execute(|store| store.read(&all())).is_some());
+    }
+}
