@@ -107,7 +107,7 @@ impl<O: Operation> Call<O> {
     /// If the input is invalid, or has more values than a request of its size may have.
     pub fn decode<I: Input>(&self) -> Result<I, ApiError> {
         budget::within(self.input.body.len(), || {
-            match self.input.read(self.framing, self.operation.spec()) {
+            match self.input.read::<O, _>(self.framing, self.operation.spec()) {
                 Ok(wire) => I::check(wire, &self.caller),
                 Err(_) if budget::is_exceeded() => Err(budget::too_many_values()),
                 Err(error) => Err(error),
@@ -135,7 +135,8 @@ impl<O: Operation> Call<O> {
 
     /// The response to a success.
     pub fn reply<T: Serialize>(&self, output: &T, request_id: &str) -> Response<Body> {
-        self.framing.reply(self.operation.spec(), output, request_id)
+        self.framing
+            .reply::<O, T>(self.operation.spec(), output, request_id)
     }
 
     /// The response to a success that goes on with events. `first` is the output as far as it is
@@ -146,7 +147,7 @@ impl<O: Operation> Call<O> {
         events: impl Stream<Item = Result<Event<E>, ApiError>> + Send + 'static,
         request_id: &str,
     ) -> Response<Body> {
-        self.framing.stream(first, events, request_id)
+        self.framing.stream::<O, T, E>(first, events, request_id)
     }
 
     /// The response to a failure.

@@ -21,6 +21,16 @@ pub enum Codec {
 }
 
 impl Codec {
+    /// Every protocol that a service can list. [`Codec::QueryInJson`] comes with [`Codec::Query`].
+    pub const ALL: &[Codec] = &[
+        Codec::AwsJson10,
+        Codec::AwsJson11,
+        Codec::Cbor,
+        Codec::RpcCbor,
+        Codec::Query,
+        Codec::RestJson,
+    ];
+
     /// Whether requests are forms.
     pub fn is_query(self) -> bool {
         matches!(self, Codec::Query | Codec::QueryInJson)
@@ -58,6 +68,37 @@ impl Codec {
             Codec::RpcCbor => "application/cbor",
             Codec::Query => "text/xml",
             Codec::QueryInJson | Codec::RestJson => "application/json",
+        }
+    }
+}
+
+/// The decoders and encoders that a list of protocols needs.
+///
+/// Generic code asks in a `const` block, so that the compiler does not instantiate the others.
+pub(super) struct Formats {
+    pub(super) json: bool,
+    pub(super) cbor: bool,
+    pub(super) query: bool,
+    pub(super) rest: bool,
+}
+
+impl Formats {
+    pub(super) const fn of(mut protocols: &[Codec]) -> Formats {
+        let (mut json, mut cbor, mut query, mut rest) = (false, false, false, false);
+        while let [codec, others @ ..] = protocols {
+            match codec {
+                Codec::AwsJson10 | Codec::AwsJson11 => json = true,
+                Codec::Cbor | Codec::RpcCbor => cbor = true,
+                Codec::Query | Codec::QueryInJson => query = true,
+                Codec::RestJson => (json, rest) = (true, true),
+            }
+            protocols = others;
+        }
+        Formats {
+            json,
+            cbor,
+            query,
+            rest,
         }
     }
 }

@@ -19,6 +19,7 @@ use serde::Serialize;
 
 use super::codec::Codec;
 use super::framing::Framing;
+use super::service::Operation;
 use crate::error::{self, ApiError};
 
 /// The media type of a body of events.
@@ -38,16 +39,16 @@ pub struct Event<T> {
 
 /// The messages of a reply. An error is the last one. None if the caller's protocol begins no
 /// stream with the output, as only those with targets do, or if the output has no form in it.
-pub(super) fn messages<T: Serialize, E: Serialize + 'static>(
+pub(super) fn messages<O: Operation, T: Serialize, E: Serialize + 'static>(
     framing: Framing,
     first: &T,
     events: impl Stream<Item = Result<Event<E>, ApiError>> + Send + 'static,
 ) -> Option<Pin<Box<dyn Stream<Item = Bytes> + Send>>> {
     framing.codec.has_target().then_some(())?;
-    let first = event(framing, INITIAL, first)?;
+    let first = event::<O, T>(framing, INITIAL, first)?;
     let events = events.flat_map(move |next| {
         let next = next.and_then(|Event { name, members }| {
-            event(framing, name, &members).ok_or_else(error::internal_failure)
+            event::<O, E>(framing, name, &members).ok_or_else(error::internal_failure)
         });
         let end = next.is_err().then_some(None);
         let message = next.unwrap_or_else(|error| exception(framing, &error));
@@ -57,13 +58,13 @@ pub(super) fn messages<T: Serialize, E: Serialize + 'static>(
     Some(Box::pin(stream::iter([first]).chain(until_error)))
 }
 
-fn event<T: Serialize>(framing: Framing, name: &str, members: &T) -> Option<Bytes> {
+fn event<O: Operation, T: Serialize>(framing: Framing, name: &str, members: &T) -> Option<Bytes> {
     let headers = [
         (":message-type", "event"),
         (":event-type", name),
         (":content-type", content_type(framing)),
     ];
-    Some(message(&headers, &framing.object(members)?))
+    Some(message(&headers, &framing.object::<O, T>(members)?))
 }
 
 fn exception(framing: Framing, error: &ApiError) -> Bytes {

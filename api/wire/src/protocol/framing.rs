@@ -7,10 +7,10 @@ use serde::Serialize;
 
 use super::asked::RPC_V2_CBOR;
 use super::body::Body;
-use super::codec::Codec;
+use super::codec::{Codec, Formats};
 use super::event_stream::{self, Event};
 use super::members::Members;
-use super::service::{OperationSpec, Service};
+use super::service::{Operation, OperationSpec, Service};
 use super::{aws_json, cbor, query_json, xml};
 use crate::error::{self, ApiError};
 
@@ -31,18 +31,32 @@ const QUERY_ERROR: HeaderName = HeaderName::from_static("x-amzn-query-error");
 impl Framing {
     /// A success. An output that has no form on the wire, which no test lets pass, is an internal
     /// failure.
-    pub fn reply<T: Serialize>(
+    pub(super) fn reply<O: Operation, T: Serialize>(
         self,
         operation: &'static OperationSpec,
         output: &T,
         request_id: &str,
     ) -> Response<Body> {
         let body = match self.codec {
-            Codec::Query => xml::reply(self, operation, output, request_id).ok(),
-            Codec::QueryInJson => query_json::reply(self, operation, output, request_id).ok(),
+            Codec::Query if const { Formats::of(O::PROTOCOLS).query } => {
+                xml::reply(self, operation, output, request_id).ok()
+            }
+            Codec::QueryInJson if const { Formats::of(O::PROTOCOLS).query } => {
+                query_json::reply(self, operation, output, request_id).ok()
+            }
             _ if self.service.omits_empty_output && !operation.has_result => Some(Vec::new()),
-            _ => self.object(output),
+            _ => self.object::<O, T>(output),
         };
+        self.succeed(operation, body, request_id)
+    }
+
+    /// The part of a reply that does not depend on the output's type, so it is compiled once.
+    fn succeed(
+        self,
+        operation: &OperationSpec,
+        body: Option<Vec<u8>>,
+        request_id: &str,
+    ) -> Response<Body> {
         let route = self
             .service
             .routes
@@ -66,13 +80,13 @@ impl Framing {
 
     /// A success that goes on with events: `first` is the operation's output, as far as it is known
     /// at once. The stream ends with the first error.
-    pub fn stream<T: Serialize, E: Serialize + 'static>(
+    pub(super) fn stream<O: Operation, T: Serialize, E: Serialize + 'static>(
         self,
         first: &T,
         events: impl Stream<Item = Result<Event<E>, ApiError>> + Send + 'static,
         request_id: &str,
     ) -> Response<Body> {
-        let Some(messages) = event_stream::messages(self, first, events) else {
+        let Some(messages) = event_stream::messages::<O, T, E>(self, first, events) else {
             return self.fail(&error::internal_failure(), request_id);
         };
         let mut response = self.respond(StatusCode::OK, Vec::new(), request_id);
@@ -135,20 +149,27 @@ impl Framing {
 
     /// A structure in the object format of the caller's protocol. None if that has no such format,
     /// or the structure no form in it.
-    pub(super) fn object<T: Serialize>(self, structure: &T) -> Option<Vec<u8>> {
+    pub(super) fn object<O: Operation, T: Serialize>(self, structure: &T) -> Option<Vec<u8>> {
         match self.codec {
-            Codec::AwsJson10 | Codec::AwsJson11 | Codec::RestJson => {
+            Codec::AwsJson10 | Codec::AwsJson11 | Codec::RestJson
+                if const { Formats::of(O::PROTOCOLS).json } =>
+            {
                 aws_json::encode(structure).ok()
             }
-            Codec::Cbor | Codec::RpcCbor => cbor::encode(structure),
-            Codec::Query | Codec::QueryInJson => None,
+            Codec::Cbor | Codec::RpcCbor if const { Formats::of(O::PROTOCOLS).cbor } => {
+                cbor::encode(structure)
+            }
+            _ => None,
         }
     }
 
     /// An error in the same format.
     pub(super) fn error_object(self, error: &ApiError) -> Vec<u8> {
-        self.object(&aws_json::ErrorObject::new(self, error))
-            .unwrap_or_default()
+        let object = aws_json::ErrorObject::new(self, error);
+        match self.codec {
+            Codec::Cbor | Codec::RpcCbor => cbor::encode(&object).unwrap_or_default(),
+            _ => aws_json::encode(&object).unwrap_or_default(),
+        }
     }
 
     fn respond(self, status: StatusCode, body: Vec<u8>, request_id: &str) -> Response<Body> {

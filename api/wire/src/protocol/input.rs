@@ -3,13 +3,13 @@
 use bytes::Bytes;
 use serde::de::DeserializeOwned;
 
-use super::codec::Codec;
+use super::codec::{Codec, Formats};
 use super::framing::Framing;
 use super::query::{self, Charset, Form};
 use super::route::Bound;
-use super::service::OperationSpec;
+use super::service::{Operation, OperationSpec};
 use super::{aws_json, cbor, rest_json, without_mark};
-use crate::error::ApiError;
+use crate::error::{self, ApiError};
 use crate::text;
 
 /// The parts of a request that hold the input.
@@ -44,19 +44,28 @@ pub(super) struct FormParts {
 
 impl Encoded {
     /// Reads the input of the operation in the caller's protocol.
-    pub(super) fn read<T: DeserializeOwned>(
+    pub(super) fn read<O: Operation, T: DeserializeOwned>(
         &self,
         framing: Framing,
         operation: &'static OperationSpec,
     ) -> Result<T, ApiError> {
         let body = without_mark(&self.body);
+        let is_cbor = matches!(framing.codec, Codec::Cbor | Codec::RpcCbor);
         text::sharing(&self.body, || match &self.beside {
-            Beside::Form(form) => form.read(body, framing, operation),
-            Beside::Bound(bound) => rest_json::decode(body, bound),
-            Beside::Nothing => match framing.codec {
-                Codec::Cbor | Codec::RpcCbor => cbor::decode(&self.body),
-                _ => aws_json::decode(body),
-            },
+            Beside::Form(form) if const { Formats::of(O::PROTOCOLS).query } => {
+                form.read(body, framing, operation)
+            }
+            Beside::Bound(bound) if const { Formats::of(O::PROTOCOLS).rest } => {
+                rest_json::decode(body, bound)
+            }
+            Beside::Nothing if is_cbor && const { Formats::of(O::PROTOCOLS).cbor } => {
+                cbor::decode(&self.body)
+            }
+            Beside::Nothing if !is_cbor && const { Formats::of(O::PROTOCOLS).json } => {
+                aws_json::decode(body)
+            }
+            // `recognise` accepts only the protocols of the operation's service.
+            _ => Err(error::internal_failure()),
         })
     }
 }

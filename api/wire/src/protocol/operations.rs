@@ -1,7 +1,9 @@
 //! The table of a service's operations, from which its enumeration is made.
 
-/// Declares `Operation`, with a variant and a row for each operation.
+/// Declares `Operation`, with a variant and a row for each operation. The root of the calling
+/// crate must have the constant `SERVICE`.
 #[macro_export]
+#[expect(clippy::crate_in_macro_def, reason = "`SERVICE` is the caller's")]
 macro_rules! operations {
     ($($name:ident {
         on_resource: $on_resource:literal,
@@ -47,6 +49,8 @@ macro_rules! operations {
         }
 
         impl $crate::protocol::Operation for Operation {
+            const PROTOCOLS: &'static [$crate::protocol::Codec] = crate::SERVICE.protocols;
+
             #[inline]
             fn spec(self) -> &'static $crate::protocol::OperationSpec {
                 Operation::spec(self)

@@ -92,9 +92,9 @@ fn target_operation<O>(entry: Option<&Entry<O>>, asked: &Asked<'_>) -> Found<O> 
     };
     let found = entry.and_then(|entry| {
         let (prefix, name) = target.split_once('.')?;
-        entry
-            .named(name)
-            .filter(|_| entry.service.target_prefix == prefix)
+        // A service without targets has an empty prefix, and no decoder for them.
+        let is_its_own = !prefix.is_empty() && entry.service.target_prefix == prefix;
+        entry.named(name).filter(|_| is_its_own)
     });
     let found = found.map(|operation| (operation, Beside::Nothing));
     found.ok_or_else(|| {

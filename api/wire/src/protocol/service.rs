@@ -115,6 +115,10 @@ impl<O> Entry<O> {
 
 /// An operation of any service in a table.
 pub trait Operation: Copy + Debug + 'static {
+    /// The protocols that calls of these operations can arrive in. A [`Call`](super::Call) compiles
+    /// only their decoders and encoders for each input and output, which saves build time and code.
+    const PROTOCOLS: &'static [Codec] = Codec::ALL;
+
     /// Its row.
     fn spec(self) -> &'static OperationSpec;
 }
