@@ -17,7 +17,8 @@
 //! Absent on purpose, here and in the services' crates: I/O, `async`, clocks and randomness.
 //! Signatures are parsed, not verified.
 
-pub mod arn;
+pub use api_arn as arn;
+
 pub mod base64_text;
 pub mod endpoint;
 pub mod error;

@@ -3,14 +3,14 @@
 
 use std::collections::BTreeSet;
 
-use api_policy::{is_well_formed, one_or_more};
-use api_wire::arn::Arn;
+use api_policy::{Document, Editor, Permission, Policy};
 use api_wire::error::ApiError;
-use serde_json::{Value, json};
+use api_wire::parsing;
+use serde_json::Value;
 
 use super::attribute_error::AttributeError;
 use super::errors::{self, invalid};
-use super::json_text::{compact, object};
+use super::json_text::compact;
 use super::topic_arn::TopicRef;
 use super::topic_attributes::Map;
 use super::{add_permission, remove_permission};
@@ -63,18 +63,16 @@ pub(crate) fn default_policy(topic: &TopicRef) -> String {
 /// The canonical form of a policy: its members in the order in which they came, without spaces.
 pub(super) fn canonical(text: &str) -> Result<String, AttributeError> {
     let no_policy = || AttributeError::Same(invalid("Policy Error: null"));
-    let document = object(text).ok_or_else(no_policy)?;
-    if !is_well_formed(&document) {
-        return Err(no_policy());
-    }
+    let document = parsing::json(text).ok().and_then(Document::new);
+    let policy = document.as_ref().and_then(Policy::parse).ok_or_else(no_policy)?;
     let mut labels = BTreeSet::new();
-    for statement in one_or_more(document.get("Statement")) {
-        let actions = one_or_more(statement.get("Action").or(statement.get("NotAction")));
+    for statement in policy.statements {
         // Two statements without a `Sid` count as having the same one, as on AWS.
-        let label = statement.get("Sid").and_then(Value::as_str).unwrap_or_default();
-        let reason = if !actions.iter().filter_map(Value::as_str).all(is_granted) {
+        let label = statement.sid.unwrap_or_default();
+        let resources = statement.resources.filter(|resources| !resources.negated);
+        let reason = if !statement.actions.values.iter().all(|action| is_granted(action)) {
             OUT_OF_SCOPE
-        } else if one_or_more(statement.get("Resource")).len() > 1 {
+        } else if resources.is_some_and(|resources| resources.values.len() > 1) {
             "Policy statement must apply to a single resource!"
         } else if !labels.insert(label) {
             "Every policy statement must have a unique ID"
@@ -104,30 +102,19 @@ pub fn with_permission(
     permission: &add_permission::Input,
 ) -> Result<Map, ApiError> {
     let topic = &permission.topic;
-    let mut policy = statements(attributes, topic);
-    if policy
-        .iter()
-        .any(|statement| has_label(statement, &permission.label))
-    {
+    let mut policy = edit(attributes, topic);
+    if policy.has(&permission.label) {
         return Err(errors::statement_exists());
     }
-    let accounts = permission.accounts.iter();
-    let principals: Vec<String> = accounts
-        .map(|account| Arn::iam(topic.region.as_str(), account.as_str(), "root").to_string())
-        .collect();
-    let actions: Vec<String> = permission
-        .actions
-        .iter()
-        .map(|action| format!("SNS:{action}"))
-        .collect();
-    policy.push(json!({
-        "Sid": permission.label,
-        "Effect": "Allow",
-        "Principal": { "AWS": one_or_all(principals) },
-        "Action": one_or_all(actions),
-        "Resource": topic.to_string(),
-    }));
-    let attributes = with_statements(attributes, policy);
+    policy.add(&Permission {
+        label: &permission.label,
+        partition: topic.arn().partition,
+        accounts: permission.accounts.iter().map(|id| id.as_str()).collect(),
+        service: "SNS",
+        actions: &permission.actions,
+        resource: &topic.to_string(),
+    });
+    let attributes = with_policy(attributes, policy);
     match attributes[ATTRIBUTE].len() > POLICY_BYTES_MAX {
         true => Err(invalid(ATTRIBUTE)),
         false => Ok(attributes),
@@ -136,44 +123,23 @@ pub fn with_permission(
 
 /// The attributes of a topic whose policy has lost the statement of that label, if it had one.
 pub fn without_permission(attributes: &Map, permission: &remove_permission::Input) -> Map {
-    let mut policy = statements(attributes, &permission.topic);
-    policy.retain(|statement| !has_label(statement, &permission.label));
-    with_statements(attributes, policy)
+    let mut policy = edit(attributes, &permission.topic);
+    policy.remove(&permission.label);
+    with_policy(attributes, policy)
 }
 
-fn statements(attributes: &Map, topic: &TopicRef) -> Vec<Value> {
+/// Opens the topic's policy. An edit sorts the members at every depth.
+fn edit(attributes: &Map, topic: &TopicRef) -> Editor {
     let default = || default_policy(topic);
     let policy = attributes.get(ATTRIBUTE).cloned().unwrap_or_else(default);
-    let document = object(&policy).unwrap_or_default();
-    one_or_more(document.get("Statement")).to_vec()
+    let sorted = parsing::json::<Value>(&policy).unwrap_or_default().to_string();
+    let editor = Editor::parse(&sorted).unwrap_or_default();
+    editor.with_defaults("__default_policy_ID")
 }
 
-fn has_label(statement: &Value, label: &str) -> bool {
-    statement.get("Sid").and_then(Value::as_str) == Some(label)
-}
-
-/// AWS writes a list of one as that one.
-fn one_or_all(mut list: Vec<String>) -> Value {
-    match list.len() {
-        1 => Value::from(list.remove(0)),
-        _ => Value::from(list),
-    }
-}
-
-fn with_statements(attributes: &Map, statements: Vec<Value>) -> Map {
-    let before = attributes.get(ATTRIBUTE).and_then(|policy| object(policy));
-    let mut document = before.unwrap_or_default();
-    let mut put = |name: &str, value: &str| {
-        document
-            .entry(name.to_owned())
-            .or_insert_with(|| Value::from(value));
-    };
-    put("Version", "2008-10-17");
-    put("Id", "__default_policy_ID");
-    document.insert("Statement".to_owned(), Value::from(statements));
+fn with_policy(attributes: &Map, policy: Editor) -> Map {
     let mut attributes = attributes.clone();
-    let policy = Value::Object(document.into_iter().collect()).to_string();
-    attributes.insert(ATTRIBUTE.to_owned(), policy);
+    attributes.insert(ATTRIBUTE.to_owned(), policy.into_json());
     attributes
 }
 

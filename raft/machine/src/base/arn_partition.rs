@@ -1,29 +1,16 @@
 //! The partition in an ARN, such as `aws-cn`. It follows from the region.
-//!
-//! `api` has the same table. This copy decides what commands do, so a new line needs a new level.
+
+use api_arn::{STANDARD, partition_of};
 
 use crate::level::Level;
 
-/// The partition of all other regions. Below level 9 it is the partition of every region, so ARNs
-/// with it stay valid everywhere.
-pub(in crate::machine) const STANDARD: &str = "aws";
-
-/// Partitions by the prefix of their regions.
-const PARTITIONS: &[(&str, &str)] = &[
-    ("cn-", "aws-cn"),
-    ("eu-isoe-", "aws-iso-e"),
-    ("eusc-", "aws-eusc"),
-    ("us-gov-", "aws-us-gov"),
-    ("us-iso-", "aws-iso"),
-    ("us-isob-", "aws-iso-b"),
-    ("us-isof-", "aws-iso-f"),
-];
-
-/// The partition of a region, for a machine of this level.
+/// The partition of a region. Below level 9, every region is in the standard partition.
 pub(in crate::machine) fn of_region(level: Level, region: &str) -> &'static str {
-    let found = PARTITIONS.iter().find(|(prefix, _)| region.starts_with(prefix));
-    let found = found.filter(|_| level >= Level::NINE);
-    found.map_or(STANDARD, |(_, partition)| partition)
+    if level >= Level::NINE {
+        partition_of(region)
+    } else {
+        STANDARD
+    }
 }
 
 /// The other valid ARN of the same resource, if its region is not in the standard partition.

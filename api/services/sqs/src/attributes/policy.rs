@@ -5,10 +5,10 @@
 
 use std::collections::BTreeSet;
 
-use api_wire::arn::Arn;
+use api_policy::{Document, one_or_more};
 use api_wire::error::ApiError;
 use api_wire::parsing;
-use api_wire::types::{AccountId, Region};
+use api_wire::types::Region;
 use serde_json::{Map, Value};
 
 use crate::Operation;
@@ -21,8 +21,6 @@ pub const POLICY_BYTES_MAX: u32 = 8192;
 const ACTIONS_MAX: usize = 7;
 const CONDITIONS_MAX: usize = 10;
 const PRINCIPALS_MAX: usize = 50;
-/// What a policy without a version gets.
-const VERSION: &str = "2008-10-17";
 const NAME: &str = "Policy";
 
 /// The canonical form of a policy.
@@ -46,23 +44,17 @@ pub(crate) fn expand_principals(attributes: &mut super::Map, region: &Region) {
 
 fn canonical_in(text: &str, region: &Region) -> Result<String, ApiError> {
     let invalid = || invalid_attribute_value(NAME);
-    let Ok(Value::Object(mut document)) = parsing::json(text) else {
-        return Err(invalid());
-    };
-    document.entry("Version").or_insert_with(|| VERSION.into());
-    match document.get_mut("Statement") {
-        // One alone needs no list around it.
-        Some(Value::Object(statement)) => check(statement, region)?,
-        Some(Value::Array(statements)) if !statements.is_empty() => {
-            let what = "statements were found in the submitted policy";
-            bound(statements.len(), what, STATEMENTS_MAX as usize)?;
-            for statement in statements {
-                check(statement.as_object_mut().ok_or_else(invalid)?, region)?;
-            }
-        }
-        _ => return Err(invalid()),
+    let mut document = parsing::json(text)
+        .ok()
+        .and_then(Document::new)
+        .ok_or_else(invalid)?;
+    document.normalize(region.as_str());
+    let what = "statements were found in the submitted policy";
+    bound(document.statements().len(), what, STATEMENTS_MAX as usize)?;
+    for statement in document.statements() {
+        check(statement.as_object().ok_or_else(invalid)?)?;
     }
-    let canonical = Value::Object(document).to_string();
+    let canonical = document.into_json();
     if canonical.len() > POLICY_BYTES_MAX as usize {
         return Err(ApiError::new(
             &OVER_LIMIT,
@@ -82,7 +74,7 @@ fn bound(found: usize, what: &str, max: usize) -> Result<(), ApiError> {
     ))
 }
 
-fn check(statement: &mut Map<String, Value>, region: &Region) -> Result<(), ApiError> {
+fn check(statement: &Map<String, Value>) -> Result<(), ApiError> {
     let actions = one_or_more(statement.get("Action"));
     for action in actions {
         let action = action.as_str().ok_or_else(|| invalid_attribute_value(NAME))?;
@@ -97,14 +89,8 @@ fn check(statement: &mut Map<String, Value>, region: &Region) -> Result<(), ApiE
     let conditions = conditions.map(|keys| keys.as_object().map_or(0, Map::len)).sum();
     let what = "conditions were found in a statement from the submitted policy";
     bound(conditions, what, CONDITIONS_MAX)?;
-    let Some(principals) = statement.get_mut("Principal").and_then(|who| who.get_mut("AWS")) else {
-        return Ok(());
-    };
-    match &mut *principals {
-        Value::Array(list) => list.iter_mut().for_each(|one| name_in_full(one, region)),
-        one => name_in_full(one, region),
-    }
-    let found = one_or_more(Some(principals)).iter().filter_map(Value::as_str);
+    let principals = statement.get("Principal").and_then(|by| by.get("AWS"));
+    let found = one_or_more(principals).iter().filter_map(Value::as_str);
     let found = found.collect::<BTreeSet<_>>().len();
     if found > PRINCIPALS_MAX {
         return Err(invalid_attribute_value(&format!(
@@ -112,22 +98,6 @@ fn check(statement: &mut Map<String, Value>, region: &Region) -> Result<(), ApiE
         )));
     }
     Ok(())
-}
-
-fn one_or_more(value: Option<&Value>) -> &[Value] {
-    match value {
-        None => &[],
-        Some(Value::Array(list)) => list,
-        Some(one) => std::slice::from_ref(one),
-    }
-}
-
-/// An account's number alone means the whole account, and is read back so.
-fn name_in_full(principal: &mut Value, region: &Region) {
-    if let Some(account) = principal.as_str().and_then(AccountId::parse) {
-        let root = Arn::iam(region.as_str(), account.as_str(), "root");
-        *principal = root.to_string().into();
-    }
 }
 
 /// Whether a text names an operation of SQS, or all of them as `sqs:*`. Letter case does not

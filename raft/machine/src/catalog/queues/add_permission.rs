@@ -3,8 +3,9 @@
 
 use std::collections::BTreeMap;
 
+use api_policy::{Editor, Permission};
+
 use super::arn;
-use super::policy::{Permission, Policy};
 use crate::command::catalog::{AddPermission, CatalogAnswer, Done, RefusalReason};
 use crate::machine::base::arn_partition;
 use crate::machine::catalog::cluster::Cluster;
@@ -26,23 +27,25 @@ impl Resources {
         let resource = arn::of_queue_at(cluster.level, &key);
         let queue = self.existing(&key)?;
         let present = queue.attributes.get(POLICY);
-        let present = present.and_then(|text| Policy::parse(text));
-        let mut policy = present.unwrap_or_else(|| Policy::empty(&resource));
+        let present = present.and_then(|json| Editor::parse(json));
+        let empty = || Editor::default().with_defaults(&format!("{resource}/SQSDefaultPolicy"));
+        let mut policy = present.unwrap_or_else(empty);
         if policy.has(&command.label) {
             return Err(refusal(RefusalReason::LabelExists, command.label));
         }
-        let statements = policy.len() + 1;
+        let statements = policy.statement_count() + 1;
         if statements > command.statements_max as usize {
             return Err(refusal(RefusalReason::TooManyStatements, statements.to_string()));
         }
-        policy.add(&Permission::new(
-            command.label,
-            arn_partition::of_region(cluster.level, &key.region),
-            &command.accounts,
-            &command.actions,
-            resource,
-        ));
-        let text = policy.into_text();
+        policy.add(&Permission {
+            label: &command.label,
+            partition: arn_partition::of_region(cluster.level, &key.region),
+            accounts: command.accounts.iter().map(String::as_str).collect(),
+            service: "SQS",
+            actions: &command.actions,
+            resource: &resource,
+        });
+        let text = policy.into_json();
         if text.len() > command.policy_bytes_max as usize {
             return Err(refusal(RefusalReason::PolicyTooLong, text.len().to_string()));
         }

@@ -1,8 +1,10 @@
 //! ARNs of queues, `arn:<partition>:sqs:<region>:<account>:<name>`: how documents name queues.
 
+use api_arn::STANDARD;
+
 use crate::command::catalog::ResourceKey;
 use crate::level::Level;
-use crate::machine::base::arn_partition::{self, STANDARD};
+use crate::machine::base::arn_partition;
 
 /// The ARN of a queue, as clients see it.
 pub fn of_queue(key: &ResourceKey) -> String {

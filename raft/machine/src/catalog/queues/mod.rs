@@ -11,7 +11,6 @@ pub mod arn;
 mod cancel_move_task;
 mod dead_letters;
 mod move_tasks;
-mod policy;
 mod redrive;
 mod remove_permission;
 mod report_move_task;

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use api_policy::Editor;
+
 use super::add_permission::POLICY;
-use super::policy::Policy;
 use crate::command::catalog::{CatalogAnswer, Done, RefusalReason, RemovePermission};
 use crate::machine::catalog::cluster::Cluster;
 use crate::machine::catalog::resources::Resources;
@@ -22,17 +23,17 @@ impl Resources {
         let Some(present) = present else {
             return Err(refusal(RefusalReason::NoPolicy, command.label));
         };
-        let policy = Policy::parse(present);
+        let policy = Editor::parse(present);
         let Some(mut policy) = policy.filter(|policy| policy.has(&command.label)) else {
             return Err(refusal(RefusalReason::NoSuchLabel, command.label));
         };
         policy.remove(&command.label);
-        self.change_attributes(
-            cluster,
-            now,
-            &key,
-            BTreeMap::from([(POLICY.to_owned(), policy.into_text())]),
-        );
+        // An empty value removes the attribute.
+        let json = match policy.statement_count() {
+            0 => String::new(),
+            _ => policy.into_json(),
+        };
+        self.change_attributes(cluster, now, &key, BTreeMap::from([(POLICY.to_owned(), json)]));
         Ok(CatalogAnswer::Done(Done {}))
     }
 }

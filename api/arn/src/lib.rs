@@ -3,10 +3,10 @@
 
 use std::fmt;
 
-/// The partition of all regions that [`PARTITIONS`] does not list.
-const STANDARD: &str = "aws";
+/// The partition of all regions that have no other one. ARNs with it are valid in every region.
+pub const STANDARD: &str = "aws";
 /// The other partitions, by the prefix of their regions. The source is `partitions.json` of the AWS
-/// SDKs. The replicated state machines have their own copy, which depends on their level.
+/// SDKs. Replicated commands depend on this table, so a new row needs a new feature level.
 const PARTITIONS: &[(&str, &str)] = &[
     ("cn-", "aws-cn"),
     ("eu-isoe-", "aws-iso-e"),
@@ -17,7 +17,8 @@ const PARTITIONS: &[(&str, &str)] = &[
     ("us-isof-", "aws-iso-f"),
 ];
 
-fn partition_of(region: &str) -> &'static str {
+/// The partition of a region, such as `aws-cn` for `cn-north-1`.
+pub fn partition_of(region: &str) -> &'static str {
     let found = PARTITIONS.iter().find(|(prefix, _)| region.starts_with(prefix));
     found.map_or(STANDARD, |(_, partition)| partition)
 }
