@@ -29,6 +29,7 @@ pub mod page;
 pub mod parsing;
 pub mod protocol;
 pub mod sigv4;
+pub mod tags;
 pub mod text;
 pub mod timestamp;
 pub mod types;

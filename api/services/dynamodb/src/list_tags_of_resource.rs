@@ -4,10 +4,11 @@ use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::protocol;
 use api_wire::sigv4::Caller;
+use api_wire::tags::{Tag, Tags, to_list};
 use serde::{Deserialize, Serialize};
 
 use super::table::TableRef;
-use super::tags::{self, Tag, Tags};
+use super::tags;
 
 /// The table whose tags are asked for.
 #[derive(Debug)]
@@ -48,7 +49,7 @@ impl Output {
     /// These tags.
     pub fn new(tags: Tags) -> Output {
         Output {
-            tags: tags::shown(tags),
+            tags: to_list(tags),
         }
     }
 }

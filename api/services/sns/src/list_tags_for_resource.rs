@@ -4,9 +4,9 @@ use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::protocol;
 use api_wire::sigv4::Caller;
+use api_wire::tags::{Tag, Tags, to_list};
 use serde::Serialize;
 
-use super::tags::{self, Tag, Tags};
 use super::topic_arn::TopicRef;
 use super::wire::OnlyResource;
 
@@ -42,7 +42,7 @@ impl Output {
     /// The tags, sorted by key.
     pub fn new(tags: Tags) -> Output {
         Output {
-            tags: tags::listed(tags),
+            tags: to_list(tags),
         }
     }
 }

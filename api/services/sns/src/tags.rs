@@ -1,44 +1,34 @@
-//! Tags of topics: what a key and a value may be. Keys are case-sensitive.
-
-use std::collections::BTreeMap;
+//! The rules for tags of topics.
 
 use api_wire::error::ApiError;
-use serde::{Deserialize, Serialize};
+use api_wire::tags::{self, Broken, KEY_LENGTH_MAX, Pass, Rule, SYMBOLS, VALUE_LENGTH_MAX};
+use serde::Deserialize;
 
 use super::errors::{self, constraint, invalid, invalid_because, missing};
 
-/// A topic has at most this many.
+pub use api_wire::tags::Tags;
+
+/// The most tags that a topic can have.
 pub const TAGS_MAX: u32 = 50;
-const KEY_LENGTH_MAX: usize = 128;
-const VALUE_LENGTH_MAX: usize = 256;
-/// Beginnings of keys that AWS keeps for itself, in any case.
-const RESERVED: &str = "aws:";
-/// What keys and values may contain besides letters, digits and spaces, in any script.
-const SYMBOLS: &str = "_.:/=+-@";
+/// The rules beyond the model's bounds.
+const RULES: &[Pass] = &[
+    &[
+        (Rule::DistinctKeys, |_| {
+            invalid("Duplicated keys are not allowed.")
+        }),
+        (Rule::CountMax(TAGS_MAX as usize), |_| errors::too_many_tags()),
+        (Rule::KeySymbols(SYMBOLS), bad_symbol),
+        (Rule::ValueSymbols(SYMBOLS), bad_symbol),
+    ],
+    &[(Rule::NoReservedPrefixInAnyCase, system_tag)],
+];
 
-/// Tags by key.
-pub type Tags = BTreeMap<String, String>;
-
-/// A tag as requests have it.
+/// A tag in a request.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
 pub(crate) struct TagWire {
     key: Option<String>,
     value: Option<String>,
-}
-
-/// A tag as replies have it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "PascalCase")]
-pub(crate) struct Tag {
-    key: String,
-    value: String,
-}
-
-/// Tags as a reply lists them.
-pub(super) fn listed(tags: Tags) -> Vec<Tag> {
-    let tags = tags.into_iter().map(|(key, value)| Tag { key, value });
-    tags.collect()
 }
 
 /// Checks the tags of a request.
@@ -47,8 +37,7 @@ pub(super) fn listed(tags: Tags) -> Vec<Tag> {
 /// `TagLimitExceeded` if there are too many, `ValidationError` for a length, `InvalidParameter`
 /// for a repeated or reserved key, or for an invalid character.
 pub(super) fn check(wire: Vec<TagWire>) -> Result<Tags, ApiError> {
-    let mut tags = Tags::new();
-    let given = wire.len();
+    let mut tags = Vec::new();
     for (place, tag) in (1..).zip(wire) {
         let place = format!("tags.{place}.member");
         let (key_place, value_place) = (format!("{place}.key"), format!("{place}.value"));
@@ -56,26 +45,9 @@ pub(super) fn check(wire: Vec<TagWire>) -> Result<Tags, ApiError> {
         let value = tag.value.ok_or_else(|| missing(&value_place))?;
         check_key(&key, &key_place)?;
         check_length(&value, &value_place, VALUE_LENGTH_MAX)?;
-        tags.insert(key, value);
+        tags.push((key, value));
     }
-    if tags.len() < given {
-        return Err(invalid("Duplicated keys are not allowed."));
-    }
-    if tags.len() > TAGS_MAX as usize {
-        return Err(errors::too_many_tags());
-    }
-    if !tags
-        .iter()
-        .all(|(key, value)| is_tag_text(key) && is_tag_text(value))
-    {
-        let reason = "The given tag(s) contain invalid characters";
-        return Err(invalid_because("Tags", reason));
-    }
-    if tags.keys().any(|key| key.to_lowercase().starts_with(RESERVED)) {
-        let reason = "Caller is an end user and not allowed to mutate system tags";
-        return Err(invalid_because("Tags", reason));
-    }
-    Ok(tags)
+    tags::check(RULES, tags, "")
 }
 
 /// Checks the keys of tags to remove. Whether there are such tags does not matter.
@@ -86,10 +58,15 @@ pub(super) fn check_keys(keys: Vec<String>) -> Result<Vec<String>, ApiError> {
     Ok(keys)
 }
 
-fn is_tag_text(text: &str) -> bool {
-    let is_space = |c: char| c.is_whitespace() && !c.is_control();
-    text.chars()
-        .all(|c| c.is_alphanumeric() || is_space(c) || SYMBOLS.contains(c))
+fn bad_symbol(_: Broken<'_>) -> ApiError {
+    invalid_because("Tags", "The given tag(s) contain invalid characters")
+}
+
+fn system_tag(_: Broken<'_>) -> ApiError {
+    invalid_because(
+        "Tags",
+        "Caller is an end user and not allowed to mutate system tags",
+    )
 }
 
 fn check_key(key: &str, place: &str) -> Result<(), ApiError> {

@@ -1,72 +1,53 @@
-//! Tags of queues: what a key and a value may be. Keys are case-sensitive.
-
-use std::collections::BTreeMap;
+//! The rules for tags of queues.
 
 use api_wire::error::{ApiError, INVALID_PARAMETER_VALUE};
+use api_wire::tags::{self, KEY_LENGTH_MAX, Pass, Rule, VALUE_LENGTH_MAX};
 
 use super::errors;
 
-/// A queue has at most this many.
-pub const TAGS_MAX: u32 = 50;
-const KEY_LENGTH_MAX: usize = 128;
-const VALUE_LENGTH_MAX: usize = 256;
-/// Beginnings of keys that AWS keeps for itself, in any case.
-const RESERVED: &str = "aws:";
-/// What keys and values may hold beside letters, digits and white space, in any script.
-const SYMBOLS: &str = "_.:/=+-@'";
+pub use api_wire::tags::Tags;
 
-/// Tags by key.
-pub type Tags = BTreeMap<String, String>;
+/// The most tags that a queue can have.
+pub const TAGS_MAX: u32 = 50;
+const SYMBOLS: &str = "_.:/=+-@'";
+const RULES: &[Pass] = &[&[
+    (Rule::CountMax(TAGS_MAX as usize), |at| {
+        errors::too_many_tags(at.resource)
+    }),
+    (Rule::KeyLengthMax(KEY_LENGTH_MAX), |_| {
+        bad_length("keys", 1, KEY_LENGTH_MAX)
+    }),
+    (Rule::NoReservedPrefixInAnyCase, |_| errors::system_tag()),
+    (Rule::KeySymbols(SYMBOLS), |_| bad_symbol("keys")),
+    (Rule::ValueLengthMax(VALUE_LENGTH_MAX), |_| {
+        bad_length("values", 0, VALUE_LENGTH_MAX)
+    }),
+    (Rule::ValueSymbols(SYMBOLS), |_| bad_symbol("values")),
+]];
 
 /// Checks tags for the queue of that name.
 pub fn check(tags: Tags, queue: &str) -> Result<Tags, ApiError> {
-    if tags.len() > TAGS_MAX as usize {
-        return Err(errors::too_many_tags(queue));
-    }
-    for (key, value) in &tags {
-        check_key(key)?;
-        if key.to_lowercase().starts_with(RESERVED) {
-            return Err(errors::system_tag());
-        }
-        check_symbols(key, "keys")?;
-        if value.chars().count() > VALUE_LENGTH_MAX {
-            return Err(refuse(
-                "Tag values must be between 0 and 256 characters in length.",
-            ));
-        }
-        check_symbols(value, "values")?;
-    }
-    Ok(tags)
+    tags::check(RULES, tags, queue)
 }
 
-/// Checks the keys of tags to remove. Whether there are such tags does not matter.
+/// Checks the keys of tags to remove. The queue need not have them.
 pub(crate) fn check_keys(keys: Vec<String>) -> Result<Vec<String>, ApiError> {
-    keys.iter().try_for_each(|key| check_key(key))?;
-    Ok(keys)
-}
-
-fn check_key(key: &str) -> Result<(), ApiError> {
-    let fits = (1..=KEY_LENGTH_MAX).contains(&key.chars().count());
-    if fits { Ok(()) } else { Err(key_length()) }
-}
-
-fn check_symbols(text: &str, what: &str) -> Result<(), ApiError> {
-    // Some control characters count as white space, and XML replies cannot carry them.
-    let is_space = |c: char| c.is_whitespace() && !c.is_control();
-    let allowed = |c: char| c.is_alphanumeric() || is_space(c) || SYMBOLS.contains(c);
-    if text.chars().all(allowed) {
-        return Ok(());
+    let fits = |key: &String| (1..=KEY_LENGTH_MAX).contains(&key.chars().count());
+    match keys.iter().all(fits) {
+        true => Ok(keys),
+        false => Err(bad_length("keys", 1, KEY_LENGTH_MAX)),
     }
-    Err(refuse(format!(
+}
+
+fn bad_length(what: &str, min: usize, max: usize) -> ApiError {
+    let message = format!("Tag {what} must be between {min} and {max} characters in length.");
+    ApiError::new(&INVALID_PARAMETER_VALUE, message)
+}
+
+fn bad_symbol(what: &str) -> ApiError {
+    let message = format!(
         "Tag {what} may only contain unicode letters, digits, whitespace, or one of these symbols: \
          _ . : / = + - @'"
-    )))
-}
-
-fn key_length() -> ApiError {
-    refuse("Tag keys must be between 1 and 128 characters in length.")
-}
-
-fn refuse(message: impl Into<std::borrow::Cow<'static, str>>) -> ApiError {
+    );
     ApiError::new(&INVALID_PARAMETER_VALUE, message)
 }
