@@ -12,13 +12,14 @@ use crate::cluster::{
 use crate::gate::{Gate, GatedDisk};
 use crate::node::{configure, options, send, until};
 use crate::quiet::make_lead;
+use crate::simulated;
 
 fn has_in_memory(node: &Node, index: u64) -> bool {
     let log = node.groups.wal().group(GROUP);
     log.read_from_memory(index..index + 1, 0).is_some()
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn applied_entries_leave_memory_unless_a_follower_lacks_them() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
@@ -38,7 +39,7 @@ async fn applied_entries_leave_memory_unless_a_follower_lacks_them() {
     assert!(has_in_memory(&one, index));
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn payloads_of_a_checkpoint_stay_in_the_page_cache_of_the_leader_only() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let gates = NODES.map(|_| Arc::<Gate>::default());
@@ -46,7 +47,7 @@ async fn payloads_of_a_checkpoint_stay_in_the_page_cache_of_the_leader_only() {
         let disk = Arc::new(GatedDisk(gates[at].clone()));
         let env = Env {
             disk,
-            ..Env::real().unwrap()
+            ..simulated::env()
         };
         let blobs = BlobOptions {
             bytes_min: 1,

@@ -36,7 +36,7 @@ async fn open(node: &Node, first: bool, ids: std::ops::Range<u64>) -> Vec<Arc<Gr
     futures::future::join_all(open).await
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn groups_that_can_elect_nobody_do_not_keep_others_from_it() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
@@ -68,7 +68,7 @@ async fn groups_that_can_elect_nobody_do_not_keep_others_from_it() {
     .await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_command_begins_no_election_against_the_candidate_that_its_replica_voted_for() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));

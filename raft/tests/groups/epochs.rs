@@ -77,7 +77,7 @@ async fn joins_again(one: &Node, third: &Group) -> Arc<Group> {
     first
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn one_replica_goes_on_and_those_of_the_old_epoch_are_fenced() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let [one, two, three] = [0, 1, 2].map(|at| again(at, dirs[at].path()));

@@ -5,12 +5,13 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use raft::env::{Env, Uptime};
+use raft::env::Uptime;
 use raft::group::Group;
 use raft::store::MemoryStore;
 
 use crate::cluster::{NODES, Node, introduce, open, open_led, start, start_in, stop};
 use crate::node::{PATIENCE, configure, options, send};
+use crate::simulated;
 
 /// Opens the group on three nodes and gives it messages. The first node leads it.
 async fn led_by_first(nodes: &[&Node; 3]) -> Arc<Group> {
@@ -22,7 +23,7 @@ async fn led_by_first(nodes: &[&Node; 3]) -> Arc<Group> {
     leader
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn followers_that_restart_elect_nobody_while_their_leader_counts_on_them() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let stores = NODES.map(|_| Arc::new(MemoryStore::default()));
@@ -67,12 +68,12 @@ impl Uptime for Held {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_leader_answers_readers_by_its_lease_and_without_it_only_with_a_majority() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let stores = NODES.map(|_| Arc::new(MemoryStore::default()));
     let uptime = Arc::new(Held::default());
-    let mut env = Env::real().unwrap();
+    let mut env = simulated::env();
     env.uptime = uptime.clone();
     let one = start_in(env, NODES[0], dirs[0].path(), stores[0].clone(), options());
     let [two, three] = [1, 2].map(|at| start(NODES[at], dirs[at].path(), stores[at].clone()));

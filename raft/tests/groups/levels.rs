@@ -15,17 +15,18 @@ use crate::cluster::{
 };
 use crate::node::{PATIENCE, configure, options, propose, send};
 use crate::proxy::Proxy;
+use crate::simulated;
 
 /// A node that acts as a binary that knows no levels.
 async fn start_old(dir: &Path, store: Arc<MemoryStore>) -> Node {
     let env = Env {
         level: Level::ZERO,
-        ..Env::real().unwrap()
+        ..simulated::env()
     };
     start_in(env, NODES[2], dir, store, options()).await
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_replica_stops_before_an_entry_that_its_node_does_not_know() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let start_new = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));

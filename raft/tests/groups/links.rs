@@ -6,10 +6,11 @@ use std::time::Duration;
 use raft::store::MemoryStore;
 
 use crate::cluster::{NODES, caught_up, fill, introduce, open, open_led, start, stop};
-use crate::node::{PATIENCE, configure, send};
+use crate::node::{PATIENCE, TICK, configure, send};
+use crate::simulated;
 
 /// No process ends, and so nothing but the node itself closes the connections of its former life.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_follower_that_comes_back_at_another_address_is_reached_there() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let stores = NODES.map(|_| Arc::new(MemoryStore::default()));
@@ -27,7 +28,7 @@ async fn a_follower_that_comes_back_at_another_address_is_reached_there() {
         stop(three).await;
         let let_go = async {
             while groups.strong_count() > 0 {
-                tokio::task::yield_now().await;
+                tokio::time::sleep(TICK).await;
             }
         };
         // The log stays in use as long as anybody serves the groups of the former life.
@@ -44,7 +45,7 @@ async fn a_follower_that_comes_back_at_another_address_is_reached_there() {
 }
 
 /// A node that joins knows its seeds. The leader may be none of them.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_leader_whose_address_is_unknown_says_where_its_state_is_to_be_had() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let store = Arc::new(MemoryStore::default());
@@ -73,14 +74,14 @@ async fn a_leader_whose_address_is_unknown_says_where_its_state_is_to_be_had() {
 }
 
 /// Where a node was, something else may listen by now that takes every connection and says nothing.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_link_gives_up_an_address_where_nobody_answers() {
     let dirs = [0, 1].map(|_| tempfile::tempdir().unwrap());
     let one = start(NODES[0], dirs[0].path(), Arc::new(MemoryStore::default())).await;
     let two = start(NODES[1], dirs[1].path(), Arc::new(MemoryStore::default())).await;
-    let silent = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let silent = simulated::listen();
     one.peers.told_address(NODES[1], &two.address);
-    let old = silent.local_addr().unwrap().to_string();
+    let old = silent.address.clone();
     one.peers.set_address(NODES[1], &old);
     assert_eq!(
         one.peers.address(NODES[1]),

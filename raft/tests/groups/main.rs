@@ -23,6 +23,7 @@ mod proxy;
 mod quarantine;
 mod quiet;
 mod reads;
+mod simulated;
 mod space;
 mod store;
 mod thrift;

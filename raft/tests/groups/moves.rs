@@ -20,7 +20,7 @@ async fn join(node: &Node) -> Result<Arc<Group>, OpenError> {
 
 /// It has forgotten what it promised. A state that any replica could give might be older than what
 /// it helped to make durable.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn who_comes_back_waits_for_what_the_leader_has_confirmed() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let [one, two, three] =

@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use bytes::Bytes;
 use raft::env::real::StdDisk;
-use raft::env::{Disk, DiskFile, Env};
+use raft::env::{Disk, DiskFile};
 use raft::group::Group;
 use raft::groups::{Groups, InitialMembers, Origin};
 use raft::machine::MachineKind;
@@ -22,7 +22,8 @@ use raft::wal::{GroupLog, LogSpace};
 use crate::cluster::{
     GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_in, stop,
 };
-use crate::node::{PATIENCE, configure, options, send};
+use crate::node::{PATIENCE, TICK, configure, options, send};
+use crate::simulated;
 
 const OTHER: GroupId = GroupId(6);
 /// What fills the log several times over.
@@ -81,7 +82,7 @@ impl Three {
     }
 
     async fn third(&self) -> Node {
-        let mut env = Env::real().unwrap();
+        let mut env = simulated::env();
         env.disk = Arc::new(self.disk.clone());
         let level = env.level;
         let node =
@@ -120,7 +121,7 @@ async fn makes_way(third: &Node, log: &GroupLog, other: &Group) {
             send(other, 1_000).await;
             third.groups.wal().tend().unwrap();
             third.groups.limit_log().await;
-            tokio::task::yield_now().await;
+            tokio::time::sleep(TICK).await;
         }
     };
     tokio::time::timeout(PATIENCE, let_go)
@@ -154,7 +155,7 @@ async fn comes_back(three: &Three, others: [&Node; 2], vote: Option<Bytes>, lead
     assert!(third.groups.quarantined().is_empty());
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_disk_without_space_costs_a_quarantined_replica_its_log_once_others_went_on() {
     let three = Three::new();
     let store = || Arc::new(MemoryStore::default());
@@ -187,7 +188,7 @@ async fn a_disk_without_space_costs_a_quarantined_replica_its_log_once_others_we
         third.groups.wal().tend().unwrap();
         sent += 1;
         assert!(sent < SENDS, "the log finds space");
-        tokio::task::yield_now().await;
+        tokio::time::sleep(TICK).await;
     }
     third.groups.limit_log().await;
     assert_eq!(third.groups.log_aside(GROUP), None);

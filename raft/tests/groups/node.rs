@@ -26,6 +26,9 @@ pub(crate) const ME: NodeId = NodeId(1);
 /// A failed test ends instead of waiting for ever.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(20);
 
+/// The pause between two looks at something that has no event.
+pub(crate) const TICK: Duration = Duration::from_millis(5);
+
 pub(crate) fn options() -> GroupsOptions {
     GroupsOptions {
         timing: Timing {
@@ -143,7 +146,7 @@ pub(crate) async fn send_body(group: &Group, body: &'static [u8]) -> Result<(), 
 
 /// How many messages it has.
 pub(crate) fn messages(group: &Group) -> u64 {
-    messages_at(group, Env::real().unwrap().clock.now())
+    messages_at(group, group.replica().read(|machine| group.time(machine)))
 }
 
 /// How many it has at a time.
@@ -157,7 +160,7 @@ pub(crate) fn messages_at(group: &Group, now: Millis) -> u64 {
 pub(crate) async fn until(failure: &str, is_so: impl Fn() -> bool) {
     let waiting = async {
         while !is_so() {
-            tokio::time::sleep(Duration::from_millis(5)).await;
+            tokio::time::sleep(TICK).await;
         }
     };
     let waited = tokio::time::timeout(2 * PATIENCE, waiting).await;

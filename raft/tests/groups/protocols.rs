@@ -11,9 +11,10 @@ use raft::store::MemoryStore;
 use crate::cluster::{GROUP, NODES, Node, start_in};
 use crate::node::{PATIENCE, options, until};
 use crate::proxy::Proxy;
+use crate::simulated;
 
 fn env(level: Level) -> Env {
-    let env = Env::real().unwrap();
+    let env = simulated::env();
     Env { level, ..env }
 }
 
@@ -31,7 +32,7 @@ fn caller(level: Level, cluster: &str) -> Arc<Peers> {
     peers
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn links_are_direct_unless_one_node_is_of_an_earlier_version() {
     let (new, old) = (Level::LATEST, Level::SEVEN);
     for (from, to, first_bytes) in [(new, new, "M"), (new, old, "MP"), (old, new, "P")] {
@@ -46,7 +47,7 @@ async fn links_are_direct_unless_one_node_is_of_an_earlier_version() {
     }
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_refused_link_stays_down_and_does_not_try_grpc() {
     let ([_, second, third], future) = (NODES, Level(Level::LATEST.0 + 1));
     for (cluster, meant, required_there, required_here) in [

@@ -5,14 +5,13 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
 use parking_lot::Mutex;
-use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
-use tokio::net::{TcpListener, TcpStream};
+use raft::env::Stream;
+use tokio::io::{
+    AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, split,
+};
 use tokio::sync::watch;
-use tokio::time::Instant;
 
-/// A slow way makes up for stalls of the test, up to this long.
-const CATCH_UP_MAX: Duration = Duration::from_millis(500);
+use crate::simulated;
 
 /// Passes bytes on to a node. Counts them, and those that come back.
 pub(crate) struct Proxy {
@@ -31,9 +30,8 @@ impl Proxy {
 
     /// Each byte to the node takes this long.
     pub(crate) async fn slow(target: &str, byte_time: Duration) -> Proxy {
-        // Not the nodes' address: other tests still call the ports of nodes that they ended.
-        let listener = TcpListener::bind("127.0.0.2:0").await.unwrap();
-        let address = listener.local_addr().unwrap().to_string();
+        let port = simulated::listen();
+        let address = port.address.clone();
         let (came, went) = (Arc::<AtomicU64>::default(), Arc::<AtomicU64>::default());
         let way = Way {
             came: came.clone(),
@@ -47,19 +45,19 @@ impl Proxy {
         let first_bytes = Arc::<Mutex<Vec<u8>>>::default();
         let seen = first_bytes.clone();
         tokio::spawn(async move {
-            while let Ok((near, _)) = listener.accept().await {
+            loop {
+                let mut near = BufReader::new(port.next().await);
                 if closed.load(Ordering::SeqCst) {
                     continue;
                 }
-                let Ok(far) = TcpStream::connect(&target).await else {
+                let Ok(far) = simulated::connect(&target) else {
                     continue;
                 };
                 let (seen, way, mut cut) = (seen.clone(), way.clone(), cut.clone());
                 cut.mark_unchanged();
                 tokio::spawn(async move {
-                    let mut first = [0];
-                    if let Ok(1) = near.peek(&mut first).await {
-                        seen.lock().extend(first);
+                    if let Ok(&[first, ..]) = near.fill_buf().await {
+                        seen.lock().push(first);
                         way.pass(near, far, cut).await;
                     }
                 });
@@ -115,8 +113,8 @@ struct Way {
 }
 
 impl Way {
-    async fn pass(&self, near: TcpStream, far: TcpStream, mut cut: watch::Receiver<u64>) {
-        let ((near_in, near_out), (far_in, far_out)) = (near.into_split(), far.into_split());
+    async fn pass(&self, near: impl Stream, far: impl Stream, mut cut: watch::Receiver<u64>) {
+        let ((near_in, near_out), (far_in, far_out)) = (split(near), split(far));
         tokio::select! {
             () = copy(near_in, far_out, &self.went, self.byte_time) => {}
             () = copy(far_in, near_out, &self.came, Duration::ZERO) => {}
@@ -125,13 +123,17 @@ impl Way {
     }
 }
 
-async fn copy(mut from: OwnedReadHalf, mut to: OwnedWriteHalf, sum: &AtomicU64, each: Duration) {
-    let (mut bytes, mut due) = (vec![0; 16 << 10], Instant::now());
+async fn copy(
+    mut from: impl AsyncRead + Unpin,
+    mut to: impl AsyncWrite + Unpin,
+    sum: &AtomicU64,
+    each: Duration,
+) {
+    let mut bytes = vec![0; 16 << 10];
     while let Ok(count @ 1..) = from.read(&mut bytes).await {
         sum.fetch_add(count as u64, Ordering::SeqCst);
-        due = due.max(Instant::now() - CATCH_UP_MAX) + each * u32::try_from(count).unwrap();
-        if due > Instant::now() {
-            tokio::time::sleep_until(due).await;
+        if !each.is_zero() {
+            tokio::time::sleep(each * u32::try_from(count).unwrap()).await;
         }
         if to.write_all(&bytes[..count]).await.is_err() {
             return;

@@ -20,7 +20,7 @@ use raft::wal::WalOptions;
 use crate::cluster::{
     GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_with, stop,
 };
-use crate::node::{PATIENCE, configure, messages, options, send};
+use crate::node::{PATIENCE, TICK, configure, messages, options, send};
 
 const OTHER: GroupId = GroupId(6);
 
@@ -45,7 +45,7 @@ async fn leader_of(replicas: [&Arc<Group>; 3]) -> Arc<Group> {
                 if leader.confirmed().await.is_ok() {
                     return Arc::clone(leader);
                 }
-                tokio::task::yield_now().await;
+                tokio::time::sleep(TICK).await;
                 continue;
             }
             let changes = replicas.iter().zip(seen);
@@ -110,7 +110,7 @@ async fn majority_quarantined(nodes: [&Node; 3], at: u64) -> [bool; 3] {
     quarantined()
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_poisoned_entry_stops_one_group_everywhere_and_nothing_else() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let stores = NODES.map(|_| Arc::new(MemoryStore::default()));
@@ -179,7 +179,7 @@ async fn a_poisoned_entry_stops_one_group_everywhere_and_nothing_else() {
     assert!(one.groups.quarantined().is_empty());
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_replica_whose_files_cannot_be_read_gets_anothers_state_and_deletes_nothing_before() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let [one, two, three] =
@@ -220,7 +220,7 @@ async fn a_replica_whose_files_cannot_be_read_gets_anothers_state_and_deletes_no
     assert!(three.groups.quarantined().is_empty());
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_panic_while_a_checkpoint_is_written_or_the_state_is_read_concerns_one_group() {
     let dir = tempfile::tempdir().unwrap();
     let blobs = BlobOptions {

@@ -15,7 +15,7 @@ fn leader(groups: &[Arc<Group>]) -> Option<&Arc<Group>> {
     groups.iter().find(|group| group.leads_with_lease())
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_quiet_group_keeps_its_leader_takes_entries_and_gets_over_the_end_of_a_node() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let started = [0, 1, 2].map(|at| {
@@ -60,7 +60,7 @@ async fn a_quiet_group_keeps_its_leader_takes_entries_and_gets_over_the_end_of_a
     }
 }
 
-/// On a busy machine another replica may be elected first. That one hands over.
+/// Waits until `group` leads. If another replica is elected first, that one hands over.
 pub(crate) async fn make_lead(group: &Group, others: &[Arc<Group>]) {
     let led = async {
         while !group.leads_with_lease() {
@@ -114,14 +114,14 @@ async fn old_leader_has_a_lease() -> bool {
     false
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_lease_does_not_outlast_the_epoch_that_followers_gave_it_in() {
     assert!(!old_leader_has_a_lease().await);
 }
 
 /// The test above can see it.
 #[cfg(feature = "planted-bugs")]
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_leader_that_ignores_epochs_is_found_out() {
     use raft::planted::{Bug, plant};
     plant(Some(Bug::EpochIgnored));

@@ -1,6 +1,7 @@
 //! A busy group sends entries at once only to a majority. The spare can take over at any time.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use futures::future::join_all;
 use raft::group::Group;
@@ -11,6 +12,8 @@ use crate::node::{PATIENCE, configure, send};
 use crate::quiet::make_lead;
 
 const BATCHES: u64 = 50;
+/// A gap between batches that is too long for a group to count as busy.
+const IDLE: Duration = Duration::from_millis(50);
 
 /// Gives the group small batches, one after the other.
 async fn keep_busy(leader: &Group, callers: u64) -> u64 {
@@ -21,19 +24,18 @@ async fn keep_busy(leader: &Group, callers: u64) -> u64 {
     BATCHES * callers
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_spare_syncs_less_often_gets_all_entries_and_replaces_a_lost_follower() {
     lose_the_needed_follower(4).await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_single_caller_that_keeps_a_group_busy_has_a_spare_too() {
     lose_the_needed_follower(1).await;
 }
 
 async fn lose_the_needed_follower(callers: u64) {
-    // In memory: on a slow disk, a pause is too short to gather several batches.
-    let dirs = NODES.map(|_| tempfile::tempdir_in("/dev/shm").unwrap());
+    let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
     let (one, two, three) = tokio::join!(node(0), node(1), node(2));
     introduce(&[&one, &two, &three]);
@@ -42,20 +44,24 @@ async fn lose_the_needed_follower(callers: u64) {
     make_lead(&leader, &followers).await;
     configure(&leader).await;
 
-    // Without a spare, each follower has a sync for each batch. On a stalled machine a spare has
-    // as many, so there are several rounds.
     let syncs = || [&two, &three].map(|node| node.groups.wal().stats().batches);
-    let mut sent = 0;
-    let mut rounds = 0..40;
-    let spare = loop {
-        let before = syncs();
-        sent += keep_busy(&leader, callers).await;
-        let [of_two, of_three] = [0, 1].map(|at| syncs()[at] - before[at]);
-        if of_two.min(of_three) < BATCHES * 2 / 3 {
-            break usize::from(of_three < of_two);
-        }
-        assert!(rounds.next().is_some(), "{of_two} and {of_three} syncs");
-    };
+    let since = |before: [u64; 2]| [0, 1].map(|at| syncs()[at] - before[at]);
+    // A group that is not busy has no spare: each follower syncs each batch.
+    let before = syncs();
+    for _ in 0..BATCHES {
+        send(&leader, 100).await;
+        tokio::time::sleep(IDLE).await;
+    }
+    assert!(since(before).iter().all(|syncs| *syncs >= BATCHES));
+
+    let before = syncs();
+    let mut sent = BATCHES + keep_busy(&leader, callers).await;
+    let [of_two, of_three] = since(before);
+    assert!(
+        of_two.min(of_three) < BATCHES * 2 / 3,
+        "{of_two} and {of_three} syncs"
+    );
+    let spare = usize::from(of_three < of_two);
 
     let needed = if spare == 0 { three } else { two };
     let (more, ()) = tokio::join!(keep_busy(&leader, callers), stop(needed));

@@ -28,7 +28,7 @@ async fn compared(group: &Group, pass: Pass) -> Option<String> {
     })
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn replicas_that_are_equal_are_found_to_be() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let stores = NODES.map(|_| Arc::new(MemoryStore::default()));

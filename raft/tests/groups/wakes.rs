@@ -12,7 +12,7 @@ use raft::store::MemoryStore;
 use raft::types::GroupId;
 
 use crate::cluster::{self, GROUP, NODES};
-use crate::node::{PATIENCE, configure, open, propose, send, start};
+use crate::node::{PATIENCE, configure, open, propose, send, start, until};
 use crate::quiet::make_lead;
 
 async fn next(listener: &mut Listener) -> Vec<GroupId> {
@@ -60,7 +60,7 @@ async fn other_settings_are_told_of() {
     assert_eq!(next(&mut listener).await, [GroupId(7)]);
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_node_hears_that_it_leads() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let nodes = [0, 1, 2]
@@ -81,8 +81,6 @@ async fn a_node_hears_that_it_leads() {
 
     first.hand_over(NODES[1]).await.unwrap();
     assert_eq!(next(&mut listener).await, [GROUP]);
-    while second.leads_by_now().is_none() {
-        tokio::task::yield_now().await;
-    }
+    until("it does not know who leads", || second.leads_by_now().is_some()).await;
     assert_eq!(second.leads_by_now(), Some(true));
 }

@@ -12,10 +12,10 @@ use raft::wal::WalOptions;
 use super::{
     GROUP, NODES, Node, caught_up, fill, introduce, open, open_led, start, start_with, stop,
 };
-use crate::node::{PATIENCE, configure, options, send};
+use crate::node::{PATIENCE, TICK, configure, options, send};
 use crate::proxy::Proxy;
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_follower_gets_its_state_back_after_its_loss_and_after_a_long_absence() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let [one, two, three] =
@@ -70,7 +70,7 @@ fn copy(from: &Path) -> tempfile::TempDir {
     copy
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_follower_that_lost_what_it_had_acknowledged_is_told_of_and_gets_it_again() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let [one, two, three] =
@@ -101,7 +101,7 @@ async fn a_follower_that_lost_what_it_had_acknowledged_is_told_of_and_gets_it_ag
     let last = leader.progress().last;
     let acknowledged = async {
         while leader.lags().iter().any(|(_, lag)| *lag != Some(0)) {
-            tokio::task::yield_now().await;
+            tokio::time::sleep(TICK).await;
         }
     };
     tokio::time::timeout(PATIENCE, acknowledged).await.unwrap();
@@ -147,8 +147,7 @@ fn slow() -> GroupsOptions {
 }
 
 /// Sends messages of 10,000 bytes until the log no longer has what comes after `missed`, and the
-/// state has [`STATE_BYTES`]. On a busy machine the log is purged late, and these are many more.
-/// Returns their number.
+/// state has [`STATE_BYTES`]. Returns their number.
 async fn purge_past(leader: &Group, missed: u64, one: &Node, two: &Node) -> u64 {
     let mut sent = 0;
     while sent * 10_000 < STATE_BYTES || leader.progress().first <= missed + 5 {
@@ -160,21 +159,8 @@ async fn purge_past(leader: &Group, missed: u64, one: &Node, two: &Node) -> u64 
     sent
 }
 
-/// A node that stands still for long loses what it has of a state. That happens on busy machines,
-/// but not each time.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_state_is_sent_slowly_and_goes_on_where_it_broke_off_while_the_group_works() {
-    const ATTEMPTS: usize = 4;
-    for _ in 0..ATTEMPTS {
-        if goes_on_where_it_broke_off().await {
-            return;
-        }
-    }
-    panic!("the state came from its beginning after a connection broke, {ATTEMPTS} times");
-}
-
-/// Sends a state by a way that breaks twice. Says whether only little of it came again.
-async fn goes_on_where_it_broke_off() -> bool {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let [one, two, three] = [0, 1, 2].map(|at| {
         start_with(
@@ -213,7 +199,7 @@ async fn goes_on_where_it_broke_off() -> bool {
         if cuts.pop_if(|at| *at < proxy.came()).is_some() {
             proxy.cut();
         }
-        // A busy machine has fewer turns. Larger messages keep the load at a tenth of the transfer.
+        // The load is a tenth of the transfer.
         let bytes = (proxy.came() / 10).saturating_sub(meanwhile).max(2_000);
         // The log lets go of what it may, which is more than what openraft was told that the
         // follower has.
@@ -232,5 +218,5 @@ async fn goes_on_where_it_broke_off() -> bool {
     // What comes twice is no more than what was on its way, and what the log has after the state.
     let came = proxy.came();
     assert_eq!(three.groups.checkpoints().installed, 1, "{came} bytes came");
-    came < (state_bytes + meanwhile) * 5 / 4
+    assert!(came < (state_bytes + meanwhile) * 5 / 4, "{came} bytes came");
 }

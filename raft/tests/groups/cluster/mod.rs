@@ -1,4 +1,4 @@
-//! Three nodes over loopback.
+//! Three nodes in simulated time. Their tests must start with time paused: see `simulated`.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -17,6 +17,7 @@ use tokio_util::sync::{CancellationToken, DropGuard};
 
 use crate::node::{PATIENCE, messages, options, send};
 use crate::quiet::make_lead;
+use crate::simulated;
 
 mod followers;
 mod parking;
@@ -25,7 +26,7 @@ mod slow_link;
 pub(crate) const GROUP: GroupId = GroupId(5);
 pub(crate) const NODES: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
 
-/// The first leader stays leader, even on a machine that is busy with other things.
+/// The first leader stays leader while its followers restart.
 const PATIENT: Timing = Timing {
     heartbeat_ms: 100,
     election_min_ms: 2_000,
@@ -90,7 +91,7 @@ pub(crate) async fn start_with(
     store: Arc<dyn Store>,
     options: GroupsOptions,
 ) -> Node {
-    start_in(Env::real().unwrap(), id, dir, store, options).await
+    start_in(simulated::env(), id, dir, store, options).await
 }
 
 pub(crate) async fn start_in(

@@ -7,7 +7,7 @@ use raft::store::MemoryStore;
 use super::{NODES, introduce, open_led, start};
 use crate::node::{PATIENCE, configure, until};
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_leader_that_waits_to_be_parked_does_not_seem_to_lack_a_majority() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));

@@ -16,10 +16,8 @@ use crate::proxy::Proxy;
 const ENTRY_BYTES: usize = 9 << 20;
 /// The entry takes 4.7 s, and an empty append may take 3 s.
 const BYTE_TIME: Duration = Duration::from_nanos(500);
-/// A long stall of the machine closes the link. Then the entry is rightly sent again.
-const ATTEMPTS: u64 = 3;
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_large_entry_is_sent_once_over_a_slow_link() {
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
@@ -36,21 +34,20 @@ async fn a_large_entry_is_sent_once_over_a_slow_link() {
         leader.lags().iter().all(|(_, lag)| *lag == Some(0))
     })
     .await;
-    for attempt in 0..ATTEMPTS {
-        let before = way.went();
-        send(&leader, ENTRY_BYTES).await;
-        caught_up(&third, &leader, 2 * attempt + 1).await;
-        // A second copy would be on its way before this.
-        send(&leader, 10).await;
-        caught_up(&third, &leader, 2 * attempt + 2).await;
-        if (way.went() - before) / ENTRY_BYTES as u64 == 1 {
-            return;
-        }
-    }
-    panic!("{} bytes were sent for {ATTEMPTS} entries", way.went());
+    send(&leader, ENTRY_BYTES).await;
+    caught_up(&third, &leader, 1).await;
+    // A second copy would be on its way before this.
+    send(&leader, 10).await;
+    caught_up(&third, &leader, 2).await;
+    assert_eq!(
+        way.went() / ENTRY_BYTES as u64,
+        1,
+        "{} bytes were sent",
+        way.went()
+    );
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn heartbeats_of_a_group_do_not_wait_behind_the_entries_of_another() {
     // Longer than a test waits for anything.
     let byte_time = 4 * PATIENCE / ENTRY_BYTES as u32;

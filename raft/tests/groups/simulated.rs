@@ -1,0 +1,132 @@
+//! An environment for tests with paused time. Only the disk is real.
+//!
+//! Connections are pipes in memory and workers are tasks, so nothing happens outside the test's
+//! runtime. Time then advances only while every task waits for a timer. A slow or stalled machine
+//! cannot end a lease or start an election, and a timeout of minutes costs nothing.
+
+use std::cell::RefCell;
+use std::io;
+use std::sync::Arc;
+use std::time::Duration;
+
+use raft::env::{
+    Blocking, BoxFuture, Clock, Env, Io, Job, Listener, Net, Stream, Uptime, Waker, Workers,
+};
+use raft::types::Millis;
+use tokio::io::DuplexStream;
+use tokio::sync::{Mutex, mpsc};
+use tokio::time::Instant;
+
+/// The wall time at the start of a test.
+const START_MS: u64 = 1_800_000_000_000;
+/// Bytes that a connection buffers in each direction.
+const BUFFER_BYTES: usize = 64 << 10;
+
+// Each test has a thread of its own, so its nodes share these with no other test.
+thread_local! {
+    static START: Instant = Instant::now();
+    /// The listeners, by port.
+    static PORTS: RefCell<Vec<mpsc::UnboundedSender<DuplexStream>>> = RefCell::default();
+}
+
+/// The environment of one node, in a `#[tokio::test(start_paused = true)]`.
+pub(crate) fn env() -> Env {
+    Env {
+        clock: Arc::new(Simulated),
+        uptime: Arc::new(Simulated),
+        net: Arc::new(Simulated),
+        workers: Arc::new(Simulated),
+        io: Io::new(Simulated),
+        ..Env::real().unwrap()
+    }
+}
+
+/// Listens on a new port.
+pub(crate) fn listen() -> Port {
+    let (connect, connections) = mpsc::unbounded_channel();
+    let port = PORTS.with_borrow_mut(|ports| {
+        ports.push(connect);
+        ports.len() - 1
+    });
+    Port {
+        address: format!("simulated:{port}"),
+        connections: Mutex::new(connections),
+    }
+}
+
+/// Connects to a [`Port`].
+pub(crate) fn connect(address: &str) -> io::Result<DuplexStream> {
+    let port = address.strip_prefix("simulated:");
+    let port = port.and_then(|port| port.parse::<usize>().ok());
+    let (near, far) = tokio::io::duplex(BUFFER_BYTES);
+    let accepted = PORTS.with_borrow(|ports| ports.get(port?)?.send(far).ok());
+    accepted.ok_or(io::ErrorKind::ConnectionRefused)?;
+    Ok(near)
+}
+
+/// A listener. Connections fail once it is dropped.
+pub(crate) struct Port {
+    pub(crate) address: String,
+    connections: Mutex<mpsc::UnboundedReceiver<DuplexStream>>,
+}
+
+impl Port {
+    /// The next connection.
+    pub(crate) async fn next(&self) -> DuplexStream {
+        self.connections.lock().await.recv().await.unwrap()
+    }
+}
+
+impl Listener for Port {
+    fn accept(&self) -> BoxFuture<'_, io::Result<(Box<dyn Stream>, String)>> {
+        Box::pin(async { Ok((Box::new(self.next().await) as _, "127.0.0.1:1".to_owned())) })
+    }
+
+    fn local_address(&self) -> io::Result<String> {
+        Ok(self.address.clone())
+    }
+}
+
+struct Simulated;
+
+impl Uptime for Simulated {
+    fn uptime(&self) -> Duration {
+        START.with(Instant::elapsed)
+    }
+}
+
+impl Clock for Simulated {
+    fn now(&self) -> Millis {
+        Millis(START_MS + u64::try_from(self.uptime().as_millis()).unwrap())
+    }
+}
+
+impl Net for Simulated {
+    fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, io::Result<Box<dyn Stream>>> {
+        Box::pin(async { Ok(Box::new(connect(address)?) as _) })
+    }
+
+    fn bind<'a>(&'a self, _: &'a str) -> BoxFuture<'a, io::Result<Box<dyn Listener>>> {
+        Box::pin(async { Ok(Box::new(listen()) as _) })
+    }
+}
+
+impl Workers for Simulated {
+    fn run(&self, _: &str, mut step: Box<dyn FnMut() + Send>) -> Waker {
+        let (wake, mut woken) = mpsc::channel(1);
+        tokio::spawn(async move {
+            while woken.recv().await.is_some() {
+                step();
+            }
+        });
+        // A full channel means that a step is due already.
+        Waker(Arc::new(move || _ = wake.try_send(())))
+    }
+}
+
+impl Blocking for Simulated {
+    fn run(&self, job: Job) -> io::Result<()> {
+        tokio::spawn(async { job() });
+        Ok(())
+    }
+}
