@@ -4,7 +4,7 @@
 
 use std::process::Command;
 
-use crate::tools::{all_pass, compiled, npm, venv};
+use crate::tools::{compiled, npm, pass, pass_with, venv};
 
 #[test]
 fn clients() {
@@ -24,7 +24,7 @@ fn clients() {
         Command::new(compiled::go("go-sdk", "../go/sdk.go")),
         php,
     ];
-    all_pass(clients, &[]);
+    pass(clients);
 }
 
 /// Receivers check what topics send to HTTP endpoints with these libraries of AWS. They take
@@ -33,5 +33,5 @@ fn clients() {
 fn signatures() {
     let receivers = [npm::script("signatures.js"), compiled::java("Signatures")];
     let public_url = "https://sns.us-east-1.amazonaws.com";
-    all_pass(receivers, &["--private-endpoints", "--public-url", public_url]);
+    pass_with(&["--private-endpoints", "--public-url", public_url], receivers);
 }

@@ -1,9 +1,9 @@
 //! The AWS SDK for JavaScript against a cluster, by the scripts in `node/clients/javascript`.
 
-use crate::tools::{all_pass, npm};
+use crate::tools::{npm, pass};
 
 #[test]
 fn javascript_sdk() {
     let scripts = ["conformance.js", "sns_conformance.js", "kinesis_conformance.js"];
-    all_pass(scripts.map(npm::script), &[]);
+    pass(scripts.map(npm::script));
 }

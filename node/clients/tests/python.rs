@@ -3,11 +3,11 @@
 
 use harness::Ports;
 
-use crate::tools::{all_pass, passes, passes_with, venv};
+use crate::tools::{pass, pass_with, venv};
 
 #[test]
 fn boto3() {
-    passes(venv::script("boto3_conformance.py"));
+    pass([venv::script("boto3_conformance.py")]);
 }
 
 /// But for the checks of how tenants of one queue wait for each other: each partition is fair by
@@ -16,30 +16,30 @@ fn boto3() {
 fn boto3_on_several_partitions() {
     let mut script = venv::script("boto3_conformance.py");
     script.args(["--but", "a_tenant_with"]);
-    passes_with(script, &["--partitions", "3"]);
+    pass_with(&["--partitions", "3"], [script]);
 }
 
 #[test]
 fn query_protocol() {
-    passes(venv::script("query_conformance.py"));
+    pass([venv::script("query_conformance.py")]);
 }
 
 #[test]
 fn errors() {
     // So few that a script can have one refused.
-    passes_with(venv::script("errors_conformance.py"), &["--max-polls", "2"]);
+    pass_with(&["--max-polls", "2"], [venv::script("errors_conformance.py")]);
 }
 
 /// What was recorded on AWS, in both protocols.
 #[test]
 fn recorded() {
-    passes(venv::script("recorded_conformance.py"));
+    pass([venv::script("recorded_conformance.py")]);
 }
 
 /// Topics that fan out to queues.
 #[test]
 fn sns() {
-    passes(venv::script("sns_conformance.py"));
+    pass([venv::script("sns_conformance.py")]);
 }
 
 /// Subscribers that are no queues, and errors, which some of them have for themselves. The scripts
@@ -68,27 +68,22 @@ fn sns_gateways() {
     ];
     let flags = flags.iter().flat_map(|(flag, value)| [*flag, value]);
     let flags: Vec<&str> = flags.filter(|text| !text.is_empty()).collect();
-    all_pass(scripts, &flags);
+    pass_with(&flags, scripts);
 }
 
-/// Streams, their shards and their consumers.
+/// Streams, their shards and their consumers: in JSON, then in the CBOR of the Java clients. The
+/// runs cannot overlap, because they change the same account's settings.
 #[test]
 fn kinesis() {
-    passes(venv::script("kinesis_conformance.py"));
-}
-
-/// The same checks in the protocol of the Java clients.
-#[test]
-fn kinesis_in_cbor() {
-    let mut script = venv::script("kinesis_conformance.py");
-    script.env("KINESIS_IN_CBOR", "1");
-    passes(script);
+    let [json, mut cbor] = ["kinesis_conformance.py"; 2].map(venv::script);
+    cbor.env("KINESIS_IN_CBOR", "1");
+    pass([json, cbor]);
 }
 
 /// Leases and locks, as the Kinesis Client Library keeps them.
 #[test]
 fn dynamodb() {
-    passes(venv::script("dynamodb_conformance.py"));
+    pass([venv::script("dynamodb_conformance.py")]);
 }
 
 /// Quotas of accounts, and bounds on records.
@@ -106,15 +101,15 @@ fn quotas() {
         "--quota-shards=6",
         "--quota-tables=2",
     ];
-    passes_with(venv::script("quotas.py"), &flags);
+    pass_with(&flags, [venv::script("quotas.py")]);
 }
 
 #[test]
 fn aws_cli() {
-    all_pass(["cli_smoke.py", "cli_topics.py"].map(venv::script), &[]);
+    pass(["cli_smoke.py", "cli_topics.py"].map(venv::script));
 }
 
 #[test]
 fn celery() {
-    passes(venv::script("celery_round_trip.py"));
+    pass([venv::script("celery_round_trip.py")]);
 }

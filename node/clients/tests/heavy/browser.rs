@@ -1,8 +1,8 @@
 //! A page in Chromium.
 
-use crate::tools::{npm, passes};
+use crate::tools::{npm, pass};
 
 #[test]
 fn a_page_sends_and_receives() {
-    passes(npm::script("browser.js"));
+    pass([npm::script("browser.js")]);
 }

@@ -7,4 +7,4 @@ pub(crate) mod npm;
 mod script;
 pub(crate) mod venv;
 
-pub(crate) use script::{all_pass, passes, passes_with, run_script};
+pub(crate) use script::{pass, pass_with, run_script};

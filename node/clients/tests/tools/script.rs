@@ -3,28 +3,26 @@
 use std::process::Command;
 use std::time::Instant;
 
-use harness::Cluster;
+use harness::{Cluster, Load, SharedCluster};
 
-/// Starts a cluster of three; the script gets its nodes' URLs as arguments and must end with
-/// success. What it printed is shown.
-pub(crate) fn passes(script: Command) {
-    passes_with(script, &[]);
+/// Runs scripts one after another on the shared cluster. Each gets the nodes' URLs as arguments and
+/// must succeed. All are run, even if one fails.
+pub(crate) fn pass(scripts: impl IntoIterator<Item = Command>) {
+    Load::Busy.reserve();
+    pass_on(&SharedCluster::join(), scripts);
 }
 
-/// As [`passes`], each node with further flags.
-pub(crate) fn passes_with(script: Command, flags: &[&str]) {
-    all_pass([script], flags);
-}
-
-/// As [`passes_with`], one after another on the same cluster. All are run, also if one fails.
-pub(crate) fn all_pass(scripts: impl IntoIterator<Item = Command>, flags: &[&str]) {
+/// Like [`pass`], on a cluster of their own whose nodes have further flags.
+pub(crate) fn pass_with(flags: &[&str], scripts: impl IntoIterator<Item = Command>) {
+    Load::Busy.reserve();
     let cluster = Cluster::start_with(3, flags);
-    // Below it queues behave as those of an older release.
     cluster.await_level(0);
-    let failures = scripts
-        .into_iter()
-        .filter_map(|script| run_script(script, &cluster).err());
-    let failures: Vec<String> = failures.collect();
+    pass_on(&cluster, scripts);
+}
+
+fn pass_on(cluster: &Cluster, scripts: impl IntoIterator<Item = Command>) {
+    let results = scripts.into_iter().map(|script| run_script(script, cluster));
+    let failures: Vec<String> = results.filter_map(Result::err).collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 

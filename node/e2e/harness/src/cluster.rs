@@ -4,13 +4,12 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::time::Duration;
 
-use parking_lot::{Mutex, MutexGuard};
 use tempfile::TempDir;
 
 use super::ports::Ports;
 use super::process::{Process, Release};
 use super::status::{self, Leader};
-use super::{poll, target};
+use super::{Load, poll, target};
 
 /// How long a cluster may take to be born, or a restarted node to catch up.
 const READY_LIMIT: Duration = Duration::from_secs(60);
@@ -21,9 +20,6 @@ const ATTEMPTS: usize = 3;
 const LOG_LINES: usize = 60;
 const PORTS_PER_NODE: usize = 3;
 
-/// One cluster at a time: see the head of the test binary.
-static ALONE: Mutex<()> = Mutex::new(());
-
 /// A cluster of real processes. Dropping it kills them; if the test is failing, it prints the ends
 /// of their logs and leaves their folder in place.
 pub struct Cluster {
@@ -32,7 +28,6 @@ pub struct Cluster {
     pub(super) founders: Vec<SocketAddr>,
     folder: Option<TempDir>,
     ports: Ports,
-    _alone: MutexGuard<'static, ()>,
 }
 
 impl Cluster {
@@ -48,9 +43,8 @@ impl Cluster {
 
     /// As [`Cluster::start_with`], with a version of Millrace.
     pub fn start_as(release: Release, size: usize, flags: &[&str]) -> Self {
-        let mut alone = ALONE.lock();
         for attempt in 1.. {
-            let mut cluster = Self::describe(size, flags, alone);
+            let mut cluster = Self::describe(size, flags);
             cluster.nodes.iter_mut().for_each(|node| node.run_as(release));
             match cluster.bring_up() {
                 Ok(()) => return cluster,
@@ -59,15 +53,13 @@ impl Cluster {
                 }
                 Err(reason) => panic!("the cluster did not start: {reason}"),
             }
-            drop(cluster);
-            alone = ALONE.lock();
         }
         unreachable!("the last attempt returns or panics")
     }
 
     /// As [`Cluster::start_with`], each node on a disk of its own of so many bytes.
     pub fn start_on_disks(size: usize, bytes: u64, flags: &[&str]) -> Self {
-        let mut cluster = Self::describe(size, flags, ALONE.lock());
+        let mut cluster = Self::describe(size, flags);
         let nodes = std::mem::take(&mut cluster.nodes).into_iter();
         cluster.nodes = nodes.map(|node| node.on_disk(bytes)).collect();
         cluster
@@ -78,10 +70,11 @@ impl Cluster {
 
     /// Nodes that do not run yet.
     pub fn describe_only(size: usize) -> Self {
-        Self::describe(size, &[], ALONE.lock())
+        Self::describe(size, &[])
     }
 
-    fn describe(size: usize, flags: &[&str], alone: MutexGuard<'static, ()>) -> Self {
+    fn describe(size: usize, flags: &[&str]) -> Self {
+        Load::Light.reserve();
         let ports = Ports::reserve().expect("loopback has free ports");
         let folder = tempfile::Builder::new()
             .prefix("cluster-")
@@ -102,7 +95,6 @@ impl Cluster {
             founders: peers,
             folder: Some(folder),
             ports,
-            _alone: alone,
         }
     }
 
@@ -138,6 +130,13 @@ impl Cluster {
             }
             (!node.runs()).then(|| Err(format!("node {} ended", i + 1)))
         })?
+    }
+
+    pub(crate) fn print_logs(&self) {
+        for (i, node) in self.nodes.iter().enumerate() {
+            let tail = node.log_tail(LOG_LINES);
+            eprintln!("--- the end of node {}'s log ---\n{tail}", i + 1);
+        }
     }
 
     fn lost_a_port(&self) -> bool {
@@ -234,13 +233,7 @@ impl Drop for Cluster {
             let _ = node.kill();
         }
         if std::thread::panicking() {
-            for (i, node) in self.nodes.iter().enumerate() {
-                eprintln!(
-                    "--- the end of node {}'s log ---\n{}",
-                    i + 1,
-                    node.log_tail(LOG_LINES)
-                );
-            }
+            self.print_logs();
             if let Some(folder) = self.folder.take() {
                 eprintln!("--- data and logs are kept in {} ---", folder.keep().display());
             }

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use rustix::process::{Pid, Signal, kill_process};
 
-use crate::{millrace_command, poll};
+use crate::{Load, millrace_command, poll};
 
 const LIMIT: Duration = Duration::from_secs(60);
 
@@ -20,6 +20,7 @@ pub struct Dev {
 impl Dev {
     /// Starts it on a port, its output in `folder`, and waits until it says that it is ready.
     pub fn start(folder: &Path, port: u16, arguments: &[&str]) -> (Dev, String) {
+        Load::Light.reserve();
         let printed = folder.join("printed");
         let log = File::options().create(true).append(true).open(folder.join("log"));
         let child = millrace_command()

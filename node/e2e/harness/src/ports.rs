@@ -8,11 +8,16 @@
 use std::fs::{File, OpenOptions};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::Path;
+use std::sync::atomic::{AtomicU32, Ordering};
 
 const BLOCK: u16 = 32;
 const LOWEST: u16 = 12_000;
 /// Where the range for outgoing connections begins unless the kernel says otherwise.
 const EPHEMERAL_DEFAULT: u16 = 32_768;
+
+/// Each search starts one block further. Clients of a test that has just ended may still call its
+/// ports.
+static SEARCHES: AtomicU32 = AtomicU32::new(0);
 
 /// A block of ports; free for others once dropped.
 pub struct Ports {
@@ -26,7 +31,8 @@ impl Ports {
         let folder = std::env::temp_dir().join("millrace-test-ports");
         std::fs::create_dir_all(&folder)?;
         let blocks = (ephemeral_start().max(LOWEST + BLOCK) - LOWEST) / BLOCK;
-        let offset = u16::try_from(std::process::id() % u32::from(blocks)).unwrap_or(0);
+        let start = std::process::id() + SEARCHES.fetch_add(1, Ordering::Relaxed);
+        let offset = u16::try_from(start % u32::from(blocks)).unwrap_or(0);
         for i in 0..blocks {
             let first = LOWEST + (offset + i) % blocks * BLOCK;
             if let Some(lock) = lock(&folder, first)? {

@@ -2,8 +2,6 @@
 
 use std::net::TcpStream;
 
-use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
-
 use super::Secure;
 
 /// More than the peer listener has places.
@@ -11,12 +9,6 @@ const SILENT: usize = 1_100;
 
 #[test]
 fn silent_strangers_make_room() {
-    let maximum = getrlimit(Resource::Nofile).maximum;
-    let limit = Rlimit {
-        current: maximum,
-        maximum,
-    };
-    setrlimit(Resource::Nofile, limit).unwrap();
     let secure = Secure::start();
     let peer = secure.cluster.peer(0);
     let silent: Vec<_> = (0..SILENT).map(|_| TcpStream::connect(peer).unwrap()).collect();

@@ -11,7 +11,7 @@ use aws_sdk_kinesis::types::{
     SubscribeToShardEventStream,
 };
 use aws_sdk_kinesis::{Client, Config};
-use harness::Cluster;
+use harness::SharedCluster;
 
 const STREAM: &str = "sdk";
 const SHARD: &str = "shardId-000000000000";
@@ -19,7 +19,7 @@ const LIMIT: Duration = Duration::from_secs(30);
 
 #[tokio::test(flavor = "multi_thread")]
 async fn rust_sdk_for_streams() {
-    let cluster = Cluster::start(3);
+    let cluster = SharedCluster::join();
     let nodes = [0, 1, 2].map(|i| client(&cluster.endpoint(i)));
     let arn = create(&nodes).await;
     records_are_read_in_order(&nodes).await;

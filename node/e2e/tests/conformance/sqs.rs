@@ -8,11 +8,11 @@ use aws_sdk_sqs::types::{
     MessageAttributeValue, MessageSystemAttributeName, QueueAttributeName,
     SendMessageBatchRequestEntry,
 };
-use harness::{Cluster, client};
+use harness::{SharedCluster, client};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn rust_sdk() {
-    let cluster = Cluster::start(3);
+    let cluster = SharedCluster::join();
     let nodes = [0, 1, 2].map(|i| client(&cluster.endpoint(i)));
     attributes_travel(&nodes).await;
     a_poll_wakes(&nodes).await;

@@ -6,14 +6,14 @@ use aws_sdk_sns::Client;
 use aws_sdk_sns::config::{BehaviorVersion, Config, Credentials, Region};
 use aws_sdk_sns::types::{MessageAttributeValue, PublishBatchRequestEntry};
 use aws_sdk_sqs::types::QueueAttributeName;
-use harness::{Cluster, client};
+use harness::{SharedCluster, client};
 
 /// SNS has as many items on a page.
 const PAGE_LENGTH: usize = 100;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn rust_sdk_for_topics() {
-    let cluster = Cluster::start(3);
+    let cluster = SharedCluster::join();
     let nodes = [0, 1, 2].map(|i| sns(&cluster.endpoint(i)));
     let sqs = client(&cluster.endpoint(1));
     queues_get_what_is_published(&nodes, &sqs).await;
