@@ -110,7 +110,7 @@ def retries_wait_their_countdown(tasks):
 
 def no_task_runs_before_its_time(tasks):
     """a task with an ETA runs after it, and others meanwhile"""
-    eta = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=4)
+    eta = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=8)
     late = tasks.echo.apply_async(["late"], eta=eta)
     soon = tasks.echo.delay("soon")
     nodes.equal([late.get(timeout=LIMIT_S), soon.get(timeout=LIMIT_S)], ["late", "soon"], "results")

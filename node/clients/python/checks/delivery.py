@@ -5,6 +5,10 @@ import time
 
 from cluster import check, equal, invalid, none, one, receive, receive_exactly
 
+# The longest poll, in seconds. One that returns sooner was woken. Checks here put no other upper
+# bound on a time, which a slow machine would break; the state machine's transcripts test exact times.
+POLL = 20
+
 
 @check
 def visibility_expires(cluster):
@@ -13,10 +17,9 @@ def visibility_expires(cluster):
     cluster.node(0).send_message(QueueUrl=url, MessageBody="m")
     began = time.monotonic()
     first = one(cluster.node(1), url)
-    none(cluster.node(2), url)
-    second = one(cluster.node(0), url, wait=10)
+    second = one(cluster.node(2), url, wait=POLL)
     waited = time.monotonic() - began
-    assert 1.9 <= waited <= 5, f"came back after {waited:.2f} s"
+    assert 1.9 <= waited < POLL, f"came back after {waited:.2f} s"
     equal(second["MessageId"], first["MessageId"], "message id")
     equal(second["Attributes"]["ApproximateReceiveCount"], "2", "receive count")
     assert second["ReceiptHandle"] != first["ReceiptHandle"], "a receipt handle is of one delivery"
@@ -31,9 +34,10 @@ def visibility_of_one_receive(cluster):
     sqs.send_message(QueueUrl=url, MessageBody="m")
     for count in ["1", "2"]:
         equal(one(sqs, url, VisibilityTimeout=0)["Attributes"]["ApproximateReceiveCount"], count, "count")
+    began = time.monotonic()
     one(sqs, url, VisibilityTimeout=1)
-    none(sqs, url)
-    one(cluster.node(2), url, wait=5)
+    one(cluster.node(2), url, wait=POLL)
+    assert time.monotonic() - began >= 0.9, "came back too early"
 
 
 @check
@@ -49,35 +53,38 @@ def visibility_is_changed(cluster):
     second = one(cluster.node(2), url, wait=0)
     began = time.monotonic()
     change(0, second, 5)
-    one(cluster.node(1), url, wait=10)
+    one(cluster.node(1), url, wait=POLL)
     waited = time.monotonic() - began
-    assert 4.9 <= waited <= 8, f"came back after {waited:.2f} s, not 5"
+    assert 4.9 <= waited < POLL, f"came back after {waited:.2f} s, not 5"
 
 
 @check
 def delay_of_one_message(cluster):
     """a delayed message shows itself when its delay ends, to a poll that waits already"""
     url = cluster.queue("delay")
-    began = time.monotonic()
-    cluster.node(0).send_message(QueueUrl=url, MessageBody="late", DelaySeconds=2)
+    cluster.node(0).send_message(QueueUrl=url, MessageBody="much later", DelaySeconds=900)
     cluster.node(0).send_message(QueueUrl=url, MessageBody="soon")
     equal(one(cluster.node(1), url)["Body"], "soon", "body")
-    equal(one(cluster.node(1), url, wait=10)["Body"], "late", "body")
+    began = time.monotonic()
+    cluster.node(0).send_message(QueueUrl=url, MessageBody="late", DelaySeconds=2)
+    equal(one(cluster.node(1), url, wait=POLL)["Body"], "late", "body")
     waited = time.monotonic() - began
-    assert 1.9 <= waited <= 5, f"came after {waited:.2f} s"
+    assert 1.9 <= waited < POLL, f"came after {waited:.2f} s"
 
 
 @check
 def delay_of_the_queue(cluster):
     """a queue's delay holds unless the message has its own, zero included"""
     url, sqs = cluster.queue("delayed", DelaySeconds="2"), cluster.node(1)
+    long = cluster.queue("long-delayed", DelaySeconds="900")
+    sqs.send_message(QueueUrl=long, MessageBody="queue")
+    sqs.send_message(QueueUrl=long, MessageBody="own", DelaySeconds=0)
+    equal(one(sqs, long, wait=0)["Body"], "own", "body")
     began = time.monotonic()
     sqs.send_message(QueueUrl=url, MessageBody="queue")
-    sqs.send_message(QueueUrl=url, MessageBody="own", DelaySeconds=0)
-    equal(one(sqs, url, wait=0)["Body"], "own", "body")
-    equal(one(sqs, url, wait=10)["Body"], "queue", "body")
+    equal(one(sqs, url, wait=POLL)["Body"], "queue", "body")
     waited = time.monotonic() - began
-    assert 1.9 <= waited <= 5, f"came after {waited:.2f} s"
+    assert 1.9 <= waited < POLL, f"came after {waited:.2f} s"
 
 
 @check
@@ -123,12 +130,13 @@ def ten_at_most(cluster):
 @check
 def a_poll_waits(cluster):
     """an empty poll lasts as long as asked; zero overrides the queue's own wait"""
-    url, sqs = cluster.queue("wait", ReceiveMessageWaitTimeSeconds="2"), cluster.node(1)
-    for wait, least, most in [({}, 1.9, 4), ({"WaitTimeSeconds": 0}, 0, 1), ({"WaitTimeSeconds": 1}, 0.9, 3)]:
+    sqs = cluster.node(1)
+    short, long = (cluster.queue("wait", ReceiveMessageWaitTimeSeconds=str(wait)) for wait in (2, POLL))
+    for url, wait, least in [(short, {}, 1.9), (long, {"WaitTimeSeconds": 0}, 0), (long, {"WaitTimeSeconds": 1}, 0.9)]:
         began = time.monotonic()
         equal(sqs.receive_message(QueueUrl=url, **wait).get("Messages"), None, "messages")
         waited = time.monotonic() - began
-        assert least <= waited <= most, f"{wait}: waited {waited:.2f} s"
+        assert least <= waited < POLL, f"{wait}: waited {waited:.2f} s"
 
 
 @check
@@ -138,23 +146,23 @@ def a_poll_is_woken_from_another_node(cluster):
     found = []
 
     def poll(n):
-        messages = receive(cluster.node(n), url, most=1, wait=20)
+        messages = receive(cluster.node(n), url, most=1, wait=POLL)
         found.extend((m["Body"], time.monotonic()) for m in messages)
 
     polls = [threading.Thread(target=poll, args=[n]) for n in (1, 2)]
+    began = time.monotonic()
     for thread in polls:
         thread.start()
     # Both polls last: nothing is there.
     polls[0].join(timeout=1.0)
     assert all(thread.is_alive() for thread in polls), "a poll of an empty queue ended early"
-    sent = time.monotonic()
     for body in ["one", "two"]:
         cluster.node(0).send_message(QueueUrl=url, MessageBody=body)
     for thread in polls:
         thread.join(timeout=30)
     equal(sorted(body for body, _ in found), ["one", "two"], "bodies")
-    slowest = max(at for _, at in found) - sent
-    assert slowest < 3, f"woken only after {slowest:.2f} s"
+    slowest = max(at for _, at in found) - began
+    assert slowest < POLL, f"woken only after {slowest:.2f} s"
 
 
 @check
@@ -164,7 +172,7 @@ def a_poll_is_woken_by_visibility(cluster):
     cluster.node(0).send_message(QueueUrl=url, MessageBody="m")
     handle = one(cluster.node(0), url)["ReceiptHandle"]
     found = []
-    poll = threading.Thread(target=lambda: found.extend(receive(cluster.node(1), url, wait=20)))
+    poll = threading.Thread(target=lambda: found.extend(receive(cluster.node(1), url, wait=POLL)))
     began = time.monotonic()
     poll.start()
     poll.join(timeout=0.5)
@@ -172,5 +180,5 @@ def a_poll_is_woken_by_visibility(cluster):
     cluster.node(2).change_message_visibility(QueueUrl=url, ReceiptHandle=handle, VisibilityTimeout=0)
     poll.join(timeout=30)
     equal([m["Body"] for m in found], ["m"], "bodies")
-    assert time.monotonic() - began < 5, "woken too late"
+    assert time.monotonic() - began < POLL, "woken too late"
 

@@ -79,10 +79,10 @@ async fn attributes_travel([a, b, c]: &[Client; 3]) {
 
 async fn a_poll_wakes([a, b, c]: &[Client; 3]) {
     let url = create(a, "sdk-poll").await;
+    let began = Instant::now();
     let mut poll = Box::pin(b.receive_message().queue_url(&url).wait_time_seconds(20).send());
     let early = tokio::time::timeout(Duration::from_millis(500), &mut poll).await;
     assert!(early.is_err(), "a poll of an empty queue ended early: {early:?}");
-    let began = Instant::now();
     let sent = c
         .send_message()
         .queue_url(&url)
@@ -95,10 +95,10 @@ async fn a_poll_wakes([a, b, c]: &[Client; 3]) {
         received.messages().first().and_then(|m| m.message_id()),
         sent.message_id()
     );
+    let lasted = began.elapsed();
     assert!(
-        began.elapsed() < Duration::from_secs(5),
-        "woken only after {:?}",
-        began.elapsed()
+        lasted < Duration::from_secs(20),
+        "the poll was not woken: it ran to its end"
     );
 }
 

@@ -24,9 +24,10 @@ fn deliveries_are_logged_as_the_topic_wants() {
     receiver.next("/logged", "Notification");
     receiver.answer("/logged", 403);
     publish(&cluster, topic, "refused");
-    let found = poll::until(LIMIT, "two lines in the logs", || {
+    let found = poll::until(LIMIT, "both outcomes in the logs", || {
         let lines = lines(&cluster);
-        (lines.len() == 2).then_some(lines)
+        let has = |status| lines.iter().any(|line| line["status"] == status);
+        (has("SUCCESS") && has("FAILURE")).then_some(lines)
     });
     let mut statuses: Vec<_> = found
         .unwrap()
@@ -38,6 +39,8 @@ fn deliveries_are_logged_as_the_topic_wants() {
         })
         .collect();
     statuses.sort();
+    // A new leader may repeat a delivery.
+    statuses.dedup();
     assert_eq!(statuses, ["FAILURE", "SUCCESS"]);
 }
 

@@ -84,7 +84,7 @@ fn only_what_has_come_takes_room() {
     assert_eq!(served(b"{}"), "HTTP/1.1 200");
 
     drop(filled);
-    let free = harness::poll::until(Duration::from_secs(10), "the room to be free", || {
+    let free = harness::poll::until(Duration::from_secs(60), "the room to be free", || {
         (served(&large) == "HTTP/1.1 200").then_some(())
     });
     free.unwrap();

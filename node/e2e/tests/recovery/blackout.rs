@@ -10,8 +10,8 @@ use super::{
     SMALL_CHECKPOINTS, create, delete, receive, receive_count, receive_exactly, send, send_each,
 };
 
-/// Longer than the deaths and the restart take on a slow machine.
-const VISIBILITY: Duration = Duration::from_secs(20);
+/// Longer than the deaths and the restart usually take.
+const VISIBILITY: Duration = Duration::from_secs(15);
 /// Together more than makes a checkpoint due.
 const SENDS: usize = 500;
 
@@ -37,26 +37,21 @@ async fn all_nodes_die_after_checkpoints() {
     (0..3).for_each(|i| cluster.kill(i));
     cluster.restart(&[0, 1, 2]);
     let after = client(&cluster.endpoint(2));
-    let early = receive(&after, &plain, 10, 0).await;
-    let looked_at = began.elapsed();
-    assert!(
-        looked_at < VISIBILITY,
-        "the restart took {looked_at:?}, too long to see anything"
-    );
-    assert!(early.is_empty(), "shown after {looked_at:?}: {early:?}");
+    // A receipt from before the blackout still deletes.
+    delete(&after, &plain, &held[0]).await;
     for n in [0, SENDS / 2, SENDS + 19] {
         let again = send(&after, &fifo, &body(n)).await;
         assert_eq!(again, sent[&body(n)], "the deduplication window has a hole");
     }
 
-    // A receipt of before the blackout deletes; the others come back when their time is up.
-    delete(&after, &plain, &held[0]).await;
-    let back = receive_all_of(&after, &plain, held.len() - 1).await;
+    // The others come back when their time is up, and not before.
+    let mut back = receive_all_of(&after, &plain, 1).await;
     assert!(
         began.elapsed() >= VISIBILITY,
         "in flight for {:?} only",
         began.elapsed()
     );
+    back.extend(receive_all_of(&after, &plain, held.len() - 1 - back.len()).await);
     for message in &back {
         assert_eq!(receive_count(message), "2");
     }

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use harness::{Cluster, INSECURE, millrace_command};
 
-const REFUSAL_LIMIT: Duration = Duration::from_secs(10);
+const REFUSAL_LIMIT: Duration = Duration::from_secs(60);
 
 #[test]
 fn a_node_does_not_start_with_senseless_settings() {

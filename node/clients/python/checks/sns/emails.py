@@ -47,9 +47,18 @@ def the_token_decides_what_is_confirmed(cluster):
     equal(shown["PendingConfirmation"], "false", "pending")
 
 
+# The emails that checks have taken.
+seen = set()
+
+
 def letter(cluster, to):
-    """The subject and the text of the next email to an address."""
-    note = cluster.mail.notes.take(lambda mail: mail.to == [to], f"an email to {to}")
+    """The subject and the text of the next email to an address. Skips repeats: delivery is at least once."""
+
+    def key(mail):
+        return to, message_from_string(mail.text, policy=policy.default).get_content()
+
+    note = cluster.mail.notes.take(lambda mail: mail.to == [to] and key(mail) not in seen, f"an email to {to}")
+    seen.add(key(note))
     equal(note.sender, "topics@example.com", "sender")
     message = message_from_string(note.text, policy=policy.default)
     return message["subject"], message.get_content().replace("\r\n", "\n")
