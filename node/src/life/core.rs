@@ -10,7 +10,7 @@ use raft::env::{Acceptor, Env, Listener};
 use raft::groups::{Groups, GroupsOptions};
 use raft::level::Level;
 use raft::peers::Peers;
-use raft::store::{FileStore, FileStoreOptions, Store, StoreError, convert_sled};
+use raft::store::{FileStore, FileStoreOptions, Store, StoreError};
 
 use crate::admin::scrape::Live;
 use crate::admission::{Admission, Watched};
@@ -149,12 +149,11 @@ fn open_groups(config: &Config, env: &Env, peers: &Arc<Peers>) -> anyhow::Result
     )?)
 }
 
-/// Opens the checkpoints in a data folder. Those of older versions are converted.
+/// Opens the checkpoints in a data folder.
 pub(crate) fn open_store(data_dir: &Path, env: &Env) -> Result<Arc<dyn Store>, StoreError> {
     let folder = data_dir.join("checkpoints");
     let options = FileStoreOptions::default();
     let store = FileStore::open(env.disk.clone(), env.random.clone(), &folder, options)?;
-    convert_sled(&*env.disk, &folder, &store)?;
     Ok(Arc::new(store))
 }
 

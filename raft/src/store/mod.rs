@@ -26,7 +26,6 @@ mod encode;
 mod error;
 mod files;
 mod memory;
-mod sled_legacy;
 
 pub use aside::PutAside;
 pub(crate) use blobs::Budget;
@@ -37,7 +36,6 @@ pub use error::StoreError;
 pub(crate) use files::digest::row_hash;
 pub use files::{FileStore, FileStoreOptions};
 pub use memory::MemoryStore;
-pub use sled_legacy::convert as convert_sled;
 
 /// A group's state as it was written.
 #[derive(Clone, Debug, PartialEq, Eq)]

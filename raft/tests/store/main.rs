@@ -19,7 +19,6 @@ use raft::types::GroupId;
 
 mod blobs;
 mod churn;
-mod convert;
 mod cut_short;
 mod damage;
 mod disk;
