@@ -3,24 +3,10 @@
 //! called.
 
 use tonic::Status;
-use tonic::metadata::MetadataMap;
 
 use super::pb::frame::Body;
 use crate::level::Level;
 use crate::types::NodeId;
-
-const KEY: &str = "millrace-level";
-
-/// Adds the level that this node knows.
-pub(super) fn tell(metadata: &mut MetadataMap, level: Level) {
-    metadata.insert(KEY, level.0.into());
-}
-
-/// The level that the other node told. Binaries that know no levels tell none.
-pub(super) fn told(metadata: &MetadataMap) -> Level {
-    let value = metadata.get(KEY).and_then(|value| value.to_str().ok());
-    Level(value.and_then(|value| value.parse().ok()).unwrap_or(0))
-}
 
 /// Refuses a node that does not know the cluster's level.
 pub(super) fn check(node: NodeId, known: Level, required: Level) -> Result<(), Status> {
@@ -90,11 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn who_tells_no_level_knows_none() {
-        let mut metadata = MetadataMap::new();
-        assert_eq!(told(&metadata), Level::ZERO);
-        tell(&mut metadata, Level(7));
-        assert_eq!(told(&metadata), Level(7));
+    fn a_node_below_the_required_level_is_rejected() {
         assert!(check(NodeId(3), Level::ZERO, Level::ONE).is_err());
         assert!(check(NodeId(3), Level(2), Level::ONE).is_ok());
     }

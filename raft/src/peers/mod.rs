@@ -2,8 +2,8 @@
 //! stream each. A stream carries the calls of all groups one way and their replies back, batched.
 //! One is for entries and commands, which may be large. The other is for what must not wait behind
 //! them: heartbeats of nodes and of groups, votes, questions. A cancel follows its command, so that
-//! it cannot arrive first. Both are direct streams (`direct`), or gRPC streams if the other node is
-//! of an earlier version. Snapshots travel by gRPC. Every call has a deadline.
+//! it cannot arrive first. Both are direct streams (`direct`). Snapshots travel by gRPC. Every call
+//! has a deadline.
 //!
 //! It does not know what a command means, and retries nothing.
 

@@ -33,9 +33,9 @@ fn caller(level: Level, cluster: &str) -> Arc<Peers> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn links_are_direct_unless_one_node_is_of_an_earlier_version() {
-    let (new, old) = (Level::LATEST, Level::SEVEN);
-    for (from, to, first_bytes) in [(new, new, "M"), (new, old, "MP"), (old, new, "P")] {
+async fn links_are_direct_between_all_levels() {
+    let (new, old) = (Level::LATEST, Level::EIGHT);
+    for (from, to) in [(new, new), (new, old), (old, new)] {
         let (_node, proxy, _dir) = callee(to).await;
         let peers = caller(from, "test");
         peers.set_address(NODES[1], &proxy.address);
@@ -43,12 +43,12 @@ async fn links_are_direct_unless_one_node_is_of_an_earlier_version() {
         until("no connection", || link.is_connected()).await;
         let reply = link.call(GROUP, Body::Counts(pb::Counts {}), PATIENCE).await;
         assert!(matches!(reply, Ok(Body::CountsReply(_))), "{reply:?}");
-        assert_eq!(proxy.first_bytes(), first_bytes.as_bytes(), "from {from} to {to}");
+        assert_eq!(proxy.first_bytes(), b"M", "from {from} to {to}");
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_refused_link_stays_down_and_does_not_try_grpc() {
+async fn a_rejected_link_stays_down() {
     let ([_, second, third], future) = (NODES, Level(Level::LATEST.0 + 1));
     for (cluster, meant, required_there, required_here) in [
         ("other", second, Level::ZERO, Level::ZERO),

@@ -5,10 +5,10 @@ use prost::Message;
 use raft::command::catalog::NodeRecord;
 use raft::peers::pb::peers_client::PeersClient;
 use raft::peers::pb::{
-    self, Frame, Frames, HelloRequest, Open, SnapshotOffer, SnapshotRequest, Vote, frame::Body,
+    self, Frame, HelloRequest, Open, SnapshotOffer, SnapshotRequest, Vote, frame::Body,
 };
 use tonic::transport::Channel;
-use tonic::{Code, Request, Status};
+use tonic::{Code, Status};
 
 use super::stranger::Stranger;
 use super::{Secure, direct};
@@ -43,22 +43,7 @@ impl Third {
         }
     }
 
-    /// Opens a stream as the node with this number, at this address.
-    async fn exchange(&self, number: &str, address: &str) -> Result<(), Status> {
-        let mut request = Request::new(tokio_stream::once(Frames::default()));
-        for (name, value) in [
-            ("millrace-cluster", self.cluster.as_str()),
-            ("millrace-to", "1"),
-            ("millrace-level", "1000"),
-            ("millrace-node", number),
-            ("millrace-address", address),
-        ] {
-            request.metadata_mut().insert(name, value.parse().unwrap());
-        }
-        self.client.clone().exchange(request).await.map(drop)
-    }
-
-    /// The same for a direct stream. Gives the refusal, or an empty text.
+    /// Opens a stream with this node id and address. Returns the rejection, or an empty string.
     async fn open(&self, number: &str, address: &str) -> String {
         let net = Stranger::showing(&self.secure.node_folder(2));
         let server = self.secure.cluster.peer(0).to_string();
@@ -127,10 +112,8 @@ impl Third {
 async fn a_node_cannot_pass_for_another_one() {
     let node = Third::start().await;
     let (second, third) = (&node.second, &node.third);
-    node.exchange("3", third).await.unwrap();
     assert_eq!(node.open("3", third).await, "");
     for (number, address) in [("3", second), ("2", second), ("2", third), ("1", third)] {
-        refused(node.exchange(number, address).await);
         let refusal = node.open(number, address).await;
         assert!(refusal.starts_with("the certificate is not for"), "{refusal}");
     }

@@ -35,7 +35,7 @@ fn operations(protocol: &str) -> Vec<String> {
     let service = format!("{}.{}", first("package "), first("service "));
     let names = protocol.lines().filter_map(|line| after(line, "rpc "));
     let all: Vec<String> = names.map(|name| format!("/{service}/{name}")).collect();
-    assert!(all.len() > 3, "{all:?}");
+    assert!(all.len() >= 3, "{all:?}");
     all
 }
 

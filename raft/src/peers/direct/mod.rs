@@ -1,8 +1,7 @@
 //! A direct stream: protobuf messages on a connection of their own, without HTTP/2.
 //!
 //! gRPC copies each message once more, and hands it from one task to another on both nodes. A
-//! direct stream has one task on each node. Nodes of earlier versions do not know it, and get their
-//! frames by gRPC.
+//! direct stream has one task on each node.
 //!
 //! Each end begins with [`PREFACE`]. Every message after it has its length before it: 32 bits,
 //! big-endian. The caller's first message is `Open`, the other end's is `Opened`, and all others
@@ -12,8 +11,7 @@ use std::time::Duration;
 
 use tokio::io::{ReadHalf, WriteHalf};
 
-use crate::env::{Env, Stream};
-use crate::level::Level;
+use crate::env::Stream;
 
 mod reader;
 #[cfg(test)]
@@ -31,12 +29,6 @@ const OPENING_BYTES_MAX: usize = 4 << 10;
 const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(1);
 /// An end from which no byte has come for this long is gone.
 const SILENCE_MAX: Duration = Duration::from_secs(3);
-
-/// Whether this node uses direct streams. One that acts as an earlier level does not, so tests of
-/// mixed versions cover gRPC. Callers cannot go by this: the first binaries of level 8 lack them.
-pub(super) fn is_known(env: &Env) -> bool {
-    env.level >= Level::EIGHT
-}
 
 /// Both directions of a connection.
 pub(super) fn split<S: Stream>(stream: S) -> (Reader<ReadHalf<S>>, Writer<WriteHalf<S>>) {

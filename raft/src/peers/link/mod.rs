@@ -15,7 +15,6 @@ use crate::types::NodeId;
 
 mod batch;
 mod call;
-mod grpc;
 mod stream;
 
 pub(super) use batch::next_batch;

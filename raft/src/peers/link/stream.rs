@@ -7,7 +7,7 @@ use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio::time::timeout;
 
-use super::{Ends, Shared, grpc};
+use super::{Ends, Shared};
 use crate::env::Env;
 use crate::level::Level;
 use crate::peers::pb::{self, Frame, Frames};
@@ -18,24 +18,21 @@ const RECONNECT_FIRST: Duration = Duration::from_millis(20);
 const RECONNECT_LAST: Duration = Duration::from_millis(500);
 /// How long a node may take to accept a stream. At an old address something else may listen that
 /// takes the connection and never answers, such as the node's own API.
-pub(super) const OPEN_TIMEOUT: Duration = Duration::from_secs(3);
+const OPEN_TIMEOUT: Duration = Duration::from_secs(3);
 
-pub(super) type Error = Box<dyn std::error::Error + Send + Sync>;
-/// The calls that wait for the writer. A gRPC stream holds the lock in a task of its own.
-pub(super) type Queue = Arc<tokio::sync::Mutex<mpsc::Receiver<Frame>>>;
+type Error = Box<dyn std::error::Error + Send + Sync>;
 
 /// Connects, exchanges frames until the stream breaks, fails what was pending, and begins again.
 pub(super) async fn keep_connected(
     env: Env,
     ends: Ends,
     shared: Arc<Shared>,
-    frames: mpsc::Receiver<Frame>,
+    mut queue: mpsc::Receiver<Frame>,
 ) {
-    let frames = Arc::new(tokio::sync::Mutex::new(frames));
     let mut pause = RECONNECT_FIRST;
     loop {
         let address = shared.address.lock().current().unwrap_or_default().to_owned();
-        match exchange(&env, &ends, &address, &shared, &frames).await {
+        match exchange(&env, &ends, &address, &shared, &mut queue).await {
             Ok(()) => pause = RECONNECT_FIRST,
             Err(_) if shared.connected.load(Ordering::Relaxed) => pause = RECONNECT_FIRST,
             Err(error) => {
@@ -46,7 +43,6 @@ pub(super) async fn keep_connected(
         }
         shared.connected.store(false, Ordering::Relaxed);
         // What was queued or unanswered fails now: its callers know whether to repeat it.
-        let mut queue = frames.lock().await;
         while let Ok(frame) = queue.try_recv() {
             shared.has_left(&frame);
         }
@@ -54,37 +50,29 @@ pub(super) async fn keep_connected(
         if queue.is_closed() {
             return;
         }
-        drop(queue);
         tokio::time::sleep(pause).await;
     }
 }
 
-/// Exchanges frames on a direct stream, or by gRPC if one of the nodes knows none.
+/// Exchanges frames until the stream ends.
 async fn exchange(
     env: &Env,
     ends: &Ends,
     address: &str,
-    shared: &Arc<Shared>,
-    frames: &Queue,
+    shared: &Shared,
+    queue: &mut mpsc::Receiver<Frame>,
 ) -> Result<(), Error> {
-    if !direct::is_known(env) {
-        return grpc::exchange(env, ends, address, shared, frames).await;
-    }
     let stream = timeout(CONNECT_TIMEOUT, env.net.connect_node(address)).await??;
     let (mut reader, mut writer) = direct::split(stream);
     let opening = async {
         writer.open(ends.open(env.level)).await?;
         reader.opening::<pb::Opened>().await
     };
-    let Some(opened) = timeout(OPEN_TIMEOUT, opening).await?? else {
-        drop((reader, writer));
-        tracing::debug!(node = %ends.node, address, "a peer takes no direct stream; trying gRPC");
-        return grpc::exchange(env, ends, address, shared, frames).await;
-    };
+    let opened = timeout(OPEN_TIMEOUT, opening).await??;
+    let opened = opened.ok_or("the listener speaks another protocol, or its version is too old")?;
     if !opened.refusal.is_empty() {
         return Err(opened.refusal.into());
     }
-    let mut queue = frames.lock().await;
     shared.opened(ends, Level(opened.level))?;
     let reading = async {
         loop {
@@ -94,14 +82,14 @@ async fn exchange(
     Ok(tokio::select! {
         // The writer yields after each message. The reader could use up each turn of the task.
         biased;
-        ended = writer.send_all(&mut queue, |frame| shared.has_left(frame)) => ended,
+        ended = writer.send_all(queue, |frame| shared.has_left(frame)) => ended,
         broken = reading => broken,
     }?)
 }
 
 impl Ends {
     /// How a node that knows `level` introduces itself.
-    pub(super) fn open(&self, level: Level) -> pb::Open {
+    fn open(&self, level: Level) -> pb::Open {
         pb::Open {
             cluster: self.cluster.clone(),
             node: self.me.0,
@@ -114,7 +102,7 @@ impl Ends {
 
 impl Shared {
     /// The other node has accepted a stream. Calls may use it, unless that node is too old.
-    pub(super) fn opened(&self, ends: &Ends, known: Level) -> Result<(), tonic::Status> {
+    fn opened(&self, ends: &Ends, known: Level) -> Result<(), tonic::Status> {
         level::check(ends.node, known, Level(ends.required.load(Ordering::Relaxed)))?;
         self.level.store(known.0, Ordering::Relaxed);
         self.connected.store(true, Ordering::Relaxed);
@@ -122,7 +110,7 @@ impl Shared {
     }
 
     /// Hands replies to the calls that still wait for them.
-    pub(super) fn answer(&self, replies: Frames) {
+    fn answer(&self, replies: Frames) {
         let mut pending = self.pending.lock();
         for Frame { call, body, .. } in replies.frames {
             if let (Some(reply_to), Some(body)) = (pending.remove(&call), body) {

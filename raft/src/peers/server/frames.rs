@@ -4,11 +4,10 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::task::Poll;
 
-use futures::FutureExt;
+use futures::{FutureExt, Stream, StreamExt};
 use rustc_hash::FxHashMap;
 use tokio::sync::mpsc;
 use tokio::task::AbortHandle;
-use tokio_stream::{Stream, StreamExt};
 
 use super::PeerService;
 use super::callers::speaks_for;

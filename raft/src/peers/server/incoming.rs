@@ -55,7 +55,7 @@ impl Service {
             return Ok(None);
         }
         let mut accepted = accepted.greeted(direct::PREFACE.len(), PREFACE_TIMEOUT);
-        if !direct::is_known(env) || accepted.first_byte().await? != Some(direct::PREFACE[0]) {
+        if accepted.first_byte().await? != Some(direct::PREFACE[0]) {
             return Ok(Some(accepted));
         }
         tokio::spawn(async move {

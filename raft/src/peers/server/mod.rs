@@ -1,19 +1,14 @@
 //! The serving side of the transport.
 
-use std::pin::Pin;
 use std::sync::Arc;
 
-use tokio::sync::mpsc;
-use tokio_stream::{Stream, StreamExt};
 use tokio_util::sync::CancellationToken;
-use tonic::{Request, Response, Status, Streaming};
+use tonic::{Request, Response, Status};
 
 use super::channel::{HTTP_FRAME_BYTES_MAX, WINDOW_BYTES};
-use super::link::next_batch;
 use super::pb::frame::Body;
 use super::pb::peers_server::PeersServer;
-use super::pb::{self, Frames};
-use super::{MESSAGE_BYTES_MAX, Peers, level};
+use super::{MESSAGE_BYTES_MAX, Peers, level, pb};
 use crate::env::{BoxFuture, Caller, Listener};
 use crate::level::Level;
 use crate::types::{GroupId, NodeId};
@@ -22,13 +17,10 @@ mod callers;
 mod connection;
 mod frames;
 mod incoming;
-mod prefix;
 
 pub use callers::caller_of;
 use callers::{check_address, check_node, check_number, node_of};
-use frames::read_frames;
 use incoming::incoming;
-use prefix::PrefixFirst;
 
 /// Calls that one connection may have under way. Nodes and operators need a few.
 const STREAMS_MAX: u32 = 64;
@@ -109,7 +101,7 @@ pub async fn serve(
         .max_concurrent_streams(STREAMS_MAX)
         .tcp_nodelay(true)
         .add_routes(more)
-        .add_service(PrefixFirst(service))
+        .add_service(service)
         .serve_with_incoming_shutdown(incoming, stop.cancelled_owned())
         .await
 }
@@ -162,44 +154,8 @@ impl Service {
     }
 }
 
-type BoxStream<T> = Pin<Box<dyn Stream<Item = Result<T, Status>> + Send>>;
-
 #[tonic::async_trait]
 impl pb::peers_server::Peers for Service {
-    type ExchangeStream = BoxStream<Frames>;
-
-    async fn exchange(
-        &self,
-        request: Request<Streaming<Frames>>,
-    ) -> Result<Response<Self::ExchangeStream>, Status> {
-        let told = |name: &str| {
-            let value = request.metadata().get(name);
-            value.and_then(|value| value.to_str().ok()).unwrap_or("")
-        };
-        let open = pb::Open {
-            cluster: told("millrace-cluster").to_owned(),
-            node: told("millrace-node").parse().unwrap_or(0),
-            to: told("millrace-to").parse().unwrap_or(0),
-            address: told("millrace-address").to_owned(),
-            level: level::told(request.metadata()).0,
-        };
-        let caller = self.admit(&caller_of(&request), &open)?;
-        let (replies, outgoing) = mpsc::channel(REPLIES_MAX);
-        let frames = request.into_inner().map_while(Result::ok);
-        let reading = read_frames(caller, frames, self.inbound.clone(), replies);
-        let stop = self.stop.clone();
-        tokio::spawn(async move { stop.run_until_cancelled(reading).await });
-        let state = (outgoing, self.stop.clone());
-        let outgoing = futures::stream::unfold(state, |(mut queue, stop)| async move {
-            let frames = stop.run_until_cancelled(next_batch(&mut queue, |_| ())).await??;
-            Some((Ok(frames), (queue, stop)))
-        });
-        let outgoing: Self::ExchangeStream = Box::pin(outgoing);
-        let mut response = Response::new(outgoing);
-        level::tell(response.metadata_mut(), self.peers.env().level);
-        Ok(response)
-    }
-
     async fn hello(
         &self,
         request: Request<pb::HelloRequest>,
