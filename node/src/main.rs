@@ -125,6 +125,8 @@ async fn execute(
         }
         Command::Server(server) => {
             if let Some(level) = server.level_max {
+                let oldest = Level::OLDEST;
+                anyhow::ensure!(Level(level) >= oldest, "--level-max must be at least {oldest}");
                 env.level = env.level.min(Level(level));
             }
             let mut config = server.resolve(wrong)?;

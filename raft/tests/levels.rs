@@ -135,9 +135,9 @@ fn in_the_sources() -> Found {
 fn in_the_table() -> Found {
     let mut known = Found::new();
     for tags in table::all() {
-        let zero = tags.zero.iter().flat_map(Clone::clone);
+        let base = tags.base.iter().flat_map(Clone::clone);
         let newer = tags.newer.iter().map(|(tag, _)| *tag);
-        let twice = known.insert(tags.name.to_owned(), zero.chain(newer).collect());
+        let twice = known.insert(tags.name.to_owned(), base.chain(newer).collect());
         assert!(twice.is_none(), "{} has two lines", tags.name);
     }
     known
@@ -169,7 +169,7 @@ fn every_tag_has_a_level() {
 fn levels_are_of_releases_that_this_one_knows() {
     for tags in table::all() {
         for (tag, level) in tags.newer {
-            let is_known = (Level::ONE..=Level::LATEST).contains(level);
+            let is_known = (Level::OLDEST..=Level::LATEST).contains(level);
             assert!(is_known, "{} {tag} has level {level}", tags.name);
         }
     }

@@ -148,7 +148,6 @@ fn plan(options: &Run) -> anyhow::Result<Plan> {
         checkpoint_bytes: 0,
         clock_slack_ms: if local { 0 } else { options.clock_slack },
         versions: Vec::new(),
-        upgrades: options.binary_before.is_some() || options.image_after.is_some(),
         schedule: Vec::new(),
     };
     plan.draw_load(&options.workloads);

@@ -48,9 +48,6 @@ pub struct Plan {
     pub clock_slack_ms: u64,
     /// Versions of what was tested.
     pub versions: Vec<String>,
-    /// Whether nodes begin with an earlier version, which may not have all services yet.
-    #[serde(default)]
-    pub upgrades: bool,
     /// What is done to the cluster.
     pub schedule: Vec<Occurrence>,
 }

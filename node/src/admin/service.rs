@@ -7,7 +7,6 @@ use std::time::Duration;
 use raft::command::catalog::{CatalogAnswer, CatalogOp};
 use raft::command::cluster::{DrainNode, RecoverGroup, RemoveNode};
 use raft::env::Env;
-use raft::level::Level;
 use raft::types::GroupId;
 use tonic::{Request, Response, Status};
 
@@ -148,7 +147,6 @@ impl pb::admin_server::Admin for Service {
         match hold::set(&self.internal()?, hold).await {
             Ok(()) => Ok(Response::new(pb::Done {})),
             Err(HoldError::Refused(refusal)) => Err(refused(&refusal)),
-            Err(error @ HoldError::NoLevels) => Err(Status::failed_precondition(error.to_string())),
             Err(error) => Err(Status::unavailable(error.to_string())),
         }
     }
@@ -173,14 +171,6 @@ impl pb::admin_server::Admin for Service {
             return Err(Status::failed_precondition(
                 "the catalog is recovered on a node that is stopped, with --data-dir",
             ));
-        }
-        let level = self.internal()?.catalog.read(|c| c.level());
-        let needed = if request.empty { Level::SEVEN } else { Level::ONE };
-        if level < needed {
-            return Err(Status::failed_precondition(format!(
-                "the cluster still has level {}; this needs level {}",
-                level.0, needed.0
-            )));
         }
         let recover = RecoverGroup {
             group_id: request.group,

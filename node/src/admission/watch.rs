@@ -187,7 +187,7 @@ mod tests {
     async fn memory_is_that_of_all_open_replicas_whether_they_are_quiet_or_not() {
         let dir = tempfile::tempdir().unwrap();
         let (_, groups) = start(dir.path());
-        let (quiet, busy) = (open(&groups, 1, None).await, open(&groups, 2, None).await);
+        let (quiet, busy) = (open(&groups, 1).await, open(&groups, 2).await);
         send(&quiet, 5, "").await;
         let mut in_memory = InMemory::new(&groups);
         let before = in_memory.bytes(&groups).await;

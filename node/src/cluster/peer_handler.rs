@@ -101,7 +101,9 @@ impl PeerService for PeerHandler {
         let Ok(asker) = NodeRecord::decode(hello.node.clone()) else {
             return ready(Err(Status::invalid_argument("no node introduces itself"))).boxed();
         };
-        match claims::check(caller, &asker, self.same_folder(&asker).as_ref()) {
+        let too_old = |error: anyhow::Error| Status::failed_precondition(error.to_string());
+        let claimed = claims::check(caller, &asker, self.same_folder(&asker).as_ref());
+        match claimed.and_then(|()| super::levels::check_peer(&asker).map_err(too_old)) {
             Ok(()) => self.greeted(hello, asker).map(Ok).boxed(),
             Err(refusal) => ready(Err(refusal)).boxed(),
         }

@@ -69,8 +69,8 @@ pub(crate) fn start(dir: &Path) -> (Arc<Hand>, Arc<Groups>) {
     )
 }
 
-/// A queue's only partition, led here, at a level.
-pub(crate) async fn open(groups: &Arc<Groups>, id: u64, level: Option<u32>) -> Arc<Group> {
+/// A queue's only partition, led here, at the latest level.
+pub(crate) async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
     let initial = InitialMembers {
         members: BTreeSet::from([ME]),
         first: true,
@@ -88,9 +88,8 @@ pub(crate) async fn open(groups: &Arc<Groups>, id: u64, level: Option<u32>) -> A
         }
     };
     tokio::time::timeout(PATIENCE, leads).await.unwrap();
-    if let Some(to) = level {
-        propose(&group, QueueOp::SetLevel(SetLevel { to })).await;
-    }
+    let to = raft::level::Level::LATEST.0;
+    propose(&group, QueueOp::SetLevel(SetLevel { to })).await;
     let configure = Configure {
         version: 1,
         retention_ms: RETENTION_MS,

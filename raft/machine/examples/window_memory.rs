@@ -22,7 +22,7 @@ fn main() {
     apply(
         &mut machine,
         0,
-        [QueueOp::SetLevel(SetLevel { to: 1 })].into_iter(),
+        [QueueOp::SetLevel(SetLevel { to: 9 })].into_iter(),
     );
     let before = resident_bytes();
     let mut remembered = 0;

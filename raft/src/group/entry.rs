@@ -27,12 +27,9 @@ pub type CommittedLeaderId = <LeaderId as RaftLeaderId>::Committed;
 
 type LeaderId = <TypeConfig as RaftTypeConfig>::LeaderId;
 
-/// The version of the encoding of entries without a level. A decoder refuses what is newer than it
-/// knows.
-const ENTRY_VERSION: u32 = 1;
-/// The version of entries with a level. Binaries that know no levels refuse it, so that they
-/// neither take such an entry from a leader nor apply it.
-const LEVELLED_VERSION: u32 = 2;
+/// The version of the encoding. Version 1 differs only in having no level: logs of level 8 use it
+/// for entries that need none.
+const VERSION: u32 = 2;
 
 /// Bytes that are no entry, vote or log id, or one of a newer version.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -41,7 +38,7 @@ pub enum DecodeError {
     #[error("a log record cannot be decoded: {0}")]
     Malformed(String),
     /// Written by a newer version of this program.
-    #[error("a log entry has version {0}, and this build knows versions up to {LEVELLED_VERSION}")]
+    #[error("a log entry has version {0}, and this build knows versions up to {VERSION}")]
     Version(u32),
 }
 
@@ -67,7 +64,7 @@ struct EntryRecord {
     index: u64,
     #[prost(oneof = "PayloadRecord", tags = "4, 5, 6")]
     payload: Option<PayloadRecord>,
-    /// What it takes to apply it. Never 0 in version 2.
+    /// What it takes to apply it.
     #[prost(uint32, tag = "7")]
     level: u32,
 }
@@ -142,7 +139,7 @@ pub fn encode_entry(entry: &Entry) -> Bytes {
     };
     let record = EntryRecord {
         payload: Some(payload),
-        ..head(&entry.log_id, ENTRY_VERSION)
+        ..head(&entry.log_id)
     };
     Bytes::from(record.encode_to_vec())
 }
@@ -153,24 +150,20 @@ fn encode_normal(log_id: &LogId, payload: &Payload) -> Bytes {
     if let Some(encoded) = payload.entry(log_id) {
         return encoded;
     }
-    let version = match payload.level {
-        Level::ZERO => ENTRY_VERSION,
-        _ => LEVELLED_VERSION,
-    };
     let tail = EntryRecord {
         level: payload.level.0,
         ..EntryRecord::default()
     };
-    let mut buffer = BytesMut::from(head(log_id, version).encode_to_vec().as_slice());
+    let mut buffer = BytesMut::from(head(log_id).encode_to_vec().as_slice());
     buffer.extend_from_slice(&[NORMAL_KEY]);
     payload.write(&mut buffer);
     buffer.extend_from_slice(&tail.encode_to_vec());
     buffer.freeze()
 }
 
-fn head(log_id: &LogId, version: u32) -> EntryRecord {
+fn head(log_id: &LogId) -> EntryRecord {
     EntryRecord {
-        version,
+        version: VERSION,
         term: log_id.committed_leader_id().term,
         index: log_id.index(),
         ..EntryRecord::default()
@@ -183,7 +176,7 @@ fn head(log_id: &LogId, version: u32) -> EntryRecord {
 /// `InvalidData` with a [`DecodeError`].
 pub fn decode_entry(bytes: Bytes) -> io::Result<Entry> {
     let record = EntryRecord::decode(bytes.clone()).map_err(DecodeError::from)?;
-    if !(ENTRY_VERSION..=LEVELLED_VERSION).contains(&record.version) {
+    if !(1..=VERSION).contains(&record.version) {
         return Err(DecodeError::Version(record.version).into());
     }
     let log_id = LogId::new_term_index(record.term, record.index);
@@ -314,7 +307,7 @@ mod tests {
             EntryPayload::Blank,
             EntryPayload::Normal(payload(Bytes::from_static(b"batch"), Level::ZERO)),
             EntryPayload::Normal(payload(Bytes::new(), Level::ZERO)),
-            EntryPayload::Normal(payload(Bytes::from_static(b"batch"), Level(3))),
+            EntryPayload::Normal(payload(Bytes::from_static(b"batch"), Level::LATEST)),
             EntryPayload::Membership(membership),
             EntryPayload::Membership(Membership::default()),
         ] {
@@ -335,7 +328,7 @@ mod tests {
             ],
             remember_bytes: 0,
         };
-        for level in [Level::ZERO, Level(2)] {
+        for level in [Level::ZERO, Level::LATEST] {
             let encoded = payload(batch.encode_to_vec().into(), level);
             let formed = Payload::formed(batch.clone(), level);
             let bytes = encode_entry(&entry(EntryPayload::Normal(formed.clone())));

@@ -29,7 +29,6 @@ use parking_lot::Mutex;
 use super::Group;
 use super::replica::Replica;
 use crate::env::Env;
-use crate::level::Level;
 use crate::machine::Machine;
 use crate::types::Millis;
 
@@ -75,13 +74,9 @@ impl Pace {
 }
 
 impl Replica {
-    /// What time it is for this group's machine, if the agreed time is `agreed`. Below level 1 that
-    /// is the agreed time: leaders of the version before stamp that, too.
+    /// What time it is for this group's machine, if the agreed time is `agreed`.
     pub(super) fn time(&self, machine: &Machine, agreed: Millis, env: &Env) -> Millis {
-        match machine.level() >= Level::ONE {
-            true => self.pace().time(machine.now(), agreed, env.uptime.uptime()),
-            false => agreed,
-        }
+        self.pace().time(machine.now(), agreed, env.uptime.uptime())
     }
 }
 

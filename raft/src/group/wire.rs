@@ -8,7 +8,7 @@ use openraft::raft::{StreamAppendError, TransferLeaderRequest};
 
 use super::entry::{decode_entry, encode_entry};
 use super::types::{LeaderId, LogId, TypeConfig, Vote};
-use crate::level::{Level, TooNew};
+use crate::level::{Level, LevelError};
 use crate::peers::pb;
 use crate::types::NodeId;
 
@@ -160,10 +160,7 @@ pub(crate) fn header_to(meta: &super::types::SnapshotMeta, level: Level) -> Byte
     use prost::Message;
     let membership = meta.last_membership.membership();
     StateHeader {
-        version: match level {
-            Level::ZERO => STATE_VERSION,
-            _ => LEVELLED_VERSION,
-        },
+        version: STATE_VERSION,
         level: level.0,
         applied: meta.last_log_id.as_ref().map(log_id_to),
         membership_log_id: meta.last_membership.log_id().as_ref().map(log_id_to),
@@ -183,24 +180,24 @@ pub(crate) fn header_to(meta: &super::types::SnapshotMeta, level: Level) -> Byte
 /// Reads a header, if its state has a level of which this node knows, up to `known`.
 ///
 /// # Errors
-/// `Unsupported` with a [`TooNew`] for a higher level; `InvalidData` for what is no header.
+/// `Unsupported` with a [`LevelError`] for another level; `InvalidData` for what is no header.
 pub(crate) fn header_from(
     bytes: &[u8],
     known: Level,
 ) -> io::Result<(super::types::SnapshotMeta, Level)> {
     use prost::Message;
     let header = StateHeader::decode(bytes).map_err(|_| malformed("state header"))?;
-    if !(STATE_VERSION..=LEVELLED_VERSION).contains(&header.version) {
+    if !(1..=STATE_VERSION).contains(&header.version) {
         return Err(io::Error::new(
             io::ErrorKind::Unsupported,
             format!(
-                "state of format {}, this version reads formats up to {LEVELLED_VERSION}",
+                "state of format {}, this version reads formats up to {STATE_VERSION}",
                 header.version
             ),
         ));
     }
     let level = Level(header.level);
-    TooNew::check(level, known, || "the state of a group".to_owned())?;
+    LevelError::check(level, known, || "the state of a group".to_owned())?;
     let configs: Vec<std::collections::BTreeSet<NodeId>> = header
         .configs
         .into_iter()
@@ -226,11 +223,9 @@ pub(crate) fn header_from(
     Ok((meta, level))
 }
 
-/// The version of [`StateHeader`] of a state of level 0.
-const STATE_VERSION: u32 = 1;
-/// The version of one with a level. Binaries that know no levels refuse it and leave the state as
-/// it is.
-const LEVELLED_VERSION: u32 = 2;
+/// The version of [`StateHeader`]. Version 1 differs only in having no level: level 8 uses it for
+/// states whose level is not set yet.
+const STATE_VERSION: u32 = 2;
 
 #[derive(Clone, PartialEq, prost::Message)]
 struct StateHeader {
@@ -244,7 +239,6 @@ struct StateHeader {
     configs: Vec<Config>,
     #[prost(uint64, repeated, tag = "5")]
     nodes: Vec<u64>,
-    /// Never 0 in version 2.
     #[prost(uint32, tag = "6")]
     level: u32,
 }

@@ -2,7 +2,6 @@
 //! remember of calls.
 
 use std::collections::BTreeSet;
-use std::io;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -13,7 +12,6 @@ use tokio_util::sync::CancellationToken;
 
 use super::{GroupFault, Groups, Look};
 use crate::group::{Accountant, Group, GroupDeps, Pressure};
-use crate::level::Level;
 use crate::machine::Machine;
 use crate::types::GroupId;
 use crate::wal::LogSpace;
@@ -120,7 +118,7 @@ impl Groups {
         let all = self.pressed.load(Ordering::Relaxed);
         let in_the_way = self.quarantined().into_iter().map(|quarantine| quarantine.group);
         for id in in_the_way.filter(|id| all || pressed.contains(id)) {
-            match self.move_aside(id).await {
+            match self.aside.put(wal, id).await {
                 Ok(true) => continue,
                 Ok(false) => {}
                 // The disk may be full. Then it is tried again.
@@ -133,15 +131,6 @@ impl Groups {
             {
                 tracing::debug!(group = %id, %error, "the log of a quarantined replica is kept");
             }
-        }
-    }
-
-    /// A binary of the level before would not find the log in its file: it must not be able to run
-    /// on this folder.
-    async fn move_aside(&self, id: GroupId) -> io::Result<bool> {
-        match self.deps.peers.required_level() < Level::ONE {
-            true => Ok(false),
-            false => self.aside.put(&self.deps.wal, id).await,
         }
     }
 }

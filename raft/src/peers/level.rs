@@ -45,9 +45,6 @@ pub(super) fn needed(call: &Body) -> Level {
         | Body::ParkReply(_)
         | Body::NodeHeartbeatReply(_)
         | Body::Failure(_) => Level::ZERO,
-        // All others came with the first level, in tests as well.
-        #[allow(unreachable_patterns)]
-        _ => Level::ONE,
     }
 }
 
@@ -77,7 +74,7 @@ mod tests {
 
     #[test]
     fn a_node_below_the_required_level_is_rejected() {
-        assert!(check(NodeId(3), Level::ZERO, Level::ONE).is_err());
-        assert!(check(NodeId(3), Level(2), Level::ONE).is_ok());
+        assert!(check(NodeId(3), Level(7), Level::EIGHT).is_err());
+        assert!(check(NodeId(3), Level::NINE, Level::EIGHT).is_ok());
     }
 }

@@ -78,7 +78,7 @@ impl Peers {
         Arc::new(Peers {
             env,
             me,
-            required: Arc::default(),
+            required: Arc::new(AtomicU32::new(Level::OLDEST.0)),
             state: RwLock::default(),
         })
     }
@@ -99,7 +99,7 @@ impl Peers {
     }
 
     /// The level that peers must know.
-    pub(crate) fn required_level(&self) -> Level {
+    fn required_level(&self) -> Level {
         Level(self.required.load(Ordering::Relaxed))
     }
 

@@ -90,7 +90,7 @@ async fn tick(group: &Group) {
 }
 
 async fn set_level(group: &Group) {
-    propose(group, QueueOp::SetLevel(SetLevel { to: 1 })).await;
+    propose(group, QueueOp::SetLevel(SetLevel { to: 9 })).await;
 }
 
 async fn receive(group: &Group) -> Vec<Delivered> {
@@ -126,10 +126,6 @@ async fn a_group_that_is_ahead_goes_on_and_loses_nothing() {
     let world = World::new();
     let groups = world.start();
     let group = poisoned(&world, &groups).await;
-    world.pass(1_000);
-    tick(&group).await;
-    assert_eq!(latest(&group), NOW + AHEAD, "below level 1 its time stands still");
-
     set_level(&group).await;
     send(&group, 10).await;
     assert_eq!(receive(&group).await.len(), 1);

@@ -17,10 +17,10 @@ use crate::node::{PATIENCE, configure, options, propose, send};
 use crate::proxy::Proxy;
 use crate::simulated;
 
-/// A node that acts as a binary that knows no levels.
+/// A node that acts as a binary that knows level 8 only.
 async fn start_old(dir: &Path, store: Arc<MemoryStore>) -> Node {
     let env = Env {
-        level: Level::ZERO,
+        level: Level::EIGHT,
         ..simulated::env()
     };
     start_in(env, NODES[2], dir, store, options()).await
@@ -37,13 +37,15 @@ async fn a_replica_stops_before_an_entry_that_its_node_does_not_know() {
     let way = Proxy::to(&three.address).await;
     one.peers.set_address(NODES[2], &way.address);
     let [leader, second, third] = open_led([&one, &two, &three]).await;
+    propose(&leader, QueueOp::SetLevel(SetLevel { to: 8 })).await;
     configure(&leader).await;
     send(&leader, 100).await;
     let caught_up_to = leader.progress().applied;
     let follows = tokio::time::timeout(PATIENCE, third.wait_applied(caught_up_to));
     follows.await.unwrap().unwrap();
+    assert_eq!(third.replica().read(Machine::level), Level::EIGHT);
 
-    propose(&leader, QueueOp::SetLevel(SetLevel { to: 1 })).await;
+    propose(&leader, QueueOp::SetLevel(SetLevel { to: 9 })).await;
     send(&leader, 100).await;
     let stops = async {
         while third.fault().is_none() {
@@ -55,10 +57,9 @@ async fn a_replica_stops_before_an_entry_that_its_node_does_not_know() {
     let broken = three.groups.quarantine_of(GROUP).unwrap().broken;
     assert_eq!((broken.cause, broken.index), (Cause::Level, Some(caught_up_to)));
     let expected = format!(
-        "entry {caught_up_to} of the log of {GROUP} has level 1, and this node knows levels up to 0"
+        "entry {caught_up_to} of the log of {GROUP} has level 9, and this node knows levels up to 8"
     );
     assert!(broken.reason.contains(&expected), "{}", broken.reason);
-    assert_eq!(third.replica().read(Machine::level), Level::ZERO);
     assert_eq!(third.progress().applied, caught_up_to);
 
     // With a newer binary it goes on where it stopped.
@@ -76,6 +77,6 @@ async fn a_replica_stops_before_an_entry_that_its_node_does_not_know() {
             .replica()
             .read(|machine| (machine.level(), machine.digest()))
     });
-    assert_eq!(digests[0].0, Level::ONE);
+    assert_eq!(digests[0].0, Level::NINE);
     assert_eq!(digests, [digests[0]; 3]);
 }

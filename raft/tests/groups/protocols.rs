@@ -50,15 +50,19 @@ async fn links_are_direct_between_all_levels() {
 #[tokio::test(start_paused = true)]
 async fn a_rejected_link_stays_down() {
     let ([_, second, third], future) = (NODES, Level(Level::LATEST.0 + 1));
-    for (cluster, meant, required_there, required_here) in [
-        ("other", second, Level::ZERO, Level::ZERO),
-        ("test", third, Level::ZERO, Level::ZERO),
-        ("test", second, future, Level::ZERO),
-        ("test", second, Level::ZERO, future),
+    let latest = Level::LATEST;
+    for (cluster, meant, required_there, required_here, [there, here]) in [
+        ("other", second, latest, latest, [latest; 2]),
+        ("test", third, latest, latest, [latest; 2]),
+        ("test", second, future, latest, [latest; 2]),
+        ("test", second, latest, future, [latest; 2]),
+        // The oldest level is required before a cluster has any.
+        ("test", second, Level::ZERO, Level::ZERO, [Level(7), latest]),
+        ("test", second, Level::ZERO, Level::ZERO, [latest, Level(7)]),
     ] {
-        let (node, proxy, _dir) = callee(Level::LATEST).await;
+        let (node, proxy, _dir) = callee(there).await;
         node.peers.require_level(required_there);
-        let peers = caller(Level::LATEST, cluster);
+        let peers = caller(here, cluster);
         peers.require_level(required_here);
         peers.set_address(meant, &proxy.address);
         let link = peers.link(meant).unwrap();

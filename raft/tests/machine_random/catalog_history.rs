@@ -77,7 +77,7 @@ impl History {
                 incarnation: Bytes::from(vec![self.random.below(2) as u8]),
                 peer_address: format!("h:{}", self.random.below(3)),
                 zone: format!("z{}", self.random.below(3)),
-                version: "0.2.0+level.1".to_owned(),
+                version: "0.2.0+level.8".to_owned(),
                 ..NodeRecord::default()
             }),
             2..6 => CatalogOp::CreateResource(CreateResource {
@@ -165,7 +165,7 @@ impl History {
                 node: self.random.chance(90).then(|| NodeRecord {
                     node_id,
                     incarnation: Bytes::from(vec![self.random.below(9) as u8]),
-                    version: "0.2.0+level.1".to_owned(),
+                    version: "0.2.0+level.8".to_owned(),
                     ..NodeRecord::default()
                 }),
                 above: self.random.below(6),
@@ -179,7 +179,7 @@ impl History {
                 group_id: self.random.below(40),
                 version: self.random.below(4),
             }),
-            12 => CatalogOp::RaiseLevel(RaiseLevel { to: 1 }),
+            12 => CatalogOp::RaiseLevel(RaiseLevel { to: 8 }),
             13 => CatalogOp::RecoverGroup(RecoverGroup {
                 group_id: self.random.below(40),
                 version: self.random.below(4),

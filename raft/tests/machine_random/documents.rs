@@ -46,15 +46,7 @@ fn note(labels: &mut Labels, op: CatalogOp, reply: Reply) {
     let answer = reply
         .message::<CatalogReply>()
         .and_then(|reply| reply.answer.as_ref());
-    let Some(answer) = answer else {
-        // Below its level it is not known.
-        let is_new = matches!(
-            op,
-            CatalogOp::CloseReplicas(_) | CatalogOp::RecoverGroup(_) | CatalogOp::EnterEpoch(_)
-        );
-        assert!(is_new, "{op:?}: {reply:?}");
-        return;
-    };
+    let answer = answer.unwrap_or_else(|| panic!("{op:?}: {reply:?}"));
     if matches!(answer, CatalogAnswer::Refused(_)) {
         return;
     }

@@ -136,7 +136,7 @@ fn queues_with_bursts_are_what_their_rows_say() {
         let raise = QueueCommand {
             invocation: Bytes::new(),
             op: Some(QueueOp::SetLevel(SetLevel {
-                to: 1 + seed as u32 % 2,
+                to: 8 + seed as u32 % 2,
             })),
         };
         let first = Batch {

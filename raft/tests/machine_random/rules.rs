@@ -117,10 +117,10 @@ fn standard_queues_lose_nothing() {
 }
 
 /// The same on a FIFO queue: in each group the first deletions are in the order of sending, and no
-/// message is handed out while an earlier receive holds one before it; none at all below level 2.
+/// message is handed out while an earlier receive holds one before it; none at all without a level.
 #[test]
 fn fifo_groups_keep_their_order_and_lock() {
-    for (seed, level) in SEEDS.flat_map(|seed| [(seed, 1), (seed, 2)]) {
+    for (seed, level) in SEEDS.flat_map(|seed| [(seed, 0), (seed, 8)]) {
         let mut random = Random(seed);
         let mut machine = new_queue(true);
         apply(&mut machine, 1, QueueOp::SetLevel(SetLevel { to: level }));
@@ -157,7 +157,7 @@ fn fifo_groups_keep_their_order_and_lock() {
                 let group = message.group;
                 let others = earlier.get(&group).into_iter().flat_map(BTreeMap::keys);
                 let first = others.min().copied().unwrap_or(u64::MAX);
-                let is_free = first == u64::MAX || level == 2 && receipt.sequence < first;
+                let is_free = first == u64::MAX || level == 8 && receipt.sequence < first;
                 assert!(
                     is_free,
                     "seed {seed}, level {level}: {group} is locked by {first}"
@@ -183,7 +183,7 @@ fn fifo_groups_keep_their_order_and_lock() {
             done.values().all(|group| group.is_sorted()),
             "seed {seed}, level {level}: {done:?}"
         );
-        assert_eq!(before_others > 0, level == 2, "seed {seed}, level {level}");
+        assert_eq!(before_others > 0, level == 8, "seed {seed}, level {level}");
     }
 }
 

@@ -2,9 +2,9 @@
 //! run side by side.
 //!
 //! A level is a number that rises when a release adds an operation, a field, a row or a rule that
-//! the release before would not understand. Each binary knows the levels up to [`Level::LATEST`].
-//! Each state machine has a level of its own, which rises at one index of its log, on all replicas
-//! alike. Below that index every version behaves as the oldest one did.
+//! the release before would not understand. A binary knows the levels from [`Level::OLDEST`] to
+//! [`Level::LATEST`]. Each state machine has a level of its own, which rises at one index of its
+//! log, on all replicas alike.
 //!
 //! Three rules keep replicas equal:
 //! - A machine behaves by its level: what needs a higher one is unintelligible to it, as it is to
@@ -22,35 +22,27 @@ use std::fmt;
 pub struct Level(pub u32);
 
 impl Level {
-    /// Before there were levels: binaries that do not know the word, and what they have written.
+    /// No level: that of a new machine, and of commands that every machine understands.
     pub const ZERO: Level = Level(0);
-    /// The first release that knows levels.
-    pub const ONE: Level = Level(1);
-    /// Queues follow what was recorded on AWS: the turns of message groups and what is in their
-    /// reach, and `ChangeMessageVisibility` with any handle of a standard queue.
-    pub const TWO: Level = Level(2);
-    /// The catalog knows how few members a group may have while it moves, so that a node that is
-    /// lost for good does not keep the names of deleted queues.
-    pub const THREE: Level = Level(3);
-    /// Parked logs say which messages their groups keep.
-    pub const FOUR: Level = Level(4);
-    /// There are topics.
-    pub const FIVE: Level = Level(5);
-    /// There are platform applications and text messages, and queues forget subscriptions that have
-    /// ended.
-    pub const SIX: Level = Level(6);
-    /// There are streams and tables.
-    pub const SEVEN: Level = Level(7);
-    /// Shards and topics adopt new settings before they drop what is too old. A record that exceeds
-    /// a shard's bytes for one second does not wait for an idle second. Queues are parked with
-    /// messages that are delayed or in flight. Tables remember their writes, and topics
-    /// their changes of subscriptions.
+    /// Queues, topics, streams and tables. No release had one of the levels 1 to 7.
     pub const EIGHT: Level = Level(8);
     /// The catalog bounds its records and enforces quotas. A recovery raises the counters that
     /// other groups remember. Topics, queues and tables follow more recordings of AWS.
     pub const NINE: Level = Level(9);
     /// The highest level that this binary reads, and writes once its cluster has agreed to it.
     pub const LATEST: Level = Level::NINE;
+    /// The lowest level that this binary reads.
+    pub const OLDEST: Level = Level::EIGHT;
+
+    /// Whether a machine has been given a level.
+    ///
+    /// A new cluster serves queues for a second or two before it agrees on its level, and its logs
+    /// keep those entries. They must replay as they were first applied. So the few rules that one
+    /// second of calls can tell apart ask for this, and all others hold from the first entry on.
+    #[inline]
+    pub fn is_set(self) -> bool {
+        self != Level::ZERO
+    }
 }
 
 impl fmt::Display for Level {
@@ -59,40 +51,67 @@ impl fmt::Display for Level {
     }
 }
 
-/// Something was written at a level that this node does not know. Nothing was changed.
+/// Something was written at a level that this node cannot read. Nothing was changed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error(
-    "{what} has level {level}, and this node knows levels up to {known}: run a newer version of \
-     Millrace here; nothing was changed"
-)]
-pub struct TooNew {
-    /// What was met.
-    pub what: String,
-    /// Its level.
-    pub level: Level,
-    /// The highest level that the node knows.
-    pub known: Level,
+pub enum LevelError {
+    /// Its level is above the node's.
+    #[error(
+        "{what} has level {level}, and this node knows levels up to {known}: run a newer version \
+         of Millrace here; nothing was changed"
+    )]
+    TooNew {
+        /// The file, entry or state that has the level.
+        what: String,
+        /// Its level.
+        level: Level,
+        /// The highest level that the node knows.
+        known: Level,
+    },
+    /// Its level is below [`Level::OLDEST`].
+    #[error(
+        "{what} has level {level}, and this version of Millrace reads level {oldest} and later: \
+         run the version that wrote it; nothing was changed",
+        oldest = Level::OLDEST
+    )]
+    TooOld {
+        /// The file, entry or state that has the level.
+        what: String,
+        /// Its level.
+        level: Level,
+    },
 }
 
-impl TooNew {
-    /// Refuses what is above `known`.
+impl LevelError {
+    /// Checks the level of an entry or a state, which has none before its group's level is set.
     ///
     /// # Errors
-    /// If `level` is.
-    pub fn check(level: Level, known: Level, what: impl FnOnce() -> String) -> Result<(), TooNew> {
-        if level <= known {
-            return Ok(());
+    /// If `level` is set, and is below [`Level::OLDEST`] or above `known`.
+    pub fn check(level: Level, known: Level, what: impl Fn() -> String) -> Result<(), LevelError> {
+        if level > known {
+            let what = what();
+            return Err(LevelError::TooNew { what, level, known });
         }
-        Err(TooNew {
-            what: what(),
-            level,
-            known,
-        })
+        if level.is_set() && level < Level::OLDEST {
+            let what = what();
+            return Err(LevelError::TooOld { what, level });
+        }
+        Ok(())
     }
 }
 
-impl From<TooNew> for std::io::Error {
-    fn from(error: TooNew) -> std::io::Error {
+impl From<LevelError> for std::io::Error {
+    fn from(error: LevelError) -> std::io::Error {
         std::io::Error::new(std::io::ErrorKind::Unsupported, error)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_known_levels_and_none_are_read() {
+        let is_read = |level| LevelError::check(Level(level), Level::NINE, String::new).is_ok();
+        assert_eq!(Vec::from_iter((0..12).filter(|level| is_read(*level))), [0, 8, 9]);
     }
 }

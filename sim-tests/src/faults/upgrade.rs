@@ -43,7 +43,7 @@ impl Before {
         let mut rng = upgrade.child("old level");
         Before {
             nodes: old,
-            level: Level(rng.range(0..u64::from(Level::LATEST.0)) as u32),
+            level: Level(rng.range(Level::OLDEST.0.into()..Level::LATEST.0.into()) as u32),
         }
     }
 }

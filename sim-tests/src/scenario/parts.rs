@@ -36,7 +36,6 @@ impl Scenario {
             clock_slack: self.clock_slack(),
             segment_bytes: self.segment_bytes,
             live_segments: LIVE_SEGMENTS,
-            has_old_nodes: self.before_upgrade().is_some(),
         }
     }
 

@@ -50,8 +50,6 @@ pub struct Setting {
     pub segment_bytes: u64,
     /// Segments of the log that may be in use.
     pub live_segments: usize,
-    /// Whether some nodes begin at an earlier level.
-    pub has_old_nodes: bool,
 }
 
 impl Context {

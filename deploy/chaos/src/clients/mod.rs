@@ -62,7 +62,6 @@ async fn all(plan: &Rc<Plan>, sdk: &Arc<Sdk>) {
     let setting = Setting {
         nodes: plan.nodes,
         load_end: Duration::from_millis(plan.load_ms),
-        has_old_nodes: plan.upgrades,
         ..Setting::default()
     };
     let rng = Rng::new(plan.seed).child("clients");

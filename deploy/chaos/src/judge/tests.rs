@@ -150,7 +150,6 @@ fn plan() -> Plan {
         checkpoint_bytes: 1,
         clock_slack_ms: 0,
         versions: Vec::new(),
-        upgrades: false,
         schedule: Vec::new(),
     }
 }

@@ -11,7 +11,6 @@ use raft::env::Env;
 use raft::group::Timing;
 use raft::group::epoch::OnDisk;
 use raft::groups::{Groups, GroupsOptions};
-use raft::level::Level;
 use raft::machine::MachineKind;
 use raft::peers::Peers;
 use raft::peers::snapshot::SnapshotOptions;
@@ -37,13 +36,6 @@ pub(super) async fn recover(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     ensure!(
         !identity.cluster().is_empty(),
         "the node of this folder belongs to no cluster"
-    );
-    // Nodes of a lower level know no epochs, and would take part in both.
-    ensure!(
-        identity.level() >= Level::ONE,
-        "the cluster still has level {}; a catalog can be recovered from level {} on",
-        identity.level().0,
-        Level::ONE.0
     );
     let peers = Peers::new(env.clone(), identity.node());
     let options = GroupsOptions {

@@ -25,6 +25,7 @@ use raft::types::NodeId;
 
 use super::greeting::greet_all;
 use super::identity::{Founder, Identity};
+use super::levels::check_peer;
 use super::waits::Waits;
 use crate::config::Config;
 
@@ -100,6 +101,7 @@ async fn look_around(
         if record.incarnation == me.incarnation {
             continue;
         }
+        check_peer(&record)?;
         if record.node_id == me.node_id && (!config.renumber || reply.cluster.is_empty()) {
             anyhow::bail!(
                 "{address} says that it is node {} too; every node needs its own number",

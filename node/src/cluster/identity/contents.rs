@@ -1,15 +1,13 @@
 //! What the file `node.json` has.
 
+use raft::level::Level;
 use raft::types::NodeId;
 use serde::{Deserialize, Serialize};
 
 use super::Founder;
 
-/// The version of the file as long as the data folder has level 0.
-pub(super) const FORMAT: u32 = 1;
-/// Its version from then on. Binaries that know no levels refuse it before they touch anything
-/// else.
-pub(super) const LEVELLED_FORMAT: u32 = 2;
+/// The version of the file. Version 1 had no level.
+pub(super) const FORMAT: u32 = 2;
 
 /// The contents of the file.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -32,8 +30,8 @@ pub(super) struct Contents {
     /// The cluster has taken this node out: the folder is to be emptied, and the node begins anew.
     #[serde(default)]
     pub(super) spent: bool,
-    /// What it takes to read what the folder has. Never 0 in format 2.
-    #[serde(default, skip_serializing_if = "is_zero")]
+    /// What it takes to read what the folder has.
+    #[serde(default)]
     pub(super) level: u32,
     /// The epoch of the catalog that this node takes part in. A replica of an earlier one is worth
     /// nothing.
@@ -58,7 +56,7 @@ impl Contents {
             founders: Vec::new(),
             wished: None,
             spent: false,
-            level: 0,
+            level: Level::OLDEST.0,
             catalog_epoch: 0,
             acquaintances: Vec::new(),
         }
@@ -68,10 +66,6 @@ impl Contents {
     pub(super) fn started_as(&self) -> NodeId {
         NodeId(self.wished.unwrap_or(self.node_id))
     }
-}
-
-fn is_zero(level: &u32) -> bool {
-    *level == 0
 }
 
 /// Another node, and where its peers reach it.

@@ -3,7 +3,7 @@
 use std::io;
 use std::path::PathBuf;
 
-use raft::level::TooNew;
+use raft::level::LevelError;
 use raft::types::NodeId;
 
 /// Why the file cannot be used.
@@ -17,7 +17,7 @@ pub enum IdentityError {
     Malformed(PathBuf, String),
     /// What the folder has was written at a level that this binary does not know.
     #[error(transparent)]
-    TooNew(#[from] TooNew),
+    Level(#[from] LevelError),
     /// The folder is another node's.
     #[error("data folder {0} belongs to node {1}, not to node {2}")]
     Another(PathBuf, NodeId, NodeId),

@@ -21,7 +21,7 @@ mod room;
 mod tests;
 
 pub(crate) use contents::Acquaintance;
-use contents::{Contents, LEVELLED_FORMAT};
+use contents::Contents;
 pub use error::IdentityError;
 pub(crate) use files::{read, replace};
 pub use founder::Founder;
@@ -143,7 +143,6 @@ impl Identity {
             return Ok(());
         }
         self.become_durably(Contents {
-            format: LEVELLED_FORMAT,
             level: level.0,
             ..self.contents.clone()
         })

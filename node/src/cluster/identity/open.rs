@@ -4,10 +4,10 @@ use std::io;
 use std::path::Path;
 
 use raft::env::Env;
-use raft::level::{Level, TooNew};
+use raft::level::{Level, LevelError};
 use raft::types::NodeId;
 
-use super::contents::{Contents, FORMAT, LEVELLED_FORMAT};
+use super::contents::{Contents, FORMAT};
 use super::{FILE, Identity, IdentityError, read};
 
 impl Identity {
@@ -70,17 +70,24 @@ fn parse(folder: &Path, bytes: &[u8]) -> Result<Contents, IdentityError> {
 
 /// Makes sure that this binary knows all that the folder has.
 fn check_format(env: &Env, folder: &Path, contents: &Contents) -> Result<(), IdentityError> {
-    if !(FORMAT..=LEVELLED_FORMAT).contains(&contents.format) {
+    if contents.format > FORMAT {
         let reason = format!(
-            "format {}, this version reads formats up to {LEVELLED_FORMAT}",
+            "format {}, this version reads formats up to {FORMAT}",
             contents.format
         );
         return Err(malformed(folder, reason));
     }
-    TooNew::check(Level(contents.level), env.level, || {
-        format!("data folder {}", folder.display())
-    })?;
-    Ok(())
+    let level = Level(contents.level);
+    let what = || format!("data directory {}", folder.display());
+    // Unlike an entry or a state, a directory always has a level.
+    if level < Level::OLDEST {
+        return Err(LevelError::TooOld {
+            what: what(),
+            level,
+        }
+        .into());
+    }
+    Ok(LevelError::check(level, env.level, what)?)
 }
 
 fn malformed(folder: &Path, reason: String) -> IdentityError {

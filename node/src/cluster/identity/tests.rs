@@ -149,28 +149,34 @@ fn a_folder_of_a_higher_level_is_refused_and_left_as_it_is() {
     let file = folder.path().join("node.json");
     let text = || std::fs::read_to_string(&file).unwrap();
     let mut identity = open(folder.path());
-    identity.raise_level(Level::ZERO).unwrap();
-    assert!(
-        !text().contains("level") && text().contains("\"format\": 1"),
-        "{}",
-        text()
-    );
-    identity.raise_level(Level::ONE).unwrap();
-    identity.raise_level(Level::ZERO).unwrap();
-    assert_eq!(open(folder.path()).level(), Level::ONE);
+    assert_eq!(identity.level(), Level::OLDEST);
+    identity.raise_level(Level::NINE).unwrap();
+    identity.raise_level(Level::EIGHT).unwrap();
+    assert_eq!(open(folder.path()).level(), Level::NINE);
 
-    // A binary that knows no levels refuses format 2.
     let written = text();
-    assert!(written.contains("\"format\": 2"), "{written}");
     let old = Env {
-        level: Level::ZERO,
+        level: Level::EIGHT,
         ..Env::real().unwrap()
     };
     let refused = Identity::open(&old, folder.path(), ME).map(drop).unwrap_err();
     let expected = format!(
-        "data folder {} has level 1, and this node knows levels up to 0",
+        "data directory {} has level 9, and this node knows levels up to 8",
         folder.path().display()
     );
     assert!(refused.to_string().starts_with(&expected), "{refused}");
     assert_eq!(text(), written);
+}
+
+#[test]
+fn a_directory_below_the_oldest_level_is_rejected() {
+    let directory = tempfile::tempdir().unwrap();
+    let rest = r#""node_id": 4, "incarnation": "a", "cluster": "c", "founders": []"#;
+    for (level, start) in [(0, r#""format": 1"#), (7, r#""format": 2, "level": 7"#)] {
+        std::fs::write(directory.path().join(FILE), format!("{{{start}, {rest}}}")).unwrap();
+        let opened = Identity::open(&Env::real().unwrap(), directory.path(), ME);
+        let error = opened.map(drop).unwrap_err().to_string();
+        let expected = format!("has level {level}, and this version of Millrace reads level 8");
+        assert!(error.contains(&expected), "{error}");
+    }
 }

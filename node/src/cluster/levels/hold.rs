@@ -1,12 +1,11 @@
 //! Keeps the cluster's level where it is, so that nodes can go back to the version before.
 //!
-//! The mark is in the version text of every node that knows levels: it is the one thing that a
-//! catalog of level 0 keeps and hands on. One marked node is enough to hold the level.
+//! The mark is in each node's version string. One marked node is enough to hold the level.
 
 use std::time::Duration;
 
 use raft::command::catalog::{CatalogAnswer, CatalogOp, CatalogRefusal, NodeRecord};
-use raft::level::{Level, NodeVersion};
+use raft::level::NodeVersion;
 
 use crate::routing::internal_client::InternalClient;
 use crate::routing::router::RouteError;
@@ -26,19 +25,15 @@ pub enum HoldError {
     /// The catalog refused a node's record.
     #[error("the catalog refused the mark of a node: {0:?}")]
     Refused(CatalogRefusal),
-    /// No node can carry the mark.
-    #[error("no node knows levels yet: upgrade one node first, and hold the level then")]
-    NoLevels,
     /// Nodes registered again and again meanwhile.
     #[error("nodes registered at the same time: try again")]
     Restless,
 }
 
-/// A node's record with the mark, or without it. A node of level 0 cannot be marked, and need not
-/// be.
+/// A node's record with the mark, or without it.
 pub(crate) fn marked(record: &NodeRecord, held: bool) -> NodeRecord {
     let mut version: NodeVersion = record.node_version();
-    version.held = held && version.level > Level::ZERO;
+    version.held = held;
     let mut record = record.clone();
     record.version = version.to_string();
     record
@@ -54,9 +49,6 @@ pub async fn set(internal: &InternalClient, held: bool) -> Result<(), HoldError>
         let caught_up = catalog.catch_up(PATIENCE).await;
         caught_up.map_err(|_| RouteError::Unavailable(raft::types::GroupId::CATALOG))?;
         let nodes = catalog.nodes();
-        if held && nodes.iter().all(|node| node.level() == Level::ZERO) {
-            return Err(HoldError::NoLevels);
-        }
         let changes: Vec<NodeRecord> = nodes
             .iter()
             .map(|node| marked(node, held))
@@ -80,20 +72,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_nodes_that_know_levels_are_marked() {
+    fn the_mark_comes_and_goes() {
         let node = |version: &str| NodeRecord {
             version: version.to_owned(),
             ..NodeRecord::default()
         };
         let version = |record: NodeRecord| record.version;
-        assert_eq!(version(marked(&node("0.1.0"), true)), "0.1.0");
         assert_eq!(
-            version(marked(&node("0.1.0+level.1"), true)),
-            "0.1.0+level.1.held"
+            version(marked(&node("0.1.0+level.8"), true)),
+            "0.1.0+level.8.held"
         );
         assert_eq!(
-            version(marked(&node("0.1.0+level.1.held"), false)),
-            "0.1.0+level.1"
+            version(marked(&node("0.1.0+level.8.held"), false)),
+            "0.1.0+level.8"
         );
     }
 }

@@ -41,6 +41,21 @@ pub(crate) fn own_version(level: Level) -> String {
     version.to_string()
 }
 
+/// Rejects a peer that is older than every level of this version. The catalog cannot do that while
+/// a cluster is bootstrapped, because it has no level yet.
+pub(crate) fn check_peer(peer: &NodeRecord) -> anyhow::Result<()> {
+    anyhow::ensure!(
+        peer.level() >= Level::OLDEST,
+        "node {} at {} knows levels up to {}, and this version of Millrace needs level {}: run a \
+         newer version there",
+        peer.node_id,
+        peer.peer_address,
+        peer.level(),
+        Level::OLDEST
+    );
+    Ok(())
+}
+
 /// What raising levels takes.
 pub struct Levels {
     /// The catalog, and the way to its leader.

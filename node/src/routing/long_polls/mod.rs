@@ -14,7 +14,6 @@ use parking_lot::Mutex;
 use prost::Message;
 use raft::command::queue::{Outcome, QueueCommand, QueueOp};
 use raft::group::{Group, ProposeError};
-use raft::level::Level;
 use raft::machine::Reply;
 use raft::machine::queue::LEAVING_MAX;
 use raft::types::GroupId;
@@ -193,10 +192,7 @@ impl Polls {
     pub(crate) fn is_behind(&self, group: &Group) -> bool {
         group.replica().read(|machine| {
             let (queue, now) = (machine.as_queue(), group.time(machine));
-            queue.is_some_and(|queue| {
-                queue.level() >= Level::ONE
-                    && (queue.has_much_expired(now) || queue.has_much_due(now))
-            })
+            queue.is_some_and(|queue| queue.has_much_expired(now) || queue.has_much_due(now))
         })
     }
 }

@@ -15,8 +15,8 @@ fn start(dir: &Path) -> (Arc<Hand>, Expiry) {
     (clock, Expiry { groups })
 }
 
-async fn open(expiry: &Expiry, id: u64, level: Option<u32>) -> Arc<Group> {
-    testing::open(&expiry.groups, id, level).await
+async fn open(expiry: &Expiry, id: u64) -> Arc<Group> {
+    testing::open(&expiry.groups, id).await
 }
 
 async fn send(group: &Group, messages: usize) {
@@ -45,12 +45,9 @@ fn held(group: &Group) -> u64 {
 async fn a_queue_without_commands_gives_its_space_back() {
     let dir = tempfile::tempdir().unwrap();
     let (clock, expiry) = start(dir.path());
-    let (idle, old) = tokio::join!(open(&expiry, 1, Some(1)), open(&expiry, 2, None));
-    let messages = 2 * EXPIRED_MAX + 1;
-    for group in [&idle, &old] {
-        send(group, messages).await;
-    }
-    let before = [&idle, &old].map(|group| applied(group));
+    let idle = open(&expiry, 1).await;
+    send(&idle, 2 * EXPIRED_MAX + 1).await;
+    let before = applied(&idle);
     clock.set(1_000 + RETENTION_MS);
 
     let mut rounds = 0;
@@ -61,10 +58,7 @@ async fn a_queue_without_commands_gives_its_space_back() {
     }
     // Each round dropped as much as one batch may, and the last one found nothing.
     assert_eq!((rounds, held(&idle)), (4, 0));
-    assert_eq!(applied(&idle) - before[0], 3);
-    // A partition that acts as older releases do is not ticked: they know no ticks.
-    assert_eq!(applied(&old), before[1]);
-    assert!(held(&old) > 0);
+    assert_eq!(applied(&idle) - before, 3);
     expiry.groups.shutdown().await;
 }
 
@@ -72,7 +66,7 @@ async fn a_queue_without_commands_gives_its_space_back() {
 async fn queues_with_nothing_to_drop_cost_no_entries() {
     let dir = tempfile::tempdir().unwrap();
     let (clock, expiry) = start(dir.path());
-    let groups = join_all((1..21).map(|id| open(&expiry, id, Some(1)))).await;
+    let groups = join_all((1..21).map(|id| open(&expiry, id))).await;
     for group in &groups[..10] {
         send(group, 1).await;
     }
@@ -122,7 +116,7 @@ async fn a_sleeping_queue_is_not_looked_at_until_time_brings_it_something() {
     const SOON_MS: u64 = 2_500;
     let dir = tempfile::tempdir().unwrap();
     let (clock, expiry) = start(dir.path());
-    let groups = join_all((1..21).map(|id| open(&expiry, id, Some(1)))).await;
+    let groups = join_all((1..21).map(|id| open(&expiry, id))).await;
     send(&groups[0], 1).await;
     clock.set(1_000 + SOON_MS);
     join_all(groups[1..10].iter().map(|group| send(group, 1))).await;

@@ -47,7 +47,7 @@ async fn busy_groups_take_turns_and_a_panic_pauses_only_its_group() {
     let dir = tempfile::tempdir().unwrap();
     let (_, groups) = start(dir.path());
     for id in 1..=7 {
-        open(&groups, id, None).await;
+        open(&groups, id).await;
     }
     let (frame, (turns, mut taken)) = (Frame::default(), unbounded_channel());
     let worker = Endless {

@@ -67,7 +67,7 @@ mod tests {
         let mut candidates = Candidates::new(&groups);
         let after = Duration::from_millis(300);
         assert!(candidates.unused(&groups, after).is_empty());
-        let group = open(&groups, 1, None).await;
+        let group = open(&groups, 1).await;
         let given = async {
             while candidates.unused(&groups, after).is_empty() {
                 tokio::time::sleep(after / 10).await;

@@ -19,13 +19,11 @@ use crate::types::Millis;
 /// SQS's deduplication interval.
 const INTERVAL: Millis = Millis(5 * 60 * 1000);
 
-/// What a machine of a level remembers of them.
-pub(in crate::machine) fn limits(level: Level) -> Limits {
-    Limits {
-        at_once: idempotency::forgotten_at_once(level),
-        ..Limits::of_time(INTERVAL, tables::DEDUPLICATION)
-    }
-}
+/// How long the ids are remembered, and how many are forgotten at a time.
+pub(in crate::machine) const LIMITS: Limits = Limits {
+    at_once: idempotency::FORGOTTEN_AT_ONCE,
+    ..Limits::of_time(INTERVAL, tables::DEDUPLICATION)
+};
 
 /// The deduplication ids of the last five minutes.
 pub(in crate::machine) type Deduplication = Window<Original>;
@@ -54,7 +52,7 @@ impl From<&Original> for SentEntry {
 impl Deduplication {
     /// With no ids.
     pub(in crate::machine) fn empty() -> Deduplication {
-        Window::new(limits(Level::ZERO))
+        Window::new(LIMITS)
     }
 
     /// The message that an id stood for before the scope of deduplication changed. `within` is the

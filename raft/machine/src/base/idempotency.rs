@@ -10,7 +10,6 @@
 //! the first. A retry that arrives renews the answer, so that slower clients are served, too.
 
 use super::window::{Key, Limits};
-use crate::level::Level;
 use crate::machine::tables;
 use crate::types::Millis;
 
@@ -25,51 +24,20 @@ pub(in crate::machine) const RENEWED_AFTER: Millis = Millis(15 * 1000);
 /// [`crate::command::Batch::remember_bytes`].
 pub(in crate::machine) const QUEUE_BYTES: u64 = 64 << 20;
 
-/// What the catalog remembers; its answers contain whole records.
-const CATALOG_BYTES: u64 = 16 << 20;
+/// The catalog's limits. Its answers contain whole records.
+pub(in crate::machine) const CATALOG: Limits = limits(16 << 20);
 
 /// Answers, and other things that are remembered, that are forgotten at a time: more than come with
 /// one batch (1,024 commands with ten entries each), and no long work.
-const FORGOTTEN_AT_ONCE: usize = 12_288;
+pub(in crate::machine) const FORGOTTEN_AT_ONCE: usize = 12_288;
 
-/// Of a queue partition, which may have so many bytes of them.
-pub(in crate::machine) fn queue(level: Level, bytes: u64) -> Limits {
-    limits(level, bytes, 1_048_576)
-}
-
-/// Of the catalog.
-pub(in crate::machine) fn catalog(level: Level) -> Limits {
-    limits(level, CATALOG_BYTES, 8_192)
-}
-
-/// Below level 1 every replica forgets as the oldest versions do: after two minutes, and when there
-/// are too many.
-fn limits(level: Level, bytes: u64, entries_before: usize) -> Limits {
-    if level < Level::ONE {
-        let span = Millis(2 * 60 * 1000);
-        return Limits {
-            entries: entries_before,
-            ..Limits::of_time(span, tables::INVOCATIONS)
-        };
-    }
+/// The limits of a window that may hold `bytes` of answers.
+pub(in crate::machine) const fn limits(bytes: u64) -> Limits {
     Limits {
         bytes,
         at_once: FORGOTTEN_AT_ONCE,
         ..Limits::of_time(SPAN, tables::INVOCATIONS)
     }
-}
-
-/// How much a machine of a level forgets at a time.
-pub(in crate::machine) fn forgotten_at_once(level: Level) -> usize {
-    match level >= Level::ONE {
-        true => FORGOTTEN_AT_ONCE,
-        false => usize::MAX,
-    }
-}
-
-/// Whether a retry renews the answer that it gets.
-pub(in crate::machine) fn renews(level: Level) -> bool {
-    level >= Level::ONE
 }
 
 /// The key of an invocation. `None` if the command carries none, or one of a length that no

@@ -6,21 +6,19 @@
 use bytes::Bytes;
 
 use crate::command::{Need, need, operation_tag};
-use crate::level::Level;
 use crate::types::MachineKind;
 
 /// Splits a batch's commands into those that come before the expiry, and the others. The first part
-/// is empty, or ends with the settings. `level` is the machine's level before the batch.
+/// is empty, or ends with the settings.
 pub(in crate::machine) fn split_leading(
     kind: MachineKind,
-    mut level: Level,
     commands: &[Bytes],
     configure_tag: u32,
 ) -> (&[Bytes], &[Bytes]) {
     for (place, command) in commands.iter().enumerate() {
         match need(kind, command) {
-            Need::Raise(to) => level = level.max(to),
-            _ if level >= Level::EIGHT && operation_tag(command) == Some(configure_tag) => {
+            Need::Raise(_) => {}
+            _ if operation_tag(command) == Some(configure_tag) => {
                 return commands.split_at(place + 1);
             }
             _ => break,

@@ -10,7 +10,6 @@
 //! has any of its own, are a folder beside [`queues`].
 
 use crate::command::catalog::{CatalogAnswer, CatalogRefusal, RefusalReason};
-use crate::level::Level;
 use crate::machine::base::clock::Clock;
 use crate::machine::base::idempotency;
 use crate::machine::base::window::Window;
@@ -56,7 +55,7 @@ impl Catalog {
             clock: Clock::default(),
             cluster: Cluster::new(),
             resources: Resources::default(),
-            invocations: Window::new(idempotency::catalog(Level::ZERO)),
+            invocations: Window::new(idempotency::CATALOG),
             saved_meta: None,
         }
     }

@@ -18,7 +18,6 @@ use crate::types::Millis;
 impl Catalog {
     pub(super) fn apply_batch(&mut self, batch: &Batch) -> Vec<Reply> {
         let now = self.clock.advance(batch.now_ms);
-        self.invocations.limit(idempotency::catalog(self.cluster.level));
         self.invocations.expire(now);
         for key in self.resources.deleted_names.expire(now) {
             self.cluster.changes.touch(RowName::DeletedName(key));
@@ -51,10 +50,7 @@ impl Catalog {
         let kind = remembered::kind(&op);
         if let Some(first) = self.invocations.get(&key).filter(|first| first.kind == kind) {
             let answer = first.answer.clone();
-            if idempotency::renews(self.cluster.level) {
-                let interval = idempotency::RENEWED_AFTER;
-                self.invocations.renew(&key, now, interval);
-            }
+            self.invocations.renew(&key, now, idempotency::RENEWED_AFTER);
             return answer;
         }
         let answer = self.within_bounds(now, op);

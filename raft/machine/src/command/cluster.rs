@@ -104,7 +104,7 @@ pub struct RecoverGroup {
     /// The new epoch, one more than the group's: a repetition is refused.
     #[prost(uint64, tag = "4")]
     pub epoch: u64,
-    /// Whether the group begins empty, because no node has a replica of it. From level 7 on.
+    /// Whether the group begins empty, because no node has a replica of it.
     #[prost(bool, tag = "5")]
     pub begins_empty: bool,
 }

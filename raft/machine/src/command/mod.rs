@@ -37,7 +37,7 @@ pub struct Batch {
     #[prost(bytes = "bytes", repeated, tag = "3")]
     pub commands: Vec<Bytes>,
     /// How many bytes the machine may remember of answered calls; 0 for as many as it does without
-    /// being told. From level 1 on.
+    /// being told.
     #[prost(uint64, tag = "6")]
     pub remember_bytes: u64,
 }

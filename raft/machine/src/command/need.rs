@@ -51,9 +51,7 @@ pub fn need(kind: MachineKind, command: &[u8]) -> Need {
         // No replica can read it, whatever its level is.
         return Need::Level(Level::ZERO);
     };
-    let raise = |to: Result<u32, DecodeError>| {
-        Need::Raise(to.map_or(Level::ONE, |to| Level(to).max(Level::ONE)))
-    };
+    let raise = |to: Result<u32, DecodeError>| Need::Raise(to.map_or(Level::ZERO, Level));
     let level = match (kind, tag) {
         (MachineKind::Catalog, table::RAISE_LEVEL) => {
             return raise(RaiseLevel::decode(value).map(|raise| raise.to));
@@ -144,8 +142,8 @@ mod tests {
         let need = |command: &[u8]| need(MachineKind::Queue, command);
         assert_eq!(need(&bytes(QueueOp::Fence(Fence {}))), Need::Level(Level::ZERO));
         assert_eq!(
-            need(&bytes(QueueOp::SetLevel(SetLevel { to: 7 }))),
-            Need::Raise(Level(7))
+            need(&bytes(QueueOp::SetLevel(SetLevel { to: 8 }))),
+            Need::Raise(Level::EIGHT)
         );
         // Operation 99, which has no meaning yet.
         assert_eq!(need(&[0x9a, 0x06, 0]), Need::Unknown);
@@ -158,10 +156,10 @@ mod tests {
     fn an_older_binary_does_not_see_newer_operations() {
         let old = bytes(QueueOp::Fence(Fence {}));
         let batch = Batch {
-            commands: vec![bytes(QueueOp::SetLevel(SetLevel { to: 1 })), old.clone()],
+            commands: vec![bytes(QueueOp::SetLevel(SetLevel { to: 9 })), old.clone()],
             ..Batch::default()
         };
-        let seen = without_newer(MachineKind::Queue, batch.clone(), Level::ZERO);
+        let seen = without_newer(MachineKind::Queue, batch.clone(), Level::EIGHT);
         assert_eq!(seen.commands, [Bytes::new(), old]);
         assert_eq!(
             without_newer(MachineKind::Queue, batch.clone(), Level::LATEST),

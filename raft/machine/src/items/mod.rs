@@ -191,7 +191,7 @@ fn limits(level: Level, remember_bytes: u64) -> Limits {
         0 => idempotency::QUEUE_BYTES,
         bytes => bytes,
     };
-    let mut limits = idempotency::queue(Level::LATEST, bytes);
+    let mut limits = idempotency::limits(bytes);
     if level >= Level::NINE {
         limits.span = TOKEN_SPAN;
     }

@@ -283,5 +283,4 @@ fn a_repeated_write_takes_effect_once_although_its_item_has_changed() {
     );
     assert!(!comes_back(Level::NINE, 599_999));
     assert!(comes_back(Level::NINE, 600_000));
-    assert!(comes_back(Level::SEVEN, 0), "older replicas remember nothing");
 }

@@ -14,7 +14,7 @@ impl Items {
     /// Writes unless that was done before. A node repeats a write whose reply a failover has lost.
     /// After a conflict it would read the items again, and change them a second time.
     pub(super) fn write_once(&mut self, write: WriteItems) -> Option<ItemsAnswer> {
-        let invocation = idempotency::key(&write.invocation).filter(|_| self.level >= Level::EIGHT);
+        let invocation = idempotency::key(&write.invocation);
         let parameters = Parameters(if self.level >= Level::NINE {
             write.parameters
         } else {

@@ -5,5 +5,5 @@
 pub mod table;
 mod version;
 
-pub use raft_types::level::{Level, TooNew};
+pub use raft_types::level::{Level, LevelError};
 pub use version::NodeVersion;

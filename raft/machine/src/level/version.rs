@@ -1,10 +1,8 @@
 //! What a node says of itself in [`NodeRecord::version`]: its release, its level, and whether an
 //! operator holds it.
 //!
-//! All three are in one text, `0.2.0+level.1.held`, because a catalog of level 0 keeps a node's
-//! version as it is and drops fields that it does not know. With a field of its own for the level,
-//! replicas of two releases would differ as soon as a node registered. The part after `+` is
-//! Semantic Versioning's build metadata.
+//! All three are in one string, such as `0.2.0+level.9.held`. The part after `+` is Semantic
+//! Versioning's build metadata.
 //!
 //! [`NodeRecord::version`]: crate::command::catalog::NodeRecord::version
 
@@ -28,7 +26,7 @@ pub struct NodeVersion {
 impl FromStr for NodeVersion {
     type Err = Infallible;
 
-    /// Any text is a version: one without a level comes from a binary that knows none.
+    /// Any string is a version. One that names no level has [`Level::ZERO`].
     fn from_str(text: &str) -> Result<NodeVersion, Infallible> {
         let (release, metadata) = text.split_once('+').unwrap_or((text, ""));
         let mut parts = metadata.split('.');
@@ -46,14 +44,8 @@ impl FromStr for NodeVersion {
 
 impl fmt::Display for NodeVersion {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.release)?;
-        if self.level > Level::ZERO {
-            write!(f, "+level.{}", self.level)?;
-            if self.held {
-                f.write_str(".held")?;
-            }
-        }
-        Ok(())
+        let held = if self.held { ".held" } else { "" };
+        write!(f, "{}+level.{}{held}", self.release, self.level)
     }
 }
 
@@ -73,15 +65,20 @@ mod tests {
             )
         };
         for (text, level, held) in [
-            ("0.1.0", Level::ZERO, false),
-            ("0.2.0+level.1", Level::ONE, false),
+            ("0.2.0+level.8", Level::EIGHT, false),
             ("0.2.0+level.12.held", Level(12), true),
-            ("", Level::ZERO, false),
         ] {
             let release = text.split('+').next().unwrap_or_default().to_owned();
             assert_eq!(read(text), (release, level, held, text.to_owned()));
         }
-        for foreign in ["0.1.0+build.7", "0.1.0+level", "0.1.0+level.x.held", "0.1.0+held"] {
+        for foreign in [
+            "",
+            "0.1.0",
+            "0.1.0+build.7",
+            "0.1.0+level",
+            "0.1.0+level.x.held",
+            "0.1.0+held",
+        ] {
             assert_eq!(read(foreign).1, Level::ZERO, "{foreign}");
             assert!(!read(foreign).2, "{foreign}");
         }

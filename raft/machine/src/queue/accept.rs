@@ -5,7 +5,6 @@ use super::message::{History, Message, MessageState};
 use super::turns::Turn;
 use super::{ApplyContext, Queue};
 use crate::command::queue::{Accept, Incoming, Outcome, Outcomes, QueueAnswer, SendEntry};
-use crate::level::Level;
 use crate::machine::Wake;
 use crate::machine::base::message_id::{MessageId, message_id};
 use crate::machine::base::payload::{Payload, PayloadFields};
@@ -14,7 +13,7 @@ use crate::types::Millis;
 impl Queue {
     pub(super) fn accept(&mut self, context: ApplyContext, command: Accept) -> QueueAnswer {
         for (origin, count) in command.ended_origins() {
-            if self.level >= Level::SIX {
+            if self.level.is_set() {
                 self.inbox.end_before(origin, count);
             }
         }
@@ -31,7 +30,7 @@ impl Queue {
 
     /// Deduplication does not concern what has left another queue: it was sent once already.
     fn take_in(&mut self, context: ApplyContext, message: &Incoming) {
-        if message.published && self.level >= Level::FIVE {
+        if message.published && self.level.is_set() {
             self.send_once(
                 context,
                 &SendEntry {

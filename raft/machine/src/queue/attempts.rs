@@ -20,7 +20,6 @@ use super::message::MessageState;
 use super::receive::MAX_VISIBILITY;
 use super::{ApplyContext, Queue};
 use crate::command::queue::{Outcome, QueueAnswer, Receipt, Receive, Received};
-use crate::level::Level;
 use crate::machine::base::idempotency;
 use crate::machine::base::window::{Key, Limits, Remember, Window};
 use crate::machine::row::LoadError;
@@ -32,14 +31,12 @@ use crate::types::Millis;
 /// 20 MiB when full, and at 1,000 receives a second with an id still those of the last minute.
 const ENTRIES: usize = 65_536;
 
-/// What a machine of a level remembers of them.
-pub(super) fn limits(level: Level) -> Limits {
-    Limits {
-        entries: ENTRIES,
-        at_once: idempotency::forgotten_at_once(level),
-        ..Limits::of_time(Millis(5 * 60 * 1000), tables::ATTEMPTS)
-    }
-}
+/// How many attempts are remembered, and for how long.
+pub(super) const LIMITS: Limits = Limits {
+    entries: ENTRIES,
+    at_once: idempotency::FORGOTTEN_AT_ONCE,
+    ..Limits::of_time(Millis(5 * 60 * 1000), tables::ATTEMPTS)
+};
 
 /// The attempts of the last five minutes. An empty receive is none.
 pub(super) type Attempts = Window<Attempt>;
@@ -53,7 +50,7 @@ pub(super) struct Attempt {
 impl Attempts {
     /// With no attempts.
     pub(super) fn empty() -> Attempts {
-        Window::new(limits(Level::ZERO))
+        Window::new(LIMITS)
     }
 }
 

@@ -3,8 +3,8 @@
 //! On a standard queue any handle of the message will do, also after its timeout has passed:
 //! recorded on AWS, whose reference speaks of `MessageNotInflight`. So a consumer that is late
 //! hides its message again, and one that gives up gives back what another one may have by now. A
-//! FIFO queue, and every queue below level 2, wants the latest delivery's handle while its timeout
-//! runs.
+//! FIFO queue wants the latest delivery's handle while its timeout runs. So does every queue
+//! before its level is set.
 
 use super::message::MessageState;
 use super::receive::MAX_VISIBILITY;
@@ -12,7 +12,6 @@ use super::{ApplyContext, Queue};
 use crate::command::queue::{
     ChangeVisibility, Outcome, Outcomes, QueueAnswer, Receipt, VisibilityEntry,
 };
-use crate::level::Level;
 use crate::planted::{Bug, planted};
 use crate::types::Millis;
 
@@ -57,7 +56,7 @@ impl Queue {
         if !self.was_issued(receipt) {
             return Err(Outcome::NoSuchMessage);
         }
-        let takes_any = self.level >= Level::TWO && !self.settings.fifo;
+        let takes_any = self.level.is_set() && !self.settings.fifo;
         if takes_any && message.state() == MessageState::Leaving {
             return Err(Outcome::NoSuchMessage);
         }

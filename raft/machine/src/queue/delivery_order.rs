@@ -29,7 +29,7 @@ impl DeliveryOrder {
     /// From now on it behaves by this level.
     pub(super) fn set_level(&mut self, level: Level) {
         if let DeliveryOrder::Fifo(groups) = self {
-            groups.gives_before = level >= Level::TWO;
+            groups.gives_before = level.is_set();
         }
     }
 

@@ -12,10 +12,6 @@
 //!
 //! A longer retention brings nothing back: what was too old before it came is gone, dropped or not,
 //! as on SQS. What was on its way elsewhere then, or comes from there, is not.
-//!
-//! A machine below level 1 drops everything at once, as binaries did that knew no levels. What
-//! becomes too old within a batch, as a message from another queue may, is there until the next
-//! one.
 
 use prost::Message as _;
 
@@ -24,7 +20,6 @@ use super::message::{Message, MessageState};
 use super::{ApplyContext, Queue};
 use crate::command::Batch;
 use crate::command::queue::{Outcomes, QueueAnswer, QueueCommand, QueueOp};
-use crate::level::Level;
 use crate::types::Millis;
 
 /// Messages that one batch drops at most because of their age.
@@ -36,12 +31,8 @@ const EXPIRED_MANY: usize = EXPIRED_MAX / 2;
 impl Queue {
     /// Drops what is too old, as far as one batch may.
     pub(super) fn drop_expired(&mut self, now: Millis) {
-        let max = match self.level >= Level::ONE {
-            true => EXPIRED_MAX,
-            false => usize::MAX,
-        };
         if let Some(until) = self.expired_until(now) {
-            let dropped = self.backlog.drop_sent(until, max);
+            let dropped = self.backlog.drop_sent(until, EXPIRED_MAX);
             self.totals.expired += dropped as u64;
         }
         if let Some(until) = self.gone_until
@@ -53,11 +44,8 @@ impl Queue {
 
     /// Other settings are about to come into force: what is too old by the present ones stays so.
     pub(super) fn leave_gone(&mut self) {
-        if self.level >= Level::ONE {
-            let until = self.expired_until(self.judged_at);
-            self.gone_until =
-                until.filter(|until| self.backlog.sent_until(*until).next().is_some());
-        }
+        let until = self.expired_until(self.judged_at);
+        self.gone_until = until.filter(|until| self.backlog.sent_until(*until).next().is_some());
     }
 
     /// A message comes that was sent at this time, and is not gone: rather than lose it, those that
@@ -71,7 +59,7 @@ impl Queue {
     /// Whether something is too old by settings that are not the latest: a partition without
     /// commands hears of new ones with the batch that would end it. They decide then.
     pub(super) fn begins_with_newer_settings(&self, now: Millis, batch: &Batch) -> bool {
-        if self.level < Level::ONE || !self.has_expired(now) {
+        if !self.has_expired(now) {
             return false;
         }
         let mut ops = batch.commands.iter().map(|command| {
@@ -89,8 +77,7 @@ impl Queue {
 
     /// Whether a message is as good as dropped: too old by the machine's own time.
     pub(super) fn is_stale(&self, message: &Message) -> bool {
-        let may_be = self.level >= Level::ONE && message.state() != MessageState::Leaving;
-        may_be && self.is_expired(message, self.clock.now())
+        message.state() != MessageState::Leaving && self.is_expired(message, self.clock.now())
     }
 
     /// A message that commands may do something with.
@@ -101,10 +88,7 @@ impl Queue {
 
     /// How many messages are stale, by place.
     pub(super) fn stale_places(&self) -> StateCounts {
-        match self.level >= Level::ONE {
-            true => self.expired_places(self.clock.now()),
-            false => StateCounts::default(),
-        }
+        self.expired_places(self.clock.now())
     }
 
     /// Whether a batch at `now` would find anything to drop.
@@ -172,16 +156,16 @@ mod tests {
         receive(queue, now_ms, 10, 2 * RETENTION).len()
     }
 
-    /// A queue of a level with a long backlog, sent at 1 s.
-    fn backlog(level: u32) -> Queue {
-        let mut queue = queue(Level(level), RETENTION);
+    /// A queue with a long backlog, sent at 1 s.
+    fn backlog() -> Queue {
+        let mut queue = queue(RETENTION);
         send(&mut queue, 1_000, MESSAGES);
         queue
     }
 
     #[test]
     fn what_one_batch_drops_is_bounded_and_the_rest_is_out_of_reach() {
-        let mut queue = backlog(1);
+        let mut queue = backlog();
         assert_eq!(received(&mut queue, 2_000), 10);
         let now = 1_000 + RETENTION;
         assert!(!queue.has_expired(Millis(now - 1)) && queue.has_much_expired(Millis(now)));
@@ -220,7 +204,7 @@ mod tests {
 
     #[test]
     fn a_receive_gives_out_nothing_that_is_stale() {
-        let mut queue = backlog(1);
+        let mut queue = backlog();
         let now = 1_000 + RETENTION;
         assert_eq!(received(&mut queue, now), 0);
         assert_eq!(queue.backlog.len(), MESSAGES - EXPIRED_MAX);
@@ -229,7 +213,7 @@ mod tests {
 
     #[test]
     fn a_queue_that_nobody_uses_is_emptied_by_ticks() {
-        let mut queue = backlog(1);
+        let mut queue = backlog();
         send(&mut queue, 1_000, 20_000 - MESSAGES);
         let mut dropped = Vec::new();
         while queue.has_expired(Millis(1_000 + RETENTION)) {
@@ -243,7 +227,7 @@ mod tests {
 
     #[test]
     fn numbers_are_right_while_much_is_too_old() {
-        let mut queue = backlog(1);
+        let mut queue = backlog();
         received(&mut queue, 2_000);
         send(&mut queue, 30_000, 300);
         for now in [1_000 + RETENTION, 30_000 + RETENTION - 1] {
@@ -259,7 +243,7 @@ mod tests {
 
     #[test]
     fn a_longer_retention_brings_nothing_back() {
-        let mut queue = backlog(1);
+        let mut queue = backlog();
         let now = 1_000 + RETENTION;
         send(&mut queue, 30_000, 3);
         apply(&mut queue, now, QueueOp::Expire(Expire {}));
@@ -278,7 +262,7 @@ mod tests {
     /// made.
     #[test]
     fn a_longer_retention_that_comes_first_spares_what_was_not_found_to_be_too_old() {
-        let mut queue = backlog(1);
+        let mut queue = backlog();
         configure(&mut queue, 1_000 + RETENTION, 100 * RETENTION);
         assert_eq!(queue.backlog.len(), MESSAGES);
         assert_eq!(received(&mut queue, 1_000 + RETENTION), 10);
@@ -286,7 +270,7 @@ mod tests {
 
     #[test]
     fn what_comes_from_another_queue_is_not_gone() {
-        let mut queue = backlog(1);
+        let mut queue = backlog();
         let now = 1_000 + RETENTION;
         apply(&mut queue, now, QueueOp::Expire(Expire {}));
         configure(&mut queue, now, 100 * RETENTION);
@@ -308,15 +292,8 @@ mod tests {
     }
 
     #[test]
-    fn below_level_1_everything_goes_at_once() {
-        let mut queue = backlog(0);
-        assert_eq!(received(&mut queue, 1_000 + RETENTION), 0);
-        assert_eq!(queue.backlog.len(), 0);
-    }
-
-    #[test]
     fn a_purge_leaves_what_takes_long_to_others() {
-        let mut queue = backlog(1);
+        let mut queue = backlog();
         for call in 0..1_000_u128 {
             let purge = QueueCommand {
                 invocation: call.to_be_bytes().to_vec().into(),

@@ -129,7 +129,7 @@ mod tests {
 
     #[test]
     fn a_recovery_reuses_no_receipt_and_no_outbox_number() {
-        let [mut lost, mut survivor] = [(); 2].map(|()| queue(Level::LATEST, 60_000));
+        let [mut lost, mut survivor] = [(); 2].map(|()| queue(60_000));
         send(&mut lost, 1_000, 1);
         let receipts = Vec::from_iter(receive(&mut lost, 1_000, 1, 0)[0].receipt);
         survivor.skip_numbers(Skip::ONCE);

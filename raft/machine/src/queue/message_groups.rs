@@ -2,7 +2,7 @@
 //! that is in flight or delayed: what comes after that is out of reach. Groups take turns
 //! (`turns.rs`), and a receive takes as many as it may from one before it goes to the next.
 //!
-//! Below level 2 a group gives nothing while any of its messages is in flight.
+//! Before the queue's level is set, a group gives nothing while any of its messages is in flight.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -19,7 +19,7 @@ pub(super) struct MessageGroups {
     ready: BTreeMap<(Turn, u64), Arc<str>>,
     /// How many of these have another message in flight.
     divided: usize,
-    /// Whether a group gives what is before a message in flight: from level 2 on.
+    /// Whether a group gives what is before a message in flight: once the level is set.
     pub(super) gives_before: bool,
 }
 

@@ -158,7 +158,7 @@ impl Queue {
             backlog: Backlog::new(false, Level::ZERO),
             deduplication: Deduplication::empty(),
             attempts: Attempts::empty(),
-            invocations: Window::new(idempotency::queue(Level::ZERO, u64::MAX)),
+            invocations: Window::new(idempotency::limits(u64::MAX)),
             inbox: Inbox::default(),
             moves: Moves::default(),
             since_cut: rows::SinceCut::default(),
@@ -176,10 +176,7 @@ impl Queue {
             0 => idempotency::QUEUE_BYTES,
             bytes => bytes,
         };
-        self.invocations
-            .limit(idempotency::queue(self.level, remember_bytes));
-        self.deduplication.limit(dedup::limits(self.level));
-        self.attempts.limit(attempts::limits(self.level));
+        self.invocations.limit(idempotency::limits(remember_bytes));
         self.invocations.expire(now);
         self.deduplication.expire(now);
         self.attempts.expire(now);
@@ -227,10 +224,8 @@ impl Queue {
         if let Some(first) =
             remembered.and_then(|first| first.again(&op, |receipt| self.held(receipt)))
         {
-            if idempotency::renews(self.level) {
-                let interval = idempotency::RENEWED_AFTER;
-                self.invocations.renew(&key, context.now, interval);
-            }
+            self.invocations
+                .renew(&key, context.now, idempotency::RENEWED_AFTER);
             return first;
         }
         // What is deleted stays deleted: repeating that does no harm, and leaves the window to

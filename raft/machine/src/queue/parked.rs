@@ -1,7 +1,6 @@
 //! Whether a partition has messages that nobody wants, and nothing else to do.
 
 use super::Queue;
-use crate::level::Level;
 use crate::machine::ParkedMessages;
 use crate::types::Millis;
 
@@ -18,15 +17,12 @@ impl Queue {
         if self.backlog.len() == 0 {
             return Some(ParkedMessages::default());
         }
-        // Before that level, parked queues had no messages.
-        if self.level < Level::FOUR || self.has_expired(now) || self.has_many_due(now) {
+        if self.has_expired(now) || self.has_many_due(now) {
             return None;
         }
         let counts = self.counts(now);
         let due = match counts.in_flight + counts.delayed {
             0 => Millis(0),
-            // Older versions take all parked messages to be visible.
-            _ if self.level < Level::EIGHT => return None,
             _ => self.backlog.timers.next_after(self.clock.clamp(now))?,
         };
         let all = self.backlog.sent_until(Millis(u64::MAX));
@@ -56,7 +52,7 @@ mod tests {
 
     #[test]
     fn visible_messages_are_parked_until_they_are_too_old() {
-        let mut queue = queue(Level::FOUR, RETENTION_MS);
+        let mut queue = queue(RETENTION_MS);
         let none = Some(ParkedMessages::default());
         assert_eq!(queue.messages_to_park(Millis(1_000)), none);
         send(&mut queue, 2_000, 2);
@@ -77,7 +73,7 @@ mod tests {
 
     #[test]
     fn a_partition_with_messages_in_flight_is_parked_until_the_first_is_due() {
-        let mut queue = queue(Level::EIGHT, RETENTION_MS);
+        let mut queue = queue(RETENTION_MS);
         send(&mut queue, 2_000, 3);
         receive(&mut queue, 3_000, 1, 9_000);
         receive(&mut queue, 3_000, 1, 5_000);
@@ -91,28 +87,10 @@ mod tests {
     }
 
     #[test]
-    fn older_versions_park_no_message_in_flight() {
-        let mut queue = queue(Level::SEVEN, RETENTION_MS);
-        send(&mut queue, 2_000, 2);
-        receive(&mut queue, 3_000, 1, 5_000);
-        assert!(queue.messages_to_park(Millis(7_999)).is_none());
-        // The machine has had no command since.
-        assert_eq!(queue.messages_to_park(Millis(8_000)).unwrap().count, 2);
-    }
-
-    #[test]
     fn a_long_backlog_stays_in_memory() {
-        let mut queue = queue(Level::FOUR, RETENTION_MS);
+        let mut queue = queue(RETENTION_MS);
         send(&mut queue, 2_000, PARKED_MAX);
         assert!(queue.messages_to_park(Millis(3_000)).is_some());
-        send(&mut queue, 2_000, 1);
-        assert!(queue.messages_to_park(Millis(3_000)).is_none());
-    }
-
-    #[test]
-    fn older_versions_take_parked_queues_to_be_empty() {
-        let mut queue = queue(Level::THREE, RETENTION_MS);
-        assert!(queue.messages_to_park(Millis(1_000)).is_some());
         send(&mut queue, 2_000, 1);
         assert!(queue.messages_to_park(Millis(3_000)).is_none());
     }

@@ -5,15 +5,13 @@
 
 use super::{ApplyContext, Queue, share};
 use crate::command::queue::{Outcome, QueueAnswer, Receive, Received};
-use crate::level::Level;
 use crate::planted::{Bug, planted};
 use crate::types::{GroupId, Millis};
 
 /// SQS's limit of messages in flight, here for each partition.
 pub(super) const MAX_IN_FLIGHT: usize = 120_000;
 
-/// A receive that has sent off so many dead letters leaves the others to the next one, from level 1
-/// on.
+/// A receive that has sent off so many dead letters leaves the others to the next one.
 pub const LEAVING_MAX: usize = 1_024;
 
 /// SQS's limit of messages in one receive.
@@ -39,11 +37,7 @@ impl Queue {
             return QueueAnswer::Received(Received::default());
         }
         self.send_off_dead_letters(&command, max);
-        let passed_over = match self.level >= Level::FIVE {
-            true => command.passed_over.as_slice(),
-            false => &[],
-        };
-        let mut picked = self.backlog.pick_beside(passed_over, max);
+        let mut picked = self.backlog.pick_beside(&command.passed_over, max);
         picked.retain(|sequence| self.may_be_given(*sequence, &command));
         if room == 0 && !picked.is_empty() {
             return QueueAnswer::Refused(Outcome::TooManyInFlight.into());
@@ -87,14 +81,6 @@ impl Queue {
         })
     }
 
-    /// Dead letters that one receive sends off at most.
-    fn leaving_max(&self) -> usize {
-        match self.level >= Level::ONE {
-            true => LEAVING_MAX,
-            false => usize::MAX,
-        }
-    }
-
     /// Of what this receive would take, lets those go that were received often enough, until none
     /// is, or many have gone.
     fn send_off_dead_letters(&mut self, command: &Receive, max: usize) {
@@ -108,7 +94,7 @@ impl Queue {
                 let message = self.within_reach(*sequence);
                 message.is_some_and(|m| m.history().receive_count >= command.receives_max)
             });
-            if picked.is_empty() || left >= self.leaving_max() {
+            if picked.is_empty() || left >= LEAVING_MAX {
                 return;
             }
             left += picked.len();
@@ -138,7 +124,7 @@ mod tests {
 
     #[test]
     fn message_groups_can_be_passed_over() {
-        let mut queue = queue(Level::FIVE, 100_000);
+        let mut queue = queue(100_000);
         let entry = |group: &str| SendEntry {
             group: group.to_owned(),
             ..SendEntry::default()

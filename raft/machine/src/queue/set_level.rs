@@ -10,8 +10,8 @@ impl Queue {
         let before = self.level;
         self.level = before.max(Level(command.to));
         self.backlog.order.set_level(self.level);
-        if before < Level::TWO {
-            // Below level 2 it is in no row, and replicas that were loaded may have another one.
+        if !before.is_set() {
+            // Until now it was in no row, and replicas that were loaded may have another one.
             self.backlog.last_turn = Turn::of_sequence(self.next_sequence - 1);
         }
         QueueAnswer::Outcomes(Outcomes::default())

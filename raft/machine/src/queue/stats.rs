@@ -51,12 +51,11 @@ impl Queue {
 mod tests {
     use super::*;
     use crate::command::queue::{Delete, QueueOp, Receipt};
-    use crate::level::Level;
     use crate::machine::queue::testing::{apply, queue, receive, send};
 
     #[test]
     fn what_came_and_went_is_counted() {
-        let mut queue = queue(Level::ONE, 10_000);
+        let mut queue = queue(10_000);
         assert_eq!(queue.stats(Millis(1_000), 10), QueueStats::default());
         send(&mut queue, 2_000, 3);
         send(&mut queue, 3_000, 1);
@@ -86,7 +85,7 @@ mod tests {
 
     #[test]
     fn what_time_has_brought_counts() {
-        let mut queue = queue(Level::ONE, 10_000);
+        let mut queue = queue(10_000);
         send(&mut queue, 2_000, 6);
         send(&mut queue, 8_000, 2);
         receive(&mut queue, 8_500, 4, 1_000);

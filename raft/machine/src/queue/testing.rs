@@ -11,12 +11,11 @@ use crate::command::queue::{
 };
 use crate::level::Level;
 
-/// A queue of a level, at 1 s, and how long its messages live.
-pub(super) fn queue(level: Level, retention_ms: u64) -> Queue {
+/// A queue of the latest level at 1 s, with this retention.
+pub(super) fn queue(retention_ms: u64) -> Queue {
     let mut queue = Queue::new();
-    let to = level.0;
-    apply(&mut queue, 1_000, QueueOp::SetLevel(SetLevel { to: to.max(1) }));
-    queue.level = level;
+    let to = Level::LATEST.0;
+    apply(&mut queue, 1_000, QueueOp::SetLevel(SetLevel { to }));
     configure(&mut queue, 1_000, retention_ms);
     queue
 }

@@ -11,7 +11,7 @@
 //! - g1 was received, and its first message given back: g2, g1.
 //! - g1 was received and deleted, and has later messages, sent before g3: g2, g1, g3.
 //!
-//! All that is level 2. Below it nothing takes another turn.
+//! No message takes another turn before the queue's level is set.
 
 /// A place in the line: the lowest comes first. What was never given back has none of its own
 /// ([`Turn::default`]), so that its row is as small as ever, and stands at [`Turn::of_sequence`].

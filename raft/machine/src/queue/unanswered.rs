@@ -32,11 +32,10 @@ mod tests {
     use super::super::testing::{apply, queue, receive, send};
     use super::*;
     use crate::command::queue::{ChangeVisibility, Delete, QueueOp, VisibilityEntry};
-    use crate::level::Level;
 
     #[test]
     fn a_changed_timeout_is_an_answer() {
-        let mut queue = queue(Level::LATEST, 100_000);
+        let mut queue = queue(100_000);
         send(&mut queue, 1_000, 5);
         let mut taken = receive(&mut queue, 2_000, 4, 30_000).into_iter();
         let mut next = || taken.next().and_then(|message| message.receipt).unwrap();

@@ -6,7 +6,6 @@
 
 use super::Shard;
 use crate::command::shard::Configure;
-use crate::level::Level;
 use crate::types::Millis;
 
 /// Blocks that are dropped with one batch.
@@ -18,11 +17,9 @@ impl Shard {
         if settings.version <= self.settings.version {
             return;
         }
-        // Not kept among the settings: below level 8, replicas of older versions would differ.
+        // Not kept among the settings: the rows have it once, as `kept_since`.
         let kept_since = Millis(std::mem::take(&mut settings.kept_since_ms));
-        if self.level >= Level::EIGHT {
-            self.kept_since = self.kept_since.max(kept_since.min(now));
-        }
+        self.kept_since = self.kept_since.max(kept_since.min(now));
         self.settings = settings;
         self.kept_since = self.kept_since_at(now);
     }

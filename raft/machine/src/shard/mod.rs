@@ -80,7 +80,7 @@ impl Shard {
             last_arrived: Millis(0),
             kept_since: Millis(0),
             throughput: Throughput::default(),
-            invocations: Window::new(idempotency::queue(Level::LATEST, idempotency::QUEUE_BYTES)),
+            invocations: Window::new(idempotency::limits(idempotency::QUEUE_BYTES)),
             saved_meta: None,
         }
     }
@@ -91,11 +91,10 @@ impl Shard {
             0 => idempotency::QUEUE_BYTES,
             bytes => bytes,
         };
-        self.invocations
-            .limit(idempotency::queue(Level::LATEST, remember_bytes));
+        self.invocations.limit(idempotency::limits(remember_bytes));
         self.invocations.expire(now);
         let (kind, configure) = (MachineKind::Shard, ShardCommand::CONFIGURE);
-        let (leading, others) = split_leading(kind, self.level, &batch.commands, configure);
+        let (leading, others) = split_leading(kind, &batch.commands, configure);
         let mut replies = Vec::with_capacity(batch.commands.len());
         replies.extend(leading.iter().map(|command| self.reply(now, command)));
         self.expire(now);

@@ -53,7 +53,7 @@ impl Shard {
         let mut throughput = self.throughput.at(now, &self.settings);
         let entries = command.entries.iter();
         let taken: Vec<&RecordEntry> = entries
-            .filter(|entry| throughput.take(records::size(entry), &self.settings, self.level))
+            .filter(|entry| throughput.take(records::size(entry), &self.settings))
             .collect();
         self.throughput = throughput;
         let first = self.open.summary().end();

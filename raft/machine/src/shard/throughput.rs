@@ -1,7 +1,6 @@
 //! How much a shard takes in a second.
 
 use crate::command::shard::Configure;
-use crate::level::Level;
 use crate::types::Millis;
 
 const SECOND_MS: u64 = 1_000;
@@ -45,12 +44,12 @@ impl Throughput {
     }
 
     /// Takes a record of so many bytes, if there is room for it. One that is larger than the limit
-    /// has room in any second that is not used up. Below level 8, that second must be idle.
-    pub(super) fn take(&mut self, bytes: u64, limits: &Configure, level: Level) -> bool {
+    /// has room in any second that is not used up.
+    pub(super) fn take(&mut self, bytes: u64, limits: &Configure) -> bool {
         let after = self.bytes.saturating_add(bytes);
         let is_too_much = match limits.bytes_per_second {
             0 => false,
-            limit if bytes > limit && level >= Level::EIGHT => false,
+            limit if bytes > limit => false,
             limit => self.bytes > 0 && after > limit,
         };
         if is_too_much || self.is_full(limits) {

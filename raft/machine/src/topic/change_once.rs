@@ -8,7 +8,6 @@ use bytes::Bytes;
 use super::remembered::Remembered;
 use super::{ApplyContext, Topic};
 use crate::command::topic::{Subscription, TopicAnswer};
-use crate::level::Level;
 use crate::machine::base::dedup::Original;
 use crate::machine::base::idempotency;
 
@@ -22,7 +21,7 @@ impl Topic {
         wanted: Subscription,
         change: impl FnOnce(&mut Topic) -> TopicAnswer,
     ) -> TopicAnswer {
-        let Some(key) = idempotency::key(invocation).filter(|_| self.level >= Level::EIGHT) else {
+        let Some(key) = idempotency::key(invocation) else {
             return change(self);
         };
         let first = self

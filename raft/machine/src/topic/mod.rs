@@ -18,7 +18,7 @@ use bytes::Bytes;
 use prost::Message as _;
 
 use super::base::clock::Clock;
-use super::base::dedup::{self, Deduplication};
+use super::base::dedup::Deduplication;
 use super::base::idempotency;
 use super::base::settings::split_leading;
 use super::base::window::Window;
@@ -88,7 +88,7 @@ impl Topic {
             subscriptions: Subscriptions::default(),
             progress: Progress::default(),
             deduplication: Deduplication::empty(),
-            invocations: Window::new(idempotency::queue(Level::LATEST, idempotency::QUEUE_BYTES)),
+            invocations: Window::new(idempotency::limits(idempotency::QUEUE_BYTES)),
             saved_meta: None,
             wakes: BTreeSet::new(),
         }
@@ -100,9 +100,7 @@ impl Topic {
             0 => idempotency::QUEUE_BYTES,
             bytes => bytes,
         };
-        self.invocations
-            .limit(idempotency::queue(Level::LATEST, remember_bytes));
-        self.deduplication.limit(dedup::limits(Level::LATEST));
+        self.invocations.limit(idempotency::limits(remember_bytes));
         self.invocations.expire(now);
         self.deduplication.expire(now);
         let context = ApplyContext {
@@ -110,7 +108,7 @@ impl Topic {
             seed: batch.seed,
         };
         let (kind, configure) = (MachineKind::Topic, TopicCommand::CONFIGURE);
-        let (leading, others) = split_leading(kind, self.level, &batch.commands, configure);
+        let (leading, others) = split_leading(kind, &batch.commands, configure);
         let mut replies = Vec::with_capacity(batch.commands.len());
         replies.extend(leading.iter().map(|command| self.reply(context, command)));
         self.log.expire(now, Millis(self.settings.archive_ms));

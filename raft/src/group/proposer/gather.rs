@@ -132,10 +132,7 @@ impl Gatherer {
                 remembered,
             )
         });
-        let remember_bytes = match level {
-            Level::ZERO => 0,
-            _ => self.memory.share(remembered),
-        };
+        let remember_bytes = self.memory.share(remembered);
         for command in prelude {
             // What this node may not propose, a later leader will.
             if let Some(then) = need(kind, &command).then(level, self.env.level) {

@@ -16,7 +16,7 @@ use crate::group::replica::Replica;
 use crate::group::state_machine::Rows;
 use crate::group::types::{LogId, TypeConfig, Vote};
 use crate::group::{Group, wire};
-use crate::level::{Level, TooNew};
+use crate::level::{Level, LevelError};
 use crate::machine::Machine;
 use crate::peers::snapshot::Connection;
 use crate::peers::{Peers, pb};
@@ -99,7 +99,7 @@ impl Group {
         offer: pb::SnapshotOffer,
     ) -> Result<pb::SnapshotTaken, Status> {
         let what = || format!("the state of {} that is offered", self.id);
-        let is_known = TooNew::check(Level(offer.level), self.deps.env.level, what);
+        let is_known = LevelError::check(Level(offer.level), self.deps.env.level, what);
         is_known.map_err(|e| Status::failed_precondition(e.to_string()))?;
         let term = offer.vote.as_ref().map(|vote| vote.term);
         let other = |e: io::Error| Status::failed_precondition(e.to_string());

@@ -25,7 +25,7 @@ use super::wire;
 use crate::command::Batch;
 use crate::command::without_newer;
 use crate::env::Io;
-use crate::level::{Level, TooNew};
+use crate::level::{Level, LevelError};
 use crate::machine::{Delta, Later, Machine, MachineKind, Wake};
 use crate::probe::Probe;
 use crate::quarantine::Cause;
@@ -73,7 +73,7 @@ pub(super) enum Rows {
 impl StateMachine {
     /// The batch of an entry. If this version cannot apply it, the replica stops before it.
     fn decode(&self, index: u64, payload: &Payload) -> io::Result<Batch> {
-        let known = TooNew::check(payload.level, self.level, || {
+        let known = LevelError::check(payload.level, self.level, || {
             format!("entry {index} of the log of {}", self.group)
         });
         known.inspect_err(|error| {

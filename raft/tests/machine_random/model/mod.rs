@@ -33,7 +33,7 @@ struct Item {
     count: u32,
     /// Its visibility was changed since it was last received.
     changed: bool,
-    /// FIFO, from level 2 on: the last message that had been sent when this one came back, and how
+    /// FIFO, once the level is set: the last message that had been sent when this one came back, and how
     /// many had come back by then; its own number if it never did.
     turn: (u64, u64),
 }
@@ -106,9 +106,9 @@ impl Model {
         }
     }
 
-    /// Whether it behaves as AWS was recorded.
+    /// Whether it behaves as AWS was recorded: once its level is set.
     fn is_recorded(&self) -> bool {
-        self.level >= 2
+        self.level > 0
     }
 
     /// A message that was received is visible again, and stands behind all others.
@@ -145,7 +145,7 @@ fn a_queue_with_bursts_does_what_the_model_does() {
     for seed in 100..104 {
         let mut machine = Machine::new(MachineKind::Queue);
         let mut model = Model::new();
-        let to = 1 + u32::from(seed >= 102);
+        let to = 8 + u32::from(seed >= 102);
         let op = QueueOp::SetLevel(SetLevel { to });
         apply(&mut machine, 0, op.clone());
         model.perform(&op);

@@ -43,7 +43,6 @@ impl Model {
     fn renew(&mut self, invocation: &Bytes) {
         let now = self.now;
         if let Some((at, _)) = self.calls.get_mut(invocation)
-            && self.level > 0
             && *at + 15_000 <= now
         {
             *at = now;
@@ -90,10 +89,7 @@ impl Model {
             }
             QueueOp::Configure(settings) => {
                 if settings.version > self.settings.version {
-                    if self.level > 0 {
-                        self.gone =
-                            self.gone.max(self.judged.checked_sub(self.settings.retention_ms));
-                    }
+                    self.gone = self.gone.max(self.judged.checked_sub(self.settings.retention_ms));
                     self.settings = settings.clone();
                     self.advance(self.now);
                     self.judged = self.now;
@@ -107,9 +103,6 @@ impl Model {
                             last,
                         });
                         self.redelay();
-                        while self.level == 0 && self.redelay.is_some() {
-                            self.redelay();
-                        }
                     }
                 }
                 Told::Outcomes(Vec::new())
@@ -180,7 +173,7 @@ impl Model {
             return Outcome::NoSuchMessage;
         };
         let until = now + entry.visibility_ms;
-        let holds = holds || self.level >= 2 && !fifo;
+        let holds = holds || self.level > 0 && !fifo;
         match () {
             () if receipt.delivery == 0 || receipt.delivery > item.count => Outcome::NoSuchMessage,
             () if !holds && item.from <= now => Outcome::NotInFlight,

@@ -142,7 +142,7 @@ impl Model {
                 None => groups.push(vec![item]),
             }
         }
-        // Before there were turns, the oldest message led, and any in flight locked its group.
+        // Until the level is set, the oldest message leads, and any in flight locks its group.
         groups.sort_by_key(|group| group[0].turn);
         let locked =
             |group: &[&Item]| !self.is_recorded() && group.iter().any(|i| i.received && i.is_out);

@@ -16,9 +16,9 @@ impl Model {
         let is_newer = matches!(first, Some(QueueOp::Configure(settings)) if settings.version > self.settings.version);
         self.judged = self.now;
         self.now = self.now.max(now);
-        self.work_off(if self.level == 0 { usize::MAX } else { DUE_MAX });
+        self.work_off(DUE_MAX);
         self.redelay();
-        let kept = (self.level > 0 && is_newer).then(|| self.items.clone());
+        let kept = is_newer.then(|| self.items.clone());
         self.advance(now);
         if kept.is_none() {
             self.judged = self.now;
@@ -82,16 +82,13 @@ impl Model {
             .filter(|item| self.is_stale(item))
             .map(|item| (item.sent, item.sequence))
             .collect();
-        if self.level > 0 {
-            // A batch drops so many, the oldest first.
-            expired.sort_unstable();
-            expired.truncate(EXPIRED_MAX);
-        }
+        // A batch drops so many, the oldest first.
+        expired.sort_unstable();
+        expired.truncate(EXPIRED_MAX);
         let expired: BTreeSet<u64> = expired.into_iter().map(|(_, sequence)| sequence).collect();
         self.items.retain(|item| !expired.contains(&item.sequence));
         self.seen.retain(|_, (at, _)| *at + 300_000 > now);
-        let span = if self.level == 0 { 120_000 } else { 300_000 };
-        self.calls.retain(|_, (at, _)| *at + span > now);
+        self.calls.retain(|_, (at, _)| *at + 300_000 > now);
         self.attempts.retain(|_, (at, _)| *at + 300_000 > now);
     }
 

@@ -88,7 +88,7 @@ impl History {
             let op = if self.version == 0 {
                 self.configure()
             } else if self.random.below(200) == 0 {
-                let to = 1 + self.random.below(2) as u32;
+                let to = 8 + self.random.below(2) as u32;
                 QueueOp::SetLevel(SetLevel { to })
             } else {
                 self.op()

@@ -25,9 +25,7 @@ pub(super) const LEASES: Workload = Workload {
 
 async fn run(context: Context) -> anyhow::Result<()> {
     let mut rng = context.rng.child("leases");
-    if !create(&context).await? {
-        return Ok(());
-    }
+    create(&context).await?;
     let leases = rng.range(1..LEASES_MAX + 1);
     let workers = (0..rng.range(2..5)).map(|number| {
         let worker = Worker {
@@ -43,19 +41,19 @@ async fn run(context: Context) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Creates the table. Says whether there is one: there are none until all nodes have been upgraded.
-async fn create(context: &Context) -> anyhow::Result<bool> {
+/// Creates the table, however long that takes.
+async fn create(context: &Context) -> anyhow::Result<()> {
     let input = json!({
         "AttributeDefinitions": [{ "AttributeName": "leaseKey", "AttributeType": "S" }],
         "KeySchema": [{ "AttributeName": "leaseKey", "KeyType": "HASH" }],
         "BillingMode": "PAY_PER_REQUEST",
     });
     let mut may_exist = false;
-    while context.loading() || !context.setting.has_old_nodes {
+    loop {
         match call(context, Manner::PATIENT, "CreateTable", input.clone()).await {
-            Outcome::Done(_) => return Ok(true),
+            Outcome::Done(_) => return Ok(()),
             // The call before this one was done after all.
-            Outcome::Refused(error) if may_exist && is(&error, "ResourceInUse") => return Ok(true),
+            Outcome::Refused(error) if may_exist && is(&error, "ResourceInUse") => return Ok(()),
             Outcome::Refused(error) => anyhow::bail!("CreateTable: {error}"),
             Outcome::Unknown(_) => {
                 may_exist = true;
@@ -63,7 +61,6 @@ async fn create(context: &Context) -> anyhow::Result<bool> {
             }
         }
     }
-    Ok(false)
 }
 
 fn is(error: &Value, code: &str) -> bool {

@@ -1,5 +1,4 @@
 use futures::future::join_all;
-use raft::level::Level;
 
 use super::*;
 use crate::workers::testing::{open, send, start};
@@ -22,7 +21,7 @@ fn visible(group: &Group) -> u64 {
 async fn a_new_leader_frees_what_the_last_one_was_sending() {
     let dir = tempfile::tempdir().unwrap();
     let (clock, groups) = start(dir.path());
-    let group = open(&groups, 1, Some(Level::LATEST.0)).await;
+    let group = open(&groups, 1).await;
     send(&group, 5, "a").await;
     let taken = receive(&group, RECEIVE_MAX, Vec::new()).await;
     assert_eq!((taken.len(), visible(&group)), (5, 0));
@@ -48,7 +47,7 @@ async fn a_new_leader_frees_what_the_last_one_was_sending() {
 async fn messages_that_wait_for_another_attempt_keep_nobody_waiting() {
     let dir = tempfile::tempdir().unwrap();
     let (_, groups) = start(dir.path());
-    let group = open(&groups, 1, Some(Level::LATEST.0)).await;
+    let group = open(&groups, 1).await;
     send(&group, IN_FLIGHT_MAX, "dead").await;
     while visible(&group) > 0 {
         let taken = join_all((0..1_000).map(|_| receive(&group, RECEIVE_MAX, Vec::new()))).await;

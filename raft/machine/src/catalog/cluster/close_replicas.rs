@@ -3,7 +3,6 @@
 use super::{Cluster, RowName};
 use crate::command::catalog::{CatalogAnswer, Done};
 use crate::command::cluster::CloseReplicas;
-use crate::level::Level;
 use crate::machine::catalog::Answer;
 
 impl Cluster {
@@ -30,6 +29,6 @@ impl Cluster {
 
     /// See [`Catalog::holds_names`](crate::machine::catalog::Catalog::holds_names).
     pub(in crate::machine::catalog) fn holds_names(&self) -> bool {
-        self.level >= Level::ONE
+        self.level.is_set()
     }
 }

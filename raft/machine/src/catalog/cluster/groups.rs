@@ -3,7 +3,6 @@
 use super::placement::{self, Places};
 use super::{Cluster, RowName};
 use crate::command::catalog::{GroupRecord, ResourceKey};
-use crate::level::Level;
 use crate::planted::{Bug, planted};
 
 impl Cluster {
@@ -38,10 +37,9 @@ impl Cluster {
         group_id
     }
 
-    /// The candidates that count. Replicas of an older version drop the field, and all must choose
-    /// alike: this is the one place that decides.
+    /// The candidates that count. Groups that are placed before the level is set ignore them.
     fn heeded<'a>(&self, candidates: &'a [u64]) -> &'a [u64] {
-        if self.level >= Level::ONE { candidates } else { &[] }
+        if self.level.is_set() { candidates } else { &[] }
     }
 
     /// Removes the group of a deleted resource. Its name is held as long as the group may still get

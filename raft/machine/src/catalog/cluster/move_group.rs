@@ -6,7 +6,6 @@
 use super::{Cluster, placement};
 use crate::command::catalog::{CatalogAnswer, Done, RefusalReason};
 use crate::command::cluster::MoveGroup;
-use crate::level::Level;
 use crate::machine::catalog::{Answer, refusal};
 
 impl Cluster {
@@ -34,7 +33,7 @@ impl Cluster {
             return Ok(CatalogAnswer::Done(Done {}));
         }
         let members_min = match group.is_settled() {
-            _ if self.level < Level::THREE => 0,
+            _ if !self.level.is_set() => 0,
             true => replicas.len().min(group.replicas.len()),
             false => replicas.len().min(group.members_min as usize),
         };

@@ -105,7 +105,7 @@ fn admits(level: Level, allow: &str, source: &ResourceKey) -> bool {
         Some("denyAll") => false,
         Some("byQueue") => {
             let names =
-                [Level::ZERO, level].map(|level| Value::from(arn::of_queue_at(level, source)));
+                [Level::EIGHT, level].map(|level| Value::from(arn::of_queue_at(level, source)));
             let allowed = allow["sourceQueueArns"].as_array();
             allowed.is_some_and(|arns| arns.iter().any(|arn| names.contains(arn)))
         }

@@ -215,7 +215,7 @@ pub struct GroupRecord {
     #[prost(uint64, tag = "12")]
     pub survivor: u64,
     /// While the group moves: how many members it has at least, whatever of the move is done. 0 if
-    /// that is not known, and once it has moved. From level 3 on.
+    /// that is not known, and once it has moved.
     #[prost(uint32, tag = "13")]
     pub members_min: u32,
 }

@@ -15,7 +15,7 @@ pub struct WriteItems {
     /// How many bytes all their values may have afterwards, likewise.
     #[prost(uint64, tag = "3")]
     pub bytes_max: u64,
-    /// 16 bytes of its own. From level 8 on, a repetition of a write that was done replies `Done`,
+    /// 16 bytes of its own. A repetition of a write that was done replies `Done`,
     /// whatever became of the items since.
     #[prost(bytes = "bytes", tag = "4")]
     pub invocation: Bytes,

@@ -16,7 +16,7 @@ pub struct Accept {
     #[prost(message, repeated, tag = "2")]
     pub messages: Vec<Incoming>,
     /// From a topic: so many subscriptions directly before this one have ended, and nothing new
-    /// comes from them. From level 6 on.
+    /// comes from them.
     #[prost(uint64, tag = "3")]
     pub ended_before: u64,
 }

@@ -32,7 +32,7 @@ pub struct Receive {
     /// How many partitions of the queue the asker knows, for the time that it waits.
     #[prost(uint32, tag = "7")]
     pub partitions: u32,
-    /// Message groups of a standard queue that nothing is taken from now. From level 5 on.
+    /// Message groups of a standard queue that nothing is taken from now.
     #[prost(string, repeated, tag = "8")]
     pub passed_over: Vec<String>,
 }

@@ -96,7 +96,7 @@ pub struct Configure {
     #[prost(uint64, tag = "4")]
     pub bytes_per_second: u64,
     /// Records that arrived before this time were too old when the retention last grew. In
-    /// milliseconds since the Unix epoch. From level 8 on.
+    /// milliseconds since the Unix epoch.
     #[prost(uint64, tag = "5")]
     pub kept_since_ms: u64,
 }

@@ -3,14 +3,11 @@
 use super::{SET_LEVEL, Tags, tags};
 use crate::level::Level;
 
-/// The operations on items. Each type of resource that has them has a level.
-pub(super) const ITEMS_OPS: Tags = tags(
-    "command::items::ItemsOp",
-    &[2..=4, SET_LEVEL..=SET_LEVEL],
-    &[(5, Level::SEVEN), (6, Level::SEVEN)],
-);
+/// The operations on items.
+pub(super) const ITEMS_OPS: Tags =
+    tags("command::items::ItemsOp", &[2..=6, SET_LEVEL..=SET_LEVEL], &[]);
 
-/// Most need no levels: a cluster has items from level 6 on, and tables from level 7 on.
+/// The messages and rows of items and tables.
 pub(super) const ITEMS: &[Tags] = &[
     tags("command::items::Item", &[1..=5], &[]),
     tags("command::items::PutItem", &[1..=4], &[]),
@@ -19,11 +16,7 @@ pub(super) const ITEMS: &[Tags] = &[
     tags("command::items::ItemsAnswer", &[1..=5], &[(6, Level::NINE)]),
     tags("command::items::Conflict", &[1..=1], &[]),
     tags("command::items::Found", &[1..=4], &[]),
-    tags(
-        "command::items::WriteItems",
-        &[1..=3],
-        &[(4, Level::EIGHT), (5, Level::NINE)],
-    ),
+    tags("command::items::WriteItems", &[1..=4], &[(5, Level::NINE)]),
     tags("command::items::ItemWrite", &[1..=4], &[]),
     tags("command::items::ListItems", &[1..=3], &[]),
     tags("command::items::TableItem", &[1..=5], &[]),
@@ -33,5 +26,5 @@ pub(super) const ITEMS: &[Tags] = &[
     tags("command::items::TextItemKind", &[1..=2], &[]),
     tags("command::items::Phone", &[1..=6], &[]),
     tags("command::items::Spend", &[1..=2], &[]),
-    tags("machine::items::rows::MetaRecord", &[1..=5], &[(6, Level::EIGHT)]),
+    tags("machine::items::rows::MetaRecord", &[1..=6], &[]),
 ];

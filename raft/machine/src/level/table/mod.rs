@@ -9,6 +9,8 @@
 //! 3. A field of an operation that was there before is ignored by the machine below its level
 //!    (`self.level`), and a row's field keeps its default. An older replica drops such fields.
 //! 4. A call between peers is not made to a node that does not know it (`peers/link`).
+//!
+//! Tags are never reused, and neither are the levels 1 to 7.
 
 use std::ops::RangeInclusive;
 
@@ -30,8 +32,6 @@ use topics::{TOPIC_OPS, TOPICS};
 
 /// `QueueOp::SetLevel`, whose level is the one that it sets.
 pub(crate) const SET_LEVEL: u32 = 40;
-/// `QueueOp::Expire`.
-const EXPIRE: u32 = 50;
 /// `CatalogOp::RaiseLevel`, likewise.
 pub(crate) const RAISE_LEVEL: u32 = 19;
 /// `CatalogOp::OfType`, whose level is that of the resource's type.
@@ -42,8 +42,8 @@ pub(crate) const OF_TYPE: u32 = 30;
 pub struct Tags {
     /// Its path in this crate's sources; `peer.proto::` and a name for a message of peers.
     pub name: &'static str,
-    /// Tags that need no level: they have always been there, or an older node can ignore them.
-    pub zero: &'static [RangeInclusive<u32>],
+    /// Tags that need no level: the oldest level has them, or an older node can ignore them.
+    pub base: &'static [RangeInclusive<u32>],
     /// Later ones, with the level that each needs.
     pub newer: &'static [(u32, Level)],
 }
@@ -51,7 +51,7 @@ pub struct Tags {
 impl Tags {
     /// The level that a tag needs. None if this binary does not know it.
     pub fn level_of(&self, tag: u32) -> Option<Level> {
-        if self.zero.iter().any(|range| range.contains(&tag)) {
+        if self.base.iter().any(|range| range.contains(&tag)) {
             return Some(Level::ZERO);
         }
         let newer = self.newer.iter().find(|(newer, _)| *newer == tag);
@@ -61,17 +61,17 @@ impl Tags {
 
 const fn tags(
     name: &'static str,
-    zero: &'static [RangeInclusive<u32>],
+    base: &'static [RangeInclusive<u32>],
     newer: &'static [(u32, Level)],
 ) -> Tags {
-    Tags { name, zero, newer }
+    Tags { name, base, newer }
 }
 
 /// The operations of a queue's partition.
 pub(crate) const QUEUE_OPS: Tags = tags(
     "command::queue::QueueOp",
-    &[2..=11],
-    &[(15, Level::NINE), (SET_LEVEL, Level::ONE), (EXPIRE, Level::ONE)],
+    &[2..=11, SET_LEVEL..=SET_LEVEL, 50..=50],
+    &[(15, Level::NINE)],
 );
 
 /// The operations of a counter, which exists in tests only.
@@ -90,35 +90,30 @@ pub const fn ops(kind: MachineKind) -> &'static Tags {
     }
 }
 
-/// The types of resources. That of the greatest number exists in tests only.
+/// The types of resources. Only queues may be created before the level is set. The greatest number
+/// exists in tests only.
 pub(crate) const RESOURCE_TYPES: Tags = tags(
     "command::catalog::ResourceType",
     &[0..=0, 100..=100],
     &[
-        (1, Level::FIVE),
-        (2, Level::FIVE),
-        (3, Level::FIVE),
-        (4, Level::SIX),
-        (5, Level::SIX),
-        (6, Level::SIX),
-        (7, Level::SIX),
-        (8, Level::SEVEN),
-        (9, Level::SEVEN),
-        (10, Level::SEVEN),
+        (1, Level::EIGHT),
+        (2, Level::EIGHT),
+        (3, Level::EIGHT),
+        (4, Level::EIGHT),
+        (5, Level::EIGHT),
+        (6, Level::EIGHT),
+        (7, Level::EIGHT),
+        (8, Level::EIGHT),
+        (9, Level::EIGHT),
+        (10, Level::EIGHT),
     ],
 );
 
 /// The operations of the catalog.
 pub(crate) const CATALOG_OPS: Tags = tags(
     "command::catalog::CatalogOp",
-    &[2..=18, OF_TYPE..=OF_TYPE],
-    &[
-        (RAISE_LEVEL, Level::ONE),
-        (20, Level::ONE),
-        (23, Level::ONE),
-        (24, Level::ONE),
-        (31, Level::SEVEN),
-    ],
+    &[2..=20, 23..=24, OF_TYPE..=31],
+    &[],
 );
 
 /// What commands and replies are made of.
@@ -127,28 +122,16 @@ const COMMANDS: &[Tags] = &[
     tags("command::catalog::NodeRecord", &[1..=7], &[]),
     tags("command::catalog::ResourceKey", &[1..=4], &[]),
     tags("command::catalog::OfType", &[1..=2], &[]),
-    tags(
-        "command::catalog::CreateResource",
-        &[1..=6],
-        &[(7, Level::ONE), (8, Level::SEVEN), (9, Level::NINE)],
-    ),
+    tags("command::catalog::CreateResource", &[1..=8], &[(9, Level::NINE)]),
     tags("command::catalog::SetAttributes", &[1..=3], &[]),
     tags("command::catalog::TagResource", &[1..=3], &[]),
     tags("command::catalog::UntagResource", &[1..=2], &[]),
     tags("command::catalog::AddPermission", &[1..=6], &[]),
     tags("command::catalog::RemovePermission", &[1..=2], &[]),
-    tags("command::catalog::AddPartitions", &[1..=4], &[(5, Level::ONE)]),
+    tags("command::catalog::AddPartitions", &[1..=5], &[]),
     tags("command::catalog::Growth", &[1..=2], &[]),
-    tags(
-        "command::catalog::ResourceRecord",
-        &[1..=8],
-        &[(9, Level::SEVEN), (15, Level::NINE)],
-    ),
-    tags(
-        "command::catalog::GroupRecord",
-        &[1..=8],
-        &[(11, Level::ONE), (12, Level::ONE), (13, Level::THREE)],
-    ),
+    tags("command::catalog::ResourceRecord", &[1..=9], &[(15, Level::NINE)]),
+    tags("command::catalog::GroupRecord", &[1..=8, 11..=13], &[]),
     tags("command::catalog::CatalogAnswer", &[1..=5], &[]),
     tags("command::catalog::CatalogRefusal", &[1..=2], &[(3, Level::NINE)]),
     // Only parts of fields of level 9.
@@ -160,25 +143,11 @@ const COMMANDS: &[Tags] = &[
     tags("command::cluster::MoveGroup", &[1..=3], &[]),
     tags("command::cluster::SettleGroup", &[1..=2], &[]),
     tags("command::cluster::NodeStanding", &[1..=3], &[]),
-    tags("command::cluster::RaiseLevel", &[], &[(1, Level::ONE)]),
-    tags(
-        "command::cluster::RecoverGroup",
-        &[],
-        &[
-            (1, Level::ONE),
-            (2, Level::ONE),
-            (3, Level::ONE),
-            (4, Level::ONE),
-            (5, Level::SEVEN),
-        ],
-    ),
-    tags(
-        "command::cluster::CloseReplicas",
-        &[],
-        &[(1, Level::ONE), (2, Level::ONE)],
-    ),
-    tags("command::cluster::EnterEpoch", &[], &[(1, Level::ONE)]),
-    tags("command::Batch", &[1..=3], &[(6, Level::ONE)]),
+    tags("command::cluster::RaiseLevel", &[1..=1], &[]),
+    tags("command::cluster::RecoverGroup", &[1..=5], &[]),
+    tags("command::cluster::CloseReplicas", &[1..=2], &[]),
+    tags("command::cluster::EnterEpoch", &[1..=1], &[]),
+    tags("command::Batch", &[1..=3, 6..=6], &[]),
     tags("command::move_tasks::StartMoveTask", &[1..=5], &[]),
     tags("command::move_tasks::CancelMoveTask", &[1..=2], &[]),
     tags("command::move_tasks::ReportMoveTask", &[1..=3], &[]),
@@ -189,27 +158,23 @@ const COMMANDS: &[Tags] = &[
     tags("command::queue::SendEntry", &[1..=5], &[]),
     tags("command::queue::Attributes", &[1..=5], &[]),
     tags("command::queue::MessageAttribute", &[1..=3], &[]),
-    tags("command::queue::Receive", &[1..=7], &[(8, Level::FIVE)]),
+    tags("command::queue::Receive", &[1..=8], &[]),
     tags("command::queue::Receipt", &[1..=2], &[]),
     tags("command::queue::Delete", &[1..=1], &[]),
     tags("command::queue::ChangeVisibility", &[1..=1], &[]),
     tags("command::queue::VisibilityEntry", &[1..=2], &[]),
     tags("command::queue::Purge", &[1..=1], &[]),
     tags("command::queue::Configure", &[1..=6], &[]),
-    tags("command::queue::Accept", &[1..=2], &[(3, Level::SIX)]),
-    tags(
-        "command::queue::Incoming",
-        &[1..=9],
-        &[(10, Level::FIVE), (11, Level::FIVE)],
-    ),
+    tags("command::queue::Accept", &[1..=3], &[]),
+    tags("command::queue::Incoming", &[1..=11], &[]),
     tags("command::queue::Move", &[1..=3], &[]),
     tags("command::queue::Moved", &[1..=2], &[]),
     tags("command::queue::Acknowledge", &[1..=3], &[]),
-    tags("command::set_level::SetLevel", &[], &[(1, Level::ONE)]),
+    tags("command::set_level::SetLevel", &[1..=1], &[]),
     tags(
         "command::set_level::SetLevelCommand",
+        &[SET_LEVEL..=SET_LEVEL],
         &[],
-        &[(SET_LEVEL, Level::ONE)],
     ),
     tags("command::counter::CounterCommand", &[1..=1], &[]),
     tags("command::counter::Add", &[1..=1], &[]),
@@ -234,13 +199,8 @@ const COMMANDS: &[Tags] = &[
     tags("command::queue::Outcomes", &[1..=1], &[]),
     tags(
         "command::catalog::RefusalReason",
-        &[0..=31],
-        &[
-            (40, Level::ONE),
-            (41, Level::ONE),
-            (50, Level::NINE),
-            (51, Level::NINE),
-        ],
+        &[0..=31, 40..=41],
+        &[(50, Level::NINE), (51, Level::NINE)],
     ),
     tags("command::queue::Outcome", &[0..=10], &[]),
     tags("command::move_tasks::MoveStatus", &[0..=5], &[]),

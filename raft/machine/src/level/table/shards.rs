@@ -3,11 +3,11 @@
 use super::{SET_LEVEL, Tags, tags};
 use crate::level::Level;
 
-/// The operations of a shard. The type of the resource has a level, and so they need none.
+/// The operations of a shard.
 pub(super) const SHARD_OPS: Tags =
     tags("command::shard::ShardOp", &[2..=7, SET_LEVEL..=SET_LEVEL], &[]);
 
-/// Most need no levels: a cluster has streams from level 7 on.
+/// The messages and rows of streams.
 pub(super) const SHARDS: &[Tags] = &[
     tags("command::catalog::StreamRecord", &[1..=5], &[]),
     tags("command::catalog::ShardRecord", &[1..=10], &[]),
@@ -15,7 +15,7 @@ pub(super) const SHARDS: &[Tags] = &[
     tags("command::catalog::ConsumerRecord", &[1..=4], &[]),
     tags("command::catalog::SetStream", &[1..=6], &[(7, Level::NINE)]),
     tags("command::shard::ShardCommand", &[1..=1], &[]),
-    tags("command::shard::Configure", &[1..=4], &[(5, Level::EIGHT)]),
+    tags("command::shard::Configure", &[1..=5], &[]),
     tags("command::shard::PutRecords", &[1..=1], &[]),
     tags("command::shard::RecordEntry", &[1..=3], &[]),
     tags("command::shard::Record", &[1..=4], &[]),

@@ -3,11 +3,11 @@
 use super::{SET_LEVEL, Tags, tags};
 use crate::level::Level;
 
-/// The operations of a topic. The type of the resource has a level, and so they need none.
+/// The operations of a topic.
 pub(super) const TOPIC_OPS: Tags =
     tags("command::topic::TopicOp", &[2..=10, SET_LEVEL..=SET_LEVEL], &[]);
 
-/// The messages of topics. They need no levels: a cluster has topics from level 5 on.
+/// The messages of topics.
 pub(super) const TOPICS: &[Tags] = &[
     tags("command::topic::TopicCommand", &[1..=1], &[]),
     tags("command::topic::Configure", &[1..=3], &[]),
@@ -28,11 +28,7 @@ pub(super) const TOPICS: &[Tags] = &[
     tags("command::topic::Unsubscribe", &[1..=2], &[]),
     tags("command::topic::List", &[1..=3], &[]),
     tags("command::topic::Listed", &[1..=5], &[]),
-    tags(
-        "command::topic::DeliveryFields",
-        &[1..=9],
-        &[(10, Level::SIX), (11, Level::SIX)],
-    ),
+    tags("command::topic::DeliveryFields", &[1..=11], &[]),
     tags("command::topic::DeliveryKind", &[0..=2], &[]),
     tags("command::topic::TopicAnswer", &[1..=5], &[]),
     tags(

@@ -6,22 +6,6 @@ use crate::machine::queue::redelay::Redelay;
 use crate::types::Millis;
 
 impl Backlog {
-    /// Gives all delayed messages another delay at once, looking at all messages: below level 1.
-    pub(in crate::machine::queue) fn delay_by(&mut self, now: Millis, delay: Millis) {
-        if self.delayed == 0 {
-            return;
-        }
-        let all = self.iter();
-        let delayed =
-            all.filter(|(_, message)| matches!(message.state(), MessageState::Delayed(_)));
-        let delayed: Vec<_> = delayed
-            .map(|(sequence, message)| (sequence, message.payload().sent().after(delay)))
-            .collect();
-        for (sequence, until) in delayed {
-            self.put(sequence, MessageState::delayed(until, now));
-        }
-    }
-
     /// Makes messages ready whose time has come, the earliest first and at most `max`, unless they
     /// are to have another delay that is longer. Returns how many it looked at.
     pub(in crate::machine::queue) fn advance(

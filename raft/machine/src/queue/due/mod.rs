@@ -7,13 +7,10 @@
 //! [`Expire`](crate::command::queue::Expire) as long as there is more than a batch works off, and a
 //! receive comes after that. The limits of messages in flight and the shares of tenants count an
 //! overdue message where it was.
-//!
-//! A machine below level 1 works off everything at once, as binaries did that knew no levels.
 
 use super::Queue;
 use super::message::MessageState;
 use crate::command::queue::Receipt;
-use crate::level::Level;
 use crate::types::Millis;
 
 /// Delays and timeouts that one batch ends at most.
@@ -26,11 +23,7 @@ pub(super) const DUE_MANY: usize = 1_024;
 impl Queue {
     /// Makes messages ready whose time has come, as far as one batch may.
     pub(super) fn end_timers(&mut self, now: Millis) {
-        let max = match self.level >= Level::ONE {
-            true => DUE_MAX,
-            false => usize::MAX,
-        };
-        self.timers_handled += self.backlog.advance(now, max, self.redelay.as_ref());
+        self.timers_handled += self.backlog.advance(now, DUE_MAX, self.redelay.as_ref());
     }
 
     /// The same for one message, whose turn has not come yet.
@@ -60,10 +53,6 @@ impl Queue {
     /// at `now`: once something can be dropped, or many messages made visible. None if only a
     /// command can bring that about.
     pub fn next_tick(&self, now: Millis) -> Option<Millis> {
-        if self.level < Level::ONE {
-            // It knows no such command.
-            return None;
-        }
         if self.has_expired(now) || self.has_many_due(now) {
             return Some(now);
         }

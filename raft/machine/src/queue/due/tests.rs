@@ -13,8 +13,8 @@ const DELAY: u64 = 5_000;
 /// When the delays of [`delayed`] have ended.
 const DUE: u64 = 1_000 + DELAY;
 
-fn delayed(level: Level, fifo: bool) -> Queue {
-    let mut queue = queue(level, DAY);
+fn delayed(fifo: bool) -> Queue {
+    let mut queue = queue(DAY);
     let configure = Configure {
         version: 2,
         fifo,
@@ -40,7 +40,7 @@ fn delayed(level: Level, fifo: bool) -> Queue {
 
 #[test]
 fn what_one_batch_makes_visible_is_bounded_and_readers_see_it_all() {
-    let mut queue = delayed(Level::ONE, false);
+    let mut queue = delayed(false);
     assert!(!queue.has_much_due(Millis(DUE - 1)) && queue.has_much_due(Millis(DUE)));
     let mut ended = Vec::new();
     while queue.has_much_due(Millis(DUE)) {
@@ -57,15 +57,8 @@ fn what_one_batch_makes_visible_is_bounded_and_readers_see_it_all() {
 }
 
 #[test]
-fn below_level_1_everything_becomes_visible_at_once() {
-    let mut queue = delayed(Level::ZERO, false);
-    receive(&mut queue, DUE, 10, 1_000);
-    assert_eq!(queue.backlog.delayed(), 0);
-}
-
-#[test]
 fn a_fifo_group_keeps_its_order_while_some_of_it_is_overdue() {
-    let mut queue = delayed(Level::ONE, true);
+    let mut queue = delayed(true);
     let mut got: Vec<u64> = Vec::new();
     while got.len() < MESSAGES {
         let messages = receive(&mut queue, DUE, 10, 1_000);
@@ -123,7 +116,7 @@ fn attempt(queue: &mut Queue, now_ms: u64) -> Receipt {
 
 /// One more message is in flight until the others are due, but its turn comes after theirs.
 fn delayed_and_held() -> (Queue, Receipt) {
-    let mut queue = delayed(Level::ONE, true);
+    let mut queue = delayed(true);
     let entry = SendEntry {
         group: "held".into(),
         deduplication_id: "held".into(),
@@ -137,7 +130,7 @@ fn delayed_and_held() -> (Queue, Receipt) {
 
 #[test]
 fn what_is_dropped_before_its_turn_is_no_timer_any_more() {
-    let mut queue = delayed(Level::ONE, false);
+    let mut queue = delayed(false);
     apply(&mut queue, DUE, QueueOp::Expire(Expire {}));
     send(&mut queue, DUE, 1);
     for _ in 0..4 {

@@ -1,7 +1,7 @@
 //! Another delay for a FIFO queue, which is that of the messages that are delayed already, too
 //! (SQS).
 //!
-//! These may be all that was sent in a quarter of an hour. So from level 1 on they get it in
+//! These may be all that was sent in a quarter of an hour. So they get it in
 //! portions, in the order of their deadlines: the first one with the settings, one with each batch
 //! that follows, and a leader proposes ticks until all have it. One whose turn has not come when
 //! its old delay ends gets the new one then: nothing becomes visible early. Until then readers, who
@@ -11,7 +11,6 @@ use std::ops::Bound;
 
 use super::Queue;
 use super::message::{Message, MessageState};
-use crate::level::Level;
 use crate::types::Millis;
 
 /// Timers that one batch, or one change of settings, looks at.
@@ -59,9 +58,6 @@ impl Queue {
     /// Gives delayed messages another delay, from when they were sent. What is visible already
     /// stays so.
     pub(super) fn redelay(&mut self, now: Millis, delay: Millis) {
-        if self.level < Level::ONE {
-            return self.backlog.delay_by(now, delay);
-        }
         self.redelay = self.backlog.timers.last().map(|last| Redelay {
             delay_ms: delay.0,
             end: self.next_sequence,

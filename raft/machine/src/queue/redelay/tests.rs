@@ -21,8 +21,8 @@ fn tick(queue: &mut Queue, now_ms: u64) {
 }
 
 /// Messages that were sent at 1 s with a delay of 5 s, each in a group of its own.
-fn delayed(level: Level) -> Queue {
-    let mut queue = queue(level, HOUR);
+fn delayed() -> Queue {
+    let mut queue = queue(HOUR);
     set_delay(&mut queue, 1_000, 5_000);
     let entries = (0..MESSAGES).map(|number| SendEntry {
         delay_ms: 5_000,
@@ -45,7 +45,7 @@ fn with_deadline(queue: &Queue, until: u64) -> usize {
 
 #[test]
 fn messages_get_a_longer_delay_in_portions_and_none_is_early() {
-    let mut queue = delayed(Level::ONE);
+    let mut queue = delayed();
     set_delay(&mut queue, 2_000, 60_000);
     assert_eq!(with_deadline(&queue, 61_000), PORTION);
     assert!(queue.has_much_due(Millis(2_000)), "a leader has to propose ticks");
@@ -72,7 +72,7 @@ fn messages_get_a_longer_delay_in_portions_and_none_is_early() {
 
 #[test]
 fn messages_get_a_shorter_delay_in_portions() {
-    let mut queue = delayed(Level::ONE);
+    let mut queue = delayed();
     set_delay(&mut queue, 2_000, 0);
     assert_eq!(queue.backlog.ready(), PORTION);
     // The latest settings count for all that are left.
@@ -81,12 +81,4 @@ fn messages_get_a_shorter_delay_in_portions() {
         (with_deadline(&queue, 8_000), queue.backlog.ready()),
         (100, 2 * PORTION)
     );
-}
-
-#[test]
-fn below_level_1_all_messages_get_another_delay_at_once() {
-    let mut queue = delayed(Level::ZERO);
-    set_delay(&mut queue, 2_000, 60_000);
-    assert_eq!(with_deadline(&queue, 61_000), MESSAGES);
-    assert!(queue.redelay.is_none());
 }

@@ -31,9 +31,9 @@ impl Queue {
         chunks: Vec<Chunk>,
     ) -> Result<Queue, LoadError> {
         let mut meta = None;
-        let mut invocations = WindowLoader::new(idempotency::queue(Level::ZERO, u64::MAX));
-        let mut deduplication = WindowLoader::new(dedup::limits(Level::ZERO));
-        let mut attempts = WindowLoader::new(attempts::limits(Level::ZERO));
+        let mut invocations = WindowLoader::new(idempotency::limits(u64::MAX));
+        let mut deduplication = WindowLoader::new(dedup::LIMITS);
+        let mut attempts = WindowLoader::new(attempts::LIMITS);
         let mut messages = Vec::new();
         let mut outbox = Vec::new();
         let mut inbox = Inbox::default();
@@ -128,7 +128,7 @@ fn load_backlog(
     for (sequence, message) in messages {
         backlog.add(sequence, message);
     }
-    if Level(meta.level) >= Level::TWO {
+    if Level(meta.level).is_set() {
         backlog.last_turn = Turn(meta.last_turn);
     }
     backlog.load_recent(&meta.recent);

@@ -4,7 +4,6 @@ use super::Queue;
 use super::message::Message;
 use super::record::MessageRow;
 use super::redelay::Redelay;
-use crate::level::Level;
 use crate::machine::row::{Delta, Later, Row, RowValue, numbered_key, single_key};
 use crate::machine::scan::ScanCursor;
 use crate::machine::tables;
@@ -204,7 +203,7 @@ impl Queue {
             level: self.level.0,
             gone_until_ms: self.gone_until.map(|time| time.0),
             redelay: self.redelay,
-            last_turn: match self.level >= Level::TWO {
+            last_turn: match self.level.is_set() {
                 true => self.backlog.last_turn.0,
                 false => 0,
             },

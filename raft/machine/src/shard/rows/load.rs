@@ -30,7 +30,7 @@ impl Shard {
         chunks: Vec<Chunk>,
     ) -> Result<Shard, LoadError> {
         let mut meta = None;
-        let limits = idempotency::queue(Level::LATEST, idempotency::QUEUE_BYTES);
+        let limits = idempotency::limits(idempotency::QUEUE_BYTES);
         let mut invocations = WindowLoader::new(limits);
         let (mut payloads, mut summaries) = (BTreeMap::new(), BTreeMap::new());
         let mut pages = BTreeMap::new();

@@ -64,9 +64,9 @@ fn a_longer_retention_brings_nothing_back() {
     assert_eq!(indexes(&shard, 5_000, 0), [1]);
 }
 
-/// The records that a quiet shard of a level keeps if it hears at 5,000 of a longer retention. That
+/// The records that a quiet shard keeps if it hears at 5,000 of a longer retention. That
 /// came at 1,200.
-fn kept_after_late_settings(level: Level) -> Vec<u64> {
+fn kept_after_late_settings() -> Vec<u64> {
     let mut shard = Machine::new(MachineKind::Shard);
     let settings = |version, retention_ms, kept_since_ms| {
         ShardOp::Configure(Configure {
@@ -85,7 +85,7 @@ fn kept_after_late_settings(level: Level) -> Vec<u64> {
     for (now_ms, op) in history {
         shard.apply(&Batch {
             now_ms,
-            commands: vec![set_level(level), ShardCommand::own(op)],
+            commands: vec![set_level(Level::OLDEST), ShardCommand::own(op)],
             ..Batch::default()
         });
     }
@@ -94,11 +94,7 @@ fn kept_after_late_settings(level: Level) -> Vec<u64> {
 
 #[test]
 fn a_longer_retention_counts_from_its_change_even_if_a_shard_hears_of_it_late() {
-    assert_eq!(kept_after_late_settings(Level::EIGHT), [1]);
-    assert!(
-        kept_after_late_settings(Level::SEVEN).is_empty(),
-        "as older versions do"
-    );
+    assert_eq!(kept_after_late_settings(), [1]);
 }
 
 #[test]

@@ -129,9 +129,9 @@ impl Topic {
     ) -> Result<Topic, LoadError> {
         let mut topic = Topic::new();
         let mut meta = None;
-        let limits = idempotency::queue(Level::LATEST, idempotency::QUEUE_BYTES);
+        let limits = idempotency::limits(idempotency::QUEUE_BYTES);
         let mut invocations = WindowLoader::new(limits);
-        let mut deduplication = WindowLoader::new(dedup::limits(Level::LATEST));
+        let mut deduplication = WindowLoader::new(dedup::LIMITS);
         let (mut subscriptions, mut progress) = (Subscriptions::default(), Progress::default());
         let mut messages = Vec::new();
         for (key, value) in rows {

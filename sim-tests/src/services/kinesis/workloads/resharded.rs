@@ -20,9 +20,7 @@ pub(super) const RESHARDED: Workload = Workload {
 
 async fn run(context: Context) -> anyhow::Result<()> {
     let mut rng = context.rng.child("stream");
-    let Some(stream) = Stream::create(&context, rng.range(1..3)).await? else {
-        return Ok(());
-    };
+    let stream = Stream::create(&context, rng.range(1..3)).await?;
     let until = context.setting.load_end;
     let shards = stream.shards().await?;
     let readers = (0..rng.range(1..3)).map(async |number| {

@@ -30,21 +30,19 @@ pub(super) struct Shard {
 pub(super) const PAUSE: Duration = Duration::from_millis(300);
 
 impl Stream {
-    /// Creates it, however long that takes; none if some nodes are of an earlier level, and the
-    /// load is over first. There are no streams until all nodes have been upgraded, and one of them
-    /// may have lost its disk.
-    pub(super) async fn create(context: &Context, shards: u64) -> anyhow::Result<Option<Stream>> {
+    /// Creates it, however long that takes.
+    pub(super) async fn create(context: &Context, shards: u64) -> anyhow::Result<Stream> {
         let stream = Stream {
             label: context.name.clone(),
             client: context.client.clone(),
         };
         let mut may_exist = false;
-        while context.loading() || !context.setting.has_old_nodes {
+        loop {
             match stream.call("CreateStream", json!({"ShardCount": shards})).await {
-                Outcome::Done(_) => return Ok(Some(stream)),
+                Outcome::Done(_) => return Ok(stream),
                 // The call before this one was done after all.
                 Outcome::Refused(error) if may_exist && is_in_use(&error) => {
-                    return Ok(Some(stream));
+                    return Ok(stream);
                 }
                 Outcome::Refused(error) => anyhow::bail!("CreateStream: {error}"),
                 Outcome::Unknown(_) => {
@@ -53,7 +51,6 @@ impl Stream {
                 }
             }
         }
-        Ok(None)
     }
 
     /// Calls an operation with the stream's name added to the input.

@@ -23,9 +23,7 @@ const GUESTS: usize = 2;
 
 async fn run(context: Context) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queues");
-    let Some(topic) = Topic::create(&context, false).await? else {
-        return Ok(());
-    };
+    let topic = Topic::create(&context, false).await?;
     let (mut queues, mut work) = (Vec::new(), Vec::new());
     for number in 0..=GUESTS {
         let name = format!("{}-{number}", context.name);

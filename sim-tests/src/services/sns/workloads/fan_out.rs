@@ -31,16 +31,13 @@ async fn run(context: Context) -> anyhow::Result<()> {
             }),
         ),
     ];
-    // Queues may be older than the level that topics need.
     let mut queues = Vec::new();
     for (which, _) in &subscriptions {
         let name = format!("{}-{which}", context.name);
         let timeout = json!({"VisibilityTimeout": rng.range(2..20)});
         queues.push(Queue::create(&context, &name, &name, timeout).await?);
     }
-    let Some(topic) = Topic::create(&context, false).await? else {
-        return Ok(());
-    };
+    let topic = Topic::create(&context, false).await?;
     let mut work = Vec::new();
     for (queue, (_, attributes)) in queues.iter().zip(subscriptions) {
         topic.subscribe(queue, attributes).await?;

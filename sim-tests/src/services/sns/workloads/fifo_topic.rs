@@ -20,9 +20,7 @@ pub(super) const FIFO_TOPIC: Workload = Workload {
 
 async fn run(context: Context) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queues");
-    let Some(topic) = Topic::create(&context, true).await? else {
-        return Ok(());
-    };
+    let topic = Topic::create(&context, true).await?;
     let (mut queues, mut work) = (Vec::new(), Vec::new());
     for (end, mut attributes) in [(".fifo", fifo(&context, "it")), ("", json!({}))] {
         attributes["VisibilityTimeout"] = rng.range(2..20).into();

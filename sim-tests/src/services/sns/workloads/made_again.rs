@@ -20,9 +20,7 @@ pub(super) const MADE_AGAIN: Workload = Workload {
 
 async fn run(context: Context) -> anyhow::Result<()> {
     let mut rng = context.rng.child("queues");
-    let Some(topic) = Topic::create(&context, false).await? else {
-        return Ok(());
-    };
+    let topic = Topic::create(&context, false).await?;
     let name = |which: &str| format!("{}-{which}", context.name);
     let other = Queue::create(&context, &name("other"), &name("other"), json!({})).await?;
     topic.subscribe(&other, json!({})).await?;

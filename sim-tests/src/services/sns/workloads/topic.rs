@@ -23,10 +23,8 @@ pub(super) struct Topic {
 pub(super) const PAUSE: Duration = Duration::from_millis(300);
 
 impl Topic {
-    /// Creates it, however long that takes; none if some nodes are of an earlier level, and the
-    /// load is over first. There are no topics until all nodes have been upgraded, and one of them
-    /// may have lost its disk.
-    pub(super) async fn create(context: &Context, fifo: bool) -> anyhow::Result<Option<Topic>> {
+    /// Creates it, however long that takes.
+    pub(super) async fn create(context: &Context, fifo: bool) -> anyhow::Result<Topic> {
         let mut topic = Topic {
             label: context.name.clone(),
             arn: String::new(),
@@ -39,13 +37,12 @@ impl Topic {
             }),
             false => json!({"Name": topic.label}),
         };
-        while context.loading() || !context.setting.has_old_nodes {
+        loop {
             if let Some(reply) = topic.done_once("CreateTopic", input.clone()).await? {
                 topic.arn = text(&reply["TopicArn"]);
-                return Ok(Some(topic));
+                return Ok(topic);
             }
         }
-        Ok(None)
     }
 
     /// Publishes, with the topic added to the input.

@@ -5,8 +5,8 @@
 //! that received it until nobody has begun to delete it and the timeout, counted from the call's
 //! beginning, is not over. Within one reply several messages of a group are fine.
 //!
-//! What comes before it may be received. A queue below level 2 does not give that either. A history
-//! does not tell levels, so that this rule asks for no more than both do.
+//! What comes before it may be received. A queue whose level is not set yet does not give that
+//! either. A history does not show levels, so this rule allows both.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -6,7 +6,7 @@
 //! less time than the timeout between these two cannot be right. Leaders of different nodes stamp
 //! the times, so this also sees a failover that forgets what is in flight.
 //!
-//! A standard queue takes any delivery's handle for a change, from level 2 on, also after the
+//! A standard queue takes any delivery's handle for a change, also after the
 //! timeout (recorded on AWS). There a change says when the message is visible again only if it
 //! surely was done before something else had ended.
 

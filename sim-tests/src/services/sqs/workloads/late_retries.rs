@@ -25,8 +25,6 @@ const SLOW: Manner = Manner {
 };
 /// Replies of a call that are lost: four, so that the fifth attempt comes after four minutes.
 const LOST_MAX: u64 = 4;
-/// As long as there are nodes from before levels, calls are remembered for two minutes.
-const LOST_MAX_BEFORE: u64 = 1;
 
 async fn run(context: Context) -> anyhow::Result<()> {
     let context = &context;
@@ -34,14 +32,10 @@ async fn run(context: Context) -> anyhow::Result<()> {
     let attributes = json!({"VisibilityTimeout": 20});
     let queue = Queue::create(context, name, name, attributes).await?;
     let mut rng = context.rng.child("late retries");
-    let lost_max = match context.setting.has_old_nodes {
-        true => LOST_MAX_BEFORE,
-        false => LOST_MAX,
-    };
     let mut calls = Vec::new();
     while context.loading() {
         let number = calls.len();
-        calls.push(send(queue.clone(), number, rng.range(1..lost_max + 1)));
+        calls.push(send(queue.clone(), number, rng.range(1..LOST_MAX + 1)));
         if calls.len() == CALLS_AT_ONCE {
             break;
         }
