@@ -1,9 +1,10 @@
 //! Rolling upgrades and roll-backs under load, between the level before and this one.
 //!
 //! Without `MILLRACE_BINARY_BEFORE`, the binary under test stands in for the one before: it acts as
-//! one that knows no levels.
+//! one of level 8.
 
-use std::path::Path;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
@@ -16,6 +17,8 @@ use crate::failover::{
     ATTEMPT_LIMIT, CALL_LIMIT, History, Queue, Traffic, VISIBILITY, progress, violations,
 };
 
+/// The level of [`Release::Before`].
+const BEFORE: u32 = 8;
 /// How long levels may take to be everywhere.
 const LEVEL_LIMIT: Duration = Duration::from_secs(60);
 /// How long a node may take to find out that it is refused.
@@ -27,6 +30,16 @@ fn levels(cluster: &Cluster, i: usize, flags: &[&str]) -> Value {
     cluster
         .operate(i, &arguments)
         .unwrap_or_else(|reason| panic!("{reason}"))
+}
+
+/// Waits until the cluster and all its groups have a level.
+fn await_level(cluster: &Cluster, level: u32) {
+    let mut seen = Value::Null;
+    let risen = poll::until(LEVEL_LIMIT, "the level to rise", || {
+        seen = levels(cluster, 0, &[]);
+        (seen["level"] == level && seen["groups_below"] == 0).then_some(())
+    });
+    risen.unwrap_or_else(|reason| panic!("{reason}: {seen:#}"));
 }
 
 /// Restarts the nodes one by one with another version, under load.
@@ -78,6 +91,7 @@ async fn nodes_are_upgraded_and_rolled_back_under_load() {
         Queue::create(&client, "rolled", VISIBILITY).await,
         Queue::create(&client, "rolled.fifo", VISIBILITY).await,
     ];
+    await_level(&cluster, BEFORE);
     let traffic = queues.each_ref().map(|queue| Traffic::start(&client, queue));
 
     // There and back again while the level is held, and there once more.
@@ -85,22 +99,17 @@ async fn nodes_are_upgraded_and_rolled_back_under_load() {
     let held = levels(&cluster, 2, &[]);
     assert_eq!(
         (&held["level"], &held["held"]),
-        (&0.into(), &true.into()),
+        (&BEFORE.into(), &true.into()),
         "{held:#}"
     );
     lead_in_turn(&cluster, &queues, &traffic).await;
     roll(&mut cluster, Release::Before, &traffic, false).await;
     roll(&mut cluster, Release::Current, &traffic, true).await;
-    assert_eq!(levels(&cluster, 1, &[])["level"], 0);
+    assert_eq!(levels(&cluster, 1, &[])["level"], BEFORE);
 
     // Released, it rises by itself, in all groups.
     levels(&cluster, 1, &["--release"]);
-    let mut seen = Value::Null;
-    let risen = poll::until(LEVEL_LIMIT, "the level to rise", || {
-        seen = levels(&cluster, 0, &[]);
-        (seen["level"] == Level::LATEST.0 && seen["groups_below"] == 0).then_some(())
-    });
-    risen.unwrap_or_else(|reason| panic!("{reason}: {seen:#}"));
+    await_level(&cluster, Level::LATEST.0);
     progress(&traffic).await;
     lead_in_turn(&cluster, &queues, &traffic).await;
 
@@ -127,9 +136,8 @@ fn the_version_before_refuses(cluster: &mut Cluster, node: usize) {
         "a version that cannot read the folder has started"
     );
     let log = cluster.log(node);
-    let own = format!("has level {}, and this node knows levels up to 0", Level::LATEST);
-    let old = "format 2, this version reads 1";
-    assert!(log.contains(&own) || log.contains(old), "{log}");
+    let own = format!("has level {}, and this node knows levels up to {BEFORE}", Level::LATEST);
+    assert!(log.contains(&own), "{log}");
 }
 
 /// No send failed beyond the SDK's retries, and no guarantee was broken.
@@ -156,13 +164,13 @@ fn is_served_well(history: &History, queue: &Queue) {
 /// Made by `make` in it, with a binary of the level before.
 const FOLDER_BEFORE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../.ci/level-before");
 
-/// Unpacks the data folder of the level before, as a node's.
-fn unpack(folder: &Path) {
+/// Unpacks a stored data directory.
+fn unpack(archive: &str, folder: &Path) {
     std::fs::create_dir_all(folder).unwrap();
     let mut tar = Command::new("tar");
     tar.args([
         "xzf",
-        &format!("{FOLDER_BEFORE}/data.tar.gz"),
+        &format!("{FOLDER_BEFORE}/{archive}.tar.gz"),
         "--strip-components=1",
         "-C",
     ]);
@@ -173,15 +181,11 @@ fn unpack(folder: &Path) {
 #[tokio::test(flavor = "multi_thread")]
 async fn the_data_folder_of_the_level_before_is_read_and_takes_the_level() {
     let mut cluster = Cluster::describe_only(1);
-    unpack(cluster.data(0));
+    unpack("data", cluster.data(0));
     let made = std::fs::read(format!("{FOLDER_BEFORE}/data.json")).unwrap();
     let made: Value = serde_json::from_slice(&made).unwrap();
     cluster.restart(&[0]);
-    let seen = || levels(&cluster, 0, &[]);
-    let risen =
-        || (seen()["level"] == Level::LATEST.0 && seen()["groups_below"] == 0).then_some(());
-    poll::until(LEVEL_LIMIT, "the level to rise", risen)
-        .unwrap_or_else(|reason| panic!("{reason}"));
+    await_level(&cluster, Level::LATEST.0);
 
     cluster.terminate(0);
     cluster.restart(&[0]);
@@ -214,4 +218,35 @@ async fn the_data_folder_of_the_level_before_is_read_and_takes_the_level() {
         // numbers.
         assert_eq!(sent.sequence_number().unwrap()[..16], last[..16]);
     }
+}
+
+#[test]
+fn a_data_directory_below_the_oldest_level_is_rejected_and_left_untouched() {
+    let mut cluster = Cluster::describe_only(1);
+    unpack("too-old", cluster.data(0));
+    let before = contents(cluster.data(0));
+    assert!(before.keys().any(|path| path.ends_with("wal/00000001.wal")));
+    cluster.launch(0);
+    assert!(!cluster.await_end(0, REFUSED_LIMIT).success());
+    let log = cluster.log(0);
+    let error = "has level 6, and this version of Millrace reads level 8 and later";
+    assert!(log.contains(error), "{log}");
+    let after = contents(cluster.data(0));
+    assert_eq!(Vec::from_iter(after.keys()), Vec::from_iter(before.keys()));
+    assert!(after == before, "a file was changed");
+}
+
+/// Every path below a directory, with the bytes of those that are files.
+fn contents(directory: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
+    let mut found = BTreeMap::new();
+    for entry in std::fs::read_dir(directory).unwrap() {
+        let path = entry.unwrap().path();
+        if path.is_dir() {
+            found.extend(contents(&path));
+            found.insert(path, Vec::new());
+        } else {
+            found.insert(path.clone(), std::fs::read(path).unwrap());
+        }
+    }
+    found
 }

@@ -34,11 +34,11 @@ pub enum Release {
     /// The one under test.
     Current,
     /// The level before: the binary that the variable [`BEFORE`] names, or else the one under test,
-    /// which acts as a binary that knows no levels.
+    /// which acts as a binary of level 8.
     Before,
 }
 
-/// Most tests are not about certificates. Binaries of older versions do not know the flag.
+/// Most tests are not about certificates.
 pub const INSECURE: (&str, &str) = ("MILLRACE_INSECURE_PEERS", "true");
 
 /// Names a binary of the level before.
@@ -52,7 +52,7 @@ impl Release {
             (Release::Before, Ok(binary)) => (binary, None),
             (Release::Before, Err(_)) => (
                 target::millrace().display().to_string(),
-                Some(("MILLRACE_LEVEL_MAX", "0")),
+                Some(("MILLRACE_LEVEL_MAX", "8")),
             ),
         }
     }

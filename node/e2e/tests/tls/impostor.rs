@@ -122,6 +122,7 @@ async fn a_node_cannot_pass_for_another_one() {
         node_id: 2,
         incarnation: incarnation.to_owned().into(),
         peer_address: address.clone(),
+        version: "0.1.0+level.8".to_owned(),
         ..Default::default()
     };
     node.hello(at(third, "new")).await.unwrap();
@@ -140,6 +141,20 @@ async fn a_node_cannot_pass_for_another_one() {
         Code::PermissionDenied
     );
     refused(node.read_snapshot(2).await);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_node_below_the_oldest_level_is_rejected() {
+    let node = Third::start().await;
+    let old = NodeRecord {
+        node_id: 4,
+        peer_address: node.third.clone(),
+        version: "0.1.0+level.7".to_owned(),
+        ..Default::default()
+    };
+    let rejected = node.hello(old).await.unwrap_err();
+    let reason = "knows levels up to 7, and this version of Millrace needs level 8";
+    assert!(rejected.message().contains(reason), "{rejected:?}");
 }
 
 /// The calls that name their sender.
