@@ -136,7 +136,10 @@ fn the_version_before_refuses(cluster: &mut Cluster, node: usize) {
         "a version that cannot read the folder has started"
     );
     let log = cluster.log(node);
-    let own = format!("has level {}, and this node knows levels up to {BEFORE}", Level::LATEST);
+    let own = format!(
+        "has level {}, and this node knows levels up to {BEFORE}",
+        Level::LATEST
+    );
     assert!(log.contains(&own), "{log}");
 }
 

@@ -128,7 +128,7 @@ impl Message {
             attributes,
             group,
             deduplication_id,
-            // A queue whose level does not know yet what is published takes it for moved.
+            // A queue whose level is not set yet takes a published message for a moved one.
             made_new: true,
             published: true,
             ..Incoming::default()

@@ -33,8 +33,8 @@ struct Item {
     count: u32,
     /// Its visibility was changed since it was last received.
     changed: bool,
-    /// FIFO, once the level is set: the last message that had been sent when this one came back, and how
-    /// many had come back by then; its own number if it never did.
+    /// FIFO, once the level is set: the last message that had been sent when this one came back,
+    /// and how many had come back by then; its own number if it never did.
     turn: (u64, u64),
 }
 
