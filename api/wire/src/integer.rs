@@ -9,6 +9,14 @@ use serde::de::{self, Deserialize, Deserializer, Unexpected, Visitor};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Integer(Option<i64>);
 
+impl Integer {
+    /// The number, or `None` if a form left it empty.
+    #[inline]
+    pub(crate) fn get(self) -> Option<i64> {
+        self.0
+    }
+}
+
 impl<'de> Deserialize<'de> for Integer {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Integer, D::Error> {
         struct Whole;

@@ -5,7 +5,6 @@ use api_wire::protocol::{Codec, Member, Service, operations};
 use serde::Serialize;
 
 pub mod errors;
-mod number;
 pub mod put_metric_data;
 
 operations! {

@@ -2,12 +2,12 @@
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
+use api_wire::number::Number;
 use api_wire::protocol;
 use api_wire::sigv4::Caller;
 use serde::Deserialize;
 
 use super::errors;
-use super::number::Number;
 
 /// Metrics in one call.
 const METRICS_MAX: usize = 1_000;

@@ -107,6 +107,12 @@ impl<'de> Deserializer<'de> for Value<'de> {
         visitor.visit_i64(number)
     }
 
+    fn deserialize_bool<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, QueryError> {
+        let text = self.text()?;
+        let invalid = |_| QueryError(error::invalid_value(text, self.name, "Must be a boolean."));
+        visitor.visit_bool(text.to_ascii_lowercase().parse().map_err(invalid)?)
+    }
+
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, QueryError> {
         visitor.visit_borrowed_str(self.text()?)
     }
@@ -175,7 +181,7 @@ impl<'de> Deserializer<'de> for Value<'de> {
     }
 
     serde::forward_to_deserialize_any! {
-        bool i8 i16 i32 u8 u16 u32 u64 f32 f64 char str string bytes byte_buf unit unit_struct tuple tuple_struct enum identifier ignored_any
+        i8 i16 i32 u8 u16 u32 u64 f32 f64 char str string bytes byte_buf unit unit_struct tuple tuple_struct enum identifier ignored_any
     }
 }
 

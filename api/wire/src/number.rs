@@ -1,12 +1,12 @@
-//! Numbers of metrics.
+//! Floating-point numbers in requests.
 
 use std::fmt;
 
 use serde::de::{self, Deserialize, Deserializer, Unexpected, Visitor};
 
-/// A number, which a form has as text.
+/// A floating-point number. JSON and CBOR may write an integer, and a form writes a string.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Number(pub f64);
+pub struct Number(pub f64);
 
 impl<'de> Deserialize<'de> for Number {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Number, D::Error> {

@@ -1,0 +1,171 @@
+//! AWS's message for broken constraints: "2 validation errors detected: Value … at …".
+
+use std::fmt::{self, Display};
+
+use super::rules::Rule;
+use crate::error::{ApiError, ErrorSpec};
+
+/// A message lists at most this many violations.
+const LISTED_MAX: usize = 10;
+
+/// The constraints that a request breaks, in the order in which they were found.
+#[derive(Debug, Default)]
+pub struct Violations(Vec<String>);
+
+impl Violations {
+    /// Rejects the request if there is a violation.
+    ///
+    /// # Errors
+    /// `spec`, with all violations in its message.
+    #[inline]
+    pub fn into_result(self, spec: &'static ErrorSpec) -> Result<(), ApiError> {
+        match self.0.is_empty() {
+            true => Ok(()),
+            false => Err(ApiError::new(spec, self.to_string())),
+        }
+    }
+
+    /// Adds a violation. `value` is shown as it is, so most values need [`Quoted`].
+    pub fn add(&mut self, at: impl Display, value: impl Display, constraint: impl Display) {
+        self.push(format_args!(
+            "Value {value} at '{at}' failed to satisfy constraint: {constraint}"
+        ));
+    }
+
+    /// Adds the violation for a required member that is missing.
+    pub fn missing(&mut self, at: impl Display) {
+        self.add(at, "null", "Member must not be null");
+    }
+
+    /// Checks a member that may be missing.
+    pub fn optional<R: Rule>(
+        &mut self,
+        at: Path,
+        value: Option<R::Unchecked>,
+        rule: &R,
+    ) -> Option<R::Valid> {
+        rule.check(value?, &at, self)
+    }
+
+    /// Checks a member that must be present.
+    pub fn required<R: Rule>(
+        &mut self,
+        at: Path,
+        value: Option<R::Unchecked>,
+        rule: &R,
+    ) -> Option<R::Valid> {
+        match value.filter(|value| !R::is_blank(value)) {
+            Some(value) => rule.check(value, &at, self),
+            None => {
+                self.missing(at);
+                None
+            }
+        }
+    }
+
+    /// Adds a violation with the quoted value, or without it if the member is sensitive.
+    #[cold]
+    pub(super) fn broken(&mut self, at: &Path, value: &dyn Display, constraint: &dyn Display) {
+        match at.is_sensitive {
+            true => self.push(format_args!(
+                "Value at '{at}' failed to satisfy constraint: {constraint}"
+            )),
+            false => self.add(at, Quoted(value), constraint),
+        }
+    }
+
+    fn push(&mut self, violation: fmt::Arguments) {
+        if self.0.len() < LISTED_MAX {
+            self.0.push(violation.to_string());
+        }
+    }
+}
+
+impl Display for Violations {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (count, list) = (self.0.len(), self.0.join("; "));
+        let plural = if count == 1 { "" } else { "s" };
+        write!(f, "{count} validation error{plural} detected: {list}")
+    }
+}
+
+/// A value in single quotes, as violations show it.
+pub struct Quoted<T>(pub T);
+
+impl<T: Display> Display for Quoted<T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "'{}'", self.0)
+    }
+}
+
+/// The position of a value in a request, such as `records.2.member.data`. It lives on the stack
+/// and is formatted only for a violation.
+#[derive(Clone, Copy)]
+pub struct Path<'a> {
+    /// `None` for the request itself.
+    parent: Option<&'a Path<'a>>,
+    step: Step<'a>,
+    is_sensitive: bool,
+}
+
+#[derive(Clone, Copy)]
+enum Step<'a> {
+    Member(&'a str),
+    /// An item of a list, by its number, or a value of a map, by its key.
+    Item(&'a dyn Display),
+}
+
+impl<'a> Path<'a> {
+    /// The request itself.
+    pub const ROOT: Path<'static> = Path {
+        parent: None,
+        step: Step::Member(""),
+        is_sensitive: false,
+    };
+
+    /// A member of this structure. AWS writes its name with a lower-case first letter.
+    #[inline]
+    pub fn member(&'a self, name: &'a str) -> Path<'a> {
+        self.then(Step::Member(name))
+    }
+
+    /// Keeps the value, and all values inside it, out of messages.
+    pub fn sensitive(mut self) -> Path<'a> {
+        self.is_sensitive = true;
+        self
+    }
+
+    #[inline]
+    pub(super) fn item(&'a self, key: &'a dyn Display) -> Path<'a> {
+        self.then(Step::Item(key))
+    }
+
+    /// The name of the innermost member.
+    pub(super) fn name(&self) -> &'a str {
+        match self.step {
+            Step::Member(name) => name,
+            Step::Item(_) => "items",
+        }
+    }
+
+    #[inline]
+    fn then(&'a self, step: Step<'a>) -> Path<'a> {
+        Path {
+            parent: Some(self),
+            step,
+            is_sensitive: self.is_sensitive,
+        }
+    }
+}
+
+impl Display for Path<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(parent) = self.parent.filter(|parent| parent.parent.is_some()) {
+            write!(f, "{parent}.")?;
+        }
+        match self.step {
+            Step::Member(name) => f.write_str(name),
+            Step::Item(key) => write!(f, "{key}.member"),
+        }
+    }
+}
