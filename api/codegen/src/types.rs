@@ -1,0 +1,159 @@
+//! The Rust types of a shape, and the rule of `api_wire::validation` that checks it.
+
+use anyhow::Result;
+
+use crate::model::{Kind, Member, Shape};
+use crate::service::Service;
+use crate::{names, pattern};
+
+impl Service {
+    /// The name of a structure or an enum.
+    pub(crate) fn type_name(&self, shape: &str) -> String {
+        names::pascal(self.own_name(shape))
+    }
+
+    /// The name of the constant that holds a shape's rule.
+    pub(crate) fn rule_name(&self, shape: &str) -> String {
+        names::constant(self.own_name(shape))
+    }
+
+    fn own_name<'a>(&'a self, shape: &'a str) -> &'a str {
+        let renamed = self.overrides(shape).and_then(|own| own.rename.as_deref());
+        renamed.unwrap_or(shape)
+    }
+
+    /// The type that handlers see for `name` inside `parent`.
+    pub(crate) fn valid_type(&self, parent: &str, name: &str) -> String {
+        if let Some(own) = self.response_type(parent, name) {
+            return own.to_owned();
+        }
+        let shape = self.shape(name);
+        let inner = || list(shape.children().map(|child| self.valid_type(name, child)));
+        match shape.kind {
+            Kind::Structure => self.type_name(name),
+            Kind::String if !shape.values.is_empty() => self.type_name(name),
+            Kind::String => "String".into(),
+            Kind::List => format!("Vec<{}>", inner()),
+            Kind::Map => format!("std::collections::BTreeMap<{}>", inner()),
+            Kind::Blob => "api_wire::types::Blob".into(),
+            Kind::Boolean => "bool".into(),
+            Kind::Integer | Kind::Long => integer_type(shape).into(),
+            Kind::Float | Kind::Double => "f64".into(),
+            Kind::Timestamp => "api_wire::timestamp::Timestamp".into(),
+        }
+    }
+
+    /// The type into which a request's value is decoded.
+    pub(crate) fn unchecked_type(&self, name: &str) -> String {
+        let shape = self.shape(name);
+        let inner = || list(shape.children().map(|child| self.unchecked_type(child)));
+        match shape.kind {
+            Kind::String => "String".into(),
+            Kind::List => format!("Vec<{}>", inner()),
+            Kind::Map => format!("std::collections::BTreeMap<{}>", inner()),
+            Kind::Integer | Kind::Long => "api_wire::integer::Integer".into(),
+            Kind::Float | Kind::Double => "api_wire::number::Number".into(),
+            _ => self.valid_type(name, name),
+        }
+    }
+
+    /// The type of a shape's rule.
+    pub(crate) fn rule_type(&self, name: &str) -> String {
+        let (shape, valid) = (self.shape(name), self.valid_type(name, name));
+        let inner = || list(shape.children().map(|child| self.rule_type(child)));
+        match shape.kind {
+            Kind::Structure => format!("Structure<super::{valid}>"),
+            Kind::String if !shape.values.is_empty() => format!("Enum<super::{valid}>"),
+            Kind::String => "Text".into(),
+            Kind::List => format!("List<{}>", inner()),
+            Kind::Map => format!("Map<{}>", inner()),
+            Kind::Blob => "Binary".into(),
+            Kind::Boolean | Kind::Timestamp => format!("Any<{valid}>"),
+            Kind::Integer | Kind::Long => format!("Whole<{valid}>"),
+            Kind::Float | Kind::Double => "Double".into(),
+        }
+    }
+
+    /// The value of a shape's rule.
+    pub(crate) fn rule(&self, name: &str) -> Result<String> {
+        let shape = self.shape(name);
+        let inner = list(shape.children().map(|child| self.rule_name(child)));
+        let length = bounds(shape, "0", "usize::MAX");
+        Ok(match shape.kind {
+            Kind::Structure => "Structure::RULE".into(),
+            Kind::String if !shape.values.is_empty() => "Enum::RULE".into(),
+            Kind::String => format!("Text::new({length}){}", self.pattern(name)?),
+            Kind::List => format!("List({inner}, {length})"),
+            Kind::Map => format!("Map({inner}, {length})"),
+            Kind::Blob => format!("Binary({length})"),
+            Kind::Boolean | Kind::Timestamp => "Any::RULE".into(),
+            Kind::Integer => {
+                // Java's integers are signed, even where ours are not.
+                let max = i32::MAX.to_string();
+                format!("Whole({})", bounds(shape, "i32::MIN", &max))
+            }
+            Kind::Long => format!("Whole({})", bounds(shape, "i64::MIN", &i64::MAX.to_string())),
+            Kind::Float | Kind::Double => {
+                let float = |bound: &Option<_>| bound.as_ref().map(|bound| format!("{bound}_f64"));
+                let min = float(&shape.min).unwrap_or("f64::NEG_INFINITY".into());
+                let max = float(&shape.max).unwrap_or("f64::INFINITY".into());
+                format!("Double({min}, {max})")
+            }
+        })
+    }
+
+    fn pattern(&self, name: &str) -> Result<String> {
+        let Some(pattern) = &self.shape(name).pattern else {
+            return Ok(String::new());
+        };
+        let matcher = match self.overrides(name).and_then(|own| own.matcher.clone()) {
+            Some(matcher) => matcher,
+            None => format!("regex!({:?})", pattern::translate(pattern)?),
+        };
+        Ok(format!(".pattern({pattern:?}, {matcher})"))
+    }
+
+    /// Whether a member contains its own structure other than in a list or a map, and needs a box.
+    pub(crate) fn is_recursive(&self, structure: &str, member: &Member) -> bool {
+        let is_inline = |parent: &str, _: &str| self.shape(parent).kind == Kind::Structure;
+        self.reach([member], is_inline).contains(structure)
+    }
+
+    /// Whether a value is secret, or is a list or a map of secrets.
+    pub(crate) fn is_sensitive(&self, name: &str) -> bool {
+        let shape = self.shape(name);
+        let has_secrets = || shape.children().any(|child| self.is_sensitive(child));
+        shape.sensitive || (shape.kind != Kind::Structure && has_secrets())
+    }
+
+    /// Whether a structure can derive `Default`: enums and hand-written types have no default.
+    pub(crate) fn has_default(&self, structure: &str) -> bool {
+        let shape = self.shape(structure);
+        let mut required = shape.members.iter().filter(|(name, _)| shape.requires(name));
+        required.all(|(_, Member { shape: child, .. })| {
+            let is_replaced = self.response_type(structure, child).is_some();
+            !is_replaced && self.shape(child).values.is_empty() && self.has_default(child)
+        })
+    }
+}
+
+/// Integers are unsigned if the model allows no negative value.
+fn integer_type(shape: &Shape) -> &'static str {
+    match (shape.kind, shape.min.as_ref().is_some_and(|min| min.is_u64())) {
+        (Kind::Long, true) => "u64",
+        (Kind::Long, false) => "i64",
+        (_, true) => "u32",
+        (_, false) => "i32",
+    }
+}
+
+/// The shape's `min, max`, with these for bounds that it does not have.
+fn bounds(shape: &Shape, min: &str, max: &str) -> String {
+    let min = shape.min.as_ref().map_or(min.to_owned(), ToString::to_string);
+    let max = shape.max.as_ref().map_or(max.to_owned(), ToString::to_string);
+    format!("{min}, {max}")
+}
+
+pub(crate) fn list(items: impl IntoIterator<Item = String>) -> String {
+    items.into_iter().collect::<Vec<_>>().join(", ")
+}
