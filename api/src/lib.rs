@@ -4,7 +4,6 @@
 //! Code that serves one service depends on those two crates, not on this one. A new service is a
 //! crate, a row in [`services`] and a variant of [`services::Operation`].
 
-pub mod quotas;
 pub mod services;
 
 pub use api_cloudwatch as cloudwatch;

@@ -1,39 +1,32 @@
-//! A Millrace node.
+//! A Millrace node: `node-cluster`, with the list of services and the flags that configure them.
 //!
 //! [`run`] is the whole node, given its configuration and the outside world. The binary runs it
-//! with the real one, the simulation with its own. `life` is the wiring; start reading there.
-//!
-//! ```text
-//!  clients             operators            cli ──► any node
-//!     │                    │
-//!   edge ──► ops         admin
-//!              │           │
-//!              ▼           ▼
-//!   workers ► routing ◄ cluster ──► placement
-//!              │
-//!              ▼
-//!        raft: groups, log, checkpoints, peers
-//! ```
+//! with the real one, the simulation with its own. An edit in any service rebuilds this crate, so
+//! it is kept small.
 
-pub(crate) mod access;
-pub mod admin;
-pub mod admission;
+use std::sync::Arc;
+
+use futures::future::BoxFuture;
+use node_core::config::Config;
+use raft::env::Env;
+use tokio_util::sync::CancellationToken;
+
 pub mod cli;
-pub mod clock;
-pub mod cluster;
-pub mod config;
-pub(crate) mod edge;
-mod inbox;
-mod life;
 pub mod metrics;
-pub mod ops;
-pub(crate) mod placement;
-pub(crate) mod protection;
-pub(crate) mod routing;
-pub(crate) mod signing;
-mod streams;
-pub mod telemetry;
-mod trust;
-pub mod workers;
+mod services;
 
-pub use life::run;
+pub use node_cluster::admin;
+pub use services::ServicesConfig;
+
+/// Runs a node with all services until `stop`, then hands over what it leads and ends.
+///
+/// # Errors
+/// If it cannot start, its cluster rejects it, or its disk fails.
+pub fn run(
+    config: Config,
+    services: ServicesConfig,
+    env: Env,
+    stop: CancellationToken,
+) -> BoxFuture<'static, anyhow::Result<()>> {
+    node_cluster::run(config, Arc::new(services), env, stop)
+}

@@ -5,16 +5,15 @@ use std::sync::Arc;
 
 use anyhow::Context;
 use clap::Parser;
-use node::cli::cluster::look;
 use node::cli::{Cli, Command};
-use node::config::Limits;
-use node::config::mistakes::Mistakes;
-use node::telemetry::watchdog::Reporter;
+use node_cli::stop_on_signal;
+use node_cli::telemetry::watchdog::Reporter;
+use node_core::config::Limits;
+use node_core::config::mistakes::Mistakes;
 use raft::env::Env;
 use raft::env::real::{LinuxHost, Watchdog};
 use raft::level::Level;
 use tokio::runtime::{Builder, Runtime, RuntimeFlavor};
-use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 
 /// Messages are allocated on one thread and freed on another, all the time.
@@ -24,7 +23,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn main() -> ExitCode {
     let cli = Cli::parse();
     let mut wrong = Mistakes::default();
-    node::telemetry::start(cli.log_format, &mut wrong);
+    node_cli::telemetry::start(cli.log_format, &mut wrong);
     let threads = cli.threads(&mut wrong).unwrap_or_else(worker_threads);
     let mut builder = match threads {
         // Without work stealing, one thread serves about 4 % more requests.
@@ -48,7 +47,7 @@ fn main() -> ExitCode {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("millrace: {error:#}");
-            ExitCode::from(look::exit_code(&error))
+            ExitCode::from(node_cli::exit_code(&error))
         }
     }
 }
@@ -129,48 +128,16 @@ async fn execute(
                 anyhow::ensure!(Level(level) >= oldest, "--level-max must be at least {oldest}");
                 env.level = env.level.min(Level(level));
             }
-            let mut config = server.resolve(wrong)?;
+            let (mut config, services) = server.resolve(wrong)?;
             config.limits.fit_descriptors(descriptors);
             if let Some(machine) = config.zone_from_kubernetes_node.take() {
                 config.zone =
-                    node::cli::kubernetes::find_zone(&env, &machine, &config.data_dir, config.zone)
-                        .await;
+                    node_cli::find_zone(&env, &machine, &config.data_dir, config.zone).await;
             }
             node::cli::server::secure(&mut env, &config)?;
             node::cli::secure_clients(&env, &mut config)?;
-            node::run(config, env.with_test_clock(), stop_on_signal()?).await
+            node::run(config, services, env.with_test_clock(), stop_on_signal()?).await
         }
-        Command::Cluster(cluster) => node::cli::cluster::command::run(&env, cluster).await,
-        Command::Status(status) => {
-            let admin = status.admin.as_deref();
-            let env = status.proof.bring(&env)?;
-            look::run(&env, &status.server, admin, &status.look, status.output).await
-        }
-        Command::Health(flags) => node::cli::health::check(&env, &flags).await,
-        Command::Smoke(flags) => node::cli::smoke::run(&env, &flags).await,
-        Command::Stream(stream) => node::cli::stream::run(&env, &stream, stop_on_signal()?).await,
-        Command::Topic(topic) => node::cli::topic::run(&env, &topic, stop_on_signal()?).await,
-        Command::Bench(flags) => node::cli::bench::run(&env, &flags, stop_on_signal()?).await,
-        Command::Certs(certs) => node::cli::certs::run(&certs),
-        Command::Kubernetes(command) => node::cli::kubernetes::run(&env, &command).await,
+        Command::Client(command) => node_cli::run(command, env).await,
     }
-}
-
-/// Cancelled at the first SIGINT or SIGTERM.
-fn stop_on_signal() -> anyhow::Result<CancellationToken> {
-    let stop = CancellationToken::new();
-    let (mut interrupt, mut terminate) =
-        (signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?);
-    let stopping = stop.clone();
-    tokio::spawn(async move {
-        tokio::select! {
-            // Both mean the same.
-            biased;
-            _ = interrupt.recv() => {}
-            _ = terminate.recv() => {}
-        }
-        tracing::info!("stopping");
-        stopping.cancel();
-    });
-    Ok(stop)
 }

@@ -39,7 +39,7 @@ async fn it_starts_and_ends_without_an_alarm() {
     // A machine on which all tests run at once may stand still.
     let alarms = log
         .lines()
-        .filter(|line| !line.contains("node::telemetry::watchdog"))
+        .filter(|line| !line.contains("node_cli::telemetry::watchdog"))
         .filter(|line| line.contains(" WARN ") || line.contains(" ERROR "));
     assert_eq!(alarms.collect::<Vec<_>>(), Vec::<&str>::new(), "{log}");
     for node in 1..=3 {

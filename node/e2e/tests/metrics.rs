@@ -145,7 +145,7 @@ async fn metrics_follow_what_happens() {
         .collect();
     traffic(&cluster).await;
     for (node, before) in before.iter().enumerate() {
-        is_whole(&cluster, node, "/metrics", ALL);
+        is_whole(&cluster, node, "/metrics", &ALL);
         is_whole(&cluster, node, "/metrics/groups", OF_GROUPS);
         has_worked(&cluster, node, before);
     }

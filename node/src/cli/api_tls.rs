@@ -4,11 +4,10 @@ use std::path::Path;
 use std::sync::Arc;
 
 use anyhow::Context;
+use node_cli::certs::self_signed;
+use node_core::config::Config;
 use raft::env::Env;
 use raft::env::tls::ServerTls;
-
-use super::certs::self_signed;
-use crate::config::Config;
 
 /// At these hosts clients reach a node on their own machine.
 const LOCAL: [&str; 3] = ["localhost", "127.0.0.1", "::1"];

@@ -1,10 +1,9 @@
 //! Flags about the services through which topics reach people, apps and functions.
 
 use clap::Args;
+use node_core::config::mistakes::Mistakes;
+use node_sns::config::{FunctionCalls, Functions, Gateways, Mail, is_http};
 use serde::Deserialize;
-
-use crate::config::mistakes::Mistakes;
-use crate::config::{FunctionCalls, Functions, Gateways, Mail, is_http};
 
 /// In a configuration file, they are the table `gateways`.
 #[derive(Args, Clone, Debug, Default, Deserialize)]

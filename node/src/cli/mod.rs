@@ -3,28 +3,17 @@
 
 use std::path::PathBuf;
 
-use clap::{Args, Parser, Subcommand, ValueEnum};
+use clap::{Args, Parser, Subcommand};
+use node_cli::telemetry::LogFormat;
+use node_core::config::mistakes::Mistakes;
 
-use crate::cli::cluster::command::Cluster;
 use crate::cli::server::Server;
-use crate::config::mistakes::Mistakes;
-use crate::telemetry::LogFormat;
 
 mod api_tls;
-pub mod bench;
-pub mod certs;
-pub mod client;
-pub mod cluster;
 pub mod dev;
 mod gateways;
-pub mod health;
-pub mod kubernetes;
-pub mod proof;
 mod quotas;
 pub mod server;
-pub mod smoke;
-pub mod stream;
-pub mod topic;
 
 pub use api_tls::secure_clients;
 
@@ -68,28 +57,9 @@ pub enum Command {
     Dev(Dev),
     /// Run one node of a cluster.
     Server(Box<Server>),
-    /// Show a cluster: its nodes, groups, leaders, lag, and what is wrong.
-    ///
-    /// Exits with 3 if some groups have no leader, with 4 if one more failure would stop some
-    /// groups, and with 1 if no node answers. Otherwise it exits with 0.
-    Status(Status),
-    /// Add, drain and remove nodes, and transfer leadership.
-    Cluster(Cluster),
-    /// Check whether a node is alive, or ready. The exit code tells.
-    Health(crate::cli::health::Flags),
-    /// Test a cluster: send a message through it, and receive it.
-    Smoke(crate::cli::smoke::Flags),
-    /// List, show and watch streams, and put records.
-    Stream(crate::cli::stream::Stream),
-    /// List, show and watch topics, publish to them, and subscribe queues.
-    Topic(crate::cli::topic::Topic),
-    /// Measure how fast a cluster is.
-    Bench(crate::cli::bench::Flags),
-    /// Make certificates for nodes and operators.
-    Certs(crate::cli::certs::Certs),
-    /// Commands for pods of Kubernetes.
-    #[command(subcommand)]
-    Kubernetes(crate::cli::kubernetes::Command),
+    /// The commands that run no node.
+    #[command(flatten)]
+    Client(node_cli::Command),
 }
 
 /// Flags of `dev`.
@@ -127,34 +97,4 @@ impl Dev {
         wrong.within("--port", self.port, 1..=crate::cli::dev::PORT_MAX);
         self.gateways.clone().checked(wrong);
     }
-}
-
-/// Flags of `status`.
-#[derive(Args, Debug)]
-pub struct Status {
-    /// `host:port` of any node's peer listener.
-    #[arg(long, env = "MILLRACE_SERVER", default_value = "127.0.0.1:4567")]
-    pub server: String,
-    /// `host:port` of any node's admin listener, in place of --server.
-    #[arg(long, conflicts_with = "wait")]
-    pub admin: Option<String>,
-    /// Who asks.
-    #[command(flatten)]
-    pub proof: crate::cli::proof::Proof,
-    /// Whether to wait.
-    #[command(flatten)]
-    pub look: crate::cli::cluster::look::Flags,
-    /// Output format.
-    #[arg(long, value_enum, default_value_t)]
-    pub output: Output,
-}
-
-/// Forms of an answer.
-#[derive(Clone, Copy, Debug, Default, ValueEnum)]
-pub enum Output {
-    /// For people.
-    #[default]
-    Table,
-    /// For programs.
-    Json,
 }

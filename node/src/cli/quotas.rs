@@ -1,9 +1,8 @@
 //! Flags that change the quotas of accounts.
 
 use clap::Args;
+use node_core::config::Quotas;
 use serde::Deserialize;
-
-use crate::config::Quotas;
 
 /// In a configuration file, they are the table `quotas`, without the prefix: `queues = 500`.
 #[derive(Args, Clone, Copy, Debug, Default, Deserialize)]

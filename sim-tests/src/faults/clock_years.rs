@@ -1,6 +1,6 @@
 //! The clocks of a minority jump by days or years, forwards or backwards, and back again when this
 //! ends. No clock that is right may notice: the nodes go by the time that a majority's clocks allow
-//! (`node/src/clock`).
+//! (`node/core/src/clock`).
 
 use std::time::Duration;
 

@@ -4,11 +4,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use node::admission::Marks;
-use node::config::{
-    Config, Gateways, HttpOptions, Limits, Partitions, PeerSecurity, REPLACE_AFTER, Saturation,
-    ShardScaling, Signatures,
+use node::ServicesConfig;
+use node_core::admission::Marks;
+use node_core::config::{
+    Config, HttpOptions, Limits, Partitions, PeerSecurity, REPLACE_AFTER, Saturation,
 };
+use node_sns::config::{Signatures, SnsConfig};
 use raft::group::Timing;
 use raft::peers::snapshot::SnapshotOptions;
 use raft::store::BlobOptions;
@@ -69,6 +70,22 @@ const SATURATION: Saturation = Saturation {
 };
 
 impl Cluster {
+    /// The configuration of a node's services.
+    pub(super) fn services() -> ServicesConfig {
+        let sns = SnsConfig {
+            private_endpoints: true,
+            signatures: Signatures {
+                unsigned_for_queues: false,
+                cryptography: Some(Arc::new(crate::world::Checksums::default())),
+            },
+            ..SnsConfig::default()
+        };
+        ServicesConfig {
+            sns,
+            ..ServicesConfig::default()
+        }
+    }
+
     /// The configuration of a node.
     pub(super) fn config(&self, id: u64) -> Config {
         Config {
@@ -108,14 +125,6 @@ impl Cluster {
             marks: Marks::default(),
             limits: Limits::default(),
             http: HttpOptions::default(),
-            private_endpoints: true,
-            signatures: Signatures {
-                unsigned_for_queues: false,
-                cryptography: Some(Arc::new(crate::world::Checksums::default())),
-            },
-            limits_shards: true,
-            shard_scaling: ShardScaling::default(),
-            gateways: Gateways::default(),
             peer_security: PeerSecurity::default(),
         }
     }

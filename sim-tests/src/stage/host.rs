@@ -98,7 +98,7 @@ impl Host {
         env.level = Level(self.level.load(Ordering::Relaxed));
         self.timeline
             .add_now(&who, format!("starts, life {life}, level {}", env.level));
-        match node::run(self.cluster.config(self.id), env, stop).await {
+        match node::run(self.cluster.config(self.id), Cluster::services(), env, stop).await {
             Ok(()) => self.timeline.add_now(&who, "has ended as asked"),
             Err(error) => self.give_up(&who, &error),
         }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use api::sns::notification::SignatureVersion;
 use futures::future::BoxFuture;
-use node::config::{Cryptography, NewKey, SigningKey};
+use node_sns::config::{Cryptography, NewKey, SigningKey};
 use tokio::time::sleep;
 
 /// About what RSA takes.

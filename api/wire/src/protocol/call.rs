@@ -106,8 +106,16 @@ impl<O: Operation> Call<O> {
     /// # Errors
     /// If the input is invalid, or has more values than a request of its size may have.
     pub fn decode<I: Input>(&self) -> Result<I, ApiError> {
+        self.decode_as::<O, I>()
+    }
+
+    /// [`Call::decode`] with only the protocols of `P`, the operations of the call's service.
+    ///
+    /// # Errors
+    /// As for [`Call::decode`].
+    pub fn decode_as<P: Operation, I: Input>(&self) -> Result<I, ApiError> {
         budget::within(self.input.body.len(), || {
-            match self.input.read::<O, _>(self.framing, self.operation.spec()) {
+            match self.input.read::<P, _>(self.framing, self.operation.spec()) {
                 Ok(wire) => I::check(wire, &self.caller),
                 Err(_) if budget::is_exceeded() => Err(budget::too_many_values()),
                 Err(error) => Err(error),
@@ -135,8 +143,17 @@ impl<O: Operation> Call<O> {
 
     /// The response to a success.
     pub fn reply<T: Serialize>(&self, output: &T, request_id: &str) -> Response<Body> {
+        self.reply_as::<O, T>(output, request_id)
+    }
+
+    /// [`Call::reply`] with only the protocols of `P`, the operations of the call's service.
+    pub fn reply_as<P: Operation, T: Serialize>(
+        &self,
+        output: &T,
+        request_id: &str,
+    ) -> Response<Body> {
         self.framing
-            .reply::<O, T>(self.operation.spec(), output, request_id)
+            .reply::<P, T>(self.operation.spec(), output, request_id)
     }
 
     /// The response to a success that goes on with events. `first` is the output as far as it is

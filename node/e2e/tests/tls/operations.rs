@@ -19,8 +19,8 @@ use super::stranger::Stranger;
 use super::{Secure, direct};
 
 const PEERS: &str = include_str!("../../../../raft/proto/peer.proto");
-const ADMIN: &str = include_str!("../../../proto/admin.proto");
-const PAGES: &str = include_str!("../../../src/admin/mod.rs");
+const ADMIN: &str = include_str!("../../../cluster/proto/admin.proto");
+const PAGES: &str = include_str!("../../../cluster/src/admin/mod.rs");
 
 const PATIENCE: Duration = Duration::from_secs(10);
 

@@ -5,6 +5,13 @@ use std::sync::Arc;
 
 use anyhow::Context;
 use futures::future::BoxFuture;
+use node_core::admission::Marks;
+use node_core::config::mistakes::Mistakes;
+use node_core::config::{
+    ApiTls, CHECKPOINT_BYTES, Config, HttpOptions, Limits, PARK_AFTER, Partitions, PeerSecurity,
+    REPLACE_AFTER,
+};
+use node_sns::config::{Gateways, Signatures, SnsConfig};
 use raft::env::Env;
 use raft::env::tls::ServerTls;
 use raft::group::Timing;
@@ -16,12 +23,7 @@ use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
 use super::{Dev, api_tls};
-use crate::admission::Marks;
-use crate::config::mistakes::Mistakes;
-use crate::config::{
-    ApiTls, CHECKPOINT_BYTES, Config, Gateways, HttpOptions, Limits, PARK_AFTER, Partitions,
-    PeerSecurity, REPLACE_AFTER, ShardScaling, Signatures,
-};
+use crate::ServicesConfig;
 
 mod ports;
 
@@ -55,6 +57,7 @@ async fn live(dev: Dev, limits: Limits, env: Env, stop: CancellationToken) -> an
         quotas: dev.quotas.resolve(),
         ..limits
     };
+    let services = services(&dev);
     let temporary;
     let data_dir = if dev.ephemeral {
         temporary = Temporary::new(&env)?;
@@ -68,19 +71,10 @@ async fn live(dev: Dev, limits: Limits, env: Env, stop: CancellationToken) -> an
     tracing::info!(data = %data_dir.display(), "starting three nodes");
     let stop = stop.child_token();
     let (tls, certificate) = certify(&env, dev.api_tls_dir, &data_dir)?;
-    let gateways = Gateways {
-        inbox: Some(Arc::default()),
-        ..dev.gateways.checked(&mut Mistakes::default())
-    };
     let runtime = tokio::runtime::Handle::current();
     let mut nodes = JoinSet::new();
     for index in 0..NODES {
         let config = Config {
-            gateways: gateways.clone(),
-            signatures: Signatures {
-                unsigned_for_queues: dev.unsigned_queue_notifications,
-                cryptography: None,
-            },
             http: HttpOptions {
                 tls: ApiTls {
                     server: Some(tls.clone()),
@@ -90,7 +84,7 @@ async fn live(dev: Dev, limits: Limits, env: Env, stop: CancellationToken) -> an
             },
             ..config(&data_dir, dev.port, index, limits)
         };
-        let node = crate::run(config, env.clone(), stop.clone());
+        let node = crate::run(config, services.clone(), env.clone(), stop.clone());
         // A node reads its files before it does anything else. On a thread of the runtime, the
         // others would have to wait for that.
         let runtime = runtime.clone();
@@ -117,6 +111,25 @@ async fn live(dev: Dev, limits: Limits, env: Env, stop: CancellationToken) -> an
         biased;
         ended = ended => ended,
         () = announced => Ok(()),
+    }
+}
+
+/// The nodes share the inbox, and the limits of calls to functions.
+fn services(dev: &Dev) -> ServicesConfig {
+    let sns = SnsConfig {
+        private_endpoints: true,
+        signatures: Signatures {
+            unsigned_for_queues: dev.unsigned_queue_notifications,
+            cryptography: None,
+        },
+        gateways: Gateways {
+            inbox: Some(Arc::default()),
+            ..dev.gateways.clone().checked(&mut Mistakes::default())
+        },
+    };
+    ServicesConfig {
+        sns,
+        ..ServicesConfig::default()
     }
 }
 
@@ -167,11 +180,6 @@ fn config(data_dir: &Path, port: u16, index: u16, limits: Limits) -> Config {
         marks: Marks::default(),
         limits,
         http: HttpOptions::default(),
-        private_endpoints: true,
-        signatures: Signatures::default(),
-        limits_shards: true,
-        shard_scaling: ShardScaling::default(),
-        gateways: Gateways::default(),
         peer_security: PeerSecurity::default(),
     }
 }
@@ -209,7 +217,7 @@ fn certify(
 async fn wait_ready(env: &Env, port: u16) {
     for index in 0..NODES {
         let admin = address(port, 2, index);
-        while !crate::admin::status::is_ready(env, &admin).await {
+        while !node_cluster::admin::status::is_ready(env, &admin).await {
             tokio::time::sleep(std::time::Duration::from_millis(50)).await;
         }
     }
@@ -246,7 +254,7 @@ The SDKs for Python, JavaScript, Java and Go need no more than that. To try it w
 ",
         others.join(" and "),
         certificate = certificate.display(),
-        inbox = crate::inbox::PATH,
+        inbox = node_sns::inbox::PATH,
     );
 }
 

@@ -1,8 +1,9 @@
 //! Where a node listens, where others reach it, and where it looks for its cluster.
 
+use node_cluster::cluster::founding::Founding;
+use node_core::config::mistakes::{Mistakes, host_and_port};
+
 use super::Server;
-use crate::cluster::founding::Founding;
-use crate::config::mistakes::{Mistakes, host_and_port};
 
 /// What the settings say about addresses.
 pub(super) struct Addresses {

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use anyhow::Context;
+use node_core::config::mistakes::Mistakes;
+use node_core::config::{Config, PeerSecurity};
 use raft::env::Env;
 use raft::env::tls::{SecureNet, Side};
 
 use super::Server;
-use crate::config::mistakes::Mistakes;
-use crate::config::{Config, PeerSecurity};
 
 /// Nobody is to run a cluster that is open to all without having said so.
 pub(super) fn peer_security(given: &Server, wrong: &mut Mistakes) -> PeerSecurity {

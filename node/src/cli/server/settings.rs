@@ -4,7 +4,15 @@
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use api::endpoint::Endpoint;
+use api_wire::endpoint::Endpoint;
+use node_core::admission::Marks;
+use node_core::config::mistakes::Mistakes;
+use node_core::config::{
+    ApiTls, CHECKPOINT_BYTES, Config, HttpOptions, Limits, Origins, PARK_AFTER, Partitions,
+    REPLACE_AFTER, Saturation,
+};
+use node_kinesis::config::{KinesisConfig, ShardScaling};
+use node_sns::config::{Signatures, SnsConfig};
 use raft::group::Timing;
 use raft::peers::snapshot::SnapshotOptions;
 use raft::store::BlobOptions;
@@ -14,12 +22,7 @@ use raft::wal::WalOptions;
 use super::Server;
 use super::addresses::Addresses;
 use super::security::peer_security;
-use crate::admission::Marks;
-use crate::config::mistakes::Mistakes;
-use crate::config::{
-    ApiTls, CHECKPOINT_BYTES, Config, HttpOptions, Limits, Origins, PARK_AFTER, Partitions,
-    REPLACE_AFTER, Saturation, ShardScaling, Signatures,
-};
+use crate::ServicesConfig;
 
 /// More partitions than a queue needs on any cluster of today.
 const PARTITIONS_MAX: u32 = 64;
@@ -36,13 +39,13 @@ impl Server {
     ///
     /// # Errors
     /// If the file cannot be read. If settings are missing or out of their range: all of them.
-    pub fn resolve(self, mut wrong: Mistakes) -> anyhow::Result<Config> {
+    pub fn resolve(self, mut wrong: Mistakes) -> anyhow::Result<(Config, ServicesConfig)> {
         let config = self.with_file()?.checked(&mut wrong);
         wrong.end()?;
         Ok(config)
     }
 
-    fn checked(self, wrong: &mut Mistakes) -> Config {
+    fn checked(self, wrong: &mut Mistakes) -> (Config, ServicesConfig) {
         let node_id = match self.node_id {
             Some(number) => wrong.at_least("--node-id", number, 1),
             None => wrong.required("--node-id", None),
@@ -53,13 +56,16 @@ impl Server {
         let partitions = partitions(&self, wrong);
         let replace_after = replace_after(&self, wrong);
         let park_after = park_after(&self, wrong);
-        let shard_scaling = shard_scaling(&self, wrong);
+        let kinesis = kinesis(&self, wrong);
         let timing = timing(&self, wrong);
         let (disk_high_percent, disk_low_percent) = disk_percents(&self, wrong);
         let public_url = public_url(&self, wrong);
         let api_tls = api_tls(&self, wrong);
-        let gateways = self.gateways.clone().checked(wrong);
-        Config {
+        let services = ServicesConfig {
+            sns: sns(&self, wrong),
+            kinesis,
+        };
+        let config = Config {
             node_id: NodeId(node_id),
             renumber: self.renumber.unwrap_or(false),
             data_dir,
@@ -91,20 +97,13 @@ impl Server {
                 origins: self.cors_origins.map_or(Origins::All, Origins::from),
                 tls: api_tls,
             },
-            private_endpoints: self.private_endpoints.unwrap_or(false),
-            signatures: Signatures {
-                unsigned_for_queues: self.unsigned_queue_notifications.unwrap_or(false),
-                cryptography: None,
-            },
-            limits_shards: !self.unlimited_shards.unwrap_or(false),
-            shard_scaling,
-            gateways,
             peer_security,
             zone: self.zone.unwrap_or_default(),
             zone_from_kubernetes_node: self
                 .zone_from_kubernetes_node
                 .filter(|node| !node.is_empty()),
-        }
+        };
+        (config, services)
     }
 }
 
@@ -130,6 +129,24 @@ fn saturation(given: &Server, wrong: &mut Mistakes) -> Saturation {
         span: Duration::from_secs(wrong.within("--grow-after-seconds", seconds, 1..=86_400)),
         percent: wrong.within("--grow-at-percent", percent, 1..=100),
         ..usual
+    }
+}
+
+fn sns(given: &Server, wrong: &mut Mistakes) -> SnsConfig {
+    SnsConfig {
+        private_endpoints: given.private_endpoints.unwrap_or(false),
+        signatures: Signatures {
+            unsigned_for_queues: given.unsigned_queue_notifications.unwrap_or(false),
+            cryptography: None,
+        },
+        gateways: given.gateways.clone().checked(wrong),
+    }
+}
+
+fn kinesis(given: &Server, wrong: &mut Mistakes) -> KinesisConfig {
+    KinesisConfig {
+        limits_shards: !given.unlimited_shards.unwrap_or(false),
+        shard_scaling: shard_scaling(given, wrong),
     }
 }
 

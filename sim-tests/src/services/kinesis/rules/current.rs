@@ -1,5 +1,5 @@
 //! A read finds every record that was acknowledged before it began, as far as it has room for them
-//! (`node/src/ops/kinesis/reading.rs`: as many as there are now).
+//! (`node/services/kinesis/src/ops/reading.rs`: as many as there are now).
 
 use std::collections::BTreeMap;
 use std::ops::Bound;

@@ -1,6 +1,6 @@
 //! Sequence numbers rise within a shard, in the order of reading, and a shard's numbers are greater
 //! than those of the shards that it replaces (Kinesis: `SequenceNumber`; over lineages it is
-//! Millrace's promise, `node/src/streams`).
+//! Millrace's promise, `node/services/kinesis/src/streams`).
 
 use super::{Allowance, Finding};
 use crate::services::kinesis::facts::Facts;

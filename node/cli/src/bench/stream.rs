@@ -1,0 +1,219 @@
+//! Work on a stream of Kinesis.
+
+use std::sync::LazyLock;
+use std::time::Duration;
+
+use anyhow::Context;
+use api_wire::protocol::EventReader;
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use bytes::Bytes;
+use futures::StreamExt;
+use http_body_util::BodyExt;
+use raft::env::Env;
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+use serde_json::{Value, json};
+use tokio::time::Instant;
+
+use super::Flags;
+use super::work::Worker;
+use crate::client::Connection;
+
+/// Bytes of a partition key.
+pub(super) const KEY_BYTES: usize = 20;
+const CONSUMER: &str = "bench";
+/// How long a stream may take to become active, or to be filled.
+const PATIENCE: Duration = Duration::from_secs(30);
+const PAUSE: Duration = Duration::from_millis(50);
+
+/// What the times in records count from.
+static BEGUN: LazyLock<Instant> = LazyLock::new(Instant::now);
+
+/// Makes the stream, and what the work needs in it.
+pub(super) async fn create(env: &Env, flags: &Flags, name: &str) -> anyhow::Result<()> {
+    let mut connection = flags.target.connect(env).await?;
+    let input = json!({ "StreamName": name, "ShardCount": flags.shards });
+    connection.stream("CreateStream", &input).await?;
+    let summary = until_active(&mut connection, name).await?;
+    let stream = &summary["StreamARN"];
+    // A provisioned stream limits what its shards take. Only such a one is created with a number of
+    // shards.
+    let on_demand =
+        json!({ "StreamARN": stream, "StreamModeDetails": { "StreamMode": "ON_DEMAND" }});
+    connection.stream("UpdateStreamMode", &on_demand).await?;
+    until_active(&mut connection, name).await?;
+    if flags.work == super::Work::KinesisFanOut {
+        let input = json!({ "StreamARN": stream, "ConsumerName": CONSUMER });
+        connection.stream("RegisterStreamConsumer", &input).await?;
+    }
+    if flags.work == super::Work::KinesisGet {
+        let batch = 500.min((4 << 20) / (flags.size + KEY_BYTES)).max(1);
+        let input = putting(name, &"x".repeat(flags.size), batch, 0);
+        for _ in 0..flags.records.div_ceil(batch) {
+            let answer = connection.stream_bytes("PutRecords", input.clone()).await?;
+            all_put(&answer)?;
+        }
+    }
+    Ok(())
+}
+
+async fn until_active(connection: &mut Connection, name: &str) -> anyhow::Result<Value> {
+    let end = Instant::now() + PATIENCE;
+    while Instant::now() < end {
+        let input = json!({ "StreamName": name });
+        let mut answer = connection.stream("DescribeStreamSummary", &input).await?;
+        let summary = answer["StreamDescriptionSummary"].take();
+        if summary["StreamStatus"] == "ACTIVE" {
+            return Ok(summary);
+        }
+        tokio::time::sleep(PAUSE).await;
+    }
+    anyhow::bail!("the stream did not become active")
+}
+
+pub(super) async fn delete(env: &Env, flags: &Flags, name: &str) {
+    let deleted = async {
+        let mut connection = flags.target.connect(env).await?;
+        let input = json!({ "StreamName": name, "EnforceConsumerDeletion": true });
+        connection.stream("DeleteStream", &input).await
+    };
+    if let Err(error) = deleted.await {
+        eprintln!("the stream {name} is left behind: {error:#}");
+    }
+}
+
+/// The input of a call that puts records. Their keys are spread over all shards.
+fn putting(stream: &str, data: &str, batch: usize, number: usize) -> Bytes {
+    let data = STANDARD.encode(data);
+    let record = |place: usize| {
+        let key = format!("{number:010}{place:010}");
+        json!({ "PartitionKey": key, "Data": data })
+    };
+    let mut input = match batch {
+        1 => record(0),
+        _ => json!({ "Records": (0..batch).map(record).collect::<Vec<Value>>() }),
+    };
+    input["StreamName"] = stream.into();
+    input.to_string().into()
+}
+
+/// Whether no record of a batch was refused.
+fn all_put(answer: &[u8]) -> anyhow::Result<()> {
+    let answer: Value = serde_json::from_slice(answer)?;
+    let mut records = answer["Records"].as_array().into_iter().flatten();
+    match records.find(|record| record["ErrorCode"].is_string()) {
+        Some(refused) => anyhow::bail!("a record was refused: {}", refused["ErrorMessage"]),
+        None => Ok(()),
+    }
+}
+
+/// What of an answer to GetRecords matters here.
+#[derive(Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct Read {
+    records: Vec<IgnoredAny>,
+    next_shard_iterator: Option<String>,
+}
+
+impl Worker {
+    /// The input of a put.
+    pub(super) fn putting(&self) -> Bytes {
+        putting(&self.queue, &self.body, self.flags.batch, self.number)
+    }
+
+    /// Gives the number of records.
+    pub(super) async fn put(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
+        let input = self.prepared.clone().unwrap_or_else(|| self.putting());
+        self.put_these(connection, input).await
+    }
+
+    /// The same with records that say when they were put.
+    pub(super) async fn put_dated(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
+        let date = BEGUN.elapsed().as_micros();
+        let data = format!("{date:0>width$}", width = self.flags.size.max(16));
+        let input = putting(&self.queue, &data, self.flags.batch, self.number);
+        self.put_these(connection, input).await
+    }
+
+    async fn put_these(
+        &mut self,
+        connection: &mut Connection,
+        input: Bytes,
+    ) -> anyhow::Result<u64> {
+        let operation = match self.flags.batch {
+            1 => "PutRecord",
+            _ => "PutRecords",
+        };
+        let begun = Instant::now();
+        let answer = connection.stream_bytes(operation, input).await?;
+        self.measures.called(operation, begun.elapsed());
+        if self.flags.batch > 1 {
+            all_put(&answer)?;
+        }
+        Ok(self.flags.batch as u64)
+    }
+
+    fn shard(&self) -> String {
+        format!("shardId-{:012}", self.number % self.flags.shards)
+    }
+
+    /// Reads on in a shard, and from its beginning again once there is nothing left.
+    pub(super) async fn get(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
+        let iterator = match self.iterator.take() {
+            Some(iterator) => iterator,
+            None => {
+                let input = json!({
+                    "StreamName": self.queue,
+                    "ShardId": self.shard(),
+                    "ShardIteratorType": "TRIM_HORIZON",
+                });
+                let answer = connection.stream("GetShardIterator", &input).await?;
+                let iterator = answer["ShardIterator"].as_str();
+                iterator.context("there is no iterator")?.to_owned()
+            }
+        };
+        let begun = Instant::now();
+        let input = json!({ "ShardIterator": iterator }).to_string();
+        let answer = connection.stream_bytes("GetRecords", input.into()).await?;
+        self.measures.called("GetRecords", begun.elapsed());
+        let read: Read = serde_json::from_slice(&answer)?;
+        self.iterator = read.next_shard_iterator.filter(|_| !read.records.is_empty());
+        Ok(read.records.len() as u64)
+    }
+
+    /// Measures how long records take to come, until the subscription ends.
+    pub(super) async fn listen(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
+        let stream = json!({ "StreamName": self.queue });
+        let summary = connection.stream("DescribeStreamSummary", &stream).await?;
+        let arn = &summary["StreamDescriptionSummary"]["StreamARN"];
+        let consumer = json!({ "StreamARN": arn, "ConsumerName": CONSUMER });
+        let described = connection.stream("DescribeStreamConsumer", &consumer).await?;
+        let input = json!({
+            "ConsumerARN": described["ConsumerDescription"]["ConsumerARN"],
+            "ShardId": self.shard(),
+            "StartingPosition": { "Type": "TRIM_HORIZON" },
+        });
+        let body = connection.events("SubscribeToShard", &input).await?;
+        let mut body = body.into_data_stream();
+        let mut events = EventReader::default();
+        let mut records = 0;
+        while let Some(bytes) = body.next().await {
+            events.add(&bytes?);
+            while let Some(event) = events.next_message()? {
+                if let Some(error) = event.header(":exception-type") {
+                    anyhow::bail!("the subscription ended with {error}");
+                }
+                let event: Value = serde_json::from_slice(&event.payload)?;
+                for record in event["Records"].as_array().into_iter().flatten() {
+                    let data = STANDARD.decode(record["Data"].as_str().unwrap_or_default())?;
+                    let put: u64 = std::str::from_utf8(&data)?.parse()?;
+                    let came = BEGUN.elapsed().saturating_sub(Duration::from_micros(put));
+                    self.measures.called("put to consumer", came);
+                    records += 1;
+                }
+            }
+        }
+        Ok(records)
+    }
+}

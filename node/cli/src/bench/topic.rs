@@ -1,0 +1,78 @@
+//! Work on a topic of SNS.
+
+use anyhow::Context;
+use raft::env::Env;
+use serde_json::json;
+use tokio::time::Instant;
+
+use super::Flags;
+use super::work::{Worker, all_entries_succeeded};
+use crate::client::Connection;
+
+/// Makes a topic, and gives its ARN.
+pub(super) async fn create(env: &Env, flags: &Flags, run: &str) -> anyhow::Result<String> {
+    let name = flags.name(run);
+    let mut members = vec![("Name", name.as_str())];
+    if flags.fifo {
+        members.push(("Attributes.entry.1.key", "FifoTopic"));
+        members.push(("Attributes.entry.1.value", "true"));
+    }
+    let mut connection = flags.target.connect(env).await?;
+    let created = connection.notify("CreateTopic", &members).await?;
+    let arn = created["TopicArn"].as_str();
+    Ok(arn.context("CreateTopic gave no TopicArn")?.to_owned())
+}
+
+/// Subscribes the queues with these URLs.
+pub(super) async fn subscribe(
+    env: &Env,
+    flags: &Flags,
+    topic: &str,
+    queues: &[String],
+) -> anyhow::Result<()> {
+    let mut connection = flags.target.connect(env).await?;
+    for queue in queues {
+        let input = json!({ "QueueUrl": queue, "AttributeNames": ["QueueArn"] });
+        let told = connection.ask("GetQueueAttributes", &input).await?;
+        let arn = told["Attributes"]["QueueArn"].as_str();
+        let arn = arn.context("GetQueueAttributes gave no QueueArn")?;
+        let members = [("TopicArn", topic), ("Protocol", "sqs"), ("Endpoint", arn)];
+        connection.notify("Subscribe", &members).await?;
+    }
+    Ok(())
+}
+
+pub(super) async fn delete(env: &Env, flags: &Flags, topic: &str) {
+    let deleted = async {
+        let mut connection = flags.target.connect(env).await?;
+        connection.notify("DeleteTopic", &[("TopicArn", topic)]).await
+    };
+    if let Err(error) = deleted.await {
+        eprintln!("the topic {topic} is left behind: {error:#}");
+    }
+}
+
+impl Worker {
+    /// Gives the number of messages.
+    pub(super) async fn publish(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
+        let mut members = vec![("TopicArn".to_owned(), self.queue.clone())];
+        let is_batch = self.flags.batch > 1;
+        for number in 1..=self.flags.batch {
+            let mut entry = String::new();
+            if is_batch {
+                entry = format!("PublishBatchRequestEntries.member.{number}.");
+                members.push((format!("{entry}Id"), number.to_string()));
+            }
+            members.push((format!("{entry}Message"), self.body.clone()));
+            let ids = self.fifo_ids().into_iter().flatten();
+            members.extend(ids.map(|(name, id)| (format!("{entry}{name}"), id)));
+        }
+        let members = members.iter().map(|(name, value)| (&name[..], &value[..]));
+        let operation = if is_batch { "PublishBatch" } else { "Publish" };
+        let begun = Instant::now();
+        let answer = connection.notify(operation, &members.collect::<Vec<_>>()).await?;
+        self.measures.called(operation, begun.elapsed());
+        all_entries_succeeded(&answer)?;
+        Ok(self.flags.batch as u64)
+    }
+}

@@ -1,0 +1,237 @@
+//! What one connection does.
+
+use std::time::Duration;
+
+use bytes::Bytes;
+use raft::env::Env;
+use serde_json::{Value, json};
+use tokio::time::Instant;
+use tokio_util::sync::CancellationToken;
+
+use super::measures::Measures;
+use super::{Flags, Work};
+use crate::client::Connection;
+
+/// Pause after a failure, before the next connection.
+const PAUSE: Duration = Duration::from_millis(100);
+/// How long the receive of a round trip waits for a message, in seconds.
+const WAIT_SECONDS: u32 = 1;
+
+pub(super) struct Worker {
+    env: Env,
+    pub(super) flags: Flags,
+    /// The URL of a queue, the ARN of a topic, or the name of a stream.
+    pub(super) queue: String,
+    pub(super) number: usize,
+    pub(super) body: String,
+    /// The input of a send, if it is always the same.
+    pub(super) prepared: Option<Bytes>,
+    sent: u64,
+    /// Where it is in its shard.
+    pub(super) iterator: Option<String>,
+    pub(super) measures: Measures,
+}
+
+impl Worker {
+    pub(super) fn new(env: Env, flags: Flags, queue: String, number: usize) -> Worker {
+        let body = "x".repeat(flags.size);
+        let mut worker = Worker {
+            env,
+            flags,
+            queue,
+            number,
+            body,
+            prepared: None,
+            sent: 0,
+            iterator: None,
+            measures: Measures::default(),
+        };
+        if worker.flags.work.is_on_stream() {
+            worker.prepared = Some(worker.putting());
+        } else if !worker.flags.fifo {
+            worker.prepared = Some(worker.sending());
+        }
+        worker
+    }
+
+    /// Sends this connection's share of the messages that are to be received.
+    pub(super) async fn fill(mut self) -> anyhow::Result<()> {
+        let mut connection = self.flags.target.connect(&self.env).await?;
+        let calls = self.flags.records.div_ceil(self.flags.batch);
+        for _ in (self.number..calls).step_by(self.flags.connections) {
+            self.send(&mut connection).await?;
+        }
+        Ok(())
+    }
+
+    /// Works until `end`, until `stop`, or until there is nothing left to receive.
+    pub(super) async fn work(mut self, end: Instant, stop: CancellationToken) -> Measures {
+        let over = async {
+            tokio::select! {
+                // Both mean the same.
+                biased;
+                () = stop.cancelled() => {}
+                () = tokio::time::sleep_until(end) => {}
+            }
+        };
+        tokio::select! {
+            // What is under way at the end does not count.
+            biased;
+            () = over => {}
+            () = self.connect_again_and_again() => {}
+        }
+        self.measures
+    }
+
+    async fn connect_again_and_again(&mut self) {
+        loop {
+            let ended = match self.flags.target.connect(&self.env).await {
+                Ok(mut connection) => self.call_again_and_again(&mut connection).await,
+                Err(error) => Err(error),
+            };
+            let Err(failed) = ended else { return };
+            self.measures.failed(&failed);
+            tokio::time::sleep(PAUSE).await;
+        }
+    }
+
+    /// Returns with the first failure, or when the work is done.
+    async fn call_again_and_again(&mut self, connection: &mut Connection) -> anyhow::Result<()> {
+        loop {
+            let done = match self.flags.work {
+                Work::Send => self.send(connection).await,
+                Work::Receive => self.receive(connection, 0).await,
+                Work::RoundTrip => self.round_trip(connection).await,
+                Work::Publish => self.publish(connection).await,
+                Work::KinesisPut => self.put(connection).await,
+                Work::KinesisGet => self.get(connection).await,
+                Work::KinesisFanOut if self.number < self.flags.shards => {
+                    self.listen(connection).await
+                }
+                Work::KinesisFanOut => self.put_dated(connection).await,
+            };
+            match done? {
+                0 if self.flags.work == Work::Receive => return Ok(()),
+                messages => self.measures.messages += messages,
+            }
+        }
+    }
+
+    /// Gives the number of messages.
+    async fn send(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
+        let input = self.prepared.clone().unwrap_or_else(|| self.sending());
+        let operation = match self.flags.batch {
+            1 => "SendMessage",
+            _ => "SendMessageBatch",
+        };
+        let answer = self.timed(connection, operation, input).await?;
+        if self.flags.batch > 1 {
+            all_succeeded(&answer)?;
+        }
+        Ok(self.flags.batch as u64)
+    }
+
+    async fn round_trip(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
+        self.send(connection).await?;
+        self.receive(connection, WAIT_SECONDS).await
+    }
+
+    /// Receives and deletes. Gives the number of messages.
+    async fn receive(
+        &mut self,
+        connection: &mut Connection,
+        wait_seconds: u32,
+    ) -> anyhow::Result<u64> {
+        let input = json!({
+            "QueueUrl": self.queue,
+            "MaxNumberOfMessages": self.flags.batch,
+            "WaitTimeSeconds": wait_seconds,
+        });
+        let input = input.to_string().into();
+        let answer = self.timed(connection, "ReceiveMessage", input).await?;
+        let received: Value = serde_json::from_slice(&answer)?;
+        let messages = received["Messages"].as_array().map_or(&[][..], Vec::as_slice);
+        match messages {
+            [] => {}
+            [message] => {
+                let input =
+                    json!({ "QueueUrl": self.queue, "ReceiptHandle": message["ReceiptHandle"] });
+                let input = input.to_string().into();
+                self.timed(connection, "DeleteMessage", input).await?;
+            }
+            messages => {
+                let entries = messages.iter().enumerate().map(|(id, message)| {
+                    json!({ "Id": id.to_string(), "ReceiptHandle": message["ReceiptHandle"] })
+                });
+                let entries: Vec<Value> = entries.collect();
+                let input = json!({ "QueueUrl": self.queue, "Entries": entries });
+                let input = input.to_string().into();
+                let answer = self.timed(connection, "DeleteMessageBatch", input).await?;
+                all_succeeded(&answer)?;
+            }
+        }
+        Ok(messages.len() as u64)
+    }
+
+    async fn timed(
+        &mut self,
+        connection: &mut Connection,
+        operation: &'static str,
+        input: Bytes,
+    ) -> anyhow::Result<Bytes> {
+        let begun = Instant::now();
+        let answer = connection.call(operation, input).await?;
+        self.measures.called(operation, begun.elapsed());
+        Ok(answer)
+    }
+
+    /// The members that the next message needs if it is FIFO.
+    pub(super) fn fifo_ids(&mut self) -> Option<[(&'static str, String); 2]> {
+        self.flags.fifo.then(|| {
+            self.sent += 1;
+            [
+                ("MessageGroupId", self.number.to_string()),
+                ("MessageDeduplicationId", format!("{}-{}", self.number, self.sent)),
+            ]
+        })
+    }
+
+    /// The input of the next send.
+    fn sending(&mut self) -> Bytes {
+        let batch = self.flags.batch;
+        let mut message = || {
+            let mut message = json!({ "MessageBody": self.body });
+            for (name, id) in self.fifo_ids().into_iter().flatten() {
+                message[name] = id.into();
+            }
+            message
+        };
+        let mut input = match batch {
+            1 => message(),
+            batch => {
+                let entries = (0..batch).map(|id| {
+                    let mut entry = message();
+                    entry["Id"] = id.to_string().into();
+                    entry
+                });
+                json!({ "Entries": entries.collect::<Vec<Value>>() })
+            }
+        };
+        input["QueueUrl"] = self.queue.clone().into();
+        input.to_string().into()
+    }
+}
+
+/// Whether no entry of a batch failed.
+fn all_succeeded(answer: &[u8]) -> anyhow::Result<()> {
+    all_entries_succeeded(&serde_json::from_slice(answer)?)
+}
+
+/// The same for an answer that is decoded.
+pub(super) fn all_entries_succeeded(answer: &Value) -> anyhow::Result<()> {
+    let failed = answer["Failed"].as_array().and_then(|failed| failed.first());
+    match failed {
+        Some(first) => anyhow::bail!("an entry of a batch failed: {}", first["Message"]),
+        None => Ok(()),
+    }
+}

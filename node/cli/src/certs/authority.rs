@@ -1,0 +1,151 @@
+//! The authority of a cluster, which signs its certificates.
+
+use std::time::{Duration, SystemTime};
+
+use anyhow::{Context, ensure};
+use raft::env::tls::role_name;
+use rcgen::{
+    BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
+    KeyUsagePurpose,
+};
+use x509_parser::pem::parse_x509_pem;
+
+/// The clock of the machine that checks a new certificate may be behind.
+const CLOCK_SKEW: Duration = Duration::from_secs(3_600);
+const DAY: Duration = Duration::from_secs(86_400);
+/// A node makes itself a new one at each start, and may run for years.
+const SELF_SIGNED_DAYS: u32 = 3_650;
+/// The label before the cluster's name in the authority's common name.
+const AUTHORITY: &str = "ca";
+
+/// An authority and its key.
+pub(super) struct Authority {
+    cluster: String,
+    certificate: String,
+    issuer: Issuer<'static, KeyPair>,
+}
+
+/// A certificate that is to be made. Without a role, it is what clients of the AWS API see.
+pub(super) struct Leaf<'a> {
+    /// Host names and IP addresses.
+    pub(super) hosts: &'a [String],
+    /// Its roles.
+    pub(super) node: bool,
+    pub(super) operator: bool,
+    pub(super) days: u32,
+}
+
+impl Authority {
+    /// For a new cluster.
+    ///
+    /// # Errors
+    /// If the cluster's name cannot stand in a DNS name.
+    pub(super) fn new(cluster: &str, days: u32) -> anyhow::Result<Authority> {
+        let is_label = |label: &str| {
+            let is_good = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
+            !label.is_empty() && label.len() <= 63 && label.chars().all(is_good)
+        };
+        ensure!(
+            cluster.split('.').all(is_label) && cluster.len() <= 200,
+            "the cluster's name {cluster:?} must have lower-case letters, digits, hyphens and dots \
+             only"
+        );
+        let mut params = params(&[], days)?;
+        params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
+        params.key_usages = vec![KeyUsagePurpose::KeyCertSign];
+        let name = role_name(AUTHORITY, cluster);
+        params.distinguished_name.push(DnType::CommonName, name);
+        let key = KeyPair::generate()?;
+        let certificate = params.self_signed(&key)?.pem();
+        Ok(Authority {
+            cluster: cluster.to_owned(),
+            certificate,
+            issuer: Issuer::new(params, key),
+        })
+    }
+
+    /// As it was written.
+    ///
+    /// # Errors
+    /// If it was not made by [`Authority::new`].
+    pub(super) fn read(certificate: String, key: &str) -> anyhow::Result<Authority> {
+        let cluster = cluster_of(&certificate).context(
+            "ca.crt was not made by `millrace certs ca`; have its owner sign certificates",
+        )?;
+        let key = KeyPair::from_pem(key).context("ca.key has no key")?;
+        Ok(Authority {
+            cluster,
+            issuer: Issuer::from_ca_cert_pem(&certificate, key)?,
+            certificate,
+        })
+    }
+
+    pub(super) fn certificate(&self) -> &str {
+        &self.certificate
+    }
+
+    pub(super) fn key(&self) -> String {
+        self.issuer.key().serialize_pem()
+    }
+
+    /// Makes a certificate and its key.
+    ///
+    /// # Errors
+    /// If a host is no name or address.
+    pub(super) fn issue(&self, leaf: &Leaf<'_>) -> anyhow::Result<(String, String)> {
+        let mut names = leaf.hosts.to_vec();
+        let mut uses = Vec::new();
+        if leaf.node || leaf.operator {
+            uses.push(ExtendedKeyUsagePurpose::ClientAuth);
+        }
+        if leaf.node || !leaf.operator {
+            uses.push(ExtendedKeyUsagePurpose::ServerAuth);
+        }
+        if leaf.node {
+            names.push(role_name("node", &self.cluster));
+        }
+        if leaf.operator {
+            names.push(role_name("operator", &self.cluster));
+        }
+        let mut params = params(&names, leaf.days)?;
+        params.extended_key_usages = uses;
+        params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
+        params.use_authority_key_identifier_extension = true;
+        let name = leaf.hosts.first().map_or("operator", String::as_str);
+        params.distinguished_name.push(DnType::CommonName, name);
+        let key = KeyPair::generate()?;
+        let certificate = params.signed_by(&key, &self.issuer)?;
+        Ok((certificate.pem(), key.serialize_pem()))
+    }
+}
+
+/// A certificate for these hosts that nobody vouches for, and its key.
+///
+/// # Errors
+/// If a host is no name or address.
+pub fn self_signed(hosts: &[String]) -> anyhow::Result<(String, String)> {
+    let mut params = params(hosts, SELF_SIGNED_DAYS)?;
+    params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
+    params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
+    params.distinguished_name.push(DnType::CommonName, "millrace");
+    let key = KeyPair::generate()?;
+    Ok((params.self_signed(&key)?.pem(), key.serialize_pem()))
+}
+
+fn params(names: &[String], days: u32) -> anyhow::Result<CertificateParams> {
+    let mut params = CertificateParams::new(names)?;
+    let now = SystemTime::now();
+    params.not_before = (now - CLOCK_SKEW).into();
+    params.not_after = (now + days * DAY).into();
+    Ok(params)
+}
+
+/// The name of the cluster that an authority is for.
+fn cluster_of(certificate: &str) -> Option<String> {
+    let (_, pem) = parse_x509_pem(certificate.as_bytes()).ok()?;
+    let parsed = pem.parse_x509().ok()?;
+    let name = parsed.subject().iter_common_name().next()?.as_str().ok()?;
+    let cluster = name.strip_prefix(AUTHORITY)?.strip_prefix('.')?;
+    let cluster = cluster.rsplit_once('.')?.0;
+    (name == role_name(AUTHORITY, cluster)).then(|| cluster.to_owned())
+}

@@ -1,0 +1,162 @@
+//! `millrace certs`: an authority for a cluster, and certificates for its nodes and operators. What
+//! stands in them is explained in `raft/env/src/tls`.
+
+use std::path::{Path, PathBuf};
+
+use anyhow::Context;
+use clap::{Args, Subcommand};
+use node_core::config::mistakes::Mistakes;
+
+mod authority;
+mod files;
+
+pub use authority::self_signed;
+use authority::{Authority, Leaf};
+use files::{create, create_folder};
+
+/// Longer than any certificate should be valid.
+const DAYS_MAX: u32 = 36_500;
+const AUTHORITY_DAYS: u32 = 3_650;
+const LEAF_DAYS: u32 = 365;
+
+/// Flags of `certs`.
+#[derive(Args, Debug)]
+pub struct Certs {
+    /// The folder of the authority. Each certificate gets a folder of its own in it.
+    #[arg(long, default_value = "millrace-certs", global = true)]
+    pub dir: PathBuf,
+    /// Days until the certificate expires [default: 3650 for an authority, else 365].
+    #[arg(long, global = true)]
+    pub days: Option<u32>,
+    /// What to make.
+    #[command(subcommand)]
+    pub what: What,
+}
+
+/// What to make.
+#[derive(Subcommand, Debug)]
+pub enum What {
+    /// Make an authority for a new cluster. All certificates of the cluster are signed by it.
+    Ca {
+        /// A name for the cluster. Whoever connects to a node can read it.
+        cluster: String,
+    },
+    /// Make a certificate for a node.
+    Node {
+        /// The host names and IP addresses at which other nodes reach it, --advertise first.
+        #[arg(required = true)]
+        hosts: Vec<String>,
+        /// The node's certificate is good for operators' commands as well.
+        #[arg(long)]
+        operator: bool,
+    },
+    /// Make a certificate for HTTPS, which clients of the AWS API see. It gives no rights in the
+    /// cluster.
+    Api {
+        /// The host names and IP addresses that clients use.
+        #[arg(required = true)]
+        hosts: Vec<String>,
+    },
+    /// Make a certificate for operators, for the commands `status` and `cluster`.
+    Operator,
+}
+
+/// Makes it, and says what to do with it.
+///
+/// # Errors
+/// If a file exists already, or cannot be written; or if there is no authority.
+pub fn run(certs: &Certs) -> anyhow::Result<()> {
+    let mut wrong = Mistakes::default();
+    if let Some(days) = certs.days {
+        wrong.within("--days", days, 1..=DAYS_MAX);
+    }
+    wrong.end()?;
+    let (dir, days) = (&certs.dir, certs.days.unwrap_or(LEAF_DAYS));
+    match &certs.what {
+        What::Ca { cluster } => make_authority(dir, cluster, certs.days.unwrap_or(AUTHORITY_DAYS)),
+        What::Node { hosts, operator } => {
+            let folder = dir.join(file_name(&hosts[0]));
+            let leaf = Leaf {
+                hosts,
+                node: true,
+                operator: *operator,
+                days,
+            };
+            issue(dir, &folder, &leaf)?;
+            println!(
+                "Copy {0} to the node's machine, and start the node with --peer-tls-dir.",
+                folder.display()
+            );
+            Ok(())
+        }
+        What::Api { hosts } => {
+            let folder = dir.join(format!("api-{}", file_name(&hosts[0])));
+            let leaf = Leaf {
+                hosts,
+                node: false,
+                operator: false,
+                days,
+            };
+            issue(dir, &folder, &leaf)?;
+            println!(
+                "Copy {} to the nodes' machines, and start the nodes with --api-tls-dir. Have clients \
+                 trust {}.",
+                folder.display(),
+                dir.join("ca.crt").display()
+            );
+            Ok(())
+        }
+        What::Operator => {
+            let folder = dir.join("operator");
+            let leaf = Leaf {
+                hosts: &[],
+                node: false,
+                operator: true,
+                days,
+            };
+            issue(dir, &folder, &leaf)?;
+            println!(
+                "Use it with `millrace status --tls-dir {0}`, or set MILLRACE_TLS_DIR.",
+                folder.display()
+            );
+            Ok(())
+        }
+    }
+}
+
+/// A host as a folder can be called.
+fn file_name(host: &str) -> String {
+    host.replace(['*', '/', ':'], "_")
+}
+
+fn make_authority(dir: &Path, cluster: &str, days: u32) -> anyhow::Result<()> {
+    let authority = Authority::new(cluster, days)?;
+    create_folder(dir)?;
+    create(&dir.join("ca.key"), &authority.key(), true)?;
+    create(&dir.join("ca.crt"), authority.certificate(), false)?;
+    let dir = dir.display();
+    println!(
+        "{dir} has the certificate authority of the cluster {cluster}. Keep {dir}/ca.key secret, and \
+         off the nodes.\n\
+         Next: `millrace certs node HOST` for each node, and `millrace certs operator`."
+    );
+    Ok(())
+}
+
+fn issue(dir: &Path, folder: &Path, leaf: &Leaf<'_>) -> anyhow::Result<()> {
+    let read = |name| {
+        let path = dir.join(name);
+        std::fs::read_to_string(&path).with_context(|| {
+            format!(
+                "cannot read {}; `millrace certs ca CLUSTER` makes an authority",
+                path.display()
+            )
+        })
+    };
+    let authority = Authority::read(read("ca.crt")?, &read("ca.key")?)?;
+    let (certificate, key) = authority.issue(leaf)?;
+    create_folder(folder)?;
+    create(&folder.join("tls.key"), &key, true)?;
+    create(&folder.join("tls.crt"), &certificate, false)?;
+    create(&folder.join("ca.crt"), authority.certificate(), false)
+}

@@ -1,0 +1,183 @@
+//! A small client of SQS, SNS and Kinesis for commands of this program: one connection, without
+//! retries. What a command tells is what one call gave.
+
+use anyhow::Context;
+use api_wire::types::AccountId;
+use bytes::Bytes;
+use http::{Request, Response, request};
+use http_body_util::{BodyExt, Full, Limited};
+use hyper::body::Incoming;
+use hyper::client::conn::http1::SendRequest;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use serde_json::Value;
+
+use self::signer::Signer;
+
+mod profile;
+mod signer;
+mod target;
+
+pub use target::Target;
+
+/// The largest answer is that of GetRecords: 10 MiB and one more record, in base64.
+const ANSWER_BYTES_MAX: usize = 32 << 20;
+
+/// A connection to an endpoint, for one call at a time.
+pub(crate) struct Connection {
+    sender: SendRequest<Full<Bytes>>,
+    host: String,
+    signer: Signer,
+}
+
+impl Connection {
+    /// The account that Millrace derives from the access key.
+    pub(crate) fn account(&self) -> AccountId {
+        AccountId::parse(self.signer.access_key()).unwrap_or_else(AccountId::default_account)
+    }
+
+    /// The region that requests are signed for.
+    pub(crate) fn region(&self) -> &str {
+        &self.signer.region
+    }
+
+    /// Whether a queue exists, which may be in another region or account than this connection's.
+    ///
+    /// # Errors
+    /// As for [`Connection::call`].
+    pub(crate) async fn has_queue(
+        &mut self,
+        region: &str,
+        account: &str,
+        name: &str,
+    ) -> anyhow::Result<bool> {
+        let input = serde_json::json!({ "QueueName": name, "QueueOwnerAWSAccountId": account });
+        let own = std::mem::replace(&mut self.signer.region, region.to_owned());
+        let answer = self.ask("GetQueueUrl", &input).await;
+        self.signer.region = own;
+        match answer {
+            Err(error) if error.to_string().contains("#QueueDoesNotExist") => Ok(false),
+            answer => answer.map(|_| true),
+        }
+    }
+
+    /// Calls an operation of SQS; `input` and the answer are JSON.
+    ///
+    /// # Errors
+    /// If the connection breaks, or the answer is an error, with its text.
+    pub(crate) async fn call(&mut self, operation: &str, input: Bytes) -> anyhow::Result<Bytes> {
+        let request = Request::post("/")
+            .header("content-type", "application/x-amz-json-1.0")
+            .header("x-amz-target", format!("AmazonSQS.{operation}"));
+        self.send("sqs", request, input).await
+    }
+
+    /// Calls an operation of SNS with members as forms name them. Gives its result.
+    ///
+    /// # Errors
+    /// As for [`Connection::call`], or if the answer is no JSON.
+    pub(crate) async fn notify(
+        &mut self,
+        operation: &str,
+        members: &[(&str, &str)],
+    ) -> anyhow::Result<Value> {
+        let mut form = format!("Action={operation}&Version=2010-03-31");
+        for (name, value) in members {
+            let value = utf8_percent_encode(value, NON_ALPHANUMERIC);
+            form.push_str(&format!("&{name}={value}"));
+        }
+        let request = Request::post("/")
+            .header("accept", "application/json")
+            .header("content-type", "application/x-www-form-urlencoded");
+        let answer = self.send("sns", request, form.into()).await?;
+        let mut answer: Value = serde_json::from_slice(&answer).context("the answer is no JSON")?;
+        let result = format!("{operation}Result");
+        Ok(answer[format!("{operation}Response")][result].take())
+    }
+
+    /// Calls an operation of Kinesis. Operations without an output give none.
+    ///
+    /// # Errors
+    /// As for [`Connection::call`], or if the answer is no JSON.
+    pub(crate) async fn stream(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
+        let body = self.stream_bytes(operation, input.to_string().into()).await?;
+        if body.is_empty() {
+            return Ok(Value::Null);
+        }
+        serde_json::from_slice(&body).context("the answer is no JSON")
+    }
+
+    /// The same; `input` and the answer are JSON.
+    ///
+    /// # Errors
+    /// As for [`Connection::call`].
+    pub(crate) async fn stream_bytes(
+        &mut self,
+        operation: &str,
+        input: Bytes,
+    ) -> anyhow::Result<Bytes> {
+        self.send("kinesis", of_stream(operation), input).await
+    }
+
+    /// Calls an operation of Kinesis whose answer is a stream of events, and gives its body.
+    ///
+    /// # Errors
+    /// As for [`Connection::call`].
+    pub(crate) async fn events(
+        &mut self,
+        operation: &str,
+        input: &Value,
+    ) -> anyhow::Result<Incoming> {
+        let request = of_stream(operation);
+        let answer = self.ask_for("kinesis", request, input.to_string().into()).await?;
+        anyhow::ensure!(answer.status().is_success(), "{}", answer.status());
+        Ok(answer.into_body())
+    }
+
+    async fn send(
+        &mut self,
+        service: &str,
+        request: request::Builder,
+        body: Bytes,
+    ) -> anyhow::Result<Bytes> {
+        let answer = self.ask_for(service, request, body).await?;
+        let status = answer.status();
+        let body = Limited::new(answer.into_body(), ANSWER_BYTES_MAX).collect().await;
+        let body = body
+            .map_err(|error| anyhow::anyhow!(error))
+            .context("the answer broke off")?
+            .to_bytes();
+        let text = || String::from_utf8_lossy(&body);
+        anyhow::ensure!(status.is_success(), "{status}: {}", text());
+        Ok(body)
+    }
+
+    async fn ask_for(
+        &mut self,
+        service: &str,
+        request: request::Builder,
+        body: Bytes,
+    ) -> anyhow::Result<Response<Incoming>> {
+        let mut request = request.header("host", &self.host).body(body)?;
+        self.signer.sign(service, &mut request)?;
+        self.sender.ready().await?;
+        Ok(self.sender.send_request(request.map(Full::from)).await?)
+    }
+
+    /// The same with values. Operations without an output give none.
+    ///
+    /// # Errors
+    /// As for [`Connection::call`], or if the answer is no JSON.
+    pub(crate) async fn ask(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
+        let body = self.call(operation, input.to_string().into()).await?;
+        if body.is_empty() {
+            return Ok(Value::Null);
+        }
+        serde_json::from_slice(&body).context("the answer is no JSON")
+    }
+}
+
+fn of_stream(operation: &str) -> request::Builder {
+    Request::post("/")
+        .header("content-type", "application/x-amz-json-1.1")
+        .header("x-amz-target", format!("Kinesis_20131202.{operation}"))
+}

@@ -1,0 +1,105 @@
+//! Where calls go, and how to connect there.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use anyhow::{Context, bail};
+use clap::Args;
+use http::Uri;
+use hyper::client::conn::http1::handshake;
+use hyper_util::rt::TokioIo;
+use node_core::trust;
+use raft::env::Env;
+use tokio::sync::OnceCell;
+use tokio_rustls::TlsConnector;
+use tokio_rustls::rustls::ClientConfig;
+
+use super::Connection;
+use super::profile::Profile;
+use super::signer::Signer;
+
+const DEFAULT_ENDPOINT: &str = "http://127.0.0.1:4566";
+const DEFAULT_REGION: &str = "us-east-1";
+
+/// Where calls go.
+#[derive(Args, Clone, Debug)]
+pub struct Target {
+    /// The AWS API of a node, or of a service in front of the nodes: an `http` or `https` URL
+    /// [default: the profile's endpoint_url, else http://127.0.0.1:4566].
+    #[allow(rustdoc::bare_urls, reason = "this is the text of --help")]
+    #[arg(long, env = "AWS_ENDPOINT_URL", global = true)]
+    pub endpoint: Option<Uri>,
+    /// The region that the requests are for [default: AWS_REGION, AWS_DEFAULT_REGION, the profile's
+    /// region, else us-east-1].
+    #[arg(long, global = true)]
+    pub region: Option<String>,
+    /// A profile in AWS's config and credentials files. Its keys sign the requests, unless
+    /// AWS_ACCESS_KEY_ID is set [default: default].
+    #[arg(long, env = "AWS_PROFILE", global = true)]
+    pub profile: Option<String>,
+    /// A PEM file with the certificates to trust for `https`, instead of this machine's.
+    #[arg(long, env = "AWS_CA_BUNDLE", value_name = "FILE", global = true)]
+    pub ca_bundle: Option<String>,
+    /// Read for the first connection.
+    #[arg(skip)]
+    loaded: Arc<OnceCell<Profile>>,
+    /// Made for the first connection over HTTPS.
+    #[arg(skip)]
+    tls: Arc<OnceCell<Arc<ClientConfig>>>,
+}
+
+impl Target {
+    /// Connects.
+    ///
+    /// # Errors
+    /// If the profile cannot be read, the endpoint is not an HTTP URL, the connection fails, or the
+    /// certificate is untrusted.
+    pub(crate) async fn connect(&self, env: &Env) -> anyhow::Result<Connection> {
+        let load = || std::future::ready(Profile::load(self.profile.as_deref()));
+        let profile = self.loaded.get_or_try_init(load).await?;
+        let endpoint = match (&self.endpoint, profile.endpoint()) {
+            (Some(endpoint), _) => endpoint.clone(),
+            (None, Some(url)) => url.parse().context("the profile's endpoint_url is not a URL")?,
+            (None, None) => Uri::from_static(DEFAULT_ENDPOINT),
+        };
+        let region = self.region.clone().or_else(|| profile.region());
+        let (is_https, default_port) = match endpoint.scheme_str() {
+            Some("http") => (false, 80),
+            Some("https") => (true, 443),
+            _ => bail!("{endpoint} is no http:// or https:// URL"),
+        };
+        let authority = endpoint.authority().context("the endpoint has no host")?;
+        let (host, port) = (authority.host(), authority.port_u16().unwrap_or(default_port));
+        let address = format!("{host}:{port}");
+        let stream = env.net.connect(&address).await;
+        let mut stream = stream.with_context(|| format!("cannot connect to {address}"))?;
+        if is_https {
+            let config = self.tls.get_or_try_init(|| self.tls_config()).await?;
+            let secured = TlsConnector::from(config.clone()).connect(trust::name(host)?, stream);
+            let advice = "--ca-bundle names the certificates to trust";
+            let failed = || format!("the TLS handshake with {address} failed; {advice}");
+            stream = Box::new(secured.await.with_context(failed)?);
+        }
+        let (sender, connection) = handshake(TokioIo::new(stream)).await?;
+        // It ends with the sender, and what breaks it breaks the call, too.
+        tokio::spawn(connection);
+        Ok(Connection {
+            sender,
+            host: authority.as_str().to_owned(),
+            signer: Signer {
+                credentials: profile.credentials(),
+                region: region.unwrap_or_else(|| DEFAULT_REGION.to_owned()),
+                clock: env.clock.clone(),
+            },
+        })
+    }
+
+    async fn tls_config(&self) -> anyhow::Result<Arc<ClientConfig>> {
+        let roots = match self.ca_bundle.as_ref().filter(|path| !path.is_empty()) {
+            Some(path) => trust::roots_in(Path::new(path))
+                .with_context(|| format!("--ca-bundle {path} cannot be used"))?,
+            None => trust::roots_of_machine().await?,
+        };
+        Ok(Arc::new(trust::client(roots)?.with_no_client_auth()))
+    }
+}

@@ -1,0 +1,68 @@
+//! Asks a node on behalf of an operator.
+
+use std::time::Duration;
+
+use anyhow::{Context, bail};
+use node_cluster::admin::pb;
+use node_cluster::admin::pb::admin_client::AdminClient;
+use node_cluster::cluster::greeting;
+use node_core::config::mistakes::host_and_port;
+use raft::env::Env;
+use tonic::transport::Channel;
+
+/// How often a long work is looked at.
+pub(super) const POLL_INTERVAL: Duration = Duration::from_millis(500);
+/// How long one question may take.
+const ASK_TIMEOUT: Duration = Duration::from_secs(30);
+/// A cluster's status has about 150 bytes for each group. tonic's own limit is 4 MiB.
+const STATUS_BYTES_MAX: usize = 256 << 20;
+
+/// A connection to a node that answers for its cluster.
+pub(super) struct Asker(pub(super) AdminClient<Channel>);
+
+impl Asker {
+    pub(super) async fn connect(env: &Env, server: &str) -> anyhow::Result<Asker> {
+        check_address(server)?;
+        let channel = raft::peers::connect(env.net.clone(), server).await;
+        let channel = channel
+            .map_err(|error| anyhow::anyhow!("no node at {server}: {}", greeting::plain(&error)))?;
+        let client = AdminClient::new(channel).max_decoding_message_size(STATUS_BYTES_MAX);
+        Ok(Asker(client))
+    }
+
+    pub(super) async fn remove(&mut self, node: u64) -> anyhow::Result<()> {
+        let request = pb::RemoveRequest { node };
+        self.0.remove(request).await.map(drop).map_err(said)
+    }
+
+    pub(super) async fn status(&mut self) -> anyhow::Result<pb::ClusterStatus> {
+        let asked = tokio::time::timeout(ASK_TIMEOUT, self.0.status(pb::StatusRequest {})).await;
+        let answer = asked.context("no answer in time")?;
+        Ok(answer.map_err(said)?.into_inner())
+    }
+
+    pub(super) async fn drain(&mut self, node: u64, drain: bool) -> anyhow::Result<()> {
+        let request = pb::DrainRequest { node, drain };
+        self.0.drain(request).await.map(drop).map_err(said)
+    }
+
+    pub(super) async fn unsafe_recover(
+        &mut self,
+        request: pb::UnsafeRecoverRequest,
+    ) -> anyhow::Result<()> {
+        self.0.unsafe_recover(request).await.map(drop).map_err(said)
+    }
+}
+
+/// Checks the form of `--server`.
+pub(super) fn check_address(server: &str) -> anyhow::Result<()> {
+    match host_and_port(server) {
+        Ok(_) => Ok(()),
+        Err(reason) => bail!("--server {server:?} {reason}"),
+    }
+}
+
+/// What the cluster has said.
+pub(super) fn said(status: tonic::Status) -> anyhow::Error {
+    anyhow::anyhow!(greeting::refused(&status))
+}

@@ -1,0 +1,62 @@
+//! Waits until a node has nothing left, or until it is clear that this will not happen.
+
+use anyhow::bail;
+use node_cluster::admin::pb;
+
+use super::asker::{Asker, POLL_INTERVAL};
+use super::progress::Progress;
+
+/// Looks in a row at which replicas had nowhere to go because nodes did not answer, before these
+/// are waited for no more.
+const STUCK_LOOKS: u32 = 20;
+
+impl Asker {
+    /// Makes sure that a node does not answer.
+    pub(super) async fn ensure_lost(&mut self, node: u64) -> anyhow::Result<()> {
+        let status = self.status().await?;
+        let is_alive = status.nodes.iter().any(|n| n.id == node && n.alive);
+        anyhow::ensure!(!is_alive, "node {node} is not lost: it answers; drain it instead");
+        Ok(())
+    }
+
+    /// Waits until a node has nothing left.
+    pub(super) async fn await_empty(&mut self, node: u64) -> anyhow::Result<()> {
+        let mut bar = Progress::default();
+        let mut stuck = 0;
+        loop {
+            let status = self.status().await?;
+            let Some(line) = status.nodes.iter().find(|n| n.id == node) else {
+                bail!("there is no node {node}");
+            };
+            bar.left(line.placed, &format!("replicas on node {node}"));
+            let silent = away(&status, node);
+            stuck = if line.stuck { stuck + 1 } else { 0 };
+            // Who is away may only be starting again.
+            if line.stuck && (silent.is_empty() || stuck >= STUCK_LOOKS) {
+                let placed = line.placed;
+                let why = if silent.is_empty() {
+                    "there are too few other nodes to take them".to_owned()
+                } else {
+                    format!(
+                        "there are too few other nodes that answer to take them; nodes {silent:?} do not"
+                    )
+                };
+                bail!(
+                    "node {node} keeps {placed} replicas: {why}. Add a node, or take the drain back: \
+                     millrace cluster drain {node} --undo"
+                );
+            }
+            if line.placed == 0 && !line.catalog_voter {
+                bar.done();
+                return Ok(());
+            }
+            tokio::time::sleep(POLL_INTERVAL).await;
+        }
+    }
+}
+
+/// The nodes that do not answer, apart from one.
+fn away(status: &pb::ClusterStatus, but: u64) -> Vec<u64> {
+    let silent = status.nodes.iter().filter(|node| !node.alive && node.id != but);
+    silent.map(|node| node.id).collect()
+}

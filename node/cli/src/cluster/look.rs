@@ -1,0 +1,146 @@
+//! `millrace status`: shows a cluster, waits until it is well if asked to, and tells scripts by its
+//! exit code whether every queue is served.
+
+use std::time::Duration;
+
+use anyhow::Context;
+use clap::Args;
+use node_cluster::admin::{pb, status};
+use raft::env::Env;
+use tokio::time::Instant;
+
+use super::asker::{Asker, check_address};
+use super::progress::Progress;
+use super::show::show;
+use crate::Output;
+
+/// How often the cluster is asked.
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
+
+/// The exit code if a group has no leader that could commit anything.
+pub(crate) const UNSERVED: u8 = 3;
+
+/// Groups that nobody serves.
+#[derive(Debug, thiserror::Error)]
+#[error("{0} of {1} groups have no leader: what is sent there is refused")]
+pub(crate) struct Unserved(usize, usize);
+
+/// The exit code if every group works, but one more failure would stop some.
+const AT_RISK: u8 = 4;
+
+/// How many groups have lost their last spare replica.
+#[derive(Debug, thiserror::Error)]
+#[error("{}", status::count_at_risk(*.0))]
+struct AtRisk(usize);
+
+/// What `status` does beside showing the cluster.
+#[derive(Args, Debug, Default)]
+pub struct Flags {
+    /// Wait until every node is ready, every group has a leader, and no group is at risk.
+    #[arg(long)]
+    pub wait: bool,
+    /// How long to wait at most, in seconds.
+    #[arg(long, default_value_t = 300, requires = "wait")]
+    pub timeout_seconds: u64,
+}
+
+/// Shows the cluster that the node at `server` belongs to. A node that does not answer yet may only
+/// be starting, and is waited for as well.
+///
+/// # Errors
+/// [`Unserved`] or [`AtRisk`]; or if the node does not answer.
+pub(super) async fn look(
+    env: &Env,
+    server: &str,
+    flags: &Flags,
+    output: Output,
+) -> anyhow::Result<()> {
+    check_address(server)?;
+    let begun = Instant::now();
+    let limit = Duration::from_secs(flags.timeout_seconds);
+    let mut progress = Progress::default();
+    loop {
+        let is_last = !flags.wait || begun.elapsed() >= limit;
+        let missing = match ask(env, server).await {
+            Err(error) if is_last => return Err(error),
+            Err(error) => format!("{error:#}"),
+            Ok(status) => {
+                let unready = status.nodes.iter().filter(|node| !node.ready).count();
+                let unserved = unserved_groups(&status);
+                let at_risk = status::at_risk(&status).len();
+                if is_last || unready + unserved + at_risk == 0 {
+                    conclude(&status, output)?;
+                    let is_well = !flags.wait || unready == 0;
+                    anyhow::ensure!(is_well, "{unready} nodes are not ready after {limit:?}");
+                    return Ok(());
+                }
+                let risk = status::count_at_risk(at_risk);
+                format!("{unready} nodes are not ready, {unserved} groups have no leader, {risk}")
+            }
+        };
+        progress.say(missing);
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+}
+
+async fn ask(env: &Env, server: &str) -> anyhow::Result<pb::ClusterStatus> {
+    Asker::connect(env, server).await?.status().await
+}
+
+fn conclude(status: &pb::ClusterStatus, output: Output) -> anyhow::Result<()> {
+    show(status, output)?;
+    let unserved = unserved_groups(status);
+    anyhow::ensure!(unserved == 0, Unserved(unserved, status.groups.len()));
+    let at_risk = status::at_risk(status).len();
+    anyhow::ensure!(at_risk == 0, AtRisk(at_risk));
+    Ok(())
+}
+
+fn unserved_groups(status: &pb::ClusterStatus) -> usize {
+    let unserved = status.groups.iter().filter(|group| !group.unserved.is_empty());
+    unserved.count()
+}
+
+/// As `look`, for `millrace status`, which may be given an admin listener.
+///
+/// # Errors
+/// As `look`.
+pub async fn run(
+    env: &Env,
+    server: &str,
+    admin: Option<&str>,
+    flags: &Flags,
+    output: Output,
+) -> anyhow::Result<()> {
+    let Some(admin) = admin else {
+        return look(env, server, flags, output).await;
+    };
+    let node = status::ask(env, admin)
+        .await
+        .with_context(|| format!("no status from {admin}"))?;
+    let own = node.members.iter().find(|member| member.id == node.node);
+    if let Some(own) = own
+        && let Ok(status) = ask(env, &own.peer).await
+    {
+        return conclude(&status, output);
+    }
+    // Without its catalog it knows little of the cluster, and that is worth seeing all the more.
+    anyhow::ensure!(
+        !node.cluster.is_empty(),
+        "node {} belongs to no cluster yet: {}",
+        node.node,
+        node.waits
+    );
+    conclude(&status::of_cluster(env, admin).await?, output)
+}
+
+/// The exit code for an error of any command.
+pub fn exit_code(error: &anyhow::Error) -> u8 {
+    if error.is::<Unserved>() {
+        UNSERVED
+    } else if error.is::<AtRisk>() {
+        AT_RISK
+    } else {
+        1
+    }
+}

@@ -1,0 +1,55 @@
+//! `millrace cluster retry`: opens quarantined replicas again, and says what came of each.
+
+use node_cluster::admin::pb::retried::State;
+use node_cluster::admin::{names, pb};
+use raft::types::GroupId;
+
+use super::asker::{Asker, said};
+use crate::Output;
+
+impl Asker {
+    pub(super) async fn retry(
+        &mut self,
+        what: &str,
+        node: Option<u64>,
+        from_peer: bool,
+        output: Output,
+    ) -> anyhow::Result<()> {
+        let group = names::number(what);
+        let request = pb::RetryRequest {
+            group,
+            queue: group.is_none().then(|| what.to_owned()),
+            node,
+            from_peer,
+            here: false,
+        };
+        let replicas = self.0.retry(request).await.map_err(said)?.into_inner().replicas;
+        match output {
+            Output::Json => println!("{}", serde_json::to_string_pretty(&replicas)?),
+            Output::Table => replicas
+                .iter()
+                .for_each(|replica| println!("{}", outcome(replica))),
+        }
+        let was_any = replicas.iter().any(|r| r.state() != State::NotQuarantined);
+        anyhow::ensure!(was_any, "no replica of {what} was quarantined");
+        let failed = replicas
+            .iter()
+            .any(|r| matches!(r.state(), State::Quarantined | State::Unreachable));
+        anyhow::ensure!(!failed, "not every replica of {what} could be opened");
+        Ok(())
+    }
+}
+
+/// What came of a replica, for people.
+fn outcome(replica: &pb::Retried) -> String {
+    let (group, node, reason) = (GroupId(replica.group), replica.node, &replica.reason);
+    match replica.state() {
+        State::NotQuarantined => format!("{group} on node {node}: not quarantined"),
+        State::Open => format!("{group} on node {node}: open"),
+        State::Opening => format!("{group} on node {node}: on its way: {reason}"),
+        State::Quarantined => format!("{group} on node {node}: quarantined again: {reason}"),
+        State::Unreachable | State::Unspecified => {
+            format!("{group} on node {node}: no answer: {reason}")
+        }
+    }
+}

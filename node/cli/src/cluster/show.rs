@@ -1,0 +1,62 @@
+//! What `millrace cluster` prints.
+
+use node_cluster::admin::{pb, status};
+
+use crate::Output;
+
+/// The whole state of the cluster.
+pub(super) fn show(status: &pb::ClusterStatus, output: Output) -> anyhow::Result<()> {
+    match output {
+        Output::Table => print!("{}", status::table(status)),
+        Output::Json => println!("{}", serde_json::to_string_pretty(status)?),
+    }
+    Ok(())
+}
+
+/// The cluster's level and what each node knows.
+pub(super) fn show_levels(status: &pb::ClusterStatus, output: Output) -> anyhow::Result<()> {
+    match output {
+        Output::Table => print!("{}", status::levels(status)),
+        Output::Json => {
+            let node = |n: &pb::Node| {
+                serde_json::json!({
+                    "id": n.id, "version": n.version, "level": n.level, "held": n.held, "alive": n.alive,
+                })
+            };
+            let shown = serde_json::json!({
+                "level": status.level,
+                "held": status.nodes.iter().any(|n| n.held),
+                "groups_below": status.groups_below,
+                "nodes": status.nodes.iter().map(node).collect::<Vec<_>>(),
+            });
+            println!("{}", serde_json::to_string_pretty(&shown)?);
+        }
+    }
+    Ok(())
+}
+
+/// What a further node must be started with. Where operators show certificates, nodes do, too.
+pub(super) fn show_next_node(
+    status: &pb::ClusterStatus,
+    has_certificate: bool,
+    output: Output,
+) -> anyhow::Result<()> {
+    let security = match has_certificate {
+        true => "--peer-tls-dir CERTIFICATES",
+        false => "--insecure-peers",
+    };
+    let number = status.nodes.iter().map(|node| node.id).max().unwrap_or(0) + 1;
+    let seeds: Vec<&str> = status.nodes.iter().map(|node| node.peer.as_str()).collect();
+    let seeds = seeds.join(",");
+    match output {
+        Output::Json => {
+            let shown = serde_json::json!({"node_id": number, "seeds": seeds, "renumber": true, "join": true});
+            println!("{}", serde_json::to_string_pretty(&shown)?);
+        }
+        Output::Table => println!(
+            "Start it with an empty data folder; it joins by itself and gets its share of replicas and leaders:\n\n    \
+             millrace server --join --node-id {number} --renumber --data-dir DIR --advertise HOST {security} --seeds {seeds}\n"
+        ),
+    }
+    Ok(())
+}

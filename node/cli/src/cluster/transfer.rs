@@ -1,0 +1,69 @@
+//! `millrace cluster transfer`: has a node lead groups.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use node_cluster::admin::{names, pb};
+use raft::types::GroupId;
+use tokio::time::Instant;
+
+use super::asker::{Asker, POLL_INTERVAL, said};
+use super::progress::Progress;
+
+impl Asker {
+    /// Has a node lead all groups that are meant. With a timeout, waits until it does.
+    pub(super) async fn transfer(
+        &mut self,
+        what: &str,
+        node: u64,
+        timeout: Option<Duration>,
+    ) -> anyhow::Result<()> {
+        let status = self.status().await?;
+        let meant = names::groups(&status, what)?;
+        let meant: BTreeMap<u64, u64> = meant.iter().map(|g| (g.id, g.version)).collect();
+        for group in meant.keys() {
+            let request = pb::TransferRequest {
+                group: *group,
+                node,
+            };
+            self.0.transfer(request).await.map_err(said)?;
+        }
+        let Some(timeout) = timeout else {
+            return Ok(());
+        };
+        // Our change is one version. A later one that prefers another node has replaced it.
+        let is_overruled = |group: &&pb::Group| {
+            group.version > meant[&group.id] + 1
+                && group.replicas.first().is_some_and(|first| *first != node)
+        };
+        let mut progress = Progress::default();
+        let begun = Instant::now();
+        loop {
+            let status = self.status().await?;
+            let elsewhere =
+                |group: &&pb::Group| meant.contains_key(&group.id) && group.leader != Some(node);
+            let left = status.groups.iter().filter(elsewhere).count();
+            if left == 0 {
+                break;
+            }
+            if let Some(group) = status.groups.iter().filter(elsewhere).find(is_overruled) {
+                anyhow::bail!(
+                    "the cluster has chosen node {} to lead {} instead: it keeps leaders evenly \
+                     spread, and away from nodes that are drained or silent",
+                    group.replicas[0],
+                    GroupId(group.id)
+                );
+            }
+            anyhow::ensure!(
+                begun.elapsed() < timeout,
+                "node {node} does not lead {left} of {} groups of {what} after {timeout:?}; \
+                 `millrace status` shows whether it answers and how far its replicas are behind",
+                meant.len()
+            );
+            progress.left(left as u64, &format!("groups that node {node} does not lead yet"));
+            tokio::time::sleep(POLL_INTERVAL).await;
+        }
+        progress.done();
+        Ok(())
+    }
+}

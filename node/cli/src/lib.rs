@@ -1,0 +1,127 @@
+//! The commands of `millrace` that run no node: clients, operators' tools and Kubernetes hooks.
+//! The process's logs and signals are set up here, too. This crate depends on no service.
+
+use clap::{Args, Subcommand, ValueEnum};
+use futures::future::LocalBoxFuture;
+use raft::env::Env;
+use tokio::signal::unix::{SignalKind, signal};
+use tokio_util::sync::CancellationToken;
+
+pub mod bench;
+pub mod certs;
+pub mod client;
+pub mod cluster;
+pub mod health;
+pub mod kubernetes;
+pub mod proof;
+pub mod smoke;
+pub mod stream;
+pub mod telemetry;
+pub mod topic;
+
+use cluster::command::Cluster;
+pub use cluster::look::exit_code;
+pub use kubernetes::find_zone;
+
+/// A command that runs no node.
+#[derive(Subcommand, Debug)]
+pub enum Command {
+    /// Show a cluster: its nodes, groups, leaders, lag, and what is wrong.
+    ///
+    /// Exits with 3 if some groups have no leader, with 4 if one more failure would stop some
+    /// groups, and with 1 if no node answers. Otherwise it exits with 0.
+    Status(Status),
+    /// Add, drain and remove nodes, and transfer leadership.
+    Cluster(Cluster),
+    /// Check whether a node is alive, or ready. The exit code tells.
+    Health(health::Flags),
+    /// Test a cluster: send a message through it, and receive it.
+    Smoke(smoke::Flags),
+    /// List, show and watch streams, and put records.
+    Stream(stream::Stream),
+    /// List, show and watch topics, publish to them, and subscribe queues.
+    Topic(topic::Topic),
+    /// Measure how fast a cluster is.
+    Bench(bench::Flags),
+    /// Make certificates for nodes and operators.
+    Certs(certs::Certs),
+    /// Commands for pods of Kubernetes.
+    #[command(subcommand)]
+    Kubernetes(kubernetes::Command),
+}
+
+/// Flags of `status`.
+#[derive(Args, Debug)]
+pub struct Status {
+    /// `host:port` of any node's peer listener.
+    #[arg(long, env = "MILLRACE_SERVER", default_value = "127.0.0.1:4567")]
+    pub server: String,
+    /// `host:port` of any node's admin listener, in place of --server.
+    #[arg(long, conflicts_with = "wait")]
+    pub admin: Option<String>,
+    /// Who asks.
+    #[command(flatten)]
+    pub proof: proof::Proof,
+    /// Whether to wait.
+    #[command(flatten)]
+    pub look: cluster::look::Flags,
+    /// Output format.
+    #[arg(long, value_enum, default_value_t)]
+    pub output: Output,
+}
+
+/// Forms of an answer.
+#[derive(Clone, Copy, Debug, Default, ValueEnum)]
+pub enum Output {
+    /// For people.
+    #[default]
+    Table,
+    /// For programs.
+    Json,
+}
+
+/// Runs a command. The future is boxed so that commands are compiled in this crate.
+///
+/// # Errors
+/// If the command fails. [`exit_code`] has the exit code for the error.
+pub fn run(command: Command, env: Env) -> LocalBoxFuture<'static, anyhow::Result<()>> {
+    Box::pin(async move {
+        match command {
+            Command::Cluster(cluster) => cluster::command::run(&env, cluster).await,
+            Command::Status(status) => {
+                let admin = status.admin.as_deref();
+                let env = status.proof.bring(&env)?;
+                cluster::look::run(&env, &status.server, admin, &status.look, status.output).await
+            }
+            Command::Health(flags) => health::check(&env, &flags).await,
+            Command::Smoke(flags) => smoke::run(&env, &flags).await,
+            Command::Stream(stream) => stream::run(&env, &stream, stop_on_signal()?).await,
+            Command::Topic(topic) => topic::run(&env, &topic, stop_on_signal()?).await,
+            Command::Bench(flags) => bench::run(&env, &flags, stop_on_signal()?).await,
+            Command::Certs(certs) => certs::run(&certs),
+            Command::Kubernetes(command) => kubernetes::run(&env, &command).await,
+        }
+    })
+}
+
+/// Cancelled at the first SIGINT or SIGTERM.
+///
+/// # Errors
+/// If the signals cannot be handled.
+pub fn stop_on_signal() -> anyhow::Result<CancellationToken> {
+    let stop = CancellationToken::new();
+    let (mut interrupt, mut terminate) =
+        (signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?);
+    let stopping = stop.clone();
+    tokio::spawn(async move {
+        tokio::select! {
+            // Both mean the same.
+            biased;
+            _ = interrupt.recv() => {}
+            _ = terminate.recv() => {}
+        }
+        tracing::info!("stopping");
+        stopping.cancel();
+    });
+    Ok(stop)
+}

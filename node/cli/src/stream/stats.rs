@@ -1,0 +1,168 @@
+//! `millrace stream stats`: what goes into a stream's shards and out of them. The numbers are those
+//! of the nodes' metrics, and rates those between two looks at them.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use anyhow::Context;
+use clap::Args;
+use node_core::http_client::fetch;
+use raft::env::Env;
+use serde_json::Value;
+use tokio::time::Instant;
+
+/// How long a node may take to answer.
+const TIMEOUT: Duration = Duration::from_secs(5);
+/// What the metrics of shards begin with.
+const PREFIX: &str = "millrace_stream_";
+
+/// Flags of `stats`.
+#[derive(Args, Debug)]
+pub struct Stats {
+    /// The stream's name.
+    pub stream: String,
+    /// `host:port` of a node's admin listener. It names the other nodes. Where nodes ask for
+    /// certificates, they must run with `--open-metrics`, and this has to name all of them,
+    /// separated by commas.
+    #[arg(long, env = "MILLRACE_ADMIN", default_value = "127.0.0.1:4568")]
+    pub admin: String,
+    /// Seconds between the two looks.
+    #[arg(long, default_value_t = 5)]
+    pub seconds: u64,
+}
+
+/// The numbers of a shard, by metric.
+type Numbers = BTreeMap<String, f64>;
+
+/// The numbers of shards, by shard.
+type Shards = BTreeMap<String, Numbers>;
+
+pub(super) async fn run(env: &Env, region: &str, stats: &Stats) -> anyhow::Result<()> {
+    let nodes = nodes(env, &stats.admin).await?;
+    let begun = Instant::now();
+    let before = look(env, &nodes, region, &stats.stream).await?;
+    tokio::time::sleep(Duration::from_secs(stats.seconds.max(1))).await;
+    let took = begun.elapsed();
+    let after = look(env, &nodes, region, &stats.stream).await?;
+    anyhow::ensure!(
+        !after.is_empty(),
+        "no node has done anything for the stream {} since it started",
+        stats.stream
+    );
+    print!("{}", table(&before, &after, took));
+    Ok(())
+}
+
+/// The admin listeners of all nodes.
+async fn nodes(env: &Env, admin: &str) -> anyhow::Result<Vec<String>> {
+    let named: Vec<String> = admin.split(',').map(|node| node.trim().to_owned()).collect();
+    if named.len() > 1 {
+        return Ok(named);
+    }
+    let status: Value = serde_json::from_str(&page(env, admin, "/status").await?)?;
+    let members = status["members"].as_array().into_iter().flatten();
+    let members = members.filter_map(|member| member["admin"].as_str());
+    Ok(members.map(str::to_owned).collect())
+}
+
+async fn page(env: &Env, admin: &str, path: &str) -> anyhow::Result<String> {
+    let asking = async {
+        let stream = env.net.connect(admin).await?;
+        fetch::fetch(stream, fetch::get(admin, path)?).await
+    };
+    let answer = tokio::time::timeout(TIMEOUT, asking).await;
+    let answer = answer
+        .with_context(|| format!("{admin} did not answer in time"))?
+        .with_context(|| format!("no answer from {admin}"))?;
+    let text = String::from_utf8_lossy(answer.body()).into_owned();
+    anyhow::ensure!(answer.status().is_success(), "{admin}{path}: {}", text.trim());
+    Ok(text)
+}
+
+/// What all nodes together say of a stream's shards.
+async fn look(env: &Env, nodes: &[String], region: &str, stream: &str) -> anyhow::Result<Shards> {
+    let mut shards = Shards::new();
+    for node in nodes {
+        for line in page(env, node, "/metrics").await?.lines() {
+            add(&mut shards, line, region, stream);
+        }
+    }
+    Ok(shards)
+}
+
+/// Adds the number of a line, if it is about a shard of the stream. Ages are no sums.
+fn add(shards: &mut Shards, line: &str, region: &str, stream: &str) -> Option<()> {
+    let (name, rest) = line.strip_prefix(PREFIX)?.split_once('{')?;
+    let (labels, number) = rest.rsplit_once("} ")?;
+    let label = |name: &str| {
+        let mut labels = labels.split(',').filter_map(|label| label.split_once('='));
+        let (_, value) = labels.find(|(label, _)| *label == name)?;
+        Some(value.trim_matches('"'))
+    };
+    let is_meant = label("stream")? == stream && label("region")? == region;
+    let shard = label("shard").filter(|_| is_meant)?;
+    let number: f64 = number.parse().ok()?;
+    let numbers = shards.entry(shard.to_owned()).or_default();
+    let known = numbers.entry(name.to_owned()).or_default();
+    *known = match name.ends_with("_age_seconds") {
+        true => known.max(number),
+        false => *known + number,
+    };
+    Some(())
+}
+
+fn table(before: &Shards, after: &Shards, took: Duration) -> String {
+    let mut table =
+        "SHARD                 IN/S   KIB/S IN    OUT/S  KIB/S OUT  THROTTLED/S  BEHIND S\n"
+            .to_owned();
+    for (shard, numbers) in after {
+        let number = |shards: &Shards, name| {
+            let number = shards.get(shard).and_then(|numbers| numbers.get(name));
+            number.copied().unwrap_or(0.0)
+        };
+        // A node that has started again counts from zero.
+        let rate = |name| {
+            let more = number(after, name) - number(before, name);
+            more.max(0.0) / took.as_secs_f64()
+        };
+        let behind = numbers
+            .get("iterator_age_seconds")
+            .map_or_else(|| "-".to_owned(), |age| format!("{age:.1}"));
+        table += &format!(
+            "{shard:<20} {:>5.0} {:>10.0} {:>8.0} {:>10.0} {:>12.0} {behind:>9}\n",
+            rate("records_in_total"),
+            rate("in_bytes_total") / 1024.0,
+            rate("records_out_total"),
+            rate("out_bytes_total") / 1024.0,
+            rate("writes_throttled_total") + rate("reads_throttled_total"),
+        );
+    }
+    table
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn page(records: u32, age: f32) -> Shards {
+        let mut shards = Shards::new();
+        let labels = r#"account="000000000000",region="r",stream="s",shard="shardId-000000000000""#;
+        for _ in 0..2 {
+            let line = format!("millrace_stream_records_in_total{{{labels}}} {records}");
+            assert!(add(&mut shards, &line, "r", "s").is_some());
+            let line = format!("millrace_stream_iterator_age_seconds{{{labels}}} {age}");
+            assert!(add(&mut shards, &line, "r", "s").is_some());
+            assert!(add(&mut shards, &line, "r", "other").is_none());
+        }
+        assert!(add(&mut shards, "# HELP millrace_stream_records_in_total", "r", "s").is_none());
+        shards
+    }
+
+    #[test]
+    fn rates_are_sums_over_nodes_and_ages_are_not() {
+        let table = table(&page(100, 9.0), &page(150, 2.5), Duration::from_secs(10));
+        let line = table.lines().nth(1).unwrap();
+        let cells: Vec<&str> = line.split_whitespace().collect();
+        assert_eq!(cells, ["shardId-000000000000", "10", "0", "0", "0", "0", "2.5"]);
+    }
+}

@@ -1,0 +1,148 @@
+//! The admin listener: health, metrics and status, over plain HTTP.
+
+use std::sync::{Arc, OnceLock};
+
+use axum::extract::State;
+use axum::http::header::CONTENT_TYPE;
+use axum::http::{StatusCode, Uri};
+use axum::response::IntoResponse;
+use axum::routing::get;
+use axum::{Extension, Json, Router};
+use node_core::edge::http::Stop;
+use node_core::metrics;
+use node_core::routing::catalog::CatalogView;
+use node_core::service::Services;
+use raft::env::{Acceptor, Caller, Listener};
+use tokio_util::sync::CancellationToken;
+
+pub mod names;
+mod permissions;
+mod placed;
+mod port;
+mod refusals;
+mod retry;
+pub(crate) mod scrape;
+pub mod service;
+pub mod status;
+mod transfer;
+
+use port::Port;
+use scrape::Sources;
+use status::NodeStatus;
+
+/// Connections of probes, Prometheus and people.
+const CONNECTIONS_MAX: usize = 128;
+
+/// What the admin listener shows.
+#[derive(Clone)]
+pub struct Admin {
+    /// The parts of the node.
+    pub node: Sources,
+    catalog: Arc<OnceLock<Arc<CatalogView>>>,
+    services: Arc<OnceLock<Arc<Services>>>,
+}
+
+impl Admin {
+    /// Shows a node that belongs to no cluster yet.
+    pub fn new(node: Sources) -> Admin {
+        Admin {
+            node,
+            catalog: Arc::default(),
+            services: Arc::default(),
+        }
+    }
+
+    /// The node has a catalog and services from now on.
+    pub(crate) fn set_joined(&self, catalog: Arc<CatalogView>, services: Arc<Services>) {
+        // Set once, when the node comes to belong to a cluster.
+        let _ = self.catalog.set(catalog);
+        let _ = self.services.set(services);
+    }
+}
+
+/// Serves until `end`. `open_metrics` shows metrics also to those without a certificate.
+///
+/// # Errors
+/// None: it ends when it is told to.
+pub async fn serve(
+    admin: Admin,
+    listener: Box<dyn Listener>,
+    open_metrics: bool,
+    end: CancellationToken,
+) -> anyhow::Result<()> {
+    let net = admin.node.env.net.clone();
+    let routes = Router::new()
+        .route("/health/live", get(live))
+        .route("/health/ready", get(ready))
+        .route("/metrics", get(all_metrics))
+        .route("/metrics/groups", get(metrics_of_groups))
+        .route("/status", get(node_status))
+        .with_state(admin);
+    let acceptor = Acceptor::new(listener, CONNECTIONS_MAX);
+    let port = Arc::new(Port {
+        net,
+        routes,
+        open_metrics,
+    });
+    let stop = Stop {
+        drain: end.clone(),
+        end: end.clone(),
+    };
+    while let Some(accepted) = end.run_until_cancelled(acceptor.accept()).await {
+        tokio::spawn(port.clone().converse(accepted, stop.clone()));
+    }
+    Ok(())
+}
+
+async fn live() -> &'static str {
+    "live\n"
+}
+
+/// Strangers are not told what the node waits for: that names other nodes.
+async fn ready(
+    State(admin): State<Admin>,
+    Extension(caller): Extension<Caller>,
+) -> (StatusCode, String) {
+    let readiness = &admin.node.readiness;
+    let code = if readiness.is_ready() {
+        StatusCode::OK
+    } else {
+        StatusCode::SERVICE_UNAVAILABLE
+    };
+    let text = match caller {
+        Caller::Stranger if readiness.is_ready() => "ready\n".to_owned(),
+        Caller::Stranger => "not ready\n".to_owned(),
+        Caller::Anyone | Caller::Certified(_) => readiness.text(),
+    };
+    (code, text)
+}
+
+async fn all_metrics(State(admin): State<Admin>) -> impl IntoResponse {
+    let catalog = admin.catalog.get().map(|catalog| &**catalog);
+    let mut page = admin.node.all(catalog).await;
+    if let Some(services) = admin.services.get() {
+        services.collect(&mut page).await;
+    }
+    ([(CONTENT_TYPE, metrics::CONTENT_TYPE)], page.render())
+}
+
+async fn metrics_of_groups(State(admin): State<Admin>) -> impl IntoResponse {
+    let catalog = admin.catalog.get().map(|catalog| &**catalog);
+    let page = admin.node.of_groups(catalog).await;
+    ([(CONTENT_TYPE, metrics::CONTENT_TYPE)], page.render())
+}
+
+async fn node_status(
+    State(admin): State<Admin>,
+    uri: Uri,
+) -> Result<Json<NodeStatus>, (StatusCode, String)> {
+    let page = uri.query().unwrap_or_default().parse();
+    let page = page.map_err(|reason| (StatusCode::BAD_REQUEST, reason))?;
+    Ok(Json(status::of_node(&admin, admin.catalog.get(), page).await))
+}
+
+/// The admin protocol (`proto/admin.proto`).
+#[allow(missing_docs, unreachable_pub, clippy::all)] // It is documented where it is declared.
+pub mod pb {
+    tonic::include_proto!("millrace.admin.v1");
+}

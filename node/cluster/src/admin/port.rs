@@ -1,0 +1,73 @@
+//! Who may see what of the admin listener's pages.
+//!
+//! Kubernetes and load balancers ask for a node's health without a certificate, and get a yes or a
+//! no. All else takes a certificate of the cluster, if the node asks for certificates.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Router;
+use axum::body::Body;
+use axum::http::{Request, Response, StatusCode};
+use hyper::body::Incoming;
+use hyper::service::Service;
+use hyper_util::service::TowerToHyperService;
+use node_core::edge::http::{self, Stop};
+use raft::env::{Accepted, Caller, Net};
+
+/// How long a client may take to send its first byte, and to show its certificate.
+const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
+const HEALTH: &str = "/health/";
+const METRICS: &str = "/metrics";
+/// The body of the answer to a caller without a certificate.
+pub(super) const CERTIFICATE_NEEDED: &str =
+    "this takes a certificate of the cluster: use https:// and a client certificate\n";
+
+/// What is the same for all connections.
+pub(super) struct Port {
+    pub(super) net: Arc<dyn Net>,
+    pub(super) routes: Router,
+    /// Whether `/metrics` is for everybody.
+    pub(super) open_metrics: bool,
+}
+
+impl Port {
+    /// Serves a connection until it ends.
+    pub(super) async fn converse(self: Arc<Self>, accepted: Accepted, stop: Stop) {
+        let identifying = accepted.identified(&*self.net, HANDSHAKE_TIMEOUT);
+        let accepted = match stop.end.run_until_cancelled(identifying).await {
+            Some(Ok(accepted)) => accepted,
+            Some(Err(error)) => {
+                tracing::debug!(%error, "a connection to the admin listener was refused");
+                return;
+            }
+            None => return,
+        };
+        let caller = accepted.caller().clone();
+        let routes = TowerToHyperService::new(self.routes.clone());
+        let service = move |mut request: Request<Incoming>| {
+            let may_see = self.may_see(&caller, request.uri().path());
+            request.extensions_mut().insert(caller.clone());
+            let answer = may_see.then(|| routes.call(request));
+            async move {
+                match answer {
+                    Some(answer) => answer.await.unwrap_or_else(|never| match never {}),
+                    None => refusal(),
+                }
+            }
+        };
+        http::converse(accepted, stop, service).await;
+    }
+
+    fn may_see(&self, caller: &Caller, path: &str) -> bool {
+        !matches!(caller, Caller::Stranger)
+            || path.starts_with(HEALTH)
+            || self.open_metrics && path.starts_with(METRICS)
+    }
+}
+
+fn refusal() -> Response<Body> {
+    let mut refusal = Response::new(Body::from(CERTIFICATE_NEEDED));
+    *refusal.status_mut() = StatusCode::FORBIDDEN;
+    refusal
+}

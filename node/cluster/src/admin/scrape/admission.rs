@@ -1,0 +1,42 @@
+//! Whether there is room for more messages on this node.
+
+use node_core::admission::{Admission, Watched};
+use node_core::metrics::Page;
+
+use crate::metrics::{ADMISSION_FULL, ADMISSION_REFUSED, MEMORY_LIMIT, MEMORY_STORED};
+
+pub(super) fn collect(admission: &Admission, watched: &Watched, page: &mut Page) {
+    let full = admission.own();
+    page.gauge(&ADMISSION_FULL, ["disk".into()], full.disk);
+    page.gauge(&ADMISSION_FULL, ["memory".into()], full.memory);
+    page.counter(&ADMISSION_REFUSED, [], admission.refused());
+    let (stored, limit) = watched.memory();
+    page.gauge(&MEMORY_STORED, [], stored);
+    if let Some(limit) = limit {
+        page.gauge(&MEMORY_LIMIT, [], limit);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::metrics::METRICS;
+    use node_core::admission::Full;
+
+    #[test]
+    fn what_is_full_is_reported_by_resource() {
+        let admission = Admission::new();
+        let lines = || {
+            let mut page = Page::new(METRICS);
+            collect(&admission, &Watched::default(), &mut page);
+            page.lines(&ADMISSION_FULL)
+        };
+        let full = Full {
+            disk: true,
+            memory: false,
+        };
+        assert_eq!(lines(), ["{resource=\"disk\"} 0", "{resource=\"memory\"} 0"]);
+        admission.set_own(full);
+        assert_eq!(lines(), ["{resource=\"disk\"} 1", "{resource=\"memory\"} 0"]);
+    }
+}

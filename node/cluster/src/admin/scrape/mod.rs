@@ -1,0 +1,169 @@
+//! A scrape: asks every part of a node for its numbers.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use node_core::admission::{Admission, Watched};
+use node_core::clock::AgreedClock;
+use node_core::config::{ApiTls, Limits};
+use node_core::metrics::{Declaration, Page, Panics, Requests};
+use node_core::routing::catalog::CatalogView;
+use node_core::routing::catalog::pages::each_group;
+use node_core::routing::long_polls::Polls;
+use raft::command::catalog::{GroupRecord, NodeRecord};
+use raft::env::Env;
+use raft::group::Group;
+use raft::groups::Groups;
+use raft::peers::Peers;
+use raft::quarantine::Cause;
+use raft::types::GroupId;
+
+use self::disk::DiskUsage;
+use self::raft_state::{Seen, State};
+use crate::cluster::readiness::Readiness;
+use crate::metrics::{
+    API_CERTIFICATE_EXPIRY, CATALOG_NODES, CATALOG_PARTITIONS, CERTIFICATE_EXPIRY, GROUPS_NOT_OPEN,
+    GROUPS_PARKED, GROUPS_QUARANTINED, GROUPS_STUCK, OF_GROUPS, STRANGERS,
+};
+use crate::placement::planner::Outlook;
+
+mod admission;
+mod clock;
+mod disk;
+mod groups;
+mod logs;
+mod peers;
+mod process;
+mod raft_state;
+
+pub(crate) use disk::watch;
+
+/// Groups that are looked at before others of this thread have their turn.
+const GROUPS_AT_ONCE: usize = 64;
+
+/// What is counted as it happens, or kept from one scrape to the next.
+#[derive(Default)]
+pub struct Live {
+    /// Requests.
+    pub requests: Arc<Requests>,
+    /// Panics of workers.
+    pub panics: Arc<Panics>,
+    /// The disk.
+    pub disk: DiskUsage,
+    /// Terms and leaders that were seen.
+    pub seen: Seen,
+}
+
+/// The parts of a node that have something to tell.
+#[derive(Clone)]
+pub struct Sources {
+    /// The outside world.
+    pub env: Env,
+    /// All metrics of `/metrics`, with those of the services.
+    pub declarations: &'static [&'static Declaration],
+    /// What is counted as it happens.
+    pub live: Arc<Live>,
+    /// The agreed clock.
+    pub clock: Arc<AgreedClock>,
+    /// Whether there is room for more.
+    pub admission: Arc<Admission>,
+    /// What that goes by.
+    pub watched: Watched,
+    /// The replicas.
+    pub groups: Arc<Groups>,
+    /// The other nodes.
+    pub peers: Arc<Peers>,
+    /// Waiting receives.
+    pub polls: Arc<Polls>,
+    /// What is planned, if this node leads the catalog.
+    pub outlook: Arc<Outlook>,
+    /// Health.
+    pub readiness: Readiness,
+    /// This node.
+    pub me: NodeRecord,
+    /// The certificate that clients see.
+    pub api_tls: ApiTls,
+    /// Bounds.
+    pub limits: Limits,
+    /// How long a follower waits for its leader.
+    pub election_timeout: Duration,
+}
+
+impl Sources {
+    /// The page `/metrics`, without the values of services. There is no catalog before the node
+    /// belongs to a cluster.
+    pub async fn all(&self, catalog: Option<&CatalogView>) -> Page {
+        let mut page = Page::new(self.declarations);
+        let open = self.groups.list();
+        let mut state = State::new(self.election_timeout);
+        self.each(&open, |group| state.look(group, &self.live.seen)).await;
+        page.gauge(&GROUPS_PARKED, [], self.groups.parked_count());
+        state.collect(&self.live.seen, &mut page);
+        self.live.requests.collect(&self.limits, &mut page);
+        self.live.panics.collect(&mut page);
+        self.polls.collect(&mut page);
+        page.gauge(&GROUPS_STUCK, [], self.outlook.stuck().len());
+        if let Some(catalog) = catalog {
+            self.catalog(catalog, &mut page).await;
+        }
+        self.quarantines(&mut page);
+        logs::collect(&self.groups, &mut page);
+        self.live.disk.collect(&mut page);
+        let is_member =
+            |node| catalog.is_none_or(|catalog| catalog.read(|c| c.node(node).is_some()));
+        peers::collect(&self.peers, is_member, &mut page);
+        page.gauge(&STRANGERS, [], self.readiness.strangers().len());
+        if let Some(expiry) = self.env.net.certificate_expiry() {
+            page.gauge(&CERTIFICATE_EXPIRY, [], Duration::from_millis(expiry.0));
+        }
+        if let Some(expiry) = self.api_tls.given_expiry() {
+            page.gauge(&API_CERTIFICATE_EXPIRY, [], Duration::from_millis(expiry.0));
+        }
+        admission::collect(&self.admission, &self.watched, &mut page);
+        clock::collect(self.clock.standing(), &mut page);
+        let usage = self.env.host.process();
+        process::collect_threads(&self.env, &mut page);
+        process::collect(&self.me, self.readiness.is_ready(), usage.as_ref(), &mut page);
+        page
+    }
+
+    /// The page `/metrics/groups`.
+    pub(crate) async fn of_groups(&self, catalog: Option<&CatalogView>) -> Page {
+        let mut page = Page::new(OF_GROUPS);
+        self.each(&self.groups.list(), |group| {
+            groups::look(group, &self.groups, catalog, &mut page);
+        })
+        .await;
+        groups::holds(&self.groups, catalog, &mut page);
+        page
+    }
+
+    async fn each(&self, groups: &[Arc<Group>], mut look: impl FnMut(&Group)) {
+        for some in groups.chunks(GROUPS_AT_ONCE) {
+            some.iter().for_each(|group| look(group));
+            tokio::task::yield_now().await;
+        }
+    }
+
+    fn quarantines(&self, page: &mut Page) {
+        let quarantined = self.groups.quarantined();
+        for cause in Cause::ALL {
+            let of_cause = quarantined.iter().filter(|q| q.broken.cause == cause);
+            page.gauge(&GROUPS_QUARANTINED, [cause.name().into()], of_cause.count());
+        }
+    }
+
+    async fn catalog(&self, catalog: &CatalogView, page: &mut Page) {
+        page.gauge(&CATALOG_NODES, [], catalog.read(|c| c.nodes().count()));
+        let (me, mut partitions, mut not_open) = (self.peers.me().0, 0_usize, 0_usize);
+        let count = |record: &GroupRecord| {
+            let id = GroupId(record.group_id);
+            let is_closed = self.groups.get(id).is_none() && !self.groups.is_parked(id);
+            partitions += usize::from(record.resource.is_some());
+            not_open += usize::from(is_closed && record.replicas.contains(&me));
+        };
+        each_group(catalog, count).await;
+        page.gauge(&CATALOG_PARTITIONS, [], partitions);
+        page.gauge(&GROUPS_NOT_OPEN, [], not_open);
+    }
+}

@@ -1,0 +1,183 @@
+//! The admin service. Whatever changes the cluster is a command to the catalog, so that any node
+//! will do; carrying it out is the planner's and the leaders' work (`placement`).
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use node_core::routing::internal_client::InternalClient;
+use raft::command::catalog::{CatalogAnswer, CatalogOp};
+use raft::command::cluster::{DrainNode, RecoverGroup, RemoveNode};
+use raft::env::Env;
+use raft::types::GroupId;
+use tonic::{Request, Response, Status};
+
+use super::pb::admin_server::AdminServer;
+use super::permissions::{operator, operator_or_node};
+use super::placed::complete;
+use super::refusals::refused;
+use super::{pb, status};
+use crate::cluster::levels::hold::{self, HoldError};
+use crate::cluster::peer_handler::PeerHandler;
+use crate::cluster::readiness::Readiness;
+
+/// How long a change waits until this node has it, too.
+const CATCH_UP_PATIENCE: Duration = Duration::from_secs(2);
+
+/// The service of one node.
+pub struct Service {
+    /// The outside world.
+    pub env: Env,
+    /// Who this node is, and its way to the catalog.
+    pub peer_handler: Arc<PeerHandler>,
+    /// What this node waits for.
+    pub readiness: Readiness,
+}
+
+impl Service {
+    /// As tonic serves it.
+    pub fn server(self) -> AdminServer<Service> {
+        AdminServer::new(self)
+    }
+
+    pub(super) fn internal(&self) -> Result<InternalClient, Status> {
+        let internal = self.peer_handler.internal.read().clone();
+        internal.ok_or_else(
+            || match self.peer_handler.groups.quarantine_of(GroupId::CATALOG) {
+                Some(quarantine) => Status::unavailable(format!(
+                    "{quarantine}; retry it on this node with `millrace cluster retry catalog`"
+                )),
+                None => Status::unavailable(match self.readiness.waits().reason() {
+                    Some(reason) => format!("this node belongs to no cluster yet: {reason}"),
+                    None => "this node belongs to no cluster yet".to_owned(),
+                }),
+            },
+        )
+    }
+
+    pub(super) async fn order(&self, op: CatalogOp) -> Result<Response<pb::Done>, Status> {
+        let internal = self.internal()?;
+        let answer = internal.catalog(op).await;
+        if let CatalogAnswer::Refused(refusal) =
+            answer.map_err(|e| Status::unavailable(e.to_string()))?
+        {
+            return Err(refused(&refusal));
+        }
+        // The operator's next question is answered from this node's own state. The change is made,
+        // whether or not this node hears of it in time.
+        drop(internal.catalog.catch_up(CATCH_UP_PATIENCE).await);
+        Ok(Response::new(pb::Done {}))
+    }
+}
+
+#[tonic::async_trait]
+impl pb::admin_server::Admin for Service {
+    async fn status(
+        &self,
+        request: Request<pb::StatusRequest>,
+    ) -> Result<Response<pb::ClusterStatus>, Status> {
+        operator_or_node(&request, true)?;
+        let catalog = self.internal()?.catalog;
+        let mut seen = status::of_cluster(&self.env, &self.peer_handler.me.admin_address)
+            .await
+            .map_err(|e| Status::unavailable(format!("{e:#}")))?;
+        complete(&mut seen, &catalog);
+        Ok(Response::new(seen))
+    }
+
+    async fn drain(
+        &self,
+        request: Request<pb::DrainRequest>,
+    ) -> Result<Response<pb::Done>, Status> {
+        operator(&request)?;
+        let pb::DrainRequest { node, drain } = request.into_inner();
+        let drain = DrainNode {
+            node_id: node,
+            drain,
+        };
+        self.order(CatalogOp::DrainNode(drain)).await
+    }
+
+    async fn remove(
+        &self,
+        request: Request<pb::RemoveRequest>,
+    ) -> Result<Response<pb::Done>, Status> {
+        operator(&request)?;
+        let node_id = request.into_inner().node;
+        if self.internal()?.catalog.read(|c| c.is_removed(node_id)) {
+            return Err(Status::failed_precondition(format!(
+                "node {node_id} was taken out of the cluster before"
+            )));
+        }
+        self.order(CatalogOp::RemoveNode(RemoveNode { node_id })).await
+    }
+
+    async fn retry(
+        &self,
+        request: Request<pb::RetryRequest>,
+    ) -> Result<Response<pb::RetryReply>, Status> {
+        operator_or_node(&request, request.get_ref().here)?;
+        self.retry_replicas(request.into_inner()).await.map(Response::new)
+    }
+
+    async fn verify(
+        &self,
+        request: Request<pb::VerifyRequest>,
+    ) -> Result<Response<pb::Verified>, Status> {
+        operator(&request)?;
+        let group = GroupId(request.into_inner().group);
+        let replica = self.peer_handler.groups.get(group);
+        let replica = replica.ok_or_else(|| Status::not_found(format!("{group} is not here")))?;
+        let pass = replica.verify(Duration::ZERO).await;
+        let pass = pass.map_err(|e| Status::unavailable(e.to_string()))?;
+        Ok(Response::new(pb::Verified {
+            node: self.peer_handler.me.node_id,
+            pass: pass.pass,
+            slices: pass.slices,
+            ..pb::Verified::default()
+        }))
+    }
+
+    async fn upgrade(
+        &self,
+        request: Request<pb::UpgradeRequest>,
+    ) -> Result<Response<pb::Done>, Status> {
+        operator(&request)?;
+        let hold = request.into_inner().hold;
+        match hold::set(&self.internal()?, hold).await {
+            Ok(()) => Ok(Response::new(pb::Done {})),
+            Err(HoldError::Refused(refusal)) => Err(refused(&refusal)),
+            Err(error) => Err(Status::unavailable(error.to_string())),
+        }
+    }
+
+    async fn transfer(
+        &self,
+        request: Request<pb::TransferRequest>,
+    ) -> Result<Response<pb::Done>, Status> {
+        // The node that is asked passes this on to the catalog's leader.
+        let is_of_catalog = GroupId(request.get_ref().group) == GroupId::CATALOG;
+        operator_or_node(&request, is_of_catalog)?;
+        self.transfer_leadership(request.into_inner()).await
+    }
+
+    async fn unsafe_recover(
+        &self,
+        request: Request<pb::UnsafeRecoverRequest>,
+    ) -> Result<Response<pb::Done>, Status> {
+        operator(&request)?;
+        let request = request.into_inner();
+        if GroupId(request.group) == GroupId::CATALOG {
+            return Err(Status::failed_precondition(
+                "the catalog is recovered on a node that is stopped, with --data-dir",
+            ));
+        }
+        let recover = RecoverGroup {
+            group_id: request.group,
+            version: request.version,
+            survivor: request.survivor,
+            epoch: request.epoch,
+            begins_empty: request.empty,
+        };
+        self.order(CatalogOp::RecoverGroup(recover)).await
+    }
+}

@@ -1,0 +1,250 @@
+//! What one node tells about itself.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+use std::sync::Arc;
+use std::time::Duration;
+
+use node_core::routing::catalog::CatalogView;
+use raft::command::catalog::{GroupRecord, NodeRecord};
+use raft::group::Group;
+use raft::groups::Groups;
+use raft::machine::{Machine, MachineKind};
+use raft::quarantine::Quarantine;
+use raft::types::{GroupId, NodeId};
+
+use super::{Member, NodeStatus, Page, QuarantinedReplica, Replica};
+use crate::admin::{Admin, pb};
+
+/// How long the disk may take to tell what is on it. A checkpoint that is being written may be in
+/// the way.
+const DISK_TIMEOUT: Duration = Duration::from_millis(500);
+
+/// What this node tells.
+pub(crate) async fn of_node(
+    admin: &Admin,
+    catalog: Option<&Arc<CatalogView>>,
+    page: Page,
+) -> NodeStatus {
+    let members = catalog.map_or_else(Vec::new, |catalog| members(catalog));
+    let is_first = page.from == 0 && page.limit > 0;
+    let on_disk = match page.limit > 0 {
+        true => on_disk(&admin.node.groups).await,
+        false => None,
+    };
+    let (listed, next) = listed(&admin.node.groups, page);
+    let mut quarantined = quarantined(&admin.node.groups, catalog);
+    // One page tells all about its groups: a replica may close between two pages.
+    let groups = page.from..next.unwrap_or(u64::MAX);
+    quarantined.retain(|replica| groups.contains(&replica.group));
+    let closed = on_disk.map(|on_disk| {
+        let mut closed = expected(admin, catalog, &on_disk, groups);
+        // By this answer's own lists: recovery takes a replica for lost that is in none of them.
+        closed.retain(|id| !listed.contains_key(&GroupId(*id)));
+        closed.retain(|id| !quarantined.iter().any(|replica| replica.group == *id));
+        closed.into_iter().collect()
+    });
+    let replicas = replicas(&admin.node.groups, catalog, listed);
+    let clock = admin.node.clock.standing();
+    let full = admin.node.admission.own();
+    NodeStatus {
+        node: admin.node.me.node_id,
+        cluster: admin.node.peers.cluster(),
+        ready: admin.node.readiness.is_ready(),
+        waits: admin.node.readiness.waits().reason().unwrap_or_default(),
+        strangers: admin.node.readiness.strangers(),
+        members,
+        replicas,
+        next,
+        clock_offset_ms: clock.offset_ms,
+        clock_agreed: clock.agreed,
+        disk_full: full.disk,
+        memory_full: full.memory,
+        planned: is_first.then(|| admin.node.outlook.planned()).flatten(),
+        stuck: admin.node.outlook.stuck(),
+        quarantined,
+        put_aside: put_aside(&admin.node.groups),
+        level: catalog.map_or(0, |catalog| catalog.read(|c| c.level().0)),
+        closed,
+    }
+}
+
+/// Groups with their open replica, or with none if they are parked.
+type Listed = BTreeMap<GroupId, Option<Arc<Group>>>;
+
+/// The groups of a page, and the first group of the next one.
+fn listed(groups: &Groups, page: Page) -> (Listed, Option<u64>) {
+    let count = page.limit.saturating_add(1);
+    // The catalog, group 0, is never parked.
+    let asleep = groups.parked_after(GroupId(page.from.saturating_sub(1)), count);
+    let open = groups.list_from(GroupId(page.from), count).into_iter();
+    let mut listed: Listed = asleep.into_iter().map(|(id, _)| (id, None)).collect();
+    listed.extend(open.map(|group| (group.id(), Some(group))));
+    let next = listed.keys().nth(page.limit).copied();
+    if let Some(next) = next {
+        listed.split_off(&next);
+    }
+    (listed, next.map(|id| id.0))
+}
+
+fn replicas(groups: &Groups, catalog: Option<&Arc<CatalogView>>, listed: Listed) -> Vec<Replica> {
+    let replicas = listed.into_iter().filter_map(|(id, open)| match open {
+        Some(group) => Some(replica(groups.me().0, &group, catalog)),
+        None => parked(groups, catalog?, id),
+    });
+    replicas.collect()
+}
+
+/// A replica that is closed because its group is not used.
+fn parked(groups: &Groups, catalog: &CatalogView, id: GroupId) -> Option<Replica> {
+    catalog.read(|c| {
+        let replica = |record: &GroupRecord| {
+            let last = groups.last_parked(id);
+            let end = last.map_or(0, |last| last.index + 1);
+            Replica {
+                group: record.group_id,
+                kind: MachineKind::of_group(record).name().to_owned(),
+                queue: record.resource.as_ref().map(ToString::to_string),
+                placed: record.replicas.clone(),
+                term: last.map_or(0, |last| last.term),
+                applied: end,
+                last: end,
+                checkpointed: end,
+                first: end,
+                last_entry: last.map(|last| (last.index, last.term)),
+                bytes: groups.parked_messages(id).unwrap_or_default().bytes,
+                voters: vec![record.members.clone()],
+                parked: true,
+                ..Replica::default()
+            }
+        };
+        c.group(id).map(replica)
+    })
+}
+
+fn members(catalog: &CatalogView) -> Vec<Member> {
+    let member = |n: NodeRecord| Member {
+        id: n.node_id,
+        api: n.api_address,
+        peer: n.peer_address,
+        admin: n.admin_address,
+        zone: n.zone,
+        version: n.version,
+    };
+    catalog.nodes().into_iter().map(member).collect()
+}
+
+/// An open replica of this node.
+fn replica(me: u64, group: &Group, catalog: Option<&Arc<CatalogView>>) -> Replica {
+    let leadership = group.leadership();
+    let progress = group.progress();
+    let record = catalog.and_then(|c| c.read(|c| c.group(group.id()).cloned()));
+    let placed = match &record {
+        Some(record) => record.replicas.clone(),
+        None => group
+            .members()
+            .0
+            .iter()
+            .chain(&group.members().1)
+            .map(|n| n.0)
+            .collect(),
+    };
+    Replica {
+        group: group.id().0,
+        kind: group.kind().name().to_owned(),
+        queue: record.and_then(|r| r.resource).map(|key| key.to_string()),
+        placed,
+        term: leadership.term,
+        leader: leadership.leader.map(|n: NodeId| n.0),
+        leads: leadership.leads,
+        applied: progress.applied,
+        last: progress.last,
+        checkpointed: progress.checkpointed,
+        first: progress.first,
+        bytes: group.replica().read(Machine::message_bytes),
+        verified: verified(me, group),
+        level: group.replica().read(Machine::level).0,
+        last_entry: group.last_entry(),
+        applied_ms: group.replica().read(Machine::now).0,
+        leads_with_lease: group.leads_with_lease(),
+        parked: false,
+        voters: group
+            .voter_sets()
+            .iter()
+            .map(|set| set.iter().map(|node| node.0).collect())
+            .collect(),
+    }
+}
+
+/// Groups that this node has anything of; none if the disk does not tell in time.
+async fn on_disk(groups: &Groups) -> Option<BTreeSet<GroupId>> {
+    tokio::time::timeout(DISK_TIMEOUT, groups.on_disk())
+        .await
+        .ok()?
+        .ok()
+}
+
+/// The groups in a range that are on the disk, or were placed here when they were created.
+fn expected(
+    admin: &Admin,
+    catalog: Option<&Arc<CatalogView>>,
+    on_disk: &BTreeSet<GroupId>,
+    range: Range<u64>,
+) -> BTreeSet<u64> {
+    let (me, wal) = (admin.node.me.node_id, admin.node.groups.wal());
+    let first = GroupId(range.start);
+    let on_disk = on_disk.range(first..).take_while(|id| id.0 < range.end);
+    // A replica that waits for another one's state has an empty log.
+    let with_log = on_disk.filter(|id| !wal.has_empty_log(**id));
+    let mut groups: BTreeSet<u64> = with_log.map(|id| id.0).collect();
+    if let Some(catalog) = catalog {
+        catalog.read(|c| {
+            let records = c
+                .groups_from(first)
+                .take_while(|group| group.group_id < range.end);
+            let here = records.filter(|group| group.was_born_on(me) && group.members.contains(&me));
+            groups.extend(here.map(|group| group.group_id));
+        });
+    }
+    groups.remove(&GroupId::CATALOG.0);
+    groups
+}
+
+fn quarantined(groups: &Groups, catalog: Option<&Arc<CatalogView>>) -> Vec<QuarantinedReplica> {
+    let replica = |quarantine: Quarantine| QuarantinedReplica {
+        group: quarantine.group.0,
+        queue: catalog
+            .and_then(|c| c.read(|c| c.group(quarantine.group).and_then(|g| g.resource.clone())))
+            .map(|q| format!("{}/{}/{}", q.account, q.region, q.name)),
+        cause: quarantine.broken.cause.name().to_owned(),
+        index: quarantine.broken.index,
+        reason: quarantine.broken.reason,
+        since_ms: quarantine.since.0,
+        version: quarantine.version,
+        log_file: groups
+            .log_aside(quarantine.group)
+            .map(|file| file.display().to_string()),
+    };
+    groups.quarantined().into_iter().map(replica).collect()
+}
+
+fn verified(node: u64, group: &Group) -> pb::Verified {
+    let seen = group.verification();
+    pb::Verified {
+        node,
+        pass: seen.pass,
+        slices: seen.slices,
+        equal: seen.equal,
+        unequal: seen.unequal,
+        divergence: seen.divergence.unwrap_or_default(),
+    }
+}
+
+fn put_aside(groups: &Groups) -> Vec<pb::PutAside> {
+    let put_aside = groups.put_aside().into_iter().map(|aside| pb::PutAside {
+        group: aside.group.0,
+        file: aside.path.display().to_string(),
+        reason: aside.reason,
+    });
+    put_aside.collect()
+}

@@ -1,0 +1,169 @@
+//! What happens to the other nodes, said once in this node's log: that one is silent, that it
+//! answers again, and which groups another node leads since. After the death of a node this is what
+//! an operator looks for first.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use node_core::routing::catalog::CatalogView;
+use raft::groups::Groups;
+use raft::types::{GroupId, NodeId};
+use tokio::time::Instant;
+use tokio_util::sync::CancellationToken;
+
+/// How often this looks.
+const INTERVAL: Duration = Duration::from_secs(1);
+/// A connection that breaks is usually there again by then.
+const SILENCE: Duration = Duration::from_secs(2);
+/// Groups that one line names.
+const NAMES_MAX: usize = 5;
+
+/// Looks until `end`.
+pub(crate) async fn watch(catalog: Arc<CatalogView>, groups: Arc<Groups>, end: CancellationToken) {
+    let mut interval = groups.cadence().every(INTERVAL);
+    let mut silences = Silences::default();
+    let mut leaders = Leaders::default();
+    let mut updates = groups.updates();
+    while end.run_until_cancelled(interval.tick()).await.is_some() {
+        let (now, peers) = (Instant::now(), catalog.peers());
+        let others = catalog.nodes().into_iter().map(|node| NodeId(node.node_id));
+        let others = others.filter(|node| *node != peers.me());
+        for notice in silences.look(now, others.map(|node| (node, peers.is_connected(node)))) {
+            match notice {
+                Notice::Silent(node) => {
+                    let address = peers.address(node).unwrap_or_default();
+                    tracing::warn!(%node, address, "node {node} is silent");
+                }
+                Notice::Back(node, after) => {
+                    tracing::info!(%node, seconds = after.as_secs(), "node {node} answers again");
+                }
+            }
+        }
+        // Each leader begins its term with an entry, which updates the replicas.
+        let look = updates.look(&groups);
+        for id in &look.closed {
+            leaders.0.remove(id);
+        }
+        let led = look
+            .open
+            .iter()
+            .map(|group| (group.id(), group.leadership().leader));
+        for (leader, groups) in leaders.look(led) {
+            let names = names(&catalog, &groups);
+            tracing::info!(%leader, count = groups.len(), "node {leader} leads now: {names}");
+        }
+    }
+}
+
+fn names(catalog: &CatalogView, groups: &[GroupId]) -> String {
+    let name = |group: &GroupId| {
+        let queue = catalog.read(|c| c.group(*group).and_then(|g| g.resource.clone()));
+        match queue {
+            Some(queue) => format!("{group} ({})", queue.name),
+            None if *group == GroupId::CATALOG => "the catalog".to_owned(),
+            None => group.to_string(),
+        }
+    };
+    let mut names: Vec<String> = groups.iter().take(NAMES_MAX).map(name).collect();
+    if groups.len() > NAMES_MAX {
+        names.push(format!("{} more", groups.len() - NAMES_MAX));
+    }
+    names.join(", ")
+}
+
+/// Something to say of a node.
+#[derive(Debug, PartialEq, Eq)]
+enum Notice {
+    Silent(NodeId),
+    Back(NodeId, Duration),
+}
+
+/// Since when nodes have been silent, and whether that was said.
+#[derive(Default)]
+struct Silences(BTreeMap<NodeId, (Instant, bool)>);
+
+impl Silences {
+    fn look(&mut self, now: Instant, nodes: impl Iterator<Item = (NodeId, bool)>) -> Vec<Notice> {
+        let mut before = std::mem::take(&mut self.0);
+        let mut notices = Vec::new();
+        for (node, answers) in nodes {
+            let known = before.remove(&node);
+            if answers {
+                if let Some((since, true)) = known {
+                    notices.push(Notice::Back(node, now.duration_since(since)));
+                }
+                continue;
+            }
+            let (since, mut said) = known.unwrap_or((now, false));
+            if !said && now.duration_since(since) >= SILENCE {
+                notices.push(Notice::Silent(node));
+                said = true;
+            }
+            self.0.insert(node, (since, said));
+        }
+        notices
+    }
+}
+
+/// The leader that each group had last.
+#[derive(Default)]
+struct Leaders(BTreeMap<GroupId, NodeId>);
+
+impl Leaders {
+    /// Gives the groups that have another leader than before, by leader. A group's first leader is
+    /// no news: there is one for each new queue.
+    fn look(
+        &mut self,
+        groups: impl Iterator<Item = (GroupId, Option<NodeId>)>,
+    ) -> BTreeMap<NodeId, Vec<GroupId>> {
+        let mut news: BTreeMap<NodeId, Vec<GroupId>> = BTreeMap::new();
+        for (group, leader) in groups {
+            let Some(leader) = leader else { continue };
+            if self.0.insert(group, leader).is_some_and(|known| known != leader) {
+                news.entry(leader).or_default().push(group);
+            }
+        }
+        news
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn silence_is_said_once_and_so_is_its_end() {
+        let begun = Instant::now();
+        let mut silences = Silences::default();
+        let mut look = |second, answers| {
+            let now = begun + Duration::from_secs(second);
+            silences.look(now, std::iter::once((NodeId(2), answers)))
+        };
+        assert_eq!(look(0, true), []);
+        assert_eq!(look(1, false), []);
+        assert_eq!(look(2, true), [], "a connection that broke");
+        assert_eq!(look(3, false), []);
+        assert_eq!(look(5, false), [Notice::Silent(NodeId(2))]);
+        assert_eq!(look(6, false), []);
+        assert_eq!(look(9, true), [Notice::Back(NodeId(2), Duration::from_secs(6))]);
+        assert_eq!(look(10, true), []);
+    }
+
+    #[test]
+    fn a_new_leader_is_said_once_for_all_its_groups() {
+        let mut leaders = Leaders::default();
+        let mut look = |led: [Option<u64>; 3]| {
+            let led = led.iter().zip(0..);
+            let news =
+                leaders.look(led.map(|(leader, group)| (GroupId(group), leader.map(NodeId))));
+            let news = news.into_iter();
+            news.map(|(leader, groups)| (leader.0, groups.len()))
+                .collect::<Vec<_>>()
+        };
+        assert_eq!(look([Some(1), Some(1), None]), [], "first leaders are no news");
+        assert_eq!(look([None, Some(2), Some(1)]), [(2, 1)]);
+        assert_eq!(look([Some(3), Some(3), Some(1)]), [(3, 2)]);
+        assert_eq!(look([Some(3), Some(3), Some(1)]), []);
+    }
+}

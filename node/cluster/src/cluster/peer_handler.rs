@@ -1,0 +1,111 @@
+//! What other nodes ask of this one.
+
+use std::sync::Arc;
+
+use futures::future::{BoxFuture, FutureExt, ready};
+use node_core::admission::Admission;
+use node_core::clock::AgreedClock;
+use node_core::routing::internal_client::InternalClient;
+use node_core::routing::local::Local;
+use parking_lot::{Mutex, RwLock};
+use prost::Message;
+use raft::command::catalog::NodeRecord;
+use raft::env::{Caller, Clock};
+use raft::group::Shortage;
+use raft::groups::Groups;
+use raft::peers::pb;
+use raft::peers::server::{PeerService, ReplicaService};
+use raft::types::GroupId;
+use tonic::Status;
+
+use super::claims;
+use super::identity::Identity;
+use crate::placement::stalls::Stalls;
+use crate::placement::survey;
+
+/// The serving side of a node, for its peers.
+pub struct PeerHandler {
+    /// Who this node is.
+    pub me: NodeRecord,
+    /// Its identity file.
+    pub identity: Arc<Mutex<Identity>>,
+    /// Its replicas.
+    pub groups: Arc<Groups>,
+    /// Its commands.
+    pub local: Arc<Local>,
+    /// Its clock.
+    pub clock: Arc<AgreedClock>,
+    /// Whether it is full.
+    pub admission: Arc<Admission>,
+    /// How the moves get on that it carries out.
+    pub stalls: Arc<Stalls>,
+    /// Its way to the catalog, for nodes that want to join and for operators; none before it
+    /// belongs to a cluster.
+    pub internal: RwLock<Option<InternalClient>>,
+}
+
+impl PeerService for PeerHandler {
+    fn group(&self, group: GroupId) -> Arc<dyn ReplicaService> {
+        self.groups.service(group)
+    }
+
+    fn command(
+        &self,
+        group: GroupId,
+        command: pb::Command,
+    ) -> BoxFuture<'static, pb::CommandReply> {
+        self.local.forwarded(group, command)
+    }
+
+    fn counts(&self, group: GroupId) -> pb::CountsReply {
+        self.local.counts(group)
+    }
+
+    fn park(&self, group: GroupId, asked: pb::Park) -> BoxFuture<'static, pb::ParkReply> {
+        let groups = self.groups.clone();
+        async move { groups.answer_park(group, asked).await }.boxed()
+    }
+
+    fn node_heartbeat(&self, heartbeat: pb::NodeHeartbeat) -> pb::NodeHeartbeatReply {
+        self.groups.answer_heartbeat(heartbeat)
+    }
+
+    fn sizes(&self, asked: pb::Sizes) -> pb::SizesReply {
+        survey::tell(&self.groups, &self.stalls, &asked)
+    }
+
+    fn node_state(&self) -> pb::NodeStateReply {
+        let mut state = pb::NodeStateReply {
+            clock_ms: self.clock.own().0,
+            time_ms: self.clock.stamp().map(|time| time.0),
+            ..pb::NodeStateReply::default()
+        };
+        match self.groups.shortages().of(self.groups.me()) {
+            None => return state,
+            Some(Shortage::Full { free_bytes, .. }) => state.free_bytes = Some(free_bytes),
+            Some(Shortage::Largest(groups)) => {
+                state.only_largest = true;
+                state.largest = groups.iter().map(|id| id.0).collect();
+            }
+        }
+        let full = self.admission.own();
+        (state.disk_full, state.memory_full) = (full.disk, full.memory);
+        state
+    }
+
+    fn hello(
+        &self,
+        hello: pb::HelloRequest,
+        caller: &Caller,
+    ) -> BoxFuture<'static, Result<pb::HelloReply, Status>> {
+        let Ok(asker) = NodeRecord::decode(hello.node.clone()) else {
+            return ready(Err(Status::invalid_argument("no node introduces itself"))).boxed();
+        };
+        let too_old = |error: anyhow::Error| Status::failed_precondition(error.to_string());
+        let claimed = claims::check(caller, &asker, self.same_folder(&asker).as_ref());
+        match claimed.and_then(|()| super::levels::check_peer(&asker).map_err(too_old)) {
+            Ok(()) => self.greeted(hello, asker).map(Ok).boxed(),
+            Err(refusal) => ready(Err(refusal)).boxed(),
+        }
+    }
+}

@@ -1,0 +1,119 @@
+//! Writes nodes into the catalog: this one, and those that want to join.
+
+use std::sync::Arc;
+
+use bytes::Bytes;
+use node_core::routing::internal_client::InternalClient;
+use node_core::routing::router::{Command, Router};
+use prost::Message;
+use raft::command::catalog::{
+    CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, NodeRecord, RefusalReason,
+};
+use raft::command::cluster::AdmitNode;
+use raft::peers::pb;
+use raft::types::{GroupId, NodeId};
+
+/// Why a node is not registered.
+pub(super) enum Registration {
+    /// For good.
+    Refused(String),
+    /// It was taken out of the cluster.
+    Removed(String),
+    /// It may work later.
+    NotNow(String),
+}
+
+/// Writes a node's record into the catalog.
+///
+/// # Errors
+/// See [`Registration`].
+pub(super) async fn register(router: &Router, record: NodeRecord) -> Result<(), Registration> {
+    let node_id = record.node_id;
+    let command = CatalogCommand {
+        invocation: Bytes::new(),
+        op: Some(CatalogOp::RegisterNode(record)),
+    };
+    let command = Command {
+        group: GroupId::CATALOG,
+        replicas: Arc::from([] as [NodeId; 0]),
+        bytes: command.encode_to_vec().into(),
+        receive: None,
+    };
+    let reply = router.command(command).await;
+    let reply = reply.map_err(|error| Registration::NotNow(error.to_string()))?;
+    match reply.into_message().and_then(|reply: CatalogReply| reply.answer) {
+        Some(CatalogAnswer::Done(_)) => Ok(()),
+        Some(CatalogAnswer::Refused(refusal)) => Err(match refusal.reason() {
+            RefusalReason::NodeIsAnother => Registration::Refused(number_taken(node_id)),
+            RefusalReason::NodeRemoved => Registration::Removed(removed(node_id)),
+            RefusalReason::NodeBelowLevel => {
+                Registration::Refused(below_level(node_id, &refusal.subject))
+            }
+            other => Registration::Refused(format!("{other:?}")),
+        }),
+        other => Err(Registration::NotNow(format!("unexpected reply {other:?}"))),
+    }
+}
+
+/// Registers a node that wants to join this cluster.
+pub(super) async fn take_in(
+    router: &Router,
+    asker: NodeRecord,
+    mut reply: pb::HelloReply,
+) -> pb::HelloReply {
+    match register(router, asker).await {
+        Ok(()) => reply.joined = true,
+        Err(Registration::Refused(reason) | Registration::Removed(reason)) => {
+            reply.refusal = reason
+        }
+        Err(Registration::NotNow(reason)) => tracing::debug!(reason, "a node could not join yet"),
+    }
+    reply
+}
+
+/// Registers a node that takes any number.
+pub(super) async fn admit(
+    internal: &InternalClient,
+    asker: NodeRecord,
+    above: u64,
+    mut reply: pb::HelloReply,
+) -> pb::HelloReply {
+    let node_id = asker.node_id;
+    let admit = AdmitNode {
+        node: Some(asker),
+        above,
+    };
+    match internal.catalog(CatalogOp::AdmitNode(admit)).await {
+        Ok(CatalogAnswer::Node(node)) => {
+            reply.joined = true;
+            reply.number = node.node_id;
+        }
+        Ok(CatalogAnswer::Refused(refusal))
+            if refusal.reason() == RefusalReason::NodeBelowLevel =>
+        {
+            reply.refusal = below_level(node_id, &refusal.subject);
+        }
+        Ok(answer) => tracing::warn!(?answer, "a node could not be given a number"),
+        Err(error) => tracing::debug!(%error, "a node could not join yet"),
+    }
+    reply
+}
+
+pub(super) fn number_taken(node_id: u64) -> String {
+    format!(
+        "node {node_id} is a member with another data directory; a node whose directory was lost \
+         needs a new number: start it with --renumber, then run \
+         `millrace cluster remove {node_id} --lost`"
+    )
+}
+
+pub(super) fn removed(node_id: u64) -> String {
+    format!("node {node_id} was taken out of the cluster, and its number is not used again")
+}
+
+fn below_level(node_id: u64, level: &str) -> String {
+    format!(
+        "the cluster has level {level}, which the version of Millrace on node {node_id} does not know: \
+         run a newer version there"
+    )
+}

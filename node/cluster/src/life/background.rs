@@ -1,0 +1,212 @@
+//! Everything that a node does beside answering.
+
+use std::time::Duration;
+
+use anyhow::Context;
+use node_core::admission;
+use node_core::workers::Workers;
+use node_core::workers::expiry::Expiry;
+use node_core::workers::frame::Frame;
+use raft::env::Listener;
+use raft::peers::server;
+
+use super::core::Core;
+use super::join::Member;
+use super::tasks::Tasks;
+use crate::admin::scrape::{self, Sources};
+use crate::admin::service::Service;
+use crate::admin::{self, Admin};
+use crate::cluster::levels::{self, Levels};
+use crate::cluster::readiness::Starting;
+use crate::cluster::{membership, notices, quorum, states, strangers};
+use crate::placement;
+use crate::placement::moves::{self, Moves};
+use crate::placement::planner::{self, Planner, Policy};
+use crate::workers::parking::Parking;
+use crate::workers::verify::Verify;
+
+impl Core {
+    /// Serves other nodes and operators, and watches the machine. A node does so before it belongs
+    /// to a cluster.
+    pub(super) async fn start(
+        &self,
+        tasks: &mut Tasks,
+        peer_port: Box<dyn Listener>,
+        admin_port: Box<dyn Listener>,
+    ) -> Admin {
+        let end = tasks.end.clone();
+        let operators = Service {
+            env: self.env.clone(),
+            peer_handler: self.peer_handler.clone(),
+            readiness: self.readiness.clone(),
+        };
+        let more = self.readiness.grpc_health(end.clone()).await;
+        let more = more.add_service(operators.server());
+        let (peers, handler) = (self.peers.clone(), self.peer_handler.clone());
+        let serving = server::serve(peers, handler, peer_port, more, end.clone());
+        tasks.spawn(async { serving.await.context("the peer listener failed") });
+        let admin = Admin::new(self.sources());
+        let data_dir = self.config.data_dir.clone();
+        let usage = self.live.disk.clone();
+        tasks.spawn(scrape::watch(
+            usage,
+            self.env.clone(),
+            data_dir.clone(),
+            end.clone(),
+        ));
+        let open_metrics = self.config.peer_security.open_metrics;
+        tasks.spawn(admin::serve(admin.clone(), admin_port, open_metrics, end.clone()));
+        tasks.spawn(admission::watch(
+            self.admission.clone(),
+            self.watched.clone(),
+            self.config.marks,
+            self.env.clone(),
+            data_dir,
+            self.groups.clone(),
+            end.clone(),
+        ));
+        tasks.spawn(states::keep(
+            self.clock.clone(),
+            self.groups.clone(),
+            self.peers.clone(),
+            end,
+        ));
+        admin
+    }
+
+    fn sources(&self) -> Sources {
+        Sources {
+            env: self.env.clone(),
+            declarations: self.registry.metrics(),
+            live: self.live.clone(),
+            clock: self.clock.clone(),
+            admission: self.admission.clone(),
+            watched: self.watched.clone(),
+            groups: self.groups.clone(),
+            peers: self.peers.clone(),
+            polls: self.polls.clone(),
+            outlook: self.outlook.clone(),
+            readiness: self.readiness.clone(),
+            me: self.me.clone(),
+            api_tls: self.config.http.tls.clone(),
+            limits: self.config.limits,
+            election_timeout: Duration::from_millis(self.config.timing.election_max_ms),
+        }
+    }
+}
+
+impl Member {
+    /// Does this node's part of the cluster's work.
+    pub(super) fn start(&self, tasks: &mut Tasks) {
+        self.place(tasks);
+        self.work(tasks);
+        self.stay(tasks);
+    }
+
+    /// Has the groups where the catalog wants them.
+    fn place(&self, tasks: &mut Tasks) {
+        let (core, end) = (&self.core, &tasks.end.clone());
+        tasks.spawn(placement::follow(
+            self.catalog.clone(),
+            core.groups.clone(),
+            core.peers.clone(),
+            core.polls.clone(),
+            self.internal.clone(),
+            end.clone(),
+        ));
+        let moves = Moves {
+            catalog: self.catalog.clone(),
+            groups: core.groups.clone(),
+            peers: core.peers.clone(),
+            internal: self.internal.clone(),
+            stalls: core.stalls.clone(),
+        };
+        tasks.spawn(moves::run(moves, end.clone()));
+        tasks.spawn(quorum::watch(
+            core.groups.clone(),
+            core.peers.clone(),
+            end.clone(),
+        ));
+        let (groups, peers) = (core.groups.clone(), core.peers.clone());
+        tasks.spawn(placement::full_leader::step_down(groups, peers, end.clone()));
+        let planner = Planner {
+            policy: Policy {
+                replicas: core.config.partitions.replicas,
+                replace_after: core.config.replace_after,
+                snapshot_bytes_per_second: core.config.snapshots.bytes_per_second,
+            },
+            catalog: self.catalog.clone(),
+            groups: core.groups.clone(),
+            peers: core.peers.clone(),
+            internal: self.internal.clone(),
+            stalls: core.stalls.clone(),
+            outlook: core.outlook.clone(),
+        };
+        tasks.spawn(planner::run(planner, end.clone()));
+    }
+
+    /// Does what is due in the groups that this node leads.
+    fn work(&self, tasks: &mut Tasks) {
+        let (core, end) = (&self.core, &tasks.end.clone());
+        let levels = Levels {
+            internal: self.internal.clone(),
+            groups: core.groups.clone(),
+            peers: core.peers.clone(),
+            identity: core.identity.clone(),
+        };
+        tasks.spawn(levels::run(levels, end.clone()));
+        let mut workers = Workers::new(Frame {
+            panics: core.live.panics.clone(),
+            stop: end.clone(),
+        });
+        self.services.add_workers(&mut workers);
+        let groups = core.groups.clone();
+        workers.add(Expiry { groups });
+        let parking = Parking {
+            peers: core.peers.clone(),
+            env: core.env.clone(),
+            groups: core.groups.clone(),
+            catalog: self.catalog.clone(),
+            after: core.config.park_after,
+        };
+        workers.add_sweep(parking);
+        workers.add_sweep(Verify(core.groups.clone()));
+        for worker in workers.into_tasks() {
+            tasks.spawn_safe(worker);
+        }
+    }
+
+    /// Keeps the node a member, and up to date.
+    fn stay(&self, tasks: &mut Tasks) {
+        let (core, end) = (&self.core, &tasks.end.clone());
+        let replace_after = core.config.replace_after;
+        tasks.spawn_safe(membership::keep(self.catalog.clone(), replace_after, end.clone()));
+        tasks.spawn_safe(self.catalog.clone().keep_recent(end.clone()));
+        let (groups, until) = (core.groups.clone(), end.clone());
+        tasks.spawn(async move { Ok(groups.maintain(until).await?) });
+        tasks.spawn_safe(notices::watch(
+            self.catalog.clone(),
+            core.groups.clone(),
+            end.clone(),
+        ));
+        tasks.spawn_safe(strangers::watch(
+            core.env.clone(),
+            core.config.seeds.clone(),
+            core.me.clone(),
+            core.peers.clone(),
+            core.readiness.clone(),
+            end.clone(),
+        ));
+        let starting = Starting {
+            readiness: core.readiness.clone(),
+            env: core.env.clone(),
+            seeds: core.config.seeds.clone(),
+            me: core.me.clone(),
+            catalog: self.catalog.clone(),
+            router: core.router.clone(),
+            peers: core.peers.clone(),
+            founders: core.identity.lock().founders().len(),
+        };
+        tasks.spawn(starting.achieve(end.clone()));
+    }
+}

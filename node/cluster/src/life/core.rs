@@ -1,0 +1,181 @@
+//! What a node consists of before it belongs to a cluster.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use anyhow::Context;
+use node_core::admission::{Admission, Watched};
+use node_core::clock::AgreedClock;
+use node_core::config::{Config, fit_disk};
+use node_core::edge::http::Port;
+use node_core::routing::local::Local;
+use node_core::routing::long_polls::Polls;
+use node_core::routing::router::Router;
+use node_core::service::Registry;
+use parking_lot::{Mutex, RwLock};
+use raft::command::catalog::NodeRecord;
+use raft::env::{Acceptor, Env, Listener};
+use raft::groups::{Groups, GroupsOptions};
+use raft::level::Level;
+use raft::peers::Peers;
+use raft::store::{FileStore, FileStoreOptions, Store, StoreError};
+
+use crate::admin::scrape::Live;
+use crate::cluster::identity::Identity;
+use crate::cluster::levels;
+use crate::cluster::peer_handler::PeerHandler;
+use crate::cluster::readiness::Readiness;
+use crate::placement::planner::Outlook;
+use crate::placement::stalls::Stalls;
+
+/// The parts of a node. Clones share them.
+#[derive(Clone)]
+pub(super) struct Core {
+    pub(super) config: Config,
+    pub(super) registry: Arc<dyn Registry>,
+    pub(super) env: Env,
+    /// This node, as others know it.
+    pub(super) me: NodeRecord,
+    pub(super) identity: Arc<Mutex<Identity>>,
+    pub(super) clock: Arc<AgreedClock>,
+    pub(super) peers: Arc<Peers>,
+    pub(super) groups: Arc<Groups>,
+    pub(super) polls: Arc<Polls>,
+    pub(super) admission: Arc<Admission>,
+    pub(super) watched: Watched,
+    pub(super) router: Arc<Router>,
+    pub(super) stalls: Arc<Stalls>,
+    pub(super) outlook: Arc<Outlook>,
+    pub(super) peer_handler: Arc<PeerHandler>,
+    pub(super) readiness: Readiness,
+    pub(super) live: Arc<Live>,
+}
+
+/// The node's open ports.
+pub(super) struct Ports {
+    pub(super) api: Port,
+    pub(super) peers: Box<dyn Listener>,
+    pub(super) admin: Box<dyn Listener>,
+}
+
+impl Core {
+    /// Opens the data folder.
+    ///
+    /// # Errors
+    /// If another process uses the folder, or what is in it cannot be read.
+    pub(super) fn open(
+        mut config: Config,
+        registry: Arc<dyn Registry>,
+        mut env: Env,
+    ) -> anyhow::Result<Core> {
+        let mut identity = Identity::open(&env, &config.data_dir, config.node_id)?;
+        config.node_id = identity.node();
+        let clock = AgreedClock::new(env.clock.clone(), config.node_id);
+        env.clock = clock.clone();
+        identity.own_log(&config.data_dir.join("wal"))?;
+        let me = record(&config, &identity, env.level);
+        fit_disk(&mut config, &env);
+        let identity = Arc::new(Mutex::new(identity));
+        let peers = Peers::new(env.clone(), config.node_id);
+        peers.require_level(identity.lock().level());
+        peers.set_own_address(&me.peer_address);
+        let groups = open_groups(&config, &env, &peers)?;
+        let polls = Polls::new(config.limits.polls);
+        let admission = Admission::new();
+        let local = Local::new(groups.clone(), peers.clone(), polls.clone(), admission.clone());
+        let router = Router::new(groups.clone(), peers.clone(), local.clone(), &config.limits);
+        let stalls = Arc::new(Stalls::default());
+        let peer_handler = Arc::new(PeerHandler {
+            me: me.clone(),
+            identity: identity.clone(),
+            groups: groups.clone(),
+            local,
+            clock: clock.clone(),
+            admission: admission.clone(),
+            stalls: stalls.clone(),
+            internal: RwLock::new(None),
+        });
+        Ok(Core {
+            config,
+            registry,
+            env,
+            me,
+            identity,
+            clock,
+            peers,
+            groups,
+            polls,
+            admission,
+            watched: Watched::default(),
+            router,
+            stalls,
+            outlook: Arc::default(),
+            peer_handler,
+            readiness: Readiness::default(),
+            live: Arc::default(),
+        })
+    }
+
+    /// Opens the node's ports.
+    ///
+    /// # Errors
+    /// If one of them is in use, or may not be opened.
+    pub(super) async fn bind(&self) -> anyhow::Result<Ports> {
+        let config = &self.config;
+        let bind = async |address: &str| {
+            let listener = self.env.net.bind(address).await;
+            listener.with_context(|| format!("cannot listen on {address}"))
+        };
+        let api = Acceptor::new(bind(&config.listen).await?, config.limits.connections);
+        let ports = Ports {
+            api: Port::new(api, config.http.tls.server.clone()),
+            peers: bind(&config.peer_listen).await?,
+            admin: bind(&config.admin_listen).await?,
+        };
+        tracing::info!(node = %config.node_id, api = config.listen, peers = config.peer_listen,
+            admin = config.admin_listen, data = %config.data_dir.display(), "listening");
+        Ok(ports)
+    }
+}
+
+fn open_groups(config: &Config, env: &Env, peers: &Arc<Peers>) -> anyhow::Result<Arc<Groups>> {
+    let options = GroupsOptions {
+        timing: config.timing,
+        checkpoint_bytes: config.checkpoint_bytes,
+        wal: config.wal.clone(),
+        blobs: config.blobs,
+        snapshots: config.snapshots,
+    };
+    let store = || open_store(&config.data_dir, env);
+    Ok(Groups::start(
+        env.clone(),
+        &config.data_dir,
+        store,
+        peers.clone(),
+        options,
+    )?)
+}
+
+/// Opens the checkpoints in a data folder.
+pub fn open_store(data_dir: &Path, env: &Env) -> Result<Arc<dyn Store>, StoreError> {
+    let folder = data_dir.join("checkpoints");
+    let options = FileStoreOptions::default();
+    let store = FileStore::open(env.disk.clone(), env.random.clone(), &folder, options)?;
+    Ok(Arc::new(store))
+}
+
+fn record(config: &Config, identity: &Identity, level: Level) -> NodeRecord {
+    let at = |address: &str| {
+        let port = address.rsplit(':').next().unwrap_or_default();
+        format!("{}:{port}", config.advertise)
+    };
+    NodeRecord {
+        node_id: config.node_id.0,
+        incarnation: identity.incarnation().to_owned().into_bytes().into(),
+        peer_address: at(&config.peer_listen),
+        api_address: at(&config.listen),
+        admin_address: at(&config.admin_listen),
+        zone: config.zone.clone(),
+        version: levels::own_version(level),
+    }
+}

@@ -1,0 +1,143 @@
+//! How a node that has started comes to its catalog, and with it to its cluster.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use node_core::routing::catalog::{self, CatalogView};
+use node_core::routing::internal_client::InternalClient;
+use node_core::service::{Addresses, Backend, Services};
+use raft::group::OpenError;
+use raft::groups::{InitialMembers, Origin};
+use raft::machine::MachineKind;
+use raft::types::{GroupId, NodeId};
+
+use super::core::Core;
+use crate::cluster::{bootstrap, readiness};
+
+/// Pause between attempts to get a lost state from the other nodes.
+const STATE_PAUSE: Duration = Duration::from_millis(250);
+
+/// A node that belongs to a cluster.
+pub(super) struct Member {
+    pub(super) core: Core,
+    pub(super) catalog: Arc<CatalogView>,
+    pub(super) internal: InternalClient,
+    pub(super) services: Arc<Services>,
+}
+
+impl Core {
+    /// Founds a cluster, joins one, or goes on in the one that the node belongs to.
+    ///
+    /// # Errors
+    /// If the cluster refuses the node, or the catalog's files cannot be read.
+    pub(super) async fn join(&self) -> anyhow::Result<Member> {
+        let waits = self.readiness.waits();
+        bootstrap::belong(
+            &self.env,
+            &self.config,
+            &self.identity,
+            &self.me,
+            &self.peers,
+            waits,
+        )
+        .await?;
+        let catalog = self.open_catalog().await?;
+        self.router.set_catalog(catalog.clone());
+        let internal = InternalClient {
+            catalog: catalog.clone(),
+            router: self.router.clone(),
+        };
+        *self.peer_handler.internal.write() = Some(internal.clone());
+        let backend = Backend {
+            env: self.env.clone(),
+            catalog: catalog.clone(),
+            router: self.router.clone(),
+            groups: self.groups.clone(),
+            polls: self.polls.clone(),
+            limits: self.config.limits,
+            addresses: Addresses::new(&self.config),
+            partitions: self.config.partitions,
+        };
+        Ok(Member {
+            core: self.clone(),
+            catalog,
+            internal,
+            services: Services::start(&*self.registry, backend),
+        })
+    }
+
+    /// Opens the catalog. A node that lost its state gets it from whomever it can reach, and finds
+    /// them by its seeds: where the others are is in the catalog otherwise.
+    async fn open_catalog(&self) -> anyhow::Result<Arc<CatalogView>> {
+        let (groups, peers) = (&self.groups, &self.peers);
+        let (founders, noted) = self.note_addresses();
+        let begun = self.leave_older_epoch(noted).await?;
+        let mut retries = groups.retries();
+        loop {
+            retries.mark_unchanged();
+            let origin = match founders.first() {
+                _ if noted > 0 => Origin::Joins,
+                Some(first) => Origin::Founded(InitialMembers {
+                    members: founders.iter().copied().collect(),
+                    first: *first == peers.me(),
+                }),
+                // A number belongs to one data folder for ever: under this one, nobody had a
+                // replica before.
+                None => Origin::Learns,
+            };
+            let enters = catalog::enters(begun);
+            // Every node of the cluster has a replica of the catalog.
+            let known = peers.known();
+            let opened =
+                groups.open(GroupId::CATALOG, MachineKind::Catalog, &known, enters, origin);
+            match opened.await {
+                Ok(group) => return Ok(CatalogView::new(group, peers.clone())),
+                Err(error @ OpenError::NoState(_)) => {
+                    let waits = self.readiness.waits();
+                    waits.wait(format!("waits for the catalog's state: {error}"));
+                    let seeds = &self.config.seeds;
+                    readiness::find_members(&self.env, seeds, &self.me, peers, None).await?;
+                    tokio::time::sleep(STATE_PAUSE).await;
+                }
+                Err(error @ OpenError::Quarantined(_)) => {
+                    tracing::error!(%error, "this node serves no clients until its replica of the catalog is retried");
+                    let waits = self.readiness.waits();
+                    waits.wait(format!("{error}; see `millrace cluster retry catalog`"));
+                    retries.changed().await?;
+                }
+                Err(error) => return Err(error.into()),
+            }
+        }
+    }
+
+    /// Notes where the founders and the nodes known from before are. Returns the founders, and the
+    /// epoch of the catalog that this node has noted.
+    fn note_addresses(&self) -> (Vec<NodeId>, u64) {
+        let identity = self.identity.lock();
+        let founders = identity.founders();
+        let addresses = founders.iter().map(|node| (node.node_id, &node.peer_address));
+        let known = identity.acquaintances();
+        let known = known.iter().map(|node| (node.node_id, &node.peer_address));
+        for (node, address) in addresses.chain(known) {
+            if NodeId(node) != self.peers.me() {
+                self.peers.set_address(NodeId(node), address);
+            }
+        }
+        let founders = founders.iter().map(|node| NodeId(node.node_id)).collect();
+        (founders, identity.catalog_epoch())
+    }
+
+    /// Forgets a replica of an earlier epoch than `noted`. Returns the epoch to begin in.
+    async fn leave_older_epoch(&self, noted: u64) -> anyhow::Result<u64> {
+        let had = self.groups.log_on_disk(GroupId::CATALOG).await?;
+        if had.is_some_and(|had| had.epoch() < noted) {
+            tracing::warn!(
+                epoch = noted,
+                "this node's replica of an earlier epoch of the catalog is removed"
+            );
+            self.groups.leave(GroupId::CATALOG).await?;
+        }
+        // A recovery may have been cut short behind the log.
+        Ok(had.map_or(noted, |had| had.epoch().max(noted)))
+    }
+}

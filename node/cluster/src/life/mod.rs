@@ -1,0 +1,206 @@
+//! The life of a node: it opens its data folder, joins its cluster, serves, and hands over what it
+//! leads before it ends.
+//!
+//! A node may live several times in one process. A life ends, for instance, when the node gets
+//! another number, or when the catalog goes on without this node's replica.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures::future::BoxFuture;
+use node_core::config::Config;
+use node_core::edge::{http, not_ready};
+use node_core::routing::catalog::CatalogView;
+use node_core::service::Registry;
+use parking_lot::Mutex;
+use raft::env::Env;
+use raft::groups::{GroupFault, Groups, StartError};
+use raft::types::GroupId;
+use raft::wal::WalError;
+use tokio::time::Instant;
+use tokio_util::sync::CancellationToken;
+
+use crate::cluster::bootstrap::StartOver;
+use crate::cluster::identity::{Acquaintance, Identity, when_there_is_room};
+use crate::cluster::readiness::Removed;
+use crate::cluster::shutdown;
+
+mod background;
+mod core;
+mod join;
+mod tasks;
+
+pub use self::core::open_store;
+use self::core::{Core, Ports};
+use join::Member;
+use tasks::Tasks;
+
+/// Pause before the next life, while connections of the last one still use the log.
+const IN_USE_PAUSE: Duration = Duration::from_millis(250);
+/// How long connections may take to notice that a life has ended.
+const END_MAX: Duration = Duration::from_secs(10);
+
+/// Runs a node until `stop`, then hands over what it leads and ends.
+///
+/// # Errors
+/// If it cannot start, is refused by its cluster, or its disk fails: then it must not go on.
+///
+/// The future is boxed so that a node is compiled once. The compiler makes the code of an `async
+/// fn` again in each crate that awaits it, with all that it calls.
+pub fn run(
+    config: Config,
+    registry: Arc<dyn Registry>,
+    env: Env,
+    stop: CancellationToken,
+) -> BoxFuture<'static, anyhow::Result<()>> {
+    Box::pin(lives(config, registry, env, stop))
+}
+
+async fn lives(
+    config: Config,
+    registry: Arc<dyn Registry>,
+    env: Env,
+    stop: CancellationToken,
+) -> anyhow::Result<()> {
+    let mut last_end: Option<Instant> = None;
+    loop {
+        match live(config.clone(), registry.clone(), env.clone(), stop.clone()).await {
+            // The last connections of the life before have not noticed its end yet.
+            Err(error)
+                if is_in_use(&error) && last_end.is_some_and(|end| end.elapsed() < END_MAX) =>
+            {
+                tokio::time::sleep(IN_USE_PAUSE).await;
+                continue;
+            }
+            Err(error) if error.is::<StartOver>() => tracing::info!("{error}"),
+            // The next life waits, with an admin port that says why, until an operator retries.
+            Err(error) if is_without_catalog(&error) => tracing::error!("{error}"),
+            Err(error) if error.is::<Superseded>() => tracing::warn!("{error}"),
+            Err(error) if error.is::<Removed>() && config.renumber => {
+                tracing::warn!("{error}; it gives up what it has and joins as a new node");
+                Identity::open(&env, &config.data_dir, config.node_id)?.spend()?;
+            }
+            ended => return ended,
+        }
+        last_end = Some(Instant::now());
+    }
+}
+
+/// One life of a node: as long as it has one number.
+async fn live(
+    config: Config,
+    registry: Arc<dyn Registry>,
+    env: Env,
+    stop: CancellationToken,
+) -> anyhow::Result<()> {
+    let core = Core::open(config, registry, env)?;
+    let Ports { api, peers, admin } = core.bind().await?;
+    // `stop` begins the shutdown; `end` ends everything that must work during it.
+    let end = CancellationToken::new();
+    let _end_with_this_function = end.clone().drop_guard();
+    let mut tasks = Tasks::new(end.clone());
+    let admin = core.start(&mut tasks, peers, admin).await;
+    let member = tokio::select! {
+        // Whatever has happened already counts.
+        biased;
+        () = stop.cancelled() => return Ok(()),
+        member = core.join() => member?,
+        () = not_ready::refuse(&core.env, &core.registry, &api, &core.config.http.origins) => {
+            anyhow::bail!("the API's listener ended by itself")
+        }
+    };
+    admin.set_joined(member.catalog.clone(), member.services.clone());
+    member.start(&mut tasks);
+    let drain = member.serve(&mut tasks, api);
+    let outcome = tokio::select! {
+        // A fault ends the node even while it is being asked to stop.
+        biased;
+        fault = core.groups.wal().until_failed() => Err(anyhow::anyhow!("the log failed: {fault}")),
+        error = tasks.failed() => Err(error),
+        superseded = follow_catalog(&member.catalog, &core.identity) => {
+            superseded.and_then(|epoch| Err(Superseded(epoch).into()))
+        }
+        () = stop.cancelled() => {
+            core.readiness.lost();
+            shutdown::hand_over(&core.groups, &core.peers).await;
+            drain.cancel();
+            shutdown::drained(&core.live.requests).await;
+            Ok(())
+        }
+    };
+    let outcome = match outcome {
+        Err(error) => Err(reason(&core.groups, error).await),
+        ended => ended,
+    };
+    end.cancel();
+    core.groups.shutdown().await;
+    tasks.shutdown().await;
+    outcome
+}
+
+impl Member {
+    /// Serves clients until the returned token is cancelled, then only what they began.
+    fn serve(&self, tasks: &mut Tasks, port: http::Port) -> CancellationToken {
+        let core = &self.core;
+        let readiness = core.readiness.clone();
+        let frontend = http::Frontend::new(
+            core.registry.clone(),
+            self.services.clone(),
+            Box::new(move || readiness.may_serve()),
+            core.live.requests.clone(),
+            &core.config,
+        );
+        let drain = CancellationToken::new();
+        let stop = http::Stop {
+            drain: drain.clone(),
+            end: tasks.end.clone(),
+        };
+        tasks.spawn_safe(frontend.run(port, stop));
+        drain
+    }
+}
+
+/// The catalog goes on in a later epoch, without this node's replica. The node begins a new life,
+/// in which it joins it.
+#[derive(Debug, thiserror::Error)]
+#[error("the catalog goes on in epoch {0}: this node forgets its replica and joins it")]
+struct Superseded(u64);
+
+fn is_in_use(error: &anyhow::Error) -> bool {
+    matches!(error.downcast_ref(), Some(StartError::Wal(WalError::Locked(_))))
+}
+
+fn is_without_catalog(error: &anyhow::Error) -> bool {
+    let fault = error.downcast_ref::<GroupFault>();
+    fault.is_some_and(|fault| fault.is_quarantined)
+}
+
+/// Returns the catalog's epoch once it is a later one than this node's replica has, and noted.
+async fn follow_catalog(catalog: &CatalogView, identity: &Mutex<Identity>) -> anyhow::Result<u64> {
+    let epoch = catalog.group().superseded().await;
+    let known = || {
+        let nodes = catalog.nodes().into_iter().map(|node| Acquaintance {
+            node_id: node.node_id,
+            peer_address: node.peer_address,
+        });
+        nodes.collect()
+    };
+    when_there_is_room(|| identity.lock().enter_catalog_epoch(epoch, known())).await?;
+    Ok(epoch)
+}
+
+/// Why a node's life ends. Whoever follows a catalog that breaks may end before its quarantine is
+/// noted.
+async fn reason(groups: &Groups, error: anyhow::Error) -> anyhow::Error {
+    // Faults of the log or the store are told by who has met them.
+    let _ = groups.tend_faults().await;
+    match groups.quarantine_of(GroupId::CATALOG) {
+        Some(quarantine) => GroupFault {
+            group: quarantine.group,
+            reason: quarantine.broken.reason,
+            is_quarantined: true,
+        }
+        .into(),
+        None => error,
+    }
+}

@@ -1,0 +1,33 @@
+//! What has one line for each group.
+
+node_core::declare_metrics! {
+    /// The metrics of `/metrics/groups`, each with a line for each replica on the node.
+    OF_GROUPS;
+
+    GROUP_LEADS: Gauge One ["group", "queue"] "millrace_raft_group_leads"
+        "Whether this node leads the group.";
+    GROUP_LEADER: Gauge One ["group", "queue"] "millrace_raft_group_leader"
+        "The node that this replica takes for the leader, 0 if it knows none.";
+    GROUP_TERM: Gauge One ["group", "queue"] "millrace_raft_group_term"
+        "The term.";
+    GROUP_LAST: Gauge One ["group", "queue"] "millrace_raft_group_last_index"
+        "Index after the last entry of the log.";
+    GROUP_APPLIED: Gauge One ["group", "queue"] "millrace_raft_group_applied_index"
+        "Index after the last applied entry.";
+    GROUP_CHECKPOINTED: Gauge One ["group", "queue"] "millrace_raft_group_checkpointed_index"
+        "Index after the last entry that a checkpoint covers.";
+    GROUP_FIRST: Gauge One ["group", "queue"] "millrace_raft_group_first_index"
+        "Index of the first entry that is still in the log.";
+    GROUP_LOG: Gauge Bytes ["group", "queue"] "millrace_raft_group_log_bytes"
+        "Bytes of the group's entries that are still in the log.";
+    GROUP_LOG_HOLDS: Gauge Bytes ["group", "queue"] "millrace_raft_group_log_holds_bytes"
+        "Bytes of the log's segments from that of the group's oldest entry on, which cannot be used again before it goes. Told of quarantined replicas, too.";
+    GROUP_BYTES: Gauge Bytes ["group", "queue"] "millrace_raft_group_bytes"
+        "About how many bytes the messages have in this replica, in memory or in files.";
+    GROUP_WAITING: Gauge One ["group", "queue"] "millrace_raft_group_commands_waiting"
+        "Commands that wait for a batch.";
+    GROUP_FOLLOWER_LAG: Gauge One ["group", "queue", "follower"] "millrace_raft_group_follower_lag_entries"
+        "Entries that a follower lacks, as the leader knows; only told by the leader.";
+    GROUP_FOLLOWER_HEARD: Gauge Seconds ["group", "queue", "follower"] "millrace_raft_group_follower_heard_seconds"
+        "Time since the leader sent what the follower acknowledged last; only told by the leader.";
+}

@@ -1,0 +1,183 @@
+//! Opens the replicas that are placed here, several at a time. Those whose state must come from
+//! another node have a lane of their own, so that they do not keep the others waiting.
+
+use std::collections::{BTreeSet, VecDeque};
+
+use raft::command::catalog::GroupRecord;
+use raft::group::OpenError;
+use raft::machine::catalog::Catalog;
+use raft::quarantine::Cause;
+use raft::types::{GroupId, NodeId};
+
+use super::opening::open_one;
+use super::{Placement, epochs};
+
+/// Groups that are opened at a time.
+const OPENING_MAX: usize = 16;
+/// Parked groups that are opened at a time, because somebody waits for them.
+const WANTED_MAX: usize = 64;
+/// Groups that move here at a time. Each brings its whole state. The planner bounds the bytes that
+/// are on their way, and `--snapshot-bytes-per-second` what a node sends.
+const JOINING_MAX: usize = 16;
+
+/// What kind of work it is to open a replica.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Lane {
+    /// Somebody waits for it.
+    Wanted,
+    /// It is new, or on disk.
+    Here,
+    /// Its state must come from another node.
+    Joins,
+}
+
+impl Lane {
+    fn of(record: &GroupRecord, me: NodeId, is_kept: bool) -> Lane {
+        if is_kept || record.was_born_on(me.0) {
+            Lane::Here
+        } else {
+            Lane::Joins
+        }
+    }
+
+    /// How many may be opened at a time.
+    fn width(self) -> usize {
+        match self {
+            Lane::Wanted => WANTED_MAX,
+            Lane::Here => OPENING_MAX,
+            Lane::Joins => JOINING_MAX,
+        }
+    }
+}
+
+/// A group that is placed here and not open.
+struct Closed {
+    id: GroupId,
+    /// How it is opened; none if it stays parked.
+    lane: Option<Lane>,
+    /// Whether this node is to lead it.
+    leads: bool,
+}
+
+impl Placement {
+    /// Finds the groups among `these` that are placed here and not open. Unused ones are parked.
+    /// The others are queued to be opened.
+    pub(super) fn look_for_placed(&mut self, these: &BTreeSet<GroupId>) {
+        let closed: Vec<Closed> = self.catalog.read(|c| {
+            let records = these.iter().filter_map(|id| c.group(*id));
+            records.filter_map(|record| self.closed(c, record)).collect()
+        });
+        for Closed { id, lane, leads } in closed {
+            let Some(lane) = lane else {
+                if !self.groups.is_parked(id) {
+                    self.groups.park_unused(id);
+                }
+                continue;
+            };
+            if self.may_open(id) {
+                if leads && self.groups.is_parked(id) {
+                    self.to_lead.insert(id);
+                }
+                self.placed.entry(lane).or_default().push_back(id);
+            }
+        }
+    }
+
+    /// What is to be done with a group, if it is placed here and not open.
+    fn closed(&self, catalog: &Catalog, record: &GroupRecord) -> Option<Closed> {
+        let (me, id) = (self.groups.me(), GroupId(record.group_id));
+        let is_kept = self.left.contains(&id);
+        let is_here =
+            record.replicas.contains(&me.0) || epochs::still_takes_part(record, me, is_kept);
+        let is_closed = is_here && self.groups.get(id).is_none();
+        is_closed.then(|| Closed {
+            id,
+            lane: (!self.stays_parked(catalog, record)).then(|| Lane::of(record, me, is_kept)),
+            leads: record.replicas.first() == Some(&me.0),
+        })
+    }
+
+    pub(super) fn may_open(&self, id: GroupId) -> bool {
+        let is_known = self.is_current || self.left.contains(&id);
+        let is_broken = || {
+            let quarantine = self.groups.quarantine_of(id);
+            quarantine.is_some_and(|quarantine| quarantine.broken.cause != Cause::Files)
+        };
+        is_known && !self.waiting.contains(&id) && !self.is_under_way(id) && !is_broken()
+    }
+
+    /// Begins to open some of what was found, several at a time: one that has to ask its peers for
+    /// its state must not keep the others waiting.
+    pub(super) fn open_some(&mut self) {
+        for lane in [Lane::Wanted, Lane::Here, Lane::Joins] {
+            while self.has_room(lane)
+                && let Some(id) = self.placed.get_mut(&lane).and_then(VecDeque::pop_front)
+            {
+                // A group may have left while it waited here, and its replica been removed. Opened
+                // again, that would be a founder who has forgotten its log and its vote.
+                let record = self.catalog.read(|c| c.group(id).cloned());
+                let Some(record) = record.filter(|_| self.gone(id).is_none()) else {
+                    self.groups.unpark(id);
+                    continue;
+                };
+                if self.is_under_way(id) || self.groups.get(id).is_some() {
+                    continue;
+                }
+                self.under_way.insert((lane, id));
+                let (catalog, groups) = (self.catalog.clone(), self.groups.clone());
+                self.opening
+                    .spawn(async move { (id, open_one(&catalog, &groups, record).await) });
+            }
+        }
+    }
+
+    pub(super) fn is_under_way(&self, id: GroupId) -> bool {
+        self.under_way.iter().any(|(_, under_way)| *under_way == id)
+    }
+
+    pub(super) fn has_room(&self, lane: Lane) -> bool {
+        let under_way = self.under_way.iter().filter(|(other, _)| *other == lane).count();
+        under_way < lane.width()
+    }
+
+    pub(super) async fn opened(
+        &mut self,
+        (id, opened): (GroupId, Result<(), OpenError>),
+    ) -> anyhow::Result<()> {
+        self.under_way.retain(|(_, under_way)| *under_way != id);
+        let is_to_lead = self.to_lead.remove(&id);
+        if matches!(opened, Ok(()) | Err(OpenError::Quarantined(_))) {
+            self.used.insert(id);
+        }
+        if opened.is_err() {
+            // Nobody waits for it any more. It is closed like others that cannot be opened.
+            self.groups.unpark(id);
+        }
+        match opened {
+            // It may have been deleted, or have moved away, while it was being opened.
+            Ok(()) => {
+                if is_to_lead && let Some(group) = self.groups.get(id) {
+                    // If it has stopped, whoever looks after faults finds that.
+                    let _ = group.campaign().await;
+                }
+                self.close_superseded(&BTreeSet::from([id])).await;
+                self.look_for_gone(&BTreeSet::from([id]));
+                Ok(())
+            }
+            Err(error @ OpenError::NoState(_)) => {
+                self.waiting.insert(id);
+                tracing::debug!(%error, "a replica stays closed for now");
+                Ok(())
+            }
+            Err(OpenError::Quarantined(quarantine)) => {
+                tracing::debug!(%quarantine, "a replica stays closed");
+                if quarantine.broken.cause == Cause::Files {
+                    // The next attempt asks the other replicas for their state.
+                    self.waiting.insert(id);
+                }
+                Ok(())
+            }
+            Err(error) => Err(error.into()),
+        }
+    }
+}

@@ -1,0 +1,237 @@
+//! Carries out what the catalog wants of the groups that this node leads: an ordinary change of
+//! members, one step at a time. Each step follows from what is, so that whoever leads next goes on
+//! where this one stopped.
+//!
+//! New members learn first and vote only once they are nearly up to date; a change that takes all
+//! of them in and lets the others go follows at once. A leader that is to go hands over before it
+//! does. Then the catalog is told, and only then may who went forget its replica.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+use node_core::routing::catalog::CatalogView;
+use node_core::routing::internal_client::InternalClient;
+use raft::command::catalog::{CatalogOp, GroupRecord};
+use raft::command::cluster::SettleGroup;
+use raft::group::Group;
+use raft::groups::Groups;
+use raft::machine::Wake;
+use raft::peers::Peers;
+use raft::types::{GroupId, NodeId};
+use tokio::task::JoinSet;
+use tokio::time::Instant;
+use tokio_util::sync::CancellationToken;
+
+use super::give_back::There;
+use super::leader_transfer;
+use super::stalls::{Seen, Stalls};
+
+/// How often groups are looked at that are to change. Of the others, this node hears when they are.
+const INTERVAL: Duration = Duration::from_millis(250);
+/// Groups that are changed at a time.
+const AT_ONCE_MAX: usize = 32;
+/// Steps of one group in a row: those that follow at once from each other, and some to spare.
+const STEPS_MAX: usize = 8;
+/// One step may take so long before it is looked at anew.
+const STEP_MAX: Duration = Duration::from_secs(10);
+/// A learner may vote if it lacks fewer entries of the leader's log: one that nobody has heard of
+/// would count in majorities without being able to make one.
+pub(crate) const LAG_MAX: u64 = 1_000;
+
+/// What it needs to know and to reach.
+pub(crate) struct Moves {
+    /// Knows what is wanted.
+    pub catalog: Arc<CatalogView>,
+    /// Knows what this node leads.
+    pub groups: Arc<Groups>,
+    /// Knows who is there.
+    pub peers: Arc<Peers>,
+    /// Tells the catalog.
+    pub internal: InternalClient,
+    /// Knows how each move gets on.
+    pub stalls: Arc<Stalls>,
+}
+
+/// A group whose members are not those that it is to have.
+type Unsettled = (Arc<Group>, GroupRecord);
+/// A group, and the other node that is to lead it.
+pub(super) type Misplaced = (Arc<Group>, NodeId);
+
+/// What a step came to.
+enum Step {
+    /// The next one follows.
+    Done,
+    /// The catalog knows that the group has its members.
+    Settled,
+    /// It is looked at again soon.
+    Waits(String),
+}
+
+/// Carries out moves until `stop`.
+///
+/// # Errors
+/// None; it is a part of a node like others.
+pub(crate) async fn run(moves: Moves, stop: CancellationToken) -> anyhow::Result<()> {
+    let moves = Arc::new(moves);
+    let mut interval = moves.groups.cadence().every(INTERVAL);
+    let hears = |wake| matches!(wake, Wake::NewLeader | Wake::Placement(_));
+    let mut listener = moves.groups.listen(hears);
+    let (mut steps, mut under_way) = (JoinSet::new(), BTreeSet::new());
+    let (mut there, mut watched) = (There::default(), BTreeSet::new());
+    loop {
+        let is_tick = tokio::select! {
+            // The end comes first; wakes must not keep groups where they are.
+            biased;
+            () = stop.cancelled() => return Ok(()),
+            _ = interval.tick() => true,
+            woken = listener.next() => {
+                watched.extend(woken);
+                false
+            }
+        };
+        while let Some(done) = steps.try_join_next() {
+            under_way.remove(&done?);
+        }
+        let now = Instant::now();
+        let (unsettled, misplaced) = moves.sort(&mut watched);
+        moves
+            .stalls
+            .retain(&unsettled.iter().map(|(group, _)| group.id()).collect());
+        for (group, record) in unsettled {
+            let is_due = moves
+                .stalls
+                .look(group.id(), Seen::of(&group, record.version), now);
+            if is_due && under_way.len() < AT_ONCE_MAX && under_way.insert(group.id()) {
+                let moves = moves.clone();
+                steps.spawn(async move {
+                    moves.advance(&group, &record).await;
+                    group.id()
+                });
+            }
+        }
+        if is_tick {
+            moves.give_back(misplaced, &mut there).await;
+        }
+    }
+}
+
+impl Moves {
+    /// Finds, among these groups, those that this node leads and whose members are to change, and
+    /// those that another node is to lead. Only these, and groups whose leader is not known yet,
+    /// stay among them.
+    fn sort(&self, watched: &mut BTreeSet<GroupId>) -> (Vec<Unsettled>, Vec<Misplaced>) {
+        let (mut unsettled, mut misplaced) = (Vec::new(), Vec::new());
+        watched.retain(|id| {
+            let Some(group) = self.groups.get(*id) else {
+                return false;
+            };
+            match group.leads_by_now() {
+                Some(true) => {}
+                leads => return leads.is_none(),
+            }
+            self.catalog.read(|c| match c.group(*id) {
+                Some(record) if !record.is_settled() => {
+                    unsettled.push((group.clone(), record.clone()));
+                    true
+                }
+                Some(record) => {
+                    let leader = record.replicas.first().copied().map(NodeId);
+                    let leader = leader.filter(|leader| *leader != self.groups.me());
+                    misplaced.extend(leader.map(|leader| (group.clone(), leader)));
+                    leader.is_some()
+                }
+                None => false,
+            })
+        });
+        (unsettled, misplaced)
+    }
+
+    /// Goes on with a move as far as that is possible now.
+    async fn advance(&self, group: &Group, record: &GroupRecord) {
+        let id = group.id();
+        // Members change by the catalog's latest word only. By an older one, nodes could become
+        // members that the catalog does not know of, and go on with a queue that was deleted
+        // (`raft/machine/src/catalog/cluster/closings.rs`).
+        if self.catalog.catch_up(STEP_MAX).await.is_err() {
+            let reason = "the catalog has no leader".to_owned();
+            return self.stalls.failed(id, reason, Instant::now());
+        }
+        for _ in 0..STEPS_MAX {
+            // It may be wanted elsewhere by now, or another node may lead it.
+            if !self.is_still_wanted(group, record) {
+                return;
+            }
+            let step = tokio::time::timeout(STEP_MAX, self.step(group, record)).await;
+            match step {
+                Ok(Ok(Step::Done)) => self.stalls.done(id),
+                Ok(Ok(Step::Settled)) => return self.stalls.done(id),
+                Ok(Ok(Step::Waits(reason))) => return self.stalls.waits(id, reason),
+                Ok(Err(reason)) => {
+                    tracing::debug!(group = %id, reason, "a step of a move failed");
+                    return self.stalls.failed(id, reason, Instant::now());
+                }
+                Err(_) => {
+                    let reason = "no majority agrees to the change of members in time".to_owned();
+                    tracing::debug!(group = %id, reason, "a step of a move failed");
+                    return self.stalls.failed(id, reason, Instant::now());
+                }
+            }
+        }
+    }
+
+    fn is_still_wanted(&self, group: &Group, record: &GroupRecord) -> bool {
+        let version = self.catalog.read(|c| c.group(group.id()).map(|g| g.version));
+        version == Some(record.version) && group.leadership().leads
+    }
+
+    /// Does the next step.
+    async fn step(&self, group: &Group, record: &GroupRecord) -> Result<Step, String> {
+        let target: BTreeSet<NodeId> = record.replicas.iter().copied().map(NodeId).collect();
+        if group.settled_members().as_ref() == Some(&target) {
+            return self.settle(record).await;
+        }
+        let (voters, learners) = group.members();
+        let unwanted: BTreeSet<NodeId> = learners.difference(&target).copied().collect();
+        if !unwanted.is_empty() {
+            return group.remove_learners(unwanted).await.map(|()| Step::Done);
+        }
+        let new = target
+            .iter()
+            .find(|node| !voters.contains(node) && !learners.contains(node));
+        if let Some(new) = new {
+            tracing::info!(group = %group.id(), node = %new, "a node gets a replica");
+            return group.add_learner(*new).await.map(|()| Step::Done);
+        }
+        let lags: BTreeMap<NodeId, Option<u64>> = group.lags().into_iter().collect();
+        let lag = |node: &NodeId| lags.get(node).copied().flatten();
+        if let Some(behind) = learners
+            .iter()
+            .find(|node| lag(node).is_none_or(|lag| lag > LAG_MAX))
+        {
+            return Ok(Step::Waits(format!("node {behind} is not up to date yet")));
+        }
+        if target.contains(&self.groups.me()) {
+            tracing::info!(group = %group.id(), members = ?record.replicas, "a group has moved");
+            return group.set_members(target).await.map(|()| Step::Done);
+        }
+        // This node is to go. Somebody who stays leads first, and goes on from here.
+        if voters.is_disjoint(&target) {
+            let all = voters.union(&target).copied().collect();
+            return group.set_voters(all).await.map(|()| Step::Done);
+        }
+        let handed_over =
+            leader_transfer::hand_over(group, &self.peers, |node| target.contains(&node));
+        let handed_over = handed_over.await.map_err(|e| e.to_string());
+        handed_over.map(|to| Step::Waits(format!("node {to} is to lead it")))
+    }
+
+    async fn settle(&self, record: &GroupRecord) -> Result<Step, String> {
+        let settle = SettleGroup {
+            group_id: record.group_id,
+            version: record.version,
+        };
+        let answer = self.internal.catalog(CatalogOp::SettleGroup(settle)).await;
+        answer.map(|_| Step::Settled).map_err(|e| e.to_string())
+    }
+}

@@ -1,0 +1,65 @@
+//! Which replicas stay closed because nobody uses their groups, and which are opened again: see
+//! `raft/src/groups/parked.rs`.
+
+use raft::command::catalog::{GroupRecord, ResourceType, ShardPhase};
+use raft::groups::Wish;
+use raft::machine::catalog::Catalog;
+use raft::types::GroupId;
+
+use super::Placement;
+use super::lanes::Lane;
+
+/// Whether a group must be open although no client uses it: it is to move, a move task takes
+/// messages from it, or it is a shard that is to close.
+pub(crate) fn has_work(catalog: &Catalog, record: &GroupRecord) -> bool {
+    !record.is_settled()
+        || catalog.move_task_in(GroupId(record.group_id)).is_some()
+        || is_closing(catalog, record)
+}
+
+/// Whether a group is a shard that is to close.
+fn is_closing(catalog: &Catalog, group: &GroupRecord) -> bool {
+    let key = group.resource.as_ref();
+    let key = key.filter(|key| key.resource_type() == ResourceType::Stream);
+    let stream = key.and_then(|key| catalog.resource(key)?.stream.as_ref());
+    let mut shards = stream.into_iter().flat_map(|stream| &stream.shards);
+    shards.any(|shard| shard.group == group.group_id && shard.phase() == ShardPhase::Closing)
+}
+
+impl Placement {
+    /// Whether a group that is placed here stays closed. One that is new here has never been used.
+    pub(super) fn stays_parked(&self, catalog: &Catalog, record: &GroupRecord) -> bool {
+        let id = GroupId(record.group_id);
+        let is_new = || {
+            let is_founder = record.was_born_on(self.groups.me().0);
+            let is_used = self.left.contains(&id) || self.used.contains(&id);
+            is_founder && !is_used && self.groups.quarantine_of(id).is_none()
+        };
+        !has_work(catalog, record) && (self.groups.is_parked(id) || self.is_current && is_new())
+    }
+
+    /// Does what somebody wishes of a replica.
+    pub(super) async fn grant(&mut self, wish: Wish) -> anyhow::Result<()> {
+        match wish {
+            Wish::Wake(id) => {
+                if !self.is_under_way(id) && self.groups.get(id).is_none() {
+                    self.placed.entry(Lane::Wanted).or_default().push_back(id);
+                    self.open_some();
+                }
+            }
+            Wish::Park { id, last, done } => {
+                let is_parked = !self.is_under_way(id) && self.groups.park_here(id, last).await?;
+                self.left.insert(id);
+                if is_parked {
+                    self.polls.forget(id);
+                } else if self.groups.get(id).is_none() {
+                    self.look_for_placed(&[id].into());
+                    self.open_some();
+                }
+                // Who asked may have given up.
+                let _ = done.send(is_parked);
+            }
+        }
+        Ok(())
+    }
+}

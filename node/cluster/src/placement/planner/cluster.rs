@@ -1,0 +1,132 @@
+//! The cluster as the plan sees it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use node_core::routing::catalog::CatalogView;
+use node_core::routing::catalog::pages::each_group;
+use raft::command::catalog::{GroupRecord, NodeRecord};
+use raft::types::NodeId;
+
+use crate::placement::plan::{self, Bounds, Node, Placed};
+use crate::placement::survey::Survey;
+
+/// The count of planned changes stops here.
+const PLANNED_MAX: usize = 1_000;
+
+/// Its nodes and groups.
+pub(super) struct Cluster {
+    nodes: Vec<Node>,
+    groups: Vec<Placed>,
+    /// Why groups that are on their way get no further.
+    stuck: BTreeMap<u64, String>,
+}
+
+/// What follows from a look at the cluster.
+pub(super) struct Decision {
+    /// What is to change now.
+    pub(super) changes: Vec<Placed>,
+    /// See [`super::Outlook::planned`].
+    pub(super) planned: Option<u64>,
+    pub(super) stuck: BTreeMap<u64, String>,
+    /// Whether any group is on its way, or about to be.
+    pub(super) is_moving: bool,
+}
+
+impl Cluster {
+    /// Reads all groups, a page at a time.
+    pub(super) async fn read(
+        catalog: &CatalogView,
+        nodes: Vec<Node>,
+        survey: &mut Survey,
+    ) -> Cluster {
+        let there = nodes.iter().filter(|node| node.is_there);
+        let there: BTreeSet<NodeId> = there.map(|node| NodeId(node.id)).collect();
+        let (mut groups, mut stuck) = (Vec::new(), BTreeMap::new());
+        let add = |record: &GroupRecord| {
+            let mut group = placed(record);
+            group.bytes = survey.bytes(group.id, &there);
+            group.is_led = survey.is_led(group.id);
+            if !group.is_settled
+                && let Some(reason) = survey.stuck(group.id)
+            {
+                group.is_stuck = true;
+                stuck.insert(group.id, reason);
+            }
+            groups.push(group);
+        };
+        // The catalog refuses a move that was planned for an older version of a group.
+        each_group(catalog, add).await;
+        survey.keep_only(groups.iter().map(|group| group.id));
+        Cluster {
+            nodes,
+            groups,
+            stuck,
+        }
+    }
+
+    /// Plans for a replication factor of `replicas`. It is slow with many groups.
+    pub(super) fn decide(self, replicas: u32, bounds: Bounds) -> Decision {
+        let (nodes, groups) = (&self.nodes, &self.groups);
+        let wanted = wanted(replicas, nodes, groups);
+        let changes = plan::plan(nodes, groups, wanted, bounds);
+        let is_moving = !changes.is_empty() || groups.iter().any(Placed::is_moving);
+        let count = || match is_moving {
+            true => plan::plan(nodes, groups, wanted, Bounds::count(PLANNED_MAX)).len() as u64,
+            false => 0,
+        };
+        Decision {
+            changes,
+            planned: groups.iter().all(|group| group.bytes.is_some()).then(count),
+            stuck: self.stuck,
+            is_moving,
+        }
+    }
+}
+
+/// How many replicas groups are to have. Never fewer than a group has already: with too few nodes,
+/// one that drains keeps what it has.
+fn wanted(replicas: u32, nodes: &[Node], groups: &[Placed]) -> usize {
+    let wanted = usize::try_from(replicas).unwrap_or(usize::MAX);
+    let open = nodes.iter().filter(|node| node.is_open).count();
+    let has = groups.iter().map(|group| group.replicas.len()).max().unwrap_or(0);
+    if open < has {
+        has.min(wanted)
+    } else {
+        wanted.min(open)
+    }
+}
+
+/// The nodes as the plan sees them.
+pub(crate) fn nodes(
+    catalog: &CatalogView,
+    is_dead: impl Fn(NodeId) -> bool,
+    is_there: impl Fn(NodeId) -> bool,
+) -> Vec<Node> {
+    catalog.read(|c| {
+        let node = |node: &NodeRecord| Node {
+            id: node.node_id,
+            zone: node.zone.clone(),
+            is_open: !c.drains(node.node_id) && !is_dead(NodeId(node.node_id)),
+            is_there: is_there(NodeId(node.node_id)),
+        };
+        c.nodes().map(node).collect()
+    })
+}
+
+/// The groups as the plan sees them, without a survey.
+pub(crate) fn groups(catalog: &CatalogView) -> Vec<Placed> {
+    catalog.read(|c| c.groups().map(placed).collect())
+}
+
+/// A group of unknown size that is led and not stuck.
+fn placed(group: &GroupRecord) -> Placed {
+    Placed {
+        id: group.group_id,
+        version: group.version,
+        replicas: group.replicas.clone(),
+        is_settled: group.is_settled(),
+        is_stuck: false,
+        is_led: true,
+        bytes: None,
+    }
+}

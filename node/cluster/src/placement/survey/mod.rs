@@ -1,0 +1,195 @@
+//! What the leaders of groups know of them: how large they are, and how their moves get on. The
+//! node that leads the catalog asks all nodes from time to time. Who does not answer leaves what
+//! was known.
+//!
+//! Parked groups may be very many, and do not change. They are asked for when the planner needs
+//! them, and otherwise seldom.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+use node_core::routing::catalog::pages::PAGE_GROUPS;
+use raft::groups::Groups;
+use raft::peers::{Peers, pb};
+use raft::types::NodeId;
+use tokio::task::JoinSet;
+use tokio::time::Instant;
+
+use super::sizes::Sizes;
+use super::stalls::Stalls;
+
+mod ask;
+mod tell;
+#[cfg(test)]
+mod tests;
+
+use ask::Report;
+pub(crate) use tell::tell;
+
+/// How often nodes are asked.
+const INTERVAL: Duration = Duration::from_secs(5);
+/// A group that shrank and was parked must be reported again before its new size counts.
+const PARKED_INTERVAL: Duration = Duration::from_secs(120);
+/// A group without a report for this long is new or has no leader. It counts as empty.
+const PATIENCE: Duration = Duration::from_secs(30);
+
+/// A group that complete rounds have missed for so long has no leader. That is several rounds.
+const UNLED: Duration = Duration::from_secs(15);
+/// A move that has made no progress for so long is stuck.
+const STILL: Duration = Duration::from_secs(30);
+
+/// What the leader of the catalog has been told since it became that.
+pub(crate) struct Survey {
+    groups: Arc<Groups>,
+    peers: Arc<Peers>,
+    stalls: Arc<Stalls>,
+    sizes: Sizes,
+    /// When each group was last told of, and, if it was on its way, how that got on.
+    led: BTreeMap<u64, (Instant, Report)>,
+    began: Instant,
+    asked: Option<Instant>,
+    asking: JoinSet<(NodeId, Option<Vec<Report>>)>,
+    answered: BTreeSet<NodeId>,
+    /// How often the size that a group counts has changed.
+    resized: u64,
+    wants_parked: bool,
+    /// Since when all rounds are complete: they include parked groups. Only then does it mean
+    /// something that a group is missing.
+    complete_since: Option<Instant>,
+    /// When the last complete round ended.
+    complete: Instant,
+}
+
+impl Survey {
+    /// Knows nothing yet. `stalls` are the moves that this node carries out.
+    pub(crate) fn new(groups: Arc<Groups>, peers: Arc<Peers>, stalls: Arc<Stalls>) -> Survey {
+        Survey {
+            groups,
+            peers,
+            stalls,
+            sizes: Sizes::default(),
+            led: BTreeMap::new(),
+            began: Instant::now(),
+            asked: None,
+            asking: JoinSet::new(),
+            answered: BTreeSet::new(),
+            resized: 0,
+            wants_parked: true,
+            complete_since: None,
+            complete: Instant::now(),
+        }
+    }
+
+    /// Takes in what was answered.
+    pub(crate) async fn take_answers(&mut self) {
+        let now = Instant::now();
+        let was_asking = !self.asking.is_empty();
+        while let Some(answer) = self.asking.try_join_next() {
+            let Ok((node, Some(reports))) = answer else {
+                continue;
+            };
+            self.answered.insert(node);
+            for (count, report) in (1_usize..).zip(reports) {
+                // A node that was away may not know that others use the group again.
+                if !report.is_parked || !self.is_led_by_leader(report.group) {
+                    self.resized += u64::from(self.sizes.report(report.group, report.bytes, now));
+                    self.led.insert(report.group, (now, report));
+                }
+                if count.is_multiple_of(PAGE_GROUPS) {
+                    tokio::task::yield_now().await;
+                }
+            }
+        }
+        if was_asking && self.asking.is_empty() && self.complete_since.is_some() {
+            self.complete = now;
+        }
+    }
+
+    /// A number that rises when a group counts more or less than before.
+    pub(crate) fn resized(&self) -> u64 {
+        self.resized
+    }
+
+    /// Whether all rounds from now on ask for parked groups, too. At first they do.
+    pub(crate) fn include_parked(&mut self, includes: bool) {
+        self.wants_parked = includes;
+    }
+
+    /// Forgets deleted groups, once it knows more groups than exist.
+    pub(crate) fn keep_only(&mut self, existing: impl ExactSizeIterator<Item = u64>) {
+        if self.led.len() > existing.len() {
+            let existing: BTreeSet<u64> = existing.collect();
+            self.sizes.retain(&existing);
+            self.led.retain(|group, _| existing.contains(group));
+        }
+    }
+
+    /// Asks the nodes anew, if it is time.
+    pub(crate) fn ask(&mut self, nodes: impl Iterator<Item = NodeId>) {
+        let now = Instant::now();
+        let is_time = self
+            .asked
+            .is_none_or(|asked| now.duration_since(asked) >= INTERVAL);
+        if !is_time || !self.asking.is_empty() {
+            return;
+        }
+        self.asked = Some(now);
+        let is_due = now.duration_since(self.complete) >= PARKED_INTERVAL;
+        let only_led = !self.wants_parked && !is_due;
+        self.complete_since = (!only_led).then(|| self.complete_since.unwrap_or(now));
+        for node in nodes {
+            let (groups, peers) = (self.groups.clone(), self.peers.clone());
+            let stalls = self.stalls.clone();
+            self.asking.spawn(async move {
+                let is_me = node == groups.me();
+                let reports = ask::all(|after| {
+                    let asked = pb::Sizes { after, only_led };
+                    let (groups, peers, stalls) = (groups.clone(), peers.clone(), stalls.clone());
+                    async move {
+                        if is_me {
+                            Ok(tell(&groups, &stalls, &asked))
+                        } else {
+                            ask::page(&peers, node, asked).await
+                        }
+                    }
+                });
+                let reports = reports.await;
+                let reports = reports.inspect_err(
+                    |error| tracing::debug!(%error, "the sizes of groups are unknown"),
+                );
+                (node, reports.ok())
+            });
+        }
+    }
+
+    /// What a group counts. Nothing is said of one that was not told, unless for long, while
+    /// `there` have all told theirs.
+    pub(crate) fn bytes(&self, group: u64, there: &BTreeSet<NodeId>) -> Option<u64> {
+        let is_over = self.began.elapsed() >= PATIENCE && self.answered.is_superset(there);
+        self.sizes.bytes(group).or(is_over.then_some(0))
+    }
+
+    fn is_led_by_leader(&self, group: u64) -> bool {
+        let report = self.led.get(&group);
+        report.is_some_and(|(at, report)| !report.is_parked && at.elapsed() < UNLED)
+    }
+
+    /// Whether a leader has told of a group lately, or it needs none.
+    pub(crate) fn is_led(&self, group: u64) -> bool {
+        let report = self.led.get(&group);
+        report.is_some_and(|(at, _)| self.complete.duration_since(*at) < UNLED)
+    }
+
+    /// Why a group that is on its way gets no further; nothing if it does, or if it is too early to
+    /// say.
+    pub(crate) fn stuck(&self, group: u64) -> Option<String> {
+        if !self.is_led(group) {
+            let is_over = self.complete.duration_since(self.complete_since?) >= UNLED;
+            return is_over.then(|| "it has no leader, perhaps no majority".to_owned());
+        }
+        let (_, report) = self.led.get(&group)?;
+        let stall = report.moving.as_ref().filter(|stall| stall.still >= STILL)?;
+        Some(stall.reason.clone())
+    }
+}

@@ -1,0 +1,82 @@
+//! When each group that this node leads may be parked at the earliest. It is not looked at before.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use node_core::workers::frame;
+use raft::group::Group;
+use raft::groups::{Groups, Updates};
+use raft::machine::MachineKind;
+use raft::types::GroupId;
+use tokio::time::Instant;
+
+/// Bounds the wait, so that any setting can be added to the time.
+const WAIT_MAX: Duration = Duration::from_secs(3_600);
+
+/// The groups that this node leads, or did when it last looked at them.
+pub(super) struct Candidates {
+    updates: Updates,
+    /// Each is in `due` once.
+    known: BTreeSet<GroupId>,
+    due: BTreeSet<(Instant, GroupId)>,
+}
+
+impl Candidates {
+    pub(super) fn new(groups: &Groups) -> Candidates {
+        Candidates {
+            updates: groups.updates(),
+            known: BTreeSet::new(),
+            due: BTreeSet::new(),
+        }
+    }
+
+    /// The led groups that no client has used for `after`. Those that stay so are given again.
+    pub(super) fn unused(&mut self, groups: &Groups, after: Duration) -> Vec<Arc<Group>> {
+        let now = Instant::now();
+        // A leader begins its term with an entry, which updates its replica.
+        let mut looked_at = self.updates.look(groups).open;
+        looked_at.retain(|group| !self.known.contains(&group.id()));
+        while let Some(&(_, id)) = self.due.first().filter(|(at, _)| *at <= now) {
+            self.due.pop_first();
+            self.known.remove(&id);
+            looked_at.extend(groups.get(id));
+        }
+        looked_at.retain(|group| group.kind() != MachineKind::Catalog && group.leadership().leads);
+        looked_at.retain(|group| {
+            let rest = after.saturating_sub(group.unused_for());
+            self.known.insert(group.id());
+            self.due
+                .insert((frame::after(now, rest.min(WAIT_MAX)), group.id()));
+            rest.is_zero()
+        });
+        looked_at
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use node_core::testing::{PATIENCE, open, start};
+
+    #[tokio::test]
+    async fn a_quiet_group_is_given_once_its_time_is_over_and_then_until_it_is_closed() {
+        let dir = tempfile::tempdir().unwrap();
+        let (_, groups) = start(dir.path());
+        let mut candidates = Candidates::new(&groups);
+        let after = Duration::from_millis(300);
+        assert!(candidates.unused(&groups, after).is_empty());
+        let group = open(&groups, 1).await;
+        let given = async {
+            while candidates.unused(&groups, after).is_empty() {
+                tokio::time::sleep(after / 10).await;
+            }
+        };
+        tokio::time::timeout(PATIENCE, given).await.unwrap();
+        assert!(group.unused_for() >= after);
+        assert_eq!(candidates.unused(&groups, after).len(), 1);
+        groups.close(group.id()).await;
+        assert!(candidates.unused(&groups, after).is_empty());
+        assert!(candidates.known.is_empty() && candidates.due.is_empty());
+    }
+}

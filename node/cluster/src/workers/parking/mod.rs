@@ -1,0 +1,120 @@
+//! Parks groups that no client has used for a while, and opens those again whose messages are too
+//! old or due: see `raft/src/groups/parked.rs`.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures::StreamExt;
+use node_core::routing::catalog::{CatalogView, rank};
+use node_core::workers::frame::{Guard, Sweep};
+use raft::command::catalog::{ResourceKey, ResourceType};
+use raft::env::Env;
+use raft::group::Group;
+use raft::groups::Groups;
+use raft::machine::Machine;
+use raft::peers::Peers;
+use raft::types::{GroupId, Millis};
+
+use crate::placement::parked::has_work;
+
+mod candidates;
+
+use candidates::Candidates;
+
+/// How often groups are looked at.
+const INTERVAL: Duration = Duration::from_secs(1);
+/// Groups that are parked at a time. Each may write a checkpoint first.
+const AT_ONCE_MAX: usize = 16;
+/// Groups that are opened at one look. Each then takes memory until it is parked again.
+const OPENED_MAX: usize = 64;
+/// How much longer each further member of a group waits before it opens the group: a node that is
+/// there may be unable to.
+const TURN_MS: u64 = 60_000;
+
+/// What it needs to know.
+pub(crate) struct Parking {
+    /// Knows what this node leads.
+    pub groups: Arc<Groups>,
+    /// Knows which nodes are there.
+    pub peers: Arc<Peers>,
+    /// Tells the time.
+    pub env: Env,
+    /// Knows what groups are to do.
+    pub catalog: Arc<CatalogView>,
+    /// How long a group stays open that nobody uses.
+    pub after: Duration,
+}
+
+impl Sweep for Parking {
+    const NAME: &'static str = "parking";
+
+    async fn sweep(&self, guard: &Guard) {
+        // Apart, because parking thousands of groups takes a while.
+        futures::future::join(self.open_overdue(), self.park_unused(guard)).await;
+    }
+}
+
+impl Parking {
+    async fn open_overdue(&self) {
+        let mut interval = self.groups.cadence().every(INTERVAL);
+        loop {
+            interval.tick().await;
+            for id in self.overdue() {
+                // It drops what is too old once it has a leader.
+                self.groups.open_soon(id);
+            }
+        }
+    }
+
+    async fn park_unused(&self, guard: &Guard) {
+        let mut interval = self.groups.cadence().every(INTERVAL);
+        let mut candidates = Candidates::new(&self.groups);
+        loop {
+            interval.tick().await;
+            let unused = candidates.unused(&self.groups, self.after).into_iter();
+            let idle = unused.filter(|group| self.is_idle(group));
+            let parked = futures::stream::iter(idle).map(async |group| {
+                if guard.run(group.id(), self.groups.park(&group)).await == Some(true) {
+                    tracing::debug!(group = %group.id(), "parked a group that nobody uses");
+                }
+            });
+            parked.buffer_unordered(AT_ONCE_MAX).collect::<()>().await;
+        }
+    }
+
+    /// Parked groups that this node is to open, because they have messages that are too old or
+    /// due.
+    fn overdue(&self) -> Vec<GroupId> {
+        let now = self.env.clock.now();
+        let is_there = |node| self.peers.is_connected(node);
+        let is_mine = |since: Millis, id| {
+            let rank = self
+                .catalog
+                .read(|c| rank(c.group(id)?, self.peers.me(), is_there));
+            rank.is_some_and(|rank| since.0 + rank as u64 * TURN_MS <= now.0)
+        };
+        let overdue = self.groups.overdue(now).into_iter();
+        let mine = overdue.filter(|(since, id)| is_mine(*since, *id));
+        mine.map(|(_, id)| id).take(OPENED_MAX).collect()
+    }
+
+    /// A client may have used it while other groups were parked.
+    fn is_idle(&self, group: &Group) -> bool {
+        group.unused_for() >= self.after && group.leads_with_lease() && self.has_no_work(group)
+    }
+
+    fn has_no_work(&self, group: &Group) -> bool {
+        // One after the other: others read the catalog while they read the group.
+        let is_for_endpoints = self.catalog.read(|c| {
+            let record = c.group(group.id()).filter(|record| !has_work(c, record))?;
+            let resource = record.resource.as_ref().map(ResourceKey::resource_type);
+            Some(resource.and_then(ResourceType::sender).is_some())
+        });
+        match is_for_endpoints {
+            // These messages are sent without anybody's asking for them.
+            Some(true) => group.replica().read(Machine::message_bytes) == 0,
+            Some(false) => true,
+            None => false,
+        }
+    }
+}

@@ -1,0 +1,153 @@
+//! The memory that the bodies of requests and replies may take together.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+
+use bytes::Bytes;
+
+/// Longer bodies leave a quarter of the room to those that are no longer than this.
+const SMALL_BYTES: usize = 64 << 10;
+const SHARE_OF_SMALL: usize = 4;
+/// Replies up to this size are always sent, because they may acknowledge a write. If they overfill
+/// the room, new requests are throttled.
+const ACKNOWLEDGEMENT_BYTES: usize = 256 << 10;
+/// The room is at most a quarter of the node's memory, but it always holds a few of the largest
+/// bodies.
+const SHARE_OF_MEMORY: u64 = 4;
+const ROOM_BYTES_MIN: usize = 64 << 20;
+
+/// The memory that the bodies of all requests and replies may take together.
+pub struct Room {
+    bytes_max: usize,
+    bytes: AtomicUsize,
+}
+
+/// What one request takes of a `Room`, until it is dropped.
+pub struct Share<'a> {
+    room: &'a Room,
+    bytes: usize,
+}
+
+impl Room {
+    fn new(bytes_max: usize) -> Room {
+        Room {
+            bytes_max,
+            bytes: AtomicUsize::new(0),
+        }
+    }
+
+    /// A room of at most `bytes_max` on a node with this memory limit.
+    pub fn within(bytes_max: usize, memory_limit_bytes: Option<u64>) -> Room {
+        let share = memory_limit_bytes.and_then(|all| usize::try_from(all / SHARE_OF_MEMORY).ok());
+        Room::new(share.map_or(bytes_max, |share| share.max(ROOM_BYTES_MIN).min(bytes_max)))
+    }
+
+    /// Counts a reply until the last slice of the returned bytes is dropped, which is when it has
+    /// been written. `None` if the reply is large and there is no room for it.
+    pub fn hold(self: &Arc<Room>, reply: Bytes) -> Option<Bytes> {
+        let fits = self.take(reply.len(), reply.len()) || reply.len() <= ACKNOWLEDGEMENT_BYTES;
+        let room = self.clone();
+        let held = HeldReply { room, reply };
+        fits.then(|| Bytes::from_owner(held))
+    }
+
+    /// Adds bytes for a body that then has `own` bytes. Returns whether they fit.
+    fn take(&self, bytes: usize, own: usize) -> bool {
+        let max = match self.bytes_max {
+            all if own <= SMALL_BYTES => all,
+            all => all - all / SHARE_OF_SMALL,
+        };
+        self.bytes.fetch_add(bytes, Ordering::Relaxed) + bytes <= max
+    }
+
+    /// A share of nothing yet.
+    pub fn share(&self) -> Share<'_> {
+        Share {
+            room: self,
+            bytes: 0,
+        }
+    }
+}
+
+impl Share<'_> {
+    /// Takes more. Returns whether there was room for it.
+    pub fn grow(&mut self, bytes: usize) -> bool {
+        self.bytes += bytes;
+        self.room.take(bytes, self.bytes)
+    }
+
+    /// How much it is.
+    pub fn bytes(&self) -> usize {
+        self.bytes
+    }
+
+    /// Gives everything back.
+    pub fn release(&mut self) {
+        self.room.bytes.fetch_sub(self.bytes, Ordering::Relaxed);
+        self.bytes = 0;
+    }
+}
+
+impl Drop for Share<'_> {
+    fn drop(&mut self) {
+        self.release();
+    }
+}
+
+/// A reply that is counted in a room until it is dropped.
+struct HeldReply {
+    room: Arc<Room>,
+    reply: Bytes,
+}
+
+impl AsRef<[u8]> for HeldReply {
+    fn as_ref(&self) -> &[u8] {
+        &self.reply
+    }
+}
+
+impl Drop for HeldReply {
+    fn drop(&mut self) {
+        self.room.bytes.fetch_sub(self.reply.len(), Ordering::Relaxed);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reply_counts_until_its_last_slice_is_dropped() {
+        let room = Arc::new(Room::new(4 << 20));
+        let reply = |bytes| room.hold(vec![0; bytes].into());
+        let slice = reply(3 << 20).unwrap().slice(..1);
+        assert!(reply(ACKNOWLEDGEMENT_BYTES + 1).is_none());
+        // Acknowledgements are never withheld. They keep further requests out.
+        let small: Vec<Bytes> = (0..5).map(|_| reply(ACKNOWLEDGEMENT_BYTES).unwrap()).collect();
+        assert!(!room.share().grow(1));
+        drop((slice, small));
+        assert_eq!(room.bytes.load(Ordering::Relaxed), 0);
+    }
+
+    #[test]
+    fn long_bodies_leave_room_to_small_ones() {
+        let room = Room::new(4 << 20);
+        let (mut long, mut longer) = (room.share(), room.share());
+        assert!(long.grow(3 << 20));
+        assert!(!longer.grow(SMALL_BYTES + 1));
+        longer.release();
+        let mut small: Vec<Share<'_>> = (0..16).map(|_| room.share()).collect();
+        assert!(small.iter_mut().all(|share| share.grow(SMALL_BYTES)));
+        assert!(!room.share().grow(1));
+        // A small one that grows is one of the long ones.
+        small.clear();
+        let mut growing = room.share();
+        assert!(growing.grow(SMALL_BYTES));
+        assert!(!growing.grow(1));
+        drop(growing);
+        drop(long);
+        assert!(longer.grow(3 << 20));
+        drop(longer);
+        assert_eq!(room.bytes.load(Ordering::Relaxed), 0);
+    }
+}

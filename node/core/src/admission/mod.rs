@@ -1,0 +1,105 @@
+//! Whether there is room for more data. Every node watches its disk and its memory (`watch.rs`),
+//! and tells the others. Above a high watermark, its largest resources may not grow there
+//! (`largest.rs`). Above a hard watermark, nothing may.
+//!
+//! A leader throttles the commands that add bytes unless a majority of the group has room
+//! (`raft/src/group/room.rs`). The client gets the service's throttling error, which SDKs retry.
+//! Each kind of state machine says which of its commands add bytes.
+//!
+//! All other commands go on: receives, deletes, purges, all operations of the catalog. They are
+//! what makes room. Dead letters and moved messages wait where they are, hidden from receives,
+//! until their target has room.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use bytes::Bytes;
+use parking_lot::Mutex;
+use raft::group::{Group, Growth, ProposeError};
+use raft::machine::MachineKind;
+
+pub mod bodies;
+mod largest;
+mod marks;
+mod watch;
+
+pub use marks::Marks;
+pub use watch::{Watched, watch};
+
+/// What of a node is above its high watermark.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Full {
+    /// Its disk.
+    pub disk: bool,
+    /// Its memory.
+    pub memory: bool,
+}
+
+impl Full {
+    fn any(self) -> bool {
+        self.disk || self.memory
+    }
+
+    /// What is full, for a text.
+    pub fn text(self) -> &'static str {
+        match (self.disk, self.memory) {
+            (true, true) => "disk and memory",
+            (true, false) => "disk",
+            (false, true) => "memory",
+            (false, false) => "nothing",
+        }
+    }
+}
+
+/// Decides whether this node, as a leader, takes a command.
+#[derive(Default)]
+pub struct Admission {
+    own: Mutex<Full>,
+    refused: AtomicU64,
+}
+
+impl Admission {
+    /// Nothing is full at first.
+    pub fn new() -> Arc<Admission> {
+        Arc::default()
+    }
+
+    /// What of this node is full.
+    pub fn own(&self) -> Full {
+        *self.own.lock()
+    }
+
+    /// Records what of this node is full.
+    pub fn set_own(&self, full: Full) {
+        *self.own.lock() = full;
+    }
+
+    /// Commands that were throttled for lack of room, since this node started.
+    pub fn refused(&self) -> u64 {
+        self.refused.load(Ordering::Relaxed)
+    }
+
+    /// Checks that there is room for a command to a group that this node leads.
+    ///
+    /// # Errors
+    /// [`ProposeError::Busy`] if it is throttled. [`ProposeError::NotLeader`] if the router should
+    /// retry it in a moment.
+    pub fn admit(&self, group: &Group, command: &Bytes) -> Result<(), ProposeError> {
+        let growth = group.growth();
+        if growth == Growth::Allowed {
+            return Ok(());
+        }
+        // A retry is recognised only once its first attempt is applied. That matters most for a
+        // shard: its reply tells the client that records were not put, and gets a new call.
+        let is_settled = group.leads_with_all()
+            && !(group.kind() == MachineKind::Shard && group.has_unanswered());
+        if !group.replica().read(|machine| machine.adds_bytes(command)) {
+            return Ok(());
+        }
+        if growth == Growth::UnderAnotherLeader || !is_settled {
+            return Err(ProposeError::NotLeader(None));
+        }
+        self.refused.fetch_add(1, Ordering::Relaxed);
+        Err(ProposeError::Busy)
+    }
+}

@@ -1,0 +1,201 @@
+//! Watches this node's disk and memory.
+//!
+//! A log that cannot be purged needs no mark of its own. Its files, spares included, take space for
+//! their full length and lie on the watched disk, so that they reach its high mark as all else
+//! does. Which group keeps the log from shrinking is a metric
+//! (`millrace_raft_group_log_holds_bytes`).
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
+
+use parking_lot::Mutex;
+use raft::env::{Env, Space};
+use raft::group::Shortage;
+use raft::groups::{Groups, Updates};
+use raft::types::GroupId;
+use raft::wal::LogSpace;
+use tokio_util::sync::CancellationToken;
+
+use super::marks::{self, Gauge, Marks};
+use super::{Admission, Full, largest};
+
+/// How often the disk is looked at. Until the next look it must not fill from the high mark to the
+/// last byte.
+const INTERVAL: Duration = Duration::from_millis(150);
+/// Looks after which memory is looked at, too: that asks each updated replica.
+const MEMORY_LOOKS: u32 = 6;
+/// Replicas that are looked at before others of this thread have their turn.
+const GROUPS_AT_ONCE: usize = 64;
+
+/// What is watched, and what was found last.
+#[derive(Clone, Default)]
+pub struct Watched(Arc<Mutex<Found>>);
+
+#[derive(Clone, Copy, Default)]
+struct Found {
+    space: Option<Space>,
+    memory_bytes: u64,
+    memory_limit_bytes: Option<u64>,
+}
+
+impl Watched {
+    /// What is stored in memory, and what the process may have of it, in bytes.
+    pub fn memory(&self) -> (u64, Option<u64>) {
+        let found = *self.0.lock();
+        (found.memory_bytes, found.memory_limit_bytes)
+    }
+}
+
+/// Watches until `stop`. Where the system tells nothing of its disk or memory, that is never full.
+///
+/// # Errors
+/// None; it is a part of a node like others.
+pub async fn watch(
+    admission: Arc<Admission>,
+    watched: Watched,
+    marks: Marks,
+    env: Env,
+    data_dir: PathBuf,
+    groups: Arc<Groups>,
+    stop: CancellationToken,
+) -> anyhow::Result<()> {
+    let limit = marks.memory_limit_bytes.or_else(|| env.host.memory_limit());
+    watched.0.lock().memory_limit_bytes = limit;
+    // Asking for the space may wait for the disk.
+    let (host, found) = (env.host.clone(), watched.clone());
+    let look = move || {
+        let space = host.space(&data_dir);
+        found.0.lock().space = space;
+    };
+    let worker = env.workers.run("free space", Box::new(look));
+    let mut interval = groups.cadence().every(INTERVAL);
+    let (mut disk, mut memory, mut looks) = (Gauge::default(), Gauge::default(), 0_u32);
+    let mut in_memory = InMemory::new(&groups);
+    while stop.run_until_cancelled(interval.tick()).await.is_some() {
+        worker.wake();
+        let space = watched.0.lock().space;
+        if let Some(space) = space {
+            let segment = groups.wal().segment_bytes();
+            let bounds = marks.disk(space, segment);
+            let used = space.total_bytes.saturating_sub(space.free_bytes);
+            if disk.look(used, bounds) && disk.full {
+                tracing::warn!(
+                    used_bytes = used,
+                    free_bytes = space.free_bytes,
+                    "the disk of this node is full"
+                );
+            }
+            // What the log holds may have to be written once more before the log can let it go.
+            let log = groups.wal().used_bytes();
+            groups.press(used.saturating_add(log) >= bounds.low);
+        }
+        if looks.is_multiple_of(MEMORY_LOOKS) {
+            let bytes = in_memory.bytes(&groups).await;
+            watched.0.lock().memory_bytes = bytes;
+            if let Some(limit) = limit {
+                groups.relieve_memory(bytes, limit).await;
+            }
+            if let Some(limit) = limit
+                && memory.look(bytes, marks::memory(limit))
+                && memory.full
+            {
+                tracing::warn!(bytes, limit, "the memory of this node is full");
+            }
+        }
+        let is_stale = looks.is_multiple_of(MEMORY_LOOKS);
+        report(&admission, &groups, [disk, memory], space, is_stale).await;
+        looks = looks.wrapping_add(1);
+    }
+    Ok(())
+}
+
+/// Records how short of room this node is. `is_stale` asks for a new list of its largest resources.
+async fn report(
+    admission: &Admission,
+    groups: &Groups,
+    [disk, memory]: [Gauge; 2],
+    space: Option<Space>,
+    is_stale: bool,
+) {
+    // The log may run out of space first, for example under a disk quota.
+    let is_log_short = groups.wal().space() != LogSpace::Ample;
+    let full = Full {
+        disk: disk.full || is_log_short,
+        memory: memory.full,
+    };
+    let shortage = if disk.hard || memory.hard || is_log_short {
+        let on_disk = space.map_or(u64::MAX, |space| space.free_bytes);
+        let on_disk = if is_log_short { 0 } else { on_disk };
+        let free_bytes = on_disk.saturating_add(groups.wal().free_bytes());
+        Some(Shortage::Full {
+            free_bytes,
+            only_memory: !full.disk,
+        })
+    } else if full.any() {
+        match groups.shortages().of(groups.me()) {
+            known @ Some(Shortage::Largest(_)) if !is_stale && full == admission.own() => known,
+            _ => Some(Shortage::Largest(largest::groups(groups, full).await)),
+        }
+    } else {
+        None
+    };
+    admission.set_own(full);
+    groups.shortages().report(groups.me(), shortage);
+}
+
+/// Adds up what the open replicas have in memory.
+struct InMemory {
+    updates: Updates,
+    of_groups: BTreeMap<GroupId, u64>,
+    bytes: u64,
+}
+
+impl InMemory {
+    fn new(groups: &Groups) -> InMemory {
+        InMemory {
+            updates: groups.updates(),
+            of_groups: BTreeMap::new(),
+            bytes: 0,
+        }
+    }
+
+    async fn bytes(&mut self, groups: &Groups) -> u64 {
+        let look = self.updates.look(groups);
+        for id in &look.closed {
+            self.bytes -= self.of_groups.remove(id).unwrap_or(0);
+        }
+        for some in look.open.chunks(GROUPS_AT_ONCE) {
+            for group in some {
+                let bytes = group.memory_bytes();
+                self.bytes -= self.of_groups.insert(group.id(), bytes).unwrap_or(0);
+                self.bytes += bytes;
+            }
+            tokio::task::yield_now().await;
+        }
+        self.bytes
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::testing::{open, send, start};
+
+    #[tokio::test]
+    async fn memory_is_that_of_all_open_replicas_whether_they_are_quiet_or_not() {
+        let dir = tempfile::tempdir().unwrap();
+        let (_, groups) = start(dir.path());
+        let (quiet, busy) = (open(&groups, 1).await, open(&groups, 2).await);
+        send(&quiet, 5, "").await;
+        let mut in_memory = InMemory::new(&groups);
+        let before = in_memory.bytes(&groups).await;
+        send(&busy, 3, "").await;
+        let [of_quiet, of_busy] = [&quiet, &busy].map(|g| g.memory_bytes());
+        assert!(before < of_quiet + of_busy);
+        assert_eq!(in_memory.bytes(&groups).await, of_quiet + of_busy);
+        groups.close(quiet.id()).await;
+        assert_eq!(in_memory.bytes(&groups).await, of_busy);
+    }
+}

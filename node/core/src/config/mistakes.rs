@@ -1,0 +1,156 @@
+//! What is wrong with settings. Each is checked with all others, and all mistakes are told at once:
+//! who starts a server by a script does not want to learn them one start after the other.
+
+use std::fmt::{self, Display};
+use std::ops::RangeInclusive;
+
+/// The mistakes found so far.
+#[derive(Debug, Default)]
+pub struct Mistakes(Vec<String>);
+
+/// Settings that cannot be used, and why.
+#[derive(Debug, thiserror::Error)]
+pub struct BadSettings(Vec<String>);
+
+impl Display for BadSettings {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.0.as_slice() {
+            [mistake] => f.write_str(mistake),
+            mistakes => write!(
+                f,
+                "{} settings are wrong:\n  {}",
+                mistakes.len(),
+                mistakes.join("\n  ")
+            ),
+        }
+    }
+}
+
+impl Mistakes {
+    /// Notes a mistake.
+    pub fn add(&mut self, mistake: impl Into<String>) {
+        self.0.push(mistake.into());
+    }
+
+    /// Notes a mistake unless `is_right`.
+    pub fn ensure(&mut self, is_right: bool, mistake: impl FnOnce() -> String) {
+        if !is_right {
+            self.0.push(mistake());
+        }
+    }
+
+    /// A setting that must be there. What stands for it otherwise is never used.
+    pub fn required<T: Default>(&mut self, flag: &str, value: Option<T>) -> T {
+        value.unwrap_or_else(|| {
+            self.add(format!("{flag} is missing"));
+            T::default()
+        })
+    }
+
+    /// Checks the bounds of a number.
+    pub fn within<T: PartialOrd + Display>(
+        &mut self,
+        flag: &str,
+        value: T,
+        range: RangeInclusive<T>,
+    ) -> T {
+        self.ensure(range.contains(&value), || {
+            format!(
+                "{flag} must be from {} to {}, not {value}",
+                range.start(),
+                range.end()
+            )
+        });
+        value
+    }
+
+    /// Checks the lower bound of a number.
+    pub fn at_least<T: PartialOrd + Display>(&mut self, flag: &str, value: T, least: T) -> T {
+        self.ensure(value >= least, || {
+            format!("{flag} must be at least {least}, not {value}")
+        });
+        value
+    }
+
+    /// Checks the form of an address: `host:port`.
+    pub fn address(&mut self, flag: &str, address: &str) {
+        if let Err(reason) = host_and_port(address) {
+            self.add(format!("{flag} {address:?} {reason}"));
+        }
+    }
+
+    /// Ends the check.
+    ///
+    /// # Errors
+    /// If there was a mistake.
+    pub fn end(self) -> Result<(), BadSettings> {
+        if self.0.is_empty() {
+            Ok(())
+        } else {
+            Err(BadSettings(self.0))
+        }
+    }
+}
+
+/// The parts of `host:port`. A host that is an IPv6 address stands in brackets.
+///
+/// # Errors
+/// What is wrong with it.
+pub fn host_and_port(address: &str) -> Result<(&str, u16), &'static str> {
+    if address.contains("://") {
+        return Err("is a URL; give host:port");
+    }
+    let Some((host, port)) = address.rsplit_once(':') else {
+        return Err("has no port; give host:port");
+    };
+    if host.contains(':') && !(host.starts_with('[') && host.ends_with(']')) {
+        return Err("is no host:port; an IPv6 address needs brackets, as in [::1]:4567");
+    }
+    if host.is_empty() || host.contains(|c: char| c.is_whitespace() || c == '/' || c == ',') {
+        return Err("has no host; give host:port");
+    }
+    match port.parse() {
+        Ok(0) | Err(_) => Err("has no port from 1 to 65535"),
+        Ok(port) => Ok((host, port)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn all_mistakes_are_told_at_once() {
+        let mut mistakes = Mistakes::default();
+        mistakes.within("--partitions", 0, 1..=64);
+        mistakes.address("--seeds", "host1");
+        mistakes.at_least("--max-polls", 5, 1);
+        mistakes.required::<u64>("--node-id", None);
+        let text = mistakes.end().unwrap_err().to_string();
+        assert_eq!(
+            text,
+            "3 settings are wrong:\n  --partitions must be from 1 to 64, not 0\n  --seeds \"host1\" has no \
+             port; give host:port\n  --node-id is missing"
+        );
+        assert!(Mistakes::default().end().is_ok());
+    }
+
+    #[test]
+    fn addresses_have_a_host_and_a_port() {
+        for good in ["host:1", "127.0.0.1:65535", "[::1]:4567", "0.0.0.0:4566"] {
+            assert!(host_and_port(good).is_ok(), "{good}");
+        }
+        for bad in [
+            "host",
+            "host:",
+            ":4567",
+            "host:0",
+            "host:65536",
+            "::1:4567",
+            "http://host:1",
+            "a b:1",
+        ] {
+            assert!(host_and_port(bad).is_err(), "{bad}");
+        }
+    }
+}

@@ -1,0 +1,62 @@
+//! How much an account may have in a region.
+
+use raft::command::catalog::Quota;
+
+/// The limits. The node that takes a call writes them into the call's command.
+#[derive(Clone, Copy, Debug)]
+pub struct Quotas {
+    /// Queues.
+    pub queues: u64,
+    /// Standard topics.
+    pub topics: u64,
+    /// FIFO topics.
+    pub fifo_topics: u64,
+    /// Subscriptions of each standard topic.
+    pub subscriptions: u64,
+    /// Subscriptions of each FIFO topic.
+    pub fifo_subscriptions: u64,
+    /// Applications for mobile push.
+    pub platform_applications: u64,
+    /// Streams of both modes.
+    pub streams: u64,
+    /// On-demand streams.
+    pub on_demand_streams: u64,
+    /// Open shards of provisioned streams.
+    pub shards: u64,
+    /// Tables.
+    pub tables: u64,
+}
+
+impl Quotas {
+    /// The limit of a quota that the catalog enforces.
+    pub fn limit(&self, quota: Quota) -> u64 {
+        match quota {
+            Quota::Queues => self.queues,
+            Quota::Topics => self.topics,
+            Quota::FifoTopics => self.fifo_topics,
+            Quota::PlatformApplications => self.platform_applications,
+            Quota::Streams => self.streams,
+            Quota::OnDemandStreams => self.on_demand_streams,
+            Quota::Shards => self.shards,
+            Quota::Tables => self.tables,
+        }
+    }
+}
+
+impl Default for Quotas {
+    /// AWS's defaults in us-east-1. It has none for queues, platform applications and streams.
+    fn default() -> Quotas {
+        Quotas {
+            queues: 1_000_000,
+            topics: 100_000,
+            fifo_topics: 1_000,
+            subscriptions: 12_500_000,
+            fifo_subscriptions: 100,
+            platform_applications: 100_000,
+            streams: 20_000,
+            on_demand_streams: 50,
+            shards: 20_000,
+            tables: 2_500,
+        }
+    }
+}

@@ -1,0 +1,132 @@
+//! Pages of other origins in browsers, as AWS treats them: its services answer preflight requests
+//! at every path, and let every page read their answers, errors included (recorded for SQS, SNS,
+//! STS and IAM).
+
+use api_wire::protocol::Body;
+use http::header::{
+    ACCESS_CONTROL_ALLOW_HEADERS, ACCESS_CONTROL_ALLOW_METHODS, ACCESS_CONTROL_ALLOW_ORIGIN,
+    ACCESS_CONTROL_EXPOSE_HEADERS, ACCESS_CONTROL_MAX_AGE, ACCESS_CONTROL_REQUEST_HEADERS,
+    ACCESS_CONTROL_REQUEST_METHOD, HeaderName, ORIGIN, VARY,
+};
+use http::request::Parts;
+use http::{HeaderValue, Method, Response};
+
+use crate::config::Origins;
+
+const REQUEST_ID: HeaderName = HeaderName::from_static("x-amzn-requestid");
+const EXPOSED: HeaderValue =
+    HeaderValue::from_static("x-amzn-RequestId,x-amzn-ErrorType,x-amzn-ErrorMessage,Date");
+/// Two days, in seconds.
+const MAX_AGE: HeaderValue = HeaderValue::from_static("172800");
+
+/// The answer to a preflight request, if the request is one.
+pub(crate) fn preflight(head: &Parts, request_id: &str) -> Option<Response<Body>> {
+    if head.method != Method::OPTIONS {
+        return None;
+    }
+    let mut response = Response::new(Body::default());
+    let headers = response.headers_mut();
+    if let Ok(id) = HeaderValue::from_str(request_id) {
+        headers.insert(REQUEST_ID, id);
+    }
+    if let Some(asked) = head.headers.get(ACCESS_CONTROL_REQUEST_HEADERS) {
+        headers.insert(ACCESS_CONTROL_ALLOW_HEADERS, asked.clone());
+    }
+    let asked = head.headers.get(ACCESS_CONTROL_REQUEST_METHOD);
+    let method = match asked {
+        Some(method) if method == "GET" => "GET",
+        _ => "POST",
+    };
+    headers.insert(ACCESS_CONTROL_ALLOW_METHODS, HeaderValue::from_static(method));
+    headers.insert(ACCESS_CONTROL_MAX_AGE, MAX_AGE);
+    Some(response)
+}
+
+/// Lets the page that asked read the answer, if its origin is one of `origins`.
+pub(crate) fn share(response: &mut Response<Body>, head: &Parts, origins: &Origins) {
+    let Some(origin) = head.headers.get(ORIGIN) else {
+        return;
+    };
+    let headers = response.headers_mut();
+    let allowed = match origins {
+        Origins::All => HeaderValue::from_static("*"),
+        Origins::These(these) => {
+            // Caches must not give one origin's answer to another.
+            headers.insert(VARY, HeaderValue::from_static("Origin"));
+            if !these
+                .iter()
+                .any(|allowed| allowed.as_bytes() == origin.as_bytes())
+            {
+                return;
+            }
+            origin.clone()
+        }
+    };
+    headers.insert(ACCESS_CONTROL_ALLOW_ORIGIN, allowed);
+    headers.insert(ACCESS_CONTROL_EXPOSE_HEADERS, EXPOSED);
+}
+
+#[cfg(test)]
+mod tests {
+    use http::Request;
+
+    use super::*;
+
+    fn head(method: &str, headers: &[(&str, &str)]) -> Parts {
+        let request = Request::builder().method(method).uri("/000000000000/orders");
+        let request = headers
+            .iter()
+            .fold(request, |request, (name, value)| request.header(*name, *value));
+        request.body(()).unwrap().into_parts().0
+    }
+
+    fn said<'a>(response: &'a Response<Body>, name: &str) -> Option<&'a str> {
+        response.headers().get(name).map(|value| value.to_str().unwrap())
+    }
+
+    /// Request and answer were recorded in 2020, but for the hosts.
+    #[test]
+    fn a_preflight_is_answered_as_aws_does() {
+        let asked = "Content-Type,X-Amz-Target,Authorization,amz-sdk-invocation-id";
+        let head = head(
+            "OPTIONS",
+            &[
+                ("origin", "https://foo.example"),
+                ("access-control-request-method", "POST"),
+                ("access-control-request-headers", asked),
+            ],
+        );
+        let mut response = preflight(&head, "an-id").unwrap();
+        share(&mut response, &head, &Origins::All);
+        assert_eq!(response.status(), 200);
+        assert!(response.body().whole().is_some_and(|body| body.is_empty()));
+        for (name, value) in [
+            ("x-amzn-requestid", "an-id"),
+            ("access-control-allow-origin", "*"),
+            ("access-control-allow-headers", asked),
+            ("access-control-allow-methods", "POST"),
+            (
+                "access-control-expose-headers",
+                "x-amzn-RequestId,x-amzn-ErrorType,x-amzn-ErrorMessage,Date",
+            ),
+            ("access-control-max-age", "172800"),
+        ] {
+            assert_eq!(said(&response, name), Some(value), "{name}");
+        }
+    }
+
+    #[test]
+    fn only_listed_origins_may_read() {
+        let these = Origins::These(vec!["https://app.example".to_owned()]);
+        let allowed = |origin: &[(&str, &str)]| {
+            let mut response = Response::new(Body::default());
+            share(&mut response, &head("POST", origin), &these);
+            said(&response, "access-control-allow-origin").map(str::to_owned)
+        };
+        let listed = allowed(&[("origin", "https://app.example")]);
+        assert_eq!(listed.as_deref(), Some("https://app.example"));
+        assert_eq!(allowed(&[("origin", "https://app.example.evil")]), None);
+        assert_eq!(allowed(&[]), None);
+        assert!(preflight(&head("POST", &[]), "").is_none());
+    }
+}

@@ -1,0 +1,273 @@
+//! The AWS API's port: who is let in, what a request may take, and what every answer says. What a
+//! request means is `api`'s business, what it does is its service's.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_wire::endpoint::Scheme;
+use api_wire::error::{self, ApiError, ErrorSpec};
+use api_wire::protocol::Body;
+use api_wire::types::MessageId;
+use bytes::Bytes;
+use futures::future::BoxFuture;
+use http::request::Parts;
+use http::{Request, Response};
+use hyper::body::Incoming;
+use raft::env::Env;
+use raft::planted::{Bug, planted};
+use tokio::sync::Semaphore;
+use tokio::time::Instant;
+
+use crate::admission::bodies::{Room, Share};
+use crate::config::{Config, Origins};
+use crate::metrics::Requests;
+use crate::service::{self, Registry, Services, Waited};
+
+mod body;
+pub(crate) mod cors;
+pub(crate) mod early;
+mod port;
+mod reply;
+mod serve;
+
+use body::Unread;
+pub use port::Port;
+pub use serve::{Stop, converse, serve};
+
+/// What metrics call the operation of a request that names none.
+const UNKNOWN: &str = "Unknown";
+
+/// Everything that requests need.
+pub struct Frontend {
+    registry: Arc<dyn Registry>,
+    services: Arc<Services>,
+    origins: Origins,
+    /// Whether requests over plain HTTP are refused.
+    requires_tls: bool,
+    may_serve: Box<dyn Fn() -> bool + Send + Sync>,
+    metrics: Arc<Requests>,
+    requests: Semaphore,
+    bodies: Arc<Room>,
+}
+
+#[warn(clippy::large_futures, reason = "each request copies these futures")]
+impl Frontend {
+    /// A frontend that nobody is connected to. It rejects operations until `may_serve`.
+    pub fn new(
+        registry: Arc<dyn Registry>,
+        services: Arc<Services>,
+        may_serve: Box<dyn Fn() -> bool + Send + Sync>,
+        metrics: Arc<Requests>,
+        config: &Config,
+    ) -> Frontend {
+        let backend = services.backend();
+        let limits = backend.limits;
+        let memory = config.marks.memory_limit_bytes;
+        let memory = memory.or_else(|| backend.env.host.memory_limit());
+        Frontend {
+            registry,
+            services,
+            origins: config.http.origins.clone(),
+            requires_tls: config.http.tls.required,
+            may_serve,
+            metrics,
+            requests: Semaphore::new(limits.requests),
+            bodies: Arc::new(Room::within(limits.bodies_bytes, memory)),
+        }
+    }
+
+    /// Serves clients: until [`Stop::drain`] as they like, then until [`Stop::end`] only what they
+    /// began.
+    ///
+    /// The future is boxed so that the path of a request is compiled in this crate.
+    pub fn run(self, port: Port, stop: Stop) -> BoxFuture<'static, ()> {
+        Box::pin(Arc::new(self).serve(port, stop))
+    }
+
+    async fn serve(self: Arc<Self>, port: Port, stop: Stop) {
+        let end = stop.end.clone();
+        let service = || {
+            let client = Client::new(self.clone());
+            move |request| {
+                let frontend = client.0.clone();
+                async move { frontend.answer(request).await }
+            }
+        };
+        serve(&port, stop, service).await;
+        // Who comes now is refused, and goes to another node.
+        drop(port);
+        end.cancelled().await;
+    }
+
+    async fn answer(&self, request: Request<Incoming>) -> Response<Body> {
+        let begun = Instant::now();
+        let _started = self.metrics.started();
+        let request_id = request_id(&self.services.backend().env);
+        let (head, body) = request.into_parts();
+        let mut simple = cors::preflight(&head, &request_id);
+        if simple.is_none()
+            && let Some(responding) = self.services.route(&head)
+        {
+            simple = Some(responding.await);
+        }
+        let answered = match simple {
+            Some(response) => Answered::unknown(response),
+            None => self.answer_call(&head, body, &request_id).await,
+        };
+        let mut response = answered.response;
+        let failure = response.extensions().get::<&'static ErrorSpec>();
+        self.metrics.answered(
+            answered.operation,
+            response.status().as_u16(),
+            failure.map(|failure| failure.shape),
+            begun.elapsed(),
+            answered.waited,
+        );
+        cors::share(&mut response, &head, &self.origins);
+        response
+    }
+
+    async fn answer_call(&self, head: &Parts, mut body: Incoming, request_id: &str) -> Answered {
+        if self.requires_tls && head.extensions.get::<Scheme>().is_none() {
+            return self.refuse(head, body, &error::https_required(), request_id);
+        }
+        let mut share = self.bodies.share();
+        let unread = match body::read(&mut body, self.body_bytes_max(head), &mut share).await {
+            Ok(whole) => return self.answer_whole(head, whole, share, request_id).await,
+            Err(unread) => unread,
+        };
+        let error = match unread {
+            Unread::TooLong => error::request_too_large(self.body_bytes_max(head)),
+            Unread::TooSlow => error::request_timeout(),
+            Unread::NoRoom => {
+                self.metrics.refused();
+                self.registry.framing_of(head).throttled()
+            }
+        };
+        self.refuse(head, body, &error, request_id)
+    }
+
+    fn body_bytes_max(&self, head: &Parts) -> usize {
+        match self.registry.puts_records(head) {
+            true => self.services.backend().limits.records_body_bytes,
+            false => self.services.backend().limits.body_bytes,
+        }
+    }
+
+    async fn answer_whole(
+        &self,
+        head: &Parts,
+        body: Bytes,
+        mut share: Share<'_>,
+        request_id: &str,
+    ) -> Answered {
+        let sent = body.len();
+        let body = match self.registry.plain_body(head, body, self.body_bytes_max(head)) {
+            Ok(body) => body,
+            Err(refused) => return Answered::unknown(refused.respond(request_id)),
+        };
+        if !share.grow(body.len().saturating_sub(sent)) {
+            self.metrics.refused();
+            let framing = self.registry.framing_of(head);
+            return Answered::unknown(framing.fail(&framing.throttled(), request_id));
+        }
+        let call = match self.registry.recognise(head, &body) {
+            Ok(call) => call,
+            Err(refused) => return Answered::unknown(refused.respond(request_id)),
+        };
+        let operation = call.operation.0.name;
+        let at_once = |response| Answered {
+            operation,
+            response,
+            waited: Duration::ZERO,
+        };
+        if !(self.may_serve)() {
+            return at_once(call.fail(&error::service_unavailable(), request_id));
+        }
+        let Some(service) = self.services.of(call.framing.service) else {
+            return at_once(call.fail(&error::internal_failure(), request_id));
+        };
+        // A receive holds no permit: waiting polls have a bound of their own.
+        let permit = (!service.may_wait(operation)).then(|| self.requests.try_acquire());
+        let Ok(_permit) = permit.transpose() else {
+            self.metrics.refused();
+            return at_once(call.fail(&call.framing.throttled(), request_id));
+        };
+        let invocation = match call.invocation {
+            Some(id) if !planted(Bug::KeyForgotten) => service::invocation(id, operation, &body),
+            // Without one, repetitions by the router still need a key.
+            _ => service::fresh_invocation(&self.services.backend().env),
+        };
+        drop(body);
+        let mut request = service::Request {
+            backend: self.services.backend(),
+            addressee: service,
+            call,
+            head,
+            request_id,
+            invocation,
+            waited: Waited::default(),
+            body: share,
+        };
+        let response = service.dispatch(&mut request).await;
+        request.body.release();
+        let response = reply::hold(response, &self.bodies).unwrap_or_else(|| {
+            self.metrics.refused();
+            request.call.fail(&request.call.framing.throttled(), request_id)
+        });
+        Answered {
+            operation,
+            response,
+            waited: request.waited.total(),
+        }
+    }
+
+    /// Answers a request whose body was not read to its end.
+    fn refuse(&self, head: &Parts, body: Incoming, error: &ApiError, request_id: &str) -> Answered {
+        let mut response = self.registry.framing_of(head).fail(error, request_id);
+        early::close(&mut response, head.version);
+        early::drain(body);
+        Answered::unknown(response)
+    }
+}
+
+/// A client's connection, which is counted as long as it lasts.
+struct Client(Arc<Frontend>);
+
+impl Client {
+    fn new(frontend: Arc<Frontend>) -> Client {
+        frontend.metrics.connections_changed(1);
+        Client(frontend)
+    }
+}
+
+impl Drop for Client {
+    fn drop(&mut self) {
+        self.0.metrics.connections_changed(-1);
+    }
+}
+
+/// An answer and what is to be counted of it.
+struct Answered {
+    operation: &'static str,
+    response: Response<Body>,
+    waited: Duration,
+}
+
+impl Answered {
+    /// To a request that names no operation.
+    fn unknown(response: Response<Body>) -> Answered {
+        Answered {
+            operation: UNKNOWN,
+            response,
+            waited: Duration::ZERO,
+        }
+    }
+}
+
+/// A new request's id: a random UUID.
+pub(crate) fn request_id(env: &Env) -> String {
+    let (a, b) = (env.random.next_u64(), env.random.next_u64());
+    let (a, b) = (a & !0xf000 | 0x4000, b & !(0b11 << 62) | 0b10 << 62);
+    MessageId((u128::from(a) << 64 | u128::from(b)).to_be_bytes()).to_string()
+}

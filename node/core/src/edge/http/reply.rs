@@ -1,0 +1,26 @@
+//! Replies count against the room for bodies until they are written.
+
+use std::future::ready;
+use std::sync::Arc;
+
+use api_wire::protocol::Body;
+use futures::StreamExt;
+use http::Response;
+
+use crate::admission::bodies::Room;
+
+/// The response with its body counted. `None` if the body is large and there is no room for it.
+///
+/// An event stream ends before an event that does not fit. Its client subscribes again from the
+/// last event that it received.
+pub(super) fn hold(response: Response<Body>, room: &Arc<Room>) -> Option<Response<Body>> {
+    let (head, body) = response.into_parts();
+    let body = match body {
+        Body::Whole(bytes) => Body::Whole(room.hold(bytes)?),
+        Body::Events(events) => {
+            let held = events.scan(room.clone(), |room, event| ready(room.hold(event)));
+            Body::Events(Box::pin(held))
+        }
+    };
+    Some(Response::from_parts(head, body))
+}

@@ -1,0 +1,4 @@
+//! The ports that clients of the AWS API connect to.
+
+pub mod http;
+pub mod not_ready;

@@ -1,0 +1,51 @@
+//! The AWS API of a node that belongs to no cluster yet: every request is told that the service is
+//! unavailable, in the shape of its protocol, so that SDKs go elsewhere instead of waiting in the
+//! listener's backlog. Nothing is kept alive: the next request may find the real thing.
+
+use std::sync::Arc;
+
+use api_wire::error;
+use api_wire::protocol::Body;
+use http::{Request, Response};
+use hyper::body::Incoming;
+use raft::env::Env;
+use tokio_util::sync::CancellationToken;
+
+use super::http::{Port, Stop, cors, early, request_id, serve};
+use crate::config::Origins;
+use crate::service::Registry;
+
+/// Refuses every request that comes in by `port`, as long as it is polled.
+pub async fn refuse(env: &Env, registry: &Arc<dyn Registry>, port: &Port, origins: &Origins) {
+    let end = CancellationToken::new();
+    let _end_with_this_future = end.clone().drop_guard();
+    let stop = Stop {
+        drain: end.clone(),
+        end,
+    };
+    let service = || {
+        let (env, registry, origins) = (env.clone(), registry.clone(), origins.clone());
+        move |request| std::future::ready(answer(&env, &*registry, &origins, request))
+    };
+    serve(port, stop, service).await;
+}
+
+fn answer(
+    env: &Env,
+    registry: &dyn Registry,
+    origins: &Origins,
+    request: Request<Incoming>,
+) -> Response<Body> {
+    let request_id = request_id(env);
+    let (head, body) = request.into_parts();
+    let unavailable = || {
+        registry
+            .framing_of(&head)
+            .fail(&error::service_unavailable(), &request_id)
+    };
+    let mut response = cors::preflight(&head, &request_id).unwrap_or_else(unavailable);
+    early::close(&mut response, head.version);
+    early::drain(body);
+    cors::share(&mut response, &head, origins);
+    response
+}

@@ -1,0 +1,121 @@
+//! Connects to the host of a URL.
+
+use std::io;
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::task::{Context, Poll};
+
+use futures::future::BoxFuture;
+use http::Uri;
+use raft::env::{Net, Stream};
+use tokio::sync::OnceCell;
+use tokio_rustls::TlsConnector;
+use tokio_rustls::rustls::pki_types::pem::PemObject;
+use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
+use tower_service::Service;
+
+use super::addresses::is_public;
+use super::link::Link;
+use crate::trust;
+
+/// Makes connections. Clones share its knowledge of authorities.
+#[derive(Clone)]
+pub(super) struct Connect {
+    net: Arc<dyn Net>,
+    allows_private: bool,
+    options: Arc<Tls>,
+    /// Not made before the first HTTPS endpoint is met.
+    tls: Arc<OnceCell<TlsConnector>>,
+}
+
+/// How TLS is spoken.
+#[derive(Default)]
+pub(super) struct Tls {
+    /// Whether HTTP/2 is spoken inside.
+    pub(super) http2: bool,
+    /// Who the node says it is.
+    pub(super) identity: Option<Identity>,
+}
+
+/// A certificate and its key, in PEM.
+pub struct Identity {
+    /// The certificate, and those that lead to its CA.
+    pub certificate: String,
+    /// The private key.
+    pub key: String,
+}
+
+impl Connect {
+    pub(super) fn new(net: Arc<dyn Net>, allows_private: bool, options: Tls) -> Connect {
+        Connect {
+            net,
+            allows_private,
+            options: Arc::new(options),
+            tls: Arc::default(),
+        }
+    }
+
+    async fn connect(self, url: Uri) -> io::Result<Link> {
+        let host = url
+            .host()
+            .ok_or_else(|| io::Error::other("the URL names no host"))?;
+        let is_https = url.scheme_str() == Some("https");
+        let port = url.port_u16().unwrap_or(if is_https { 443 } else { 80 });
+        let stream = self.connect_to(&format!("{host}:{port}")).await?;
+        if !is_https {
+            return Ok(Link::new(stream));
+        }
+        let name = trust::name(host)?;
+        let tls = self.tls.get_or_try_init(|| connector(&self.options)).await?;
+        Ok(Link::new(Box::new(tls.connect(name, stream).await?)))
+    }
+
+    /// Connects to an address that was looked at: a name may have another one a moment later.
+    async fn connect_to(&self, host: &str) -> io::Result<Box<dyn Stream>> {
+        let found = self.net.resolve(host).await?;
+        let is_allowed = |address: &&SocketAddr| self.allows_private || is_public(address.ip());
+        let mut failed = io::Error::other(match found.is_empty() {
+            true => "the host has no address",
+            false => "the host has a private address, which --private-endpoints would allow",
+        });
+        for address in found.iter().filter(is_allowed) {
+            match self.net.connect(&address.to_string()).await {
+                Ok(stream) => return Ok(stream),
+                Err(error) => failed = error,
+            }
+        }
+        Err(failed)
+    }
+}
+
+impl Service<Uri> for Connect {
+    type Response = Link;
+    type Error = io::Error;
+    type Future = BoxFuture<'static, io::Result<Link>>;
+
+    fn poll_ready(&mut self, _: &mut Context<'_>) -> Poll<io::Result<()>> {
+        Poll::Ready(Ok(()))
+    }
+
+    fn call(&mut self, url: Uri) -> Self::Future {
+        Box::pin(self.clone().connect(url))
+    }
+}
+
+async fn connector(options: &Tls) -> io::Result<TlsConnector> {
+    let config = trust::client(trust::roots_of_machine().await?)?;
+    let mut config = match &options.identity {
+        Some(Identity { certificate, key }) => {
+            let chain = CertificateDer::pem_slice_iter(certificate.as_bytes());
+            let chain = chain.collect::<Result<Vec<_>, _>>().map_err(io::Error::other)?;
+            let key = PrivateKeyDer::from_pem_slice(key.as_bytes()).map_err(io::Error::other)?;
+            let config = config.with_client_auth_cert(chain, key);
+            config.map_err(io::Error::other)?
+        }
+        None => config.with_no_client_auth(),
+    };
+    if options.http2 {
+        config.alpn_protocols = vec![b"h2".to_vec()];
+    }
+    Ok(TlsConnector::from(Arc::new(config)))
+}

@@ -1,0 +1,155 @@
+//! Sends requests to HTTP endpoints.
+//!
+//! Anyone who may subscribe chooses where nodes connect to. So a node connects to public addresses
+//! only, unless its operator allows others, and it follows no redirect: AWS follows none either.
+
+use std::error::Error;
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_wire::foreign::Credentials;
+use bytes::Bytes;
+use http::header::{AUTHORIZATION, HeaderMap, HeaderValue};
+use http::{Method, Request, StatusCode, Uri};
+use http_body_util::{BodyExt, Full, Limited};
+use hyper_util::client::legacy::{Builder, Client as Pool};
+use hyper_util::rt::{TokioExecutor, TokioTimer};
+use raft::env::Net;
+use ring::rand::SystemRandom;
+
+mod addresses;
+mod connect;
+pub mod fetch;
+mod link;
+
+pub use connect::Identity;
+use connect::{Connect, Tls};
+
+/// How long an endpoint may take to answer, as on AWS.
+pub const TIMEOUT: Duration = Duration::from_secs(15);
+/// Connections are kept for so long for the next request, and so many for each host.
+const IDLE_TIMEOUT: Duration = Duration::from_secs(20);
+const IDLE_MAX: usize = 32;
+/// An answer that is longer than this costs its connection.
+pub const ANSWER_BYTES_MAX: usize = 64 << 10;
+
+/// Sends requests, on connections that it keeps for a while. Clones share them.
+#[derive(Clone)]
+pub struct Client(Pool<Connect, Full<Bytes>>);
+
+/// What an endpoint answered. It is untrusted: read it with [`api_wire::foreign`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Answer {
+    /// Its status.
+    pub status: StatusCode,
+    /// Its headers.
+    pub headers: HeaderMap,
+    /// What it said; nothing if that was too much, or broke off.
+    pub body: Bytes,
+}
+
+impl Client {
+    /// A client for HTTP/1.1.
+    pub fn new(net: Arc<dyn Net>, allows_private: bool) -> Client {
+        let connect = Connect::new(net, allows_private, Tls::default());
+        Client(pool().build(connect))
+    }
+
+    /// A client for services that speak HTTP/2 only, wherever they are. It may have to prove who
+    /// it is.
+    pub fn http2(net: Arc<dyn Net>, identity: Option<Identity>) -> Client {
+        let tls = Tls {
+            http2: true,
+            identity,
+        };
+        let connect = Connect::new(net, true, tls);
+        Client(pool().http2_only(true).build(connect))
+    }
+
+    /// Sends a POST. Credentials in the URL are sent unasked, as Basic authentication.
+    ///
+    /// # Errors
+    /// Why there is no answer, for people.
+    pub async fn post(&self, url: &str, headers: HeaderMap, body: Bytes) -> Result<Answer, String> {
+        let uri = parse(url)?;
+        let authorization = Credentials::of(&uri).and_then(|credentials| credentials.basic());
+        self.send(uri, headers, authorization, body).await
+    }
+
+    /// Sends a POST as SNS does: first without the URL's credentials, and again with them if the
+    /// endpoint answers with a Basic or Digest challenge.
+    ///
+    /// # Errors
+    /// Why there is no answer, for people.
+    pub async fn post_to_subscriber(
+        &self,
+        url: &str,
+        headers: &HeaderMap,
+        body: Bytes,
+    ) -> Result<Answer, String> {
+        let uri = parse(url)?;
+        let answer = self
+            .send(uri.clone(), headers.clone(), None, body.clone())
+            .await?;
+        let is_challenge = answer.status == StatusCode::UNAUTHORIZED;
+        let Some(credentials) = Credentials::of(&uri).filter(|_| is_challenge) else {
+            return Ok(answer);
+        };
+        let nonce = ring::rand::generate::<[u8; 16]>(&SystemRandom::new());
+        let nonce = nonce.map_err(|_| "the system has no random numbers")?.expose();
+        match credentials.answer(&answer.headers, &uri, &body, u128::from_le_bytes(nonce)) {
+            Some(proof) => self.send(uri, headers.clone(), Some(proof), body).await,
+            None => Ok(answer),
+        }
+    }
+
+    async fn send(
+        &self,
+        uri: Uri,
+        mut headers: HeaderMap,
+        authorization: Option<HeaderValue>,
+        body: Bytes,
+    ) -> Result<Answer, String> {
+        headers.extend(authorization.map(|value| (AUTHORIZATION, value)));
+        let mut request = Request::new(Full::new(body));
+        *request.method_mut() = Method::POST;
+        *request.uri_mut() = uri;
+        *request.headers_mut() = headers;
+        let answered = tokio::time::timeout(TIMEOUT, async {
+            let response = self.0.request(request).await.map_err(|error| reason(&error))?;
+            let (head, body) = response.into_parts();
+            // A connection can be used again only after this.
+            let body = Limited::new(body, ANSWER_BYTES_MAX).collect().await;
+            Ok(Answer {
+                status: head.status,
+                headers: head.headers,
+                body: body.map_or_else(|_| Bytes::new(), |body| body.to_bytes()),
+            })
+        });
+        let too_late = || Err(format!("no answer within {} s", TIMEOUT.as_secs()));
+        answered.await.unwrap_or_else(|_| too_late())
+    }
+}
+
+fn parse(url: &str) -> Result<Uri, String> {
+    url.parse()
+        .map_err(|error| format!("the URL is malformed: {error}"))
+}
+
+fn pool() -> Builder {
+    let mut pool = Pool::builder(TokioExecutor::new());
+    pool.pool_timer(TokioTimer::new())
+        .pool_idle_timeout(IDLE_TIMEOUT)
+        .pool_max_idle_per_host(IDLE_MAX);
+    pool
+}
+
+/// An error with its causes, of which the last one says most.
+fn reason(error: &dyn Error) -> String {
+    let (mut text, mut cause) = (error.to_string(), error.source());
+    while let Some(error) = cause {
+        text = format!("{text}: {error}");
+        cause = error.source();
+    }
+    text
+}

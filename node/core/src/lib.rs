@@ -1,0 +1,26 @@
+//! What all services of a node share. It depends on no service.
+//!
+//! A service implements [`service::Service`]. Start reading there.
+//!
+//! ```text
+//!  clients ──► edge ──► service ──► a service's crate
+//!                          │               │
+//!                          ▼               ▼
+//!                       routing ◄────── workers ──► http_client
+//!                          │
+//!                          ▼
+//!          raft: groups, log, checkpoints, peers
+//! ```
+
+pub mod access;
+pub mod admission;
+pub mod clock;
+pub mod config;
+pub mod edge;
+pub mod http_client;
+pub mod metrics;
+pub mod routing;
+pub mod service;
+pub mod testing;
+pub mod trust;
+pub mod workers;

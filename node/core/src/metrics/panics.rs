@@ -1,0 +1,29 @@
+//! Panics of workers that the frame has contained.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use parking_lot::Mutex;
+
+use super::WORKER_PANICS;
+use super::page::Page;
+
+/// A counter for each worker.
+#[derive(Default)]
+pub struct Panics(Mutex<BTreeMap<&'static str, Arc<AtomicU64>>>);
+
+impl Panics {
+    /// A worker's counter. It is shown from now on, so that an alert sees its first increase.
+    pub fn of(&self, worker: &'static str) -> Arc<AtomicU64> {
+        self.0.lock().entry(worker).or_default().clone()
+    }
+
+    /// Adds the counters to a page.
+    pub fn collect(&self, page: &mut Page) {
+        let all = self.0.lock().clone();
+        for (worker, count) in all {
+            page.counter(&WORKER_PANICS, [worker.into()], count.load(Ordering::Relaxed));
+        }
+    }
+}

@@ -1,0 +1,154 @@
+//! This node's view of the catalog: local reads of its replica, and a way to be sure that they are
+//! recent.
+
+use std::sync::{Arc, OnceLock, Weak};
+use std::time::Duration;
+
+use bytes::Bytes;
+use parking_lot::{Mutex, RwLock};
+use prost::Message as _;
+use raft::command::catalog::{CatalogCommand, CatalogOp, NodeRecord, ResourceKey};
+use raft::command::cluster::EnterEpoch;
+use raft::group::{Group, Prelude, ProposeError};
+use raft::machine::Machine;
+use raft::machine::catalog::Catalog;
+use raft::peers::Peers;
+use raft::types::Millis;
+use tokio::time::Instant;
+
+pub mod pages;
+mod recent;
+mod view;
+mod views;
+mod wait;
+
+pub use view::{Partition, Resource, View, rank, replicas};
+use views::Views;
+
+/// A node that has not heard for so long what the catalog's majority knows serves no queue by its
+/// name, unless the catalog [holds names](Catalog::holds_names). A deleted queue's name may stand
+/// for another queue after 60 seconds: a node that knew only the old one would take messages that
+/// nobody ever gets. If names are held, the old queue's groups can commit nothing by then
+/// (`raft/machine/src/catalog/cluster/closings.rs`), so that a partition's leader vouches for its
+/// queue with each commit, and messages go on while the catalog is away.
+const RECENT: Duration = Duration::from_secs(40);
+
+/// Turns a resource's attributes into the settings of its state machines. The services know how.
+pub trait Settings: Send + Sync {
+    /// The command that gives `machine` the settings of its resource, if it has older ones.
+    fn newer_settings(&self, key: &ResourceKey, machine: &Machine) -> Option<Bytes>;
+}
+
+/// The catalog as this node knows it.
+pub struct CatalogView {
+    group: Arc<Group>,
+    peers: Arc<Peers>,
+    views: RwLock<Views>,
+    /// The local replica had everything that was acknowledged before then.
+    confirmed: Mutex<Instant>,
+    /// Weak, because the services hold this view.
+    settings: OnceLock<Weak<dyn Settings>>,
+}
+
+impl CatalogView {
+    /// Over this node's replica of the catalog group.
+    pub fn new(group: Arc<Group>, peers: Arc<Peers>) -> Arc<CatalogView> {
+        Arc::new(CatalogView {
+            group,
+            peers,
+            views: RwLock::default(),
+            confirmed: Mutex::new(Instant::now()),
+            settings: OnceLock::new(),
+        })
+    }
+
+    /// Sets the source of settings. Only the first call counts.
+    pub(crate) fn set_settings(&self, settings: Weak<dyn Settings>) {
+        let _ = self.settings.set(settings);
+    }
+
+    /// See [`Settings::newer_settings`].
+    pub fn newer_settings(&self, key: &ResourceKey, machine: &Machine) -> Option<Bytes> {
+        self.settings.get()?.upgrade()?.newer_settings(key, machine)
+    }
+
+    /// The catalog's group.
+    pub fn group(&self) -> &Arc<Group> {
+        &self.group
+    }
+
+    /// Reads the local replica.
+    pub fn read<T>(&self, mut read: impl FnMut(&Catalog) -> T) -> T {
+        self.group.replica().read(|machine| {
+            let catalog = machine.as_catalog();
+            read(catalog.expect("the catalog's group holds a catalog"))
+        })
+    }
+
+    /// The other nodes.
+    pub fn peers(&self) -> &Arc<Peers> {
+        &self.peers
+    }
+
+    /// A resource, if the local replica knows it.
+    pub fn resource_here<R: Resource>(&self, key: &ResourceKey) -> Option<Arc<View<R>>> {
+        let known = self.views.read().get::<View<R>>(key);
+        if let Some(view) = known.filter(|view| view.is_current(self)) {
+            return Some(view);
+        }
+        let view: Arc<View<R>> = Arc::new(self.read(|c| View::of(c, key))?);
+        let exists = |key: &ResourceKey| self.read(|c| c.resource(key).is_some());
+        self.views.write().insert(key.clone(), view.clone(), exists);
+        Some(view)
+    }
+
+    /// A resource, for what is done to its partitions: if the local replica does not know it, or
+    /// has not been confirmed for long although the catalog does not hold names, it is brought up
+    /// to date before the answer.
+    ///
+    /// # Errors
+    /// [`ProposeError::NotLeader`] if the catalog has no leader within `patience`.
+    pub async fn resource<R: Resource>(
+        &self,
+        key: &ResourceKey,
+        patience: Duration,
+    ) -> Result<Option<Arc<View<R>>>, ProposeError> {
+        let is_recent = self.confirmed.lock().elapsed() <= RECENT;
+        if !is_recent && !self.read(Catalog::holds_names) {
+            self.catch_up(patience).await?;
+        }
+        if let Some(view) = self.resource_here(key) {
+            return Ok(Some(view));
+        }
+        self.views.write().remove(key);
+        self.catch_up(patience).await?;
+        Ok(self.resource_here(key))
+    }
+
+    /// What time it is for the catalog, by which its records say when something was.
+    pub fn time(&self) -> Millis {
+        let time = |machine: &Machine| self.group.time(machine);
+        self.group.replica().read(time)
+    }
+
+    /// The nodes that the catalog knows.
+    pub fn nodes(&self) -> Vec<NodeRecord> {
+        self.read(|c| c.nodes().cloned().collect())
+    }
+}
+
+/// Has the catalog enter an epoch before anything else is done in it: see
+/// `raft/machine/src/catalog/cluster/enter_epoch.rs`.
+pub fn enters(epoch: u64) -> Option<Arc<Prelude>> {
+    let enter = move |machine: &Machine| match machine.as_catalog() {
+        Some(catalog) if catalog.epoch() < epoch => {
+            let command = CatalogCommand {
+                invocation: Bytes::new(),
+                op: Some(CatalogOp::EnterEpoch(EnterEpoch { epoch })),
+            };
+            vec![command.encode_to_vec().into()]
+        }
+        _ => Vec::new(),
+    };
+    (epoch > 0).then(|| Arc::new(enter) as Arc<Prelude>)
+}

@@ -1,0 +1,25 @@
+//! Reads all groups of the catalog without holding up requests.
+
+use raft::command::catalog::GroupRecord;
+use raft::types::GroupId;
+
+use crate::routing::catalog::CatalogView;
+
+/// Groups that are looked at before other tasks have their turn: about a millisecond of work.
+pub const PAGE_GROUPS: usize = 1_000;
+
+/// Calls `look` with each group, in order and under the catalog's lock. The catalog may change
+/// between two pages.
+pub async fn each_group(catalog: &CatalogView, mut look: impl FnMut(&GroupRecord)) {
+    let mut first = GroupId::CATALOG;
+    loop {
+        let next = catalog.read(|c| {
+            let mut records = c.groups_from(first);
+            records.by_ref().take(PAGE_GROUPS).for_each(&mut look);
+            records.next().map(|record| GroupId(record.group_id))
+        });
+        let Some(next) = next else { return };
+        first = next;
+        tokio::task::yield_now().await;
+    }
+}

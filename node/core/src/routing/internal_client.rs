@@ -1,0 +1,166 @@
+//! Commands that a node gives by itself, not on behalf of a call: each may be repeated as often as
+//! need be.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use bytes::Bytes;
+use prost::Message;
+use raft::command::catalog::{CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, GroupRecord};
+use raft::command::items::{ItemsAnswer, ItemsCommand, ItemsOp, ItemsReply};
+use raft::command::queue::{QueueCommand, QueueOp};
+use raft::command::shard::{
+    ReadRecords, Records, ShardAnswer, ShardCommand, ShardOp, ShardRefusal, ShardReply,
+};
+use raft::command::topic::{List, Listed, TopicAnswer, TopicCommand, TopicOp, TopicReply};
+use raft::machine::Reply;
+use raft::types::{GroupId, NodeId};
+
+use super::catalog::{CatalogView, Partition, replicas};
+use super::router::{Command, RouteError, Router};
+
+/// How a node gives them.
+#[derive(Clone)]
+pub struct InternalClient {
+    /// Knows where groups are.
+    pub catalog: Arc<CatalogView>,
+    /// Finds their leaders.
+    pub router: Arc<Router>,
+}
+
+impl InternalClient {
+    /// Gets a command done by a queue's partition.
+    ///
+    /// # Errors
+    /// As the router's; [`RouteError::Unavailable`] if the leader is of an older version and does
+    /// not know the command.
+    pub async fn queue(&self, group: GroupId, op: QueueOp) -> Result<(), RouteError> {
+        self.queue_once(group, Bytes::new(), op).await
+    }
+
+    /// Gets a command done by a topic.
+    ///
+    /// # Errors
+    /// As for [`InternalClient::queue`].
+    pub async fn topic(&self, group: GroupId, op: TopicOp) -> Result<(), RouteError> {
+        self.partition(group, TopicCommand::own(op)).await.map(drop)
+    }
+
+    /// Gets a command done by a queue's partition once, however often it is given under the same
+    /// invocation.
+    ///
+    /// # Errors
+    /// As for [`InternalClient::queue`].
+    pub async fn queue_once(
+        &self,
+        group: GroupId,
+        invocation: Bytes,
+        op: QueueOp,
+    ) -> Result<(), RouteError> {
+        let command = QueueCommand {
+            invocation,
+            op: Some(op),
+        };
+        self.partition(group, command.encode_to_vec().into())
+            .await
+            .map(drop)
+    }
+
+    /// Reads subscriptions of a topic.
+    ///
+    /// # Errors
+    /// As for [`InternalClient::queue`].
+    pub async fn subscriptions(&self, topic: GroupId, list: List) -> Result<Listed, RouteError> {
+        let command = TopicCommand::own(TopicOp::List(list));
+        let reply = self.partition(topic, command).await?;
+        let answer = reply.into_message().and_then(|reply: TopicReply| reply.answer);
+        match answer {
+            Some(TopicAnswer::Listed(listed)) => Ok(listed),
+            _ => Err(RouteError::Unavailable(topic)),
+        }
+    }
+
+    /// Gets a command done by a group of items.
+    ///
+    /// # Errors
+    /// As for [`InternalClient::queue`].
+    pub async fn items(&self, group: GroupId, op: ItemsOp) -> Result<ItemsAnswer, RouteError> {
+        let reply = self.partition(group, ItemsCommand::encoded(op)).await?;
+        let answer = reply.into_message().and_then(|reply: ItemsReply| reply.answer);
+        answer.ok_or(RouteError::Unavailable(group))
+    }
+
+    /// Gets a command done by a shard.
+    ///
+    /// # Errors
+    /// As for [`InternalClient::queue`].
+    pub async fn shard(&self, group: GroupId, op: ShardOp) -> Result<ShardAnswer, RouteError> {
+        let reply = self.partition(group, ShardCommand::own(op)).await?;
+        let answer = reply.into_message().and_then(|reply: ShardReply| reply.answer);
+        answer.ok_or(RouteError::Unavailable(group))
+    }
+
+    /// Reads records of a shard, and waits up to `wait` for the first one. The shard may refuse.
+    ///
+    /// # Errors
+    /// As for [`InternalClient::queue`]; [`RouteError::NoSuchGroup`] if the shard is gone.
+    pub async fn records(
+        &self,
+        shard: &Partition,
+        question: ReadRecords,
+        wait: Duration,
+    ) -> Result<Result<Records, ShardRefusal>, RouteError> {
+        let command = Command {
+            group: shard.group,
+            replicas: shard.replicas.clone(),
+            bytes: ShardCommand::own(ShardOp::Read(question)),
+            receive: Some(wait),
+        };
+        let reply = self.router.command(command).await?;
+        match reply.into_message().and_then(|reply: ShardReply| reply.answer) {
+            Some(ShardAnswer::Records(records)) => Ok(Ok(records)),
+            Some(ShardAnswer::Refused(refusal)) => {
+                Ok(Err(ShardRefusal::try_from(refusal).unwrap_or_default()))
+            }
+            _ => Err(RouteError::Unavailable(shard.group)),
+        }
+    }
+
+    async fn partition(&self, group: GroupId, command: Bytes) -> Result<Reply, RouteError> {
+        let record = self.catalog.read(|c| c.group(group).cloned());
+        let replicas = record.map_or_else(Vec::new, |record: GroupRecord| replicas(&record));
+        self.give(group, replicas.into(), command).await
+    }
+
+    /// Gets a command done by the catalog, or refused by it.
+    ///
+    /// # Errors
+    /// As for [`InternalClient::queue`].
+    pub async fn catalog(&self, op: CatalogOp) -> Result<CatalogAnswer, RouteError> {
+        let command = CatalogCommand::new(Bytes::new(), op);
+        let nowhere = Arc::from([] as [NodeId; 0]);
+        let reply = self
+            .give(GroupId::CATALOG, nowhere, command.encode_to_vec().into())
+            .await?;
+        let answer = reply.into_message().and_then(|reply: CatalogReply| reply.answer);
+        answer.ok_or(RouteError::Unavailable(GroupId::CATALOG))
+    }
+
+    async fn give(
+        &self,
+        group: GroupId,
+        replicas: Arc<[NodeId]>,
+        bytes: Bytes,
+    ) -> Result<Reply, RouteError> {
+        let command = Command {
+            group,
+            replicas,
+            bytes,
+            receive: None,
+        };
+        match self.router.command(command).await? {
+            reply @ Reply::Answer(_) => Ok(reply),
+            Reply::Unintelligible | Reply::Pending(_) => Err(RouteError::Unavailable(group)),
+        }
+    }
+}

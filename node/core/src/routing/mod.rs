@@ -1,0 +1,14 @@
+//! The way of a command to the leader of its group, on this node or another one, and of the reply
+//! back.
+
+mod asleep;
+pub mod candidates;
+pub mod catalog;
+pub(crate) mod expire;
+pub mod internal_client;
+pub mod local;
+pub mod long_polls;
+pub mod readers;
+mod reads;
+pub mod router;
+mod shards;

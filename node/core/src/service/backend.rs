@@ -1,0 +1,43 @@
+//! The parts of a node that services use.
+
+use std::sync::Arc;
+
+use raft::env::Env;
+use raft::groups::Groups;
+
+use super::Addresses;
+use crate::config::{Limits, Partitions};
+use crate::routing::catalog::CatalogView;
+use crate::routing::internal_client::InternalClient;
+use crate::routing::long_polls::Polls;
+use crate::routing::router::Router;
+
+/// The way to the cluster, for handlers and workers.
+pub struct Backend {
+    /// The outside world.
+    pub env: Env,
+    /// The resources that exist.
+    pub catalog: Arc<CatalogView>,
+    /// The way to the leaders.
+    pub router: Arc<Router>,
+    /// This node's replicas.
+    pub groups: Arc<Groups>,
+    /// The receives that wait on this node.
+    pub polls: Arc<Polls>,
+    /// Bounds on what clients may use.
+    pub limits: Limits,
+    /// How clients reach this node.
+    pub addresses: Addresses,
+    /// How new resources are divided and replicated.
+    pub partitions: Partitions,
+}
+
+impl Backend {
+    /// A client for commands that no request has asked for.
+    pub fn internal(&self) -> InternalClient {
+        InternalClient {
+            catalog: self.catalog.clone(),
+            router: self.router.clone(),
+        }
+    }
+}

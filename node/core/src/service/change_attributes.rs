@@ -1,0 +1,51 @@
+//! Changes attributes of a resource, which depend on those that it has.
+
+use std::collections::BTreeMap;
+
+use api_wire::error::{self, ApiError};
+use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason, ResourceKey, SetAttributes};
+
+use super::Request;
+use super::client::unexpected_reply;
+use crate::routing::catalog::{Resource, View};
+
+/// How often a change is looked at again because somebody else has changed the resource meanwhile.
+const ATTEMPTS_MAX: usize = 8;
+
+/// The attributes of a resource, by name.
+pub type Attributes = BTreeMap<String, String>;
+
+/// `change` gives the attributes that the resource is to have, and `missing` says that there is no
+/// such resource.
+pub async fn change<R: Resource>(
+    request: &Request<'_>,
+    key: &ResourceKey,
+    missing: fn() -> ApiError,
+    change: impl Fn(&View<R>) -> Result<Attributes, ApiError>,
+) -> Result<(), ApiError> {
+    for _ in 0..ATTEMPTS_MAX {
+        request.catch_up().await?;
+        let view = request.resource::<R>(key).await?.ok_or_else(missing)?;
+        let before = &view.record.attributes;
+        let mut changes = change(&view)?;
+        for name in before.keys() {
+            // An empty value removes an attribute.
+            changes.entry(name.clone()).or_default();
+        }
+        let command = SetAttributes {
+            key: view.record.key.clone(),
+            changes,
+            version: view.record.version,
+        };
+        match request.catalog_answer(CatalogOp::SetAttributes(command)).await? {
+            CatalogAnswer::Resource(_) => return Ok(()),
+            CatalogAnswer::Refused(refusal) => match refusal.reason() {
+                RefusalReason::ResourceChanged => {}
+                RefusalReason::NoSuchResource => return Err(missing()),
+                _ => return Err(unexpected_reply(&refusal)),
+            },
+            other => return Err(unexpected_reply(&other)),
+        }
+    }
+    Err(error::service_unavailable())
+}

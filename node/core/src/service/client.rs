@@ -1,0 +1,182 @@
+//! Commands that an operation gives on behalf of its call: to the catalog, and to the partitions of
+//! a resource.
+
+use std::fmt::Debug;
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_wire::error::{self, ApiError};
+use bytes::Bytes;
+use prost::Message;
+use raft::command::catalog::{
+    CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, RECORD_BYTES_MAX, RefusalReason,
+    ResourceKey,
+};
+use raft::command::items::{ItemsAnswer, ItemsCommand, ItemsOp, ItemsReply};
+use raft::group::COMMAND_BYTES_MAX;
+use raft::planted::{Bug, planted};
+use raft::types::{GroupId, NodeId};
+
+use super::Request;
+use crate::routing::catalog::{Partition, Resource, View};
+use crate::routing::router::{Command, RouteError};
+
+impl Request<'_> {
+    /// A resource, if it exists.
+    pub async fn resource<R: Resource>(
+        &self,
+        key: &ResourceKey,
+    ) -> Result<Option<Arc<View<R>>>, ApiError> {
+        let (catalog, patience) = (&self.backend.catalog, self.backend.limits.patience);
+        let found = catalog.resource(key, patience).await;
+        found.map_err(|_| error::service_unavailable())
+    }
+
+    /// Returns when the local catalog has everything that was acknowledged before the call.
+    pub async fn catch_up(&self) -> Result<(), ApiError> {
+        let (catalog, patience) = (&self.backend.catalog, self.backend.limits.patience);
+        let caught_up = catalog.catch_up(patience).await;
+        caught_up.map_err(|_| error::service_unavailable())
+    }
+
+    /// Gets a command done by the catalog, or refused by it.
+    pub async fn catalog_answer(&self, op: CatalogOp) -> Result<CatalogAnswer, ApiError> {
+        self.catalog_answer_to(self.invocation.clone(), op).await
+    }
+
+    /// The same under another idempotency key than the call's: the catalog remembers its refusals,
+    /// too.
+    pub async fn catalog_answer_to(
+        &self,
+        invocation: Bytes,
+        mut op: CatalogOp,
+    ) -> Result<CatalogAnswer, ApiError> {
+        op.set_quotas(|quota| self.backend.limits.quotas.limit(quota));
+        let key = op.resource().cloned().unwrap_or_default();
+        let command = CatalogCommand::new(invocation, op);
+        let command = Command {
+            group: GroupId::CATALOG,
+            replicas: Arc::from([] as [NodeId; 0]),
+            bytes: command.encode_to_vec().into(),
+            receive: None,
+        };
+        let reply = self.backend.router.command(command).await;
+        let reply = reply.map_err(|error| self.route_error(&error))?;
+        let answer = reply.into_message().and_then(|reply: CatalogReply| reply.answer);
+        let answer = answer.ok_or_else(|| unexpected_reply(&"a reply without an answer"))?;
+        self.within_bounds(&key, answer)
+    }
+
+    /// Gets a command done by a partition; no reply if its resource was deleted meanwhile. `wait`
+    /// is for commands that may wait for something to happen. Adds to `waited` the time in which
+    /// there was nothing to do.
+    pub async fn partition_reply<R: Message + Default + 'static>(
+        &self,
+        partition: &Partition,
+        bytes: Bytes,
+        wait: Option<Duration>,
+        waited: &mut Duration,
+    ) -> Result<Option<R>, ApiError> {
+        let command = Command {
+            group: partition.group,
+            replicas: partition.replicas.clone(),
+            bytes,
+            receive: wait,
+        };
+        let reply = match self.backend.router.command_waiting(command, waited).await {
+            Ok(reply) => reply,
+            Err(RouteError::NoSuchGroup(_)) => return self.deleted(partition).await,
+            // What was deleted meanwhile has no leader any more.
+            Err(RouteError::Unavailable(group)) if self.is_gone(group).await => {
+                return self.deleted(partition).await;
+            }
+            Err(error) => return Err(self.route_error(&error)),
+        };
+        let reply = reply.into_message();
+        let reply = reply.ok_or_else(|| unexpected_reply(&"a reply of another kind"))?;
+        Ok(Some(reply))
+    }
+
+    /// Gets something done by the group that has a resource's items. Nothing if the resource was
+    /// deleted meanwhile.
+    pub async fn items_answer<R>(
+        &self,
+        resource: &View<R>,
+        op: ItemsOp,
+    ) -> Result<Option<ItemsAnswer>, ApiError> {
+        let command = ItemsCommand::encoded(op);
+        let waited = &mut Duration::default();
+        let reply = self.partition_reply(resource.partition(0), command, None, waited);
+        let Some(reply): Option<ItemsReply> = reply.await? else {
+            return Ok(None);
+        };
+        match reply.answer {
+            Some(answer) => Ok(Some(answer)),
+            None => Err(unexpected_reply(&"a reply without an answer")),
+        }
+    }
+
+    /// A number that is the same for repetitions of the call and evenly spread over all calls.
+    #[inline]
+    pub fn number(&self) -> u64 {
+        u64::from(crc32c::crc32c(&self.invocation))
+    }
+
+    /// Whether the client may have made the same call before.
+    pub fn may_be_retry(&self) -> bool {
+        let is_first = self.call.invocation.is_none() || self.call.attempt == Some(1);
+        !is_first && !planted(Bug::GrowthUnnoticed)
+    }
+
+    /// No reply, for a partition whose group is gone. A node that was paused or cut off may have
+    /// taken it from an old view, while the caller means a new resource of the same name. That
+    /// caller gets an error that SDKs retry, and by then this node has caught up.
+    async fn deleted<R>(&self, partition: &Partition) -> Result<Option<R>, ApiError> {
+        self.catch_up().await?;
+        match partition.owner.is_replaced(&self.backend.catalog) {
+            true => Err(error::service_unavailable()),
+            false => Ok(None),
+        }
+    }
+
+    async fn is_gone(&self, group: GroupId) -> bool {
+        let catalog = &self.backend.catalog;
+        catalog.catch_up(Duration::from_secs(1)).await.is_ok()
+            && catalog.read(|c| c.group(group).is_none())
+    }
+
+    /// The answer about the resource `key`, unless it says that a bound would be exceeded. Every
+    /// command to the catalog passes here, so handlers need no code for record sizes and quotas.
+    fn within_bounds(
+        &self,
+        key: &ResourceKey,
+        answer: CatalogAnswer,
+    ) -> Result<CatalogAnswer, ApiError> {
+        let CatalogAnswer::Refused(refusal) = &answer else {
+            return Ok(answer);
+        };
+        if refusal.reason() == RefusalReason::RecordTooLarge {
+            let what = "attributes and tags of the resource";
+            return Err(self.call.framing.too_large(what, RECORD_BYTES_MAX));
+        }
+        match refusal.exceeded {
+            Some(exceeded) => Err(self.addressee.over_quota(key, exceeded)),
+            None => Ok(answer),
+        }
+    }
+
+    fn route_error(&self, error: &RouteError) -> ApiError {
+        match error {
+            RouteError::Busy(_) => self.call.framing.throttled(),
+            RouteError::Unavailable(_) | RouteError::NoSuchGroup(_) => error::service_unavailable(),
+            RouteError::Quarantined(_) => error::quarantined(),
+            RouteError::TooLarge(_) => self.call.framing.too_large("request", COMMAND_BYTES_MAX),
+        }
+    }
+}
+
+/// The reply to a command was of another kind.
+pub fn unexpected_reply(answer: &dyn Debug) -> ApiError {
+    tracing::error!(?answer, "the answer does not fit the command");
+    error::internal_failure()
+}

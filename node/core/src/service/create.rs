@@ -1,0 +1,52 @@
+//! Creates resources whose names may still be taken by one that was deleted.
+
+use api_wire::error::{self, ApiError};
+use bytes::Bytes;
+use raft::command::catalog::{
+    CatalogAnswer, CatalogOp, CreateResource, RefusalReason, ResourceRecord,
+};
+use raft::machine::catalog::Catalog;
+use tokio::time::Instant;
+
+use super::client::unexpected_reply;
+use super::{Request, fresh_invocation};
+
+/// Creates a resource, once its name is free: that of a deleted one is as soon as its replicas can
+/// do nothing any more. `differs` is the error if there is another one of that name, and `missing`
+/// if something that it belongs to does not exist.
+pub async fn create_once_free(
+    request: &Request<'_>,
+    mut invocation: Bytes,
+    command: CreateResource,
+    differs: impl Fn() -> ApiError,
+    missing: impl Fn() -> ApiError,
+) -> Result<ResourceRecord, ApiError> {
+    let (catalog, limits) = (&request.backend.catalog, &request.backend.limits);
+    let until = Instant::now() + limits.patience;
+    let key = command.key.clone().unwrap_or_default();
+    loop {
+        // A new cluster agrees on its level a moment after it is ready.
+        let may_exist = |c: &Catalog| c.may_have(key.resource_type()) && !c.keeps_name(&key);
+        if !catalog.comes_true(until, may_exist).await {
+            return Err(error::service_unavailable());
+        }
+        let op = CatalogOp::CreateResource(command.clone());
+        match request.catalog_answer_to(invocation, op).await? {
+            CatalogAnswer::Resource(record) => return Ok(record),
+            CatalogAnswer::Refused(refusal) => match refusal.reason() {
+                RefusalReason::ResourceDiffers => return Err(differs()),
+                // This node has not heard of the deletion, or an earlier attempt was refused.
+                RefusalReason::DeletedRecently if Instant::now() < until => {
+                    request.catch_up().await?;
+                    invocation = fresh_invocation(&request.backend.env);
+                }
+                RefusalReason::DeletedRecently | RefusalReason::NoNodes => {
+                    return Err(error::service_unavailable());
+                }
+                RefusalReason::NoSuchResource => return Err(missing()),
+                _ => return Err(unexpected_reply(&refusal)),
+            },
+            other => return Err(unexpected_reply(&other)),
+        }
+    }
+}

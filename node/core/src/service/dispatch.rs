@@ -1,0 +1,122 @@
+//! From a request to its handler, and from the handler's result to a response.
+
+use std::ops::Deref;
+
+use api_wire::error::ApiError;
+use api_wire::protocol::{Body, Operation};
+use http::Response;
+use serde::Serialize;
+
+use super::client::unexpected_reply;
+use super::{Request, Responding};
+
+/// The operations of a service. [`handlers!`](crate::handlers) implements it.
+pub trait Dispatch {
+    /// The service's name in credential scopes, such as `sqs`.
+    fn signing_name(&self) -> &'static str;
+
+    /// Decodes the request's input and calls its handler.
+    fn dispatch<'a>(&'a self, request: &'a mut Request<'_>) -> Responding<'a>;
+}
+
+/// Implements [`Dispatch`] for a service, given its `api` crate and a handler for each operation.
+/// An operation without a handler is a compile error.
+///
+/// ```text
+/// node_core::handlers! {
+///     Sts serves api_sts;
+///     GetCallerIdentity => get_caller_identity,
+/// }
+/// ```
+///
+/// A handler is an `async fn(&Context<'_, Sts>, Input) -> Result<Output, ApiError>`. Its input has
+/// been validated, and the caller may use it. Each operation has a box of its own size: one future
+/// for all would be as large as the largest, and futures are copied before they run.
+#[macro_export]
+macro_rules! handlers {
+    ($service:ident serves $api:ident; $($operation:ident => $handler:path,)*) => {
+        impl $crate::service::Dispatch for $service {
+            fn signing_name(&self) -> &'static str {
+                $api::SERVICE.signing_name
+            }
+
+            fn dispatch<'a>(
+                &'a self,
+                request: &'a mut $crate::service::Request<'_>,
+            ) -> $crate::service::Responding<'a> {
+                match $api::Operation::named(request.call.operation.0.name) {
+                    $(Some($api::Operation::$operation) => {
+                        let input = request.input::<$api::Operation, _>();
+                        let context = $crate::service::Context::new(self, request);
+                        Box::pin(async move {
+                            context.respond::<$api::Operation, _>(match input {
+                                Ok(input) => $handler(&context, input).await,
+                                Err(error) => Err(error),
+                            })
+                        })
+                    })*
+                    None => Box::pin(std::future::ready(request.without_handler())),
+                }
+            }
+        }
+    };
+}
+
+/// A handler's view of a request: the [`Request`], which it dereferences to, and its service.
+pub struct Context<'a, S> {
+    /// The service's own state.
+    pub service: &'a S,
+    request: &'a Request<'a>,
+}
+
+impl<'a, S> Context<'a, S> {
+    /// The context of a request to `service`.
+    pub fn new(service: &'a S, request: &'a Request<'a>) -> Context<'a, S> {
+        Context { service, request }
+    }
+}
+
+impl<'a, S> Deref for Context<'a, S> {
+    type Target = Request<'a>;
+
+    fn deref(&self) -> &Request<'a> {
+        self.request
+    }
+}
+
+/// The result of a handler that succeeded.
+pub trait Output {
+    /// Encodes it in the request's protocol, which is one of those of `O`.
+    fn into_response<O: Operation>(self, request: &Request<'_>) -> Response<Body>;
+}
+
+impl<T: Serialize> Output for T {
+    fn into_response<O: Operation>(self, request: &Request<'_>) -> Response<Body> {
+        request.call.reply_as::<O, T>(&self, request.request_id)
+    }
+}
+
+/// The output of a handler that has built its own response, such as an event stream.
+pub struct Streamed(pub Response<Body>);
+
+impl Output for Streamed {
+    fn into_response<O: Operation>(self, _: &Request<'_>) -> Response<Body> {
+        self.0
+    }
+}
+
+impl Request<'_> {
+    /// Encodes a handler's result.
+    pub fn respond<O: Operation, T: Output>(&self, result: Result<T, ApiError>) -> Response<Body> {
+        match result {
+            Ok(output) => output.into_response::<O>(self),
+            Err(error) => self.call.fail(&error, self.request_id),
+        }
+    }
+
+    /// The response to an operation that the registry recognises and its service does not.
+    pub fn without_handler(&self) -> Response<Body> {
+        let error = unexpected_reply(&self.call.operation);
+        self.call.fail(&error, self.request_id)
+    }
+}

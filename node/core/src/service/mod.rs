@@ -1,0 +1,158 @@
+//! The interface between a node and its services.
+//!
+//! A service is a crate with a type that implements [`Service`]. It lists its operations with
+//! [`handlers!`](crate::handlers), and each handler gets a [`Context`]. The binary's [`Registry`]
+//! names all services. The interface has no generics and returns boxed futures, so a service's
+//! code is compiled once, in its own crate.
+
+use std::sync::Arc;
+
+use api_wire::error::ApiError;
+use api_wire::protocol::{self, Body, Framing, Refused};
+use bytes::Bytes;
+use futures::future::BoxFuture;
+use http::Response;
+use http::request::Parts;
+use raft::command::catalog::{QuotaExceeded, ResourceKey};
+use raft::machine::Machine;
+
+use crate::metrics::{Declaration, Page};
+use crate::routing::catalog::{CatalogView, Settings};
+use crate::workers::Workers;
+
+mod address;
+mod backend;
+pub mod change_attributes;
+pub mod client;
+pub mod create;
+mod dispatch;
+mod request;
+
+pub use address::Addresses;
+pub use backend::Backend;
+pub use dispatch::{Context, Dispatch, Output, Streamed};
+pub(crate) use request::invocation;
+pub use request::{Call, Operation, Request, Waited, fresh_invocation};
+
+/// The response to a request, once it is ready.
+pub type Responding<'a> = BoxFuture<'a, Response<Body>>;
+
+/// One AWS service on one node. A service that only has operations overrides no method.
+pub trait Service: Dispatch + Send + Sync {
+    /// Whether an operation may wait for something to happen, as a long poll does. Such requests
+    /// do not count against the limit of concurrent requests.
+    fn may_wait(&self, _operation: &str) -> bool {
+        false
+    }
+
+    /// The error for an account that has reached one of this service's quotas.
+    fn over_quota(&self, _key: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
+        client::unexpected_reply(&exceeded)
+    }
+
+    /// Answers a request that is not an operation, if it is for this service. The edge asks
+    /// before it reads the body.
+    fn route<'a>(&'a self, _backend: &'a Backend, _head: &'a Parts) -> Option<Responding<'a>> {
+        None
+    }
+
+    /// The command that gives `machine` the settings of its resource, if the resource belongs to
+    /// this service and the machine has older settings. Leaders ask before each batch.
+    fn newer_settings(
+        &self,
+        _catalog: &CatalogView,
+        _key: &ResourceKey,
+        _machine: &Machine,
+    ) -> Option<Bytes> {
+        None
+    }
+
+    /// Adds the service's background workers.
+    fn add_workers(&self, _backend: &Backend, _workers: &mut Workers) {}
+
+    /// Adds the values of the service's metrics to a page.
+    fn collect<'a>(&'a self, _backend: &'a Backend, _page: &'a mut Page) -> BoxFuture<'a, ()> {
+        Box::pin(async {})
+    }
+}
+
+/// The services that a program has. Requests are recognised before any service has started.
+pub trait Registry: Send + Sync {
+    /// Creates the services, once the node belongs to a cluster.
+    fn start(&self, backend: &Backend) -> Vec<Box<dyn Service>>;
+
+    /// The declarations of all metrics on `/metrics`.
+    fn metrics(&self) -> &'static [&'static Declaration];
+
+    /// Finds a request's operation and caller.
+    ///
+    /// # Errors
+    /// If it names no operation that is served, or its credentials are malformed.
+    fn recognise(&self, head: &Parts, body: &Bytes) -> Result<Call, Refused>;
+
+    /// See [`protocol::framing_of`].
+    fn framing_of(&self, head: &Parts) -> Framing;
+
+    /// See [`protocol::plain_body`].
+    ///
+    /// # Errors
+    /// If the body cannot be decompressed, or is longer than `bytes_max` then.
+    fn plain_body(&self, head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Refused>;
+
+    /// Whether a request puts records, and so may have a larger body than others.
+    fn puts_records(&self, head: &Parts) -> bool;
+}
+
+/// The running services of a node. They are always asked in the registry's order.
+pub struct Services {
+    backend: Backend,
+    all: Vec<Box<dyn Service>>,
+}
+
+impl Services {
+    /// Starts the registry's services, and lets them configure the catalog's resources.
+    pub fn start(registry: &dyn Registry, backend: Backend) -> Arc<Services> {
+        let all = registry.start(&backend);
+        let services = Arc::new(Services { backend, all });
+        let settings = Arc::downgrade(&services);
+        services.backend.catalog.set_settings(settings);
+        services
+    }
+
+    /// Adds the workers of all services.
+    pub fn add_workers(&self, workers: &mut Workers) {
+        for service in &self.all {
+            service.add_workers(&self.backend, workers);
+        }
+    }
+
+    /// Adds the metrics of all services to a page.
+    pub async fn collect(&self, page: &mut Page) {
+        for service in &self.all {
+            service.collect(&self.backend, page).await;
+        }
+    }
+
+    pub(crate) fn backend(&self) -> &Backend {
+        &self.backend
+    }
+
+    /// The service that implements an API.
+    pub(crate) fn of(&self, api: &protocol::Service) -> Option<&dyn Service> {
+        let mut all = self.all.iter().map(Box::as_ref);
+        all.find(|service| service.signing_name() == api.signing_name)
+    }
+
+    pub(crate) fn route<'a>(&'a self, head: &'a Parts) -> Option<Responding<'a>> {
+        self.all
+            .iter()
+            .find_map(|service| service.route(&self.backend, head))
+    }
+}
+
+impl Settings for Services {
+    fn newer_settings(&self, key: &ResourceKey, machine: &Machine) -> Option<Bytes> {
+        let mut all = self.all.iter();
+        all.find_map(|service| service.newer_settings(&self.backend.catalog, key, machine))
+    }
+}

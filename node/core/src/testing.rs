@@ -1,0 +1,127 @@
+//! Fixtures for the unit tests of all node crates: queue partitions in one process, and a clock.
+//!
+//! The module is not behind a feature, because that would compile this crate twice.
+
+#![allow(clippy::unwrap_used, reason = "only tests call this")]
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+
+use bytes::Bytes;
+use prost::Message;
+use raft::command::queue::{
+    Configure, QueueAnswer, QueueCommand, QueueOp, QueueReply, Send, SendEntry, SetLevel,
+};
+use raft::env::{Clock, Env};
+use raft::group::{Group, Timing};
+use raft::groups::{Groups, GroupsOptions, InitialMembers, Origin};
+use raft::machine::MachineKind;
+use raft::peers::Peers;
+use raft::peers::snapshot::SnapshotOptions;
+use raft::store::{BlobOptions, MemoryStore};
+use raft::types::{GroupId, Millis, NodeId};
+use raft::wal::WalOptions;
+
+const ME: NodeId = NodeId(1);
+/// How long messages live.
+pub const RETENTION_MS: u64 = 60_000;
+/// A failed test ends instead of waiting for ever.
+pub const PATIENCE: Duration = Duration::from_secs(20);
+
+/// A clock that is moved by hand. Begins at 1 s.
+pub struct Hand(AtomicU64);
+
+impl Hand {
+    /// Moves the clock.
+    pub fn set(&self, now_ms: u64) {
+        self.0.store(now_ms, Ordering::Relaxed);
+    }
+}
+
+impl Clock for Hand {
+    fn now(&self) -> Millis {
+        Millis(self.0.load(Ordering::Relaxed))
+    }
+}
+
+/// A node's groups, of which there are none yet.
+pub fn start(dir: &Path) -> (Arc<Hand>, Arc<Groups>) {
+    let clock = Arc::new(Hand(AtomicU64::new(1_000)));
+    let env = Env {
+        clock: clock.clone(),
+        ..Env::real().unwrap()
+    };
+    let peers = Peers::new(env.clone(), ME);
+    peers.set_cluster("test");
+    let options = GroupsOptions {
+        timing: Timing {
+            heartbeat_ms: 100,
+            election_min_ms: 200,
+            election_max_ms: 400,
+        },
+        checkpoint_bytes: 1 << 20,
+        wal: WalOptions::default(),
+        blobs: BlobOptions::default(),
+        snapshots: SnapshotOptions::default(),
+    };
+    let store = || Ok(Arc::new(MemoryStore::default()) as _);
+    (
+        clock,
+        Groups::start(env.clone(), dir, store, peers, options).unwrap(),
+    )
+}
+
+/// A queue's only partition, led here, at the latest level.
+pub async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
+    let initial = InitialMembers {
+        members: BTreeSet::from([ME]),
+        first: true,
+    };
+    let origin = Origin::Founded(initial);
+    let opened = groups.open(GroupId(id), MachineKind::Queue, &[ME], None, origin);
+    let group = opened.await.unwrap();
+    let leads = async {
+        while !group.leads_with_lease() {
+            let seen = group.leadership();
+            if !seen.leads {
+                group.leadership_changed(seen).await;
+            }
+            tokio::task::yield_now().await;
+        }
+    };
+    tokio::time::timeout(PATIENCE, leads).await.unwrap();
+    let to = raft::level::Level::LATEST.0;
+    propose(&group, QueueOp::SetLevel(SetLevel { to })).await;
+    let configure = Configure {
+        version: 1,
+        retention_ms: RETENTION_MS,
+        ..Configure::default()
+    };
+    propose(&group, QueueOp::Configure(configure)).await;
+    group
+}
+
+/// Gets a command done.
+pub async fn propose(group: &Group, op: QueueOp) -> QueueAnswer {
+    let command = QueueCommand {
+        invocation: Bytes::new(),
+        op: Some(op),
+    };
+    let reply = group.propose(command.encode_to_vec().into()).await.unwrap();
+    let reply = reply.into_message::<QueueReply>().unwrap();
+    reply.answer.unwrap()
+}
+
+/// Sends messages of a message group.
+pub async fn send(group: &Group, messages: usize, message_group: &str) {
+    let entry = SendEntry {
+        body: "m".into(),
+        group: message_group.to_owned(),
+        ..SendEntry::default()
+    };
+    let entries = vec![entry; messages];
+    propose(group, QueueOp::Send(Send { entries })).await;
+}

@@ -1,0 +1,89 @@
+//! Ticks: a queue that gets no commands expires its messages, too.
+//!
+//! Machines drop what is too old with each batch, and make visible whose delay or timeout has
+//! ended, but only a bounded number of messages. The leader of a partition proposes
+//! [`raft::command::queue::Expire`] as long as there is more.
+//!
+//! A queue says when time will bring it something ([`raft::machine::queue::Queue::next_tick`]), and
+//! is left alone until then. New messages do not wake the worker: SQS keeps them for a minute at
+//! least, and all groups are looked at twice a minute (`raft/src/groups/listener.rs`). A message
+//! that comes from another queue may be older, and then takes its space for up to half a minute too
+//! long. Nobody can receive it.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use raft::command::shard::{Expire, ShardCommand, ShardOp};
+use raft::group::Group;
+use raft::groups::Groups;
+use raft::machine::{Machine, MachineKind, Wake};
+
+use super::frame::{Need, Turn, Worker};
+use crate::routing::expire::tick;
+
+/// The shortest pause between looks that find nothing to do.
+const INTERVAL: Duration = Duration::from_secs(1);
+/// The pause while there is more to drop: other commands have their turn, and other groups their
+/// share of the log.
+const BUSY_INTERVAL: Duration = Duration::from_millis(50);
+
+/// What it needs to know.
+pub struct Expiry {
+    /// Knows what this node leads.
+    pub groups: Arc<Groups>,
+}
+
+impl Worker for Expiry {
+    const NAME: &'static str = "expiry";
+    const TURNS_MAX: usize = 16;
+    const BYTES_MAX: usize = 0;
+
+    fn hears(wake: Wake) -> bool {
+        matches!(wake, Wake::NewLeader | Wake::Settings)
+    }
+
+    fn groups(&self) -> &Arc<Groups> {
+        &self.groups
+    }
+
+    fn look(&self, group: &Group) -> Need {
+        if !group.leads_with_lease() || !group.knows_time() {
+            return Need::Look(INTERVAL);
+        }
+        let has_old_records = |machine: &Machine| {
+            let (shard, now) = (machine.as_shard(), group.time(machine));
+            shard.is_some_and(|shard| shard.has_expired(now))
+        };
+        if group.replica().read(has_old_records) {
+            return Need::Turn;
+        }
+        let pause = group.replica().read(|machine| {
+            let now = group.time(machine);
+            let next = machine.as_queue()?.next_tick(now)?;
+            Some(Duration::from_millis(next.0.saturating_sub(now.0)))
+        });
+        match pause {
+            Some(Duration::ZERO) => Need::Turn,
+            Some(pause) => Need::Look(pause.max(INTERVAL)),
+            None => Need::Nothing,
+        }
+    }
+
+    async fn work(&self, turn: &Turn) -> Option<Duration> {
+        let group = self.groups.get(turn.group)?;
+        if group.kind() == MachineKind::Shard {
+            let expire = ShardCommand::own(ShardOp::Expire(Expire {}));
+            let expired = tokio::time::timeout(INTERVAL, group.propose(expire)).await;
+            return Some(if matches!(expired, Ok(Ok(_))) {
+                BUSY_INTERVAL
+            } else {
+                INTERVAL
+            });
+        }
+        let has_brought = tick(&group).await;
+        Some(if has_brought { BUSY_INTERVAL } else { INTERVAL })
+    }
+}
+
+#[cfg(test)]
+mod tests;

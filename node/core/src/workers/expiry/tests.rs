@@ -1,0 +1,147 @@
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use futures::future::join_all;
+use parking_lot::Mutex;
+use raft::machine::queue::EXPIRED_MAX;
+use raft::types::GroupId;
+
+use super::*;
+use crate::testing::{self, Hand, PATIENCE, RETENTION_MS};
+use crate::workers::frame::Frame;
+
+fn start(dir: &Path) -> (Arc<Hand>, Expiry) {
+    let (clock, groups) = testing::start(dir);
+    (clock, Expiry { groups })
+}
+
+async fn open(expiry: &Expiry, id: u64) -> Arc<Group> {
+    testing::open(&expiry.groups, id).await
+}
+
+async fn send(group: &Group, messages: usize) {
+    testing::send(group, messages, "").await;
+}
+
+/// One look at each of these groups, and a turn for those that need it: returns these.
+async fn round(expiry: &Expiry, mut groups: Vec<Arc<Group>>) -> Vec<Arc<Group>> {
+    groups.retain(|group| expiry.look(group) == Need::Turn);
+    for group in &groups {
+        let turn = Turn::alone::<Expiry>(group.id());
+        assert_eq!(expiry.work(&turn).await, Some(BUSY_INTERVAL));
+    }
+    groups
+}
+
+fn applied(group: &Group) -> u64 {
+    *group.replica().applied().borrow()
+}
+
+fn held(group: &Group) -> u64 {
+    group.replica().read(raft::machine::Machine::message_bytes)
+}
+
+#[tokio::test]
+async fn a_queue_without_commands_gives_its_space_back() {
+    let dir = tempfile::tempdir().unwrap();
+    let (clock, expiry) = start(dir.path());
+    let idle = open(&expiry, 1).await;
+    send(&idle, 2 * EXPIRED_MAX + 1).await;
+    let before = applied(&idle);
+    clock.set(1_000 + RETENTION_MS);
+
+    let mut rounds = 0;
+    let mut busy = expiry.groups.list();
+    while !busy.is_empty() {
+        busy = round(&expiry, busy).await;
+        rounds += 1;
+    }
+    // Each round dropped as much as one batch may, and the last one found nothing.
+    assert_eq!((rounds, held(&idle)), (4, 0));
+    assert_eq!(applied(&idle) - before, 3);
+    expiry.groups.shutdown().await;
+}
+
+#[tokio::test]
+async fn queues_with_nothing_to_drop_cost_no_entries() {
+    let dir = tempfile::tempdir().unwrap();
+    let (clock, expiry) = start(dir.path());
+    let groups = join_all((1..21).map(|id| open(&expiry, id))).await;
+    for group in &groups[..10] {
+        send(group, 1).await;
+    }
+    clock.set(RETENTION_MS);
+    let before: Vec<u64> = groups.iter().map(|group| applied(group)).collect();
+    assert!(round(&expiry, expiry.groups.list()).await.is_empty());
+    let after: Vec<u64> = groups.iter().map(|group| applied(group)).collect();
+    assert_eq!(before, after);
+
+    clock.set(1_000 + RETENTION_MS);
+    assert_eq!(round(&expiry, expiry.groups.list()).await.len(), 10);
+    assert!(groups.iter().all(|group| held(group) == 0));
+    expiry.groups.shutdown().await;
+}
+
+/// Counts the looks at each group.
+struct Counted {
+    expiry: Expiry,
+    looks: Arc<Mutex<BTreeMap<GroupId, usize>>>,
+}
+
+impl Worker for Counted {
+    const NAME: &'static str = Expiry::NAME;
+    const TURNS_MAX: usize = Expiry::TURNS_MAX;
+    const BYTES_MAX: usize = Expiry::BYTES_MAX;
+
+    fn hears(wake: Wake) -> bool {
+        Expiry::hears(wake)
+    }
+
+    fn groups(&self) -> &Arc<Groups> {
+        self.expiry.groups()
+    }
+
+    fn look(&self, group: &Group) -> Need {
+        *self.looks.lock().entry(group.id()).or_default() += 1;
+        self.expiry.look(group)
+    }
+
+    async fn work(&self, turn: &Turn) -> Option<Duration> {
+        self.expiry.work(turn).await
+    }
+}
+
+#[tokio::test]
+async fn a_sleeping_queue_is_not_looked_at_until_time_brings_it_something() {
+    const SOON_MS: u64 = 2_500;
+    let dir = tempfile::tempdir().unwrap();
+    let (clock, expiry) = start(dir.path());
+    let groups = join_all((1..21).map(|id| open(&expiry, id))).await;
+    send(&groups[0], 1).await;
+    clock.set(1_000 + SOON_MS);
+    join_all(groups[1..10].iter().map(|group| send(group, 1))).await;
+    // The first message has little time left, the others a little more.
+    clock.set(1_000 + RETENTION_MS - SOON_MS);
+
+    let looks = Arc::<Mutex<BTreeMap<GroupId, usize>>>::default();
+    let (all, frame) = (expiry.groups.clone(), Frame::default());
+    let counted = Counted {
+        expiry,
+        looks: looks.clone(),
+    };
+    let worker = tokio::spawn(frame.clone().run(counted));
+    while looks.lock().len() < groups.len() {
+        tokio::task::yield_now().await;
+    }
+    clock.set(1_000 + RETENTION_MS);
+    let mut changed = groups[0].replica().applied();
+    let dropped = tokio::time::timeout(PATIENCE, changed.changed()).await;
+    dropped.unwrap().unwrap();
+    frame.stop.cancel();
+    worker.await.unwrap();
+
+    assert_eq!(held(&groups[0]), 0);
+    let others: Vec<usize> = looks.lock().values().skip(1).copied().collect();
+    assert_eq!(others, [1; 19], "only at the beginning");
+    all.shutdown().await;
+}

@@ -1,0 +1,297 @@
+//! Limits and back-off for each target outside the cluster, such as an HTTP endpoint or a function.
+//!
+//! A message enters its target's lane when the worker takes it, and then waits there for a
+//! [`Call`]. The worker takes no messages for a lane that is [busy](Lanes::busy).
+//!
+//! A target that has failed many times in a row is *down*. It gets one call at a time, the probe,
+//! with growing pauses in between. Its messages stay in their queue, so the size of its backlog
+//! costs nothing. The worker counts their attempts by the length of the [`Outage`].
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use parking_lot::Mutex;
+use tokio::sync::Notify;
+use tokio::time::Instant;
+
+use super::after;
+
+/// The most calls that a lane makes at a time.
+pub const CALLS_MAX: usize = 32;
+/// A target that has not answered for this long is slow. A lane is also busy if its rate would keep
+/// a message waiting for longer.
+const SLOW: Duration = Duration::from_secs(1);
+/// Failures in a row after which a target is down.
+const FAILURES_MAX: u32 = 10;
+/// The pause before the first probe. It doubles with each probe that fails.
+const PAUSE_MIN: Duration = Duration::from_secs(1);
+/// Idle lanes of targets that are down which count as busy, at most. Each is named in every command
+/// that takes messages. Messages of further lanes are taken and put back without a call.
+const PAUSED_MAX: usize = 256;
+/// An idle lane is forgotten when nothing has failed for this long.
+const MEMORY: Duration = Duration::from_secs(60);
+
+/// What a target may get.
+#[derive(Clone, Copy)]
+pub struct Limits {
+    /// Calls at a time.
+    pub calls_max: usize,
+    /// Calls a second.
+    pub per_second_max: Option<u32>,
+    /// The longest pause between probes.
+    pub pause_max: Duration,
+}
+
+/// A series of failed calls without a success in between.
+#[derive(Clone, Debug)]
+pub struct Outage {
+    /// When the first call failed.
+    pub first: Instant,
+    /// When the latest call failed.
+    pub last: Instant,
+    /// Why the latest call failed.
+    pub reason: String,
+    /// When the next probe is due.
+    pub next_probe: Instant,
+}
+
+/// Why a message gets no call.
+#[derive(Debug)]
+pub enum Denied {
+    /// The target has enough calls. The message may come back after this time.
+    Busy(Duration),
+    /// The target is down.
+    Down(Outage),
+}
+
+/// The lanes of one group, by the name of their target.
+#[derive(Default)]
+pub struct Lanes(Mutex<BTreeMap<String, Arc<Lane>>>);
+
+#[derive(Default)]
+struct Lane {
+    state: Mutex<State>,
+    call_ended: Notify,
+}
+
+#[derive(Default)]
+struct State {
+    /// Messages that have entered, with or without a call.
+    messages: usize,
+    calls: usize,
+    calls_max: Option<usize>,
+    /// Since when the running calls have gone without an answer.
+    silent_since: Option<Instant>,
+    /// The target gets no call before this time.
+    opens: Option<Instant>,
+    failures: u32,
+    outage: Option<Outage>,
+    pause: Duration,
+    /// Messages that got no call because the target was down: a measure of its backlog.
+    denied: u64,
+    /// See [`Place::drain`].
+    is_draining: bool,
+}
+
+/// A message's place in a lane, until it is dropped.
+pub struct Place(Arc<Lane>);
+
+/// The permission for one call, until it is dropped.
+pub struct Call<'a> {
+    lane: &'a Lane,
+    pause_max: Duration,
+    is_probe: bool,
+}
+
+impl Lanes {
+    /// The targets for which the worker must not take messages now. `is_crowded` says that the
+    /// worker is short of room. The rest of it is then kept for targets that answer promptly.
+    pub fn busy(&self, now: Instant, is_crowded: bool) -> Vec<String> {
+        let (mut busy, mut paused) = (Vec::new(), Vec::new());
+        self.0.lock().retain(|name, lane| {
+            let state = lane.state.lock();
+            if state.is_busy(now, is_crowded) {
+                busy.push(name.clone());
+            } else if state.is_paused(now) {
+                paused.push((Reverse(state.denied), name.clone()));
+            }
+            state.is_remembered(now)
+        });
+        paused.sort_unstable();
+        busy.extend(paused.into_iter().take(PAUSED_MAX).map(|(_, name)| name));
+        busy
+    }
+
+    /// Gives a message a place in its target's lane.
+    pub fn enter(&self, target: &str) -> Place {
+        let mut lanes = self.0.lock();
+        let lane = lanes.entry(target.to_owned()).or_default().clone();
+        lane.state.lock().messages += 1;
+        Place(lane)
+    }
+
+    /// Forgets idle lanes. Returns whether none is left.
+    pub fn forget_idle(&self, now: Instant) -> bool {
+        let mut lanes = self.0.lock();
+        lanes.retain(|_, lane| lane.state.lock().is_remembered(now));
+        lanes.is_empty()
+    }
+}
+
+impl Place {
+    /// Waits until the target may be called.
+    ///
+    /// # Errors
+    /// If that is not before `deadline`, or the target is down and no probe is due.
+    pub async fn call(&self, limits: Limits, deadline: Instant) -> Result<Call<'_>, Denied> {
+        let (lane, now) = (&*self.0, Instant::now());
+        let start = lane.state.lock().next_start(now, limits.per_second_max);
+        if start > deadline {
+            return Err(Denied::Busy(start.duration_since(now)));
+        }
+        if start > now {
+            tokio::time::sleep_until(start).await;
+        }
+        loop {
+            let call_ended = lane.call_ended.notified();
+            let wait = lane.state.lock().begin_call(limits.calls_max, deadline)?;
+            let Some(until) = wait else {
+                return Ok(Call {
+                    lane,
+                    pause_max: limits.pause_max,
+                    is_probe: self.outage().is_some(),
+                });
+            };
+            // Either way, the state decides again.
+            let _ = tokio::time::timeout_at(until, call_ended).await;
+        }
+    }
+
+    /// The outage, if the target is down.
+    pub fn outage(&self) -> Option<Outage> {
+        self.0.state.lock().down().cloned()
+    }
+
+    /// Says whether this message has run out of attempts. If so, the next oldest may have, too. So
+    /// the lane of a target that is down takes messages until one of them has attempts left.
+    pub fn drain(&self, is_exhausted: bool) {
+        let mut state = self.0.state.lock();
+        state.is_draining = is_exhausted && state.down().is_some();
+    }
+}
+
+impl Drop for Place {
+    fn drop(&mut self) {
+        self.0.state.lock().messages -= 1;
+    }
+}
+
+impl Call<'_> {
+    /// The target answered, even if it rejected the message.
+    pub fn answered(self) {
+        let mut state = self.lane.state.lock();
+        (state.failures, state.outage, state.pause) = (0, None, Duration::ZERO);
+        (state.is_draining, state.silent_since) = (false, Some(Instant::now()));
+    }
+
+    /// The call failed, and the target wants no other for `retry_after`. Returns whether this
+    /// failure is the first of a series.
+    pub fn failed(self, reason: &str, retry_after: Duration) -> bool {
+        let (mut state, now) = (self.lane.state.lock(), Instant::now());
+        let factor = if self.is_probe { 2 } else { 1 };
+        state.pause = state
+            .pause
+            .saturating_mul(factor)
+            .min(self.pause_max)
+            .max(PAUSE_MIN);
+        state.failures = state.failures.saturating_add(1);
+        state.opens = state.opens.max(Some(after(now, retry_after)));
+        state.outage = Some(Outage {
+            first: state.outage.as_ref().map_or(now, |outage| outage.first),
+            last: now,
+            reason: reason.to_owned(),
+            next_probe: after(now, state.pause),
+        });
+        state.failures == 1
+    }
+}
+
+impl Drop for Call<'_> {
+    fn drop(&mut self) {
+        self.lane.state.lock().calls -= 1;
+        self.lane.call_ended.notify_waiters();
+    }
+}
+
+impl State {
+    fn down(&self) -> Option<&Outage> {
+        self.outage.as_ref().filter(|_| self.failures >= FAILURES_MAX)
+    }
+
+    /// Reserves the next start of a call that the rate allows.
+    fn next_start(&mut self, now: Instant, per_second_max: Option<u32>) -> Instant {
+        let start = self.opens.map_or(now, |opens| opens.max(now));
+        if let Some(gap) = per_second_max.and_then(|n| Duration::from_secs(1).checked_div(n)) {
+            self.opens = Some(after(start, gap));
+        }
+        start
+    }
+
+    /// Counts a call and returns `None`, or returns until when to wait for another call's end.
+    fn begin_call(&mut self, max: usize, deadline: Instant) -> Result<Option<Instant>, Denied> {
+        let now = Instant::now();
+        self.calls_max = Some(max);
+        match self.down().cloned() {
+            Some(outage) if self.calls > 0 || now < outage.next_probe => {
+                // A probe that succeeds promptly lets the waiting messages through.
+                let running = self.silent_since.filter(|_| self.calls > 0);
+                if let Some(until) = running.map(|since| after(since, SLOW))
+                    && now < until
+                {
+                    return Ok(Some(until));
+                }
+                self.denied += 1;
+                Err(Denied::Down(outage))
+            }
+            None if self.calls >= max && now < deadline => Ok(Some(deadline)),
+            None if self.calls >= max => Err(Denied::Busy(SLOW)),
+            _ => {
+                if self.calls == 0 {
+                    self.silent_since = Some(now);
+                }
+                self.calls += 1;
+                Ok(None)
+            }
+        }
+    }
+
+    fn is_busy(&self, now: Instant, is_crowded: bool) -> bool {
+        let is_silent = |since| now.duration_since(since) >= SLOW;
+        let is_slow = self.calls > 0 && self.silent_since.is_some_and(is_silent);
+        let messages_max = if self.is_draining {
+            CALLS_MAX
+        } else if self.down().is_some() || (is_crowded && (is_slow || self.failures > 0)) {
+            1
+        } else {
+            let calls_max = self.calls_max.unwrap_or(CALLS_MAX);
+            if is_crowded { calls_max.min(2) } else { calls_max }
+        };
+        self.messages >= messages_max || self.opens.is_some_and(|opens| opens > after(now, SLOW))
+    }
+
+    fn is_paused(&self, now: Instant) -> bool {
+        !self.is_draining && self.down().is_some_and(|outage| now < outage.next_probe)
+    }
+
+    fn is_remembered(&self, now: Instant) -> bool {
+        let is_recent = |outage: &Outage| now.duration_since(outage.last) < MEMORY;
+        self.messages > 0
+            || self.opens.is_some_and(|opens| opens > now)
+            || self.outage.as_ref().is_some_and(is_recent)
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,245 @@
+//! The frame in which all workers run.
+//!
+//! A [`Worker`] looks at a group that this node leads when an entry or a new leader gives a reason
+//! ([`Wake`]). If there is work, the group gets a [`Turn`]. An idle group costs nothing in between.
+//!
+//! - Groups get turns in the order in which they became due. A long turn ends when others may be
+//!   waiting ([`Turn::is_over`]).
+//! - Payloads count against the worker's [`Budget`] before they are read.
+//! - A panic pauses the worker for that group only ([`Guard`]).
+//! - Calls to servers outside the cluster go through a lane for each target ([`lanes`]).
+//!
+//! A [`Sweep`] walks over groups on its own schedule. The frame only contains its panics.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use raft::group::Group;
+use raft::groups::Groups;
+use raft::machine::Wake;
+use raft::types::GroupId;
+use tokio::task::JoinSet;
+use tokio::time::Instant;
+use tokio_util::sync::CancellationToken;
+
+use crate::metrics::Panics;
+
+mod agenda;
+mod budget;
+mod guard;
+pub mod lanes;
+
+use agenda::Agenda;
+pub use budget::{Budget, Held};
+pub use guard::Guard;
+
+/// The pause before the next look at a group whose new leader is not known yet.
+const LEADER_PAUSE: Duration = Duration::from_millis(500);
+/// The length of a turn while other groups may be waiting.
+const TURN: Duration = Duration::from_millis(100);
+/// The pause before a sweep that panicked starts again.
+const RESTART_PAUSE: Duration = Duration::from_secs(10);
+
+/// Background work for the groups that this node leads.
+pub trait Worker: Send + Sync + 'static {
+    /// The worker's name in logs and metrics.
+    const NAME: &'static str;
+    /// Groups that have a turn at a time.
+    const TURNS_MAX: usize;
+    /// Bytes of payloads that all turns hold together. Zero for a worker that reads none.
+    const BYTES_MAX: usize;
+
+    /// Whether a wake is a reason to look at its group.
+    fn hears(wake: Wake) -> bool;
+
+    /// All groups of this node.
+    fn groups(&self) -> &Arc<Groups>;
+
+    /// What a group that this node leads needs. Must be cheap.
+    fn look(&self, group: &Group) -> Need;
+
+    /// Works until nothing is left or the turn is over. Returns the pause before the next look, or
+    /// `None` to wait for a wake.
+    fn work(&self, turn: &Turn) -> impl Future<Output = Option<Duration>> + Send;
+}
+
+/// Background work that no wake announces.
+pub trait Sweep: Send + Sync + 'static {
+    /// The worker's name in logs and metrics.
+    const NAME: &'static str;
+
+    /// Runs until it is dropped. Work on a single group goes through [`Guard::run`].
+    fn sweep(&self, guard: &Guard) -> impl Future<Output = ()> + Send;
+}
+
+/// What a group needs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Need {
+    /// A turn.
+    Turn,
+    /// Another look after this time.
+    Look(Duration),
+    /// Nothing until the next wake.
+    Nothing,
+}
+
+/// One group's time with a worker.
+pub struct Turn {
+    /// The group.
+    pub group: GroupId,
+    began: Instant,
+    shared: Arc<Shared>,
+}
+
+/// What all turns of a worker share.
+struct Shared {
+    guard: Guard,
+    budget: Budget,
+    /// Whether the worker has as many turns as it may.
+    is_full: AtomicBool,
+}
+
+impl Turn {
+    /// Whether the group must make way for others. The worker then returns a pause of zero.
+    pub fn is_over(&self) -> bool {
+        self.shared.is_full.load(Ordering::Relaxed) && self.began.elapsed() >= TURN
+    }
+
+    /// The worker's budget of bytes.
+    pub fn budget(&self) -> &Budget {
+        &self.shared.budget
+    }
+
+    /// The worker's guard, to contain a panic to less than the whole turn.
+    pub fn guard(&self) -> &Guard {
+        &self.shared.guard
+    }
+
+    fn new(group: GroupId, shared: Arc<Shared>) -> Turn {
+        Turn {
+            group,
+            began: Instant::now(),
+            shared,
+        }
+    }
+
+    /// A turn outside of a running worker.
+    #[cfg(test)]
+    pub fn alone<W: Worker>(group: GroupId) -> Turn {
+        Turn::new(group, Shared::of::<W>(&Panics::default()))
+    }
+}
+
+impl Shared {
+    fn of<W: Worker>(panics: &Panics) -> Arc<Shared> {
+        Arc::new(Shared {
+            guard: Guard::new(W::NAME, panics),
+            budget: Budget::new(W::BYTES_MAX),
+            is_full: AtomicBool::new(false),
+        })
+    }
+}
+
+/// Runs the workers of a node.
+#[derive(Clone, Default)]
+pub struct Frame {
+    /// Counts their panics.
+    pub panics: Arc<Panics>,
+    /// Ends them.
+    pub stop: CancellationToken,
+}
+
+impl Frame {
+    /// Runs a worker until `stop`.
+    pub async fn run<W: Worker>(self, worker: W) {
+        let (worker, shared) = (Arc::new(worker), Shared::of::<W>(&self.panics));
+        let mut listener = worker.groups().listen(W::hears);
+        let mut agenda = Agenda::default();
+        let mut turns = JoinSet::new();
+        loop {
+            let is_full = turns.len() >= W::TURNS_MAX;
+            shared.is_full.store(is_full, Ordering::Relaxed);
+            tokio::select! {
+                // The end comes first.
+                biased;
+                () = self.stop.cancelled() => return,
+                Some(ended) = turns.join_next() => {
+                    // Turns contain their panics, so only the end of the runtime fails one.
+                    let Ok((id, pause)) = ended else { return };
+                    agenda.end(id, Option::map(pause, |pause| after(Instant::now(), pause)));
+                }
+                woken = listener.next() => {
+                    let now = Instant::now();
+                    woken.into_iter().for_each(|id| agenda.look_at(id, now));
+                }
+                () = sleep_until(agenda.next().filter(|_| !is_full)) => {}
+            }
+            let now = Instant::now();
+            while turns.len() < W::TURNS_MAX
+                && let Some(id) = agenda.take(now)
+            {
+                match need(&*worker, &shared.guard, id) {
+                    Need::Turn => {
+                        agenda.begin(id);
+                        turns.spawn(take_turn(worker.clone(), Turn::new(id, shared.clone())));
+                    }
+                    Need::Look(pause) => agenda.look_at(id, after(now, pause)),
+                    Need::Nothing => {}
+                }
+            }
+        }
+    }
+
+    /// Runs a sweep until `stop`.
+    pub async fn sweep<S: Sweep>(self, sweep: S) {
+        let guard = Guard::new(S::NAME, &self.panics);
+        let sweeping = async {
+            loop {
+                guard.catch(None, sweep.sweep(&guard)).await;
+                tokio::time::sleep(RESTART_PAUSE).await;
+            }
+        };
+        self.stop.run_until_cancelled(sweeping).await;
+    }
+}
+
+/// The time `span` after `start`, but at most a year after it. `Instant + Duration` panics on
+/// overflow, so a lint forbids it in workers.
+pub fn after(start: Instant, span: Duration) -> Instant {
+    const YEAR: Duration = Duration::from_secs(365 * 24 * 60 * 60);
+    start.checked_add(span.min(YEAR)).unwrap_or(start)
+}
+
+async fn take_turn<W: Worker>(worker: Arc<W>, turn: Turn) -> (GroupId, Option<Duration>) {
+    let pause = turn.guard().catch(Some(turn.group), worker.work(&turn)).await;
+    // After a panic, the next look finds the group paused.
+    (turn.group, pause.unwrap_or(Some(Duration::ZERO)))
+}
+
+fn need<W: Worker>(worker: &W, guard: &Guard, id: GroupId) -> Need {
+    let Some(group) = worker.groups().get(id) else {
+        return Need::Nothing;
+    };
+    if let Some(pause) = guard.pause(id) {
+        return Need::Look(pause);
+    }
+    match group.leads_by_now() {
+        Some(true) => {
+            let need = guard.catch_now(id, || worker.look(&group));
+            need.unwrap_or(Need::Look(Duration::ZERO))
+        }
+        Some(false) => Need::Nothing,
+        None => Need::Look(LEADER_PAUSE),
+    }
+}
+
+async fn sleep_until(next: Option<Instant>) {
+    match next {
+        Some(next) => tokio::time::sleep_until(next).await,
+        None => std::future::pending().await,
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,43 @@
+//! Work that nobody waits for: each worker looks for what is due in the groups that this node
+//! leads, and does it. All of them run in the [`frame`].
+
+// Operators on times panic on overflow, and some spans come from foreign servers. Use
+// `frame::after` and the saturating methods. `.clippy.toml` exempts plain integers.
+#![cfg_attr(not(test), warn(clippy::arithmetic_side_effects))]
+
+use futures::future::BoxFuture;
+
+pub mod expiry;
+pub mod frame;
+
+use frame::{Frame, Sweep, Worker};
+
+/// The workers that a node is about to start.
+pub struct Workers {
+    frame: Frame,
+    /// Boxed, so that each worker is compiled in its own crate.
+    tasks: Vec<BoxFuture<'static, ()>>,
+}
+
+impl Workers {
+    /// An empty list of workers that will run in `frame`.
+    pub fn new(frame: Frame) -> Workers {
+        let tasks = Vec::new();
+        Workers { frame, tasks }
+    }
+
+    /// Adds a worker that groups wake.
+    pub fn add(&mut self, worker: impl Worker) {
+        self.tasks.push(Box::pin(self.frame.clone().run(worker)));
+    }
+
+    /// Adds a worker that has its own schedule.
+    pub fn add_sweep(&mut self, sweep: impl Sweep) {
+        self.tasks.push(Box::pin(self.frame.clone().sweep(sweep)));
+    }
+
+    /// The tasks to spawn, in the order in which they were added.
+    pub fn into_tasks(self) -> Vec<BoxFuture<'static, ()>> {
+        self.tasks
+    }
+}

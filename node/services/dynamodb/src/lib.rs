@@ -1,0 +1,19 @@
+//! Amazon DynamoDB on a node: tables for leases. The catalog has the tables, and each has a group
+//! with its items (`raft::machine::items`).
+
+use api_dynamodb::errors;
+use api_wire::error::ApiError;
+use node_core::service::Service;
+use raft::command::catalog::{QuotaExceeded, ResourceKey};
+
+mod ops;
+mod view;
+
+/// The service.
+pub struct DynamoDb;
+
+impl Service for DynamoDb {
+    fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
+        errors::too_many_tables(exceeded.limit)
+    }
+}

@@ -1,0 +1,103 @@
+//! Query and Scan.
+
+use api_dynamodb::item::{Find, Page, Pager, Places};
+use api_dynamodb::table::TableRef;
+use api_dynamodb::{errors, query, scan};
+
+use super::pending::visible_record;
+use super::records::{Record, list_records, write_records};
+use super::{Context, Known, Result, find_table, now_seconds};
+use crate::view::TableView;
+
+/// After so long, no transaction needs the decision that it does not take place.
+const DECISION_SECONDS: u64 = 3_600;
+
+/// Looks at everything that the query may find: tables are small.
+pub(super) async fn query(context: &Context<'_>, input: query::Input) -> Result<Page> {
+    let (table, places) = table(context, &input.table, &input.find).await?;
+    let mut pager = input.find.pager(&table.settings, now_seconds(context))?;
+    let mut left = places;
+    while let Some(places) = left {
+        left = next(context, &table, places, usize::MAX, &mut pager).await?;
+    }
+    Ok(pager.finish(&table.table, false))
+}
+
+pub(super) async fn scan(context: &Context<'_>, input: scan::Input) -> Result<Page> {
+    let (table, places) = table(context, &input.table, &input.find).await?;
+    let mut pager = input.find.pager(&table.settings, now_seconds(context))?;
+    let mut left = places;
+    // A page needs an item, with which the next one can begin.
+    while let Some(places) = left.filter(|_| pager.is_empty()) {
+        let max = input.find.limit().unwrap_or(usize::MAX);
+        left = next(context, &table, places, max, &mut pager).await?;
+    }
+    Ok(pager.finish(&table.table, left.is_some()))
+}
+
+/// The table, and where to look. An index may be newer than what this node knows of the table.
+async fn table(
+    context: &Context<'_>,
+    table: &TableRef,
+    find: &Find,
+) -> Result<(Known, Option<Places>)> {
+    let mut known = find_table(context, table, errors::no_such_table).await?;
+    if !find.has_index(&known.settings) {
+        context.catch_up().await?;
+        known = find_table(context, table, errors::no_such_table).await?;
+    }
+    let places = find.places(&known.settings)?;
+    Ok((known, places))
+}
+
+/// Adds the next items at some places to a page. Returns where there may be others.
+async fn next(
+    context: &Context<'_>,
+    table: &Known,
+    places: Places,
+    max: usize,
+    pager: &mut Pager<'_>,
+) -> Result<Option<Places>> {
+    let (records, more) = list_records(context, &table.view, places, max).await?;
+    let rest = records
+        .last()
+        .filter(|_| more)
+        .and_then(|last| places.after(last.place));
+    let now = now_seconds(context);
+    let mut gone = Vec::new();
+    for record in records {
+        let record = visible_record(context, &table.view, record).await?;
+        if is_forgotten(&record, now) {
+            gone.push(record);
+            continue;
+        }
+        if let Some(item) = record.item()? {
+            if table.settings.has_expired(&item, now) {
+                gone.push(record);
+            }
+            pager.add(item);
+        }
+    }
+    drop_records(context, &table.view, gone).await;
+    Ok(rest)
+}
+
+/// Whether it is a decision that nobody needs: its transaction ended long ago, without effect.
+fn is_forgotten(record: &Record, now_seconds: u64) -> bool {
+    record.stored.decision.is_some_and(|decision| {
+        !decision.committed && decision.at_seconds + DECISION_SECONDS < now_seconds
+    })
+}
+
+/// Drops what has expired, if nobody has changed it since. If that fails, whoever meets it next
+/// tries again.
+pub(super) async fn drop_records(context: &Context<'_>, table: &TableView, records: Vec<Record>) {
+    let gone = records.iter().filter(|record| !record.is_pending);
+    let writes: Vec<_> = gone.map(|record| record.replaced(None)).collect();
+    if writes.is_empty() {
+        return;
+    }
+    if let Err(error) = write_records(context, table, writes).await {
+        tracing::debug!(%error, "expired items stay for now");
+    }
+}

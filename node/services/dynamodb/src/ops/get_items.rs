@@ -1,0 +1,78 @@
+//! GetItem, BatchGetItem and TransactGetItems.
+
+use api_dynamodb::value::Item;
+use api_dynamodb::{batch_get_item, errors, get_item, transact_get_items};
+
+use super::find::drop_records;
+use super::pending::visible_record_at;
+use super::{ATTEMPTS_MAX, Context, Known, Result, find_table, gives_up, now_seconds};
+
+pub(super) async fn get(context: &Context<'_>, input: get_item::Input) -> Result<get_item::Output> {
+    let table = find_table(context, &input.table, errors::no_such_table).await?;
+    let (_, item) = read_item(context, &table, &input.key).await?;
+    Ok(get_item::Output::new(&input, item))
+}
+
+pub(super) async fn batch(
+    context: &Context<'_>,
+    input: batch_get_item::Input,
+) -> Result<batch_get_item::Output> {
+    let mut output = batch_get_item::Output::default();
+    for asked in &input.tables {
+        let table = find_table(context, &asked.table, errors::no_such_table).await?;
+        for key in &asked.keys {
+            let item = match output.is_full() {
+                true => table.keys.check_key(key).map(|()| None)?,
+                false => read_item(context, &table, key).await?.1,
+            };
+            output.add(asked, key, item);
+        }
+    }
+    Ok(output)
+}
+
+/// Reads until nothing has changed between two looks: so it all was at one moment.
+pub(super) async fn transact(
+    context: &Context<'_>,
+    input: transact_get_items::Input,
+) -> Result<transact_get_items::Output> {
+    let mut tables = Vec::new();
+    for asked in &input.items {
+        tables.push(find_table(context, &asked.table, errors::no_such_table).await?);
+    }
+    let mut before = None;
+    for _ in 0..ATTEMPTS_MAX {
+        let (mut versions, mut output) = (Vec::new(), transact_get_items::Output::default());
+        for (asked, table) in input.items.iter().zip(&tables) {
+            let (version, item) = read_item(context, table, &asked.key).await?;
+            versions.push(version);
+            output.add(asked, item)?;
+        }
+        // A pending write takes effect without a new version, so the items are compared too.
+        let found = (versions, output);
+        if before.as_ref() == Some(&found) {
+            return Ok(found.1);
+        }
+        before = Some(found);
+    }
+    Err(gives_up(context))
+}
+
+/// An item, if it exists, and the version of its record.
+async fn read_item(
+    context: &Context<'_>,
+    table: &Known,
+    key: &Item,
+) -> Result<(u64, Option<Item>)> {
+    table.keys.check_key(key)?;
+    let record = visible_record_at(context, &table.view, table.keys.place(key)).await?;
+    let (item, now) = (record.item()?, now_seconds(context));
+    if item
+        .as_ref()
+        .is_some_and(|item| table.settings.has_expired(item, now))
+    {
+        drop_records(context, &table.view, vec![record]).await;
+        return Ok((0, None));
+    }
+    Ok((record.version, item))
+}

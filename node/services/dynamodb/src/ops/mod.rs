@@ -1,0 +1,109 @@
+//! The operations: the list of their handlers, and what those share.
+
+use std::sync::Arc;
+
+use api_dynamodb::errors;
+use api_dynamodb::table::{Keys, TableRef, TableSettings};
+use api_wire::error::{self, ApiError};
+use node_core::service::client::unexpected_reply;
+
+use crate::DynamoDb;
+use crate::view::{Table, TableView, table_key};
+
+mod backups;
+mod batch_write_item;
+mod create_table;
+mod delete_table;
+mod describe_table;
+mod find;
+mod get_items;
+mod list_tables;
+mod pending;
+mod records;
+mod tags;
+mod time_to_live;
+mod token;
+mod transact_write_items;
+mod update_table;
+mod write_item;
+
+type Context<'a> = node_core::service::Context<'a, DynamoDb>;
+type Result<T> = std::result::Result<T, ApiError>;
+
+/// How often a write is tried again because others have changed the item meanwhile. Of those that
+/// compete for an item, one succeeds each time.
+const ATTEMPTS_MAX: usize = 256;
+
+node_core::handlers! {
+    DynamoDb serves api_dynamodb;
+    BatchGetItem => get_items::batch,
+    BatchWriteItem => batch_write_item::write,
+    CreateTable => create_table::create,
+    DeleteItem => write_item::delete,
+    DeleteTable => delete_table::delete,
+    DescribeContinuousBackups => backups::describe,
+    DescribeTable => describe_table::describe,
+    DescribeTimeToLive => time_to_live::describe,
+    GetItem => get_items::get,
+    ListTables => list_tables::list,
+    ListTagsOfResource => tags::list,
+    PutItem => write_item::put,
+    Query => find::query,
+    Scan => find::scan,
+    TagResource => tags::tag,
+    TransactGetItems => get_items::transact,
+    TransactWriteItems => transact_write_items::write,
+    UntagResource => tags::untag,
+    UpdateContinuousBackups => backups::update,
+    UpdateItem => write_item::update,
+    UpdateTable => update_table::update,
+    UpdateTimeToLive => time_to_live::update,
+}
+
+/// A table that exists.
+#[derive(Clone)]
+struct Known {
+    table: TableRef,
+    view: Arc<TableView>,
+    settings: TableSettings,
+    keys: Keys,
+}
+
+/// A table that must exist.
+async fn find_table(
+    context: &Context<'_>,
+    table: &TableRef,
+    missing: impl Fn() -> ApiError,
+) -> Result<Known> {
+    let view = context.resource::<Table>(&table_key(table)).await?;
+    let view = view.ok_or_else(missing)?;
+    let settings = view.settings.clone();
+    let settings = settings.ok_or_else(|| unexpected_reply(&view.record))?;
+    Ok(Known {
+        table: table.clone(),
+        keys: settings.keys()?,
+        settings,
+        view,
+    })
+}
+
+/// The same, as it is now.
+async fn current_table(context: &Context<'_>, table: &TableRef) -> Result<Known> {
+    context.catch_up().await?;
+    find_table(context, table, || errors::table_not_found(table.name())).await
+}
+
+/// The time, in seconds since the Unix epoch.
+fn now_seconds(context: &Context<'_>) -> u64 {
+    context.backend.catalog.time().0 / 1_000
+}
+
+/// Other calls have come first, again and again.
+fn gives_up(context: &Context<'_>) -> ApiError {
+    context.call.framing.throttled()
+}
+
+/// A table was deleted while it was used. The next call finds that out.
+fn is_gone() -> ApiError {
+    error::service_unavailable()
+}

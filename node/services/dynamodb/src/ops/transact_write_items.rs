@@ -1,0 +1,204 @@
+//! TransactWriteItems.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use api_dynamodb::errors;
+use api_dynamodb::item::{Action, Write};
+use api_dynamodb::table::TableRef;
+use api_dynamodb::transact_write_items::{Input, Output};
+use api_dynamodb::transaction::{Reason, check_total};
+use bytes::Bytes;
+use node_core::service::fresh_invocation;
+use raft::command::items::{ItemWrite, PendingWrite, TableItem};
+
+use super::pending::{decide, decision_record, forget_decision, settle, settled_record};
+use super::records::{Outcome, Record, has_written, read_record, text, write_once, write_records};
+use super::token::Token;
+use super::{ATTEMPTS_MAX, Context, Known, Result, find_table, gives_up, now_seconds};
+
+/// What a transaction makes of a record.
+struct Change {
+    record: Record,
+    /// The attributes then; nothing if there is no item.
+    attributes: Bytes,
+    /// Whether it only has to stay as it is.
+    stays: bool,
+}
+
+/// A table and what changes there.
+type Part<'a> = (&'a Known, Vec<Change>);
+
+pub(super) async fn write(context: &Context<'_>, input: Input) -> Result<Output> {
+    let token = Token::of(context, &input);
+    let named: BTreeSet<&TableRef> = input.writes.iter().map(|(table, _)| table).collect();
+    let mut tables: BTreeMap<&TableRef, Known> = BTreeMap::new();
+    for table in named {
+        tables.insert(table, find_table(context, table, errors::no_such_table).await?);
+    }
+    let mut places = BTreeSet::new();
+    for (table, write) in &input.writes {
+        let keys = &tables[table].keys;
+        if !places.insert((table, keys.place(&write.key(keys)?))) {
+            return Err(errors::invalid(
+                "Transaction request cannot include multiple operations on one item",
+            ));
+        }
+    }
+    for _ in 0..ATTEMPTS_MAX {
+        let Some(parts) = changes(context, &tables, &input.writes, &token).await? else {
+            return Ok(Output {});
+        };
+        if commit(context, parts, &token).await? == Outcome::Done {
+            return Ok(Output {});
+        }
+    }
+    Err(gives_up(context))
+}
+
+/// What the writes change, by table. None if an earlier attempt of the call took place.
+async fn changes<'a>(
+    context: &Context<'_>,
+    tables: &'a BTreeMap<&TableRef, Known>,
+    writes: &[(TableRef, Write)],
+    token: &Token,
+) -> Result<Option<Vec<Part<'a>>>> {
+    let (mut parts, mut outcomes) = (BTreeMap::new(), Vec::new());
+    let mut bytes = 0;
+    for (table, write) in writes {
+        let known = &tables[table];
+        let place = known.keys.place(&write.key(&known.keys)?);
+        let record = settled_record(context, &known.view, place).await?;
+        if record.stored.writer == token.writer {
+            return Ok(None);
+        }
+        let before = record.item()?;
+        let now = now_seconds(context);
+        let before = before.filter(|item| !known.settings.has_expired(item, now));
+        let after = write.apply(&known.settings, before.as_ref());
+        let after = after.map(|after| text(after.as_ref()));
+        bytes += after
+            .as_ref()
+            .map_or(0, Bytes::len)
+            .max(record.stored.attributes.len());
+        outcomes.push(after.map(|attributes| {
+            let (_, changes) = parts.entry(table).or_insert_with(|| (known, Vec::new()));
+            changes.push(Change {
+                attributes,
+                stays: matches!(write.action, Action::Check(_)),
+                record,
+            });
+        }));
+        if check_total(bytes).is_err() {
+            break;
+        }
+    }
+    let total = check_total(bytes);
+    if total.is_ok() && outcomes.iter().all(Result::is_ok) {
+        return Ok(Some(parts.into_values().collect()));
+    }
+    // An earlier attempt may be why a condition fails now. The last table is the home.
+    if let Some(home) = tables.values().next_back()
+        && has_written(context, &home.view, token).await?
+    {
+        return Ok(None);
+    }
+    total?;
+    let reasons = outcomes
+        .iter()
+        .map(|outcome| Reason::of(outcome.as_ref().copied()));
+    Err(errors::transaction_canceled(
+        &reasons.collect::<Result<Vec<_>>>()?,
+    ))
+}
+
+impl Change {
+    /// The change at once.
+    fn write(&self, writer: &Bytes) -> ItemWrite {
+        let is_nothing = self.attributes.is_empty() && self.record.version == 0;
+        if self.stays || is_nothing {
+            return self.record.kept();
+        }
+        let stored = TableItem {
+            attributes: self.attributes.clone(),
+            writer: writer.clone(),
+            ..TableItem::default()
+        };
+        let stored = Some(stored).filter(|_| !self.attributes.is_empty());
+        self.record.replaced(stored.as_ref())
+    }
+
+    /// The change beside the item, until there is a decision.
+    fn prepare(&self, pending: &PendingWrite) -> ItemWrite {
+        let pending = PendingWrite {
+            attributes: self.attributes.clone(),
+            ..pending.clone()
+        };
+        self.record.replaced(Some(&TableItem {
+            pending: Some(pending),
+            ..self.record.stored.clone()
+        }))
+    }
+}
+
+/// Does all of it, or nothing.
+async fn commit(context: &Context<'_>, mut parts: Vec<Part<'_>>, token: &Token) -> Result<Outcome> {
+    let writer = &token.writer;
+    let Some((home, changes)) = parts.pop() else {
+        return Ok(Outcome::Done);
+    };
+    let mut writes: Vec<ItemWrite> = changes.iter().map(|change| change.write(writer)).collect();
+    if parts.is_empty() {
+        return write_once(context, &home.view, writes, token).await;
+    }
+    let pending = PendingWrite {
+        transaction: fresh_invocation(&context.backend.env),
+        home: home.view.record.key.clone(),
+        home_group: home.view.partition(0).group.0,
+        attributes: Bytes::new(),
+        writer: writer.clone(),
+    };
+    let mut is_prepared = true;
+    for (table, changes) in &parts {
+        let prepare = changes.iter().map(|change| change.prepare(&pending));
+        is_prepared &=
+            write_records(context, &table.view, prepare.collect()).await? == Outcome::Done;
+    }
+    let mut is_done = false;
+    if is_prepared {
+        let mut decision = Record::default();
+        decision.place.copy_from_slice(&pending.transaction);
+        writes.push(decision.replaced(Some(&decision_record(context, true))));
+        is_done = write_once(context, &home.view, writes, token).await? == Outcome::Done;
+    }
+    // The command may have been done although a repetition of it was refused.
+    let committed = decide(context, &pending).await?;
+    // Whoever needs an item that is left over does the same.
+    if let Err(error) = finish(context, &parts, &pending, committed).await {
+        tracing::info!(%error, "a decided transaction is finished later");
+    }
+    // Done without a decision: the home knew the token, and this attempt was rolled back.
+    Ok(if committed || is_done {
+        Outcome::Done
+    } else {
+        Outcome::Conflict
+    })
+}
+
+/// Ends the wait of all records, and forgets the decision.
+async fn finish(
+    context: &Context<'_>,
+    parts: &[Part<'_>],
+    pending: &PendingWrite,
+    committed: bool,
+) -> Result<()> {
+    for (table, changes) in parts {
+        for change in changes {
+            let record = read_record(context, &table.view, change.record.place).await?;
+            let found = record.stored.pending.as_ref();
+            if found.is_some_and(|found| found.transaction == pending.transaction) {
+                settle(context, &table.view, record, committed).await?;
+            }
+        }
+    }
+    forget_decision(context, pending).await
+}

@@ -1,0 +1,85 @@
+//! PutItem, UpdateItem and DeleteItem.
+//!
+//! The item is read with its version, and written if it still has that. Otherwise the write begins
+//! again. An item knows the call that wrote it last, so that a repetition finds its answer.
+
+use api_dynamodb::item::{ConsumedCapacity, ReturnValues, Write, WriteInput, WriteOutput};
+use api_dynamodb::value::{Item, read_item};
+use api_dynamodb::{delete_item, errors, put_item, update_item};
+use raft::command::items::TableItem;
+
+use super::pending::settled_record;
+use super::records::{Outcome, text, write_records};
+use super::{ATTEMPTS_MAX, Context, Known, Result, find_table, gives_up, now_seconds};
+
+pub(super) async fn put(context: &Context<'_>, input: put_item::Input) -> Result<WriteOutput> {
+    write(context, input.0).await
+}
+
+pub(super) async fn update(
+    context: &Context<'_>,
+    input: update_item::Input,
+) -> Result<WriteOutput> {
+    write(context, input.0).await
+}
+
+pub(super) async fn delete(
+    context: &Context<'_>,
+    input: delete_item::Input,
+) -> Result<WriteOutput> {
+    write(context, input.0).await
+}
+
+async fn write(context: &Context<'_>, input: WriteInput) -> Result<WriteOutput> {
+    let table = find_table(context, &input.table, errors::no_such_table).await?;
+    let capacity = |before: Option<&Item>, after: Option<&Item>| {
+        input.capacity.of_write(&input.table, before, after)
+    };
+    write_one(context, &table, &input.write, input.returns, capacity).await
+}
+
+/// Writes one item. `capacity` gets the item before and after the write.
+pub(super) async fn write_one(
+    context: &Context<'_>,
+    table: &Known,
+    write: &Write,
+    returns: ReturnValues,
+    capacity: impl Fn(Option<&Item>, Option<&Item>) -> Option<ConsumedCapacity>,
+) -> Result<WriteOutput> {
+    let place = table.keys.place(&write.key(&table.keys)?);
+    for _ in 0..ATTEMPTS_MAX {
+        let record = settled_record(context, &table.view, place).await?;
+        let before = record.item()?;
+        if record.stored.writer == context.invocation {
+            return Ok(WriteOutput {
+                attributes: match record.stored.answer.is_empty() {
+                    true => None,
+                    false => Some(read_item(&record.stored.answer)?),
+                },
+                consumed_capacity: capacity(None, before.as_ref()),
+            });
+        }
+        let now = now_seconds(context);
+        let before = before.filter(|item| !table.settings.has_expired(item, now));
+        let after = write.apply(&table.settings, before.as_ref())?;
+        let answer = write.answer(returns, before.as_ref(), after.as_ref());
+        let stored = after.as_ref().map(|after| TableItem {
+            attributes: text(Some(after)),
+            writer: context.invocation.clone(),
+            answer: text(answer.as_ref()),
+            ..TableItem::default()
+        });
+        let is_nothing = stored.is_none() && record.version == 0;
+        let write = record.replaced(stored.as_ref());
+        let consumed_capacity = capacity(before.as_ref(), after.as_ref());
+        // The writes of a batch wait together, and must not all hold their items meanwhile.
+        drop((before, after, record, stored));
+        if is_nothing || write_records(context, &table.view, vec![write]).await? == Outcome::Done {
+            return Ok(WriteOutput {
+                attributes: answer,
+                consumed_capacity,
+            });
+        }
+    }
+    Err(gives_up(context))
+}

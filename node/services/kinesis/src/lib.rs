@@ -1,0 +1,97 @@
+//! Amazon Kinesis Data Streams on a node. A stream is a resource in the catalog, and each of its
+//! shards is a group with a shard machine (`raft::machine::shard`).
+
+use std::future::ready;
+use std::sync::Arc;
+
+use api_kinesis::errors;
+use api_wire::error::ApiError;
+use bytes::Bytes;
+use futures::future::BoxFuture;
+use node_core::metrics::Page;
+use node_core::routing::catalog::CatalogView;
+use node_core::service::{Backend, Service};
+use node_core::workers::Workers;
+use raft::command::catalog::{Quota, QuotaExceeded, ResourceKey};
+use raft::command::shard::{ShardCommand, ShardOp};
+use raft::machine::Machine;
+
+pub mod config;
+mod metrics;
+mod ops;
+mod streams;
+mod view;
+mod workers;
+
+use config::KinesisConfig;
+pub use metrics::METRICS;
+use metrics::Streams;
+use view::{Stream, StreamViewExt};
+use workers::resharding::Resharding;
+use workers::shard_scaling::ShardScaling;
+
+/// The service.
+pub struct Kinesis {
+    config: KinesisConfig,
+    streams: Arc<Streams>,
+}
+
+impl Kinesis {
+    /// The service of one node.
+    pub fn new(config: KinesisConfig) -> Kinesis {
+        let streams = Arc::default();
+        Kinesis { config, streams }
+    }
+}
+
+impl Service for Kinesis {
+    fn over_quota(&self, key: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
+        let limit = exceeded.limit;
+        match exceeded.quota() {
+            Quota::Shards => {
+                let [used, more, limit] = [exceeded.used, exceeded.more, limit].map(|n| n as usize);
+                errors::shard_limit_exceeded(&key.account, &key.region, used, more, limit)
+            }
+            Quota::OnDemandStreams => errors::too_many_streams(limit, "on-demand streams"),
+            _ => errors::too_many_streams(limit, "streams"),
+        }
+    }
+
+    fn newer_settings(
+        &self,
+        catalog: &CatalogView,
+        key: &ResourceKey,
+        machine: &Machine,
+    ) -> Option<Bytes> {
+        let known = machine.as_shard()?.config_version();
+        let view = catalog.resource_here::<Stream>(key)?;
+        let configure = || ShardOp::Configure(view.configure(self.config.limits_shards));
+        (view.record.version > known).then(|| ShardCommand::own(configure()))
+    }
+
+    fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
+        workers.add(Resharding {
+            internal: backend.internal(),
+            groups: backend.groups.clone(),
+        });
+        if self.config.limits_shards {
+            workers.add_sweep(ShardScaling {
+                internal: backend.internal(),
+                groups: backend.groups.clone(),
+                after: self.config.shard_scaling,
+                replicas: backend.partitions.replicas,
+            });
+        }
+    }
+
+    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+        let first_shard = |stream: &ResourceKey| {
+            backend.catalog.read(|c| {
+                let shards = &c.resource(stream)?.stream.as_ref()?.shards;
+                Some(shards.first()?.number)
+            })
+        };
+        self.streams.collect(first_shard, page);
+        Box::pin(ready(()))
+    }
+}

@@ -1,0 +1,213 @@
+//! What went into streams and out of them: the numbers that CloudWatch has of shards. The node that
+//! answers a call counts it.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use api_kinesis::ShardId;
+use node_core::metrics::Page;
+use parking_lot::Mutex;
+use raft::command::catalog::ResourceKey;
+use tokio::time::Instant;
+
+node_core::declare_metrics! {
+    /// The metrics of Kinesis.
+    METRICS;
+
+    SHARD_RECORDS_IN: Counter One ["account", "region", "stream", "shard"] "millrace_stream_records_in_total"
+        "Records put (CloudWatch: IncomingRecords).";
+    SHARD_BYTES_IN: Counter Bytes ["account", "region", "stream", "shard"] "millrace_stream_in_bytes_total"
+        "Data and partition keys of the records put (CloudWatch: IncomingBytes).";
+    SHARD_RECORDS_OUT: Counter One ["account", "region", "stream", "shard"] "millrace_stream_records_out_total"
+        "Records that readers got, each time that they did (CloudWatch: OutgoingRecords).";
+    SHARD_BYTES_OUT: Counter Bytes ["account", "region", "stream", "shard"] "millrace_stream_out_bytes_total"
+        "Data and partition keys of the records that readers got (CloudWatch: OutgoingBytes).";
+    SHARD_WRITES_THROTTLED: Counter One ["account", "region", "stream", "shard"] "millrace_stream_writes_throttled_total"
+        "Records refused because the shard had taken as much as it may in a second (CloudWatch: WriteProvisionedThroughputExceeded).";
+    SHARD_READS_THROTTLED: Counter One ["account", "region", "stream", "shard"] "millrace_stream_reads_throttled_total"
+        "Reads refused because the shard had given as much as it may in a second (CloudWatch: ReadProvisionedThroughputExceeded).";
+    SHARD_ITERATOR_AGE: Gauge Seconds ["account", "region", "stream", "shard"] "millrace_stream_iterator_age_seconds"
+        "How long ago the next record came that a reader had still to read: the longest time of the last minute or two (CloudWatch: IteratorAgeMilliseconds). Take the maximum over nodes.";
+    SHARDS_LEFT_OUT: Gauge One [] "millrace_shards_left_out"
+        "Shards of streams without lines of their own, because there are more than are shown.";
+}
+
+/// Shards that have lines of their own.
+const SHARDS_MAX: usize = 1_000;
+/// For how long the age of an iterator is told.
+const AGE_SPAN: Duration = Duration::from_secs(60);
+
+/// What a node has counted of one shard.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ShardTotals {
+    /// Records that were put.
+    pub(crate) records_in: u64,
+    /// The bytes of their data and partition keys.
+    pub(crate) bytes_in: u64,
+    /// Records that readers got.
+    pub(crate) records_out: u64,
+    /// The bytes of their data and partition keys.
+    pub(crate) bytes_out: u64,
+    /// Records that were refused for want of throughput.
+    pub(crate) writes_throttled: u64,
+    /// Reads that were refused for want of throughput.
+    pub(crate) reads_throttled: u64,
+    age: Age,
+}
+
+impl ShardTotals {
+    /// Somebody has read as far as a record that came so long ago.
+    pub(crate) fn read(&mut self, behind: Duration) {
+        self.age.note(behind, Instant::now());
+    }
+}
+
+/// The greatest age of the last minute or two.
+#[derive(Clone, Copy, Debug, Default)]
+struct Age {
+    began: Option<Instant>,
+    greatest: Duration,
+    before: Duration,
+}
+
+impl Age {
+    fn note(&mut self, age: Duration, now: Instant) {
+        let since = self.began.map(|began| now.duration_since(began));
+        if since.is_none_or(|since| since >= AGE_SPAN) {
+            let was_just_before = since.is_some_and(|since| since < 2 * AGE_SPAN);
+            self.before = match was_just_before {
+                true => self.greatest,
+                false => Duration::ZERO,
+            };
+            (self.began, self.greatest) = (Some(now), Duration::ZERO);
+        }
+        self.greatest = self.greatest.max(age);
+    }
+
+    /// `None` without a read in the last two minutes.
+    fn at(&self, now: Instant) -> Option<Duration> {
+        let is_new = now.duration_since(self.began?) < 2 * AGE_SPAN;
+        is_new.then(|| self.greatest.max(self.before))
+    }
+}
+
+type Shards = BTreeMap<u32, ShardTotals>;
+
+/// The streams for which this node has done something.
+#[derive(Default)]
+pub(crate) struct Streams(Mutex<BTreeMap<ResourceKey, Shards>>);
+
+impl Streams {
+    /// Counts something of a shard.
+    pub(crate) fn count(
+        &self,
+        stream: Option<&ResourceKey>,
+        shard: u32,
+        count: impl FnOnce(&mut ShardTotals),
+    ) {
+        let Some(stream) = stream else { return };
+        let mut streams = self.0.lock();
+        match streams.get_mut(stream) {
+            Some(shards) => count(shards.entry(shard).or_default()),
+            None => {
+                let shards = streams.entry(stream.clone()).or_default();
+                count(shards.entry(shard).or_default());
+            }
+        }
+    }
+
+    /// Puts the numbers of shards that exist onto a page, and forgets the others. `first` has the
+    /// number of a stream's oldest shard, if there is such a stream.
+    pub(crate) fn collect(&self, first: impl Fn(&ResourceKey) -> Option<u32>, page: &mut Page) {
+        let mut streams = self.0.lock();
+        streams.retain(|stream, shards| match first(stream) {
+            Some(first) => {
+                *shards = shards.split_off(&first);
+                true
+            }
+            None => false,
+        });
+        let all: usize = streams.values().map(BTreeMap::len).sum();
+        page.gauge(&SHARDS_LEFT_OUT, [], all.saturating_sub(SHARDS_MAX));
+        let shards = streams
+            .iter()
+            .flat_map(|(stream, shards)| shards.iter().map(move |shard| (stream, shard)));
+        for (stream, (number, totals)) in shards.take(SHARDS_MAX) {
+            totals.collect(stream, *number, page);
+        }
+    }
+}
+
+impl ShardTotals {
+    fn collect(&self, stream: &ResourceKey, number: u32, page: &mut Page) {
+        let labels = || {
+            let shard = ShardId(number).to_string();
+            let [account, region, name] = [&stream.account, &stream.region, &stream.name];
+            let own = [account.clone().into(), region.clone().into(), name.clone().into()];
+            let [account, region, name] = own;
+            [account, region, name, shard.into()]
+        };
+        for (metric, count) in [
+            (&SHARD_RECORDS_IN, self.records_in),
+            (&SHARD_BYTES_IN, self.bytes_in),
+            (&SHARD_RECORDS_OUT, self.records_out),
+            (&SHARD_BYTES_OUT, self.bytes_out),
+            (&SHARD_WRITES_THROTTLED, self.writes_throttled),
+            (&SHARD_READS_THROTTLED, self.reads_throttled),
+        ] {
+            page.counter(metric, labels(), count);
+        }
+        if let Some(age) = self.age.at(Instant::now()) {
+            page.gauge(&SHARD_ITERATOR_AGE, labels(), age);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn key(name: &str) -> ResourceKey {
+        ResourceKey {
+            name: name.to_owned(),
+            ..ResourceKey::default()
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn shards_have_lines_while_they_exist() {
+        let streams = Streams::default();
+        for shard in [0, 1, 2] {
+            streams.count(Some(&key("clicks")), shard, |totals| totals.records_in += 3);
+        }
+        streams.count(Some(&key("gone")), 0, |totals| totals.records_in += 1);
+        let first = |stream: &ResourceKey| (stream.name == "clicks").then_some(1);
+        let mut page = Page::new(METRICS);
+        streams.collect(first, &mut page);
+        let lines = page.lines(&SHARD_RECORDS_IN);
+        assert_eq!(lines.len(), 2, "{lines:?}");
+        assert!(
+            lines[0].ends_with("shard=\"shardId-000000000001\"} 3"),
+            "{lines:?}"
+        );
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn an_age_is_told_for_a_minute_or_two() {
+        let mut age = Age::default();
+        let second = Duration::from_secs(1);
+        assert_eq!(age.at(Instant::now()), None);
+        age.note(9 * second, Instant::now());
+        tokio::time::advance(30 * second).await;
+        age.note(second, Instant::now());
+        assert_eq!(age.at(Instant::now()), Some(9 * second));
+        tokio::time::advance(40 * second).await;
+        age.note(2 * second, Instant::now());
+        assert_eq!(age.at(Instant::now()), Some(9 * second));
+        tokio::time::advance(60 * second).await;
+        age.note(second, Instant::now());
+        assert_eq!(age.at(Instant::now()), Some(2 * second));
+        tokio::time::advance(120 * second).await;
+        assert_eq!(age.at(Instant::now()), None);
+    }
+}

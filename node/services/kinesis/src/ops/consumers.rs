@@ -1,0 +1,145 @@
+//! Consumers with enhanced fan-out.
+
+use std::time::Duration;
+
+use api_kinesis::shape::{Consumer, ConsumerStatus};
+use api_kinesis::{
+    CommitmentStatus, ConsumerId, ConsumerRef, Done, StreamMode, StreamRef,
+    deregister_stream_consumer, describe_account_settings, describe_stream_consumer, errors,
+    list_stream_consumers, register_stream_consumer,
+};
+use raft::command::catalog::ConsumerRecord;
+
+use super::change::{Change, change_stream};
+use super::{Result, account, current_stream};
+use crate::ops::Context;
+use crate::view::{StreamView, StreamViewExt};
+
+/// Consumers that a stream may have.
+const CONSUMERS_MAX: usize = 20;
+/// The same for a stream on demand whose account has a commitment: "On-demand Advantage".
+const ADVANTAGE_CONSUMERS_MAX: usize = 50;
+
+pub(super) async fn register(
+    context: &Context<'_>,
+    input: register_stream_consumer::Input,
+) -> Result<register_stream_consumer::Output> {
+    let register_stream_consumer::Input { stream, name, tags } = input;
+    let account = account::settings(context, describe_account_settings::Input {}).await?;
+    let commitment = account.minimum_throughput_billing_commitment.status;
+    let work_out = |view: &StreamView, now: raft::types::Millis| {
+        let mut content = view.content().clone();
+        let place = content
+            .consumers
+            .binary_search_by(|consumer| consumer.name.cmp(&name));
+        let Err(place) = place else {
+            return Err(errors::consumer_exists(&name, &stream));
+        };
+        let max = match (view.settings.mode, commitment) {
+            (StreamMode::OnDemand, CommitmentStatus::Enabled) => ADVANTAGE_CONSUMERS_MAX,
+            _ => CONSUMERS_MAX,
+        };
+        if content.consumers.len() >= max {
+            return Err(errors::too_many_consumers(&stream, max));
+        }
+        let consumer = ConsumerRecord {
+            name: name.clone(),
+            created_ms: now.0,
+            tags: tags.clone(),
+            policy: String::new(),
+        };
+        content.consumers.insert(place, consumer);
+        Ok(Change {
+            content: Some(content),
+            settings: None,
+        })
+    };
+    let view = change_stream(context, &stream, work_out).await?;
+    let named = ConsumerId::Name {
+        stream: stream.clone(),
+        name: name.clone(),
+    };
+    let consumer = find(&view, &named)?;
+    Ok(register_stream_consumer::Output {
+        consumer: Consumer::new(consumer, ConsumerStatus::Active),
+    })
+}
+
+pub(super) async fn deregister(
+    context: &Context<'_>,
+    input: deregister_stream_consumer::Input,
+) -> Result<Done> {
+    let id = input.consumer.id;
+    let view = current_stream(context, id.stream()).await?;
+    until_arns_are_spent(context, &view).await;
+    let work_out = |view: &StreamView, _| {
+        let consumer = find(view, &id)?;
+        let mut content = view.content().clone();
+        content.consumers.retain(|other| other.name != consumer.name);
+        Ok(Change {
+            content: Some(content),
+            settings: None,
+        })
+    };
+    change_stream(context, id.stream(), work_out)
+        .await
+        .map(|_| Done {})
+}
+
+/// Waits until the second has passed in which a stream's newest consumer was registered. Only that
+/// second tells a consumer's ARN from the ARN of the next consumer with the same name.
+pub(super) async fn until_arns_are_spent(context: &Context<'_>, view: &StreamView) {
+    let consumers = view.content().consumers.iter();
+    let next_second = consumers.map(|consumer| (consumer.created_ms / 1000 + 1) * 1000);
+    let left_ms = next_second
+        .max()
+        .unwrap_or(0)
+        .saturating_sub(context.backend.catalog.time().0);
+    if left_ms > 0 {
+        tokio::time::sleep(Duration::from_millis(left_ms.min(1000))).await;
+    }
+}
+
+pub(super) async fn describe(
+    context: &Context<'_>,
+    input: describe_stream_consumer::Input,
+) -> Result<describe_stream_consumer::Output> {
+    let id = input.consumer.id;
+    let view = current_stream(context, id.stream()).await?;
+    let consumer = find(&view, &id)?;
+    Ok(describe_stream_consumer::Output::new(
+        consumer,
+        ConsumerStatus::Active,
+    ))
+}
+
+pub(super) async fn list(
+    context: &Context<'_>,
+    input: list_stream_consumers::Input,
+) -> Result<list_stream_consumers::Output> {
+    let view = current_stream(context, &input.stream).await?;
+    input.check_created(view.record.created_ms)?;
+    let after = input.page.after();
+    let consumers = view.content().consumers.iter();
+    let consumers = consumers.filter(|consumer| after.is_none_or(|after| consumer.name > *after));
+    let consumers = consumers
+        .map(|consumer| Consumer::new(reference(&input.stream, consumer), ConsumerStatus::Active));
+    let now = context.backend.catalog.time();
+    list_stream_consumers::Output::new(&input.page, consumers, now.0)
+}
+
+/// The consumer that a request means.
+pub(super) fn find(view: &StreamView, id: &ConsumerId) -> Result<ConsumerRef> {
+    let consumers = view.content().consumers.iter();
+    let mut consumers = consumers.map(|consumer| reference(id.stream(), consumer));
+    let found = consumers.find(|consumer| id.is(consumer));
+    found.ok_or_else(|| id.not_found())
+}
+
+fn reference(stream: &StreamRef, consumer: &ConsumerRecord) -> ConsumerRef {
+    ConsumerRef {
+        stream: stream.clone(),
+        name: consumer.name.clone(),
+        created_seconds: consumer.created_ms / 1000,
+    }
+}

@@ -1,0 +1,46 @@
+//! `CreateStream`.
+
+use api_kinesis::create_stream::Input;
+use api_kinesis::{Done, errors};
+use node_core::service::create::create_once_free;
+use raft::command::catalog::CreateResource;
+
+use super::Result;
+use crate::ops::Context;
+use crate::streams::{SHARDS_MAX, first_shards};
+use crate::view::stream_key;
+
+/// The attribute that names the call which has made a stream. Another call finds that the stream
+/// exists.
+const MADE_BY: &str = "MadeBy";
+
+pub(super) async fn create(context: &Context<'_>, input: Input) -> Result<Done> {
+    let Input {
+        stream,
+        shards,
+        settings,
+        tags,
+    } = input;
+    let shards = shards as usize;
+    if shards > SHARDS_MAX {
+        return Err(errors::too_many_shards(&stream, 0, shards, SHARDS_MAX));
+    }
+    let call = context.invocation.iter().map(|byte| format!("{byte:02x}"));
+    let made_by = (MADE_BY.to_owned(), call.collect::<String>());
+    let mut complete = settings.attributes();
+    complete.extend([made_by.clone()]);
+    let command = CreateResource {
+        key: Some(stream_key(&stream)),
+        given: [made_by].into(),
+        complete,
+        tags,
+        partitions: 0,
+        replicas: context.backend.partitions.replicas,
+        stream: Some(first_shards(shards, context.backend.catalog.time())),
+        ..CreateResource::default()
+    };
+    let exists = || errors::stream_exists(&stream);
+    let gone = || errors::stream_not_found(&stream);
+    create_once_free(context, context.invocation.clone(), command, exists, gone).await?;
+    Ok(Done {})
+}

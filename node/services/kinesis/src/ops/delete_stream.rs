@@ -1,0 +1,31 @@
+//! `DeleteStream`.
+
+use api_kinesis::delete_stream::Input;
+use api_kinesis::{Done, errors};
+use node_core::service::client::unexpected_reply;
+use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason};
+
+use super::consumers::until_arns_are_spent;
+use super::{Result, current_stream};
+use crate::ops::Context;
+use crate::view::{StreamViewExt, stream_key};
+
+pub(super) async fn delete(context: &Context<'_>, input: Input) -> Result<Done> {
+    let stream = input.stream;
+    match current_stream(context, &stream).await {
+        Ok(view) if input.enforce_consumer_deletion => until_arns_are_spent(context, &view).await,
+        Ok(view) if view.content().consumers.is_empty() => {}
+        Ok(_) => return Err(errors::stream_has_consumers(&stream)),
+        // The call may be a retry. The catalog remembers its first answer.
+        Err(error) if error.is(&errors::RESOURCE_NOT_FOUND) && context.may_be_retry() => {}
+        Err(error) => return Err(error),
+    }
+    let delete = CatalogOp::DeleteResource(stream_key(&stream));
+    match context.catalog_answer(delete).await? {
+        CatalogAnswer::Done(_) => Ok(Done {}),
+        CatalogAnswer::Refused(refusal) if refusal.reason() == RefusalReason::NoSuchResource => {
+            Err(errors::stream_not_found(&stream))
+        }
+        other => Err(unexpected_reply(&other)),
+    }
+}

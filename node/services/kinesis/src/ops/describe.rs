@@ -1,0 +1,149 @@
+//! What exists: streams and their shards.
+
+use api_kinesis::shape::{self, SequenceNumberRange, StreamState, StreamStatus, StreamSummary};
+use api_kinesis::{
+    SequenceNumber, ShardId, StreamName, StreamRef, StreamSettings, describe_stream,
+    describe_stream_summary, list_shards, list_streams,
+};
+use api_wire::timestamp::Timestamp;
+use raft::command::catalog::{ResourceKey, ResourceType, ShardRecord};
+use raft::types::Millis;
+
+use super::{Result, current_stream};
+use crate::ops::Context;
+use crate::streams;
+use crate::view::{StreamView, StreamViewExt, range_of};
+
+pub(super) async fn stream(
+    context: &Context<'_>,
+    input: describe_stream::Input,
+) -> Result<describe_stream::Output> {
+    let view = current_stream(context, &input.stream).await?;
+    let state = state(&view, &input.stream);
+    let now = context.backend.catalog.time();
+    let shards = shards(&view, input.after, now).map(|shard| shown(&view, shard));
+    Ok(describe_stream::Output::new(&input, state, shards))
+}
+
+pub(super) async fn summary(
+    context: &Context<'_>,
+    input: describe_stream_summary::Input,
+) -> Result<describe_stream_summary::Output> {
+    let view = current_stream(context, &input.stream).await?;
+    let consumers = view.content().consumers.len();
+    let state = state(&view, &input.stream);
+    Ok(describe_stream_summary::Output::new(
+        state,
+        open_shards(&view).count(),
+        consumers,
+    ))
+}
+
+pub(super) async fn list_shards(
+    context: &Context<'_>,
+    input: list_shards::Input,
+) -> Result<list_shards::Output> {
+    let view = current_stream(context, &input.stream).await?;
+    input.check_created(view.record.created_ms)?;
+    let now = context.backend.catalog.time();
+    let horizon = now.0.saturating_sub(view.retention().0);
+    let horizon = horizon.max(view.record.created_ms);
+    let openings = streams::openings(view.content());
+    let is_listed = |shard: &&ShardRecord| {
+        let opening = openings[&shard.number];
+        let filter = input.filter.as_ref();
+        filter.is_none_or(|filter| filter.has(ShardId(shard.number), opening, horizon))
+    };
+    let shards = shards(&view, input.after, now).filter(is_listed);
+    let shards = shards.map(|shard| shown(&view, shard));
+    list_shards::Output::new(&input, shards, now.0)
+}
+
+pub(super) async fn list_streams(
+    context: &Context<'_>,
+    input: list_streams::Input,
+) -> Result<list_streams::Output> {
+    context.catch_up().await?;
+    let caller = &context.call.caller;
+    let first = ResourceKey {
+        resource_type: ResourceType::Stream.into(),
+        account: caller.account.to_string(),
+        region: caller.region.to_string(),
+        name: String::new(),
+    };
+    let (after, now) = (
+        input.page.after().map(StreamName::as_str),
+        context.backend.catalog.time(),
+    );
+    context.backend.catalog.read(|catalog| {
+        let streams = catalog.resources(&first, after).filter_map(|record| {
+            let name = StreamName::parse(&record.key.as_ref()?.name)?;
+            let content = record.stream.as_ref()?;
+            let status = status(streams::is_resharding(content));
+            let mode = StreamSettings::of(&record.attributes).mode;
+            let created = Timestamp::from_millis(record.created_ms).unwrap_or_default();
+            Some(StreamSummary::new(
+                StreamRef::own(caller, name),
+                status,
+                mode,
+                created,
+            ))
+        });
+        list_streams::Output::new(&input.page, streams, now.0)
+    })
+}
+
+fn status(is_resharding: bool) -> StreamStatus {
+    match is_resharding {
+        true => StreamStatus::Updating,
+        false => StreamStatus::Active,
+    }
+}
+
+/// A stream as outputs describe it.
+pub(super) fn state(view: &StreamView, stream: &StreamRef) -> StreamState {
+    StreamState {
+        stream: stream.clone(),
+        status: status(streams::is_resharding(view.content())),
+        created: Timestamp::from_millis(view.record.created_ms).unwrap_or_default(),
+        settings: view.settings.clone(),
+    }
+}
+
+/// The shards that take records. Together they have each hash key.
+pub(super) fn open_shards(view: &StreamView) -> impl Iterator<Item = &ShardRecord> {
+    let content = view.content();
+    let shards = content.shards.iter();
+    shards.filter(|shard| streams::is_open(content, shard))
+}
+
+/// The shards that clients see: those that have been open, and may still have records.
+fn shards(
+    view: &StreamView,
+    after: Option<ShardId>,
+    now: Millis,
+) -> impl Iterator<Item = &ShardRecord> {
+    let (content, retention) = (view.content(), view.retention());
+    content.shards.iter().filter(move |shard| {
+        after.is_none_or(|after| ShardId(shard.number) > after)
+            && streams::has_opened(content, shard)
+            && !streams::has_expired(content, shard, retention, now)
+    })
+}
+
+fn shown(view: &StreamView, shard: &ShardRecord) -> shape::Shard {
+    let id = ShardId(shard.number);
+    let mut parents = shard.parents.iter().copied().map(ShardId);
+    let ending = (!streams::is_open(view.content(), shard))
+        .then(|| SequenceNumber::last(id, shard.born_seconds, shard.closed_ms / 1000));
+    shape::Shard {
+        shard_id: id,
+        parent_shard_id: parents.next(),
+        adjacent_parent_shard_id: parents.next(),
+        hash_key_range: range_of(shard),
+        sequence_number_range: SequenceNumberRange {
+            starting_sequence_number: SequenceNumber::first(id, shard.born_seconds),
+            ending_sequence_number: ending,
+        },
+    }
+}

@@ -1,0 +1,295 @@
+//! `PutRecord` and `PutRecords`: each record goes to the shard that has its hash key.
+//!
+//! While a shard is being replaced, it takes records until its group has closed. What it refuses
+//! then waits for its children to open. Another attempt at the call may have found other shards, so
+//! a call that is repeated, or has waited, asks closed ones first what they have of it. So does one
+//! that was signed before a shard closed.
+
+use std::sync::Arc;
+
+use api_kinesis::put_records::{self, Outcome};
+use api_kinesis::{
+    EncryptionType, Entry, HashKey, RecordDistributionStrategy, ShardId, StreamRef, errors,
+    put_record,
+};
+use api_wire::error;
+use api_wire::sigv4::signed_at;
+use futures::future::join_all;
+use node_core::routing::catalog::Partition;
+use node_core::service::client::unexpected_reply;
+use raft::command::catalog::ShardRecord;
+use raft::command::shard::{Placed, PutRecords, Recall, RecordEntry, ShardAnswer, ShardOp};
+use raft::planted::{Bug, planted};
+use raft::types::Millis;
+use tokio::time::Instant;
+
+use super::places::{Place, fill, places_of};
+use super::{Result, find_stream, is_replaced, shard_answer};
+use crate::ops::Context;
+use crate::view::{StreamView, StreamViewExt, range_of};
+
+/// A repeated call comes within this time after the first attempt. Shards remember calls for five
+/// minutes.
+const REPEATED: Millis = Millis(10 * 60 * 1000);
+
+/// How far a client's clock may be ahead of the cluster's.
+const CLOCKS_APART: Millis = Millis(5_000);
+
+pub(super) async fn one(
+    context: &Context<'_>,
+    input: put_record::Input,
+) -> Result<put_record::Output> {
+    input.check_order(context.backend.catalog.time().0)?;
+    let view = find_stream(context, &input.stream).await?;
+    let encryption_type = encryption(&view);
+    let call = Call::new(context, &input.stream, &view, vec![input.record])?;
+    if input.dry_run {
+        return Err(errors::dry_run());
+    }
+    let place = call.put(view).await?.pop().ok_or_else(error::internal_failure)?;
+    let (shard_id, sequence_number) = place?;
+    Ok(put_record::Output {
+        shard_id,
+        sequence_number,
+        encryption_type,
+    })
+}
+
+pub(super) async fn many(
+    context: &Context<'_>,
+    input: put_records::Input,
+) -> Result<put_records::Output> {
+    let view = find_stream(context, &input.stream).await?;
+    let encryption_type = encryption(&view);
+    let call = Call::new(context, &input.stream, &view, input.records)?;
+    if input.dry_run {
+        return Err(errors::dry_run());
+    }
+    let places = call.put(view).await?;
+    // If nothing could be put because no shard answers, the whole call can be repeated.
+    let unavailable = |place: &Result<Place>| match place {
+        Err(error) => !error.is(&errors::PROVISIONED_THROUGHPUT_EXCEEDED),
+        Ok(_) => false,
+    };
+    if places.iter().all(unavailable) {
+        return Err(error::service_unavailable());
+    }
+    let outcomes = places.into_iter().map(|place| match place {
+        Ok((shard_id, sequence_number)) => Outcome::Put {
+            sequence_number,
+            shard_id,
+        },
+        Err(error) => error.into(),
+    });
+    Ok(put_records::Output::new(outcomes.collect(), encryption_type))
+}
+
+fn encryption(view: &StreamView) -> Option<EncryptionType> {
+    let encryption = view.settings.encryption_type;
+    (encryption != EncryptionType::None).then_some(encryption)
+}
+
+/// The records of a call.
+struct Call<'a> {
+    context: &'a Context<'a>,
+    stream: &'a StreamRef,
+    records: Vec<(HashKey, Entry)>,
+}
+
+/// None if the shard is gone.
+type Answer = Result<Option<ShardAnswer>>;
+
+/// A record's number in its call, and the shard that it goes to.
+struct Routed<'a> {
+    number: usize,
+    shard: &'a ShardRecord,
+    partition: &'a Partition,
+}
+
+impl<'a> Call<'a> {
+    /// Checks the records against the stream's settings.
+    fn new(
+        context: &'a Context<'a>,
+        stream: &'a StreamRef,
+        view: &StreamView,
+        records: Vec<Entry>,
+    ) -> Result<Call<'a>> {
+        let settings = &view.settings;
+        let is_auto = settings.record_distribution_strategy == RecordDistributionStrategy::Auto;
+        let bytes_max = settings.max_record_size_kib as usize * 1024;
+        let check = |(place, record): (usize, Entry)| {
+            if record.bytes() > bytes_max {
+                return Err(errors::record_too_large(record.bytes(), bytes_max, stream));
+            }
+            let key = match record.hash_key {
+                Some(key) if !is_auto => key,
+                None if !is_auto => return Err(errors::partition_key_missing(stream)),
+                // The same for repetitions of the call.
+                _ => HashKey::of(&format!("{:x?} {place}", context.invocation)),
+            };
+            Ok((key, record))
+        };
+        let records = records.into_iter().enumerate().map(check);
+        Ok(Call {
+            context,
+            stream,
+            records: records.collect::<Result<_>>()?,
+        })
+    }
+
+    /// Puts the records. Returns what became of each.
+    async fn put(&self, mut view: Arc<StreamView>) -> Result<Vec<Result<Place>>> {
+        let mut places = vec![None; self.records.len()];
+        let mut may_be_there = self.context.may_be_retry() || self.may_be_late(&view);
+        let until = Instant::now() + self.context.backend.limits.patience;
+        loop {
+            if may_be_there && !planted(Bug::ParentUnasked) {
+                fill(&mut places, Box::pin(self.recall(&view)).await?);
+            }
+            self.put_missing(&view, &mut places).await;
+            if places.iter().flatten().any(Result::is_err) && is_replaced(self.context, &view) {
+                places.fill(None);
+            }
+            // Records without a place belong to shards that are about to open.
+            if places.iter().all(Option::is_some) || !until_other(self.context, &view, until).await
+            {
+                let missing = || Err(error::service_unavailable());
+                return Ok(places
+                    .into_iter()
+                    .map(|place| place.unwrap_or_else(missing))
+                    .collect());
+            }
+            view = find_stream(self.context, self.stream).await?;
+            // Meanwhile another attempt may have put them to a shard that has closed since.
+            may_be_there = true;
+        }
+    }
+
+    /// Puts the records that have no place yet, to all their shards at once.
+    async fn put_missing(&self, view: &StreamView, places: &mut [Option<Result<Place>>]) {
+        let missing = (0..self.records.len()).filter(|number| places[*number].is_none());
+        let routed = missing.filter_map(|number| {
+            let (shard, partition) = view.shard_of(self.records[number].0)?;
+            Some(Routed {
+                number,
+                shard,
+                partition,
+            })
+        });
+        let mut routed: Vec<Routed> = routed.collect();
+        // The sort is stable: the records of a shard keep their order.
+        routed.sort_by_key(|record| record.shard.number);
+        let by_shard = || routed.chunk_by(|a, b| a.shard.number == b.shard.number);
+        if by_shard().count() == 1 {
+            let answer = self.put_to(view, &routed).await;
+            return self.note(&routed, answer, places);
+        }
+        // Boxed: on its way into `join_all` a future is copied four times.
+        let puts: Vec<_> = by_shard()
+            .map(|records| Box::pin(self.put_to(view, records)))
+            .collect();
+        let answers = join_all(puts).await;
+        for (records, answer) in by_shard().zip(answers) {
+            self.note(records, answer, places);
+        }
+    }
+
+    /// Puts records that all go to one shard.
+    async fn put_to(&self, view: &StreamView, records: &[Routed<'_>]) -> Answer {
+        let entry = |routed: &Routed| {
+            let record = &self.records[routed.number].1;
+            RecordEntry {
+                number: routed.number as u32,
+                partition_key: record.partition_key.clone().unwrap_or_default(),
+                data: record.data.clone(),
+            }
+        };
+        let entries = records.iter().map(entry).collect();
+        let put = ShardOp::Put(PutRecords { entries });
+        let answer = shard_answer(self.context, records[0].partition, put).await;
+        if let Ok(Some(ShardAnswer::Placed(placed))) = &answer {
+            self.count(view, records[0].shard, records.len(), placed);
+        }
+        answer
+    }
+
+    /// Notes a shard's answer. Records that belong to its children stay without a place.
+    fn note(&self, records: &[Routed], answer: Answer, places: &mut [Option<Result<Place>>]) {
+        let shard = records[0].shard;
+        let failure = match answer {
+            Ok(Some(ShardAnswer::Placed(placed))) => {
+                fill(places, places_of(shard, &placed));
+                None
+            }
+            Ok(Some(ShardAnswer::Refused(_))) => return,
+            Ok(Some(other)) => Some(unexpected_reply(&other)),
+            Ok(None) => Some(errors::stream_not_found(self.stream)),
+            // Producers back off for the shard's own throttling error, also within a batch.
+            Err(error) if error.is(self.context.call.framing.throttled().spec()) => None,
+            Err(error) => Some(error),
+        };
+        let throttled = || errors::throughput_exceeded(ShardId(shard.number), self.stream);
+        for record in records {
+            let error = || Err(failure.clone().unwrap_or_else(throttled));
+            places[record.number].get_or_insert_with(error);
+        }
+    }
+
+    fn count(&self, view: &StreamView, shard: &ShardRecord, asked: usize, placed: &Placed) {
+        let placed = placed.numbers.iter().map(|number| *number as usize);
+        let bytes = placed.clone().filter_map(|number| self.records.get(number));
+        let bytes: usize = bytes.map(|(_, record)| record.bytes()).sum();
+        let (records, asked) = (placed.len() as u64, asked as u64);
+        let streams = &self.context.service.streams;
+        streams.count(view.record.key.as_ref(), shard.number, |totals| {
+            totals.records_in += records;
+            totals.bytes_in += bytes as u64;
+            totals.writes_throttled += asked.saturating_sub(records);
+        });
+    }
+
+    /// Whether the network may have held this first attempt back for so long that another one came
+    /// before it, and put records to a shard that has closed since.
+    fn may_be_late(&self, view: &StreamView) -> bool {
+        let closed = Millis(view.last_closed_ms);
+        if closed.after(REPEATED) <= self.context.backend.catalog.time() {
+            return false;
+        }
+        let signed = signed_at(&self.context.head.headers);
+        signed.is_none_or(|signed| Millis(signed.as_millis()) <= closed.after(CLOCKS_APART))
+    }
+
+    /// What another attempt of the call has put to shards that have closed since.
+    async fn recall(&self, view: &StreamView) -> Result<Vec<(usize, Result<Place>)>> {
+        let now = self.context.backend.catalog.time();
+        let closed = view.content().shards.iter().filter(|shard| {
+            shard.closed_ms != 0
+                && Millis(shard.closed_ms).after(REPEATED) > now
+                && self.records.iter().any(|(key, _)| range_of(shard).contains(*key))
+        });
+        let asked = closed.filter_map(|shard| {
+            let partition = view.shard(shard.number)?.1?;
+            let recall = ShardOp::Recall(Recall {});
+            Some(async move { (shard, shard_answer(self.context, partition, recall).await) })
+        });
+        let asked: Vec<_> = asked.collect();
+        let mut places = Vec::new();
+        for (shard, answer) in join_all(asked).await {
+            if let Some(ShardAnswer::Placed(placed)) = answer? {
+                places.extend(places_of(shard, &placed));
+            }
+        }
+        Ok(places)
+    }
+}
+
+/// Returns when this node's catalog has another version of a stream, or has none any more. Says
+/// whether that is before `until`.
+async fn until_other(context: &Context<'_>, view: &StreamView, until: Instant) -> bool {
+    let key = view.record.key.clone().unwrap_or_default();
+    let version = view.record.version;
+    let is_other = |c: &raft::machine::catalog::Catalog| {
+        c.resource(&key).is_none_or(|record| record.version != version)
+    };
+    context.backend.catalog.comes_true(until, is_other).await
+}

@@ -1,0 +1,233 @@
+//! `GetShardIterator` and `GetRecords`.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_kinesis::shape::{ChildShard, Record};
+use api_kinesis::{
+    EncryptionType, SequenceNumber, ShardId, ShardIterator, StartingPosition, errors, get_records,
+    get_shard_iterator,
+};
+use api_wire::timestamp::Timestamp;
+use api_wire::types::Blob;
+use node_core::routing::catalog::Partition;
+use node_core::routing::readers;
+use node_core::service::client::unexpected_reply;
+use raft::command::catalog::{ResourceKey, ShardRecord};
+use raft::command::shard::{ReadRecords, Records, ShardAnswer, ShardOp, ShardRefusal, Span};
+use raft::planted::{Bug, planted};
+
+use super::{Result, StreamRef, current_stream, shard_read, stream_with_shard};
+use crate::metrics::Streams;
+use crate::ops::Context;
+use crate::view::{StreamView, StreamViewExt, range_of};
+
+/// An answer ends with the record that reaches this. AWS gives 10 MiB at most.
+const BYTES_MAX: u64 = 9 << 20;
+
+/// How long `GetShardIterator` waits for the catalog before it asks the shard instead.
+const CATALOG_PATIENCE: Duration = Duration::from_secs(1);
+
+pub(super) async fn iterator(
+    context: &Context<'_>,
+    input: get_shard_iterator::Input,
+) -> Result<get_shard_iterator::Output> {
+    let (stream, now_ms) = (input.stream, context.backend.catalog.time().0);
+    let view = stream_confirmed(context, &stream, input.shard).await?;
+    input.position.check_time(now_ms)?;
+    let (from, since_ms) =
+        start_position(context, &view, &stream, input.shard, input.position).await?;
+    if input.dry_run {
+        return Err(errors::dry_run());
+    }
+    Ok((&ShardIterator {
+        stream_created_ms: view.record.created_ms,
+        shard: input.shard.0,
+        from,
+        since_ms,
+        issued_ms: now_ms,
+        stream,
+    })
+        .into())
+}
+
+pub(super) async fn records(
+    context: &Context<'_>,
+    input: get_records::Input,
+) -> Result<get_records::Output> {
+    let (iterator, now_ms) = (input.iterator, context.backend.catalog.time().0);
+    let (stream, id) = (&iterator.stream, ShardId(iterator.shard));
+    let mut view = stream_with_shard(context, stream, id).await?;
+    if view.record.created_ms < iterator.stream_created_ms {
+        // This node has not heard yet that the stream was created again.
+        view = current_stream(context, stream).await?;
+    }
+    if view.record.created_ms != iterator.stream_created_ms {
+        return Err(errors::stream_not_found(stream));
+    }
+    let found = view.shard(iterator.shard);
+    let (shard, partition) = found.ok_or_else(|| errors::shard_not_found(id, stream))?;
+    iterator.check_age(now_ms)?;
+    if input.dry_run {
+        return Err(errors::dry_run());
+    }
+    let Some(partition) = partition else {
+        return Ok(get_records::Output::end(children(&view, shard)));
+    };
+    let question = ReadRecords {
+        from: iterator.from,
+        since_ms: iterator.since_ms,
+        records_max: input.limit,
+        bytes_max: BYTES_MAX,
+        subscription: None,
+        is_limited: context.service.config.limits_shards,
+    };
+    let (streams, key) = (&context.service.streams, view.record.key.as_ref());
+    let read = match read_records(context, stream, (id, partition), question).await {
+        Err(error) if error.is(&errors::PROVISIONED_THROUGHPUT_EXCEEDED) => {
+            streams.count(key, id.0, |totals| totals.reads_throttled += 1);
+            return Err(error);
+        }
+        read => read?,
+    };
+    let span = read.span.unwrap_or_default();
+    let (next, behind) = (read.next, behind(&read, &span));
+    count(streams, key, id, &read, behind);
+    let records = shown(&view, shard, read);
+    if records.is_empty() && span.is_closed && next >= span.end {
+        // This node may not have heard of its children.
+        let view = current_stream(context, stream).await?;
+        let (shard, _) = view.shard(iterator.shard).unwrap_or((shard, None));
+        return Ok(get_records::Output::end(children(&view, shard)));
+    }
+    let next = ShardIterator {
+        from: next,
+        issued_ms: now_ms,
+        ..iterator
+    };
+    Ok(get_records::Output::new(records, &next, behind))
+}
+
+/// Counts what a reader got.
+pub(super) fn count(
+    streams: &Streams,
+    stream: Option<&ResourceKey>,
+    shard: ShardId,
+    read: &Records,
+    behind_ms: u64,
+) {
+    let (records, bytes) = (read.records.len() as u64, readers::bytes(read));
+    streams.count(stream, shard.0, |totals| {
+        totals.records_out += records;
+        totals.bytes_out += bytes;
+        totals.read(Duration::from_millis(behind_ms));
+    });
+}
+
+/// How much older than now the next record is that was not read.
+pub(super) fn behind(read: &Records, span: &Span) -> u64 {
+    match read.next_arrived_ms {
+        0 => 0,
+        arrived => span.now_ms.saturating_sub(arrived).max(1),
+    }
+}
+
+/// Records as clients see them.
+pub(super) fn shown(view: &StreamView, shard: &ShardRecord, read: Records) -> Vec<Record> {
+    let encryption = view.settings.encryption_type;
+    let encryption_type = (encryption != EncryptionType::None).then_some(encryption);
+    let records = read.records.into_iter().map(|record| Record {
+        sequence_number: SequenceNumber {
+            born_seconds: shard.born_seconds,
+            index: record.index,
+            arrived_seconds: record.arrived_ms / 1000,
+            shard: shard.number,
+        },
+        approximate_arrival_timestamp: Timestamp::from_millis(record.arrived_ms)
+            .unwrap_or_default(),
+        data: Blob(record.data),
+        partition_key: record.partition_key,
+        encryption_type,
+    });
+    records.collect()
+}
+
+/// The shards that take the place of a closed one.
+pub(super) fn children(view: &StreamView, shard: &ShardRecord) -> Vec<ChildShard> {
+    let shards = view.content().shards.iter();
+    let children = shards.filter(|child| child.parents.contains(&shard.number));
+    let children = children.map(|child| ChildShard {
+        shard_id: ShardId(child.number),
+        parent_shards: child.parents.iter().copied().map(ShardId).collect(),
+        hash_key_range: range_of(child),
+    });
+    children.collect()
+}
+
+/// The stream that has this name now. An iterator of a deleted one would fail on other nodes.
+/// While the catalog is away, the shard's leader confirms that its stream still exists.
+async fn stream_confirmed(
+    context: &Context<'_>,
+    stream: &StreamRef,
+    id: ShardId,
+) -> Result<Arc<StreamView>> {
+    let is_current = context.backend.catalog.catch_up(CATALOG_PATIENCE).await.is_ok();
+    let view = stream_with_shard(context, stream, id).await?;
+    if !is_current && let Some((_, Some(partition))) = view.shard(id.0) {
+        read_records(context, stream, (id, partition), ReadRecords::default()).await?;
+    }
+    Ok(view)
+}
+
+/// Where reading begins: the index of the first record, and how old it may be.
+pub(super) async fn start_position(
+    context: &Context<'_>,
+    view: &StreamView,
+    stream: &StreamRef,
+    id: ShardId,
+    position: StartingPosition,
+) -> Result<(u64, u64)> {
+    let found = view.shard(id.0);
+    let (shard, partition) = found.ok_or_else(|| errors::shard_not_found(id, stream))?;
+    let end = || async {
+        let Some(partition) = partition else { return Ok(0) };
+        let only_span = ReadRecords::default();
+        let read = read_records(context, stream, (id, partition), only_span).await;
+        read.map(|read| read.span.unwrap_or_default().end)
+    };
+    let (number, from) = match position {
+        StartingPosition::TrimHorizon => return Ok((0, 0)),
+        StartingPosition::AtTimestamp(time) => return Ok((0, time.as_millis())),
+        StartingPosition::Latest => return Ok((end().await?, 0)),
+        StartingPosition::AtSequenceNumber(number) => (number, number.index_at()),
+        StartingPosition::AfterSequenceNumber(number) => {
+            let again = u64::from(planted(Bug::ReadAgain));
+            (number, number.index_after().saturating_sub(again))
+        }
+    };
+    // From beyond the end, a reader would pass over the next records without a word.
+    if number.born_seconds != shard.born_seconds || !number.is_within(end().await?) {
+        return Err(errors::foreign_starting_number(number, id, stream));
+    }
+    if number.is_last() && matches!(position, StartingPosition::AfterSequenceNumber(_)) {
+        return Err(errors::after_end_of_shard());
+    }
+    Ok((from, 0))
+}
+
+/// Reads records of a shard, as many as there are now.
+pub(super) async fn read_records(
+    context: &Context<'_>,
+    stream: &StreamRef,
+    (id, partition): (ShardId, &Partition),
+    question: ReadRecords,
+) -> Result<Records> {
+    let answer = shard_read(context, partition, ShardOp::Read(question)).await?;
+    match answer.ok_or_else(|| errors::stream_not_found(stream))? {
+        ShardAnswer::Records(records) => Ok(records),
+        ShardAnswer::Refused(refusal) if refusal == ShardRefusal::Throttled as i32 => {
+            Err(errors::throughput_exceeded(id, stream))
+        }
+        other => Err(unexpected_reply(&other)),
+    }
+}

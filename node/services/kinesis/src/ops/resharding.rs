@@ -1,0 +1,132 @@
+//! `SplitShard`, `MergeShards` and `UpdateShardCount`. The catalog writes down what is to be; the
+//! shards' leaders carry it out (`workers/resharding.rs`).
+
+use api_kinesis::scaling::{self, NewShard, Parent};
+use api_kinesis::{
+    Done, HashRange, ShardId, StreamMode, StreamRef, errors, merge_shards, split_shard,
+    update_shard_count,
+};
+use raft::command::catalog::{ShardPhase, ShardRecord};
+use raft::types::Millis;
+
+use super::change::{Change, change_stream};
+use super::describe::open_shards;
+use super::{Result, current_stream};
+use crate::ops::Context;
+use crate::streams::{self, SHARDS_MAX};
+use crate::view::{StreamView, StreamViewExt, range_of};
+
+/// How often a stream can be scaled within a day.
+const SCALINGS_MAX: usize = 10;
+const DAY: Millis = Millis(24 * 60 * 60 * 1000);
+
+pub(super) async fn split(context: &Context<'_>, input: split_shard::Input) -> Result<Done> {
+    let work_out = |view: &StreamView, now| {
+        let shard = changeable(view, &input.stream, input.shard)?;
+        let (low, high) = input.split(&range_of(shard))?;
+        let child = |range| NewShard {
+            range,
+            parents: vec![Parent::Old(0)],
+            is_passing: false,
+        };
+        replace(
+            view,
+            &input.stream,
+            &[shard.number],
+            &[child(low), child(high)],
+            now,
+        )
+    };
+    change_stream(context, &input.stream, work_out)
+        .await
+        .map(|_| Done {})
+}
+
+pub(super) async fn merge(context: &Context<'_>, input: merge_shards::Input) -> Result<Done> {
+    let work_out = |view: &StreamView, now| {
+        let shard = changeable(view, &input.stream, input.shard)?;
+        let adjacent = changeable(view, &input.stream, input.adjacent)?;
+        let child = NewShard {
+            range: input.merge(&range_of(shard), &range_of(adjacent))?,
+            parents: vec![Parent::Old(0), Parent::Old(1)],
+            is_passing: false,
+        };
+        let parents = [shard.number, adjacent.number];
+        replace(view, &input.stream, &parents, &[child], now)
+    };
+    change_stream(context, &input.stream, work_out)
+        .await
+        .map(|_| Done {})
+}
+
+pub(super) async fn scale(
+    context: &Context<'_>,
+    input: update_shard_count::Input,
+) -> Result<update_shard_count::Output> {
+    let stream = &input.stream;
+    let before = current_stream(context, stream).await?;
+    let work_out = |view: &StreamView, now: Millis| {
+        check_changeable(view, stream)?;
+        let open: Vec<&ShardRecord> = open_shards(view).collect();
+        input.check_target(open.len())?;
+        let is_recent = |at: &u64| Millis(*at).after(DAY) > now;
+        let mut scaled = view.content().scaled_ms.clone();
+        scaled.retain(is_recent);
+        if scaled.len() >= SCALINGS_MAX {
+            return Err(errors::scaled_too_often(stream, SCALINGS_MAX));
+        }
+        scaled.push(now.0);
+        let ranges: Vec<HashRange> = open.iter().map(|shard| range_of(shard)).collect();
+        let numbers: Vec<u32> = open.iter().map(|shard| shard.number).collect();
+        let plan = scaling::plan(&ranges, input.target);
+        let mut change = replace(view, stream, &numbers, &plan, now)?;
+        if let Some(content) = &mut change.content {
+            content.scaled_ms = scaled;
+        }
+        Ok(change)
+    };
+    change_stream(context, stream, work_out).await?;
+    let open = open_shards(&before).count();
+    Ok(update_shard_count::Output::new(input, open))
+}
+
+/// The shards of a provisioned stream can be changed while no others are.
+fn check_changeable(view: &StreamView, stream: &StreamRef) -> Result<()> {
+    if view.settings.mode == StreamMode::OnDemand {
+        return Err(errors::stream_is_on_demand(stream));
+    }
+    super::check_active(view, stream)
+}
+
+/// An open shard of a stream whose shards can be changed.
+fn changeable<'a>(
+    view: &'a StreamView,
+    stream: &StreamRef,
+    id: ShardId,
+) -> Result<&'a ShardRecord> {
+    check_changeable(view, stream)?;
+    let found = view.shard(id.0);
+    let (shard, _) = found.ok_or_else(|| errors::shard_to_change_not_found(id, stream))?;
+    match shard.phase() {
+        ShardPhase::Open => Ok(shard),
+        _ => Err(errors::shard_is_closed(id, stream)),
+    }
+}
+
+fn replace(
+    view: &StreamView,
+    stream: &StreamRef,
+    parents: &[u32],
+    plan: &[NewShard],
+    now: Millis,
+) -> Result<Change> {
+    let content = streams::without_expired(view.content(), view.retention(), now);
+    let had = content.shards.len();
+    if had + plan.len() > SHARDS_MAX {
+        return Err(errors::too_many_shards(stream, had, plan.len(), SHARDS_MAX));
+    }
+    Ok(Change {
+        content: Some(streams::reshard(&content, parents, plan, now)),
+        settings: None,
+    })
+}

@@ -1,0 +1,68 @@
+//! Changes of how long a stream keeps its records.
+
+use api_kinesis::{
+    Done, StreamRef, StreamSettings, decrease_stream_retention_period,
+    increase_stream_retention_period,
+};
+use futures::future::join_all;
+use raft::command::shard::ShardOp;
+
+use super::settings::change_settings;
+use super::{Result, current_stream, shard_answer};
+use crate::ops::Context;
+use crate::view::StreamViewExt;
+
+/// Shards that are configured at a time. Most of them may have to be woken.
+const AT_ONCE_MAX: usize = 64;
+
+pub(super) async fn keep_longer(
+    context: &Context<'_>,
+    input: increase_stream_retention_period::Input,
+) -> Result<Done> {
+    let change = |settings: &mut StreamSettings| {
+        input.check_existing(settings.retention_hours)?;
+        if input.hours > settings.retention_hours {
+            let now = context.backend.catalog.time();
+            let kept_since_ms = (now.0 + 1).saturating_sub(settings.retention_ms());
+            settings.kept_since_ms = settings.kept_since_ms.max(kept_since_ms);
+        }
+        settings.retention_hours = input.hours;
+        Ok(())
+    };
+    change_settings(context, &input.stream, change).await?;
+    configure_shards(context, &input.stream).await
+}
+
+pub(super) async fn keep_shorter(
+    context: &Context<'_>,
+    input: decrease_stream_retention_period::Input,
+) -> Result<Done> {
+    let change = |settings: &mut StreamSettings| {
+        input.check_existing(settings.retention_hours)?;
+        settings.retention_hours = input.hours;
+        Ok(())
+    };
+    change_settings(context, &input.stream, change).await?;
+    configure_shards(context, &input.stream).await
+}
+
+/// Gives all shards the stream's settings. Otherwise a shard gets them with its next command, from
+/// its leader's replica of the catalog. That replica may be behind when the old retention ends.
+///
+/// The call fails if a shard does not answer. It can be repeated with the same hours.
+async fn configure_shards(context: &Context<'_>, stream: &StreamRef) -> Result<Done> {
+    let view = current_stream(context, stream).await?;
+    let mut result = Ok(Done {});
+    for shards in view.content().shards.chunks(AT_ONCE_MAX) {
+        let calls = shards.iter().filter_map(|shard| {
+            let configure =
+                ShardOp::Configure(view.configure(context.service.config.limits_shards));
+            Some(shard_answer(context, view.shard(shard.number)?.1?, configure))
+        });
+        let calls: Vec<_> = calls.collect();
+        for answer in join_all(calls).await {
+            result = answer.and(result);
+        }
+    }
+    result
+}

@@ -1,0 +1,283 @@
+//! `SubscribeToShard`: records are sent as they come, for five minutes at most.
+//!
+//! A consumer has one subscription to a shard. The shard's leader knows which one that is
+//! (`routing/readers.rs`): each read says which subscription it is for.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_kinesis::subscribe_to_shard::{Input, Output, SubscribeToShardEvent};
+use api_kinesis::{ConsumerId, ConsumerRef, SequenceNumber, ShardId, errors};
+use api_wire::error::{self, ApiError};
+use api_wire::protocol::Event;
+use futures::Stream;
+use futures::stream::unfold;
+use node_core::routing::catalog::Partition;
+use node_core::routing::internal_client::InternalClient;
+use node_core::routing::readers::{self, Bucket};
+use node_core::routing::router::RouteError;
+use node_core::service::Streamed;
+use raft::command::catalog::ShardRecord;
+use raft::command::shard as pb;
+use raft::command::shard::{ReadRecords, Records};
+use raft::planted::{Bug, planted};
+use tokio::time::Instant;
+
+use super::reading::{self, start_position};
+use super::{Result, consumers, current_stream};
+use crate::metrics::Streams;
+use crate::ops::Context;
+use crate::view::{Stream as StreamType, StreamView, StreamViewExt, stream_key};
+
+/// How long a subscription lasts.
+const LASTS: Duration = Duration::from_secs(5 * 60);
+/// An event comes after this time even if there are no records: clients take silence for the end.
+const SILENCE_MAX: Duration = Duration::from_secs(5);
+/// How long a subscription stays open after the shard's last event. Flink's connector does not read
+/// an event if the stream ends right after it (FLINK-39540).
+const LINGER: Duration = Duration::from_secs(3);
+/// Bytes of an event's records, and one record more.
+const BYTES_MAX: u64 = 1 << 20;
+/// Records of an event.
+const RECORDS_MAX: u32 = 10_000;
+/// How often a shard without a leader is asked again before the subscription ends. Each time, the
+/// router has waited for one.
+const TRIES: u32 = 3;
+
+/// The answer is a stream of events, or a refusal.
+pub(super) async fn subscribe(context: &Context<'_>, input: Input) -> Result<Streamed> {
+    let events = events(begin(context, input).await?);
+    Ok(Streamed(context.call.stream(
+        &Output {},
+        events,
+        context.request_id,
+    )))
+}
+
+/// Who reads which shard, and how far that is.
+struct Subscription {
+    client: InternalClient,
+    streams: Arc<Streams>,
+    consumer: ConsumerRef,
+    shard: ShardRecord,
+    /// None if the shard never had records.
+    partition: Option<Partition>,
+    question: ReadRecords,
+    /// What it was given in the last second, if that has a limit.
+    given: Option<Bucket>,
+    until: Instant,
+    /// How long the next event waits for records. The first one does not: a consumer that begins
+    /// at `LATEST` cannot resume without a gap before it has an event.
+    silence: Duration,
+    progress: Progress,
+}
+
+/// How much of its shard a subscription has sent.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Progress {
+    /// More records may come.
+    Reading,
+    /// All records of the closed shard were sent. The end follows in an event of its own, because
+    /// some readers drop the records of an event without a continuation.
+    Drained,
+    /// The end was sent, too.
+    Ended,
+}
+
+async fn begin(context: &Context<'_>, input: Input) -> Result<Subscription> {
+    let stream = &input.consumer.stream;
+    // Another node may have registered the consumer, or heard of the shard, a moment ago.
+    let view = current_stream(context, stream).await?;
+    consumers::find(&view, &ConsumerId::Arn(input.consumer.clone()))?;
+    input.position.check_time(context.backend.catalog.time().0)?;
+    let (from, since_ms) =
+        start_position(context, &view, stream, input.shard, input.position).await?;
+    let found = view.shard(input.shard.0);
+    let (shard, partition) = found.ok_or_else(|| errors::shard_not_found(input.shard, stream))?;
+    if input.dry_run {
+        return Err(errors::dry_run());
+    }
+    let backend = context.backend;
+    let named = pb::Subscription {
+        consumer: number(&input.consumer),
+        began_ms: backend.catalog.time().0,
+        id: backend.env.random.next_u64(),
+        has_ended: false,
+    };
+    let subscription = Subscription {
+        client: backend.internal(),
+        streams: context.service.streams.clone(),
+        consumer: input.consumer,
+        partition: partition.cloned(),
+        given: context.service.config.limits_shards.then(Bucket::new),
+        silence: Duration::ZERO,
+        shard: shard.clone(),
+        question: ReadRecords {
+            from,
+            since_ms,
+            records_max: RECORDS_MAX,
+            bytes_max: BYTES_MAX,
+            subscription: Some(named),
+            is_limited: false,
+        },
+        until: Instant::now() + LASTS,
+        progress: Progress::Reading,
+    };
+    subscription.register().await?;
+    Ok(subscription)
+}
+
+/// Tells the consumers of a stream apart, also those that have one name after the other.
+fn number(consumer: &ConsumerRef) -> u64 {
+    let name = crc32c::crc32c(consumer.name.as_bytes());
+    u64::from(name) << 32 | consumer.created_seconds & u64::from(u32::MAX)
+}
+
+fn events(
+    subscription: Subscription,
+) -> impl Stream<Item = std::result::Result<Event<SubscribeToShardEvent>, ApiError>> + Send {
+    unfold(subscription, |mut subscription| async move {
+        let next = subscription.next().await.transpose()?;
+        Some((next.map(Event::from), subscription))
+    })
+}
+
+impl Subscription {
+    /// Has the shard know the subscription. One that is not known yet will be with the first read.
+    async fn register(&self) -> Result<()> {
+        let Some(partition) = &self.partition else {
+            return Ok(());
+        };
+        let only_register = ReadRecords {
+            subscription: self.question.subscription,
+            ..ReadRecords::default()
+        };
+        let registered = self.client.records(partition, only_register, Duration::ZERO);
+        match registered.await {
+            Ok(Err(_)) => Err(self.is_another()),
+            _ => Ok(()),
+        }
+    }
+
+    /// The next event; none once the subscription has ended.
+    async fn next(&mut self) -> Result<Option<SubscribeToShardEvent>> {
+        match self.progress {
+            Progress::Reading => {}
+            Progress::Drained => return self.end().await.map(Some),
+            Progress::Ended => {
+                tokio::time::sleep(LINGER).await;
+                return Ok(None);
+            }
+        }
+        if let Some(given) = &self.given {
+            tokio::time::sleep(given.room_in()).await;
+        }
+        let left = self.until.saturating_duration_since(Instant::now());
+        if left.is_zero() {
+            return Ok(None);
+        }
+        let view = self.view()?;
+        consumers::find(&view, &ConsumerId::Arn(self.consumer.clone()))?;
+        let Some(partition) = view.shard(self.shard.number).and_then(|(_, partition)| partition)
+        else {
+            return self.end().await.map(Some);
+        };
+        for _ in 0..TRIES {
+            let wait = left.min(self.silence);
+            match self.client.records(partition, self.question, wait).await {
+                Ok(Ok(read)) => return self.event(read).await.map(Some),
+                Ok(Err(_)) => return Err(self.is_another()),
+                Err(RouteError::Unavailable(_) | RouteError::Busy(_)) => {}
+                Err(RouteError::NoSuchGroup(_)) => {
+                    return Err(errors::stream_not_found(&self.consumer.stream));
+                }
+                Err(RouteError::Quarantined(_)) => return Err(error::quarantined()),
+                Err(RouteError::TooLarge(_)) => return Err(error::internal_failure()),
+            }
+        }
+        Err(error::service_unavailable())
+    }
+
+    async fn event(&mut self, read: Records) -> Result<SubscribeToShardEvent> {
+        let span = read.span.unwrap_or_default();
+        let behind = reading::behind(&read, &span);
+        if let Some(given) = &mut self.given {
+            given.fill(readers::of_bytes(readers::bytes(&read)));
+        }
+        let stream = stream_key(&self.consumer.stream);
+        let shard = ShardId(self.shard.number);
+        reading::count(&self.streams, Some(&stream), shard, &read, behind);
+        self.question.from = read.next + u64::from(planted(Bug::RecordUnsent));
+        self.silence = SILENCE_MAX;
+        let continuation = SequenceNumber::continuation(shard, self.shard.born_seconds, read.next);
+        if span.is_closed && read.next >= span.end {
+            if read.records.is_empty() {
+                return self.end().await;
+            }
+            self.progress = Progress::Drained;
+        }
+        let view = self.view()?;
+        Ok(SubscribeToShardEvent {
+            records: reading::shown(&view, &self.shard, read),
+            continuation_sequence_number: Some(continuation),
+            millis_behind_latest: behind,
+            child_shards: Vec::new(),
+        })
+    }
+
+    /// The same consumer has another subscription, which counts.
+    fn is_another(&self) -> ApiError {
+        errors::already_subscribed(&self.consumer, ShardId(self.shard.number))
+    }
+
+    fn view(&self) -> Result<Arc<StreamView>> {
+        let stream = &self.consumer.stream;
+        let view = self
+            .client
+            .catalog
+            .resource_here::<StreamType>(&stream_key(stream));
+        view.ok_or_else(|| errors::stream_not_found(stream))
+    }
+
+    /// The last event of a closed shard: its children, and no records.
+    async fn end(&mut self) -> Result<SubscribeToShardEvent> {
+        // This node may not know the children yet.
+        let caught_up = self.client.catalog.catch_up(SILENCE_MAX).await;
+        caught_up.map_err(|_| error::service_unavailable())?;
+        let view = self.view()?;
+        self.progress = Progress::Ended;
+        self.release();
+        Ok(SubscribeToShardEvent {
+            records: Vec::new(),
+            continuation_sequence_number: None,
+            millis_behind_latest: 0,
+            child_shards: reading::children(&view, &self.shard),
+        })
+    }
+
+    /// Tells the shard's leader that the consumer may subscribe again at once.
+    fn release(&mut self) {
+        let (client, partition) = (self.client.clone(), self.partition.take());
+        let (Some(partition), Some(subscription)) = (partition, self.question.subscription) else {
+            return;
+        };
+        let only_end = ReadRecords {
+            subscription: Some(pb::Subscription {
+                has_ended: true,
+                ..subscription
+            }),
+            ..ReadRecords::default()
+        };
+        tokio::spawn(async move {
+            // If this call fails, the shard's leader drops the subscription 15 seconds later.
+            let told = client.records(&partition, only_end, Duration::ZERO);
+            let _ = tokio::time::timeout(SILENCE_MAX, told).await;
+        });
+    }
+}
+
+impl Drop for Subscription {
+    fn drop(&mut self) {
+        self.release();
+    }
+}

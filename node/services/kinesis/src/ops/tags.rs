@@ -1,0 +1,187 @@
+//! Tags and policies of streams and consumers.
+
+use api_kinesis::tags::{self, Tags};
+use api_kinesis::{
+    ConsumerId, Done, Resource, StreamRef, add_tags_to_stream, delete_resource_policy,
+    get_resource_policy, list_tags_for_resource, list_tags_for_stream, put_resource_policy,
+    remove_tags_from_stream, tag_resource, untag_resource,
+};
+use node_core::service::client::unexpected_reply;
+use raft::command::catalog::{
+    CatalogAnswer, CatalogOp, ConsumerRecord, TagResource, UntagResource,
+};
+
+use super::change::{Change, change_stream};
+use super::settings::change_settings;
+use super::{Result, consumers, current_stream};
+use crate::ops::Context;
+use crate::view::{StreamView, StreamViewExt, stream_key};
+
+pub(super) async fn add(context: &Context<'_>, input: add_tags_to_stream::Input) -> Result<Done> {
+    tag_stream(context, &input.stream, input.tags).await
+}
+
+pub(super) async fn remove(
+    context: &Context<'_>,
+    input: remove_tags_from_stream::Input,
+) -> Result<Done> {
+    untag_stream(context, &input.stream, input.keys).await
+}
+
+pub(super) async fn list(
+    context: &Context<'_>,
+    input: list_tags_for_stream::Input,
+) -> Result<list_tags_for_stream::Output> {
+    let view = current_stream(context, &input.stream).await?;
+    Ok(list_tags_for_stream::Output::new(&input, &view.record.tags))
+}
+
+pub(super) async fn tag(context: &Context<'_>, input: tag_resource::Input) -> Result<Done> {
+    let consumer = match input.resource {
+        Resource::Stream(stream) => return tag_stream(context, &stream, input.tags).await,
+        Resource::Consumer(consumer) => consumer.id,
+    };
+    let change = |consumer: &mut ConsumerRecord| {
+        consumer.tags = tags::with(&consumer.tags, &input.tags)?;
+        Ok(())
+    };
+    change_consumer(context, &consumer, change).await
+}
+
+pub(super) async fn untag(context: &Context<'_>, input: untag_resource::Input) -> Result<Done> {
+    let consumer = match input.resource {
+        Resource::Stream(stream) => return untag_stream(context, &stream, input.keys).await,
+        Resource::Consumer(consumer) => consumer.id,
+    };
+    let change = |consumer: &mut ConsumerRecord| {
+        consumer.tags.retain(|key, _| !input.keys.contains(key));
+        Ok(())
+    };
+    change_consumer(context, &consumer, change).await
+}
+
+pub(super) async fn list_of_resource(
+    context: &Context<'_>,
+    input: list_tags_for_resource::Input,
+) -> Result<list_tags_for_resource::Output> {
+    let view = current_stream(context, input.resource.stream()).await?;
+    let tags = match &input.resource {
+        Resource::Stream(_) => view.record.tags.clone(),
+        Resource::Consumer(consumer) => record(&view, &consumer.id)?.tags.clone(),
+    };
+    Ok(tags.into())
+}
+
+pub(super) async fn policy(
+    context: &Context<'_>,
+    input: get_resource_policy::Input,
+) -> Result<get_resource_policy::Output> {
+    let view = current_stream(context, input.resource.stream()).await?;
+    let policy = match &input.resource {
+        Resource::Stream(_) => view.settings.policy.clone(),
+        Resource::Consumer(consumer) => Some(record(&view, &consumer.id)?.policy.clone()),
+    };
+    Ok(policy.filter(|policy| !policy.is_empty()).into())
+}
+
+pub(super) async fn put_policy(
+    context: &Context<'_>,
+    input: put_resource_policy::Input,
+) -> Result<Done> {
+    set_policy(context, &input.resource, &input.policy).await
+}
+
+pub(super) async fn delete_policy(
+    context: &Context<'_>,
+    input: delete_resource_policy::Input,
+) -> Result<Done> {
+    set_policy(context, &input.resource, "").await
+}
+
+/// A consumer as the catalog has it.
+fn record<'a>(view: &'a StreamView, id: &ConsumerId) -> Result<&'a ConsumerRecord> {
+    let consumer = consumers::find(view, id)?;
+    let mut consumers = view.content().consumers.iter();
+    let found = consumers.find(|other| other.name == consumer.name);
+    found.ok_or_else(|| id.not_found())
+}
+
+/// Sets a resource's policy. An empty `policy` deletes the one that it must have.
+async fn set_policy(context: &Context<'_>, resource: &Resource, policy: &str) -> Result<Done> {
+    let check = |before: &str| match before.is_empty() && policy.is_empty() {
+        true => Err(api_kinesis::errors::no_policy(resource)),
+        false => Ok(()),
+    };
+    match resource {
+        Resource::Stream(stream) => {
+            let policy = Some(policy.to_owned()).filter(|policy| !policy.is_empty());
+            change_settings(context, stream, |settings| {
+                check(settings.policy.as_deref().unwrap_or_default())?;
+                settings.policy = policy.clone();
+                Ok(())
+            })
+            .await
+        }
+        Resource::Consumer(consumer) => {
+            change_consumer(context, &consumer.id, |consumer| {
+                check(&consumer.policy)?;
+                policy.clone_into(&mut consumer.policy);
+                Ok(())
+            })
+            .await
+        }
+    }
+}
+
+async fn change_consumer(
+    context: &Context<'_>,
+    id: &ConsumerId,
+    change: impl Fn(&mut ConsumerRecord) -> Result<()>,
+) -> Result<Done> {
+    let work_out = |view: &StreamView, _| {
+        let name = &record(view, id)?.name;
+        let mut content = view.content().clone();
+        let mut consumers = content.consumers.iter_mut();
+        if let Some(consumer) = consumers.find(|other| other.name == *name) {
+            change(consumer)?;
+        }
+        Ok(Change {
+            content: Some(content),
+            settings: None,
+        })
+    };
+    change_stream(context, id.stream(), work_out)
+        .await
+        .map(|_| Done {})
+}
+
+async fn tag_stream(context: &Context<'_>, stream: &StreamRef, new: Tags) -> Result<Done> {
+    let view = current_stream(context, stream).await?;
+    tags::with(&view.record.tags, &new)?;
+    let tag = CatalogOp::TagResource(TagResource {
+        key: Some(stream_key(stream)),
+        tags: new,
+        tags_max: tags::TAGS_MAX as u32,
+    });
+    done_by_catalog(context, stream, tag).await
+}
+
+async fn untag_stream(
+    context: &Context<'_>,
+    stream: &StreamRef,
+    tag_keys: Vec<String>,
+) -> Result<Done> {
+    let untag = CatalogOp::UntagResource(UntagResource {
+        key: Some(stream_key(stream)),
+        tag_keys,
+    });
+    done_by_catalog(context, stream, untag).await
+}
+
+async fn done_by_catalog(context: &Context<'_>, stream: &StreamRef, op: CatalogOp) -> Result<Done> {
+    match context.catalog_answer(op).await? {
+        CatalogAnswer::Done(_) => Ok(Done {}),
+        CatalogAnswer::Refused(_) => Err(api_kinesis::errors::stream_not_found(stream)),
+        other => Err(unexpected_reply(&other)),
+    }
+}

@@ -1,0 +1,37 @@
+//! When the shards of a stream were open, as the filters of `ListShards` see it.
+
+use std::collections::BTreeMap;
+
+use api_kinesis::Opening;
+use raft::command::catalog::StreamRecord;
+
+use super::is_open;
+
+/// The times of all shards, by number. A shard opens when the last of its parents has closed, and
+/// its parents count as open until then. So each hash key had exactly one shard at any time.
+pub(crate) fn openings(stream: &StreamRecord) -> BTreeMap<u32, Opening> {
+    let mut openings: BTreeMap<u32, Opening> = BTreeMap::new();
+    // Parents come before their children.
+    for shard in &stream.shards {
+        let closed = shard
+            .parents
+            .iter()
+            .filter_map(|parent| openings.get(parent)?.closed_ms);
+        // Without parents, it is as old as any record of the stream.
+        let opened_ms = closed.max().unwrap_or(0);
+        for parent in &shard.parents {
+            if let Some(parent) = openings.get_mut(parent) {
+                parent.closed_ms = parent.closed_ms.map(|_| opened_ms);
+            }
+        }
+        let closed_ms = (!is_open(stream, shard)).then_some(shard.closed_ms.max(opened_ms));
+        openings.insert(
+            shard.number,
+            Opening {
+                opened_ms,
+                closed_ms,
+            },
+        );
+    }
+    openings
+}

@@ -1,0 +1,140 @@
+//! Which shards of on-demand streams are split or merged. Pure, as all here is.
+
+use std::time::Duration;
+
+use api_kinesis::create_stream::ON_DEMAND_SHARDS;
+use api_kinesis::scaling::{NewShard, Parent};
+use raft::command::catalog::{ShardPhase, ShardRecord, StreamRecord};
+use raft::command::shard::Load;
+use raft::types::Millis;
+
+use super::{SHARDS_MAX, reshard};
+use crate::view::{SHARD_BYTES_PER_SECOND, SHARD_RECORDS_PER_SECOND, range_of};
+
+/// A shard that takes a greater share than this is split.
+const SPLIT_ABOVE: f64 = 0.5;
+/// Neighbours that take a smaller share than this together are merged. Their child is far from
+/// being split.
+const MERGE_BELOW: f64 = 0.25;
+/// Open shards that an on-demand stream has at most.
+const OPEN_MAX: usize = 200;
+
+/// What came within some time, as a share of what a provisioned shard takes in it.
+pub(crate) fn share(load: Load, within: Duration) -> f64 {
+    let seconds = within.as_secs_f64().max(1.0);
+    let records = load.records as f64 / f64::from(SHARD_RECORDS_PER_SECOND);
+    let bytes = load.bytes as f64 / SHARD_BYTES_PER_SECOND as f64;
+    records.max(bytes) / seconds
+}
+
+fn open(stream: &StreamRecord) -> impl Iterator<Item = &ShardRecord> {
+    let shards = stream.shards.iter();
+    shards.filter(|shard| shard.phase() == ShardPhase::Open)
+}
+
+/// The stream after the split of a shard in the middle, if a shard with this share is to be split.
+pub(crate) fn split(
+    before: &StreamRecord,
+    shard: &ShardRecord,
+    share: f64,
+    now: Millis,
+) -> Option<StreamRecord> {
+    let has_room = open(before).count() < OPEN_MAX && before.shards.len() + 2 <= SHARDS_MAX;
+    if share <= SPLIT_ABOVE || !has_room {
+        return None;
+    }
+    let (low, high) = range_of(shard).halves()?;
+    let child = |range| NewShard {
+        range,
+        parents: vec![Parent::Old(0)],
+        is_passing: false,
+    };
+    let plan = [child(low), child(high)];
+    Some(reshard(before, &[shard.number], &plan, now))
+}
+
+/// The open shard that has the next hash keys, if a shard with this share may be merged.
+pub(crate) fn partner<'a>(
+    stream: &'a StreamRecord,
+    shard: &ShardRecord,
+    share: f64,
+) -> Option<&'a ShardRecord> {
+    let may_be_fewer = open(stream).count() > ON_DEMAND_SHARDS as usize;
+    if share >= MERGE_BELOW || !may_be_fewer {
+        return None;
+    }
+    let own = range_of(shard);
+    open(stream).find(|other| own.ends_before(&range_of(other)))
+}
+
+/// The stream after the merge of two neighbours, if two with this share together are to be merged.
+pub(crate) fn merge(
+    before: &StreamRecord,
+    (low, high): (&ShardRecord, &ShardRecord),
+    share: f64,
+    now: Millis,
+) -> Option<StreamRecord> {
+    if share >= MERGE_BELOW || before.shards.len() >= SHARDS_MAX {
+        return None;
+    }
+    let child = NewShard {
+        range: range_of(low).merge(&range_of(high))?,
+        parents: vec![Parent::Old(0), Parent::Old(1)],
+        is_passing: false,
+    };
+    Some(reshard(before, &[low.number, high.number], &[child], now))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::streams::first_shards;
+
+    const NOW: Millis = Millis(1_000_000);
+
+    fn phases(stream: &StreamRecord) -> Vec<ShardPhase> {
+        stream.shards.iter().map(ShardRecord::phase).collect()
+    }
+
+    #[test]
+    fn the_share_is_that_of_what_is_scarcer() {
+        let load = |records, bytes| Load { records, bytes };
+        let minute = Duration::from_secs(60);
+        assert_eq!(share(load(30_000, 0), minute), 0.5);
+        assert_eq!(share(load(30_000, 60 << 20), minute), 1.0);
+        assert_eq!(share(load(0, 0), minute), 0.0);
+    }
+
+    #[test]
+    fn a_busy_shard_is_split_in_the_middle() {
+        let stream = first_shards(4, NOW);
+        let shard = &stream.shards[1];
+        assert!(split(&stream, shard, 0.5, NOW).is_none());
+        let after = split(&stream, shard, 0.51, NOW).unwrap();
+        use ShardPhase::{Awaited, Closing, Open};
+        assert_eq!(phases(&after), [Open, Closing, Open, Open, Awaited, Awaited]);
+        let [low, high] = [4, 5].map(|place| range_of(&after.shards[place]));
+        assert_eq!(low.merge(&high), Some(range_of(shard)));
+        let width = |range: &api_kinesis::HashRange| range.last.0 - range.first.0;
+        assert_eq!(width(&low), width(&high));
+        let many = first_shards(OPEN_MAX, NOW);
+        assert!(split(&many, &many.shards[0], 1.0, NOW).is_none());
+    }
+
+    #[test]
+    fn quiet_neighbours_are_merged_while_there_are_more_than_at_first() {
+        let four = first_shards(4, NOW);
+        assert!(partner(&four, &four.shards[0], 0.0).is_none());
+        let five = first_shards(5, NOW);
+        let (low, last) = (&five.shards[1], &five.shards[4]);
+        assert!(partner(&five, low, MERGE_BELOW).is_none());
+        assert!(partner(&five, last, 0.0).is_none(), "nobody has keys behind it");
+        let high = partner(&five, low, 0.1).unwrap();
+        assert_eq!(high.number, 2);
+        assert!(merge(&five, (low, high), MERGE_BELOW, NOW).is_none());
+        let after = merge(&five, (low, high), 0.2, NOW).unwrap();
+        use ShardPhase::{Awaited, Closing, Open};
+        assert_eq!(phases(&after), [Open, Closing, Closing, Open, Open, Awaited]);
+        assert_eq!(after.shards[5].parents, [1, 2]);
+    }
+}

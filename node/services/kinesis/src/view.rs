@@ -1,0 +1,143 @@
+//! A stream as requests need it.
+
+use api_kinesis::{HashKey, HashRange, StreamMode, StreamRef, StreamSettings};
+use node_core::routing::catalog::{Partition, Resource, View};
+use raft::command::catalog::{
+    ResourceKey, ResourceRecord, ResourceType, ShardPhase, ShardRecord, StreamRecord,
+};
+use raft::command::shard::Configure;
+use raft::types::{GroupId, Millis};
+
+/// A stream's attributes in typed form, and which shard has which hash keys.
+pub(crate) struct Stream {
+    /// What can be set of it.
+    pub settings: StreamSettings,
+    /// The shards that take records, by the greatest hash key of each: its place among the shards,
+    /// and among the partitions.
+    by_last_key: Vec<(HashKey, usize, usize)>,
+    /// When the last shard closed; 0 if none did.
+    pub last_closed_ms: u64,
+}
+
+/// A stream as requests need it.
+pub(crate) type StreamView = View<Stream>;
+
+impl Resource for Stream {
+    const TYPE: ResourceType = ResourceType::Stream;
+
+    fn parse(record: &ResourceRecord) -> Stream {
+        let mut by_last_key = Vec::new();
+        let shards = record.stream.iter().flat_map(|stream| &stream.shards);
+        // Shards that only stand between others have no group.
+        let mut partition = 0;
+        for (place, shard) in shards.enumerate() {
+            if takes_records(shard) {
+                by_last_key.push((range_of(shard).last, place, partition));
+            }
+            partition += usize::from(shard.group != 0);
+        }
+        by_last_key.sort_unstable();
+        let shards = record.stream.iter().flat_map(|stream| &stream.shards);
+        let last_closed_ms = shards.map(|shard| shard.closed_ms).max();
+        Stream {
+            settings: StreamSettings::of(&record.attributes),
+            by_last_key,
+            last_closed_ms: last_closed_ms.unwrap_or(0),
+        }
+    }
+}
+
+/// What follows from a stream's settings and its record together.
+pub(crate) trait StreamViewExt {
+    /// Its shards and consumers.
+    fn content(&self) -> &StreamRecord;
+
+    /// The shard that has a hash key now, and its partition.
+    fn shard_of(&self, key: HashKey) -> Option<(&ShardRecord, &Partition)>;
+
+    /// How long records are kept.
+    fn retention(&self) -> Millis;
+
+    /// The shard of a number, and its partition if it has one.
+    fn shard(&self, number: u32) -> Option<(&ShardRecord, Option<&Partition>)>;
+
+    /// What the machine of each shard has to know of the settings. `is_limited` says whether
+    /// provisioned shards take only as much as AWS's.
+    fn configure(&self, is_limited: bool) -> Configure;
+}
+
+impl StreamViewExt for StreamView {
+    fn content(&self) -> &StreamRecord {
+        static NOTHING: StreamRecord = StreamRecord {
+            shards: Vec::new(),
+            consumers: Vec::new(),
+            scaled_ms: Vec::new(),
+            mode_changed_ms: Vec::new(),
+            next_shard: 0,
+        };
+        self.record.stream.as_ref().unwrap_or(&NOTHING)
+    }
+
+    fn shard_of(&self, key: HashKey) -> Option<(&ShardRecord, &Partition)> {
+        let at = self.by_last_key.partition_point(|(last, ..)| *last < key);
+        let (_, shard, partition) = self.by_last_key.get(at)?;
+        let shard = &self.content().shards[*shard];
+        range_of(shard)
+            .contains(key)
+            .then(|| (shard, &self.partitions[*partition]))
+    }
+
+    fn retention(&self) -> Millis {
+        Millis(self.settings.retention_ms())
+    }
+
+    fn shard(&self, number: u32) -> Option<(&ShardRecord, Option<&Partition>)> {
+        let shards = &self.content().shards;
+        let place = shards.binary_search_by_key(&number, |shard| shard.number).ok()?;
+        let shard = &shards[place];
+        let group = (shard.group != 0).then_some(GroupId(shard.group));
+        Some((shard, group.and_then(|group| self.of_group(group))))
+    }
+
+    fn configure(&self, is_limited: bool) -> Configure {
+        let (records, bytes) = match is_limited && self.settings.mode == StreamMode::Provisioned {
+            true => (SHARD_RECORDS_PER_SECOND, SHARD_BYTES_PER_SECOND),
+            false => (0, 0),
+        };
+        Configure {
+            version: self.record.version,
+            retention_ms: self.retention().0,
+            records_per_second: records,
+            bytes_per_second: bytes,
+            kept_since_ms: self.settings.kept_since_ms,
+        }
+    }
+}
+
+/// What a provisioned shard takes in a second.
+pub(crate) const SHARD_RECORDS_PER_SECOND: u32 = 1_000;
+pub(crate) const SHARD_BYTES_PER_SECOND: u64 = 1 << 20;
+
+/// Whether a shard takes records, as far as the catalog knows.
+fn takes_records(shard: &ShardRecord) -> bool {
+    matches!(shard.phase(), ShardPhase::Open | ShardPhase::Closing)
+}
+
+/// The hash keys of a shard.
+pub(crate) fn range_of(shard: &ShardRecord) -> HashRange {
+    let key = |bytes: &[u8], default| HashKey::from_bytes(bytes).unwrap_or(default);
+    HashRange {
+        first: key(&shard.first_hash_key, HashKey::MIN),
+        last: key(&shard.last_hash_key, HashKey::MAX),
+    }
+}
+
+/// The resource that a stream is.
+pub(crate) fn stream_key(stream: &StreamRef) -> ResourceKey {
+    ResourceKey {
+        resource_type: ResourceType::Stream.into(),
+        account: stream.account.as_str().to_owned(),
+        region: stream.region.as_str().to_owned(),
+        name: stream.name.as_str().to_owned(),
+    }
+}

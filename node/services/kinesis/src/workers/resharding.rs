@@ -1,0 +1,134 @@
+//! Carries out splits and merges. The catalog says which shards are to close. The leader of such a
+//! shard closes it, and tells the catalog where it ended: then its children take records.
+//!
+//! It also has closed shards leave the stream once all their records are too old.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use node_core::routing::catalog::Resource;
+use node_core::routing::internal_client::InternalClient;
+use node_core::workers::frame::{Need, Turn, Worker};
+use raft::command::catalog::{
+    CatalogAnswer, CatalogOp, ResourceRecord, SetStream, ShardPhase, ShardRecord, StreamRecord,
+};
+use raft::command::shard::{CloseShard, ShardAnswer, ShardOp, Span};
+use raft::group::Group;
+use raft::groups::Groups;
+use raft::machine::{MachineKind, Wake};
+use raft::types::{GroupId, Millis};
+
+use crate::streams;
+use crate::view::Stream;
+
+/// The pause before something is tried again that did not work.
+const PAUSE: Duration = Duration::from_millis(500);
+/// How often it is tried without a pause: half the shards of a stream may close at the same time.
+const TRIES: u32 = 64;
+
+/// What it needs to know and to reach.
+pub(crate) struct Resharding {
+    /// The catalog, and the shard itself.
+    pub internal: InternalClient,
+    /// Knows what this node leads.
+    pub groups: Arc<Groups>,
+}
+
+/// What a shard needs.
+enum Change {
+    /// To be closed.
+    Close,
+    /// To leave the stream.
+    Leave,
+}
+
+impl Worker for Resharding {
+    const NAME: &'static str = "resharding";
+    const TURNS_MAX: usize = 16;
+    const BYTES_MAX: usize = 0;
+
+    fn hears(wake: Wake) -> bool {
+        matches!(wake, Wake::NewLeader | Wake::Placement(_))
+    }
+
+    fn groups(&self) -> &Arc<Groups> {
+        &self.groups
+    }
+
+    fn look(&self, group: &Group) -> Need {
+        let is_shard = group.kind() == MachineKind::Shard;
+        match is_shard && self.change(group.id()).is_some() {
+            true => Need::Turn,
+            false => Need::Nothing,
+        }
+    }
+
+    async fn work(&self, turn: &Turn) -> Option<Duration> {
+        let id = turn.group;
+        for _ in 0..TRIES {
+            let (record, change) = self.change(id)?;
+            let span = match change {
+                Change::Close => {
+                    match self.internal.shard(id, ShardOp::Close(CloseShard {})).await {
+                        Ok(ShardAnswer::Span(span)) => Some(span),
+                        _ => return Some(PAUSE),
+                    }
+                }
+                Change::Leave => None,
+            };
+            if self.tell(id, record, span).await.is_some() {
+                return None;
+            }
+            // Another shard of the stream may have changed meanwhile.
+            self.internal.catalog.catch_up(PAUSE).await.ok()?;
+        }
+        Some(PAUSE)
+    }
+}
+
+impl Resharding {
+    /// What the catalog's record of its stream asks of a shard.
+    fn change(&self, id: GroupId) -> Option<(ResourceRecord, Change)> {
+        let catalog = &self.internal.catalog;
+        let record = catalog.read(|c| c.resource(c.group(id)?.resource.as_ref()?).cloned())?;
+        let stream = record.stream.as_ref()?;
+        let (shard, now) = (shard_of(stream, id)?, catalog.time());
+        let change = match shard.phase() {
+            ShardPhase::Closing => Change::Close,
+            ShardPhase::Closed if streams::has_expired(stream, shard, retention(&record), now) => {
+                Change::Leave
+            }
+            _ => return None,
+        };
+        Some((record, change))
+    }
+
+    /// Has the catalog write down what has become of the shard. Nothing if that has to be tried
+    /// again.
+    async fn tell(&self, id: GroupId, record: ResourceRecord, span: Option<Span>) -> Option<()> {
+        let (now, retention) = (self.internal.catalog.time(), retention(&record));
+        let before = record.stream.unwrap_or_default();
+        let closed = match span {
+            Some(span) => streams::close(&before, id.0, &span, now),
+            None => before,
+        };
+        let set = SetStream {
+            key: record.key,
+            version: record.version,
+            stream: Some(streams::without_expired(&closed, retention, now)),
+            ..SetStream::default()
+        };
+        match self.internal.catalog(CatalogOp::SetStream(set)).await {
+            Ok(CatalogAnswer::Resource(_)) => Some(()),
+            _ => None,
+        }
+    }
+}
+
+fn shard_of(stream: &StreamRecord, id: GroupId) -> Option<&ShardRecord> {
+    stream.shards.iter().find(|shard| shard.group == id.0)
+}
+
+fn retention(record: &ResourceRecord) -> Millis {
+    Millis(Stream::parse(record).settings.retention_ms())
+}

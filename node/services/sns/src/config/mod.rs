@@ -1,0 +1,21 @@
+//! The configuration of SNS.
+
+mod function_calls;
+mod gateways;
+mod signatures;
+
+pub(crate) use function_calls::CallLimit;
+pub use function_calls::FunctionCalls;
+pub use gateways::{Functions, Gateways, Mail, is_http};
+pub use signatures::{Cryptography, NewKey, Signatures, SigningKey};
+
+/// How topics deliver.
+#[derive(Clone, Debug, Default)]
+pub struct SnsConfig {
+    /// Whether topics also deliver to HTTP endpoints with private addresses.
+    pub private_endpoints: bool,
+    /// How notifications are signed.
+    pub signatures: Signatures,
+    /// External gateways: email, SMS, push and Lambda.
+    pub gateways: Gateways,
+}

@@ -1,0 +1,115 @@
+//! Amazon SNS on a node. A topic is a resource in the catalog, with one group that has its log and
+//! its subscriptions (`raft::machine::topic`). The group's leader delivers.
+
+use std::future::ready;
+use std::sync::Arc;
+
+use api_sns::errors;
+use api_wire::error::ApiError;
+use bytes::Bytes;
+use futures::future::BoxFuture;
+use http::request::Parts;
+use node_core::metrics::Page;
+use node_core::routing::catalog::CatalogView;
+use node_core::service::{Backend, Responding, Service};
+use node_core::workers::Workers;
+use raft::command::catalog::{Quota, QuotaExceeded, ResourceKey, ResourceType};
+use raft::machine::Machine;
+
+pub mod config;
+pub mod inbox;
+mod metrics;
+mod ops;
+mod phones;
+mod protection;
+mod signing;
+mod view;
+mod workers;
+
+use config::SnsConfig;
+pub use metrics::METRICS;
+use metrics::{CATALOG_TOPICS, Deliveries, Topics};
+use signing::Signing;
+use workers::endpoints::{self, Endpoints};
+use workers::topics::{CatchUps, Delivery, Rounds};
+
+/// The service.
+pub struct Sns {
+    config: SnsConfig,
+    signing: Arc<Signing>,
+    topics: Arc<Topics>,
+    deliveries: Arc<Deliveries>,
+}
+
+impl Sns {
+    /// The service of a node that belongs to a cluster.
+    pub fn new(backend: &Backend, config: &SnsConfig) -> Sns {
+        let signing = Signing::new(backend.internal(), backend.addresses.own(), &config.signatures);
+        Sns {
+            config: config.clone(),
+            signing: Arc::new(signing),
+            topics: Arc::default(),
+            deliveries: Arc::default(),
+        }
+    }
+}
+
+impl Service for Sns {
+    fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
+        match exceeded.quota() {
+            Quota::PlatformApplications => errors::too_many_applications(exceeded.limit),
+            _ => errors::too_many_topics(),
+        }
+    }
+
+    fn route<'a>(&'a self, backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
+        ops::certificate(backend, head).or_else(|| {
+            let response = self.config.gateways.inbox.as_ref()?.answer(head)?;
+            Some(Box::pin(ready(response)))
+        })
+    }
+
+    fn newer_settings(
+        &self,
+        catalog: &CatalogView,
+        key: &ResourceKey,
+        machine: &Machine,
+    ) -> Option<Bytes> {
+        view::newer_settings(catalog, key, machine)
+    }
+
+    fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
+        let delivery = Arc::new(Delivery::new(
+            backend.internal(),
+            backend.groups.clone(),
+            backend.limits.patience,
+            backend.addresses.own(),
+            self.topics.clone(),
+            self.signing.clone(),
+        ));
+        workers.add(Rounds(delivery.clone()));
+        workers.add(CatchUps(delivery));
+        workers.add(Endpoints::new(endpoints::Parts {
+            internal: backend.internal(),
+            groups: backend.groups.clone(),
+            signing: self.signing.clone(),
+            metrics: self.deliveries.clone(),
+            topics: self.topics.clone(),
+            endpoint: backend.addresses.own(),
+            patience: backend.limits.patience,
+            net: backend.env.net.clone(),
+            allows_private: self.config.private_endpoints,
+            gateways: self.config.gateways.clone(),
+        }));
+    }
+
+    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+        let catalog = &backend.catalog;
+        let topics = catalog.read(|c| c.all(ResourceType::Topic).count());
+        page.gauge(&CATALOG_TOPICS, [], topics);
+        let exists = |topic: &ResourceKey| catalog.read(|c| c.resource(topic).is_some());
+        self.topics.collect(exists, page);
+        self.deliveries.collect(page);
+        Box::pin(ready(()))
+    }
+}

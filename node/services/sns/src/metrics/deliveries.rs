@@ -1,0 +1,72 @@
+//! Deliveries to HTTP endpoints as they happen.
+
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+
+use api_sns::delivery_policy::Outcome;
+use node_core::metrics::Page;
+use raft::histogram::Histogram;
+
+use super::{ENDPOINT_DURATION, ENDPOINT_MESSAGES_GIVEN_UP, ENDPOINT_REQUESTS};
+
+/// From 1 ms to 33 s.
+type Durations = Histogram<1_000_000, 17>;
+
+/// What became of messages for endpoints.
+#[derive(Default)]
+pub(crate) struct Deliveries {
+    durations: Durations,
+    delivered: AtomicU64,
+    failed: AtomicU64,
+    refused: AtomicU64,
+    spared: AtomicU64,
+    buried: AtomicU64,
+    lost: AtomicU64,
+}
+
+fn count(counter: &AtomicU64) {
+    counter.fetch_add(1, Ordering::Relaxed);
+}
+
+impl Deliveries {
+    /// A request was sent, and answered or not.
+    pub(crate) fn attempted(&self, outcome: Outcome, took: Duration) {
+        self.durations.count_time(took);
+        count(match outcome {
+            Outcome::Delivered => &self.delivered,
+            Outcome::Retry => &self.failed,
+            Outcome::Refused => &self.refused,
+        });
+    }
+
+    /// No request was sent, because the endpoint is down.
+    pub(crate) fn spared(&self) {
+        count(&self.spared);
+    }
+
+    /// A message became a dead letter.
+    pub(crate) fn buried(&self) {
+        count(&self.buried);
+    }
+
+    /// A message was given up without a queue for it.
+    pub(crate) fn lost(&self) {
+        count(&self.lost);
+    }
+
+    pub(crate) fn collect(&self, page: &mut Page) {
+        let read = |counter: &AtomicU64| counter.load(Ordering::Relaxed);
+        for (outcome, counter) in [
+            ("delivered", &self.delivered),
+            ("failed", &self.failed),
+            ("refused", &self.refused),
+            ("not_sent", &self.spared),
+        ] {
+            page.counter(&ENDPOINT_REQUESTS, [outcome.into()], read(counter));
+        }
+        page.histogram(&ENDPOINT_DURATION, [], &self.durations.counted());
+        for (to, counter) in [("dead_letters", &self.buried), ("nowhere", &self.lost)] {
+            page.counter(&ENDPOINT_MESSAGES_GIVEN_UP, [to.into()], read(counter));
+        }
+    }
+}

@@ -1,0 +1,68 @@
+//! What was published to topics, and what became of it: the numbers that CloudWatch has of topics.
+
+use std::collections::BTreeMap;
+
+use node_core::metrics::Page;
+use parking_lot::Mutex;
+use raft::command::catalog::ResourceKey;
+
+use super::{
+    TOPIC_DELIVERED, TOPIC_FAILED, TOPIC_FILTERED, TOPIC_PUBLISHED, TOPIC_REDRIVEN,
+    TOPIC_REDRIVES_FAILED, TOPICS_LEFT_OUT,
+};
+
+/// Topics that have lines of their own.
+const TOPICS_MAX: usize = 1_000;
+
+/// What a node has counted of one topic.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct TopicTotals {
+    /// Messages that were published.
+    pub(crate) published: u64,
+    /// Messages that subscribers have got.
+    pub(crate) delivered: u64,
+    /// Messages that subscribers could not take, or may not have.
+    pub(crate) failed: u64,
+    /// Messages that became dead letters.
+    pub(crate) redriven: u64,
+    /// Messages that should have, and could not.
+    pub(crate) redrives_failed: u64,
+    /// Messages that filter policies kept from subscribers, by reason.
+    pub(crate) filtered: BTreeMap<&'static str, u64>,
+}
+
+/// The topics for which this node has done something.
+#[derive(Default)]
+pub(crate) struct Topics(Mutex<BTreeMap<ResourceKey, TopicTotals>>);
+
+impl Topics {
+    /// Counts something of a topic.
+    pub(crate) fn count(&self, topic: &ResourceKey, count: impl FnOnce(&mut TopicTotals)) {
+        let mut topics = self.0.lock();
+        match topics.get_mut(topic) {
+            Some(totals) => count(totals),
+            None => count(topics.entry(topic.clone()).or_default()),
+        }
+    }
+
+    /// Puts the numbers of topics that exist onto a page, and forgets the others.
+    pub(crate) fn collect(&self, exists: impl Fn(&ResourceKey) -> bool, page: &mut Page) {
+        let mut topics = self.0.lock();
+        topics.retain(|topic, _| exists(topic));
+        page.gauge(&TOPICS_LEFT_OUT, [], topics.len().saturating_sub(TOPICS_MAX));
+        for (topic, totals) in topics.iter().take(TOPICS_MAX) {
+            let [account, region, name] = [&topic.account, &topic.region, &topic.name];
+            let labels = || [account.clone().into(), region.clone().into(), name.clone().into()];
+            page.counter(&TOPIC_PUBLISHED, labels(), totals.published);
+            page.counter(&TOPIC_DELIVERED, labels(), totals.delivered);
+            page.counter(&TOPIC_FAILED, labels(), totals.failed);
+            page.counter(&TOPIC_REDRIVEN, labels(), totals.redriven);
+            page.counter(&TOPIC_REDRIVES_FAILED, labels(), totals.redrives_failed);
+            for (reason, filtered) in &totals.filtered {
+                let [account, region, name] = labels();
+                let labels = [account, region, name, (*reason).into()];
+                page.counter(&TOPIC_FILTERED, labels, *filtered);
+            }
+        }
+    }
+}

@@ -1,0 +1,67 @@
+//! Messages that are published to one endpoint alone. They wait in the deliveries of what they are
+//! sent by, until its leader has sent them (`workers/endpoints`).
+
+use std::time::Duration;
+
+use api_wire::types::MessageId;
+use bytes::Bytes;
+use node_core::routing::catalog::{Resource, View};
+use prost::Message;
+use raft::command::queue::{QueueAnswer, QueueCommand, QueueOp, QueueReply, Send, SendEntry};
+use raft::command::topic::DeliveryFields;
+
+use super::companions::find_or_make;
+use super::{Context, Result, unexpected_reply};
+use crate::view::Deliveries;
+
+/// A message to one endpoint.
+pub(super) struct Alone {
+    /// Messages to the same one are not many at a time.
+    pub(super) endpoint: String,
+    pub(super) text: Bytes,
+    /// Whether the text was written for the endpoint's platform.
+    pub(super) structured: bool,
+    /// Message attributes, encoded.
+    pub(super) attributes: Bytes,
+}
+
+/// Has a message sent, once under an invocation, and gives its id.
+pub(super) async fn send<S: Resource>(
+    context: &Context<'_>,
+    invocation: Bytes,
+    sender: &View<S>,
+    message: Alone,
+) -> Result<MessageId> {
+    let key = sender.record.key.clone().unwrap_or_default();
+    let key = key.with_type(Deliveries::<S>::TYPE);
+    let deliveries = find_or_make::<Deliveries<S>>(context, &key).await?;
+    let fields = DeliveryFields {
+        published_ms: context.backend.env.clock.now().0,
+        endpoint: message.endpoint.clone(),
+        structured: message.structured,
+        attributes: message.attributes,
+        ..DeliveryFields::default()
+    };
+    let entry = SendEntry {
+        body: message.text,
+        attributes: fields.encode_to_vec().into(),
+        group: message.endpoint,
+        ..SendEntry::default()
+    };
+    let command = QueueCommand {
+        invocation,
+        op: Some(QueueOp::Send(Send {
+            entries: vec![entry],
+        })),
+    };
+    let (to, command) = (deliveries.partition(0), command.encode_to_vec().into());
+    let waited = &mut Duration::default();
+    let reply: Option<QueueReply> = context.partition_reply(to, command, None, waited).await?;
+    let sent = match reply.and_then(|reply| reply.answer) {
+        Some(QueueAnswer::Sent(mut sent)) => sent.entries.pop(),
+        other => return Err(unexpected_reply(&other)),
+    };
+    let id = sent.and_then(|sent| sent.message_id.as_ref().try_into().ok());
+    id.map(MessageId)
+        .ok_or_else(|| unexpected_reply(&"a message without an id"))
+}

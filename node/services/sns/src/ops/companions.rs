@@ -1,0 +1,55 @@
+//! Resources that come with the first use of something else: a topic's deliveries, for example.
+
+use std::sync::Arc;
+
+use api_wire::error;
+use node_core::routing::catalog::{Resource, View};
+use node_core::service::create::create_once_free;
+use node_core::service::fresh_invocation;
+use raft::command::catalog::{CreateResource, ResourceKey, ResourceType};
+use raft::machine::catalog::Catalog;
+use tokio::time::Instant;
+
+use super::{Context, Result};
+
+/// Finds a resource, or makes it. Whose it is must exist.
+pub(super) async fn find_or_make<R: Resource>(
+    context: &Context<'_>,
+    key: &ResourceKey,
+) -> Result<Arc<View<R>>> {
+    if let Some(known) = context.resource::<R>(key).await? {
+        return Ok(known);
+    }
+    let create = CreateResource {
+        key: Some(key.clone()),
+        partitions: 1,
+        replicas: context.backend.partitions.replicas,
+        ..CreateResource::default()
+    };
+    // The call may make something else under its own invocation.
+    let invocation = fresh_invocation(&context.backend.env);
+    create_once_free(
+        context,
+        invocation,
+        create,
+        error::internal_failure,
+        api_sns::errors::topic_does_not_exist,
+    )
+    .await?;
+    let made = context.resource::<R>(key).await?;
+    made.ok_or_else(error::service_unavailable)
+}
+
+/// Waits until all nodes can deliver to endpoints other than queues and HTTP servers: one of an
+/// older version would take an email address for a URL.
+///
+/// # Errors
+/// `ServiceUnavailable` if a node still runs such a version.
+pub(super) async fn until_all_deliver(context: &Context<'_>) -> Result<()> {
+    let until = Instant::now() + context.backend.limits.patience;
+    let may_have = |catalog: &Catalog| catalog.may_have(ResourceType::TextMessages);
+    match context.backend.catalog.comes_true(until, may_have).await {
+        true => Ok(()),
+        false => Err(error::service_unavailable()),
+    }
+}

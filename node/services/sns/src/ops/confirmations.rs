@@ -1,0 +1,100 @@
+//! Asks endpoints whether they want their subscriptions. The questions go the way of messages,
+//! through the topic's deliveries.
+
+use std::time::Duration;
+
+use api_sns::delivery_policy::EffectivePolicy;
+use api_sns::errors;
+use api_sns::subscription_arn::SubscriptionId;
+use api_sns::topic_arn::TopicRef;
+use api_wire::error;
+use node_core::service::fresh_invocation;
+use prost::Message;
+use raft::command::queue::{
+    Accept, Incoming, QueueCommand, QueueOp, QueueReply, origin_of_subscription,
+};
+use raft::command::topic::{DeliveryFields, DeliveryKind, Subscription};
+use raft::types::GroupId;
+use ring::rand::{SecureRandom, SystemRandom};
+
+use super::{Context, Result, unexpected_reply};
+use crate::view::{Deliveries, Topic, TopicView, TopicViewExt, deliveries_key, topic_of};
+
+/// Those of AWS are about as long.
+const TOKEN_BYTES: usize = 64;
+/// The digits before the secret, which name the topic's group.
+const GROUP_DIGITS: usize = 16;
+
+/// A token for a subscription of `topic`, in hexadecimal digits: the topic's group, then a secret
+/// that only the endpoint learns.
+pub(super) fn new_token(topic: &TopicView) -> Result<String> {
+    let mut token = [0; TOKEN_BYTES];
+    let filled = SystemRandom::new().fill(&mut token);
+    filled.map_err(|_| error::internal_failure())?;
+    let secret: String = token.iter().map(|byte| format!("{byte:02x}")).collect();
+    Ok(format!("{:0GROUP_DIGITS$x}{secret}", topic.log().group.0))
+}
+
+/// The topic that a token was made for, if this node knows it. Tokens of earlier versions name no
+/// topic.
+pub(super) fn topic_of_token(context: &Context<'_>, token: &str) -> Option<TopicRef> {
+    let group = GroupId(u64::from_str_radix(token.get(..GROUP_DIGITS)?, 16).ok()?);
+    let key = context
+        .backend
+        .catalog
+        .read(|catalog| catalog.group(group)?.resource.clone())?;
+    topic_of(&key)
+}
+
+/// Sends a confirmation to a subscription's endpoint. `token` is what it may answer with.
+pub(super) async fn send(
+    context: &Context<'_>,
+    topic: &TopicRef,
+    view: &TopicView,
+    subscription: &Subscription,
+    kind: DeliveryKind,
+    token: &str,
+) -> Result<()> {
+    let deliveries = context
+        .resource::<Deliveries<Topic>>(&deliveries_key(topic))
+        .await?;
+    let deliveries = deliveries.ok_or_else(errors::topic_does_not_exist)?;
+    let now = context.backend.env.clock.now();
+    let attributes = &view.record.attributes;
+    let policy = EffectivePolicy::of_attributes(attributes, &subscription.attributes);
+    let fields = DeliveryFields {
+        kind: kind.into(),
+        message_id: fresh_invocation(&context.backend.env),
+        published_ms: now.0,
+        subscription: subscription.id.clone(),
+        endpoint: subscription.endpoint.clone(),
+        token: token.to_owned(),
+        content_type: policy.request_policy.header_content_type,
+        protocol: subscription.protocol.clone(),
+        ..DeliveryFields::default()
+    };
+    let id = subscription.id.as_ref().try_into();
+    let id = SubscriptionId(id.map_err(|_| unexpected_reply(subscription))?);
+    let message = Incoming {
+        // Later ones have greater numbers, and the same one is taken in once.
+        number: now.0,
+        attributes: fields.encode_to_vec().into(),
+        group: id.to_string(),
+        published: true,
+        ..Incoming::default()
+    };
+    let accept = Accept {
+        // No message has this origin here: what an endpoint gives up goes elsewhere.
+        origin: origin_of_subscription(view.log().group, subscription.number, true),
+        messages: vec![message],
+        ended_before: 0,
+    };
+    let command = QueueCommand {
+        op: Some(QueueOp::Accept(accept)),
+        ..QueueCommand::default()
+    };
+    let (to, command) = (deliveries.partition(0), command.encode_to_vec().into());
+    let waited = &mut Duration::default();
+    let reply: Option<QueueReply> = context.partition_reply(to, command, None, waited).await?;
+    reply.map(drop).ok_or_else(errors::topic_does_not_exist)
+}

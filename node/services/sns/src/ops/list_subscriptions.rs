@@ -1,0 +1,93 @@
+//! ListSubscriptions: those of the caller's topics.
+
+use api_sns::endpoint::{Endpoint, Protocol};
+use api_sns::list_subscriptions::{Input, Listed, Output};
+use api_sns::page::PAGE_LENGTH;
+use api_sns::subscription_arn::SubscriptionRef;
+use api_sns::topic_arn::TopicRef;
+use api_wire::types::AccountId;
+use futures::future::join_all;
+use raft::command::topic::{List, Subscription};
+
+use super::list_topics::own_topics;
+use super::{Context, Result, read_subscriptions, subscription_ref, unexpected_reply};
+use crate::view::{Topic, TopicView, topic_key};
+
+/// Topics that are asked at a time.
+const TOPICS_AT_ONCE: usize = 16;
+
+/// Topics know their subscriptions, and the catalog does not. So topics are asked in the order of
+/// their names until a page is full.
+pub(super) async fn list(context: &Context<'_>, input: Input) -> Result<Output> {
+    let after = input.page.after();
+    // The rest of the topic with which the page before ended, and those behind it.
+    let mut topics: Vec<TopicRef> = after.iter().map(|last| last.topic.clone()).collect();
+    let first = after.map(|last| &last.topic.name);
+    topics.extend(own_topics(context, first, usize::MAX).await?);
+    let mut listed = Vec::new();
+    for topics in topics.chunks(TOPICS_AT_ONCE) {
+        let asked = topics.iter().map(|topic| {
+            let after = after.filter(|last| last.topic == *topic);
+            ask(context, topic, after)
+        });
+        for of_topic in join_all(asked).await {
+            listed.extend(of_topic?);
+        }
+        if listed.len() > PAGE_LENGTH {
+            break;
+        }
+    }
+    Ok(Output::new(&input.page, listed.into_iter()))
+}
+
+async fn ask(
+    context: &Context<'_>,
+    topic: &TopicRef,
+    after: Option<&SubscriptionRef>,
+) -> Result<Vec<Listed>> {
+    match context.resource::<Topic>(&topic_key(topic)).await? {
+        Some(view) => of_topic(context, topic, &view, after).await,
+        // It was deleted meanwhile.
+        None => Ok(Vec::new()),
+    }
+}
+
+/// A page of a topic's subscriptions, and one more.
+pub(super) async fn of_topic(
+    context: &Context<'_>,
+    topic: &TopicRef,
+    view: &TopicView,
+    after: Option<&SubscriptionRef>,
+) -> Result<Vec<Listed>> {
+    let list = List {
+        after: after.map_or_else(Vec::new, |last| last.id.0.to_vec()).into(),
+        max: PAGE_LENGTH as u32 + 1,
+        ..List::default()
+    };
+    let subscriptions = read_subscriptions(context, view, list).await?.subscriptions;
+    let listed = subscriptions.iter().map(|one| listed(topic, one));
+    listed.collect()
+}
+
+fn listed(topic: &TopicRef, subscription: &Subscription) -> Result<Listed> {
+    Ok(Listed {
+        subscription: subscription_ref(topic, subscription)?,
+        owner: owner(subscription)?,
+        endpoint: endpoint(subscription)?,
+        pending: subscription.is_pending(),
+    })
+}
+
+/// The account that subscribed.
+pub(super) fn owner(subscription: &Subscription) -> Result<AccountId> {
+    AccountId::parse(&subscription.owner).ok_or_else(|| unexpected_reply(subscription))
+}
+
+/// What is subscribed.
+pub(super) fn endpoint(subscription: &Subscription) -> Result<Endpoint> {
+    let protocol = Protocol::named(&subscription.protocol);
+    Ok(Endpoint {
+        protocol: protocol.ok_or_else(|| unexpected_reply(subscription))?,
+        address: subscription.endpoint.clone(),
+    })
+}

@@ -1,0 +1,83 @@
+//! Applies a topic's data protection policy to what is published.
+
+use api_sns::data_protection::Audit;
+use api_sns::errors;
+use api_sns::message::Published;
+use api_wire::error;
+use api_wire::types::MessageId;
+
+use super::{Context, Result};
+use crate::protection::look;
+use crate::view::{TopicView, TopicViewExt, topic_of};
+
+/// A message that its topic may have.
+pub(super) struct Admitted {
+    pub(super) message: Published,
+    /// What is to be noted of it once it has an id.
+    pub(super) audit: Option<Audit>,
+}
+
+/// The message without the data that its publisher may not send.
+///
+/// # Errors
+/// If the topic may not have it. A policy that cannot be read lets nothing through.
+pub(super) async fn admit(
+    context: &Context<'_>,
+    topic: &TopicView,
+    message: Published,
+) -> Result<Admitted> {
+    let protection = topic
+        .protection()
+        .map_err(|error| errors::unreadable_protection(&error))?;
+    let Some(protection) = protection else {
+        return Ok(Admitted {
+            message,
+            audit: None,
+        });
+    };
+    let publisher = context.call.caller.account.clone();
+    let draw = context.backend.env.random.next_u64();
+    let looked = look(protection, message.text_bytes(), move |protection| {
+        let audit = protection.audit(publisher.as_str(), &message, draw);
+        let admitted = match protection.for_publisher(publisher.as_str()) {
+            Some(rules) => protection.admit(&rules, message),
+            None => Some(message),
+        };
+        (admitted, audit)
+    });
+    match looked.await {
+        Ok((Some(message), audit)) => Ok(Admitted { message, audit }),
+        Ok((None, audit)) => {
+            note(context, topic, None, audit.as_ref());
+            Err(errors::denied_by_protection(&arn(topic)))
+        }
+        Err(_) => Err(error::service_unavailable()),
+    }
+}
+
+/// Notes what an audit has found. A message that was refused has no id.
+pub(super) fn note(
+    context: &Context<'_>,
+    topic: &TopicView,
+    id: Option<MessageId>,
+    audit: Option<&Audit>,
+) {
+    let Some(audit) = audit else {
+        return;
+    };
+    let message = id.map(|id| id.to_string()).unwrap_or_default();
+    let identifiers = serde_json::to_string(audit).unwrap_or_default();
+    tracing::info!(
+        target: "data_protection",
+        topic = arn(topic),
+        message,
+        publisher = %context.call.caller.account,
+        data_identifiers = identifiers,
+        "audited a message"
+    );
+}
+
+fn arn(topic: &TopicView) -> String {
+    let topic = topic.record.key.as_ref().and_then(topic_of);
+    topic.map(|topic| topic.to_string()).unwrap_or_default()
+}

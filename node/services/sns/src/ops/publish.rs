@@ -1,0 +1,124 @@
+//! Publish.
+
+use api_sns::data_protection::Audit;
+use api_sns::message::{Published, trace};
+use api_sns::publish::{Input, Output, Target};
+use api_sqs::message_attributes;
+use api_sqs::sequence_number::SequenceNumber;
+use api_wire::error;
+use api_wire::types::MessageId;
+use bytes::Bytes;
+use node_core::service::Call;
+use node_sqs::view::first_sequence_number;
+use prost::Message;
+use raft::command::queue::{Attributes, MessageAttribute, SentEntry};
+use raft::command::topic::{MessageFields, Publish, PublishEntry, TopicAnswer, TopicOp};
+
+use super::protect::{self, Admitted};
+use super::{Context, Result, ask_topic, find_topic, platform, sms, unexpected_reply};
+use crate::view::TopicView;
+
+pub(super) async fn publish(context: &Context<'_>, input: Input) -> Result<Output> {
+    let topic = match &input.target {
+        Target::Topic(topic) => find_topic(context, topic).await?,
+        Target::Endpoint(endpoint) => {
+            let published = platform::publish::publish(context, endpoint, input.message);
+            return published.await.map(Output::alone);
+        }
+        Target::Phone(number) => {
+            let published = sms::publish::publish(context, number, input.message);
+            return published.await.map(Output::alone);
+        }
+    };
+    let message = input.message.prepare(&topic.settings)?;
+    let message = protect::admit(context, &topic, message).await?;
+    let mut published = add(context, &topic, vec![message]).await?;
+    let published = published.pop().ok_or_else(error::internal_failure)?;
+    Ok(Output {
+        message_id: published.id,
+        sequence_number: published.sequence,
+    })
+}
+
+/// A message that is in the topic's log.
+pub(super) struct Added {
+    pub(super) id: MessageId,
+    /// On FIFO topics.
+    pub(super) sequence: Option<SequenceNumber>,
+}
+
+/// Adds messages to a topic.
+pub(super) async fn add(
+    context: &Context<'_>,
+    topic: &TopicView,
+    messages: Vec<Admitted>,
+) -> Result<Vec<Added>> {
+    let messages = messages.into_iter();
+    let (entries, audits): (Vec<PublishEntry>, Vec<Option<Audit>>) = messages
+        .map(|admitted| (entry(admitted.message, &context.call), admitted.audit))
+        .unzip();
+    let wanted = entries.len();
+    let publish = TopicOp::Publish(Publish { entries });
+    match ask_topic(context, topic, publish).await? {
+        TopicAnswer::Published(sent) if sent.entries.len() == wanted => {
+            if let Some(key) = &topic.record.key {
+                let topics = &context.service.topics;
+                topics.count(key, |totals| totals.published += wanted as u64);
+            }
+            let added = sent.entries.iter().map(|sent| added(topic, sent));
+            let added: Vec<Added> = added.collect::<Result<_>>()?;
+            for (added, audit) in added.iter().zip(&audits) {
+                protect::note(context, topic, Some(added.id), audit.as_ref());
+            }
+            Ok(added)
+        }
+        other => Err(unexpected_reply(&other)),
+    }
+}
+
+fn added(topic: &TopicView, sent: &SentEntry) -> Result<Added> {
+    let id = sent.message_id.as_ref().try_into();
+    let id = id.map_err(|_| unexpected_reply(sent))?;
+    Ok(Added {
+        id: MessageId(id),
+        sequence: topic
+            .settings
+            .fifo
+            .then(|| first_sequence_number(&topic.record).plus(sent.sequence.into())),
+    })
+}
+
+fn entry(message: Published, call: &Call) -> PublishEntry {
+    let (body, bodies) = match message.structure {
+        Some(texts) => texts.into_parts(),
+        None => (message.body, Default::default()),
+    };
+    let fields = MessageFields {
+        attributes: attributes(message.attributes, call),
+        subject: message.subject.unwrap_or_default(),
+        bodies,
+    };
+    PublishEntry {
+        body,
+        fields: Bytes::from(fields.encode_to_vec()),
+        group: message.message_group_id.unwrap_or_default(),
+        deduplication_id: message.deduplication_id.unwrap_or_default(),
+    }
+}
+
+/// A message's attributes as they are kept.
+pub(super) fn attributes(own: Vec<message_attributes::MessageAttribute>, call: &Call) -> Bytes {
+    let own = own.into_iter().map(|a| MessageAttribute {
+        name: a.name,
+        data_type: a.data_type,
+        value: a.value,
+    });
+    let trace = trace(call.trace.as_deref());
+    let attributes = Attributes {
+        message: own.collect(),
+        sender_id: call.caller.account.to_string(),
+        trace_header: trace.unwrap_or_default().to_owned(),
+        ..Attributes::default()
+    };
+    attributes.encode_to_vec().into()
+}

@@ -1,0 +1,220 @@
+//! Signs what topics deliver, as SNS does: with one RSA key for the whole cluster.
+//!
+//! The key and its certificate are a record of the catalog, which every node has. The first node
+//! that needs the key makes it. If several do so at a time, the first record counts for all.
+//! Messages say where any node shows the certificate.
+//!
+//! A signature costs milliseconds of a processor. It is made once for a message, however many
+//! subscribers get that, and on no thread of the runtime.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::Context;
+use api_sns::notification::SignatureVersion;
+use api_sns::topic_attributes::{self, TopicSettings};
+use api_wire::endpoint::Endpoint;
+use node_core::routing::catalog::CatalogView;
+use node_core::routing::internal_client::InternalClient;
+use raft::command::catalog::{
+    CatalogAnswer, CatalogOp, CreateResource, ResourceKey, ResourceRecord, ResourceType,
+};
+use tokio::sync::{Mutex, OnceCell};
+
+use crate::config::{Cryptography, Signatures, SigningKey};
+
+mod key;
+mod recent;
+
+use key::Rsa;
+use recent::Recent;
+
+/// How the path of a certificate begins, before the key's fingerprint.
+const PATH: &str = "/SimpleNotificationService-";
+const EXTENSION: &str = ".pem";
+/// The attributes of the record.
+const PRIVATE_KEY: &str = "PrivateKey";
+const CERTIFICATE: &str = "Certificate";
+/// How long the catalog may take to say whether there is a key.
+const CATALOG_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Signs messages with the cluster's key.
+pub(crate) struct Signing {
+    /// Where certificates are found.
+    endpoint: Endpoint,
+    unsigned_for_queues: bool,
+    source: Arc<KeySource>,
+    recent: Recent,
+}
+
+/// Finds the cluster's key, or makes it.
+struct KeySource {
+    internal: InternalClient,
+    cryptography: Arc<dyn Cryptography>,
+    key: OnceCell<Arc<dyn SigningKey>>,
+    /// Held while the key is looked for or made.
+    finding: Arc<Mutex<()>>,
+}
+
+/// A signature, and how to check it.
+#[derive(Clone)]
+pub(crate) struct Signature {
+    version: SignatureVersion,
+    value: String,
+    certificate_url: String,
+}
+
+impl Signature {
+    /// Passes itself to `write` in the form that messages take.
+    pub(crate) fn with_signer<T>(
+        &self,
+        write: impl FnOnce(&api_sns::notification::Signer<'_>) -> T,
+    ) -> T {
+        write(&api_sns::notification::Signer {
+            version: self.version,
+            certificate_url: &self.certificate_url,
+            sign: &|_| self.value.clone(),
+        })
+    }
+}
+
+impl Signing {
+    /// Links in messages lead to `endpoint`.
+    pub(crate) fn new(
+        internal: InternalClient,
+        endpoint: Endpoint,
+        config: &Signatures,
+    ) -> Signing {
+        Signing {
+            endpoint,
+            unsigned_for_queues: config.unsigned_for_queues,
+            source: Arc::new(KeySource {
+                internal,
+                cryptography: config.cryptography.clone().unwrap_or_else(|| Arc::new(Rsa)),
+                key: OnceCell::new(),
+                finding: Arc::default(),
+            }),
+            recent: Recent::default(),
+        }
+    }
+
+    /// How a topic's envelopes for queues are signed, if they are. Those of FIFO topics are not, as
+    /// on AWS.
+    pub(crate) fn for_queues(
+        &self,
+        topic: &TopicSettings,
+    ) -> Option<topic_attributes::SignatureVersion> {
+        let is_signed = !topic.fifo && (topic.sets_signature_version || !self.unsigned_for_queues);
+        is_signed.then_some(topic.signature_version)
+    }
+
+    /// Whether the cluster's key is ready within `timeout`. If there is none, this has one made,
+    /// and that goes on after the timeout.
+    pub(crate) async fn has_key(&self, timeout: Duration) -> bool {
+        let key = tokio::time::timeout(timeout, self.source.key()).await;
+        matches!(key, Ok(Ok(_)))
+    }
+
+    /// Signs a text of a message.
+    ///
+    /// # Errors
+    /// If the cluster has no key yet, and the catalog does not take one now.
+    pub(crate) async fn sign(
+        &self,
+        version: topic_attributes::SignatureVersion,
+        text: String,
+    ) -> anyhow::Result<Signature> {
+        let key = self.source.key().await?;
+        let version = match version {
+            topic_attributes::SignatureVersion::V1 => SignatureVersion::Sha1,
+            topic_attributes::SignatureVersion::V2 => SignatureVersion::Sha256,
+        };
+        let certificate_url = format!("{}{PATH}{}{EXTENSION}", self.endpoint, key.fingerprint());
+        let value = self.recent.get(version, text, key).await?;
+        Ok(Signature {
+            version,
+            value,
+            certificate_url,
+        })
+    }
+}
+
+impl KeySource {
+    /// The key is made by a task of its own, so that a caller's timeout does not discard the work.
+    async fn key(self: &Arc<Self>) -> anyhow::Result<Arc<dyn SigningKey>> {
+        if let Some(key) = self.key.get() {
+            return Ok(key.clone());
+        }
+        // One task at a time: callers that time out must not leave tasks to pile up.
+        let turn = self.finding.clone().lock_owned().await;
+        let this = self.clone();
+        let find = async move {
+            let _held_until_done = turn;
+            let key = this.key.get_or_try_init(|| this.find_key()).await.cloned();
+            key.inspect_err(|error| tracing::warn!(%error, "there is no key to sign notifications"))
+        };
+        tokio::spawn(find).await?
+    }
+
+    async fn find_key(&self) -> anyhow::Result<Arc<dyn SigningKey>> {
+        let known = self.internal.catalog.read(|c| c.resource(&name()).cloned());
+        let record = match known {
+            Some(record) => record,
+            None => self.create_key().await?,
+        };
+        let text = record
+            .attributes
+            .get(PRIVATE_KEY)
+            .context("the record has no key")?;
+        self.cryptography.read(text)
+    }
+
+    async fn create_key(&self) -> anyhow::Result<ResourceRecord> {
+        // Another node may have made it. Without the catalog, a new key could not be kept either.
+        let catalog = &self.internal.catalog;
+        anyhow::ensure!(
+            catalog.catch_up(CATALOG_TIMEOUT).await.is_ok(),
+            "the catalog is unavailable"
+        );
+        if let Some(record) = catalog.read(|c| c.resource(&name()).cloned()) {
+            return Ok(record);
+        }
+        tracing::info!("making the key that signs notifications");
+        let new = self.cryptography.generate().await?;
+        let create = CreateResource {
+            key: Some(name()),
+            complete: [
+                (PRIVATE_KEY.to_owned(), new.private_key),
+                (CERTIFICATE.to_owned(), new.certificate),
+            ]
+            .into(),
+            ..CreateResource::default()
+        };
+        match self.internal.catalog(CatalogOp::CreateResource(create)).await? {
+            CatalogAnswer::Resource(record) => Ok(record),
+            other => anyhow::bail!("the catalog takes no key: {other:?}"),
+        }
+    }
+}
+
+fn name() -> ResourceKey {
+    ResourceKey {
+        resource_type: ResourceType::Signer.into(),
+        name: "notifications".to_owned(),
+        ..ResourceKey::default()
+    }
+}
+
+/// Whether a path may be that of a certificate.
+pub(crate) fn is_certificate(path: &str) -> bool {
+    path.contains(PATH) && path.ends_with(EXTENSION)
+}
+
+/// The certificate at a path, in PEM.
+pub(crate) fn certificate(catalog: &CatalogView, path: &str) -> Option<String> {
+    let (_, name_of_file) = path.rsplit_once(PATH)?;
+    let fingerprint = name_of_file.strip_suffix(EXTENSION)?;
+    let record = catalog.read(|c| c.resource(&name()).cloned())?;
+    let certificate = record.attributes.get(CERTIFICATE)?;
+    (key::fingerprint(certificate)? == fingerprint).then(|| certificate.clone())
+}

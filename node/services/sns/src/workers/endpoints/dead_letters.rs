@@ -1,0 +1,79 @@
+//! What becomes of messages that an endpoint does not take.
+
+use api_sqs::body::sanitize;
+use bytes::Bytes;
+use node_core::routing::router::RouteError;
+use node_sqs::view::Queue;
+use prost::Message;
+use raft::command::queue::{Delivered, QueueOp, Send, SendEntry};
+use raft::command::topic::DeliveryFields;
+use raft::types::GroupId;
+
+use super::Endpoints;
+use super::report::Ended;
+use crate::workers::topics::attributes_of;
+
+impl Endpoints {
+    /// Sends a message to the subscription's dead-letter queue, as it would have been delivered. If
+    /// it has none, or one that does not exist, the message is lost.
+    ///
+    /// # Errors
+    /// If the queue does not answer. Then the message may be there nevertheless.
+    pub(super) async fn bury(
+        &self,
+        group: GroupId,
+        ended: &Ended<'_>,
+        body: Bytes,
+    ) -> Result<(), RouteError> {
+        let target = ended.target;
+        let endpoint = target.name();
+        let is_raw = target.subscribed.as_ref().is_some_and(|to| to.raw);
+        let Some(key) = &target.dead_letters else {
+            self.metrics.lost();
+            tracing::info!(%endpoint, "a notification is given up");
+            return Ok(());
+        };
+        let found = self.internal.catalog.resource::<Queue>(key, self.patience);
+        let queue = found.await;
+        let queue = queue.map_err(|_| RouteError::Unavailable(GroupId::CATALOG))?;
+        // A FIFO queue needs a message group, which these have not.
+        let Some(queue) = queue.filter(|queue| !queue.settings.fifo) else {
+            self.metrics.lost();
+            self.count(ended, |totals| totals.redrives_failed += 1);
+            tracing::warn!(%endpoint, queue = %key, "dead letters cannot go to this queue");
+            return Ok(());
+        };
+        let entry = SendEntry {
+            body: sanitize(body),
+            attributes: attributes(ended.fields, is_raw),
+            delay_ms: queue.settings.delay_ms,
+            ..SendEntry::default()
+        };
+        let send = QueueOp::Send(Send {
+            entries: vec![entry],
+        });
+        // The first partition is there for good: it knows what it has.
+        let to = queue.partitions[0].group;
+        self.internal
+            .queue_once(to, invocation(group, ended.message), send)
+            .await?;
+        self.metrics.buried();
+        self.count(ended, |totals| totals.redriven += 1);
+        Ok(())
+    }
+}
+
+/// Only raw messages keep their attributes: envelopes have them inside.
+fn attributes(fields: &DeliveryFields, raw: bool) -> Bytes {
+    if raw {
+        return fields.attributes.clone();
+    }
+    let (_, others) = attributes_of(&fields.attributes);
+    others.encode_to_vec().into()
+}
+
+/// The idempotency key of a dead letter: the same on every node that sends it.
+fn invocation(group: GroupId, message: &Delivered) -> Bytes {
+    let sequence = message.receipt.map_or(0, |receipt| receipt.sequence);
+    [group.0.to_le_bytes(), sequence.to_le_bytes()].concat().into()
+}

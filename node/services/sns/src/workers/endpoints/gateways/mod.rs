@@ -1,0 +1,133 @@
+//! The ways on which a message reaches its endpoint.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_sns::delivery_policy::Outcome;
+use api_wire::foreign;
+use node_core::http_client::{Answer, Client};
+use node_core::routing::internal_client::InternalClient;
+use raft::env::Net;
+use raft::groups::Groups;
+use tokio::sync::OwnedSemaphorePermit;
+
+use super::parcel::{Parcel, Way};
+use crate::config;
+use crate::inbox::Received;
+
+pub(super) mod functions;
+pub(super) mod mail;
+pub(super) mod push;
+mod texts;
+
+use mail::Mail;
+use push::Pushes;
+pub(super) use texts::Text;
+
+/// How they are reached.
+pub(super) struct Gateways {
+    config: config::Gateways,
+    internal: InternalClient,
+    groups: Arc<Groups>,
+    /// For addresses that subscribers have chosen.
+    subscribers: Client,
+    /// For those that the operator has chosen.
+    own: Client,
+    mail: Option<anyhow::Result<Mail>>,
+    pushes: Pushes,
+}
+
+/// What became of a message that was sent.
+pub(super) struct Sent {
+    pub(super) outcome: Outcome,
+    /// For how long the endpoint wants to be left alone.
+    pub(super) retry_after: Option<Duration>,
+    /// Whether the endpoint works, and its own code failed on this message.
+    pub(super) is_function_error: bool,
+    /// For people.
+    pub(super) reason: String,
+}
+
+impl Sent {
+    pub(super) fn new(outcome: Outcome, reason: String) -> Sent {
+        Sent {
+            outcome,
+            retry_after: None,
+            is_function_error: false,
+            reason: foreign::excerpt(&reason),
+        }
+    }
+
+    /// What the answer to a request says of its message.
+    fn of_answer(answer: Result<Answer, String>) -> Sent {
+        match answer {
+            Ok(answer) => Sent {
+                retry_after: foreign::retry_after(&answer.headers),
+                ..Sent::new(
+                    Outcome::of_status(answer.status),
+                    format!("it answers {}", answer.status),
+                )
+            },
+            Err(reason) => Sent::new(Outcome::Retry, reason),
+        }
+    }
+}
+
+impl Gateways {
+    pub(super) fn new(
+        config: config::Gateways,
+        internal: InternalClient,
+        groups: Arc<Groups>,
+        net: Arc<dyn Net>,
+        allows_private: bool,
+    ) -> Gateways {
+        Gateways {
+            subscribers: Client::new(net.clone(), allows_private),
+            own: Client::new(net.clone(), true),
+            mail: config.mail.as_ref().map(Mail::new),
+            pushes: Pushes::new(net),
+            internal,
+            groups,
+            config,
+        }
+    }
+
+    /// Sends a message once. `permit` is that of a function with a limit of calls.
+    pub(super) async fn send(&self, parcel: &Parcel, permit: Option<OwnedSemaphorePermit>) -> Sent {
+        let body = parcel.body.clone();
+        match &parcel.way {
+            Way::Http { url, headers } => {
+                Sent::of_answer(self.subscribers.post_to_subscriber(url, headers, body).await)
+            }
+            Way::Function { arn } => match functions::invoke_url(&self.config, arn) {
+                Some(url) => self.invoke(url, body, permit).await,
+                None => missing("--lambda-endpoint"),
+            },
+            Way::Mail(letter) => match &self.mail {
+                Some(Ok(mail)) => mail.send(letter, &body).await,
+                Some(Err(error)) => Sent::new(Outcome::Retry, error.to_string()),
+                None => self.keep(&letter.to, Some(&letter.subject), &body, "--smtp-url"),
+            },
+            Way::Text(text) => self.send_text(text, &body).await,
+            Way::Push(push) => self.push(push, &body).await,
+        }
+    }
+
+    /// Puts a message for which `flag` names no gateway into the inbox, if there is one.
+    fn keep(&self, to: &str, subject: Option<&str>, message: &[u8], flag: &str) -> Sent {
+        let Some(inbox) = &self.config.inbox else {
+            return missing(flag);
+        };
+        inbox.put(Received {
+            to: to.to_owned(),
+            subject: subject.map(str::to_owned),
+            message: String::from_utf8_lossy(message).into_owned(),
+        });
+        Sent::new(Outcome::Delivered, "the inbox has it".to_owned())
+    }
+}
+
+/// Other nodes may have been started with the flag, or this one soon is.
+fn missing(flag: &str) -> Sent {
+    Sent::new(Outcome::Retry, format!("this node runs without {flag}"))
+}

@@ -1,0 +1,280 @@
+//! Mobile push: notifications for apps, by way of Google's service and Apple's.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::Context;
+use api_sns::delivery_policy::Outcome;
+use api_sns::platform::{Credentials, EndpointRef};
+use api_sns::push::{Message, PushOutcome, apns, fcm};
+use api_sqs::message_attributes::MessageAttribute;
+use api_wire::timestamp::Timestamp;
+use bytes::Bytes;
+use http::header::{AUTHORIZATION, CONTENT_TYPE, HeaderName, HeaderValue};
+use http::{HeaderMap, StatusCode};
+use node_core::http_client::{Answer, Client, Identity};
+use parking_lot::Mutex;
+use raft::command::catalog::ResourceKey;
+use raft::env::Net;
+use tokio::time::Instant;
+
+use super::{Gateways, Sent};
+use crate::view::{ApplicationView, PlatformApplication, application_key};
+
+mod devices;
+mod jwt;
+mod tokens;
+
+use tokens::Tokens;
+
+/// The caches are swept at most this often.
+const SWEEP_INTERVAL: Duration = Duration::from_secs(60);
+/// Google's service.
+const FCM: &str = "https://fcm.googleapis.com";
+
+/// A notification for one device.
+pub(in crate::workers::endpoints) struct Push {
+    pub(in crate::workers::endpoints) device: EndpointRef,
+    /// Whether the text is the payload for the push service.
+    pub(in crate::workers::endpoints) structured: bool,
+    pub(in crate::workers::endpoints) attributes: Vec<MessageAttribute>,
+    pub(in crate::workers::endpoints) published_ms: u64,
+}
+
+/// What is kept of push services between notifications.
+pub(super) struct Pushes {
+    net: Arc<dyn Net>,
+    tokens: Tokens,
+    /// To Apple's service, for applications with a token.
+    apple: Client,
+    /// The same for those with a certificate, by application and the version of its record.
+    certified: Mutex<BTreeMap<ResourceKey, (u64, Arc<Client>)>>,
+    /// When deleted applications were last removed from `tokens` and `certified`.
+    swept: Mutex<Option<Instant>>,
+}
+
+/// An application as it sends.
+struct Sender<'a> {
+    key: ResourceKey,
+    view: &'a ApplicationView,
+    credentials: &'a Credentials,
+}
+
+impl Pushes {
+    pub(super) fn new(net: Arc<dyn Net>) -> Pushes {
+        Pushes {
+            apple: Client::http2(net.clone(), None),
+            net,
+            tokens: Tokens::default(),
+            certified: Mutex::default(),
+            swept: Mutex::default(),
+        }
+    }
+
+    /// Drops the tokens, keys and connections of deleted applications. Only pushes add to these
+    /// caches, so it is enough that pushes sweep them.
+    fn sweep(&self, exists: impl Fn(&ResourceKey) -> bool) {
+        let mut swept = self.swept.lock();
+        if swept.is_none_or(|at| at.elapsed() >= SWEEP_INTERVAL) {
+            *swept = Some(Instant::now());
+            self.tokens.retain(&exists);
+            self.certified.lock().retain(|application, _| exists(application));
+        }
+    }
+
+    /// The client that proves by a certificate who sends.
+    fn certified(&self, sender: &Sender<'_>, certificate: &str, key: &str) -> Arc<Client> {
+        let version = sender.view.record.version;
+        let mut known = self.certified.lock();
+        if let Some((_, client)) = known.get(&sender.key).filter(|(of, _)| *of == version) {
+            return client.clone();
+        }
+        let identity = Identity {
+            certificate: certificate.to_owned(),
+            key: key.to_owned(),
+        };
+        let client = Arc::new(Client::http2(self.net.clone(), Some(identity)));
+        known.insert(sender.key.clone(), (version, client.clone()));
+        client
+    }
+}
+
+impl Gateways {
+    pub(super) async fn push(&self, push: &Push, text: &Bytes) -> Sent {
+        let refuse = |reason: &str| Sent::new(Outcome::Refused, reason.to_owned());
+        let catalog = &self.internal.catalog;
+        self.pushes
+            .sweep(|key| catalog.read(|c| c.resource(key).is_some()));
+        let key = application_key(&push.device.application);
+        let Some(view) = self.internal.catalog.resource_here::<PlatformApplication>(&key) else {
+            return refuse("the platform application does not exist");
+        };
+        if !view.settings.enabled {
+            return refuse("the platform application is disabled");
+        }
+        let (platform, credentials) =
+            (push.device.application.platform, &view.settings.credentials);
+        let Some(credentials) = credentials.as_ref().filter(|_| platform.is_reachable()) else {
+            return refuse(&format!("Millrace cannot deliver to {platform}"));
+        };
+        let device = match self.device(&view, &push.device).await {
+            Ok(Some(device)) if device.enabled => device,
+            Ok(_) => return refuse("the endpoint is disabled, or does not exist"),
+            Err(error) => return Sent::new(Outcome::Retry, error.to_string()),
+        };
+        let message = Message {
+            text: &String::from_utf8_lossy(text),
+            structured: push.structured,
+            attributes: &push.attributes,
+        };
+        let ttl = message.ttl_seconds(push.device.application.platform);
+        let age_seconds = self.now().as_millis().saturating_sub(push.published_ms) / 1000;
+        if ttl.is_some_and(|ttl| ttl > 0 && ttl < age_seconds) {
+            return refuse("the notification has outlived its time to live");
+        }
+        let sender = Sender {
+            view: &view,
+            credentials,
+            key,
+        };
+        let outcome = match sender.credentials {
+            Credentials::ServiceAccount { project_id, .. } => {
+                self.to_google(&sender, project_id, &device.token, &message).await
+            }
+            _ => self.to_apple(&sender, push, &device.token, &message).await,
+        };
+        match outcome {
+            Ok(PushOutcome::Delivered) => {
+                Sent::new(Outcome::Delivered, "the push service has it".to_owned())
+            }
+            Ok(PushOutcome::Retry(reason)) => Sent::new(Outcome::Retry, reason),
+            Ok(PushOutcome::Refused(reason)) => refuse(&reason),
+            Ok(PushOutcome::Gone(reason)) => {
+                self.switch_off(&view, &push.device, &device).await;
+                refuse(&format!("the device's token is no longer valid: {reason}"))
+            }
+            Err(error) => Sent::new(Outcome::Retry, format!("{error:#}")),
+        }
+    }
+
+    async fn to_google(
+        &self,
+        sender: &Sender<'_>,
+        project_id: &str,
+        token: &str,
+        message: &Message<'_>,
+    ) -> anyhow::Result<PushOutcome> {
+        let request = fcm::request(project_id, token, message);
+        let url = self.config.fcm.as_deref().unwrap_or(FCM);
+        let headers = self.bearer(sender).await?;
+        let url = format!("{url}{}", request.path);
+        let answer = self.own.post(&url, headers, request.body.into()).await;
+        let answer = self.checked(sender, answer)?;
+        Ok(fcm::outcome(answer.status.as_u16(), &answer.body))
+    }
+
+    async fn to_apple(
+        &self,
+        sender: &Sender<'_>,
+        push: &Push,
+        token: &str,
+        message: &Message<'_>,
+    ) -> anyhow::Result<PushOutcome> {
+        let platform = push.device.application.platform;
+        let bundle_id = sender.credentials.bundle_id();
+        let published = Timestamp::from_millis(push.published_ms).unwrap_or_default();
+        let request = apns::request(platform, bundle_id.as_deref(), token, published, message);
+        let (mut headers, certified) = match sender.credentials {
+            Credentials::Certificate { certificate, key } => {
+                let client = self.pushes.certified(sender, certificate, key);
+                (HeaderMap::new(), Some(client))
+            }
+            _ => (self.bearer(sender).await?, None),
+        };
+        for (name, value) in request.headers {
+            headers.insert(HeaderName::from_static(name), HeaderValue::from_str(&value)?);
+        }
+        let url = match &self.config.apns {
+            Some(url) => format!("{url}{}", request.path),
+            None => format!("https://{}{}", apns::host(platform), request.path),
+        };
+        let client = certified.as_deref().unwrap_or(&self.pushes.apple);
+        let answer = client.post(&url, headers, request.body.into()).await;
+        let answer = self.checked(sender, answer)?;
+        Ok(apns::outcome(answer.status.as_u16(), &answer.body))
+    }
+
+    /// The headers of a request that proves by a token who sends.
+    async fn bearer(&self, sender: &Sender<'_>) -> anyhow::Result<HeaderMap> {
+        let (version, now) = (sender.view.record.version, self.now());
+        let tokens = &self.pushes.tokens;
+        let token = tokens
+            .get(&sender.key, version, sender.credentials, &self.subscribers, now)
+            .await?;
+        let mut bearer = HeaderValue::from_str(&format!("Bearer {token}"))
+            .context("the access token is malformed")?;
+        bearer.set_sensitive(true);
+        let mut headers = HeaderMap::new();
+        headers.insert(AUTHORIZATION, bearer);
+        headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/json"));
+        Ok(headers)
+    }
+
+    /// An answer that may say that the token is worth nothing any more.
+    fn checked(
+        &self,
+        sender: &Sender<'_>,
+        answer: Result<Answer, String>,
+    ) -> anyhow::Result<Answer> {
+        let answer = answer.map_err(|reason| anyhow::anyhow!("{reason}"))?;
+        if is_token_old(&answer) {
+            self.pushes.tokens.forget(&sender.key);
+        }
+        Ok(answer)
+    }
+
+    fn now(&self) -> Timestamp {
+        Timestamp::from_millis(self.internal.catalog.time().0).unwrap_or_default()
+    }
+}
+
+/// Whether the sender has to prove anew who it is. Google answers 401. Apple answers 403 for other
+/// reasons, too, and refuses senders that make new tokens all the time.
+fn is_token_old(answer: &Answer) -> bool {
+    let says_expired = || {
+        let reason = b"ExpiredProviderToken";
+        answer.body.windows(reason.len()).any(|part| part == reason)
+    };
+    match answer.status {
+        StatusCode::UNAUTHORIZED => true,
+        StatusCode::FORBIDDEN => says_expired(),
+        _ => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_refusal_for_another_reason_costs_no_token() {
+        let is_old = |status, body: &'static str| {
+            is_token_old(&Answer {
+                status,
+                body: Bytes::from_static(body.as_bytes()),
+                headers: HeaderMap::new(),
+            })
+        };
+        assert!(is_old(StatusCode::UNAUTHORIZED, ""));
+        assert!(is_old(
+            StatusCode::FORBIDDEN,
+            r#"{"reason":"ExpiredProviderToken"}"#
+        ));
+        assert!(!is_old(
+            StatusCode::FORBIDDEN,
+            r#"{"reason":"InvalidProviderToken"}"#
+        ));
+        assert!(!is_old(StatusCode::FORBIDDEN, "SENDER_ID_MISMATCH"));
+    }
+}

@@ -1,0 +1,154 @@
+//! What proves to push services who sends. Each proof is used until it is old.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::Context;
+use api_sns::platform::Credentials;
+use api_sns::push::{apns, fcm};
+use api_wire::foreign;
+use api_wire::timestamp::Timestamp;
+use http::HeaderMap;
+use http::header::{CONTENT_TYPE, HeaderValue};
+use node_core::http_client::Client;
+use node_core::workers::frame::after;
+use parking_lot::Mutex;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use raft::command::catalog::ResourceKey;
+use tokio::time::Instant;
+
+use super::jwt;
+
+/// Apple takes a token for an hour, and no new one more than every 20 minutes.
+const PROVIDER_TOKEN_SPAN: Duration = Duration::from_secs(50 * 60);
+/// An access token of Google counts as old so long before it is.
+const MARGIN: Duration = Duration::from_secs(60);
+/// How Google calls the exchange of a signed token for an access token (RFC 7523).
+const GRANT: &str = "urn:ietf:params:oauth:grant-type:jwt-bearer";
+
+/// A proof, and when it is old.
+#[derive(Clone)]
+struct Token {
+    /// The version of the application's record that it was made for.
+    version: u64,
+    text: String,
+    until: Instant,
+}
+
+type Place = Arc<tokio::sync::Mutex<Option<Token>>>;
+
+/// Proofs by platform application.
+#[derive(Default)]
+pub(super) struct Tokens(Mutex<BTreeMap<ResourceKey, Place>>);
+
+impl Tokens {
+    /// The proof of an application. `client` connects to where the application's owner wants.
+    ///
+    /// # Errors
+    /// If the credentials do not sign, or Google does not take them.
+    pub(super) async fn get(
+        &self,
+        application: &ResourceKey,
+        version: u64,
+        credentials: &Credentials,
+        client: &Client,
+        now: Timestamp,
+    ) -> anyhow::Result<String> {
+        let place = self.0.lock().entry(application.clone()).or_default().clone();
+        // Others wait for the same token.
+        let mut token = place.lock().await;
+        if let Some(known) = token.as_ref()
+            && known.version == version
+            && Instant::now() < known.until
+        {
+            return Ok(known.text.clone());
+        }
+        let (text, span) = make(credentials, client, now).await?;
+        let until = after(Instant::now(), span);
+        let new = Token {
+            version,
+            text: text.clone(),
+            until,
+        };
+        *token = Some(new);
+        Ok(text)
+    }
+
+    /// Keeps only the proofs of applications that still exist.
+    pub(super) fn retain(&self, exists: impl Fn(&ResourceKey) -> bool) {
+        self.0.lock().retain(|application, _| exists(application));
+    }
+
+    /// The service does not take the proof any more.
+    pub(super) fn forget(&self, application: &ResourceKey) {
+        self.0.lock().remove(application);
+    }
+}
+
+async fn make(
+    credentials: &Credentials,
+    client: &Client,
+    now: Timestamp,
+) -> anyhow::Result<(String, Duration)> {
+    match credentials {
+        Credentials::ServiceAccount {
+            client_email,
+            private_key,
+            token_uri,
+            ..
+        } => {
+            let claims = fcm::claims(client_email, token_uri, now);
+            exchange(client, token_uri, &jwt::rs256(&claims, private_key)?).await
+        }
+        Credentials::SigningKey {
+            key,
+            key_id,
+            team_id,
+            ..
+        } => {
+            let token = jwt::es256(&apns::claims(team_id, now), key, key_id)?;
+            Ok((token, PROVIDER_TOKEN_SPAN))
+        }
+        Credentials::Certificate { .. } => anyhow::bail!("a certificate needs no token"),
+    }
+}
+
+async fn exchange(
+    client: &Client,
+    token_uri: &str,
+    assertion: &str,
+) -> anyhow::Result<(String, Duration)> {
+    let grant = utf8_percent_encode(GRANT, NON_ALPHANUMERIC);
+    let form = format!("grant_type={grant}&assertion={assertion}");
+    let mut headers = HeaderMap::new();
+    let form_type = HeaderValue::from_static("application/x-www-form-urlencoded");
+    headers.insert(CONTENT_TYPE, form_type);
+    let answer = client.post(token_uri, headers, form.into()).await;
+    let answer = answer.map_err(|reason| anyhow::anyhow!("no access token: {reason}"))?;
+    anyhow::ensure!(
+        answer.status.is_success(),
+        "no access token: the server answers {}",
+        answer.status
+    );
+    let granted = foreign::access_token(&answer.body);
+    let (token, lifetime) = granted.context("no access token in the answer")?;
+    Ok((token, lifetime.saturating_sub(MARGIN)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tokens_of_deleted_applications_are_dropped() {
+        let [kept, deleted] = ["kept", "deleted"].map(|name| ResourceKey {
+            name: name.to_owned(),
+            ..ResourceKey::default()
+        });
+        let places = [kept.clone(), deleted].map(|key| (key, Place::default()));
+        let tokens = Tokens(Mutex::new(places.into()));
+        tokens.retain(|key| *key == kept);
+        assert!(tokens.0.lock().keys().eq([&kept]));
+    }
+}

@@ -1,0 +1,80 @@
+//! Text messages, by way of the operator's gateway.
+//!
+//! A text goes out as a POST with JSON. The gateway may answer what it cost, as `priceInUSD`. With
+//! the status 410 it says that the phone's owner wants no more messages: the number is opted out
+//! until `OptInPhoneNumber`.
+
+use api_sns::delivery_policy::Outcome;
+use api_sns::sms::{SmsSettings, SmsType};
+use http::header::{CONTENT_TYPE, HeaderValue};
+use http::{HeaderMap, StatusCode};
+use serde::Serialize;
+
+use super::{Gateways, Sent};
+use crate::phones::Phones;
+
+/// A text message to one phone.
+pub(in crate::workers::endpoints) struct Text {
+    /// Whose message it is.
+    pub(in crate::workers::endpoints) phones: Phones,
+    pub(in crate::workers::endpoints) number: String,
+    /// The account's settings, and what the message says of its own.
+    pub(in crate::workers::endpoints) settings: SmsSettings,
+    pub(in crate::workers::endpoints) message_id: String,
+}
+
+/// What a gateway gets.
+#[derive(Serialize)]
+#[serde(rename_all = "PascalCase")]
+struct Request<'a> {
+    phone_number: &'a str,
+    message: &'a str,
+    #[serde(rename = "SenderID", skip_serializing_if = "Option::is_none")]
+    sender: Option<&'a str>,
+    #[serde(rename = "SMSType")]
+    sms_type: &'static str,
+    message_id: &'a str,
+}
+
+impl Gateways {
+    pub(super) async fn send_text(&self, text: &Text, message: &[u8]) -> Sent {
+        let refuse = |reason: &str| Sent::new(Outcome::Refused, reason.to_owned());
+        match text
+            .phones
+            .may_get(&self.internal, &text.number, &text.settings)
+            .await
+        {
+            Ok(None) => {}
+            Ok(Some(reason)) => return refuse(reason),
+            Err(error) => return Sent::new(Outcome::Retry, error.to_string()),
+        }
+        let Some(url) = &self.config.texts else {
+            return self.keep(&text.number, None, message, "--sms-gateway");
+        };
+        let request = Request {
+            phone_number: &text.number,
+            message: &String::from_utf8_lossy(message),
+            sender: text.settings.sender.as_deref(),
+            sms_type: SmsType::as_str(text.settings.sms_type),
+            message_id: &text.message_id,
+        };
+        let body = serde_json::to_vec(&request).expect("a request has only texts");
+        let mut headers = HeaderMap::new();
+        headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/json"));
+        let answer = self.own.post(url, headers, body.into()).await;
+        let noted = match &answer {
+            Ok(answer) if answer.status == StatusCode::GONE => {
+                text.phones.opt_out(&self.internal, &text.number).await
+            }
+            Ok(answer) if answer.status.is_success() => {
+                let price_usd = api_wire::foreign::text_price_usd(&answer.body);
+                text.phones.spend(&self.internal, price_usd).await
+            }
+            _ => Ok(()),
+        };
+        if let Err(error) = noted {
+            tracing::warn!(%error, "what became of a text message could not be noted");
+        }
+        Sent::of_answer(answer)
+    }
+}

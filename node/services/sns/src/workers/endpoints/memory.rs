@@ -1,0 +1,67 @@
+//! What a leader remembers of its endpoints between turns. A new leader starts without it, which
+//! costs a few more attempts.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use node_core::workers::frame::lanes::Lanes;
+use parking_lot::Mutex;
+use raft::types::GroupId;
+use tokio::time::Instant;
+
+/// How often old entries are removed.
+const SWEEP_INTERVAL: Duration = Duration::from_secs(60);
+/// How long a message's strikes are kept after the latest one.
+const STRIKES_KEPT: Duration = Duration::from_secs(600);
+
+/// The memory of each group.
+#[derive(Default)]
+pub(super) struct Memories(Mutex<All>);
+
+#[derive(Default)]
+struct All {
+    by_group: BTreeMap<GroupId, Arc<Memory>>,
+    swept: Option<Instant>,
+}
+
+/// The memory of one group.
+#[derive(Default)]
+pub(super) struct Memory {
+    pub(super) lanes: Lanes,
+    /// By a message's sequence: how many, and when the latest was.
+    strikes: Mutex<BTreeMap<u64, (u32, Instant)>>,
+}
+
+impl Memories {
+    pub(super) fn of(&self, group: GroupId) -> Arc<Memory> {
+        let (mut all, now) = (self.0.lock(), Instant::now());
+        if all
+            .swept
+            .is_none_or(|swept| now.duration_since(swept) >= SWEEP_INTERVAL)
+        {
+            all.swept = Some(now);
+            // A turn that holds a memory may still add to it.
+            all.by_group
+                .retain(|_, memory| !memory.forget_old(now) || Arc::strong_count(memory) > 1);
+        }
+        all.by_group.entry(group).or_default().clone()
+    }
+}
+
+impl Memory {
+    /// Counts a failure that the message itself has caused. Returns how many it has caused.
+    pub(super) fn strike(&self, sequence: u64) -> u32 {
+        let (mut strikes, now) = (self.strikes.lock(), Instant::now());
+        let (count, latest) = strikes.entry(sequence).or_insert((0, now));
+        (*count, *latest) = (count.saturating_add(1), now);
+        *count
+    }
+
+    /// Returns whether nothing is left.
+    fn forget_old(&self, now: Instant) -> bool {
+        let mut strikes = self.strikes.lock();
+        strikes.retain(|_, (_, latest)| now.duration_since(*latest) < STRIKES_KEPT);
+        self.lanes.forget_idle(now) && strikes.is_empty()
+    }
+}

@@ -1,0 +1,230 @@
+//! Where a message goes, and how it is tried again.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_sns::delivery_policy::{EffectivePolicy, RetryPolicy};
+use api_sns::delivery_status::StatusLog;
+use api_sns::endpoint::Protocol;
+use api_sns::subscription_arn::{SubscriptionId, SubscriptionRef};
+use api_sns::subscription_attributes::SubscriptionSettings;
+use api_sns::topic_attributes::SignatureVersion;
+use bytes::Bytes;
+use node_core::routing::catalog::CatalogView;
+use node_core::routing::router::RouteError;
+use node_sqs::view::key_of;
+use parking_lot::Mutex;
+use raft::command::catalog::{ResourceKey, ResourceType};
+use raft::command::topic::{DeliveryFields, List, Subscription};
+use raft::types::GroupId;
+use tokio::sync::OnceCell;
+use tokio::time::Instant;
+
+use super::Endpoints;
+use super::parcel::is_confirmation;
+use super::recipient::{Recipient, recipient};
+use crate::view::{Topic, TopicView, TopicViewExt, text_messages_key, topic_of};
+
+/// A subscription that has ended or changed may count as it was for so long.
+const FRESH: Duration = Duration::from_secs(5);
+/// Subscriptions that are known before old ones are swept out.
+const KNOWN_MAX: usize = 10_000;
+
+/// Where a message goes.
+pub(super) struct Target {
+    pub(super) to: Recipient,
+    pub(super) retries: RetryPolicy,
+    pub(super) per_second_max: Option<u32>,
+    /// The queue for messages that cannot be delivered.
+    pub(super) dead_letters: Option<ResourceKey>,
+    /// None for what was published to this endpoint alone.
+    pub(super) subscribed: Option<Subscribed>,
+    /// Which deliveries are logged.
+    pub(super) log: StatusLog,
+}
+
+/// What a message says of its subscription.
+pub(super) struct Subscribed {
+    pub(super) topic_arn: String,
+    pub(super) arn: String,
+    pub(super) raw: bool,
+    pub(super) content_type: String,
+    pub(super) signature: SignatureVersion,
+}
+
+impl Target {
+    /// What logs call it.
+    pub(super) fn name(&self) -> String {
+        match (&self.subscribed, &self.to) {
+            (Some(subscribed), _) => subscribed.arn.clone(),
+            (None, Recipient::Device(device)) => device.to_string(),
+            // Numbers are personal data.
+            (None, _) => "a phone".to_owned(),
+        }
+    }
+}
+
+/// What was found of a subscription: nothing if it has ended.
+type Found = Arc<OnceCell<Option<Arc<Target>>>>;
+
+/// Subscriptions that topics were asked for a moment ago, by the topic's group and their id.
+#[derive(Default)]
+pub(super) struct Targets(Mutex<BTreeMap<(GroupId, Bytes), (Instant, Found)>>);
+
+impl Targets {
+    fn place(&self, topic: GroupId, id: &Bytes) -> Found {
+        let (mut known, now) = (self.0.lock(), Instant::now());
+        if known.len() >= KNOWN_MAX {
+            known.retain(|_, (asked, _)| now.duration_since(*asked) < FRESH);
+        }
+        let (asked, found) = known
+            .entry((topic, id.clone()))
+            .or_insert_with(|| (now, Found::default()));
+        if now.duration_since(*asked) >= FRESH {
+            (*asked, *found) = (now, Found::default());
+        }
+        found.clone()
+    }
+}
+
+impl Endpoints {
+    /// Where a message of `sender` goes; nowhere if its subscription has ended.
+    ///
+    /// # Errors
+    /// If the topic does not answer.
+    pub(super) async fn target(
+        &self,
+        sender: &ResourceKey,
+        fields: &DeliveryFields,
+    ) -> Result<Option<Arc<Target>>, RouteError> {
+        let catalog = &self.internal.catalog;
+        if sender.resource_type() != ResourceType::Topic {
+            return Ok(alone(catalog, sender, fields).map(Arc::new));
+        }
+        let Some(view) = catalog.resource_here::<Topic>(sender) else {
+            return Ok(None);
+        };
+        if is_confirmation(fields) {
+            return Ok(confirmed(catalog, sender, &view, fields).map(Arc::new));
+        }
+        let group = view.log().group;
+        let ask = async || {
+            let list = List {
+                id: fields.subscription.clone(),
+                max: 1,
+                ..List::default()
+            };
+            let mut listed = self.internal.subscriptions(group, list).await?;
+            let found = listed.subscriptions.pop().filter(|found| !found.is_pending());
+            Ok(found
+                .and_then(|found| subscribed(catalog, sender, &view, &found))
+                .map(Arc::new))
+        };
+        let place = self.targets.place(group, &fields.subscription);
+        place.get_or_try_init(ask).await.cloned()
+    }
+}
+
+/// Where a notification goes.
+fn subscribed(
+    catalog: &CatalogView,
+    topic: &ResourceKey,
+    view: &TopicView,
+    found: &Subscription,
+) -> Option<Target> {
+    let protocol = Protocol::named(&found.protocol)?;
+    let settings = SubscriptionSettings::of(&found.attributes);
+    let attributes = &view.record.attributes;
+    let policy = EffectivePolicy::of_attributes(attributes, &found.attributes);
+    let is_http = matches!(protocol, Protocol::Http | Protocol::Https);
+    let retries = match is_http {
+        true => policy.healthy_retry_policy,
+        false => RetryPolicy::of(protocol),
+    };
+    let throttle = policy.throttle_policy.filter(|_| is_http);
+    let content_type = policy.request_policy.header_content_type;
+    Some(Target {
+        to: recipient(catalog, topic, protocol, &found.endpoint)?,
+        retries,
+        per_second_max: throttle.map(|throttle| throttle.max_receives_per_second),
+        dead_letters: settings.dead_letters.map(|queue| key_of(&queue.0)),
+        subscribed: Some(Subscribed {
+            raw: settings.raw,
+            ..subscription(topic, view, &found.id, content_type)?
+        }),
+        log: match protocol {
+            Protocol::Sms => of_texts(catalog, topic),
+            _ => StatusLog::of_topic(attributes, protocol),
+        },
+    })
+}
+
+/// Where a confirmation goes: its subscription gets nothing yet, or has ended.
+fn confirmed(
+    catalog: &CatalogView,
+    topic: &ResourceKey,
+    view: &TopicView,
+    fields: &DeliveryFields,
+) -> Option<Target> {
+    let protocol = Protocol::named(&fields.protocol).unwrap_or(Protocol::Http);
+    let policy = EffectivePolicy::of_attributes(&view.record.attributes, &BTreeMap::new());
+    let content_type = fields.content_type.clone();
+    Some(Target {
+        to: recipient(catalog, topic, protocol, &fields.endpoint)?,
+        retries: match protocol {
+            Protocol::Http => policy.healthy_retry_policy,
+            _ => RetryPolicy::of(protocol),
+        },
+        per_second_max: None,
+        dead_letters: None,
+        subscribed: Some(subscription(topic, view, &fields.subscription, content_type)?),
+        log: StatusLog::default(),
+    })
+}
+
+/// Where a message goes that was published to one endpoint alone.
+fn alone(catalog: &CatalogView, sender: &ResourceKey, fields: &DeliveryFields) -> Option<Target> {
+    let protocol = match sender.resource_type() {
+        ResourceType::PlatformApplication => Protocol::Application,
+        _ => Protocol::Sms,
+    };
+    Some(Target {
+        to: recipient(catalog, sender, protocol, &fields.endpoint)?,
+        retries: RetryPolicy::of(protocol),
+        per_second_max: None,
+        dead_letters: None,
+        subscribed: None,
+        log: match protocol {
+            Protocol::Application => catalog
+                .read(|c| Some(StatusLog::of_application(&c.resource(sender)?.attributes)))
+                .unwrap_or_default(),
+            _ => of_texts(catalog, sender),
+        },
+    })
+}
+
+/// Which text messages of an account are logged.
+fn of_texts(catalog: &CatalogView, sender: &ResourceKey) -> StatusLog {
+    let key = text_messages_key(&sender.account, &sender.region);
+    let log = catalog.read(|c| Some(StatusLog::of_text_messages(&c.resource(&key)?.attributes)));
+    log.unwrap_or_default()
+}
+
+fn subscription(
+    key: &ResourceKey,
+    view: &TopicView,
+    id: &[u8],
+    content_type: String,
+) -> Option<Subscribed> {
+    let topic = topic_of(key)?;
+    let topic_arn = topic.to_string();
+    let id = SubscriptionId(id.try_into().ok()?);
+    Some(Subscribed {
+        topic_arn,
+        arn: SubscriptionRef { topic, id }.to_string(),
+        raw: false,
+        content_type,
+        signature: view.settings.signature_version,
+    })
+}

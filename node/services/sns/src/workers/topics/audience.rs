@@ -1,0 +1,318 @@
+//! Who gets which messages of a topic.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Weak};
+
+use api_sns::endpoint::Protocol;
+use api_sns::filter::{FilterPolicy, Matcher, Published, Unmatched};
+use api_sns::notification::unsubscribe_url;
+use api_sns::platform::EndpointRef;
+use api_sns::subscription_arn::{SubscriptionId, SubscriptionRef};
+use api_sns::subscription_attributes::SubscriptionSettings;
+use api_sns::topic_arn::TopicRef;
+use api_sqs::queue_arn::QueueArn;
+use api_wire::endpoint::Endpoint;
+use node_sqs::view::key_of;
+use parking_lot::Mutex;
+use raft::command::catalog::ResourceKey;
+use raft::command::queue::{Accept, Incoming, QueueOp, origin_of_subscription};
+use raft::command::topic::Subscription;
+use raft::group::Group;
+use raft::machine::topic::Topic;
+use raft::types::{GroupId, Millis};
+use tokio::task::{JoinError, spawn_blocking};
+
+use super::message::Message;
+
+/// A subscription, as far as delivering needs to know it.
+pub(super) struct Subscriber {
+    pub(super) number: u64,
+    /// So many subscriptions directly before it have ended.
+    pub(super) ended_before: u64,
+    /// What its ARN ends with.
+    pub(super) id: SubscriptionId,
+    /// The protocol by which it gets the messages.
+    pub(super) protocol: Protocol,
+    /// What its own text is called in messages with several: the protocol, or an app's platform.
+    pub(super) text_key: &'static str,
+    /// The queue that gets them, if it is one. Others get them by way of the topic's deliveries.
+    pub(super) queue: Option<ResourceKey>,
+    /// The account that has subscribed it.
+    pub(super) owner: String,
+    /// Whether it gets them without an envelope.
+    pub(super) raw: bool,
+    /// The queue for messages that the first one cannot take.
+    pub(super) dead_letters: Option<ResourceKey>,
+    pub(super) unsubscribe_url: String,
+    /// Messages up to this sequence are replayed to it.
+    pub(super) replayed_until: u64,
+    /// It gets later messages than this one.
+    after: u64,
+    /// It gets no messages that were published later, if there is an end.
+    until: Option<Millis>,
+}
+
+impl Subscriber {
+    /// Has a partition take in messages of the subscription, or those that it has given up.
+    pub(super) fn accept(
+        &self,
+        topic: GroupId,
+        dead_letters: bool,
+        messages: Vec<Incoming>,
+    ) -> QueueOp {
+        QueueOp::Accept(Accept {
+            origin: origin_of_subscription(topic, self.number, dead_letters),
+            messages,
+            ended_before: self.ended_before,
+        })
+    }
+
+    pub(super) fn is_queue_with_envelopes(&self) -> bool {
+        self.queue.is_some() && !self.raw
+    }
+
+    /// Whether a message is one of those for which the subscription holds.
+    fn is_for(&self, message: &Message) -> bool {
+        let is_too_late = self.until.is_some_and(|until| message.published() > until);
+        self.after < message.sequence && !is_too_late
+    }
+}
+
+/// The subscribers of a topic.
+pub(super) struct Audience {
+    pub(super) subscribers: BTreeMap<u64, Subscriber>,
+    /// Those that get all messages.
+    unfiltered: Vec<u64>,
+    /// Whether a queue gets envelopes.
+    has_envelopes: bool,
+    matcher: Matcher<u64>,
+}
+
+impl Audience {
+    fn new<'a>(
+        topic: &TopicRef,
+        endpoint: &Endpoint,
+        subscriptions: impl Iterator<Item = &'a Arc<Subscription>>,
+    ) -> Audience {
+        let (mut subscribers, mut unfiltered) = (BTreeMap::new(), Vec::new());
+        let mut policies = Vec::new();
+        let mut last = 0;
+        for subscription in subscriptions {
+            let number = subscription.number;
+            let before = std::mem::replace(&mut last, number);
+            let settings = SubscriptionSettings::of(&subscription.attributes);
+            let Some(mut subscriber) = subscriber(topic, endpoint, subscription, &settings) else {
+                continue;
+            };
+            // None of those that have ended is there any more.
+            subscriber.ended_before = number - before - 1;
+            match settings
+                .filter
+                .map(|(text, scope)| FilterPolicy::parse(&text, scope))
+            {
+                None => unfiltered.push(number),
+                Some(Ok(policy)) => policies.push((number, policy)),
+                // The API takes no such policy. Not to know it is no reason to send what was not
+                // asked for.
+                Some(Err(error)) => {
+                    tracing::error!(%topic, number, %error, "a filter policy cannot be read");
+                }
+            }
+            subscribers.insert(number, subscriber);
+        }
+        let policies = policies.iter().map(|(number, policy)| (*number, policy));
+        Audience {
+            has_envelopes: subscribers.values().any(Subscriber::is_queue_with_envelopes),
+            subscribers,
+            unfiltered,
+            matcher: Matcher::new(policies),
+        }
+    }
+
+    /// Who gets a message.
+    pub(super) fn of_message(&self, message: &Message) -> Receivers {
+        let filtered = self.matcher.filter(&Published {
+            attributes: &message.attributes,
+            body: message.text(),
+        });
+        let all = self.unfiltered.iter().copied().chain(filtered.matching);
+        let all = all.filter(|number| self.subscribers[number].is_for(message));
+        let unmatched = filtered.unmatched.into_iter();
+        Receivers {
+            numbers: all.collect(),
+            unmatched: unmatched.map(|(why, count)| (name(why), count as u64)).collect(),
+        }
+    }
+}
+
+/// Who gets a message.
+pub(super) struct Receivers {
+    /// The numbers of the subscriptions.
+    pub(super) numbers: Vec<u64>,
+    /// How many others do not because of their filter policy, by reason.
+    pub(super) unmatched: Vec<(&'static str, u64)>,
+}
+
+/// What metrics call a reason.
+fn name(why: Unmatched) -> &'static str {
+    match why {
+        Unmatched::ByAttributes => "attributes",
+        Unmatched::NoAttributes => "no_attributes",
+        Unmatched::InvalidAttributes => "invalid_attributes",
+        Unmatched::ByBody => "body",
+        Unmatched::InvalidBody => "invalid_body",
+    }
+}
+
+fn subscriber(
+    topic: &TopicRef,
+    endpoint: &Endpoint,
+    subscription: &Subscription,
+    settings: &SubscriptionSettings,
+) -> Option<Subscriber> {
+    if subscription.is_pending() {
+        return None;
+    }
+    let protocol = Protocol::named(&subscription.protocol)?;
+    let queue = match protocol {
+        Protocol::Sqs => Some(QueueArn::read(&subscription.endpoint)?.0),
+        _ => None,
+    };
+    let text_key = match protocol {
+        Protocol::Application => {
+            let device = EndpointRef::read(&subscription.endpoint)?;
+            device.application.platform.as_str()
+        }
+        _ => protocol.as_str(),
+    };
+    let id = SubscriptionId(subscription.id.as_ref().try_into().ok()?);
+    let arn = SubscriptionRef {
+        topic: topic.clone(),
+        id,
+    };
+    let dead_letters = settings.dead_letters.as_ref();
+    Some(Subscriber {
+        number: subscription.number,
+        ended_before: 0,
+        id,
+        protocol,
+        text_key,
+        queue: queue.as_ref().map(key_of),
+        owner: subscription.owner.clone(),
+        raw: settings.raw,
+        dead_letters: dead_letters.map(|QueueArn(queue)| key_of(queue)),
+        unsubscribe_url: unsubscribe_url(endpoint, &arn.to_string()),
+        replayed_until: subscription.replayed_until,
+        after: subscription.after,
+        until: (subscription.until_ms > 0).then_some(Millis(subscription.until_ms)),
+    })
+}
+
+/// More subscriptions keep a thread of the runtime for too long: a publisher whose answer waits
+/// there would notice.
+const AT_ONCE_MAX: usize = 256;
+
+/// Audiences by topic, until their subscriptions change.
+#[derive(Default)]
+pub(super) struct Audiences(Mutex<BTreeMap<GroupId, Known>>);
+
+struct Known {
+    /// Versions of subscriptions count from when a replica was opened.
+    replica: Weak<Group>,
+    version: u64,
+    audience: Arc<Audience>,
+}
+
+/// The subscriptions of a topic at a moment.
+pub(super) enum Found {
+    Known(Arc<Audience>),
+    Changed(u64, Vec<Arc<Subscription>>),
+}
+
+impl Found {
+    /// Whether a queue may get envelopes. If that is not known yet, one may.
+    pub(super) fn may_have_envelopes(&self) -> bool {
+        match self {
+            Found::Known(audience) => audience.has_envelopes,
+            Found::Changed(..) => true,
+        }
+    }
+}
+
+impl Audiences {
+    /// To be called where messages are read, so that both are of one moment.
+    pub(super) fn find(&self, group: &Arc<Group>, topic: &Topic) -> Found {
+        let version = topic.subscriptions_version();
+        let all = self.0.lock();
+        let known = all.get(&group.id()).filter(|known| {
+            known.version == version && known.replica.as_ptr() == Arc::as_ptr(group)
+        });
+        match known {
+            Some(known) => Found::Known(known.audience.clone()),
+            None => Found::Changed(version, topic.subscriptions().cloned().collect()),
+        }
+    }
+
+    /// The audience that was found.
+    ///
+    /// # Errors
+    /// If the node ends meanwhile.
+    pub(super) async fn resolve(
+        &self,
+        group: &Arc<Group>,
+        topic: &TopicRef,
+        endpoint: &Endpoint,
+        found: Found,
+    ) -> Result<Arc<Audience>, JoinError> {
+        let (version, subscriptions) = match found {
+            Found::Known(audience) => return Ok(audience),
+            Found::Changed(version, subscriptions) => (version, subscriptions),
+        };
+        let (topic, endpoint) = (topic.clone(), endpoint.clone());
+        let is_large = subscriptions.len() > AT_ONCE_MAX;
+        let new = move || Arc::new(Audience::new(&topic, &endpoint, subscriptions.iter()));
+        let audience = if is_large {
+            spawn_blocking(new).await?
+        } else {
+            new()
+        };
+        let known = Known {
+            replica: Arc::downgrade(group),
+            version,
+            audience: audience.clone(),
+        };
+        let mut all = self.0.lock();
+        // Replicas that were closed need none any more.
+        all.retain(|_, known| known.replica.strong_count() > 0);
+        all.insert(group.id(), known);
+        Ok(audience)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_subscriber_knows_which_subscriptions_before_it_have_ended() {
+        let topic = TopicRef::read("arn:aws:sns:us-east-1:000000000000:news").unwrap();
+        let subscription = |number, token: &str| {
+            Arc::new(Subscription {
+                number,
+                id: vec![7; 16].into(),
+                protocol: "sqs".into(),
+                endpoint: format!("arn:aws:sqs:us-east-1:000000000000:q{number}"),
+                token: token.into(),
+                ..Subscription::default()
+            })
+        };
+        // The fifth one waits to be confirmed.
+        let all = [(3, ""), (4, ""), (5, "token"), (8, "")];
+        let all = all.map(|(number, token)| subscription(number, token));
+        let endpoint = Endpoint::parse("http://localhost").unwrap();
+        let audience = Audience::new(&topic, &endpoint, all.iter());
+        let ended = audience.subscribers.values();
+        let ended = ended.map(|subscriber| (subscriber.number, subscriber.ended_before));
+        assert!(ended.eq([(3, 2), (4, 0), (8, 2)]));
+    }
+}

@@ -1,0 +1,151 @@
+//! Subscribers that are behind catch up, each by itself.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures::{FutureExt, StreamExt, stream};
+use node_core::workers::frame::{Held, Need, Turn, Worker};
+use raft::command::topic::{Behind, TopicOp};
+use raft::group::Group;
+use raft::groups::Groups;
+use raft::machine::Wake;
+
+use super::message::Message;
+use super::{BYTES_MAX, Delivery, bytes_of};
+
+/// The pause before a queue is tried again that has not taken its messages.
+const PAUSE: Duration = Duration::from_secs(1);
+/// Queues that are tried at a time.
+const QUEUES_AT_ONCE: usize = 64;
+/// How long a queue may take for a portion of its messages. The others wait for it to be tried
+/// again.
+const PATIENCE: Duration = Duration::from_secs(3);
+
+/// The worker of those that are behind.
+pub(crate) struct CatchUps(pub(crate) Arc<Delivery>);
+
+impl Worker for CatchUps {
+    const NAME: &'static str = "topic_catch_ups";
+    const TURNS_MAX: usize = 64;
+    const BYTES_MAX: usize = 128 << 20;
+
+    fn hears(wake: Wake) -> bool {
+        matches!(wake, Wake::NewLeader | Wake::Published)
+    }
+
+    fn groups(&self) -> &Arc<Groups> {
+        &self.0.groups
+    }
+
+    fn look(&self, group: &Group) -> Need {
+        match behind(group).is_empty() {
+            true => Need::Nothing,
+            false => Need::Turn,
+        }
+    }
+
+    async fn work(&self, turn: &Turn) -> Option<Duration> {
+        let group = self.0.led(turn.group)?;
+        let tries = behind(&group).into_iter();
+        let tries = tries.map(|subscriber| self.0.catch_up(&group, turn, subscriber).boxed());
+        let pauses: Vec<_> = stream::iter(tries)
+            .buffer_unordered(QUEUES_AT_ONCE)
+            .collect()
+            .await;
+        pauses.into_iter().flatten().min()
+    }
+}
+
+/// The subscribers that have less than the others.
+fn behind(group: &Group) -> Vec<Behind> {
+    group.replica().read(|machine| {
+        let Some(topic) = machine.as_topic() else {
+            return Vec::new();
+        };
+        let behind = topic.behind().iter().filter(|(_, done)| **done < topic.done());
+        let behind = behind.map(|(subscription, done)| Behind {
+            subscription: *subscription,
+            done: *done,
+        });
+        behind.collect()
+    })
+}
+
+impl Delivery {
+    /// Delivers what a subscriber lacks, portion by portion. Returns the pause before the next
+    /// try, or `None` if it has everything that the others have.
+    async fn catch_up(
+        &self,
+        group: &Arc<Group>,
+        turn: &Turn,
+        subscriber: Behind,
+    ) -> Option<Duration> {
+        let Behind {
+            subscription,
+            mut done,
+        } = subscriber;
+        while self.led(group.id()).is_some() {
+            let held = turn.budget().reserve(BYTES_MAX).await;
+            let Some(to) = self.portion(group, held, subscription, done).await else {
+                return Some(PAUSE);
+            };
+            if to == done {
+                return None;
+            }
+            done = to;
+            let behind = Behind { subscription, done };
+            let noted = self.internal.topic(group.id(), TopicOp::CatchUp(behind)).await;
+            if noted.is_err() {
+                return Some(PAUSE);
+            }
+            if turn.is_over() {
+                return Some(Duration::ZERO);
+            }
+        }
+        None
+    }
+
+    /// Delivers messages after `done` to a subscriber. Returns how far it is then, or nothing if
+    /// its queue does not answer.
+    async fn portion(
+        &self,
+        group: &Arc<Group>,
+        mut held: Held,
+        subscription: u64,
+        done: u64,
+    ) -> Option<u64> {
+        let (sender, topic) = self.sender(group.id())?;
+        let found = group.replica().read(|machine| {
+            let topic = machine.as_topic()?;
+            let found = self.audiences.find(group, topic);
+            let (most, bytes_max) = (sender.messages_max(&found), sender.bytes_max());
+            let messages = topic.messages_after(done, most, bytes_max);
+            Some((found, messages, topic.done()))
+        });
+        let (found, messages, end) = found?;
+        let audience = self
+            .audiences
+            .resolve(group, &topic, &self.endpoint, found)
+            .await
+            .ok()?;
+        let messages = group.read_payloads(messages).await.ok()?;
+        held.keep(bytes_of(&messages));
+        // The rest is for the rounds.
+        let messages = messages.into_iter().take_while(|message| message.sequence <= end);
+        let messages: Vec<Message> = messages.map(Message::new).collect();
+        let to = messages.last().map_or(end, |last| last.sequence);
+        let gets = |message: &&Message| {
+            let receivers = audience.of_message(message);
+            receivers.numbers.contains(&subscription)
+        };
+        let own = messages.iter().filter(gets);
+        let own: Vec<&Message> = own.collect();
+        // One that has ended gets nothing.
+        if let Some(subscriber) = audience.subscribers.get(&subscription)
+            && !own.is_empty()
+        {
+            self.deliver(&sender, subscriber, &own, PATIENCE).await.ok()?;
+        }
+        Some(to.max(done))
+    }
+}

@@ -1,0 +1,182 @@
+//! Has a queue take in messages, each once.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_sns::data_protection::Protection;
+use api_sns::delivery_status::StatusLog;
+use api_sns::topic_attributes::SignatureVersion;
+use api_sqs::sequence_number::SequenceNumber;
+use api_wire::arn::Arn;
+use node_core::access::{Question, is_allowed};
+use node_core::routing::router::RouteError;
+use node_sqs::view::{QueueView, QueueViewExt};
+use raft::command::catalog::ResourceKey;
+use raft::command::queue::{Incoming, QueueOp};
+use raft::planted::{Bug, planted};
+use raft::types::GroupId;
+
+use super::Delivery;
+use super::audience::Subscriber;
+use super::message::Message;
+
+/// Bytes that a queue takes in with one command, and one message more.
+const ACCEPT_BYTES: usize = 1 << 20;
+
+/// A topic as messages name it.
+pub(super) struct Sender {
+    pub(super) key: ResourceKey,
+    pub(super) group: GroupId,
+    pub(super) arn: String,
+    pub(super) fifo: bool,
+    /// Where the sequence numbers of a FIFO topic start.
+    pub(super) first_number: SequenceNumber,
+    /// What its endpoints get.
+    pub(super) deliveries: ResourceKey,
+    /// How its messages to queues are signed, if they are.
+    pub(super) signature: Option<SignatureVersion>,
+    /// Which deliveries to queues are logged.
+    pub(super) log: StatusLog,
+    /// What its subscribers may get, if the topic's policy says it.
+    pub(super) protection: Option<Arc<Protection>>,
+}
+
+impl Delivery {
+    /// Has the subscriber's queue take in messages that it may have. Those that it can never take
+    /// become dead letters, or are lost if there is no queue for them.
+    ///
+    /// # Errors
+    /// If a queue does not answer within `timeout`, or there is no key to sign with. All messages
+    /// may be delivered again then. The time for signatures does not count.
+    pub(super) async fn deliver_all(
+        &self,
+        topic: &Sender,
+        to: &Subscriber,
+        messages: &[&Message],
+        timeout: Duration,
+    ) -> Result<(), RouteError> {
+        if topic.signs_for(to) {
+            let signed = self.sign(topic, messages).await;
+            signed.map_err(|_| RouteError::Unavailable(GroupId::CATALOG))?;
+        }
+        let delivered =
+            tokio::time::timeout(timeout, self.deliver_signed(topic, to, messages)).await;
+        delivered.map_err(|_| RouteError::Unavailable(topic.group))?
+    }
+
+    async fn deliver_signed(
+        &self,
+        topic: &Sender,
+        to: &Subscriber,
+        messages: &[&Message],
+    ) -> Result<(), RouteError> {
+        let Some(key) = &to.queue else {
+            return self.post(topic, to, messages).await;
+        };
+        let accept = |dead| move |messages| to.accept(topic.group, dead, messages);
+        let queue = self.queue(key).await?.filter(|_| admits(key, &topic.arn));
+        let fits = |message: &&&Message| {
+            let queue = queue.as_deref();
+            queue.is_some_and(|queue| message.fits(queue, to.raw))
+        };
+        let (taken, dead): (Vec<&Message>, Vec<&Message>) = messages.iter().partition(fits);
+        let incoming = |messages: &[&Message], queue: &QueueView| {
+            let messages = messages.iter();
+            messages
+                .map(|message| message.incoming(topic, to, queue))
+                .collect()
+        };
+        if let Some(queue) = queue.filter(|_| !taken.is_empty()) {
+            self.hand_over(&queue, accept(false), incoming(&taken, &queue))
+                .await?;
+            self.log(topic, to, &taken, true);
+            let delivered = taken.len() as u64;
+            self.totals
+                .count(&topic.key, |totals| totals.delivered += delivered);
+        }
+        if dead.is_empty() {
+            return Ok(());
+        }
+        let letters = match &to.dead_letters {
+            Some(letters) => self.queue(letters).await?,
+            None => None,
+        };
+        self.log(topic, to, &dead, false);
+        let failed = dead.len() as u64;
+        let Some(queue) = letters else {
+            let name = &topic.arn;
+            tracing::warn!(topic = %name, queue = %key, failed, "a subscribed queue cannot take messages");
+            self.totals.count(&topic.key, |totals| {
+                totals.failed += failed;
+                totals.redrives_failed += u64::from(to.dead_letters.is_some()) * failed;
+            });
+            return Ok(());
+        };
+        self.hand_over(&queue, accept(true), incoming(&dead, &queue))
+            .await?;
+        self.totals.count(&topic.key, |totals| {
+            totals.failed += failed;
+            totals.redriven += failed;
+        });
+        Ok(())
+    }
+
+    async fn queue(&self, key: &ResourceKey) -> Result<Option<Arc<QueueView>>, RouteError> {
+        let found = self.internal.catalog.resource(key, self.patience).await;
+        found.map_err(|_| RouteError::Unavailable(GroupId::CATALOG))
+    }
+
+    /// Standard queues take all messages of a topic in their first partition, which they have for
+    /// good. In another one, a repeated message would not be known.
+    async fn hand_over(
+        &self,
+        queue: &QueueView,
+        accept: impl Fn(Vec<Incoming>) -> QueueOp,
+        messages: Vec<Incoming>,
+    ) -> Result<(), RouteError> {
+        let mut shares: BTreeMap<usize, Vec<Incoming>> = BTreeMap::new();
+        for mut message in messages {
+            let share = match queue.settings.fifo {
+                true if planted(Bug::PublishedScattered) => queue.share(&message.deduplication_id),
+                true => queue.share(&message.group),
+                false => 0,
+            };
+            message.delay_ms = queue.settings.delay_ms;
+            shares.entry(share).or_default().push(message);
+        }
+        for (share, messages) in shares {
+            let group = queue.partitions[share].group;
+            for messages in portions(messages) {
+                self.internal.queue(group, accept(messages)).await?;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Whether a queue's policy lets a topic send messages to it.
+fn admits(queue: &ResourceKey, topic: &str) -> bool {
+    is_allowed(&Question {
+        principal: "sns.amazonaws.com",
+        action: "SendMessage",
+        resource: Some(Arn::new("sqs", &queue.region, &queue.account, &queue.name)),
+        source: Some(topic),
+    })
+}
+
+/// Messages in portions for single commands.
+pub(super) fn portions(messages: Vec<Incoming>) -> Vec<Vec<Incoming>> {
+    let (mut portions, mut bytes) = (vec![Vec::new()], 0);
+    for message in messages {
+        if bytes >= ACCEPT_BYTES {
+            portions.push(Vec::new());
+            bytes = 0;
+        }
+        bytes += message.body.len() + message.attributes.len();
+        if let Some(last) = portions.last_mut() {
+            last.push(message);
+        }
+    }
+    portions
+}

@@ -1,0 +1,47 @@
+//! Logs deliveries to queues, if the topic wants that.
+
+use api_sns::delivery_status::DeliveryStatus;
+use api_wire::arn::Arn;
+use api_wire::timestamp::Timestamp;
+
+use super::Delivery;
+use super::audience::Subscriber;
+use super::deliver::Sender;
+use super::message::Message;
+use crate::workers::status_log;
+
+impl Delivery {
+    /// Says what became of messages.
+    pub(super) fn log(
+        &self,
+        topic: &Sender,
+        to: &Subscriber,
+        messages: &[&Message],
+        is_success: bool,
+    ) {
+        let logged = messages
+            .iter()
+            .filter(|message| topic.log.has(message.id(), is_success));
+        for message in logged {
+            let time = |millis| Timestamp::from_millis(millis).unwrap_or_default();
+            let queue = to.queue.as_ref();
+            let destination = queue.map(|queue| {
+                Arn::new("sqs", &queue.region, &queue.account, &queue.name).to_string()
+            });
+            status_log::write(&DeliveryStatus {
+                message_id: message.id(),
+                text: message.text(),
+                topic_arn: Some(&topic.arn),
+                published: time(message.published().0),
+                ended: time(self.internal.catalog.time().0),
+                destination: &destination.unwrap_or_default(),
+                response: match is_success {
+                    true => "the queue has it",
+                    false => "the queue does not exist, or cannot take it",
+                },
+                attempts: 1,
+                is_success,
+            });
+        }
+    }
+}

@@ -1,0 +1,225 @@
+//! Rounds: the next messages go to all subscribers that are not behind.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_sns::data_protection::Protection;
+use api_sns::delivery_status::StatusLog;
+use api_sns::endpoint::Protocol;
+use api_sns::topic_arn::TopicRef;
+use futures::{FutureExt, StreamExt, stream};
+use node_core::workers::frame::{Budget, Need, Turn, Worker};
+use node_sqs::view::first_sequence_number;
+use raft::command::topic::{Advance, Behind, TopicOp};
+use raft::group::Group;
+use raft::machine::Wake;
+use raft::machine::topic::{Topic, Undelivered};
+use raft::planted::{Bug, planted};
+use raft::types::{GroupId, Millis};
+
+use super::audience::{Audience, Found, Subscriber};
+use super::deliver::Sender;
+use super::message::Message;
+use super::{Delivery, bytes_of};
+use crate::view::{self, TopicView, TopicViewExt, deliveries_key, topic_of};
+
+/// A queue that does not take its messages for so long is behind.
+const PATIENCE: Duration = Duration::from_millis(500);
+/// Queues that take messages at a time. With four times as many, ten thousand queues have a message
+/// an eighth sooner, and the next one takes four times as long to publish.
+const QUEUES_AT_ONCE: usize = 16;
+/// The pause after which a round is tried again that could not end.
+const PAUSE: Duration = Duration::from_millis(500);
+
+/// The worker of rounds.
+pub(crate) struct Rounds(pub(crate) Arc<Delivery>);
+
+/// What a round begins with.
+struct Round {
+    number: u64,
+    done: u64,
+    messages: Undelivered,
+    /// Subscribers that are behind, and how far they are.
+    behind: BTreeMap<u64, u64>,
+    found: Found,
+}
+
+impl Round {
+    fn of(topic: &Topic, sender: &Sender, found: Found) -> Round {
+        let (most, bytes_max) = (sender.messages_max(&found), sender.bytes_max());
+        Round {
+            number: topic.round(),
+            done: topic.done(),
+            messages: topic.messages_after(topic.done(), most, bytes_max),
+            behind: topic.behind().clone(),
+            found,
+        }
+    }
+
+    /// Whether there is a reason for a round: new messages, a subscriber that has caught up with
+    /// the others, which the round takes back, or messages that the archive keeps no longer.
+    fn is_due(topic: &Topic, now: Millis) -> bool {
+        let has_caught_up = topic.behind().values().any(|done| *done >= topic.done());
+        topic.has_new() || has_caught_up || topic.has_expired(now)
+    }
+}
+
+impl Worker for Rounds {
+    const NAME: &'static str = "topic_rounds";
+    const TURNS_MAX: usize = 64;
+    const BYTES_MAX: usize = 128 << 20;
+
+    fn hears(wake: Wake) -> bool {
+        matches!(wake, Wake::NewLeader | Wake::Published)
+    }
+
+    fn groups(&self) -> &Arc<raft::groups::Groups> {
+        &self.0.groups
+    }
+
+    fn look(&self, group: &Group) -> Need {
+        let has_more = group.replica().read(|machine| {
+            let (topic, now) = (machine.as_topic(), group.time(machine));
+            topic.is_some_and(|topic| Round::is_due(topic, now))
+        });
+        if has_more { Need::Turn } else { Need::Nothing }
+    }
+
+    async fn work(&self, turn: &Turn) -> Option<Duration> {
+        while let Some(group) = self.0.led(turn.group) {
+            match self.0.round(&group, turn.budget()).await {
+                Some(true) if turn.is_over() => return Some(Duration::ZERO),
+                Some(true) => {}
+                Some(false) => return None,
+                None => return Some(PAUSE),
+            }
+        }
+        None
+    }
+}
+
+/// What a topic's policy says of deliveries. A topic whose policy cannot be read takes no messages.
+/// What it had before goes as it did when nobody looked at policies.
+fn outbound(topic: &TopicView) -> Option<Arc<Protection>> {
+    let protection = topic.protection().ok().flatten();
+    protection.filter(|protection| protection.has_outbound()).cloned()
+}
+
+/// The messages that each subscriber is to get, by its number, and how many no filter lets through,
+/// by reason.
+async fn share<'a>(
+    messages: &'a [Message],
+    audience: &Audience,
+) -> (BTreeMap<u64, Vec<&'a Message>>, BTreeMap<&'static str, u64>) {
+    let mut shares: BTreeMap<u64, Vec<&Message>> = BTreeMap::new();
+    let mut filtered: BTreeMap<&str, u64> = BTreeMap::new();
+    for message in messages {
+        let receivers = audience.of_message(message);
+        for (reason, count) in receivers.unmatched {
+            *filtered.entry(reason).or_default() += count;
+        }
+        for number in receivers.numbers {
+            shares.entry(number).or_default().push(message);
+        }
+        // With thousands of subscribers, a message takes a millisecond.
+        tokio::task::yield_now().await;
+    }
+    (shares, filtered)
+}
+
+impl Delivery {
+    /// Delivers the next messages. Returns whether there were any, or nothing if that has to be
+    /// tried again.
+    async fn round(&self, group: &Arc<Group>, budget: &Budget) -> Option<bool> {
+        let (sender, topic) = self.sender(group.id())?;
+        let mut held = budget.reserve(sender.bytes_max()).await;
+        let round = group.replica().read(|machine| {
+            let topic = machine.as_topic()?;
+            let is_due = Round::is_due(topic, group.time(machine));
+            let found = || self.audiences.find(group, topic);
+            is_due.then(|| Round::of(topic, &sender, found()))
+        });
+        let Some(round) = round else {
+            return Some(false);
+        };
+        let audience = self
+            .audiences
+            .resolve(group, &topic, &self.endpoint, round.found)
+            .await
+            .ok()?;
+        let messages = group.read_payloads(round.messages).await.ok()?;
+        held.keep(bytes_of(&messages));
+        let messages: Vec<Message> = messages.into_iter().map(Message::new).collect();
+        let to = messages.last().map_or(round.done, |last| last.sequence);
+
+        let is_left_out = |number: &u64| {
+            let done = round.behind.get(number);
+            done.is_some_and(|done| *done < round.done)
+        };
+        let (mut shares, filtered) = share(&messages, &audience).await;
+        shares.retain(|number, _| !is_left_out(number));
+        self.sign_ahead(&sender, &audience, &shares).await;
+        let deliveries = shares.into_iter().map(|(number, messages)| {
+            let subscriber = &audience.subscribers[&number];
+            self.deliver_soon(&sender, subscriber, messages).boxed()
+        });
+        let deliveries: Vec<_> = deliveries.collect();
+        let deliveries = stream::iter(deliveries).buffer_unordered(QUEUES_AT_ONCE);
+        let late: Vec<Option<u64>> = deliveries.collect().await;
+        let late = late.into_iter().flatten();
+        let late: Vec<u64> = late.filter(|_| !planted(Bug::LateForgotten)).collect();
+
+        let back = round.behind.keys().filter(|number| !is_left_out(number));
+        let back = back.filter(|number| !late.contains(number));
+        let back = back.map(|number| (*number, to));
+        let subscribers = late.iter().map(|number| (*number, round.done)).chain(back);
+        let subscribers = subscribers.map(|(subscription, done)| Behind { subscription, done });
+        let advance = Advance {
+            round: round.number,
+            to,
+            subscribers: subscribers.collect(),
+        };
+        self.internal
+            .topic(group.id(), TopicOp::Advance(advance))
+            .await
+            .ok()?;
+        self.totals.count(&sender.key, |totals| {
+            for (reason, count) in filtered {
+                *totals.filtered.entry(reason).or_default() += count;
+            }
+        });
+        Some(true)
+    }
+
+    /// Delivers messages to a subscriber. Returns its number if it did not get them soon.
+    async fn deliver_soon(
+        &self,
+        topic: &Sender,
+        to: &Subscriber,
+        messages: Vec<&Message>,
+    ) -> Option<u64> {
+        let delivered = self.deliver(topic, to, &messages, PATIENCE).await;
+        delivered.is_err().then_some(to.number)
+    }
+
+    /// What messages say of their topic.
+    pub(super) fn sender(&self, group: GroupId) -> Option<(Sender, TopicRef)> {
+        let record = self.internal.catalog.read(|c| c.group(group).cloned())?;
+        let key = record.resource?;
+        let topic = topic_of(&key)?;
+        let view = self.internal.catalog.resource_here::<view::Topic>(&key)?;
+        let sender = Sender {
+            key,
+            group,
+            arn: topic.to_string(),
+            fifo: topic.name.is_fifo(),
+            first_number: first_sequence_number(&view.record),
+            deliveries: deliveries_key(&topic),
+            signature: self.signing.for_queues(&view.settings),
+            log: StatusLog::of_topic(&view.record.attributes, Protocol::Sqs),
+            protection: outbound(&view),
+        };
+        Some((sender, topic))
+    }
+}

@@ -1,0 +1,79 @@
+//! Amazon SQS on a node. A queue is a resource in the catalog, and each of its partitions is a
+//! group with a queue machine (`raft::machine::queue`).
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use api_sqs::{Operation, errors};
+use api_wire::error::ApiError;
+use bytes::Bytes;
+use futures::future::BoxFuture;
+use node_core::metrics::Page;
+use node_core::routing::catalog::CatalogView;
+use node_core::service::{Backend, Service};
+use node_core::workers::Workers;
+use raft::command::catalog::{QuotaExceeded, ResourceKey, ResourceType};
+use raft::machine::Machine;
+
+mod metrics;
+mod ops;
+pub mod view;
+mod workers;
+
+pub use metrics::METRICS;
+use view::{Queue, QueueViewExt, configure_if_newer};
+use workers::courier::Courier;
+use workers::move_tasks::MoveTaskRunner;
+use workers::partition_scaling::PartitionScaling;
+
+/// The service.
+#[derive(Default)]
+pub struct Sqs {
+    /// How often this node has given a queue more partitions.
+    grown: Arc<AtomicU64>,
+}
+
+impl Service for Sqs {
+    fn may_wait(&self, operation: &str) -> bool {
+        operation == Operation::ReceiveMessage.spec().name
+    }
+
+    fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
+        errors::too_many_queues(exceeded.limit)
+    }
+
+    fn newer_settings(
+        &self,
+        catalog: &CatalogView,
+        key: &ResourceKey,
+        machine: &Machine,
+    ) -> Option<Bytes> {
+        if key.resource_type() != ResourceType::Queue {
+            return None;
+        }
+        configure_if_newer(machine, catalog.resource_here::<Queue>(key)?.configure())
+    }
+
+    fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
+        workers.add(Courier {
+            internal: backend.internal(),
+            groups: backend.groups.clone(),
+        });
+        workers.add_sweep(PartitionScaling {
+            internal: backend.internal(),
+            groups: backend.groups.clone(),
+            partitions: backend.partitions,
+            grown: self.grown.clone(),
+        });
+        workers.add(MoveTaskRunner {
+            internal: backend.internal(),
+            groups: backend.groups.clone(),
+            polls: backend.polls.clone(),
+        });
+    }
+
+    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+        let grown = self.grown.load(Ordering::Relaxed);
+        Box::pin(metrics::collect(backend, grown, page))
+    }
+}

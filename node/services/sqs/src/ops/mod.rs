@@ -1,0 +1,165 @@
+//! The operations: the list of their handlers, and what those share.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_sqs::errors;
+use api_sqs::queue_url::QueueRef;
+use api_sqs::sequence_number::SequenceNumber;
+use api_wire::error::ApiError;
+use api_wire::types::MessageId;
+use bytes::Bytes;
+use node_core::routing::catalog::Partition;
+use node_core::service::client::unexpected_reply;
+use prost::Message;
+use raft::command::catalog::{CatalogAnswer, CatalogOp};
+use raft::command::queue::{QueueAnswer, QueueCommand, QueueOp, QueueReply};
+use raft::types::GroupId;
+
+use crate::Sqs;
+use crate::view::{QueueView, first_sequence_number, key_of};
+
+mod add_permission;
+mod cancel_message_move_task;
+mod change_message_visibility;
+mod change_message_visibility_batch;
+mod claims;
+mod create_queue;
+mod delete_message;
+mod delete_message_batch;
+mod delete_queue;
+mod get_queue_attributes;
+mod get_queue_url;
+mod list_dead_letter_source_queues;
+mod list_message_move_tasks;
+mod list_queue_tags;
+mod list_queues;
+mod move_tasks;
+mod purge_queue;
+mod receipts;
+mod receive_from_partitions;
+mod receive_message;
+mod refusals;
+mod remove_permission;
+mod send_message;
+mod send_message_batch;
+mod send_to_partitions;
+mod set_queue_attributes;
+mod start_message_move_task;
+mod tag_queue;
+mod untag_queue;
+mod urls;
+
+type Context<'a> = node_core::service::Context<'a, Sqs>;
+type Result<T> = std::result::Result<T, ApiError>;
+
+node_core::handlers! {
+    Sqs serves api_sqs;
+    AddPermission => add_permission::add,
+    CancelMessageMoveTask => cancel_message_move_task::cancel,
+    ChangeMessageVisibility => change_message_visibility::change,
+    ChangeMessageVisibilityBatch => change_message_visibility_batch::change,
+    CreateQueue => create_queue::create,
+    DeleteMessage => delete_message::delete,
+    DeleteMessageBatch => delete_message_batch::delete,
+    DeleteQueue => delete_queue::delete,
+    GetQueueAttributes => get_queue_attributes::get,
+    GetQueueUrl => get_queue_url::get,
+    ListDeadLetterSourceQueues => list_dead_letter_source_queues::list,
+    ListMessageMoveTasks => list_message_move_tasks::list,
+    ListQueueTags => list_queue_tags::list,
+    ListQueues => list_queues::list,
+    PurgeQueue => purge_queue::purge,
+    ReceiveMessage => receive_message::receive,
+    RemovePermission => remove_permission::remove,
+    SendMessage => send_message::send,
+    SendMessageBatch => send_message_batch::send,
+    SetQueueAttributes => set_queue_attributes::set,
+    StartMessageMoveTask => start_message_move_task::start,
+    TagQueue => tag_queue::tag,
+    UntagQueue => untag_queue::untag,
+}
+
+/// A queue that must exist.
+async fn find_queue(context: &Context<'_>, queue: &QueueRef) -> Result<Arc<QueueView>> {
+    let found = context.resource(&key_of(queue)).await?;
+    found.ok_or_else(errors::queue_does_not_exist)
+}
+
+/// The same, as it is now: for operations about the queue itself, which must see what another
+/// node has acknowledged a moment ago. Those about messages need not ask: the partition's
+/// leader knows whether it is still there.
+async fn current_queue(context: &Context<'_>, queue: &QueueRef) -> Result<Arc<QueueView>> {
+    context.catch_up().await?;
+    find_queue(context, queue).await
+}
+
+/// Gets a command done by the catalog, which may refuse it.
+async fn ask_catalog(context: &Context<'_>, op: CatalogOp) -> Result<CatalogAnswer> {
+    match context.catalog_answer(op).await? {
+        CatalogAnswer::Refused(refusal) => Err(refusals::error(&refusal)),
+        answer => Ok(answer),
+    }
+}
+
+/// Gets something done by a partition of a queue. `wait` is for receives.
+async fn ask_partition(
+    context: &Context<'_>,
+    partition: &Partition,
+    op: QueueOp,
+    wait: Option<Duration>,
+) -> Result<QueueAnswer> {
+    send_command(context, partition, encode_command(context, op), wait).await
+}
+
+/// The command that asks a partition for something.
+fn encode_command(context: &Context<'_>, op: QueueOp) -> Bytes {
+    let command = QueueCommand {
+        invocation: context.invocation.clone(),
+        op: Some(op),
+    };
+    command.encode_to_vec().into()
+}
+
+/// Gets a command done by a partition of a queue. `wait` is for receives.
+async fn send_command(
+    context: &Context<'_>,
+    partition: &Partition,
+    bytes: Bytes,
+    wait: Option<Duration>,
+) -> Result<QueueAnswer> {
+    let mut waited = Duration::ZERO;
+    send_command_waiting(context, partition, bytes, wait, &mut waited).await
+}
+
+/// The same; adds to `waited` the time in which there was nothing to receive.
+async fn send_command_waiting(
+    context: &Context<'_>,
+    partition: &Partition,
+    bytes: Bytes,
+    wait: Option<Duration>,
+    waited: &mut Duration,
+) -> Result<QueueAnswer> {
+    let reply = context.partition_reply(partition, bytes, wait, waited).await?;
+    let reply: QueueReply = reply.ok_or_else(errors::queue_does_not_exist)?;
+    let answer = reply.answer;
+    answer.ok_or_else(|| unexpected_reply(&"a reply without an answer"))
+}
+
+/// A message's id, as machines have it.
+fn message_id(bytes: &Bytes) -> Result<MessageId> {
+    let id = bytes.as_ref().try_into().map_err(|_| unexpected_reply(bytes))?;
+    Ok(MessageId(id))
+}
+
+/// A message's sequence within its partition as its receiver is told, which is on FIFO queues only.
+/// No two messages of a queue have the same: their partitions, which never become more, take turns.
+fn sequence_number(queue: &QueueView, group: GroupId, sequence: u64) -> Option<SequenceNumber> {
+    let mut partitions = queue.partitions.iter();
+    let place = partitions.position(|partition| partition.group == group)? as u128;
+    let count = u128::from(sequence) * queue.partitions.len() as u128 + place;
+    queue
+        .settings
+        .fifo
+        .then(|| first_sequence_number(&queue.record).plus(count))
+}

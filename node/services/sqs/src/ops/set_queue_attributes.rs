@@ -1,0 +1,67 @@
+//! SetQueueAttributes.
+
+use std::time::Duration;
+
+use api_sqs::Done;
+use api_sqs::queue_url::QueueRef;
+use api_sqs::set_queue_attributes::Input;
+use api_wire::error;
+use futures::future::join_all;
+use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason, SetAttributes};
+use raft::command::queue::QueueOp;
+use raft::level::Level;
+use raft::machine::catalog::Catalog;
+
+use super::{Context, Result, ask_partition, current_queue, refusals, unexpected_reply};
+use crate::view::QueueViewExt;
+
+/// How often changes are looked at again because somebody else has changed the queue meanwhile.
+const ATTEMPTS_MAX: usize = 8;
+/// How long telling a partition may take.
+const TELLING_MAX: Duration = Duration::from_secs(1);
+
+/// What may be changed depends on what the queue has already, which only this side of the catalog
+/// understands. So the catalog is told what that was, and refuses if it is something else by now.
+pub(super) async fn set(context: &Context<'_>, input: Input) -> Result<Done> {
+    for _ in 0..ATTEMPTS_MAX {
+        let queue = current_queue(context, &input.queue).await?;
+        if queue.partitions.len() > 1 && context.backend.catalog.read(Catalog::level) < Level::NINE
+        {
+            input.changes.check_scope_stays()?;
+        }
+        let command = SetAttributes {
+            key: queue.record.key.clone(),
+            changes: input.changes.clone().against(&queue.record.attributes)?,
+            version: queue.record.version,
+        };
+        let op = CatalogOp::SetAttributes(command);
+        match context.catalog_answer(op).await? {
+            CatalogAnswer::Refused(refusal)
+                if refusal.reason() == RefusalReason::ResourceChanged => {}
+            CatalogAnswer::Refused(refusal) => {
+                return Err(refusals::of_attributes(&refusal, input.redrive_policy.as_deref()));
+            }
+            CatalogAnswer::Resource(_) => {
+                tell(context, &input.queue).await;
+                return Ok(Done {});
+            }
+            other => return Err(unexpected_reply(&other)),
+        }
+    }
+    Err(error::service_unavailable())
+}
+
+/// Tells the queue's partitions at once. They would hear of it with their next commands, but what
+/// waits for a shorter delay has to wake up before, and messages that are to be kept longer must
+/// not be too old meanwhile. One that cannot be told now hears of it in that way.
+async fn tell(context: &Context<'_>, queue: &QueueRef) {
+    let Ok(queue) = current_queue(context, queue).await else {
+        return;
+    };
+    let tell = queue.partitions.iter().map(async |partition| {
+        let configure = QueueOp::Configure(queue.configure());
+        let configured = ask_partition(context, partition, configure, None);
+        let _ = tokio::time::timeout(TELLING_MAX, configured).await;
+    });
+    join_all(tell).await;
+}

@@ -1,0 +1,186 @@
+//! Carries messages that leave a partition to the one that they go to: see `raft::machine::queue`,
+//! `raft/machine/src/queue/outbox.rs`.
+//!
+//! The leader of the partition that they leave does so. It repeats itself until the other side has
+//! them, in the order in which they left; whoever leads next goes on from there. Nothing here has
+//! to be remembered.
+//!
+//! It hears of them when the entry is applied that lets them go. It looks again by itself where
+//! messages were blocked on their way.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_wire::types::MessageId;
+use futures::future::join_all;
+use node_core::routing::internal_client::InternalClient;
+use node_core::routing::router::RouteError;
+use node_core::workers::frame::{Budget, Need, Turn, Worker};
+use prost::Message;
+use raft::command::queue::{Accept, Acknowledge, Attributes, Delivered, Incoming, QueueOp};
+use raft::group::Group;
+use raft::groups::Groups;
+use raft::machine::Wake;
+use raft::machine::catalog::arn;
+use raft::machine::queue::{OutboxEntry, Queue};
+use raft::types::GroupId;
+
+/// The pause after which messages are tried again that were blocked on their way.
+const BLOCKED_PAUSE: Duration = Duration::from_millis(500);
+/// Messages carried at a time, and their bytes.
+const MESSAGES_MAX: usize = 100;
+const BYTES_MAX: usize = 1 << 20;
+
+/// What it needs to know and to reach.
+pub(crate) struct Courier {
+    /// Gives its commands.
+    pub internal: InternalClient,
+    /// Knows what this node leads.
+    pub groups: Arc<Groups>,
+}
+
+impl Worker for Courier {
+    const NAME: &'static str = "courier";
+    const TURNS_MAX: usize = 64;
+    const BYTES_MAX: usize = 64 << 20;
+
+    fn hears(wake: Wake) -> bool {
+        matches!(wake, Wake::NewLeader | Wake::Outbox)
+    }
+
+    fn groups(&self) -> &Arc<Groups> {
+        &self.groups
+    }
+
+    fn look(&self, group: &Group) -> Need {
+        let replica = group.replica();
+        let has_outgoing =
+            replica.read(|machine| machine.as_queue().is_some_and(Queue::has_outgoing));
+        if has_outgoing { Need::Turn } else { Need::Nothing }
+    }
+
+    async fn work(&self, turn: &Turn) -> Option<Duration> {
+        while let Some(group) = self.led(turn.group) {
+            match self.carry(&group, turn.budget()).await {
+                Some(true) if turn.is_over() => return Some(Duration::ZERO),
+                Some(true) => {}
+                Some(false) => return None,
+                None => return Some(BLOCKED_PAUSE),
+            }
+        }
+        None
+    }
+}
+
+impl Courier {
+    fn led(&self, id: GroupId) -> Option<Arc<Group>> {
+        self.groups.get(id).filter(|group| group.leadership().leads)
+    }
+
+    /// Carries the next messages. Returns whether there were any, or `None` if they are blocked.
+    async fn carry(&self, group: &Group, budget: &Budget) -> Option<bool> {
+        let origin = group.id();
+        let mut held = budget.reserve(BYTES_MAX).await;
+        let batch = group.replica().read(|machine| {
+            let queue = machine.as_queue();
+            queue.map(|queue| queue.outbox(MESSAGES_MAX, BYTES_MAX))
+        });
+        let Some((entries, messages)) = batch else {
+            return Some(false);
+        };
+        // If they cannot be read, the replica stops; if nothing can read now, they are asked
+        // for again.
+        let messages = group.read_payloads(messages).await.ok()?;
+        held.keep(messages.iter().map(Message::encoded_len).sum());
+        // What is for one partition goes there together, in its order; one that cannot be
+        // reached does not keep back the others.
+        let mut runs: BTreeMap<GroupId, Vec<_>> = BTreeMap::new();
+        for (entry, message) in entries.into_iter().zip(messages) {
+            let run = runs.entry(entry.target).or_default();
+            run.push((entry, message));
+        }
+        let runs = runs.into_iter();
+        let carried = join_all(runs.map(|(target, run)| self.carry_run(origin, target, run))).await;
+        if let Some(error) = carried.iter().find_map(|carried| carried.as_ref().err()) {
+            tracing::debug!(%origin, %error, "messages cannot leave yet");
+            return None;
+        }
+        Some(!carried.is_empty())
+    }
+
+    /// Carries messages that go to one partition.
+    async fn carry_run(
+        &self,
+        origin: GroupId,
+        target: GroupId,
+        run: Vec<(OutboxEntry, Delivered)>,
+    ) -> Result<(), RouteError> {
+        let up_to = run.last().map_or(0, |(entry, _)| entry.number);
+        let Some(from) = self.internal.catalog.read(|c| c.group(origin).cloned()) else {
+            return Err(RouteError::NoSuchGroup(origin));
+        };
+        let source = from.resource.as_ref().map(arn::of_queue).unwrap_or_default();
+        let messages = run
+            .into_iter()
+            .map(|message| incoming(message, &source))
+            .collect();
+        let accept = Accept {
+            origin: origin.0,
+            messages,
+            ended_before: 0,
+        };
+        let returned = match self.internal.queue(target, QueueOp::Accept(accept)).await {
+            Ok(()) => false,
+            Err(RouteError::NoSuchGroup(_)) => true,
+            Err(error) => return Err(error),
+        };
+        let acknowledged = Acknowledge {
+            target: target.0,
+            up_to,
+            returned,
+        };
+        self.internal
+            .queue(origin, QueueOp::Acknowledge(acknowledged))
+            .await
+    }
+}
+
+fn incoming((entry, message): (OutboxEntry, Delivered), source: &str) -> Incoming {
+    // The node that sent it encoded them; what cannot be read is none.
+    let mut attributes = Attributes::decode(message.attributes).unwrap_or_default();
+    let is_dead_letter = entry.task == 0;
+    if is_dead_letter {
+        source.clone_into(&mut attributes.dead_letter_source);
+        attributes.received_before =
+            attributes.received_before.saturating_add(message.receive_count);
+    } else {
+        // What is moved begins anew.
+        attributes.dead_letter_source.clear();
+        attributes.received_before = 0;
+    }
+    // SQS: two dead letters with the same deduplication id are not the same message, so the id is
+    // replaced.
+    let deduplication_id = if is_dead_letter && !message.deduplication_id.is_empty() {
+        let id = message.message_id.as_ref().try_into().unwrap_or_default();
+        MessageId(id).to_string()
+    } else {
+        message.deduplication_id
+    };
+    Incoming {
+        number: entry.number,
+        message_id: message.message_id,
+        body: message.body,
+        attributes: attributes.encode_to_vec().into(),
+        sent_ms: message.sent_ms,
+        first_received_ms: if is_dead_letter {
+            message.first_received_ms
+        } else {
+            0
+        },
+        group: message.group,
+        deduplication_id,
+        made_new: !is_dead_letter,
+        ..Incoming::default()
+    }
+}

@@ -1,0 +1,74 @@
+//! The list of services: the only place in a node that names them all.
+
+use std::sync::LazyLock;
+
+use api::protocol::{Framing, Operation as _, Refused};
+use bytes::Bytes;
+use http::request::Parts;
+use node_core::metrics::Declaration;
+use node_core::service::{Backend, Call, Operation, Registry, Service};
+use node_kinesis::config::KinesisConfig;
+use node_sns::config::SnsConfig;
+
+/// A service's metrics, and how it is created.
+type Entry = (
+    &'static [&'static Declaration],
+    fn(&Backend, &ServicesConfig) -> Box<dyn Service>,
+);
+
+/// Workers start in this order, and metrics are shown in it.
+#[rustfmt::skip]
+static SERVICES: &[Entry] = &[
+    (node_sqs::METRICS, |_, _| Box::new(node_sqs::Sqs::default())),
+    (node_sns::METRICS, |backend, config| Box::new(node_sns::Sns::new(backend, &config.sns))),
+    (node_kinesis::METRICS, |_, config| Box::new(node_kinesis::Kinesis::new(config.kinesis))),
+    (&[], |_, _| Box::new(node_dynamodb::DynamoDb)),
+    (node_cloudwatch::METRICS, |_, _| Box::new(node_cloudwatch::CloudWatch::default())),
+    (&[], |_, _| Box::new(node_sts::Sts)),
+    #[cfg(feature = "counter")]
+    (&[], |_, _| Box::new(node_counter::Counters)),
+];
+
+/// The metrics of `/metrics`.
+pub static ALL_METRICS: LazyLock<Vec<&Declaration>> = LazyLock::new(|| {
+    let of_services = SERVICES.iter().flat_map(|(metrics, _)| *metrics);
+    let all = node_core::metrics::METRICS.iter().chain(of_services);
+    all.chain(node_cluster::metrics::METRICS).copied().collect()
+});
+
+/// The configuration of the services that have one.
+#[derive(Clone, Debug, Default)]
+pub struct ServicesConfig {
+    /// How topics deliver.
+    pub sns: SnsConfig,
+    /// How much shards take.
+    pub kinesis: KinesisConfig,
+}
+
+impl Registry for ServicesConfig {
+    fn start(&self, backend: &Backend) -> Vec<Box<dyn Service>> {
+        SERVICES.iter().map(|(_, new)| new(backend, self)).collect()
+    }
+
+    fn metrics(&self) -> &'static [&'static Declaration] {
+        &ALL_METRICS
+    }
+
+    fn recognise(&self, head: &Parts, body: &Bytes) -> Result<Call, Refused> {
+        let call = api::services::recognise(head, body)?.authenticate()?;
+        let operation = Operation(call.operation.spec());
+        Ok(call.with_operation(operation))
+    }
+
+    fn framing_of(&self, head: &Parts) -> Framing {
+        api::services::framing_of(head)
+    }
+
+    fn plain_body(&self, head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Refused> {
+        api::services::plain_body(head, body, bytes_max)
+    }
+
+    fn puts_records(&self, head: &Parts) -> bool {
+        api::services::puts_records(head)
+    }
+}
