@@ -3,8 +3,8 @@
 use bytes::Bytes;
 use prost::Message as _;
 use raft::command::topic::{
-    Advance, Behind, Configure, Confirm, List, Publish, PublishEntry, Replay, SetSubscription,
-    Subscribe, Subscription, TopicCommand, TopicOp, Unsubscribe,
+    Advance, Behind, Configure, Confirm, Grown, List, Publish, PublishEntry, Replay,
+    SetSubscription, Subscribe, Subscription, TopicCommand, TopicOp, Unsubscribe,
 };
 use raft::machine::Machine;
 use raft::machine::topic::Topic;
@@ -65,11 +65,19 @@ fn op(recipe: &mut Recipe, ids: &[Bytes]) -> TopicOp {
             round: u64::from(recipe.small_number()),
             to: recipe.number(),
             subscribers: (0..recipe.below(3)).map(|_| behind(recipe)).collect(),
+            grown: (0..recipe.below(3)).map(|_| grown(recipe)).collect(),
         }),
         7 => TopicOp::CatchUp(behind(recipe)),
         _ => TopicOp::Publish(Publish {
             entries: (0..recipe.below(4)).map(|_| entry(recipe)).collect(),
         }),
+    }
+}
+
+fn grown(recipe: &mut Recipe) -> Grown {
+    Grown {
+        subscription: behind(recipe).subscription,
+        last_partition: recipe.number(),
     }
 }
 

@@ -3,8 +3,9 @@
 use bytes::Bytes;
 use prost::Message;
 use raft::command::topic::{
-    Advance, Behind, Configure, Confirm, List, Publish, PublishEntry, Replay, SetSubscription,
-    Subscribe, Subscription, TopicAnswer, TopicCommand, TopicOp, TopicReply, Unsubscribe,
+    Advance, Behind, Configure, Confirm, Grown, List, Publish, PublishEntry, Replay,
+    SetSubscription, Subscribe, Subscription, TopicAnswer, TopicCommand, TopicOp, TopicReply,
+    Unsubscribe,
 };
 use raft::command::{Batch, set_level};
 use raft::level::Level;
@@ -147,6 +148,10 @@ impl History {
             round: self.rounds,
             to: self.sequence,
             subscribers: (0..self.random.below(3)).map(|_| self.behind()).collect(),
+            grown: vec![Grown {
+                subscription: self.random.below(12),
+                last_partition: self.random.below(self.rounds + 1),
+            }],
         };
         self.rounds += u64::from(self.random.chance(90));
         advance

@@ -18,6 +18,9 @@ impl Topic {
                     self.progress.put(*subscriber);
                 }
             }
+            for grown in &command.grown {
+                self.spread(*grown);
+            }
         }
         TopicAnswer::Done(Done {})
     }

@@ -7,6 +7,7 @@
 //!   own, so that a message costs the same for one subscriber and for ten thousand
 //!   (`progress.rs`).
 //! - A subscriber gets what is published after its subscription, and before its end.
+//! - The partitions that a message may go to are fixed when it is published (`spread.rs`).
 //!
 //! The machine delivers nothing. The leader's node reads the log and its subscribers (`view.rs`),
 //! sends messages again until they have arrived, and then says so (`advance.rs`). Who is sent what,
@@ -40,6 +41,7 @@ mod remembered;
 mod reminders;
 mod replay;
 mod rows;
+mod spread;
 mod subscribe;
 mod subscriptions;
 #[cfg(test)]

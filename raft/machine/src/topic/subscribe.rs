@@ -60,6 +60,7 @@ impl Topic {
             },
             ended: false,
             reminders: 0,
+            spreads: Vec::new(),
             ..wanted
         };
         match command.replay {

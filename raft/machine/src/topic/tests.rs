@@ -64,6 +64,7 @@ pub(super) fn end_round(topic: &mut Machine, round: u64, to: u64, subscribers: &
         round,
         to,
         subscribers: subscribers.to_vec(),
+        grown: Vec::new(),
     };
     apply(topic, 1_000, b"", TopicOp::Advance(advance));
 }
@@ -82,7 +83,7 @@ fn after(topic: &Machine, sequence: u64) -> Vec<String> {
 }
 
 /// What a restart makes of it.
-fn reloaded(topic: &Machine) -> Machine {
+pub(super) fn reloaded(topic: &Machine) -> Machine {
     let rows = topic.rows().into_iter().map(|row| (row.key, row.value.encode()));
     let loaded = Machine::load(MachineKind::Topic, rows).unwrap();
     assert_eq!(loaded.digest(), topic.digest());

@@ -14,6 +14,20 @@ pub struct Advance {
     /// are as far as `to`.
     #[prost(message, repeated, tag = "3")]
     pub subscribers: Vec<Behind>,
+    /// Subscriptions whose queues have more partitions than they use. From level 9 on.
+    #[prost(message, repeated, tag = "4")]
+    pub grown: Vec<Grown>,
+}
+
+/// Starts a new [`Spread`](super::Spread) for the messages that are published from now on.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct Grown {
+    /// The subscription's number.
+    #[prost(uint64, tag = "1")]
+    pub subscription: u64,
+    /// The group of its queue's last partition.
+    #[prost(uint64, tag = "2")]
+    pub last_partition: u64,
 }
 
 /// How far one subscriber is that is behind the others. As an operation, it says that this one has

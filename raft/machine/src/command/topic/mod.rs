@@ -12,12 +12,12 @@ mod publish;
 mod reply;
 mod subscriptions;
 
-pub use advance::{Advance, Behind};
+pub use advance::{Advance, Behind, Grown};
 pub use delivery::{DeliveryFields, DeliveryKind};
 pub use publish::{MessageFields, Publish, PublishEntry};
 pub use reply::{Done, TopicAnswer, TopicRefusal, TopicReply};
 pub use subscriptions::{
-    Confirm, List, Listed, Replay, SUBSCRIPTION_BYTES_MAX, SetSubscription, Subscribe,
+    Confirm, List, Listed, Replay, SUBSCRIPTION_BYTES_MAX, SetSubscription, Spread, Subscribe,
     Subscription, Unsubscribe,
 };
 

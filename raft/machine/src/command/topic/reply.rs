@@ -13,6 +13,10 @@ pub struct TopicReply {
 
 /// The kinds of answers.
 #[derive(Clone, PartialEq, prost::Oneof)]
+#[expect(
+    clippy::large_enum_variant,
+    reason = "an answer is moved once and never stored"
+)]
 pub enum TopicAnswer {
     /// Done; no more to say.
     #[prost(message, tag = "1")]

@@ -61,6 +61,22 @@ pub struct Subscription {
     /// How often `Subscribe` was repeated while it waited to be confirmed. From level 9 on.
     #[prost(uint64, tag = "30")]
     pub reminders: u64,
+    /// The partitions of its standard queue that messages go to, the oldest first. Messages before
+    /// the first entry go to the first partition. From level 9 on.
+    #[prost(message, repeated, tag = "31")]
+    pub spreads: Vec<Spread>,
+}
+
+/// The partitions of a standard queue that share a subscription's messages, until the next spread.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct Spread {
+    /// It applies to messages with later sequences than this.
+    #[prost(uint64, tag = "1")]
+    pub after: u64,
+    /// The group of the last of these partitions. Unlike a count, a group cannot be mistaken for a
+    /// part of a later queue with the same name.
+    #[prost(uint64, tag = "2")]
+    pub last_partition: u64,
 }
 
 /// Has a subscription get messages of the topic's archive.

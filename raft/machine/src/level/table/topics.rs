@@ -14,12 +14,15 @@ pub(super) const TOPICS: &[Tags] = &[
     tags("command::topic::Publish", &[1..=1], &[]),
     tags("command::topic::PublishEntry", &[1..=4], &[]),
     tags("command::topic::MessageFields", &[1..=3], &[]),
-    tags("command::topic::Advance", &[1..=3], &[]),
+    tags("command::topic::Advance", &[1..=3], &[(4, Level::NINE)]),
+    // Only parts of fields of level 9.
+    tags("command::topic::Grown", &[1..=2], &[]),
+    tags("command::topic::Spread", &[1..=2], &[]),
     tags("command::topic::Behind", &[1..=2], &[]),
     tags(
         "command::topic::Subscription",
         &[1..=12, 20..=22],
-        &[(13, Level::NINE), (30, Level::NINE)],
+        &[(13, Level::NINE), (30, Level::NINE), (31, Level::NINE)],
     ),
     tags("command::topic::Replay", &[1..=2], &[]),
     tags("command::topic::Subscribe", &[1..=3], &[(8, Level::NINE)]),

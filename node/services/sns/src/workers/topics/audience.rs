@@ -16,7 +16,7 @@ use node_sqs::view::key_of;
 use parking_lot::Mutex;
 use raft::command::catalog::ResourceKey;
 use raft::command::queue::{Accept, Incoming, QueueOp, origin_of_subscription};
-use raft::command::topic::Subscription;
+use raft::command::topic::{Spread, Subscription};
 use raft::group::Group;
 use raft::machine::topic::Topic;
 use raft::types::{GroupId, Millis};
@@ -37,6 +37,8 @@ pub(super) struct Subscriber {
     pub(super) text_key: &'static str,
     /// The queue that gets them, if it is one. Others get them by way of the topic's deliveries.
     pub(super) queue: Option<ResourceKey>,
+    /// The partitions of that queue that share them.
+    pub(super) spreads: Vec<Spread>,
     /// The account that has subscribed it.
     pub(super) owner: String,
     /// Whether it gets them without an envelope.
@@ -198,6 +200,7 @@ fn subscriber(
         protocol,
         text_key,
         queue: queue.as_ref().map(key_of),
+        spreads: subscription.spreads.clone(),
         owner: subscription.owner.clone(),
         raw: settings.raw,
         dead_letters: dead_letters.map(|QueueArn(queue)| key_of(queue)),

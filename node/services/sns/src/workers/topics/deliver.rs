@@ -9,17 +9,19 @@ use api_sns::delivery_status::StatusLog;
 use api_sns::topic_attributes::SignatureVersion;
 use api_sqs::sequence_number::SequenceNumber;
 use api_wire::arn::Arn;
+use futures::future::try_join_all;
 use node_core::access::{Question, is_allowed};
 use node_core::routing::router::RouteError;
 use node_sqs::view::{QueueView, QueueViewExt};
 use raft::command::catalog::ResourceKey;
 use raft::command::queue::{Incoming, QueueOp};
+use raft::command::topic::Spread;
 use raft::planted::{Bug, planted};
 use raft::types::GroupId;
 
-use super::Delivery;
 use super::audience::Subscriber;
 use super::message::Message;
+use super::{Delivery, spread};
 
 /// Bytes that a queue takes in with one command, and one message more.
 const ACCEPT_BYTES: usize = 1 << 20;
@@ -88,7 +90,7 @@ impl Delivery {
                 .collect()
         };
         if let Some(queue) = queue.filter(|_| !taken.is_empty()) {
-            self.hand_over(&queue, accept(false), incoming(&taken, &queue))
+            self.hand_over(&queue, &to.spreads, accept(false), incoming(&taken, &queue))
                 .await?;
             self.log(topic, to, &taken, true);
             let delivered = taken.len() as u64;
@@ -113,7 +115,7 @@ impl Delivery {
             });
             return Ok(());
         };
-        self.hand_over(&queue, accept(true), incoming(&dead, &queue))
+        self.hand_over(&queue, &[], accept(true), incoming(&dead, &queue))
             .await?;
         self.totals.count(&topic.key, |totals| {
             totals.failed += failed;
@@ -127,31 +129,37 @@ impl Delivery {
         found.map_err(|_| RouteError::Unavailable(GroupId::CATALOG))
     }
 
-    /// Standard queues take all messages of a topic in their first partition, which they have for
-    /// good. In another one, a repeated message would not be known.
+    /// A message always goes to the same partition: another one would not recognise a retry.
     async fn hand_over(
         &self,
         queue: &QueueView,
+        spreads: &[Spread],
         accept: impl Fn(Vec<Incoming>) -> QueueOp,
         messages: Vec<Incoming>,
     ) -> Result<(), RouteError> {
         let mut shares: BTreeMap<usize, Vec<Incoming>> = BTreeMap::new();
+        let was_deleted = |group| self.internal.catalog.read(|c| c.was_deleted(group));
         for mut message in messages {
             let share = match queue.settings.fifo {
                 true if planted(Bug::PublishedScattered) => queue.share(&message.deduplication_id),
                 true => queue.share(&message.group),
-                false => 0,
+                false => {
+                    spread::place(spreads, message.number, &queue.record.partitions, was_deleted)
+                        .ok_or(RouteError::Unavailable(GroupId::CATALOG))?
+                }
             };
             message.delay_ms = queue.settings.delay_ms;
             shares.entry(share).or_default().push(message);
         }
-        for (share, messages) in shares {
+        let accept = &accept;
+        let taken = shares.into_iter().map(|(share, messages)| async move {
             let group = queue.partitions[share].group;
             for messages in portions(messages) {
                 self.internal.queue(group, accept(messages)).await?;
             }
-        }
-        Ok(())
+            Ok(())
+        });
+        try_join_all(taken).await.map(drop)
     }
 }
 

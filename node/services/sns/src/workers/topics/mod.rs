@@ -31,6 +31,7 @@ mod post;
 mod protect;
 mod rounds;
 mod sign;
+mod spread;
 
 use audience::Audiences;
 pub(crate) use catch_up::CatchUps;

@@ -158,6 +158,8 @@ impl Delivery {
             done.is_some_and(|done| *done < round.done)
         };
         let (mut shares, filtered) = share(&messages, &audience).await;
+        let receivers = shares.keys().map(|number| &audience.subscribers[number]);
+        let grown = receivers.filter_map(|to| self.grown(to)).collect();
         shares.retain(|number, _| !is_left_out(number));
         self.sign_ahead(&sender, &audience, &shares).await;
         let deliveries = shares.into_iter().map(|(number, messages)| {
@@ -179,6 +181,7 @@ impl Delivery {
             round: round.number,
             to,
             subscribers: subscribers.collect(),
+            grown,
         };
         self.internal
             .topic(group.id(), TopicOp::Advance(advance))

@@ -1,0 +1,82 @@
+//! Chooses the partition of a standard queue for a topic's message.
+//!
+//! The choice depends only on the message's sequence and on the spreads in the topic's state. So a
+//! retry goes to the same partition, also from another leader and after the queue has grown.
+
+use node_sqs::view::Queue;
+use raft::command::topic::{Grown, Spread};
+use raft::types::GroupId;
+
+use super::Delivery;
+use super::audience::Subscriber;
+
+/// Consecutive messages that go to one partition, so that a small round needs few commands.
+const RUN: u64 = 16;
+
+impl Delivery {
+    /// The growth to record, if the subscriber's queue has partitions that it does not use yet.
+    pub(super) fn grown(&self, to: &Subscriber) -> Option<Grown> {
+        let queue = self.internal.catalog.resource_here::<Queue>(to.queue.as_ref()?)?;
+        let [_, .., last_partition] = queue.record.partitions[..] else {
+            return None;
+        };
+        let known = to.spreads.last().map_or(0, |spread| spread.last_partition);
+        (!queue.settings.fifo && last_partition > known).then_some(Grown {
+            subscription: to.number,
+            last_partition,
+        })
+    }
+}
+
+/// The index of a message's partition among `partitions`. None if this node has yet to hear of the
+/// partitions that the spread names.
+pub(super) fn place(
+    spreads: &[Spread],
+    sequence: u64,
+    partitions: &[u64],
+    was_deleted: impl Fn(GroupId) -> bool,
+) -> Option<usize> {
+    let Some(spread) = spreads.iter().rfind(|spread| spread.after < sequence) else {
+        return Some(0);
+    };
+    match partitions
+        .iter()
+        .position(|group| *group == spread.last_partition)
+    {
+        Some(last) => Some((sequence / RUN % (last as u64 + 1)) as usize),
+        // The spread is that of an earlier queue with the same name.
+        None => was_deleted(GroupId(spread.last_partition)).then_some(0),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The places of the first eight runs, as a node with these partitions sees them.
+    fn places(partitions: &[u64], deleted_up_to: u64) -> String {
+        let spreads =
+            [(2 * RUN - 1, 11), (4 * RUN - 1, 21)].map(|(after, last_partition)| Spread {
+                after,
+                last_partition,
+            });
+        let was_deleted = |group: GroupId| group.0 <= deleted_up_to;
+        let places = (0..8).map(|run| place(&spreads, run * RUN, partitions, was_deleted));
+        places
+            .map(|place| place.map_or("?".to_owned(), |place| place.to_string()))
+            .collect()
+    }
+
+    #[test]
+    fn nodes_agree_on_a_place_or_wait_whatever_they_know_of_the_growth() {
+        assert_eq!(places(&[10], 0), "00??????");
+        assert_eq!(places(&[10, 11], 0), "0001????");
+        assert_eq!(places(&[10, 11, 20, 21], 0), "00010123");
+        assert_eq!(places(&[10, 11, 20, 21, 30], 0), "00010123");
+    }
+
+    #[test]
+    fn a_new_queue_of_the_same_name_is_not_divided_by_old_spreads() {
+        assert_eq!(places(&[40, 41, 42, 43], 21), "00000000");
+    }
+}
