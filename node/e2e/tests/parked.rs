@@ -281,28 +281,37 @@ async fn a_consumer_that_waits_keeps_no_queue_awake_and_gets_the_next_message() 
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_queue_with_news_for_a_node_that_is_away_is_parked_when_it_has_come_back() {
+async fn queues_are_parked_while_a_node_is_away_and_it_catches_up_without_a_call() {
     let mut cluster = Cluster::start_with(3, &FLAGS);
+    cluster.await_level(0);
     let client = client(&cluster.endpoints()[1]);
-    let url = create(&client, "kept", &[]).await;
-    let send = || client.send_message().queue_url(&url).message_body("kept").send();
-    send().await.unwrap();
-    await_parked(&cluster, 1);
+    let send = |url: &str| client.send_message().queue_url(url).message_body("kept").send();
+    let used = create(&client, "used", &[]).await;
+    let unused = create(&client, "unused", &[]).await;
+    send(&used).await.unwrap();
+    await_parked(&cluster, 2);
     cluster.kill(0);
-    send().await.unwrap();
-    // For much longer than it takes to park a queue.
-    let begun = std::time::Instant::now();
-    while begun.elapsed() < Duration::from_secs(6) {
-        for node in [1, 2] {
-            let parked = parked_on(&cluster, node);
-            assert!(parked.is_empty(), "nobody would tell the node that is away");
+    let new = create(&client, "new", &[]).await;
+    let await_equal = |cluster: &Cluster, nodes: &[usize]| {
+        let equal = || {
+            let bytes = parked_on(cluster, 1);
+            let has_all = bytes.len() == 3 && !bytes.contains(&0);
+            (has_all && nodes.iter().all(|node| parked_on(cluster, *node) == bytes)).then_some(())
+        };
+        poll::until(2 * PARK_LIMIT, "equal parked replicas", equal).unwrap();
+    };
+    // The second time, the leaders start from purged logs.
+    for _ in 0..2 {
+        for url in [&used, &unused, &new] {
+            send(url).await.unwrap();
         }
-        tokio::time::sleep(Duration::from_millis(200)).await;
+        await_equal(&cluster, &[1, 2]);
     }
-    cluster.restart(&[0]);
-    await_parked(&cluster, 1);
-    let bytes: Vec<u64> = (0..3).flat_map(|node| parked_on(&cluster, node)).collect();
-    assert!(bytes[0] > 0 && bytes == [bytes[0]; 3], "{bytes:?}");
+    // No node remembers that the first one has missed anything.
+    (1..3).for_each(|node| cluster.kill(node));
+    cluster.restart(&[0, 1, 2]);
+    await_equal(&cluster, &[0, 1, 2]);
+    assert_eq!(drain(&client, &used).await, ["kept"; 3]);
 }
 
 #[tokio::test(flavor = "multi_thread")]

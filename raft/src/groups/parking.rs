@@ -12,11 +12,15 @@ use futures::future::join_all;
 
 use super::Groups;
 use crate::group::{Group, LastEntry};
+use crate::level::Level;
 use crate::peers::pb::{self, frame::Body};
 use crate::types::{GroupId, NodeId};
 
 /// How long another node may take to answer.
 const ANSWER_MAX: Duration = Duration::from_secs(2);
+/// Parking purges the log, so a replica that was left behind needs a snapshot. A larger group stays
+/// open: its log is usually much cheaper to send.
+const LEFT_BEHIND_BYTES_MAX: u64 = 8 << 20;
 
 impl Groups {
     /// Parks a group that this node leads on all its nodes, if nothing is left to do there. Says
@@ -49,8 +53,7 @@ impl Groups {
         false
     }
 
-    /// Whether the other members have nothing left to do. A minority may be away if it has the
-    /// whole log: nobody would send it the rest while the group is parked.
+    /// Whether the other members have nothing left to do. A minority may be away.
     async fn all_agree(&self, group: &Group, last: LastEntry, others: &[NodeId]) -> bool {
         let is_there = |node: &&NodeId| self.deps.peers.is_connected(**node);
         let (there, away): (Vec<&NodeId>, Vec<&NodeId>) = others.iter().partition(is_there);
@@ -59,7 +62,7 @@ impl Groups {
             let mut followers = followers.iter();
             followers.any(|follower| follower.node == **node && follower.lag == Some(0))
         };
-        if away.len() > there.len() || !away.iter().all(has_all) {
+        if away.len() > there.len() || !(away.iter().all(has_all) || may_leave_behind(group)) {
             return false;
         }
         let asked = there
@@ -89,4 +92,12 @@ impl Groups {
         };
         pb::ParkReply { agrees }
     }
+}
+
+/// Whether a group may be parked although an absent replica lacks entries. From level 9 on, a node
+/// that returns finds its outdated parked replicas and opens them.
+fn may_leave_behind(group: &Group) -> bool {
+    group.replica().read(|machine| {
+        machine.level() >= Level::NINE && machine.stored_bytes() <= LEFT_BEHIND_BYTES_MAX
+    })
 }

@@ -21,6 +21,8 @@ pub(super) struct Report {
     pub(super) moving: Option<Stall>,
     /// It is parked, as far as that node knows.
     pub(super) is_parked: bool,
+    /// The index of a parked group's last entry; 0 if it has none, or is not parked.
+    pub(super) last: u64,
 }
 
 pub(super) async fn page(
@@ -34,6 +36,19 @@ pub(super) async fn page(
         Body::SizesReply(reply) => Ok(reply),
         _ => Err(CallError::Failed(node, "it answered something else".to_owned())),
     }
+}
+
+/// The groups that are parked on a node, each with the index of its last entry.
+pub(crate) async fn parked_on(
+    peers: &Arc<Peers>,
+    node: NodeId,
+) -> Result<Vec<(GroupId, u64)>, CallError> {
+    let only_led = false;
+    let reports = all(|after| page(peers, node, pb::Sizes { after, only_led })).await?;
+    let parked = reports.into_iter().filter(|report| report.is_parked);
+    Ok(parked
+        .map(|report| (GroupId(report.group), report.last))
+        .collect())
 }
 
 /// Fetches all pages of reports. `ask` gets the last group of the previous page.
@@ -64,17 +79,19 @@ pub(super) fn in_words(reply: pb::SizesReply) -> impl Iterator<Item = Report> {
     });
     let mut moving: BTreeMap<u64, Stall> = moving.collect();
     let sized = reply.groups.into_iter().zip(reply.bytes);
-    let led = sized.map(|(group, bytes)| (group, bytes, false));
+    let led = sized.map(|(group, bytes)| (group, bytes, None));
     let parked_bytes = reply.parked_bytes.into_iter().chain(std::iter::repeat(0));
     let parked = reply.parked.into_iter().zip(parked_bytes);
-    let parked = parked.map(|(group, bytes)| (group, bytes, true));
+    let parked = parked.zip(reply.parked_last.into_iter().chain(std::iter::repeat(0)));
+    let parked = parked.map(|((group, bytes), last)| (group, bytes, Some(last)));
     let mut reports: Vec<Report> = led
         .chain(parked)
-        .map(|(group, bytes, is_parked)| Report {
+        .map(|(group, bytes, last)| Report {
             group,
             bytes,
             moving: moving.remove(&group),
-            is_parked,
+            is_parked: last.is_some(),
+            last: last.unwrap_or(0),
         })
         .collect();
     reports.sort_by_key(|report| report.group);

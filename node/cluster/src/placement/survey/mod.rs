@@ -25,6 +25,7 @@ mod tell;
 mod tests;
 
 use ask::Report;
+pub(crate) use ask::parked_on;
 pub(crate) use tell::tell;
 
 /// How often nodes are asked.

@@ -40,6 +40,9 @@ pub(crate) fn tell(groups: &Groups, stalls: &Stalls, asked: &pb::Sizes) -> pb::S
             Here::Parked(messages) => {
                 reply.parked.push(id.0);
                 reply.parked_bytes.push(messages.bytes);
+                reply
+                    .parked_last
+                    .push(groups.last_parked(id).map_or(0, |last| last.index));
                 continue;
             }
         };

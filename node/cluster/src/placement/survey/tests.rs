@@ -22,6 +22,7 @@ fn report(group: u64, bytes: u64) -> Report {
         bytes,
         moving: None,
         is_parked: false,
+        last: 0,
     }
 }
 

@@ -1,5 +1,5 @@
 //! Parks groups that no client has used for a while, and opens those again whose messages are too
-//! old or due: see `raft/src/groups/parked.rs`.
+//! old or due, or whose replica here is outdated: see `raft/src/groups/parked.rs`.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,6 +18,7 @@ use raft::types::{GroupId, Millis};
 use crate::placement::parked::has_work;
 
 mod candidates;
+mod catch_up;
 
 use candidates::Candidates;
 
@@ -50,7 +51,7 @@ impl Sweep for Parking {
 
     async fn sweep(&self, guard: &Guard) {
         // Apart, because parking thousands of groups takes a while.
-        futures::future::join(self.open_overdue(), self.park_unused(guard)).await;
+        futures::future::join3(self.open_overdue(), self.catch_up(), self.park_unused(guard)).await;
     }
 }
 
