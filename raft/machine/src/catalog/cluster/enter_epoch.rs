@@ -12,10 +12,16 @@
 use super::{Cluster, placement};
 use crate::command::catalog::{CatalogAnswer, Done};
 use crate::command::cluster::EnterEpoch;
+use crate::level::Level;
 use crate::machine::catalog::Answer;
 
 /// Numbers of an epoch begin here, times the epoch.
 const NUMBERS: u64 = 1 << 32;
+
+/// What an epoch adds to group ids from level 9 on. A topic's id must fit in 35 bits
+/// ([`origin_of_subscription`](crate::command::queue::origin_of_subscription)), which [`NUMBERS`]
+/// exceeds in the eighth epoch. This step leaves room for more than 400.
+const GROUPS_STEP: u64 = 1 << 26;
 
 /// There are no more: numbers must not run out.
 const EPOCHS_MAX: u64 = 1 << 31;
@@ -23,9 +29,12 @@ const EPOCHS_MAX: u64 = 1 << 31;
 impl Cluster {
     pub(in crate::machine::catalog) fn enter_epoch(&mut self, command: EnterEpoch) -> Answer {
         if command.epoch > self.epoch && command.epoch < EPOCHS_MAX {
+            let (first, epochs) = (NUMBERS * command.epoch, command.epoch - self.epoch);
             self.epoch = command.epoch;
-            let first = NUMBERS * command.epoch;
-            self.next_group = self.next_group.max(first);
+            self.next_group = match self.level >= Level::NINE {
+                true => self.next_group.max(NUMBERS - GROUPS_STEP) + epochs * GROUPS_STEP,
+                false => self.next_group.max(first),
+            };
             self.changes.version = self.changes.version.max(first);
             self.unsettle_all();
             self.next_version();
