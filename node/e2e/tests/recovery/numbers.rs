@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::net::SocketAddr;
 
 use aws_sdk_sqs::Client;
-use harness::{Cluster, client};
+use harness::{Cluster, client, poll};
 use serde_json::{Value, json};
 
-use super::calls::{kinesis, sns};
+use super::calls::{LIMIT, kinesis, sns, try_kinesis};
 use super::unsafe_recover::{group, recover_all, recover_catalog, replicas};
 use super::{create, delete, receive};
 
@@ -111,4 +111,55 @@ async fn sequence_numbers_rise_over_a_recovery_and_readers_miss_no_new_record() 
     assert!(new[0] > lost[0] && new[1] > lost[1], "{new:?} after {lost:?}");
     let read = kinesis(nodes[0], "GetRecords", &iterator);
     assert_eq!(read["Records"][0]["PartitionKey"], "after", "{read}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_shard_ends_although_its_survivor_has_missed_the_split() {
+    let mut cluster = Cluster::start(5);
+    cluster.await_level(0);
+    let nodes = cluster.addresses();
+    let stream = json!({"StreamName": "clicks", "ShardCount": 1});
+    kinesis(nodes[0], "CreateStream", &stream);
+    let had = replicas(&group(&cluster, 0, "clicks"));
+    let other = (0..5).find(|node| !had.contains(node)).unwrap();
+    let call = |operation, input: Value| kinesis(nodes[other], operation, &input);
+    let record = json!({"StreamName": "clicks", "PartitionKey": "k", "Data": "eA=="});
+    call("PutRecord", record.clone());
+    cluster.await_caught_up();
+
+    cluster.kill(had[2]);
+    call("PutRecord", record);
+    let parent = "shardId-000000000000";
+    let split = json!({"StreamName": "clicks", "ShardToSplit": parent, "NewStartingHashKey": "9"});
+    call("SplitShard", split);
+    poll::until(LIMIT, "the parent to close", || {
+        let shards = call("ListShards", json!({"StreamName": "clicks"}));
+        let end = &shards["Shards"][0]["SequenceNumberRange"]["EndingSequenceNumber"];
+        end.is_string().then_some(())
+    })
+    .unwrap();
+    cluster.kill(had[0]);
+    cluster.kill(had[1]);
+    cluster.restart(&[had[2]]);
+    // A child may have lost its majority before it was ever used.
+    let recover = || {
+        cluster
+            .operate(other, &["unsafe-recover", "all", "--empty", "--yes"])
+            .ok()
+    };
+    poll::until(LIMIT, "the stream to be recovered", recover).unwrap();
+
+    let start =
+        json!({"StreamName": "clicks", "ShardId": parent, "ShardIteratorType": "TRIM_HORIZON"});
+    let mut iterator = call("GetShardIterator", start)["ShardIterator"].take();
+    let children = poll::until(LIMIT, "the end of the parent", || {
+        let input = json!({"ShardIterator": iterator});
+        let answer = try_kinesis(nodes[other], "GetRecords", &input);
+        // A shard answers only five reads a second.
+        let answer = Some(answer).filter(|answer| answer.status == 200)?;
+        let mut read: Value = serde_json::from_str(&answer.body).unwrap();
+        iterator = read["NextShardIterator"].take();
+        read["ChildShards"].as_array().map(Vec::len)
+    });
+    assert_eq!(children.unwrap(), 2);
 }

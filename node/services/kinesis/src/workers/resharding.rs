@@ -15,7 +15,7 @@ use raft::command::catalog::{
 use raft::command::shard::{CloseShard, ShardAnswer, ShardOp, Span};
 use raft::group::Group;
 use raft::groups::Groups;
-use raft::machine::{MachineKind, Wake};
+use raft::machine::{Machine, MachineKind, Wake};
 use raft::types::{GroupId, Millis};
 
 use crate::streams;
@@ -38,6 +38,8 @@ pub(crate) struct Resharding {
 enum Change {
     /// To be closed.
     Close,
+    /// To be closed although the catalog says that it is: a recovery has lost that entry.
+    CloseAgain,
     /// To leave the stream.
     Leave,
 }
@@ -74,6 +76,10 @@ impl Worker for Resharding {
                         _ => return Some(PAUSE),
                     }
                 }
+                Change::CloseAgain => {
+                    let closed = self.internal.shard(id, ShardOp::Close(CloseShard {})).await;
+                    return closed.is_err().then_some(PAUSE);
+                }
                 Change::Leave => None,
             };
             if self.tell(id, record, span).await.is_some() {
@@ -98,9 +104,18 @@ impl Resharding {
             ShardPhase::Closed if streams::has_expired(stream, shard, retention(&record), now) => {
                 Change::Leave
             }
+            ShardPhase::Closed if self.takes_records(id, now) => Change::CloseAgain,
             _ => return None,
         };
         Some((record, change))
+    }
+
+    fn takes_records(&self, id: GroupId, now: Millis) -> bool {
+        let is_open =
+            |machine: &Machine| machine.as_shard().is_some_and(|s| !s.span(now).is_closed);
+        self.groups
+            .get(id)
+            .is_some_and(|group| group.replica().read(is_open))
     }
 
     /// Has the catalog write down what has become of the shard. Nothing if that has to be tried
