@@ -13,7 +13,8 @@ impl Queue {
         let holders = command.entries.iter().map(|entry| {
             let key = dedup::claim_key(&entry.deduplication_id);
             let first = known.get_at(&key, now).map(|claim| claim.sequence);
-            if first.is_none() {
+            let is_repeated = first == Some(entry.place);
+            if first.is_none() || (is_repeated && entry.renews) {
                 let claim = Original {
                     id: MessageId::default(),
                     sequence: entry.place,
@@ -24,6 +25,7 @@ impl Queue {
             Holder {
                 place: first.unwrap_or(entry.place),
                 message: message.map(SentEntry::from),
+                is_repeated,
             }
         });
         QueueAnswer::Claimed(Claimed {

@@ -5,8 +5,9 @@
 //! first partition therefore decides which partition may use an id. That costs a second command.
 
 use api_wire::error;
+use futures::future::try_join_all;
 use node_core::routing::catalog::Partition;
-use raft::command::queue::{Claim, ClaimEntry, Holder, QueueAnswer, QueueOp, SendEntry};
+use raft::command::queue::{Claim, ClaimEntry, Holder, QueueAnswer, QueueOp, SendEntry, SentEntry};
 
 use super::send_to_partitions::{Added, added, put_by_group};
 use super::{Context, Result, ask_partition, unexpected_reply};
@@ -22,17 +23,21 @@ pub(super) async fn put(
     let wanted = entries.iter().map(|entry| ClaimEntry {
         deduplication_id: entry.deduplication_id.clone(),
         place: queue.share(&entry.group) as u64,
+        renews: false,
     });
     let wanted: Vec<ClaimEntry> = wanted.collect();
     let holders = claim(context, &queue.partitions[0], wanted.clone()).await?;
-    let is_own = |at: usize| wanted[at].place == holders[at].place;
-    let own = entries.into_iter().enumerate().filter(|(at, _)| is_own(*at));
-    let own = own.map(|(_, entry)| entry).collect();
+    let settled = wanted.iter().zip(holders);
+    let settled = settled.map(|(entry, holder)| settle(context, queue, entry, holder));
+    let holders = try_join_all(settled).await?;
+    let is_new = |at: usize| wanted[at].place == holders[at].place && holders[at].message.is_none();
+    let new = entries.into_iter().enumerate().filter(|(at, _)| is_new(*at));
+    let new = new.map(|(_, entry)| entry).collect();
     // These go first: a later entry of the same batch may be a duplicate of one of them.
-    let mut sent = put_by_group(context, queue, own).await?.into_iter();
+    let mut sent = put_by_group(context, queue, new).await?.into_iter();
     let mut results = Vec::new();
     for (at, (entry, holder)) in wanted.iter().zip(&holders).enumerate() {
-        match is_own(at) {
+        match is_new(at) {
             true => results.extend(sent.next()),
             false => results.push(original(context, queue, &entry.deduplication_id, holder).await),
         }
@@ -40,23 +45,65 @@ pub(super) async fn put(
     Ok(results)
 }
 
-/// The message that has an id in another partition. While that message is still on its way, the
-/// result is `ServiceUnavailable`: a duplicate must not be acknowledged before its original.
+/// The holder of an id, with its message if a repeated claim has one. A repeated claim without a
+/// message is left over from a failed send. It is renewed, or it would expire minutes before the id
+/// of the message that is added now.
+async fn settle(
+    context: &Context<'_>,
+    queue: &QueueView,
+    entry: &ClaimEntry,
+    mut holder: Holder,
+) -> Result<Holder> {
+    holder.message = None;
+    if !holder.is_repeated {
+        return Ok(holder);
+    }
+    holder.message = find(context, queue, &entry.deduplication_id, &holder).await?;
+    if holder.message.is_none() {
+        let renewal = ClaimEntry {
+            renews: true,
+            ..entry.clone()
+        };
+        holder.place = claim(context, &queue.partitions[0], vec![renewal]).await?[0].place;
+    }
+    Ok(holder)
+}
+
+/// The message that has an id. While that message is still on its way, the result is
+/// `ServiceUnavailable`: a duplicate must not be acknowledged before its original.
 async fn original(
     context: &Context<'_>,
     queue: &QueueView,
     id: &str,
     holder: &Holder,
 ) -> Result<Added> {
-    let partition = queue.partitions.get(holder.place as usize);
-    let partition = partition.ok_or_else(|| unexpected_reply(holder))?;
+    let message = match &holder.message {
+        Some(message) => Some(message.clone()),
+        None => find(context, queue, id, holder).await?,
+    };
+    let message = message.ok_or_else(error::service_unavailable)?;
+    added(queue, partition_of(queue, holder)?, &message)
+}
+
+/// Asks the holder's partition for its message with an id.
+async fn find(
+    context: &Context<'_>,
+    queue: &QueueView,
+    id: &str,
+    holder: &Holder,
+) -> Result<Option<SentEntry>> {
     let entry = ClaimEntry {
         deduplication_id: id.to_owned(),
         place: holder.place,
+        renews: false,
     };
-    let found = claim(context, partition, vec![entry]).await?.pop();
-    let message = found.and_then(|holder| holder.message);
-    added(queue, partition, &message.ok_or_else(error::service_unavailable)?)
+    let mut found = claim(context, partition_of(queue, holder)?, vec![entry]).await?;
+    Ok(found.pop().and_then(|holder| holder.message))
+}
+
+fn partition_of<'a>(queue: &'a QueueView, holder: &Holder) -> Result<&'a Partition> {
+    let partition = queue.partitions.get(holder.place as usize);
+    partition.ok_or_else(|| unexpected_reply(holder))
 }
 
 async fn claim(

@@ -24,6 +24,9 @@ pub struct ClaimEntry {
     /// The partition that wants it, by its place among the queue's partitions.
     #[prost(uint64, tag = "2")]
     pub place: u64,
+    /// Starts the five minutes again, if that partition has the claim.
+    #[prost(bool, tag = "3")]
+    pub renews: bool,
 }
 
 /// To [`Claim`].
@@ -43,4 +46,7 @@ pub struct Holder {
     /// The message with this id, if the answering partition has added one.
     #[prost(message, optional, tag = "2")]
     pub message: Option<SentEntry>,
+    /// The partition that wants the id had claimed it before.
+    #[prost(bool, tag = "3")]
+    pub is_repeated: bool,
 }

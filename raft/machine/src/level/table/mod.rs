@@ -183,13 +183,13 @@ const COMMANDS: &[Tags] = &[
     tags(
         "command::queue::ClaimEntry",
         &[],
-        &[(1, Level::NINE), (2, Level::NINE)],
+        &[(1, Level::NINE), (2, Level::NINE), (3, Level::NINE)],
     ),
     tags("command::queue::Claimed", &[], &[(1, Level::NINE)]),
     tags(
         "command::queue::Holder",
         &[],
-        &[(1, Level::NINE), (2, Level::NINE)],
+        &[(1, Level::NINE), (2, Level::NINE), (3, Level::NINE)],
     ),
     tags("command::queue::QueueAnswer", &[1..=4], &[(5, Level::NINE)]),
     tags("command::queue::Sent", &[1..=1], &[]),

@@ -102,6 +102,7 @@ impl Script {
             QueueAnswer::Claimed(claimed) => {
                 let holders = claimed.holders.iter().map(|holder| match &holder.message {
                     Some(message) => format!("place {}: {}", holder.place, self.tell_sent(message)),
+                    None if holder.is_repeated => format!("place {} again", holder.place),
                     None => format!("place {}", holder.place),
                 });
                 holders.collect()

@@ -32,6 +32,7 @@ pub(super) fn op(line: &Line) -> QueueOp {
                     Some(ClaimEntry {
                         deduplication_id: id.to_owned(),
                         place: line.number(id)?,
+                        renews: line.words().contains(&"renew"),
                     })
                 })
                 .collect(),
