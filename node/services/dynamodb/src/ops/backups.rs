@@ -5,7 +5,7 @@ use api_dynamodb::{describe_continuous_backups as describe, update_continuous_ba
 use super::update_table::change_table;
 use super::{Context, Result, current_table};
 
-pub(super) async fn describe(
+pub(super) async fn describe_continuous_backups(
     context: &Context<'_>,
     input: describe::Input,
 ) -> Result<describe::Output> {
@@ -13,7 +13,10 @@ pub(super) async fn describe(
     Ok(describe::Output::new(&table.settings))
 }
 
-pub(super) async fn update(context: &Context<'_>, input: update::Input) -> Result<update::Output> {
+pub(super) async fn update_continuous_backups(
+    context: &Context<'_>,
+    input: update::Input,
+) -> Result<update::Output> {
     let changed = change_table(context, &input.table, |settings| {
         settings.recovery_days = input.recovery_days;
         Ok(())

@@ -8,7 +8,7 @@ use futures::future::try_join_all;
 use super::write_item::write_one;
 use super::{Context, Result, find_table};
 
-pub(super) async fn write(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn batch_write_item(context: &Context<'_>, input: Input) -> Result<Output> {
     let mut tables = Vec::new();
     for (table, writes) in &input.tables {
         let table = find_table(context, table, errors::no_such_table).await?;

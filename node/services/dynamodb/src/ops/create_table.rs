@@ -13,7 +13,7 @@ use crate::view::table_key;
 
 /// A table that exists is refused, whatever it is like. Each table has an id, by which a repetition
 /// of the call knows its own one.
-pub(super) async fn create(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn create_table(context: &Context<'_>, input: Input) -> Result<Output> {
     let id = context.invocation[..].try_into();
     let id = MessageId(id.map_err(|_| unexpected_reply(&context.invocation))?);
     let settings = input.settings.with_id(id);

@@ -8,7 +8,7 @@ use super::describe_table::table_description;
 use super::{Context, Result, current_table, unexpected_reply};
 use crate::view::table_key;
 
-pub(super) async fn delete(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn delete_table(context: &Context<'_>, input: Input) -> Result<Output> {
     let table = current_table(context, &input.table).await?;
     if table.settings.deletion_protection_enabled {
         return Err(errors::invalid(

@@ -7,7 +7,7 @@ use raft::command::items::{ItemsOp, ListItems};
 use super::records::find_items;
 use super::{Context, Known, Result, current_table};
 
-pub(super) async fn describe(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn describe_table(context: &Context<'_>, input: Input) -> Result<Output> {
     let table = current_table(context, &input.table).await?;
     Ok(Output {
         table: table_description(context, &table).await?,

@@ -7,13 +7,16 @@ use super::find::drop_records;
 use super::pending::visible_record_at;
 use super::{ATTEMPTS_MAX, Context, Known, Result, find_table, gives_up, now_seconds};
 
-pub(super) async fn get(context: &Context<'_>, input: get_item::Input) -> Result<get_item::Output> {
+pub(super) async fn get_item(
+    context: &Context<'_>,
+    input: get_item::Input,
+) -> Result<get_item::Output> {
     let table = find_table(context, &input.table, errors::no_such_table).await?;
     let (_, item) = read_item(context, &table, &input.key).await?;
     Ok(get_item::Output::new(&input, item))
 }
 
-pub(super) async fn batch(
+pub(super) async fn batch_get_item(
     context: &Context<'_>,
     input: batch_get_item::Input,
 ) -> Result<batch_get_item::Output> {
@@ -32,7 +35,7 @@ pub(super) async fn batch(
 }
 
 /// Reads until nothing has changed between two looks: so it all was at one moment.
-pub(super) async fn transact(
+pub(super) async fn transact_get_items(
     context: &Context<'_>,
     input: transact_get_items::Input,
 ) -> Result<transact_get_items::Output> {

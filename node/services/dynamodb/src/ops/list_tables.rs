@@ -5,7 +5,7 @@ use raft::command::catalog::{ResourceKey, ResourceType};
 
 use super::{Context, Result};
 
-pub(super) async fn list(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn list_tables(context: &Context<'_>, input: Input) -> Result<Output> {
     context.catch_up().await?;
     let caller = &context.call.caller;
     let first = ResourceKey {

@@ -9,7 +9,7 @@ use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason, TagResourc
 use super::{Context, Result, find_table, unexpected_reply};
 use crate::view::table_key;
 
-pub(super) async fn list(
+pub(super) async fn list_tags_of_resource(
     context: &Context<'_>,
     input: list_tags::Input,
 ) -> Result<list_tags::Output> {
@@ -18,7 +18,10 @@ pub(super) async fn list(
     Ok(list_tags::Output::new(table.view.record.tags.clone()))
 }
 
-pub(super) async fn tag(context: &Context<'_>, input: tag_resource::Input) -> Result<Done> {
+pub(super) async fn tag_resource(
+    context: &Context<'_>,
+    input: tag_resource::Input,
+) -> Result<Done> {
     let tag = TagResource {
         key: Some(table_key(&input.table)),
         tags: input.tags,
@@ -27,7 +30,10 @@ pub(super) async fn tag(context: &Context<'_>, input: tag_resource::Input) -> Re
     change(context, &input.table, CatalogOp::TagResource(tag)).await
 }
 
-pub(super) async fn untag(context: &Context<'_>, input: untag_resource::Input) -> Result<Done> {
+pub(super) async fn untag_resource(
+    context: &Context<'_>,
+    input: untag_resource::Input,
+) -> Result<Done> {
     let untag = UntagResource {
         key: Some(table_key(&input.table)),
         tag_keys: input.tag_keys,

@@ -28,7 +28,7 @@ struct Change {
 /// A table and what changes there.
 type Part<'a> = (&'a Known, Vec<Change>);
 
-pub(super) async fn write(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn transact_write_items(context: &Context<'_>, input: Input) -> Result<Output> {
     let token = Token::of(context, &input);
     let named: BTreeSet<&TableRef> = input.writes.iter().map(|(table, _)| table).collect();
     let mut tables: BTreeMap<&TableRef, Known> = BTreeMap::new();

@@ -10,7 +10,7 @@ use super::{Context, Known, Result, current_table, unexpected_reply};
 use crate::view::{Table, table_key};
 
 /// Indexes are there at once: they are views of the table.
-pub(super) async fn update(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn update_table(context: &Context<'_>, input: Input) -> Result<Output> {
     let table = change_table(context, &input.table, |settings| input.change(settings)).await?;
     Ok(Output {
         table_description: table_description(context, &table).await?,

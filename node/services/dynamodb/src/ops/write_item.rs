@@ -12,18 +12,18 @@ use super::pending::settled_record;
 use super::records::{Outcome, text, write_records};
 use super::{ATTEMPTS_MAX, Context, Known, Result, find_table, gives_up, now_seconds};
 
-pub(super) async fn put(context: &Context<'_>, input: put_item::Input) -> Result<WriteOutput> {
+pub(super) async fn put_item(context: &Context<'_>, input: put_item::Input) -> Result<WriteOutput> {
     write(context, input.0).await
 }
 
-pub(super) async fn update(
+pub(super) async fn update_item(
     context: &Context<'_>,
     input: update_item::Input,
 ) -> Result<WriteOutput> {
     write(context, input.0).await
 }
 
-pub(super) async fn delete(
+pub(super) async fn delete_item(
     context: &Context<'_>,
     input: delete_item::Input,
 ) -> Result<WriteOutput> {

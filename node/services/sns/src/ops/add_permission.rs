@@ -5,7 +5,7 @@ use api_sns::policy;
 
 use super::{Context, Result, change_topic};
 
-pub(super) async fn add(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn add_permission(context: &Context<'_>, input: Input) -> Result<Output> {
     change_topic::change(context, &input.topic, |topic| {
         policy::with_permission(&topic.record.attributes, &input)
     })

@@ -8,7 +8,7 @@ use super::confirmations::topic_of_token;
 use super::{Context, Result, ask_topic, subscription_ref, unexpected_reply};
 use crate::view::topic_key;
 
-pub(super) async fn confirm(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn confirm_subscription(context: &Context<'_>, input: Input) -> Result<Output> {
     let mut named = topic_of_token(context, &input.token);
     if named.is_none() && context.catch_up().await.is_ok() {
         named = topic_of_token(context, &input.token);

@@ -10,7 +10,7 @@ use raft::command::catalog::CreateResource;
 use super::{Context, Result};
 use crate::view::topic_key;
 
-pub(super) async fn create(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn create_topic(context: &Context<'_>, input: Input) -> Result<Output> {
     let topic = TopicRef::own(&context.call.caller, input.name);
     let mut complete = input.attributes.complete;
     if let Some(policy) = input.data_protection_policy {

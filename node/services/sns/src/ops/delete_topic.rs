@@ -7,7 +7,7 @@ use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason};
 use super::{Context, Result, unexpected_reply};
 use crate::view::{Topic, topic_key};
 
-pub(super) async fn delete(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn delete_topic(context: &Context<'_>, input: Input) -> Result<Output> {
     let key = topic_key(&input.topic);
     let topic = context.resource::<Topic>(&key).await?;
     if topic.is_some_and(|topic| topic.settings.archive_ms.is_some()) {

@@ -8,7 +8,10 @@ use api_sns::subscription_attributes::{Described, shown};
 use super::list_subscriptions::{endpoint, owner};
 use super::{Context, Result, find_subscription};
 
-pub(super) async fn get(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn get_subscription_attributes(
+    context: &Context<'_>,
+    input: Input,
+) -> Result<Output> {
     let (topic, subscription) = find_subscription(context, &input.subscription).await?;
     let endpoint = endpoint(&subscription)?;
     let has_policy = matches!(endpoint.protocol, Protocol::Http | Protocol::Https);

@@ -8,7 +8,7 @@ use raft::command::topic::List;
 
 use super::{Context, Result, current_topic, read_subscriptions};
 
-pub(super) async fn get(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn get_topic_attributes(context: &Context<'_>, input: Input) -> Result<Output> {
     let topic = current_topic(context, &input.topic).await?;
     let listed = read_subscriptions(context, &topic, List::default()).await?;
     let counts = SubscriptionCounts {

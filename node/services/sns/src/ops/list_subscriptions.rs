@@ -18,7 +18,7 @@ const TOPICS_AT_ONCE: usize = 16;
 
 /// Topics know their subscriptions, and the catalog does not. So topics are asked in the order of
 /// their names until a page is full.
-pub(super) async fn list(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn list_subscriptions(context: &Context<'_>, input: Input) -> Result<Output> {
     let after = input.page.after();
     // The rest of the topic with which the page before ended, and those behind it.
     let mut topics: Vec<TopicRef> = after.iter().map(|last| last.topic.clone()).collect();

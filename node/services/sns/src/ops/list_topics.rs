@@ -8,7 +8,7 @@ use raft::command::catalog::{ResourceKey, ResourceType};
 
 use super::{Context, Result};
 
-pub(super) async fn list(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn list_topics(context: &Context<'_>, input: Input) -> Result<Output> {
     let topics = own_topics(context, input.page.after(), PAGE_LENGTH + 1).await?;
     Ok(Output::new(&input.page, topics.into_iter()))
 }

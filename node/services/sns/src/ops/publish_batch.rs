@@ -4,7 +4,7 @@ use api_sns::publish_batch::{Entry, Failed, Input, Output, Sent};
 
 use super::{Context, Result, find_topic, protect, publish};
 
-pub(super) async fn publish(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn publish_batch(context: &Context<'_>, input: Input) -> Result<Output> {
     let topic = find_topic(context, &input.topic).await?;
     let mut output = Output::default();
     let (mut ids, mut messages) = (Vec::new(), Vec::new());

@@ -8,7 +8,10 @@ use raft::command::topic::{Replay, SetSubscription, TopicAnswer, TopicOp};
 use super::list_subscriptions::endpoint;
 use super::{Context, Result, ask_topic, find_subscription, unexpected_reply};
 
-pub(super) async fn set(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn set_subscription_attributes(
+    context: &Context<'_>,
+    input: Input,
+) -> Result<Output> {
     let (topic, subscription) = find_subscription(context, &input.subscription).await?;
     let before = &subscription.attributes;
     let endpoint = endpoint(&subscription)?;

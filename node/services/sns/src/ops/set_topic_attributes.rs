@@ -11,7 +11,7 @@ use crate::view::TopicViewExt;
 /// them.
 const SUBSCRIPTIONS_MAX: u32 = 1_000;
 
-pub(super) async fn set(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn set_topic_attributes(context: &Context<'_>, input: Input) -> Result<Output> {
     let mut subscribed: Vec<Protocol> = Vec::new();
     if input.change.depends_on_subscriptions() {
         let topic = current_topic(context, &input.topic).await?;

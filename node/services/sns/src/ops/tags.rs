@@ -7,14 +7,17 @@ use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason, TagResourc
 use super::{Context, Result, unexpected_reply};
 use crate::view::{Topic, topic_key};
 
-pub(super) async fn list(context: &Context<'_>, input: list::Input) -> Result<list::Output> {
+pub(super) async fn list_tags_for_resource(
+    context: &Context<'_>,
+    input: list::Input,
+) -> Result<list::Output> {
     context.catch_up().await?;
     let topic = context.resource::<Topic>(&topic_key(&input.topic)).await?;
     let topic = topic.ok_or_else(errors::resource_does_not_exist)?;
     Ok(list::Output::new(topic.record.tags.clone()))
 }
 
-pub(super) async fn tag(
+pub(super) async fn tag_resource(
     context: &Context<'_>,
     input: tag_resource::Input,
 ) -> Result<tag_resource::Output> {
@@ -26,7 +29,7 @@ pub(super) async fn tag(
     change(context, CatalogOp::TagResource(tag)).await
 }
 
-pub(super) async fn untag(
+pub(super) async fn untag_resource(
     context: &Context<'_>,
     input: untag_resource::Input,
 ) -> Result<untag_resource::Output> {

@@ -8,7 +8,7 @@ use raft::command::catalog::{AddPermission, CatalogOp};
 use super::{Context, Result, ask_catalog};
 use crate::view::key_of;
 
-pub(super) async fn add(context: &Context<'_>, input: Input) -> Result<Done> {
+pub(super) async fn add_permission(context: &Context<'_>, input: Input) -> Result<Done> {
     let command = AddPermission {
         key: Some(key_of(&input.queue)),
         label: input.label,

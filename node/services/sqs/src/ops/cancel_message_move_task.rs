@@ -8,7 +8,10 @@ use raft::command::move_tasks::CancelMoveTask;
 use super::{Context, Result, move_tasks};
 use crate::view::key_of;
 
-pub(super) async fn cancel(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn cancel_message_move_task(
+    context: &Context<'_>,
+    input: Input,
+) -> Result<Output> {
     let command = CancelMoveTask {
         id: Bytes::copy_from_slice(&input.task.id),
         source: Some(key_of(&input.task.source.0)),

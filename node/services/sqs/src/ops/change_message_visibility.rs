@@ -8,7 +8,7 @@ use raft::command::queue::{ChangeVisibility, QueueOp, VisibilityEntry};
 
 use super::{Context, Result, ask_partition, find_queue, receipts};
 
-pub(super) async fn change(context: &Context<'_>, input: Input) -> Result<Done> {
+pub(super) async fn change_message_visibility(context: &Context<'_>, input: Input) -> Result<Done> {
     let change = match input.change {
         Ok(change) => change,
         // That there is no such queue comes first.

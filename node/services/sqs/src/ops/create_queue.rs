@@ -10,7 +10,7 @@ use super::urls::Urls;
 use super::{Context, Result, refusals, unexpected_reply};
 use crate::view::key_of;
 
-pub(super) async fn create(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn create_queue(context: &Context<'_>, input: Input) -> Result<Output> {
     let urls = Urls::new(context, &context.call.caller.region)?;
     let queue = QueueRef::of(&context.call.caller, input.name);
     let partitions = partitions(context, &QueueSettings::of(&input.attributes.complete));

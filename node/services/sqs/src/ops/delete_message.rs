@@ -8,7 +8,7 @@ use raft::command::queue::{Delete, QueueOp};
 
 use super::{Context, Result, ask_partition, find_queue, receipts};
 
-pub(super) async fn delete(context: &Context<'_>, input: Input) -> Result<Done> {
+pub(super) async fn delete_message(context: &Context<'_>, input: Input) -> Result<Done> {
     let handle = match input.receipt {
         Ok(handle) => handle,
         // That there is no such queue comes first.

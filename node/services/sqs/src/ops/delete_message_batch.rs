@@ -6,7 +6,7 @@ use raft::command::queue::{Delete, QueueOp};
 
 use super::{Context, Result, receipts};
 
-pub(super) async fn delete(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn delete_message_batch(context: &Context<'_>, input: Input) -> Result<Output> {
     receipts::batch(
         context,
         &input.queue,

@@ -7,7 +7,7 @@ use raft::peers::pb::CountsReply;
 
 use super::{Context, Result, current_queue};
 
-pub(super) async fn get(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn get_queue_attributes(context: &Context<'_>, input: Input) -> Result<Output> {
     let queue = current_queue(context, &input.queue).await?;
     let mut counts = CountsReply::default();
     if input.wants_counts() {

@@ -6,7 +6,10 @@ use super::urls::Urls;
 use super::{Context, Result, current_queue};
 use crate::view::key_of;
 
-pub(super) async fn list(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn list_dead_letter_source_queues(
+    context: &Context<'_>,
+    input: Input,
+) -> Result<Output> {
     let (page, urls) = (input.page()?, Urls::new(context, &input.queue.region)?);
     current_queue(context, &input.queue).await?;
     let (target, queue) = (key_of(&input.queue), &input.queue);

@@ -9,7 +9,7 @@ use raft::command::move_tasks::{MoveStatus, MoveTask};
 use super::{Context, Result, message_id, move_tasks, unexpected_reply};
 use crate::view::key_of;
 
-pub(super) async fn list(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn list_message_move_tasks(context: &Context<'_>, input: Input) -> Result<Output> {
     context.catch_up().await?;
     let source = key_of(&input.source.0);
     let tasks: Option<Vec<MoveTask>> = context.backend.catalog.read(|catalog| {

@@ -6,7 +6,7 @@ use raft::command::catalog::ResourceKey;
 use super::urls::Urls;
 use super::{Context, Result};
 
-pub(super) async fn list(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn list_queues(context: &Context<'_>, input: Input) -> Result<Output> {
     let caller = &context.call.caller;
     let urls = Urls::new(context, &caller.region)?;
     let page = input.page(caller)?;

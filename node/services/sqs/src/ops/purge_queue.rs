@@ -7,7 +7,7 @@ use raft::command::queue::{Outcome, Purge, QueueAnswer, QueueOp};
 
 use super::{Context, Result, ask_partition, current_queue, unexpected_reply};
 
-pub(super) async fn purge(context: &Context<'_>, input: Input) -> Result<Done> {
+pub(super) async fn purge_queue(context: &Context<'_>, input: Input) -> Result<Done> {
     let queue = current_queue(context, &input.queue).await?;
     // The first partition says for all whether it may be. A repetition of the call finds what it
     // said, and goes on with the others.

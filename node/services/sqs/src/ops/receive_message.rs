@@ -15,7 +15,7 @@ use super::receive_from_partitions::{self, Answer};
 use super::{Context, Result, find_queue, message_id, sequence_number, unexpected_reply};
 use crate::view::{Queue, QueueView};
 
-pub(super) async fn receive(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn receive_message(context: &Context<'_>, input: Input) -> Result<Output> {
     let queue = find_queue(context, &input.queue).await?;
     let seconds = |own: Option<u32>, queues_ms: u64| own.map_or(queues_ms, |s| u64::from(s) * 1000);
     let command = |queue: &QueueView, partition: &Partition| Receive {

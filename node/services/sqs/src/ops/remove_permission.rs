@@ -7,7 +7,7 @@ use raft::command::catalog::{CatalogOp, RemovePermission};
 use super::{Context, Result, ask_catalog};
 use crate::view::key_of;
 
-pub(super) async fn remove(context: &Context<'_>, input: Input) -> Result<Done> {
+pub(super) async fn remove_permission(context: &Context<'_>, input: Input) -> Result<Done> {
     let command = RemovePermission {
         key: Some(key_of(&input.queue)),
         label: input.label,

@@ -5,7 +5,7 @@ use api_sqs::send_message_batch::{Input, Output, Sent};
 
 use super::{Context, Result, find_queue, send_to_partitions};
 
-pub(super) async fn send(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn send_message_batch(context: &Context<'_>, input: Input) -> Result<Output> {
     let queue = find_queue(context, &input.queue).await?;
     let name = input.queue.clone();
     let mut output = Output::default();

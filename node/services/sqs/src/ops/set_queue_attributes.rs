@@ -22,7 +22,7 @@ const TELLING_MAX: Duration = Duration::from_secs(1);
 
 /// What may be changed depends on what the queue has already, which only this side of the catalog
 /// understands. So the catalog is told what that was, and refuses if it is something else by now.
-pub(super) async fn set(context: &Context<'_>, input: Input) -> Result<Done> {
+pub(super) async fn set_queue_attributes(context: &Context<'_>, input: Input) -> Result<Done> {
     for _ in 0..ATTEMPTS_MAX {
         let queue = current_queue(context, &input.queue).await?;
         if queue.partitions.len() > 1 && context.backend.catalog.read(Catalog::level) < Level::NINE

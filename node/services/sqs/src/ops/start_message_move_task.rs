@@ -10,7 +10,7 @@ use raft::command::move_tasks::StartMoveTask;
 use super::{Context, Result, message_id, move_tasks, unexpected_reply};
 use crate::view::key_of;
 
-pub(super) async fn start(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn start_message_move_task(context: &Context<'_>, input: Input) -> Result<Output> {
     // A request's id is a random UUID, which will do for the task.
     let id = MessageId::parse(context.request_id)
         .ok_or_else(|| unexpected_reply(&context.request_id))?;

@@ -8,7 +8,7 @@ use raft::command::catalog::{CatalogOp, TagResource};
 use super::{Context, Result, ask_catalog};
 use crate::view::key_of;
 
-pub(super) async fn tag(context: &Context<'_>, input: Input) -> Result<Done> {
+pub(super) async fn tag_queue(context: &Context<'_>, input: Input) -> Result<Done> {
     let command = TagResource {
         key: Some(key_of(&input.queue)),
         tags: input.tags,

@@ -14,7 +14,7 @@ use super::super::{Context, Result, unexpected_reply};
 use super::find_application;
 use crate::view::{PlatformApplication, application_key, application_of};
 
-pub(in super::super) async fn list(
+pub(in super::super) async fn list_platform_applications(
     context: &Context<'_>,
     input: list::Input,
 ) -> Result<list::Output> {
@@ -38,14 +38,20 @@ pub(in super::super) async fn list(
     Ok(list::Output::new(&input.page, applications.into_iter()))
 }
 
-pub(in super::super) async fn get(context: &Context<'_>, input: get::Input) -> Result<get::Output> {
+pub(in super::super) async fn get_platform_application_attributes(
+    context: &Context<'_>,
+    input: get::Input,
+) -> Result<get::Output> {
     context.catch_up().await?;
     let missing = errors::application_does_not_exist;
     let application = find_application(context, &input.application, missing).await?;
     Ok(get::Output::new(&application.record.attributes))
 }
 
-pub(in super::super) async fn set(context: &Context<'_>, input: set::Input) -> Result<set::Output> {
+pub(in super::super) async fn set_platform_application_attributes(
+    context: &Context<'_>,
+    input: set::Input,
+) -> Result<set::Output> {
     let key = application_key(&input.application);
     let missing = errors::application_does_not_exist;
     change_attributes::change::<PlatformApplication>(context, &key, missing, |application| {
@@ -56,7 +62,7 @@ pub(in super::super) async fn set(context: &Context<'_>, input: set::Input) -> R
 }
 
 /// One that does not exist is no error. Its endpoints go with it.
-pub(in super::super) async fn delete(
+pub(in super::super) async fn delete_platform_application(
     context: &Context<'_>,
     input: delete::Input,
 ) -> Result<delete::Output> {

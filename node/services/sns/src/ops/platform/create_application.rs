@@ -9,7 +9,10 @@ use super::super::{Context, Result};
 use crate::view::application_key;
 
 /// One that exists with the same attributes is found.
-pub(in super::super) async fn create(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(in super::super) async fn create_platform_application(
+    context: &Context<'_>,
+    input: Input,
+) -> Result<Output> {
     let attributes = input.attributes.into_map();
     let create = CreateResource {
         key: Some(application_key(&input.application)),

@@ -11,7 +11,10 @@ use super::{attributes, exists, find_application, put};
 use crate::ops::items::put_item;
 
 /// One for the same token is found if it has the same attributes.
-pub(in super::super) async fn create(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(in super::super) async fn create_platform_endpoint(
+    context: &Context<'_>,
+    input: Input,
+) -> Result<Output> {
     let missing = errors::application_does_not_exist;
     let application = find_application(context, &input.application, missing).await?;
     let id = new_id(context);

@@ -17,7 +17,7 @@ use super::{attributes, exists, find_application, find_device, put, taken};
 use crate::ops::items::{put_item, read_items};
 use crate::view::{PlatformApplication, application_key};
 
-pub(in super::super) async fn list(
+pub(in super::super) async fn list_endpoints_by_platform_application(
     context: &Context<'_>,
     input: list::Input,
 ) -> Result<list::Output> {
@@ -37,7 +37,10 @@ pub(in super::super) async fn list(
     Ok(list::Output::new(&input.page, listed.into_iter()))
 }
 
-pub(in super::super) async fn get(context: &Context<'_>, input: get::Input) -> Result<get::Output> {
+pub(in super::super) async fn get_endpoint_attributes(
+    context: &Context<'_>,
+    input: get::Input,
+) -> Result<get::Output> {
     let missing = errors::endpoint_does_not_exist;
     let application = find_application(context, &input.endpoint.application, missing).await?;
     let found = find_device(context, &application, &input.endpoint).await?;
@@ -45,7 +48,10 @@ pub(in super::super) async fn get(context: &Context<'_>, input: get::Input) -> R
     Ok(get::Output::new(&device))
 }
 
-pub(in super::super) async fn set(context: &Context<'_>, input: set::Input) -> Result<set::Output> {
+pub(in super::super) async fn set_endpoint_attributes(
+    context: &Context<'_>,
+    input: set::Input,
+) -> Result<set::Output> {
     let missing = errors::endpoint_does_not_exist;
     let (endpoint, id) = (&input.endpoint, input.endpoint.id);
     let application = find_application(context, &endpoint.application, missing).await?;
@@ -66,7 +72,7 @@ pub(in super::super) async fn set(context: &Context<'_>, input: set::Input) -> R
 }
 
 /// One that does not exist is no error.
-pub(in super::super) async fn delete(
+pub(in super::super) async fn delete_endpoint(
     context: &Context<'_>,
     input: delete::Input,
 ) -> Result<delete::Output> {

@@ -10,7 +10,7 @@ use raft::command::items::Phone;
 use super::super::{Context, Result};
 use super::{behind, change_phone, known_text_messages, read_phone, read_phones};
 
-pub(in super::super) async fn check(
+pub(in super::super) async fn check_if_phone_number_is_opted_out(
     context: &Context<'_>,
     input: check::Input,
 ) -> Result<check::Output> {
@@ -21,7 +21,7 @@ pub(in super::super) async fn check(
     Ok(check::Output { is_opted_out })
 }
 
-pub(in super::super) async fn list(
+pub(in super::super) async fn list_phone_numbers_opted_out(
     context: &Context<'_>,
     input: list::Input,
 ) -> Result<list::Output> {
@@ -35,7 +35,7 @@ pub(in super::super) async fn list(
 
 /// AWS allows this once in 30 days for a number. Here, the gateway may say again that its owner
 /// wants no messages.
-pub(in super::super) async fn opt_in(
+pub(in super::super) async fn opt_in_phone_number(
     context: &Context<'_>,
     input: opt_in::Input,
 ) -> Result<opt_in::Output> {

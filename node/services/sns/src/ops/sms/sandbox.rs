@@ -24,7 +24,7 @@ const PASSWORD_MS: u64 = 15 * 60 * 1000;
 const PASSWORD_DIGITS: u64 = 1_000_000;
 
 /// Sends the number a password. One that is there already gets a new one.
-pub(in super::super) async fn create(
+pub(in super::super) async fn create_sms_sandbox_phone_number(
     context: &Context<'_>,
     input: create::Input,
 ) -> Result<create::Output> {
@@ -65,7 +65,7 @@ pub(in super::super) async fn create(
     Ok(create::Output {})
 }
 
-pub(in super::super) async fn verify(
+pub(in super::super) async fn verify_sms_sandbox_phone_number(
     context: &Context<'_>,
     input: verify::Input,
 ) -> Result<verify::Output> {
@@ -89,7 +89,7 @@ pub(in super::super) async fn verify(
     Ok(verify::Output {})
 }
 
-pub(in super::super) async fn list(
+pub(in super::super) async fn list_sms_sandbox_phone_numbers(
     context: &Context<'_>,
     input: list::Input,
 ) -> Result<list::Output> {
@@ -102,7 +102,7 @@ pub(in super::super) async fn list(
     Ok(list::Output::new(&input.page, listed))
 }
 
-pub(in super::super) async fn delete(
+pub(in super::super) async fn delete_sms_sandbox_phone_number(
     context: &Context<'_>,
     input: delete::Input,
 ) -> Result<delete::Output> {

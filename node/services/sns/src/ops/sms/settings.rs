@@ -8,14 +8,20 @@ use super::super::{Context, Result};
 use super::{ensure_text_messages, known_text_messages};
 use crate::view::TextMessages;
 
-pub(in super::super) async fn get(context: &Context<'_>, input: get::Input) -> Result<get::Output> {
+pub(in super::super) async fn get_sms_attributes(
+    context: &Context<'_>,
+    input: get::Input,
+) -> Result<get::Output> {
     context.catch_up().await?;
     let view = known_text_messages(context).await?;
     let attributes = view.map(|view| view.record.attributes.clone());
     Ok(get::Output::new(&input, attributes.unwrap_or_default()))
 }
 
-pub(in super::super) async fn set(context: &Context<'_>, input: set::Input) -> Result<set::Output> {
+pub(in super::super) async fn set_sms_attributes(
+    context: &Context<'_>,
+    input: set::Input,
+) -> Result<set::Output> {
     let view = ensure_text_messages(context).await?;
     let key = view.record.key.clone().unwrap_or_default();
     // Nobody deletes it.
