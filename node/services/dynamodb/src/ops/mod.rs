@@ -10,21 +10,13 @@ use node_core::service::client::unexpected_reply;
 use crate::DynamoDb;
 use crate::view::{Table, TableView, table_key};
 
-mod backups;
-mod batch_write_item;
-mod create_table;
-mod delete_table;
-mod describe_table;
 mod find;
 mod get_items;
-mod list_tables;
 mod pending;
 mod records;
+mod tables;
 mod tags;
-mod time_to_live;
-mod token;
 mod transact_write_items;
-mod update_table;
 mod write_item;
 
 type Context<'a> = node_core::service::Context<'a, DynamoDb>;
@@ -37,15 +29,15 @@ const ATTEMPTS_MAX: usize = 256;
 node_core::handlers! {
     DynamoDb serves api_dynamodb;
     BatchGetItem => get_items::batch_get_item,
-    BatchWriteItem => batch_write_item::batch_write_item,
-    CreateTable => create_table::create_table,
+    BatchWriteItem => write_item::batch_write_item,
+    CreateTable => tables::create_table,
     DeleteItem => write_item::delete_item,
-    DeleteTable => delete_table::delete_table,
-    DescribeContinuousBackups => backups::describe_continuous_backups,
-    DescribeTable => describe_table::describe_table,
-    DescribeTimeToLive => time_to_live::describe_time_to_live,
+    DeleteTable => tables::delete_table,
+    DescribeContinuousBackups => tables::describe_continuous_backups,
+    DescribeTable => tables::describe_table,
+    DescribeTimeToLive => tables::describe_time_to_live,
     GetItem => get_items::get_item,
-    ListTables => list_tables::list_tables,
+    ListTables => tables::list_tables,
     ListTagsOfResource => tags::list_tags_of_resource,
     PutItem => write_item::put_item,
     Query => find::query,
@@ -54,10 +46,10 @@ node_core::handlers! {
     TransactGetItems => get_items::transact_get_items,
     TransactWriteItems => transact_write_items::transact_write_items,
     UntagResource => tags::untag_resource,
-    UpdateContinuousBackups => backups::update_continuous_backups,
+    UpdateContinuousBackups => tables::update_continuous_backups,
     UpdateItem => write_item::update_item,
-    UpdateTable => update_table::update_table,
-    UpdateTimeToLive => time_to_live::update_time_to_live,
+    UpdateTable => tables::update_table,
+    UpdateTimeToLive => tables::update_time_to_live,
 }
 
 /// A table that exists.

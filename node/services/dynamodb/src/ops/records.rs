@@ -11,7 +11,7 @@ use raft::command::items::{
     self, Found, ItemWrite, ItemsAnswer, ItemsOp, ListItems, ReadItems, TableItem, WriteItems,
 };
 
-use super::token::Token;
+use super::transact_write_items::Token;
 use super::{Context, Result, is_gone, unexpected_reply};
 use crate::view::TableView;
 

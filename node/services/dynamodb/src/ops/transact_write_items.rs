@@ -1,19 +1,22 @@
 //! TransactWriteItems.
+//!
+//! A transaction takes effect once because of its `ClientRequestToken`, or else the call's
+//! idempotency key. The transaction's home table remembers that with the write that decides it.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::{self, Write as _};
 
-use api_dynamodb::errors;
 use api_dynamodb::item::{Action, Write};
 use api_dynamodb::table::TableRef;
-use api_dynamodb::transact_write_items::{Input, Output};
 use api_dynamodb::transaction::{Reason, check_total};
+use api_dynamodb::{errors, transact_write_items};
 use bytes::Bytes;
 use node_core::service::fresh_invocation;
 use raft::command::items::{ItemWrite, PendingWrite, TableItem};
+use ring::digest::{self, SHA256};
 
 use super::pending::{decide, decision_record, forget_decision, settle, settled_record};
 use super::records::{Outcome, Record, has_written, read_record, text, write_once, write_records};
-use super::token::Token;
 use super::{ATTEMPTS_MAX, Context, Known, Result, find_table, gives_up, now_seconds};
 
 /// What a transaction makes of a record.
@@ -28,7 +31,10 @@ struct Change {
 /// A table and what changes there.
 type Part<'a> = (&'a Known, Vec<Change>);
 
-pub(super) async fn transact_write_items(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn transact_write_items(
+    context: &Context<'_>,
+    input: transact_write_items::Input,
+) -> Result<transact_write_items::Output> {
     let token = Token::of(context, &input);
     let named: BTreeSet<&TableRef> = input.writes.iter().map(|(table, _)| table).collect();
     let mut tables: BTreeMap<&TableRef, Known> = BTreeMap::new();
@@ -46,10 +52,10 @@ pub(super) async fn transact_write_items(context: &Context<'_>, input: Input) ->
     }
     for _ in 0..ATTEMPTS_MAX {
         let Some(parts) = changes(context, &tables, &input.writes, &token).await? else {
-            return Ok(Output {});
+            return Ok(transact_write_items::Output {});
         };
         if commit(context, parts, &token).await? == Outcome::Done {
-            return Ok(Output {});
+            return Ok(transact_write_items::Output {});
         }
     }
     Err(gives_up(context))
@@ -201,4 +207,45 @@ async fn finish(
         }
     }
     forget_decision(context, pending).await
+}
+
+/// Identifies a transaction over all its attempts.
+pub(super) struct Token {
+    /// The key in the table's window of remembered writes, 16 bytes.
+    pub(super) invocation: Bytes,
+    /// A digest of the parsed writes, so the order of members in the request does not matter.
+    pub(super) parameters: u64,
+    /// What items note as their last writer. It depends on both of the above.
+    pub(super) writer: Bytes,
+}
+
+impl Token {
+    pub(super) fn of(context: &Context<'_>, input: &transact_write_items::Input) -> Token {
+        let invocation = match &input.token {
+            Some(token) => digest_of(format_args!("{token}")),
+            None => context.invocation.clone(),
+        };
+        let writer = digest_of(format_args!("{invocation:?} {:?}", input.writes));
+        Token {
+            invocation,
+            parameters: writer.first_chunk().copied().map_or(0, u64::from_le_bytes),
+            writer,
+        }
+    }
+}
+
+/// 16 bytes of SHA-256. A checksum is too short: two tokens that collide would lose a transaction.
+fn digest_of(text: fmt::Arguments<'_>) -> Bytes {
+    let mut hasher = Hasher(digest::Context::new(&SHA256));
+    hasher.write_fmt(text).expect("a hasher takes any string");
+    Bytes::copy_from_slice(&hasher.0.finish().as_ref()[..16])
+}
+
+struct Hasher(digest::Context);
+
+impl fmt::Write for Hasher {
+    fn write_str(&mut self, part: &str) -> fmt::Result {
+        self.0.update(part.as_bytes());
+        Ok(())
+    }
 }

@@ -1,11 +1,12 @@
-//! PutItem, UpdateItem and DeleteItem.
+//! Writes and deletes items outside of transactions.
 //!
 //! The item is read with its version, and written if it still has that. Otherwise the write begins
 //! again. An item knows the call that wrote it last, so that a repetition finds its answer.
 
 use api_dynamodb::item::{ConsumedCapacity, ReturnValues, Write, WriteInput, WriteOutput};
 use api_dynamodb::value::{Item, read_item};
-use api_dynamodb::{delete_item, errors, put_item, update_item};
+use api_dynamodb::{batch_write_item, delete_item, errors, put_item, update_item};
+use futures::future::try_join_all;
 use raft::command::items::TableItem;
 
 use super::pending::settled_record;
@@ -39,7 +40,7 @@ async fn write(context: &Context<'_>, input: WriteInput) -> Result<WriteOutput> 
 }
 
 /// Writes one item. `capacity` gets the item before and after the write.
-pub(super) async fn write_one(
+async fn write_one(
     context: &Context<'_>,
     table: &Known,
     write: &Write,
@@ -82,4 +83,30 @@ pub(super) async fn write_one(
         }
     }
     Err(gives_up(context))
+}
+
+/// Writes without conditions, each for itself.
+pub(super) async fn batch_write_item(
+    context: &Context<'_>,
+    input: batch_write_item::Input,
+) -> Result<batch_write_item::Output> {
+    let mut tables = Vec::new();
+    for (table, writes) in &input.tables {
+        let table = find_table(context, table, errors::no_such_table).await?;
+        let places = writes
+            .iter()
+            .map(|write| Ok(table.keys.place(&write.key(&table.keys)?)));
+        let mut places = places.collect::<Result<Vec<_>>>()?;
+        places.sort_unstable();
+        if places.windows(2).any(|pair| pair[0] == pair[1]) {
+            return Err(errors::invalid("Provided list of item keys contains duplicates"));
+        }
+        tables.push((table, writes));
+    }
+    let writes = tables.iter().flat_map(|(table, writes)| {
+        let writes = writes.iter();
+        writes.map(|write| write_one(context, table, write, ReturnValues::None, |_, _| None))
+    });
+    try_join_all(writes).await?;
+    Ok(batch_write_item::Output::default())
 }

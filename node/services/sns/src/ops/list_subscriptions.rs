@@ -1,7 +1,8 @@
-//! ListSubscriptions: those of the caller's topics.
+//! Lists subscriptions.
 
 use api_sns::endpoint::{Endpoint, Protocol};
-use api_sns::list_subscriptions::{Input, Listed, Output};
+use api_sns::list_subscriptions::{self, Listed};
+use api_sns::list_subscriptions_by_topic;
 use api_sns::page::PAGE_LENGTH;
 use api_sns::subscription_arn::SubscriptionRef;
 use api_sns::topic_arn::TopicRef;
@@ -9,16 +10,22 @@ use api_wire::types::AccountId;
 use futures::future::join_all;
 use raft::command::topic::{List, Subscription};
 
-use super::list_topics::own_topics;
-use super::{Context, Result, read_subscriptions, subscription_ref, unexpected_reply};
+use super::topics::own_topics;
+use super::{
+    Context, Result, current_topic, read_subscriptions, subscription_ref, unexpected_reply,
+};
 use crate::view::{Topic, TopicView, topic_key};
 
 /// Topics that are asked at a time.
 const TOPICS_AT_ONCE: usize = 16;
 
+/// Those of the caller's topics.
 /// Topics know their subscriptions, and the catalog does not. So topics are asked in the order of
 /// their names until a page is full.
-pub(super) async fn list_subscriptions(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn list_subscriptions(
+    context: &Context<'_>,
+    input: list_subscriptions::Input,
+) -> Result<list_subscriptions::Output> {
     let after = input.page.after();
     // The rest of the topic with which the page before ended, and those behind it.
     let mut topics: Vec<TopicRef> = after.iter().map(|last| last.topic.clone()).collect();
@@ -37,7 +44,7 @@ pub(super) async fn list_subscriptions(context: &Context<'_>, input: Input) -> R
             break;
         }
     }
-    Ok(Output::new(&input.page, listed.into_iter()))
+    Ok(list_subscriptions::Output::new(&input.page, listed.into_iter()))
 }
 
 async fn ask(
@@ -90,4 +97,17 @@ pub(super) fn endpoint(subscription: &Subscription) -> Result<Endpoint> {
         protocol: protocol.ok_or_else(|| unexpected_reply(subscription))?,
         address: subscription.endpoint.clone(),
     })
+}
+
+pub(super) async fn list_subscriptions_by_topic(
+    context: &Context<'_>,
+    input: list_subscriptions_by_topic::Input,
+) -> Result<list_subscriptions_by_topic::Output> {
+    let topic = current_topic(context, &input.topic).await?;
+    let after = input.page.after();
+    let listed = of_topic(context, &input.topic, &topic, after).await?;
+    Ok(list_subscriptions_by_topic::Output::new(
+        &input.page,
+        listed.into_iter(),
+    ))
 }

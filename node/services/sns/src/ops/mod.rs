@@ -17,34 +17,21 @@ use raft::command::topic::{
 use crate::Sns;
 use crate::view::{TopicView, TopicViewExt, topic_key};
 
-mod add_permission;
 mod alone;
 mod certificate;
-mod change_topic;
 mod companions;
-mod confirm_subscription;
 mod confirmations;
-mod create_topic;
-mod data_protection;
-mod delete_topic;
-mod gateways;
-mod get_subscription_attributes;
-mod get_topic_attributes;
 mod items;
 mod list_subscriptions;
-mod list_subscriptions_by_topic;
-mod list_topics;
 mod platform;
 mod protect;
 mod publish;
-mod publish_batch;
-mod remove_permission;
-mod set_subscription_attributes;
-mod set_topic_attributes;
 mod sms;
 mod subscribe;
+mod subscription_attributes;
 mod tags;
-mod unsubscribe;
+mod topic_attributes;
+mod topics;
 
 pub(crate) use certificate::certificate;
 
@@ -53,48 +40,48 @@ type Result<T> = std::result::Result<T, ApiError>;
 
 node_core::handlers! {
     Sns serves api_sns;
-    AddPermission => add_permission::add_permission,
-    CheckIfPhoneNumberIsOptedOut => sms::opted_out::check_if_phone_number_is_opted_out,
-    ConfirmSubscription => confirm_subscription::confirm_subscription,
-    CreatePlatformApplication => platform::create_application::create_platform_application,
-    CreatePlatformEndpoint => platform::create_endpoint::create_platform_endpoint,
-    CreateSMSSandboxPhoneNumber => sms::sandbox::create_sms_sandbox_phone_number,
-    CreateTopic => create_topic::create_topic,
-    DeleteEndpoint => platform::endpoints::delete_endpoint,
-    DeletePlatformApplication => platform::applications::delete_platform_application,
-    DeleteSMSSandboxPhoneNumber => sms::sandbox::delete_sms_sandbox_phone_number,
-    DeleteTopic => delete_topic::delete_topic,
-    GetDataProtectionPolicy => data_protection::get_data_protection_policy,
-    GetEndpointAttributes => platform::endpoints::get_endpoint_attributes,
-    GetPlatformApplicationAttributes => platform::applications::get_platform_application_attributes,
-    GetSMSAttributes => sms::settings::get_sms_attributes,
-    GetSMSSandboxAccountStatus => sms::origination::get_sms_sandbox_account_status,
-    GetSubscriptionAttributes => get_subscription_attributes::get_subscription_attributes,
-    GetTopicAttributes => get_topic_attributes::get_topic_attributes,
-    ListEndpointsByPlatformApplication => platform::endpoints::list_endpoints_by_platform_application,
-    ListOriginationNumbers => sms::origination::list_origination_numbers,
-    ListPhoneNumbersOptedOut => sms::opted_out::list_phone_numbers_opted_out,
-    ListPlatformApplications => platform::applications::list_platform_applications,
-    ListSMSSandboxPhoneNumbers => sms::sandbox::list_sms_sandbox_phone_numbers,
+    AddPermission => topic_attributes::add_permission,
+    CheckIfPhoneNumberIsOptedOut => sms::check_if_phone_number_is_opted_out,
+    ConfirmSubscription => subscribe::confirm_subscription,
+    CreatePlatformApplication => platform::create_platform_application,
+    CreatePlatformEndpoint => platform::create_platform_endpoint,
+    CreateSMSSandboxPhoneNumber => sms::create_sms_sandbox_phone_number,
+    CreateTopic => topics::create_topic,
+    DeleteEndpoint => platform::delete_endpoint,
+    DeletePlatformApplication => platform::delete_platform_application,
+    DeleteSMSSandboxPhoneNumber => sms::delete_sms_sandbox_phone_number,
+    DeleteTopic => topics::delete_topic,
+    GetDataProtectionPolicy => topic_attributes::get_data_protection_policy,
+    GetEndpointAttributes => platform::get_endpoint_attributes,
+    GetPlatformApplicationAttributes => platform::get_platform_application_attributes,
+    GetSMSAttributes => sms::get_sms_attributes,
+    GetSMSSandboxAccountStatus => sms::get_sms_sandbox_account_status,
+    GetSubscriptionAttributes => subscription_attributes::get_subscription_attributes,
+    GetTopicAttributes => topic_attributes::get_topic_attributes,
+    ListEndpointsByPlatformApplication => platform::list_endpoints_by_platform_application,
+    ListOriginationNumbers => sms::list_origination_numbers,
+    ListPhoneNumbersOptedOut => sms::list_phone_numbers_opted_out,
+    ListPlatformApplications => platform::list_platform_applications,
+    ListSMSSandboxPhoneNumbers => sms::list_sms_sandbox_phone_numbers,
     ListSubscriptions => list_subscriptions::list_subscriptions,
-    ListSubscriptionsByTopic => list_subscriptions_by_topic::list_subscriptions_by_topic,
+    ListSubscriptionsByTopic => list_subscriptions::list_subscriptions_by_topic,
     ListTagsForResource => tags::list_tags_for_resource,
-    ListTopics => list_topics::list_topics,
-    OptInPhoneNumber => sms::opted_out::opt_in_phone_number,
+    ListTopics => topics::list_topics,
+    OptInPhoneNumber => sms::opt_in_phone_number,
     Publish => publish::publish,
-    PublishBatch => publish_batch::publish_batch,
-    PutDataProtectionPolicy => data_protection::put_data_protection_policy,
-    RemovePermission => remove_permission::remove_permission,
-    SetEndpointAttributes => platform::endpoints::set_endpoint_attributes,
-    SetPlatformApplicationAttributes => platform::applications::set_platform_application_attributes,
-    SetSMSAttributes => sms::settings::set_sms_attributes,
-    SetSubscriptionAttributes => set_subscription_attributes::set_subscription_attributes,
-    SetTopicAttributes => set_topic_attributes::set_topic_attributes,
+    PublishBatch => publish::publish_batch,
+    PutDataProtectionPolicy => topic_attributes::put_data_protection_policy,
+    RemovePermission => topic_attributes::remove_permission,
+    SetEndpointAttributes => platform::set_endpoint_attributes,
+    SetPlatformApplicationAttributes => platform::set_platform_application_attributes,
+    SetSMSAttributes => sms::set_sms_attributes,
+    SetSubscriptionAttributes => subscription_attributes::set_subscription_attributes,
+    SetTopicAttributes => topic_attributes::set_topic_attributes,
     Subscribe => subscribe::subscribe,
     TagResource => tags::tag_resource,
-    Unsubscribe => unsubscribe::unsubscribe,
+    Unsubscribe => subscribe::unsubscribe,
     UntagResource => tags::untag_resource,
-    VerifySMSSandboxPhoneNumber => sms::sandbox::verify_sms_sandbox_phone_number,
+    VerifySMSSandboxPhoneNumber => sms::verify_sms_sandbox_phone_number,
 }
 
 /// A topic that must exist.

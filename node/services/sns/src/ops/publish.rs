@@ -1,8 +1,9 @@
-//! Publish.
+//! Publishes messages to a topic, a platform endpoint or a phone.
 
 use api_sns::data_protection::Audit;
 use api_sns::message::{Published, trace};
-use api_sns::publish::{Input, Output, Target};
+use api_sns::publish::{self, Target};
+use api_sns::publish_batch::{self, Entry, Failed, Sent};
 use api_sqs::message_attributes;
 use api_sqs::sequence_number::SequenceNumber;
 use api_wire::error;
@@ -18,37 +19,40 @@ use super::protect::{self, Admitted};
 use super::{Context, Result, ask_topic, find_topic, platform, sms, unexpected_reply};
 use crate::view::TopicView;
 
-pub(super) async fn publish(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn publish(
+    context: &Context<'_>,
+    input: publish::Input,
+) -> Result<publish::Output> {
     let topic = match &input.target {
         Target::Topic(topic) => find_topic(context, topic).await?,
         Target::Endpoint(endpoint) => {
-            let published = platform::publish::publish(context, endpoint, input.message);
-            return published.await.map(Output::alone);
+            let published = platform::publish(context, endpoint, input.message);
+            return published.await.map(publish::Output::alone);
         }
         Target::Phone(number) => {
-            let published = sms::publish::publish(context, number, input.message);
-            return published.await.map(Output::alone);
+            let published = sms::publish(context, number, input.message);
+            return published.await.map(publish::Output::alone);
         }
     };
     let message = input.message.prepare(&topic.settings)?;
     let message = protect::admit(context, &topic, message).await?;
     let mut published = add(context, &topic, vec![message]).await?;
     let published = published.pop().ok_or_else(error::internal_failure)?;
-    Ok(Output {
+    Ok(publish::Output {
         message_id: published.id,
         sequence_number: published.sequence,
     })
 }
 
 /// A message that is in the topic's log.
-pub(super) struct Added {
+struct Added {
     pub(super) id: MessageId,
     /// On FIFO topics.
     pub(super) sequence: Option<SequenceNumber>,
 }
 
 /// Adds messages to a topic.
-pub(super) async fn add(
+async fn add(
     context: &Context<'_>,
     topic: &TopicView,
     messages: Vec<Admitted>,
@@ -121,4 +125,37 @@ pub(super) fn attributes(own: Vec<message_attributes::MessageAttribute>, call: &
         ..Attributes::default()
     };
     attributes.encode_to_vec().into()
+}
+
+pub(super) async fn publish_batch(
+    context: &Context<'_>,
+    input: publish_batch::Input,
+) -> Result<publish_batch::Output> {
+    let topic = find_topic(context, &input.topic).await?;
+    let mut output = publish_batch::Output::default();
+    let (mut ids, mut messages) = (Vec::new(), Vec::new());
+    for Entry { id, content } in input.prepare(&topic.settings)? {
+        let admitted = match content {
+            Ok(message) => protect::admit(context, &topic, message).await,
+            Err(error) => Err(error),
+        };
+        match admitted {
+            Ok(message) => {
+                ids.push(id);
+                messages.push(message);
+            }
+            Err(error) => output.failed.push(Failed::new(id, &error)),
+        }
+    }
+    if messages.is_empty() {
+        return Ok(output);
+    }
+    let added = add(context, &topic, messages).await?;
+    let sent = ids.into_iter().zip(added).map(|(id, added)| Sent {
+        id,
+        message_id: added.id,
+        sequence_number: added.sequence,
+    });
+    output.successful.extend(sent);
+    Ok(output)
 }

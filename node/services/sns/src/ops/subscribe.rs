@@ -1,35 +1,41 @@
-//! Subscribe. A resource of an account, such as a queue, gets messages at once. HTTP endpoints and
-//! email addresses have to confirm that they want them. The same call asks them again.
+//! Creates, confirms and ends subscriptions.
 
 use std::time::Duration;
 
 use api_sns::endpoint::{Endpoint, Protocol};
-use api_sns::errors;
 use api_sns::platform::EndpointRef;
-use api_sns::subscribe::{Input, Output};
 use api_sns::subscription_attributes::SubscriptionSettings;
+use api_sns::{confirm_subscription, errors, subscribe, unsubscribe};
 use raft::command::topic::{
-    DeliveryKind, Subscribe, Subscription, TopicAnswer, TopicOp, TopicRefusal,
+    Confirm, DeliveryKind, Subscribe, Subscription, TopicAnswer, TopicOp, TopicRefusal, Unsubscribe,
 };
 
 use super::companions::{find_or_make, until_all_deliver};
+use super::confirmations::{self, topic_of_token};
 use super::platform::find_device;
-use super::set_subscription_attributes::replay;
+use super::subscription_attributes::replay;
 use super::{
-    Context, Result, ask_topic, confirmations, find_topic, gateways, subscription_ref,
-    unexpected_reply,
+    Context, Result, ask_topic, find_subscription, find_topic, subscription_ref, unexpected_reply,
 };
-use crate::view::{Deliveries, PlatformApplication, Topic, application_key, deliveries_key};
+use crate::view::{
+    Deliveries, PlatformApplication, Topic, application_key, deliveries_key, topic_key,
+};
+use crate::workers::endpoints::invoke_url;
 
 /// How long a call waits for the key that signs notifications. Making it usually takes less than a
 /// second.
 const KEY_TIMEOUT: Duration = Duration::from_secs(5);
 
-pub(super) async fn subscribe(context: &Context<'_>, input: Input) -> Result<Output> {
+/// A resource of an account, such as a queue, gets messages at once. HTTP endpoints and email
+/// addresses have to confirm that they want them. The same call asks them again.
+pub(super) async fn subscribe(
+    context: &Context<'_>,
+    input: subscribe::Input,
+) -> Result<subscribe::Output> {
     let topic = find_topic(context, &input.topic).await?;
     input.check_with(&topic.settings)?;
     let protocol = input.endpoint.protocol;
-    check(context, &input.endpoint).await?;
+    check_endpoint(context, &input.endpoint).await?;
     let signing = &context.service.signing;
     if protocol != Protocol::Sqs {
         find_or_make::<Deliveries<Topic>>(context, &deliveries_key(&input.topic)).await?;
@@ -83,12 +89,16 @@ pub(super) async fn subscribe(context: &Context<'_>, input: Input) -> Result<Out
         confirmations::send(context, &input.topic, &topic, &subscription, kind, token).await?;
     }
     let arn = subscription_ref(&input.topic, &subscription)?;
-    Ok(Output::new(&arn, subscription.is_pending(), input.return_arn))
+    Ok(subscribe::Output::new(
+        &arn,
+        subscription.is_pending(),
+        input.return_arn,
+    ))
 }
 
 /// Checks that messages can reach an endpoint. A queue may come later.
-async fn check(context: &Context<'_>, endpoint: &Endpoint) -> Result<()> {
-    gateways::check(context, endpoint.protocol)?;
+async fn check_endpoint(context: &Context<'_>, endpoint: &Endpoint) -> Result<()> {
+    check_gateway(context, endpoint.protocol)?;
     if !matches!(
         endpoint.protocol,
         Protocol::Sqs | Protocol::Http | Protocol::Https
@@ -96,7 +106,7 @@ async fn check(context: &Context<'_>, endpoint: &Endpoint) -> Result<()> {
         until_all_deliver(context).await?;
     }
     match endpoint.protocol {
-        Protocol::Lambda => gateways::check_function(context, &endpoint.address),
+        Protocol::Lambda => check_function(context, &endpoint.address),
         Protocol::Application => {
             let device = EndpointRef::read(&endpoint.address);
             let device = device.ok_or_else(errors::endpoint_does_not_exist)?;
@@ -109,5 +119,110 @@ async fn check(context: &Context<'_>, endpoint: &Endpoint) -> Result<()> {
             found.map(drop).ok_or_else(missing)
         }
         _ => Ok(()),
+    }
+}
+
+/// As on AWS, the token decides: `TopicArn` only has to be in the same region.
+pub(super) async fn confirm_subscription(
+    context: &Context<'_>,
+    input: confirm_subscription::Input,
+) -> Result<confirm_subscription::Output> {
+    let mut named = topic_of_token(context, &input.token);
+    if named.is_none() && context.catch_up().await.is_ok() {
+        named = topic_of_token(context, &input.token);
+    }
+    let named = named.filter(|named| named.region == input.topic.region);
+    let name = named.unwrap_or(input.topic);
+    // AWS: a topic that does not exist has no subscription that waits for the token.
+    let topic = context.resource(&topic_key(&name)).await?;
+    let topic = topic.ok_or_else(errors::unknown_token)?;
+    let confirm = Confirm {
+        token: input.token,
+        // AWS: this counts only if the request is signed.
+        authenticated: input.authenticate_on_unsubscribe
+            && context.call.caller.access_key.is_some(),
+    };
+    match ask_topic(context, &topic, TopicOp::Confirm(confirm)).await? {
+        TopicAnswer::Subscription(subscription) => Ok(confirm_subscription::Output {
+            subscription_arn: subscription_ref(&name, &subscription)?,
+        }),
+        TopicAnswer::Refused(_) => Err(errors::unknown_token()),
+        other => Err(unexpected_reply(&other)),
+    }
+}
+
+/// A subscription that does not exist is no error.
+pub(super) async fn unsubscribe(
+    context: &Context<'_>,
+    input: unsubscribe::Input,
+) -> Result<unsubscribe::Output> {
+    let found = find_subscription(context, &input.subscription).await;
+    let (topic, subscription) = match found {
+        Err(error) if error == errors::subscription_does_not_exist() => {
+            return Ok(unsubscribe::Output {});
+        }
+        found => found?,
+    };
+    if subscription.is_pending() {
+        return Err(errors::subscription_is_pending());
+    }
+    if subscription.authenticated && context.call.caller.access_key.is_none() {
+        return Err(errors::unsubscribe_needs_signature());
+    }
+    let token = match asks_endpoint(context, &subscription) {
+        true => confirmations::new_token(&topic)?,
+        false => String::new(),
+    };
+    let end = Unsubscribe {
+        id: subscription.id.clone(),
+        token: token.clone(),
+    };
+    ask_topic(context, &topic, TopicOp::Unsubscribe(end)).await?;
+    if !token.is_empty() {
+        let (name, kind) = (&input.subscription.topic, DeliveryKind::UnsubscribeConfirmation);
+        confirmations::send(context, name, &topic, &subscription, kind, &token).await?;
+    }
+    Ok(unsubscribe::Output {})
+}
+
+/// AWS lets an endpoint restore a subscription that somebody else than its owner has ended, such as
+/// who followed the link in a message.
+fn asks_endpoint(context: &Context<'_>, subscription: &Subscription) -> bool {
+    let caller = &context.call.caller;
+    let is_owner = caller.access_key.is_some() && caller.account.as_str() == subscription.owner;
+    let protocol = Protocol::named(&subscription.protocol);
+    !is_owner && matches!(protocol, Some(Protocol::Http | Protocol::Https))
+}
+
+/// Checks that this node has a way to endpoints of a protocol.
+///
+/// # Errors
+/// `InvalidParameter` with the flag that gives it one.
+pub(super) fn check_gateway(context: &Context<'_>, protocol: Protocol) -> Result<()> {
+    let gateways = &context.service.config.gateways;
+    let has_inbox = gateways.inbox.is_some();
+    let (is_there, flag) = match protocol {
+        Protocol::Email | Protocol::EmailJson => {
+            (has_inbox || gateways.mail.is_some(), "--smtp-url")
+        }
+        Protocol::Sms => (has_inbox || gateways.texts.is_some(), "--sms-gateway"),
+        Protocol::Lambda => (!gateways.functions.is_empty(), "--lambda-endpoint"),
+        Protocol::Firehose => return Err(errors::not_delivered(protocol)),
+        Protocol::Application | Protocol::Http | Protocol::Https | Protocol::Sqs => (true, ""),
+    };
+    match is_there {
+        true => Ok(()),
+        false => Err(errors::no_gateway(protocol, flag)),
+    }
+}
+
+/// Checks that this node knows where to invoke a function.
+///
+/// # Errors
+/// As for [`check_gateway`].
+fn check_function(context: &Context<'_>, arn: &str) -> Result<()> {
+    match invoke_url(&context.service.config.gateways, arn) {
+        Some(_) => Ok(()),
+        None => Err(errors::no_gateway(Protocol::Lambda, "--lambda-endpoint")),
     }
 }

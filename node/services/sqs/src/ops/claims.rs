@@ -9,7 +9,7 @@ use futures::future::try_join_all;
 use node_core::routing::catalog::Partition;
 use raft::command::queue::{Claim, ClaimEntry, Holder, QueueAnswer, QueueOp, SendEntry, SentEntry};
 
-use super::send_to_partitions::{Added, added, put_by_group};
+use super::send::{Added, added, put_by_group};
 use super::{Context, Result, ask_partition, unexpected_reply};
 use crate::view::{QueueView, QueueViewExt};
 

@@ -19,65 +19,46 @@ use raft::types::GroupId;
 use crate::Sqs;
 use crate::view::{QueueView, first_sequence_number, key_of};
 
-mod add_permission;
-mod cancel_message_move_task;
-mod change_message_visibility;
-mod change_message_visibility_batch;
+mod attributes;
 mod claims;
-mod create_queue;
-mod delete_message;
-mod delete_message_batch;
-mod delete_queue;
-mod get_queue_attributes;
-mod get_queue_url;
-mod list_dead_letter_source_queues;
-mod list_message_move_tasks;
-mod list_queue_tags;
-mod list_queues;
 mod move_tasks;
-mod purge_queue;
+mod permissions;
+mod queues;
 mod receipts;
+mod receive;
 mod receive_from_partitions;
-mod receive_message;
 mod refusals;
-mod remove_permission;
-mod send_message;
-mod send_message_batch;
-mod send_to_partitions;
-mod set_queue_attributes;
-mod start_message_move_task;
-mod tag_queue;
-mod untag_queue;
-mod urls;
+mod send;
+mod tags;
 
 type Context<'a> = node_core::service::Context<'a, Sqs>;
 type Result<T> = std::result::Result<T, ApiError>;
 
 node_core::handlers! {
     Sqs serves api_sqs;
-    AddPermission => add_permission::add_permission,
-    CancelMessageMoveTask => cancel_message_move_task::cancel_message_move_task,
-    ChangeMessageVisibility => change_message_visibility::change_message_visibility,
-    ChangeMessageVisibilityBatch => change_message_visibility_batch::change_message_visibility_batch,
-    CreateQueue => create_queue::create_queue,
-    DeleteMessage => delete_message::delete_message,
-    DeleteMessageBatch => delete_message_batch::delete_message_batch,
-    DeleteQueue => delete_queue::delete_queue,
-    GetQueueAttributes => get_queue_attributes::get_queue_attributes,
-    GetQueueUrl => get_queue_url::get_queue_url,
-    ListDeadLetterSourceQueues => list_dead_letter_source_queues::list_dead_letter_source_queues,
-    ListMessageMoveTasks => list_message_move_tasks::list_message_move_tasks,
-    ListQueueTags => list_queue_tags::list_queue_tags,
-    ListQueues => list_queues::list_queues,
-    PurgeQueue => purge_queue::purge_queue,
-    ReceiveMessage => receive_message::receive_message,
-    RemovePermission => remove_permission::remove_permission,
-    SendMessage => send_message::send_message,
-    SendMessageBatch => send_message_batch::send_message_batch,
-    SetQueueAttributes => set_queue_attributes::set_queue_attributes,
-    StartMessageMoveTask => start_message_move_task::start_message_move_task,
-    TagQueue => tag_queue::tag_queue,
-    UntagQueue => untag_queue::untag_queue,
+    AddPermission => permissions::add_permission,
+    CancelMessageMoveTask => move_tasks::cancel_message_move_task,
+    ChangeMessageVisibility => receipts::change_message_visibility,
+    ChangeMessageVisibilityBatch => receipts::change_message_visibility_batch,
+    CreateQueue => queues::create_queue,
+    DeleteMessage => receipts::delete_message,
+    DeleteMessageBatch => receipts::delete_message_batch,
+    DeleteQueue => queues::delete_queue,
+    GetQueueAttributes => attributes::get_queue_attributes,
+    GetQueueUrl => queues::get_queue_url,
+    ListDeadLetterSourceQueues => queues::list_dead_letter_source_queues,
+    ListMessageMoveTasks => move_tasks::list_message_move_tasks,
+    ListQueueTags => tags::list_queue_tags,
+    ListQueues => queues::list_queues,
+    PurgeQueue => queues::purge_queue,
+    ReceiveMessage => receive::receive_message,
+    RemovePermission => permissions::remove_permission,
+    SendMessage => send::send_message,
+    SendMessageBatch => send::send_message_batch,
+    SetQueueAttributes => attributes::set_queue_attributes,
+    StartMessageMoveTask => move_tasks::start_message_move_task,
+    TagQueue => tags::tag_queue,
+    UntagQueue => tags::untag_queue,
 }
 
 /// A queue that must exist.

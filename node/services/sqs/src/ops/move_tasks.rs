@@ -1,12 +1,96 @@
-//! What the operations about message move tasks share.
+//! Starts, cancels and lists message move tasks. `workers/move_tasks` runs them.
 
 use api_sqs::errors::{self, QUEUE_DOES_NOT_EXIST};
+use api_sqs::list_message_move_tasks::{self, Task};
+use api_sqs::move_task::{Status, TASKS_MAX, TaskHandle};
 use api_sqs::queue_arn::QueueArn;
+use api_sqs::{cancel_message_move_task, start_message_move_task};
 use api_wire::error::ApiError;
+use api_wire::types::MessageId;
+use bytes::Bytes;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, ResourceKey};
-use raft::command::move_tasks::MoveTask;
+use raft::command::move_tasks::{CancelMoveTask, MoveStatus, MoveTask, StartMoveTask};
 
-use super::{Context, Result, ask_catalog, unexpected_reply};
+use super::{Context, Result, ask_catalog, message_id, unexpected_reply};
+use crate::view::key_of;
+
+pub(super) async fn start_message_move_task(
+    context: &Context<'_>,
+    input: start_message_move_task::Input,
+) -> Result<start_message_move_task::Output> {
+    // A request's id is a random UUID, which will do for the task.
+    let id = MessageId::parse(context.request_id)
+        .ok_or_else(|| unexpected_reply(&context.request_id))?;
+    let command = StartMoveTask {
+        id: Bytes::copy_from_slice(&id.0),
+        source: Some(key_of(&input.source.0)),
+        destination: input.destination.as_ref().map(|arn| key_of(&arn.0)),
+        rate_max: input.rate_max.unwrap_or(0),
+        tasks_max: TASKS_MAX,
+    };
+    let task = perform(context, CatalogOp::StartMoveTask(command)).await?;
+    let MessageId(id) = message_id(&task.id)?;
+    let source = input.source;
+    Ok(start_message_move_task::Output {
+        task_handle: TaskHandle { id, source },
+    })
+}
+
+pub(super) async fn cancel_message_move_task(
+    context: &Context<'_>,
+    input: cancel_message_move_task::Input,
+) -> Result<cancel_message_move_task::Output> {
+    let command = CancelMoveTask {
+        id: Bytes::copy_from_slice(&input.task.id),
+        source: Some(key_of(&input.task.source.0)),
+    };
+    let task = perform(context, CatalogOp::CancelMoveTask(command)).await?;
+    Ok(cancel_message_move_task::Output {
+        approximate_number_of_messages_moved: task.moved(),
+    })
+}
+
+pub(super) async fn list_message_move_tasks(
+    context: &Context<'_>,
+    input: list_message_move_tasks::Input,
+) -> Result<list_message_move_tasks::Output> {
+    context.catch_up().await?;
+    let source = key_of(&input.source.0);
+    let tasks: Option<Vec<MoveTask>> = context.backend.catalog.read(|catalog| {
+        catalog.resource(&source)?;
+        let latest = catalog.move_tasks_of(&source).take(input.results_max as usize);
+        Some(latest.cloned().collect())
+    });
+    let tasks = tasks.ok_or_else(|| errors::resource_not_found("SourceArn"))?;
+    let results = tasks.iter().map(|task| shown(task, &input));
+    Ok(list_message_move_tasks::Output {
+        results: results.collect::<Result<_>>()?,
+    })
+}
+
+fn shown(task: &MoveTask, input: &list_message_move_tasks::Input) -> Result<Task> {
+    let MessageId(id) = message_id(&task.id)?;
+    let source = input.source.clone();
+    let status = match task.status() {
+        MoveStatus::Running => Status::Running,
+        MoveStatus::Cancelling => Status::Cancelling,
+        MoveStatus::Completed => Status::Completed,
+        MoveStatus::Cancelled => Status::Cancelled,
+        MoveStatus::Failed => Status::Failed,
+        MoveStatus::Unspecified => return Err(unexpected_reply(task)),
+    };
+    Ok(Task {
+        task_handle: (status == Status::Running).then_some(TaskHandle { id, source }),
+        status,
+        source_arn: input.source.clone(),
+        destination_arn: task.destination.as_ref().map(arn).transpose()?,
+        max_number_of_messages_per_second: Some(task.rate_max).filter(|rate| *rate > 0),
+        approximate_number_of_messages_moved: task.moved(),
+        approximate_number_of_messages_to_move: task.to_move(),
+        failure_reason: Some(task.failure.clone()).filter(|reason| !reason.is_empty()),
+        started_timestamp: task.started_ms,
+    })
+}
 
 /// The ARN of a resource.
 pub(super) fn arn(key: &ResourceKey) -> Result<QueueArn> {
@@ -16,7 +100,7 @@ pub(super) fn arn(key: &ResourceKey) -> Result<QueueArn> {
 
 /// Gets a command about a task done. That there is no source is said in other words here than
 /// elsewhere.
-pub(super) async fn perform(context: &Context<'_>, op: CatalogOp) -> Result<MoveTask> {
+async fn perform(context: &Context<'_>, op: CatalogOp) -> Result<MoveTask> {
     let answer = ask_catalog(context, op).await;
     match answer.map_err(in_other_words)? {
         CatalogAnswer::MoveTask(task) => Ok(*task),

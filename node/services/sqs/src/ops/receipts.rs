@@ -1,19 +1,101 @@
-//! What the operations on received messages have in common: receipt handles on their way to the
-//! machine, and what became of them on their way back.
+//! Deletes received messages, or changes their visibility. A receipt handle names the partition.
 
+use std::iter;
 use std::sync::Arc;
 
 use api_sqs::batch::{BatchOutput, DoneEntry, Entry, EntryId, Failed};
+use api_sqs::change_message_visibility::{self, Change};
 use api_sqs::queue_url::QueueRef;
 use api_sqs::receipt::ReceiptHandle;
-use api_sqs::{Done, errors};
+use api_sqs::{
+    Done, change_message_visibility_batch, delete_message, delete_message_batch, errors,
+};
 use api_wire::error;
 use node_core::routing::catalog::Partition;
-use raft::command::queue::{Outcome, QueueAnswer, QueueOp, Receipt};
+use raft::command::queue::{
+    ChangeVisibility, Delete, Outcome, QueueAnswer, QueueOp, Receipt, VisibilityEntry,
+};
 use raft::types::GroupId;
 
 use super::{Context, Result, ask_partition, current_queue, find_queue, unexpected_reply};
 use crate::view::QueueView;
+
+pub(super) async fn delete_message(
+    context: &Context<'_>,
+    input: delete_message::Input,
+) -> Result<Done> {
+    let handle = match input.receipt {
+        Ok(handle) => handle,
+        // That there is no such queue comes first.
+        Err(error) => return find_queue(context, &input.queue).await.and(Err(error)),
+    };
+    let queue = queue_of(context, &input.queue, iter::once(&handle)).await?;
+    let partition = partition(&handle, &queue)?;
+    let op = QueueOp::Delete(Delete {
+        receipts: vec![receipt(&handle)],
+    });
+    let answer = ask_partition(context, partition, op, None).await?;
+    single(&answer, &handle, 0)
+}
+
+pub(super) async fn delete_message_batch(
+    context: &Context<'_>,
+    input: delete_message_batch::Input,
+) -> Result<delete_message_batch::Output> {
+    batch(
+        context,
+        &input.queue,
+        input.entries,
+        |handle| (*handle, 0),
+        delete_command,
+    )
+    .await
+}
+
+fn delete_command(handles: Vec<&ReceiptHandle>) -> QueueOp {
+    QueueOp::Delete(Delete {
+        receipts: handles.into_iter().map(receipt).collect(),
+    })
+}
+
+pub(super) async fn change_message_visibility(
+    context: &Context<'_>,
+    input: change_message_visibility::Input,
+) -> Result<Done> {
+    let change = match input.change {
+        Ok(change) => change,
+        // That there is no such queue comes first.
+        Err(error) => return find_queue(context, &input.queue).await.and(Err(error)),
+    };
+    let queue = queue_of(context, &input.queue, iter::once(&change.receipt)).await?;
+    let partition = partition(&change.receipt, &queue)?;
+    let op = QueueOp::ChangeVisibility(ChangeVisibility {
+        entries: vec![entry(&change)],
+    });
+    let answer = ask_partition(context, partition, op, None).await?;
+    single(&answer, &change.receipt, change.visibility_timeout_seconds)
+}
+
+pub(super) fn entry(change: &Change) -> VisibilityEntry {
+    VisibilityEntry {
+        receipt: Some(receipt(&change.receipt)),
+        visibility_ms: u64::from(change.visibility_timeout_seconds) * 1000,
+    }
+}
+
+pub(super) async fn change_message_visibility_batch(
+    context: &Context<'_>,
+    input: change_message_visibility_batch::Input,
+) -> Result<change_message_visibility_batch::Output> {
+    let asked = |change: &Change| (change.receipt, change.visibility_timeout_seconds);
+    batch(context, &input.queue, input.entries, asked, change_command).await
+}
+
+fn change_command(changes: Vec<&Change>) -> QueueOp {
+    QueueOp::ChangeVisibility(ChangeVisibility {
+        entries: changes.into_iter().map(entry).collect(),
+    })
+}
 
 /// What a handle stands for within its partition.
 pub(super) fn receipt(handle: &ReceiptHandle) -> Receipt {
@@ -25,7 +107,7 @@ pub(super) fn receipt(handle: &ReceiptHandle) -> Receipt {
 
 /// The queue with the partitions that gave these handles, as far as there are such partitions: one
 /// of them may be newer than what this node knows.
-pub(super) async fn queue_of(
+async fn queue_of(
     context: &Context<'_>,
     name: &QueueRef,
     mut handles: impl Iterator<Item = &ReceiptHandle>,
@@ -44,11 +126,7 @@ pub(super) fn partition<'a>(handle: &ReceiptHandle, queue: &'a QueueView) -> Res
 }
 
 /// The outcome of the one receipt of a command.
-pub(super) fn single(
-    answer: &QueueAnswer,
-    handle: &ReceiptHandle,
-    timeout_seconds: u32,
-) -> Result<Done> {
+fn single(answer: &QueueAnswer, handle: &ReceiptHandle, timeout_seconds: u32) -> Result<Done> {
     match answer {
         QueueAnswer::Outcomes(outcomes) if outcomes.outcomes.len() == 1 => {
             outcome(outcomes.outcomes[0], handle, timeout_seconds)

@@ -1,11 +1,10 @@
-//! ReceiveMessage.
+//! ReceiveMessage: its command, and its reply. `receive_from_partitions.rs` asks the partitions.
 
 use std::time::Duration;
 
-use api_sqs::errors;
 use api_sqs::message_attributes::MessageAttribute;
 use api_sqs::receipt::ReceiptHandle;
-use api_sqs::receive_message::{self, Input, Output};
+use api_sqs::{errors, receive_message};
 use node_core::routing::catalog::Partition;
 use prost::Message;
 use raft::command::queue::{Attributes, Delivered, Outcome, Receive};
@@ -15,7 +14,10 @@ use super::receive_from_partitions::{self, Answer};
 use super::{Context, Result, find_queue, message_id, sequence_number, unexpected_reply};
 use crate::view::{Queue, QueueView};
 
-pub(super) async fn receive_message(context: &Context<'_>, input: Input) -> Result<Output> {
+pub(super) async fn receive_message(
+    context: &Context<'_>,
+    input: receive_message::Input,
+) -> Result<receive_message::Output> {
     let queue = find_queue(context, &input.queue).await?;
     let seconds = |own: Option<u32>, queues_ms: u64| own.map_or(queues_ms, |s| u64::from(s) * 1000);
     let command = |queue: &QueueView, partition: &Partition| Receive {
@@ -47,7 +49,10 @@ pub(super) async fn receive_message(context: &Context<'_>, input: Input) -> Resu
             let deliveries = deliveries.into_iter();
             let delivered =
                 deliveries.map(|(group, message)| delivered(&taken.queue, group, message));
-            Ok(Output::new(delivered.collect::<Result<_>>()?, &input.selection))
+            Ok(receive_message::Output::new(
+                delivered.collect::<Result<_>>()?,
+                &input.selection,
+            ))
         }
         Answer::Refused(outcome) if outcome == i32::from(Outcome::TooManyInFlight) => {
             Err(errors::too_many_in_flight())

@@ -1,16 +1,18 @@
-//! SetQueueAttributes.
+//! A queue's attributes.
 
 use std::time::Duration;
 
-use api_sqs::Done;
+use api_sqs::get_queue_attributes::{self, QueueState};
 use api_sqs::queue_url::QueueRef;
-use api_sqs::set_queue_attributes::Input;
+use api_sqs::{Done, set_queue_attributes};
 use api_wire::error;
 use futures::future::join_all;
+use node_core::routing::catalog::Partition;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason, SetAttributes};
 use raft::command::queue::QueueOp;
 use raft::level::Level;
 use raft::machine::catalog::Catalog;
+use raft::peers::pb::CountsReply;
 
 use super::{Context, Result, ask_partition, current_queue, refusals, unexpected_reply};
 use crate::view::QueueViewExt;
@@ -20,9 +22,43 @@ const ATTEMPTS_MAX: usize = 8;
 /// How long telling a partition may take.
 const TELLING_MAX: Duration = Duration::from_secs(1);
 
+/// The numbers of messages come from the partitions' leaders.
+pub(super) async fn get_queue_attributes(
+    context: &Context<'_>,
+    input: get_queue_attributes::Input,
+) -> Result<get_queue_attributes::Output> {
+    let queue = current_queue(context, &input.queue).await?;
+    let mut counts = CountsReply::default();
+    if input.wants_counts() {
+        for Partition {
+            group, replicas, ..
+        } in &queue.partitions
+        {
+            let counted = context.backend.router.counts(*group, replicas).await;
+            let counted = counted.ok_or_else(error::service_unavailable)?;
+            counts.visible += counted.visible;
+            counts.in_flight += counted.in_flight;
+            counts.delayed += counted.delayed;
+        }
+    }
+    let record = &queue.record;
+    Ok(input.output(&QueueState {
+        attributes: record.attributes.clone(),
+        arn: input.queue.arn().to_string(),
+        visible: counts.visible,
+        not_visible: counts.in_flight,
+        delayed: counts.delayed,
+        created_ms: record.created_ms,
+        modified_ms: record.modified_ms,
+    }))
+}
+
 /// What may be changed depends on what the queue has already, which only this side of the catalog
 /// understands. So the catalog is told what that was, and refuses if it is something else by now.
-pub(super) async fn set_queue_attributes(context: &Context<'_>, input: Input) -> Result<Done> {
+pub(super) async fn set_queue_attributes(
+    context: &Context<'_>,
+    input: set_queue_attributes::Input,
+) -> Result<Done> {
     for _ in 0..ATTEMPTS_MAX {
         let queue = current_queue(context, &input.queue).await?;
         if queue.partitions.len() > 1 && context.backend.catalog.read(Catalog::level) < Level::NINE
@@ -42,7 +78,7 @@ pub(super) async fn set_queue_attributes(context: &Context<'_>, input: Input) ->
                 return Err(refusals::of_attributes(&refusal, input.redrive_policy.as_deref()));
             }
             CatalogAnswer::Resource(_) => {
-                tell(context, &input.queue).await;
+                tell_partitions(context, &input.queue).await;
                 return Ok(Done {});
             }
             other => return Err(unexpected_reply(&other)),
@@ -54,7 +90,7 @@ pub(super) async fn set_queue_attributes(context: &Context<'_>, input: Input) ->
 /// Tells the queue's partitions at once. They would hear of it with their next commands, but what
 /// waits for a shorter delay has to wake up before, and messages that are to be kept longer must
 /// not be too old meanwhile. One that cannot be told now hears of it in that way.
-async fn tell(context: &Context<'_>, queue: &QueueRef) {
+async fn tell_partitions(context: &Context<'_>, queue: &QueueRef) {
     let Ok(queue) = current_queue(context, queue).await else {
         return;
     };

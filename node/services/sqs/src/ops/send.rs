@@ -1,4 +1,4 @@
-//! Putting messages into the partitions where they belong.
+//! Sends messages to the partitions where they belong.
 //!
 //! - FIFO: a message group has one partition for good. A batch may concern several, each of which
 //!   takes its part for itself.
@@ -9,8 +9,11 @@
 
 use std::collections::BTreeMap;
 
-use api_sqs::message::PreparedMessage;
+use api_sqs::batch::{Entry, Failed};
+use api_sqs::message::{PreparedMessage, SentBy};
 use api_sqs::queue_url::QueueRef;
+use api_sqs::send_message;
+use api_sqs::send_message_batch::{self, Sent};
 use api_sqs::sequence_number::SequenceNumber;
 use api_wire::error;
 use api_wire::types::MessageId;
@@ -23,7 +26,7 @@ use raft::command::queue::{
 };
 
 use super::{
-    Context, Result, claims, current_queue, encode_command, message_id, send_command,
+    Context, Result, claims, current_queue, encode_command, find_queue, message_id, send_command,
     sequence_number, unexpected_reply,
 };
 use crate::view::{QueueView, QueueViewExt};
@@ -31,6 +34,54 @@ use crate::view::{QueueView, QueueViewExt};
 /// How often a call looks for its place: once, and once more if this node did not know how the
 /// queue has grown.
 const ATTEMPTS_MAX: usize = 2;
+
+#[warn(clippy::large_futures, reason = "each send copies these futures")]
+pub(super) async fn send_message(
+    context: &Context<'_>,
+    input: send_message::Input,
+) -> Result<send_message::Output> {
+    let queue = find_queue(context, &input.queue).await?;
+    let message = input.message.traced(context.call.trace.as_deref());
+    let message = message.prepare(&queue.settings, SentBy::Single)?;
+    let digests = message.digests;
+    let mut added = put(context, &input.queue, &queue, vec![message]).await?;
+    let added = added.pop().ok_or_else(|| unexpected_reply(&"no message"))??;
+    Ok(send_message::Output::new(digests, added.id, added.sequence))
+}
+
+pub(super) async fn send_message_batch(
+    context: &Context<'_>,
+    input: send_message_batch::Input,
+) -> Result<send_message_batch::Output> {
+    let queue = find_queue(context, &input.queue).await?;
+    let name = input.queue.clone();
+    let mut output = send_message_batch::Output::default();
+    let count = input.entries.len();
+    output.successful.reserve(count);
+    let (mut taken, mut messages) = (Vec::with_capacity(count), Vec::with_capacity(count));
+    for Entry { id, content } in input.prepare(&queue.settings, context.call.trace.as_deref())? {
+        match content {
+            Ok(message) => {
+                taken.push((id, message.digests));
+                messages.push(message);
+            }
+            Err(error) => output.failed.push(Failed::new(id, &error)),
+        }
+    }
+    if messages.is_empty() {
+        return Ok(output);
+    }
+    let added = put(context, &name, &queue, messages).await?;
+    for ((id, digests), added) in taken.into_iter().zip(added) {
+        match added {
+            Ok(added) => output
+                .successful
+                .push(Sent::new(id, digests, added.id, added.sequence)),
+            Err(error) => output.failed.push(Failed::new(id, &error)),
+        }
+    }
+    Ok(output)
+}
 
 /// A message that is in the queue.
 pub(super) struct Added {

@@ -1,0 +1,182 @@
+//! Creates, deletes, lists and configures tables.
+
+use api_dynamodb::table::{Contents, TableDescription, TableRef, TableSettings};
+use api_dynamodb::{
+    create_table, delete_table, describe_continuous_backups, describe_table, describe_time_to_live,
+    errors, list_tables, update_continuous_backups, update_table, update_time_to_live,
+};
+use api_wire::error;
+use api_wire::types::MessageId;
+use node_core::service::change_attributes;
+use node_core::service::create::create_once_free;
+use raft::command::catalog::{
+    CatalogAnswer, CatalogOp, CreateResource, RefusalReason, ResourceKey, ResourceType,
+};
+use raft::command::items::{ItemsOp, ListItems};
+
+use super::records::find_items;
+use super::{Context, Known, Result, current_table, unexpected_reply};
+use crate::view::{Table, table_key};
+
+/// A table that exists is refused, whatever it is like. Each table has an id, by which a repetition
+/// of the call knows its own one.
+pub(super) async fn create_table(
+    context: &Context<'_>,
+    input: create_table::Input,
+) -> Result<create_table::Output> {
+    let id = context.invocation[..].try_into();
+    let id = MessageId(id.map_err(|_| unexpected_reply(&context.invocation))?);
+    let settings = input.settings.with_id(id);
+    let complete = settings.clone().into_attributes();
+    let given = complete.iter().filter(|(name, _)| *name == "TableId");
+    let create = CreateResource {
+        key: Some(table_key(&input.table)),
+        given: given.map(|(name, id)| (name.clone(), id.clone())).collect(),
+        complete,
+        tags: input.tags,
+        partitions: 1,
+        replicas: context.backend.partitions.replicas,
+        ..CreateResource::default()
+    };
+    let exists = || errors::table_exists(input.table.name());
+    let invocation = context.invocation.clone();
+    let missing = error::internal_failure;
+    let record = create_once_free(context, invocation, create, exists, missing).await?;
+    let (created, contents) = (record.created_ms, Contents::default());
+    Ok(create_table::Output {
+        table_description: TableDescription::new(&input.table, settings, created, contents),
+    })
+}
+
+pub(super) async fn delete_table(
+    context: &Context<'_>,
+    input: delete_table::Input,
+) -> Result<delete_table::Output> {
+    let table = current_table(context, &input.table).await?;
+    if table.settings.deletion_protection_enabled {
+        return Err(errors::invalid(
+            "Resource cannot be deleted as it is currently protected against deletion. Disable deletion protection first.",
+        ));
+    }
+    let description = table_description(context, &table).await?;
+    let delete = CatalogOp::DeleteResource(table_key(&input.table));
+    match context.catalog_answer(delete).await? {
+        CatalogAnswer::Done(_) => Ok(delete_table::Output {
+            table_description: description.deleted(),
+        }),
+        CatalogAnswer::Refused(refusal) if refusal.reason() == RefusalReason::NoSuchResource => {
+            Err(errors::table_not_found(input.table.name()))
+        }
+        other => Err(unexpected_reply(&other)),
+    }
+}
+
+pub(super) async fn describe_table(
+    context: &Context<'_>,
+    input: describe_table::Input,
+) -> Result<describe_table::Output> {
+    let table = current_table(context, &input.table).await?;
+    Ok(describe_table::Output {
+        table: table_description(context, &table).await?,
+    })
+}
+
+/// A table as clients see it.
+async fn table_description(context: &Context<'_>, table: &Known) -> Result<TableDescription> {
+    let nothing = ListItems {
+        first: vec![0; 16].into(),
+        last: vec![0; 16].into(),
+        max: 0,
+    };
+    let found = find_items(context, &table.view, ItemsOp::List(nothing)).await?;
+    let contents = Contents {
+        items: found.count,
+        bytes: found.bytes,
+    };
+    let (settings, created) = (table.settings.clone(), table.view.record.created_ms);
+    Ok(TableDescription::new(&table.table, settings, created, contents))
+}
+
+pub(super) async fn list_tables(
+    context: &Context<'_>,
+    input: list_tables::Input,
+) -> Result<list_tables::Output> {
+    context.catch_up().await?;
+    let caller = &context.call.caller;
+    let first = ResourceKey {
+        resource_type: ResourceType::Table.into(),
+        account: caller.account.to_string(),
+        region: caller.region.to_string(),
+        name: String::new(),
+    };
+    let names = context.backend.catalog.read(|catalog| {
+        let found = catalog.resources(&first, input.after.as_deref());
+        let names = found.filter_map(|record| Some(record.key.as_ref()?.name.clone()));
+        names.take(input.limit + 1).collect()
+    });
+    Ok(list_tables::Output::new(&input, names))
+}
+
+/// Indexes are there at once: they are views of the table.
+pub(super) async fn update_table(
+    context: &Context<'_>,
+    input: update_table::Input,
+) -> Result<update_table::Output> {
+    let table = change_table(context, &input.table, |settings| input.change(settings)).await?;
+    Ok(update_table::Output {
+        table_description: table_description(context, &table).await?,
+    })
+}
+
+/// Changes a table's settings. Gives the table as it is then.
+async fn change_table(
+    context: &Context<'_>,
+    table: &TableRef,
+    change: impl Fn(&mut TableSettings) -> Result<()>,
+) -> Result<Known> {
+    let (key, missing) = (table_key(table), errors::no_such_table);
+    current_table(context, table).await?;
+    change_attributes::change::<Table>(context, &key, missing, |view| {
+        let settings = view.settings.clone();
+        let mut settings = settings.ok_or_else(|| unexpected_reply(&view.record))?;
+        change(&mut settings)?;
+        Ok(settings.into_attributes())
+    })
+    .await?;
+    current_table(context, table).await
+}
+
+pub(super) async fn describe_continuous_backups(
+    context: &Context<'_>,
+    input: describe_continuous_backups::Input,
+) -> Result<describe_continuous_backups::Output> {
+    let table = current_table(context, &input.table).await?;
+    Ok(describe_continuous_backups::Output::new(&table.settings))
+}
+
+pub(super) async fn update_continuous_backups(
+    context: &Context<'_>,
+    input: update_continuous_backups::Input,
+) -> Result<update_continuous_backups::Output> {
+    let changed = change_table(context, &input.table, |settings| {
+        settings.recovery_days = input.recovery_days;
+        Ok(())
+    });
+    Ok(update_continuous_backups::Output::new(&changed.await?.settings))
+}
+
+pub(super) async fn describe_time_to_live(
+    context: &Context<'_>,
+    input: describe_time_to_live::Input,
+) -> Result<describe_time_to_live::Output> {
+    let table = current_table(context, &input.table).await?;
+    Ok(describe_time_to_live::Output::new(&table.settings))
+}
+
+pub(super) async fn update_time_to_live(
+    context: &Context<'_>,
+    input: update_time_to_live::Input,
+) -> Result<update_time_to_live::Output> {
+    change_table(context, &input.table, |settings| input.change(settings)).await?;
+    Ok(input.output())
+}

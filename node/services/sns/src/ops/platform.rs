@@ -1,0 +1,325 @@
+//! Platform applications and their endpoints. The catalog has the applications, and each has a
+//! group with its endpoints.
+
+use std::sync::Arc;
+
+use api_sns::errors;
+use api_sns::message::Published;
+use api_sns::page::PAGE_LENGTH;
+use api_sns::platform::{
+    ApplicationRef, DeviceAttributes, EndpointRef, create_platform_application,
+    create_platform_endpoint, delete_endpoint, delete_platform_application,
+    get_endpoint_attributes, get_platform_application_attributes,
+    list_endpoints_by_platform_application, list_platform_applications, set_endpoint_attributes,
+    set_platform_application_attributes,
+};
+use api_wire::error::{self, ApiError};
+use api_wire::types::MessageId;
+use bytes::Bytes;
+use node_core::service::create::create_once_free;
+use node_core::service::{change_attributes, fresh_invocation};
+use prost::Message;
+use raft::command::catalog::{
+    CatalogAnswer, CatalogOp, CreateResource, RefusalReason, ResourceKey, ResourceType,
+};
+use raft::command::items::{Device, Item, ItemsOp, PutItem, ReadItems, RemoveItem};
+
+use super::alone::{self, Alone};
+use super::items::{ATTEMPTS_MAX, put_item, read_items};
+use super::publish::attributes;
+use super::{Context, Result, unexpected_reply};
+use crate::phones::key;
+use crate::view::{ApplicationView, PlatformApplication, application_key, application_of};
+
+/// A platform application that must exist.
+async fn find_application(
+    context: &Context<'_>,
+    application: &ApplicationRef,
+    missing: fn() -> ApiError,
+) -> Result<Arc<ApplicationView>> {
+    let found = context
+        .resource::<PlatformApplication>(&application_key(application))
+        .await?;
+    found.ok_or_else(missing)
+}
+
+/// A platform endpoint, if it exists, and the version of its item.
+pub(super) async fn find_device(
+    context: &Context<'_>,
+    application: &ApplicationView,
+    endpoint: &EndpointRef,
+) -> Result<Option<(u64, DeviceAttributes)>> {
+    let read = ReadItems {
+        key: Bytes::copy_from_slice(&endpoint.id.0),
+        max: 1,
+        ..ReadItems::default()
+    };
+    let found = read_items(context, application, read).await?.pop();
+    let found = found.map(|item| Ok((item.version, device_attributes(&item)?)));
+    found.transpose()
+}
+
+/// What an item says of an endpoint.
+fn device_attributes(item: &Item) -> Result<DeviceAttributes> {
+    let device = Device::decode(item.value.clone()).map_err(|error| unexpected_reply(&error))?;
+    Ok(DeviceAttributes {
+        token: device.token,
+        user_data: device.user_data,
+        enabled: device.enabled,
+        baidu: device.baidu,
+    })
+}
+
+/// The command that writes an endpoint. An application has one for each token.
+fn put(id: MessageId, version: u64, attributes: DeviceAttributes) -> PutItem {
+    let device = Device {
+        token: attributes.token,
+        user_data: attributes.user_data,
+        enabled: attributes.enabled,
+        baidu: attributes.baidu,
+    };
+    PutItem {
+        key: Bytes::copy_from_slice(&id.0),
+        alias: key(&device.token),
+        value: device.encode_to_vec().into(),
+        version,
+    }
+}
+
+/// The endpoint that has the token already.
+fn exists(application: &ApplicationRef, item: &Item) -> Result<EndpointRef> {
+    let id = item.key.as_ref().try_into();
+    let id = MessageId(id.map_err(|_| unexpected_reply(item))?);
+    Ok(EndpointRef::new(application.clone(), id))
+}
+
+/// [`errors::endpoint_exists`] for the endpoint of an item.
+fn taken(application: &ApplicationRef, item: &Item) -> ApiError {
+    match exists(application, item) {
+        Ok(endpoint) => errors::endpoint_exists(&endpoint),
+        Err(error) => error,
+    }
+}
+
+/// One that exists with the same attributes is found.
+pub(super) async fn create_platform_application(
+    context: &Context<'_>,
+    input: create_platform_application::Input,
+) -> Result<create_platform_application::Output> {
+    let attributes = input.attributes.into_map();
+    let create = CreateResource {
+        key: Some(application_key(&input.application)),
+        given: attributes.clone(),
+        complete: attributes,
+        partitions: 1,
+        replicas: context.backend.partitions.replicas,
+        ..CreateResource::default()
+    };
+    let (invocation, differs) = (context.invocation.clone(), errors::application_exists);
+    create_once_free(context, invocation, create, differs, errors::topic_does_not_exist).await?;
+    Ok(create_platform_application::Output {
+        platform_application_arn: input.application,
+    })
+}
+
+pub(super) async fn list_platform_applications(
+    context: &Context<'_>,
+    input: list_platform_applications::Input,
+) -> Result<list_platform_applications::Output> {
+    context.catch_up().await?;
+    let caller = &context.call.caller;
+    let first = ResourceKey {
+        resource_type: ResourceType::PlatformApplication.into(),
+        account: caller.account.to_string(),
+        region: caller.region.to_string(),
+        name: String::new(),
+    };
+    let after = input.page.after().map(|last| application_key(last).name);
+    let applications: Vec<_> = context.backend.catalog.read(|catalog| {
+        let found = catalog.resources(&first, after.as_deref()).take(PAGE_LENGTH + 1);
+        let found = found.filter_map(|record| {
+            let application = application_of(record.key.as_ref()?)?;
+            Some((application, record.attributes.clone()))
+        });
+        found.collect()
+    });
+    Ok(list_platform_applications::Output::new(
+        &input.page,
+        applications.into_iter(),
+    ))
+}
+
+pub(super) async fn get_platform_application_attributes(
+    context: &Context<'_>,
+    input: get_platform_application_attributes::Input,
+) -> Result<get_platform_application_attributes::Output> {
+    context.catch_up().await?;
+    let missing = errors::application_does_not_exist;
+    let application = find_application(context, &input.application, missing).await?;
+    Ok(get_platform_application_attributes::Output::new(
+        &application.record.attributes,
+    ))
+}
+
+pub(super) async fn set_platform_application_attributes(
+    context: &Context<'_>,
+    input: set_platform_application_attributes::Input,
+) -> Result<set_platform_application_attributes::Output> {
+    let key = application_key(&input.application);
+    let missing = errors::application_does_not_exist;
+    change_attributes::change::<PlatformApplication>(context, &key, missing, |application| {
+        Ok(input.change()?.against(&application.record.attributes))
+    })
+    .await?;
+    Ok(set_platform_application_attributes::Output {})
+}
+
+/// One that does not exist is no error. Its endpoints go with it.
+pub(super) async fn delete_platform_application(
+    context: &Context<'_>,
+    input: delete_platform_application::Input,
+) -> Result<delete_platform_application::Output> {
+    let delete = CatalogOp::DeleteResource(application_key(&input.application));
+    match context.catalog_answer(delete).await? {
+        CatalogAnswer::Done(_) => Ok(delete_platform_application::Output {}),
+        CatalogAnswer::Refused(refusal) if refusal.reason() == RefusalReason::NoSuchResource => {
+            Ok(delete_platform_application::Output {})
+        }
+        other => Err(unexpected_reply(&other)),
+    }
+}
+
+/// One for the same token is found if it has the same attributes.
+pub(super) async fn create_platform_endpoint(
+    context: &Context<'_>,
+    input: create_platform_endpoint::Input,
+) -> Result<create_platform_endpoint::Output> {
+    let missing = errors::application_does_not_exist;
+    let application = find_application(context, &input.application, missing).await?;
+    let id = new_id(context);
+    let written = put_item(context, &application, put(id, 0, input.attributes.clone()));
+    let endpoint = match written.await? {
+        Ok(_) => EndpointRef::new(input.application, id),
+        Err(None) => return Err(api_wire::error::service_unavailable()),
+        Err(Some(item)) => {
+            let endpoint = exists(&input.application, &item)?;
+            if device_attributes(&item)? != input.attributes {
+                return Err(errors::endpoint_exists(&endpoint));
+            }
+            endpoint
+        }
+    };
+    Ok(create_platform_endpoint::Output {
+        endpoint_arn: endpoint,
+    })
+}
+
+/// A random UUID (RFC 9562, version 4).
+fn new_id(context: &Context<'_>) -> MessageId {
+    let random = fresh_invocation(&context.backend.env);
+    let mut id: [u8; 16] = random.as_ref().try_into().unwrap_or_default();
+    id[6] = id[6] & 0x0f | 0x40;
+    id[8] = id[8] & 0x3f | 0x80;
+    MessageId(id)
+}
+
+pub(super) async fn list_endpoints_by_platform_application(
+    context: &Context<'_>,
+    input: list_endpoints_by_platform_application::Input,
+) -> Result<list_endpoints_by_platform_application::Output> {
+    let missing = errors::application_does_not_exist;
+    let application = find_application(context, &input.application, missing).await?;
+    let read = ReadItems {
+        after: input.page.after().copied().unwrap_or_default(),
+        max: PAGE_LENGTH as u32 + 1,
+        ..ReadItems::default()
+    };
+    let items = read_items(context, &application, read).await?;
+    let listed = items.iter().map(|item| {
+        let endpoint = exists(&input.application, item)?;
+        Ok((item.number, endpoint, device_attributes(item)?))
+    });
+    let listed: Vec<_> = listed.collect::<Result<_>>()?;
+    Ok(list_endpoints_by_platform_application::Output::new(
+        &input.page,
+        listed.into_iter(),
+    ))
+}
+
+pub(super) async fn get_endpoint_attributes(
+    context: &Context<'_>,
+    input: get_endpoint_attributes::Input,
+) -> Result<get_endpoint_attributes::Output> {
+    let missing = errors::endpoint_does_not_exist;
+    let application = find_application(context, &input.endpoint.application, missing).await?;
+    let found = find_device(context, &application, &input.endpoint).await?;
+    let (_, device) = found.ok_or_else(missing)?;
+    Ok(get_endpoint_attributes::Output::new(&device))
+}
+
+pub(super) async fn set_endpoint_attributes(
+    context: &Context<'_>,
+    input: set_endpoint_attributes::Input,
+) -> Result<set_endpoint_attributes::Output> {
+    let missing = errors::endpoint_does_not_exist;
+    let (endpoint, id) = (&input.endpoint, input.endpoint.id);
+    let application = find_application(context, &endpoint.application, missing).await?;
+    for _ in 0..ATTEMPTS_MAX {
+        let found = find_device(context, &application, endpoint).await?;
+        let (version, device) = found.ok_or_else(missing)?;
+        let put = put(id, version, device.changed(input.change.clone()));
+        match put_item(context, &application, put).await? {
+            Ok(_) => return Ok(set_endpoint_attributes::Output {}),
+            Err(Some(other)) if other.key != id.0[..] => {
+                return Err(taken(&endpoint.application, &other));
+            }
+            // Somebody else has changed or deleted it.
+            Err(_) => {}
+        }
+    }
+    Err(error::service_unavailable())
+}
+
+/// One that does not exist is no error.
+pub(super) async fn delete_endpoint(
+    context: &Context<'_>,
+    input: delete_endpoint::Input,
+) -> Result<delete_endpoint::Output> {
+    let key = application_key(&input.endpoint.application);
+    if let Some(application) = context.resource::<PlatformApplication>(&key).await? {
+        let key = Bytes::copy_from_slice(&input.endpoint.id.0);
+        let remove = ItemsOp::Remove(RemoveItem { key });
+        context.items_answer(&application, remove).await?;
+    }
+    Ok(delete_endpoint::Output {})
+}
+
+/// Publishes a message to one platform endpoint.
+pub(super) async fn publish(
+    context: &Context<'_>,
+    endpoint: &EndpointRef,
+    message: Published,
+) -> Result<MessageId> {
+    let missing = errors::no_such_endpoint;
+    let application = find_application(context, &endpoint.application, missing).await?;
+    let found = find_device(context, &application, endpoint).await?;
+    let (_, device) = found.ok_or_else(missing)?;
+    if !application.settings.enabled {
+        return Err(errors::application_disabled());
+    }
+    if !device.enabled {
+        return Err(errors::endpoint_disabled());
+    }
+    let platform = endpoint.application.platform;
+    let (text, structured) = match &message.structure {
+        Some(texts) => texts.for_platform(platform),
+        None => (&message.body, false),
+    };
+    let alone = Alone {
+        endpoint: endpoint.to_string(),
+        text: text.clone(),
+        structured,
+        attributes: attributes(message.attributes, &context.call),
+    };
+    alone::send(context, context.invocation.clone(), &application, alone).await
+}

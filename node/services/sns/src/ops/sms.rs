@@ -1,0 +1,324 @@
+//! Text messages. The catalog has an account's settings, and a group the phone numbers that the
+//! account knows something of.
+//!
+//! The gateway reports who has opted out (`workers/endpoints/gateways/texts.rs`). Origination
+//! numbers and the sandbox status are its business, too.
+
+use std::sync::Arc;
+
+use api_sns::endpoint::Protocol;
+use api_sns::errors;
+use api_sns::message::Published;
+use api_sns::sms::{
+    PhoneNumber, SandboxNumber, check_if_phone_number_is_opted_out,
+    create_sms_sandbox_phone_number, delete_sms_sandbox_phone_number, get_sms_attributes,
+    get_sms_sandbox_account_status, list_origination_numbers, list_phone_numbers_opted_out,
+    list_sms_sandbox_phone_numbers, opt_in_phone_number, set_sms_attributes,
+    verify_sms_sandbox_phone_number,
+};
+use api_wire::error;
+use api_wire::types::MessageId;
+use node_core::service::{change_attributes, fresh_invocation};
+use raft::command::items::{Phone, ReadItems, TextItemKind};
+
+use super::alone::{self, Alone};
+use super::companions::find_or_make;
+use super::items::{ATTEMPTS_MAX, all_items, put_item, read_items};
+use super::publish::attributes;
+use super::subscribe::check_gateway;
+use super::{Context, Result};
+use crate::phones::{key, kind, put};
+use crate::view::{TextMessages, TextMessagesView, text_messages_key};
+
+/// AWS: a sandbox has no more numbers.
+const NUMBERS_MAX: usize = 10;
+/// For how long a password verifies a number.
+const PASSWORD_MS: u64 = 15 * 60 * 1000;
+const PASSWORD_DIGITS: u64 = 1_000_000;
+
+/// What the caller's account has for text messages, if it has used any.
+async fn known_text_messages(context: &Context<'_>) -> Result<Option<Arc<TextMessagesView>>> {
+    let caller = &context.call.caller;
+    let key = text_messages_key(caller.account.as_str(), caller.region.as_str());
+    context.resource::<TextMessages>(&key).await
+}
+
+/// The same, made if need be.
+async fn ensure_text_messages(context: &Context<'_>) -> Result<Arc<TextMessagesView>> {
+    let caller = &context.call.caller;
+    let key = text_messages_key(caller.account.as_str(), caller.region.as_str());
+    find_or_make::<TextMessages>(context, &key).await
+}
+
+/// What the account knows of a number, and the version of that.
+async fn read_phone(
+    context: &Context<'_>,
+    view: &TextMessagesView,
+    number: &PhoneNumber,
+) -> Result<(u64, Phone)> {
+    let read = ReadItems {
+        key: key(number.as_str()),
+        max: 1,
+        ..ReadItems::default()
+    };
+    let found = read_items(context, view, read).await?.pop();
+    let phone = found.as_ref().and_then(kind);
+    let phone = match phone {
+        Some(TextItemKind::Phone(phone)) => phone,
+        _ => Phone {
+            number: number.to_string(),
+            ..Phone::default()
+        },
+    };
+    Ok((found.map_or(0, |item| item.version), phone))
+}
+
+/// Changes what the account knows of a number, unless `change` refuses.
+async fn change_phone(
+    context: &Context<'_>,
+    view: &TextMessagesView,
+    number: &PhoneNumber,
+    change: impl Fn(Phone) -> Result<Phone>,
+) -> Result<()> {
+    for _ in 0..ATTEMPTS_MAX {
+        let (version, before) = read_phone(context, view, number).await?;
+        let after = change(before.clone())?;
+        if after == before && version > 0 {
+            return Ok(());
+        }
+        let put = put(number.as_str(), version, TextItemKind::Phone(after));
+        if put_item(context, view, put).await?.is_ok() {
+            return Ok(());
+        }
+    }
+    Err(error::service_unavailable())
+}
+
+/// All numbers that the account knows something of, in order.
+async fn read_phones(context: &Context<'_>) -> Result<Vec<(PhoneNumber, Phone)>> {
+    let Some(view) = known_text_messages(context).await? else {
+        return Ok(Vec::new());
+    };
+    let items = all_items(context, &view).await?;
+    let phones = items.iter().filter_map(|item| match kind(item)? {
+        TextItemKind::Phone(phone) => Some((PhoneNumber::parse(&phone.number)?, phone)),
+        TextItemKind::Spend(_) => None,
+    });
+    let mut phones: Vec<_> = phones.collect();
+    phones.sort_by(|(left, _), (right, _)| left.cmp(right));
+    Ok(phones)
+}
+
+/// The numbers behind the last one of the page before.
+fn behind(
+    phones: Vec<(PhoneNumber, Phone)>,
+    after: Option<&PhoneNumber>,
+) -> impl Iterator<Item = (PhoneNumber, Phone)> {
+    phones
+        .into_iter()
+        .filter(move |(number, _)| after.is_none_or(|after| number > after))
+}
+
+pub(super) async fn get_sms_attributes(
+    context: &Context<'_>,
+    input: get_sms_attributes::Input,
+) -> Result<get_sms_attributes::Output> {
+    context.catch_up().await?;
+    let view = known_text_messages(context).await?;
+    let attributes = view.map(|view| view.record.attributes.clone());
+    Ok(get_sms_attributes::Output::new(
+        &input,
+        attributes.unwrap_or_default(),
+    ))
+}
+
+pub(super) async fn set_sms_attributes(
+    context: &Context<'_>,
+    input: set_sms_attributes::Input,
+) -> Result<set_sms_attributes::Output> {
+    let view = ensure_text_messages(context).await?;
+    let key = view.record.key.clone().unwrap_or_default();
+    // Nobody deletes it.
+    let missing = error::service_unavailable;
+    change_attributes::change::<TextMessages>(context, &key, missing, |view| {
+        Ok(input.change.clone().against(&view.record.attributes))
+    })
+    .await?;
+    Ok(set_sms_attributes::Output {})
+}
+
+pub(super) async fn check_if_phone_number_is_opted_out(
+    context: &Context<'_>,
+    input: check_if_phone_number_is_opted_out::Input,
+) -> Result<check_if_phone_number_is_opted_out::Output> {
+    let is_opted_out = match known_text_messages(context).await? {
+        Some(view) => read_phone(context, &view, &input.number).await?.1.opted_out,
+        None => false,
+    };
+    Ok(check_if_phone_number_is_opted_out::Output { is_opted_out })
+}
+
+pub(super) async fn list_phone_numbers_opted_out(
+    context: &Context<'_>,
+    input: list_phone_numbers_opted_out::Input,
+) -> Result<list_phone_numbers_opted_out::Output> {
+    let phones = behind(read_phones(context).await?, input.page.after());
+    let opted_out = phones.filter(|(_, phone)| phone.opted_out);
+    Ok(list_phone_numbers_opted_out::Output::new(
+        &input.page,
+        opted_out.map(|(number, _)| number),
+    ))
+}
+
+/// AWS allows this once in 30 days for a number. Here, the gateway may say again that its owner
+/// wants no messages.
+pub(super) async fn opt_in_phone_number(
+    context: &Context<'_>,
+    input: opt_in_phone_number::Input,
+) -> Result<opt_in_phone_number::Output> {
+    if let Some(view) = known_text_messages(context).await? {
+        let change = |phone| {
+            Ok(Phone {
+                opted_out: false,
+                ..phone
+            })
+        };
+        change_phone(context, &view, &input.number, change).await?;
+    }
+    Ok(opt_in_phone_number::Output {})
+}
+
+/// The gateway chooses the numbers that messages come from, and Millrace knows none of them.
+pub(super) async fn list_origination_numbers(
+    _: &Context<'_>,
+    input: list_origination_numbers::Input,
+) -> Result<list_origination_numbers::Output> {
+    Ok(list_origination_numbers::Output::new(
+        &input.page,
+        std::iter::empty(),
+    ))
+}
+
+/// Whoever runs the gateway decides who gets messages: no account is held in the sandbox.
+pub(super) async fn get_sms_sandbox_account_status(
+    _: &Context<'_>,
+    _: get_sms_sandbox_account_status::Input,
+) -> Result<get_sms_sandbox_account_status::Output> {
+    Ok(get_sms_sandbox_account_status::Output {
+        is_in_sandbox: false,
+    })
+}
+
+/// Sends the number a password. One that is there already gets a new one.
+pub(super) async fn create_sms_sandbox_phone_number(
+    context: &Context<'_>,
+    input: create_sms_sandbox_phone_number::Input,
+) -> Result<create_sms_sandbox_phone_number::Output> {
+    check_gateway(context, Protocol::Sms)?;
+    let view = ensure_text_messages(context).await?;
+    if read_phone(context, &view, &input.number).await?.1.opted_out {
+        return Err(errors::phone_number_opted_out());
+    }
+    let known = read_phones(context).await?;
+    let others = known
+        .iter()
+        .filter(|(number, phone)| phone.sandboxed && *number != input.number);
+    if others.count() >= NUMBERS_MAX {
+        return Err(errors::too_many_sandbox_numbers());
+    }
+    let random = context.backend.env.random.next_u64();
+    let password = format!("{:06}", random % PASSWORD_DIGITS);
+    let now = context.backend.env.clock.now().0;
+    let change = |phone| {
+        Ok(Phone {
+            sandboxed: true,
+            verified: false,
+            password: password.clone(),
+            password_sent_ms: now,
+            ..phone
+        })
+    };
+    change_phone(context, &view, &input.number, change).await?;
+    let message = Alone {
+        endpoint: input.number.to_string(),
+        text: input.language.password_message(&password).into(),
+        structured: false,
+        attributes: Default::default(),
+    };
+    // A repeated call has made a new password, and so it sends a new message.
+    let invocation = fresh_invocation(&context.backend.env);
+    alone::send(context, invocation, &view, message).await?;
+    Ok(create_sms_sandbox_phone_number::Output {})
+}
+
+pub(super) async fn verify_sms_sandbox_phone_number(
+    context: &Context<'_>,
+    input: verify_sms_sandbox_phone_number::Input,
+) -> Result<verify_sms_sandbox_phone_number::Output> {
+    let view = known_text_messages(context).await?;
+    let view = view.ok_or_else(errors::phone_number_not_in_sandbox)?;
+    let now = context.backend.env.clock.now().0;
+    let change = |phone: Phone| {
+        if !phone.sandboxed {
+            return Err(errors::phone_number_not_in_sandbox());
+        }
+        let is_fresh = now.saturating_sub(phone.password_sent_ms) < PASSWORD_MS;
+        if !is_fresh || phone.password != input.password.as_str() {
+            return Err(errors::wrong_one_time_password());
+        }
+        Ok(Phone {
+            verified: true,
+            ..phone
+        })
+    };
+    change_phone(context, &view, &input.number, change).await?;
+    Ok(verify_sms_sandbox_phone_number::Output {})
+}
+
+pub(super) async fn list_sms_sandbox_phone_numbers(
+    context: &Context<'_>,
+    input: list_sms_sandbox_phone_numbers::Input,
+) -> Result<list_sms_sandbox_phone_numbers::Output> {
+    let phones = behind(read_phones(context).await?, input.page.after());
+    let sandboxed = phones.filter(|(_, phone)| phone.sandboxed);
+    let listed = sandboxed.map(|(number, phone)| SandboxNumber {
+        number,
+        verified: phone.verified,
+    });
+    Ok(list_sms_sandbox_phone_numbers::Output::new(&input.page, listed))
+}
+
+pub(super) async fn delete_sms_sandbox_phone_number(
+    context: &Context<'_>,
+    input: delete_sms_sandbox_phone_number::Input,
+) -> Result<delete_sms_sandbox_phone_number::Output> {
+    let view = known_text_messages(context).await?;
+    let view = view.ok_or_else(errors::phone_number_not_in_sandbox)?;
+    let change = |phone: Phone| match phone.sandboxed {
+        true => Ok(Phone {
+            number: phone.number,
+            opted_out: phone.opted_out,
+            ..Phone::default()
+        }),
+        false => Err(errors::phone_number_not_in_sandbox()),
+    };
+    change_phone(context, &view, &input.number, change).await?;
+    Ok(delete_sms_sandbox_phone_number::Output {})
+}
+
+/// Who has opted out gets nothing, which AWS does not tell the publisher either.
+pub(super) async fn publish(
+    context: &Context<'_>,
+    number: &PhoneNumber,
+    message: Published,
+) -> Result<MessageId> {
+    check_gateway(context, Protocol::Sms)?;
+    let view = ensure_text_messages(context).await?;
+    let alone = Alone {
+        endpoint: number.to_string(),
+        text: message.text(Protocol::Sms).clone(),
+        structured: false,
+        attributes: attributes(message.attributes, &context.call),
+    };
+    alone::send(context, context.invocation.clone(), &view, alone).await
+}

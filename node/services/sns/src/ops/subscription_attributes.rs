@@ -1,0 +1,72 @@
+//! A subscription's attributes.
+
+use api_sns::delivery_policy::EffectivePolicy;
+use api_sns::endpoint::Protocol;
+use api_sns::subscription_attributes::{Described, shown};
+use api_sns::{errors, get_subscription_attributes, set_subscription_attributes};
+use api_wire::timestamp::Timestamp;
+use raft::command::topic::{Replay, SetSubscription, TopicAnswer, TopicOp};
+
+use super::list_subscriptions::{endpoint, owner};
+use super::{Context, Result, ask_topic, find_subscription, unexpected_reply};
+
+pub(super) async fn get_subscription_attributes(
+    context: &Context<'_>,
+    input: get_subscription_attributes::Input,
+) -> Result<get_subscription_attributes::Output> {
+    let (topic, subscription) = find_subscription(context, &input.subscription).await?;
+    let endpoint = endpoint(&subscription)?;
+    let has_policy = matches!(endpoint.protocol, Protocol::Http | Protocol::Https);
+    let policy = || {
+        let of_topic = &topic.record.attributes;
+        EffectivePolicy::of_attributes(of_topic, &subscription.attributes).to_json()
+    };
+    let described = Described {
+        owner: owner(&subscription)?,
+        principal: Some(subscription.principal.clone()).filter(|arn| !arn.is_empty()),
+        endpoint,
+        pending: subscription.is_pending(),
+        authenticated: subscription.authenticated,
+        is_replaying: (subscription.replayed_until > 0).then_some(subscription.is_replaying),
+        effective_delivery_policy: has_policy.then(policy),
+        subscription: input.subscription,
+    };
+    Ok(get_subscription_attributes::Output {
+        attributes: shown(&subscription.attributes, &described),
+    })
+}
+
+pub(super) async fn set_subscription_attributes(
+    context: &Context<'_>,
+    input: set_subscription_attributes::Input,
+) -> Result<set_subscription_attributes::Output> {
+    let (topic, subscription) = find_subscription(context, &input.subscription).await?;
+    let before = &subscription.attributes;
+    let endpoint = endpoint(&subscription)?;
+    let replay = input.change.replay().map(replay);
+    let mut changes = input.change.against(before, &endpoint, &topic.settings)?;
+    for name in before.keys() {
+        // An empty value removes an attribute.
+        changes.entry(name.clone()).or_default();
+    }
+    changes.retain(|name, value| before.get(name).map_or("", String::as_str) != value);
+    let set = SetSubscription {
+        id: subscription.id.clone(),
+        changes,
+        replay,
+    };
+    match ask_topic(context, &topic, TopicOp::SetSubscription(set)).await? {
+        TopicAnswer::Subscription(_) => Ok(set_subscription_attributes::Output {}),
+        // The only refusal: it has ended meanwhile.
+        TopicAnswer::Refused(_) => Err(errors::subscription_does_not_exist()),
+        other => Err(unexpected_reply(&other)),
+    }
+}
+
+/// A replay as the topic's machine has it.
+pub(super) fn replay(replay: api_sns::subscription_attributes::Replay) -> Replay {
+    Replay {
+        from_ms: replay.from.as_millis(),
+        until_ms: replay.until.map_or(0, Timestamp::as_millis),
+    }
+}

@@ -1,0 +1,126 @@
+//! A topic's attributes, with its access policy and its data protection policy.
+//!
+//! The data protection policy is an attribute that GetTopicAttributes does not show.
+
+use api_sns::data_protection::ATTRIBUTE;
+use api_sns::endpoint::Protocol;
+use api_sns::topic_arn::TopicRef;
+use api_sns::topic_attributes::{SubscriptionCounts, shown};
+use api_sns::{
+    add_permission, errors, get_data_protection_policy, get_topic_attributes, policy,
+    put_data_protection_policy, remove_permission, set_topic_attributes,
+};
+use api_wire::timestamp::Timestamp;
+use node_core::service::change_attributes::{self, Attributes};
+use raft::command::topic::{List, TopicOp};
+
+use super::{Context, Result, ask_topic, current_topic, read_subscriptions};
+use crate::view::{TopicView, TopicViewExt, topic_key};
+
+/// Subscriptions that are asked for their protocols. Only a topic's greatest message depends on
+/// them.
+const SUBSCRIPTIONS_MAX: u32 = 1_000;
+
+pub(super) async fn get_topic_attributes(
+    context: &Context<'_>,
+    input: get_topic_attributes::Input,
+) -> Result<get_topic_attributes::Output> {
+    let topic = current_topic(context, &input.topic).await?;
+    let listed = read_subscriptions(context, &topic, List::default()).await?;
+    let counts = SubscriptionCounts {
+        confirmed: listed.confirmed,
+        pending: listed.pending,
+        deleted: listed.deleted,
+    };
+    let mut attributes = topic.record.attributes.clone();
+    attributes.remove(ATTRIBUTE);
+    let archive_begin = Timestamp::from_millis(listed.archive_begin_ms);
+    let archive_begin = archive_begin.filter(|_| listed.archive_begin_ms > 0);
+    Ok(get_topic_attributes::Output {
+        attributes: shown(&input.topic, &attributes, counts, archive_begin),
+    })
+}
+
+pub(super) async fn set_topic_attributes(
+    context: &Context<'_>,
+    input: set_topic_attributes::Input,
+) -> Result<set_topic_attributes::Output> {
+    let mut subscribed: Vec<Protocol> = Vec::new();
+    if input.change.depends_on_subscriptions() {
+        let topic = current_topic(context, &input.topic).await?;
+        let list = List {
+            max: SUBSCRIPTIONS_MAX,
+            ..List::default()
+        };
+        let listed = read_subscriptions(context, &topic, list).await?.subscriptions;
+        let protocols = listed.iter().filter_map(|one| Protocol::named(&one.protocol));
+        subscribed.extend(protocols);
+    }
+    change_topic(context, &input.topic, |topic| {
+        let change = input.change.clone();
+        change.against(&topic.record.attributes, subscribed.iter().copied())
+    })
+    .await?;
+    // A quiet topic would keep an archive that was switched off. Its leader's replica of the
+    // catalog may also be behind when the old period ends.
+    if input.change.is_of_archive() {
+        let topic = current_topic(context, &input.topic).await?;
+        ask_topic(context, &topic, TopicOp::Configure(topic.configure())).await?;
+    }
+    Ok(set_topic_attributes::Output {})
+}
+
+pub(super) async fn add_permission(
+    context: &Context<'_>,
+    input: add_permission::Input,
+) -> Result<add_permission::Output> {
+    change_topic(context, &input.topic, |topic| {
+        policy::with_permission(&topic.record.attributes, &input)
+    })
+    .await?;
+    Ok(add_permission::Output {})
+}
+
+pub(super) async fn remove_permission(
+    context: &Context<'_>,
+    input: remove_permission::Input,
+) -> Result<remove_permission::Output> {
+    change_topic(context, &input.topic, |topic| {
+        Ok(policy::without_permission(&topic.record.attributes, &input))
+    })
+    .await?;
+    Ok(remove_permission::Output {})
+}
+
+pub(super) async fn get_data_protection_policy(
+    context: &Context<'_>,
+    input: get_data_protection_policy::Input,
+) -> Result<get_data_protection_policy::Output> {
+    let topic = current_topic(context, &input.topic).await?;
+    Ok(get_data_protection_policy::Output {
+        data_protection_policy: topic.record.attributes.get(ATTRIBUTE).cloned(),
+    })
+}
+
+pub(super) async fn put_data_protection_policy(
+    context: &Context<'_>,
+    input: put_data_protection_policy::Input,
+) -> Result<put_data_protection_policy::Output> {
+    change_topic(context, &input.topic, |topic| {
+        let mut attributes = topic.record.attributes.clone();
+        attributes.insert(ATTRIBUTE.to_owned(), input.policy.clone());
+        Ok(attributes)
+    })
+    .await?;
+    Ok(put_data_protection_policy::Output {})
+}
+
+/// `change` gives the attributes that the topic is to have.
+async fn change_topic(
+    context: &Context<'_>,
+    topic: &TopicRef,
+    change: impl Fn(&TopicView) -> Result<Attributes>,
+) -> Result<()> {
+    let missing = errors::topic_does_not_exist;
+    change_attributes::change(context, &topic_key(topic), missing, change).await
+}

@@ -1,0 +1,102 @@
+//! Creates, deletes and lists topics.
+
+use api_sns::data_protection::ATTRIBUTE;
+use api_sns::page::PAGE_LENGTH;
+use api_sns::topic_arn::TopicRef;
+use api_sns::topic_name::TopicName;
+use api_sns::{create_topic, delete_topic, errors, list_topics};
+use node_core::service::create::create_once_free;
+use raft::command::catalog::{
+    CatalogAnswer, CatalogOp, CreateResource, RefusalReason, ResourceKey, ResourceType,
+};
+
+use super::{Context, Result, unexpected_reply};
+use crate::view::{Topic, topic_key};
+
+pub(super) async fn create_topic(
+    context: &Context<'_>,
+    input: create_topic::Input,
+) -> Result<create_topic::Output> {
+    let topic = TopicRef::own(&context.call.caller, input.name);
+    let mut complete = input.attributes.complete;
+    if let Some(policy) = input.data_protection_policy {
+        complete.insert(ATTRIBUTE.to_owned(), policy);
+    }
+    let command = CreateResource {
+        key: Some(topic_key(&topic)),
+        given: input.attributes.given,
+        complete,
+        tags: input.tags.clone().unwrap_or_default(),
+        partitions: 1,
+        replicas: context.backend.partitions.replicas,
+        ..CreateResource::default()
+    };
+    let record = {
+        let (invocation, differs) =
+            (context.invocation.clone(), errors::topic_has_other_attributes);
+        create_once_free(
+            context,
+            invocation,
+            command,
+            differs,
+            errors::topic_does_not_exist,
+        )
+    }
+    .await?;
+    // An existing topic must have the given tags. It may have more.
+    let mut tags = input.tags.iter().flatten();
+    match tags.all(|(key, value)| record.tags.get(key) == Some(value)) {
+        true => Ok(create_topic::Output { topic_arn: topic }),
+        false => Err(errors::topic_has_other_tags()),
+    }
+}
+
+/// One that does not exist is no error.
+pub(super) async fn delete_topic(
+    context: &Context<'_>,
+    input: delete_topic::Input,
+) -> Result<delete_topic::Output> {
+    let key = topic_key(&input.topic);
+    let topic = context.resource::<Topic>(&key).await?;
+    if topic.is_some_and(|topic| topic.settings.archive_ms.is_some()) {
+        return Err(errors::topic_has_archive());
+    }
+    match context.catalog_answer(CatalogOp::DeleteResource(key)).await? {
+        CatalogAnswer::Done(_) => Ok(delete_topic::Output {}),
+        CatalogAnswer::Refused(refusal) if refusal.reason() == RefusalReason::NoSuchResource => {
+            Ok(delete_topic::Output {})
+        }
+        other => Err(unexpected_reply(&other)),
+    }
+}
+
+pub(super) async fn list_topics(
+    context: &Context<'_>,
+    input: list_topics::Input,
+) -> Result<list_topics::Output> {
+    let topics = own_topics(context, input.page.after(), PAGE_LENGTH + 1).await?;
+    Ok(list_topics::Output::new(&input.page, topics.into_iter()))
+}
+
+/// The caller's topics after a name, in the order of their names.
+pub(super) async fn own_topics(
+    context: &Context<'_>,
+    after: Option<&TopicName>,
+    max: usize,
+) -> Result<Vec<TopicRef>> {
+    context.catch_up().await?;
+    let caller = &context.call.caller;
+    let first = ResourceKey {
+        resource_type: ResourceType::Topic.into(),
+        account: caller.account.to_string(),
+        region: caller.region.to_string(),
+        name: String::new(),
+    };
+    let topics = context.backend.catalog.read(|catalog| {
+        let topics = catalog.resources(&first, after.map(TopicName::as_str));
+        let names = topics.filter_map(|topic| TopicName::parse(&topic.key.as_ref()?.name));
+        let topics = names.map(|name| TopicRef::own(caller, name));
+        topics.take(max).collect()
+    });
+    Ok(topics)
+}

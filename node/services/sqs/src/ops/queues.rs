@@ -1,0 +1,183 @@
+//! Creates, deletes, purges and lists queues, and makes their URLs.
+
+use api_sqs::attributes::QueueSettings;
+use api_sqs::queue_url::{QueueRef, queue_url};
+use api_sqs::{
+    Done, create_queue, delete_queue, errors, get_queue_url, list_dead_letter_source_queues,
+    list_queues, purge_queue,
+};
+use api_wire::endpoint::Endpoint;
+use api_wire::types::{AccountId, Region};
+use http::header::USER_AGENT;
+use node_core::routing::catalog::Partition;
+use raft::command::catalog::{CatalogAnswer, CatalogOp, CreateResource, ResourceKey};
+use raft::command::queue::{Outcome, Purge, QueueAnswer, QueueOp};
+
+use super::{
+    Context, Result, ask_catalog, ask_partition, current_queue, refusals, unexpected_reply,
+};
+use crate::view::key_of;
+
+/// Terraform's provider rejects a queue URL whose path is more than `/<account>/<queue>`. It signs
+/// each request for its region, so its URLs need no region.
+const TERRAFORM: &str = "terraform-provider-aws/";
+
+pub(super) async fn create_queue(
+    context: &Context<'_>,
+    input: create_queue::Input,
+) -> Result<create_queue::Output> {
+    let urls = Urls::new(context, &context.call.caller.region)?;
+    let queue = QueueRef::of(&context.call.caller, input.name);
+    let partitions = partitions(context, &QueueSettings::of(&input.attributes.complete));
+    let command = CreateResource {
+        key: Some(key_of(&queue)),
+        given: input.attributes.given,
+        complete: input.attributes.complete,
+        tags: input.tags.clone(),
+        partitions,
+        replicas: context.backend.partitions.replicas,
+        ..CreateResource::default()
+    };
+    match context.catalog_answer(CatalogOp::CreateResource(command)).await? {
+        CatalogAnswer::Refused(refusal) => {
+            Err(refusals::of_attributes(&refusal, input.redrive_policy.as_deref()))
+        }
+        // A queue that was there is as the caller wants it in all but, perhaps, its tags.
+        CatalogAnswer::Resource(record) if !input.tags.is_empty() && record.tags != input.tags => {
+            Err(errors::queue_has_other_tags())
+        }
+        CatalogAnswer::Resource(_) => Ok(create_queue::Output {
+            queue_url: urls.of(&queue.account, queue.name.as_str()),
+        }),
+        other => Err(unexpected_reply(&other)),
+    }
+}
+
+/// How many partitions a new queue has.
+fn partitions(context: &Context<'_>, settings: &QueueSettings) -> u32 {
+    let wanted = context.backend.partitions;
+    if !settings.fifo {
+        return wanted.standard;
+    }
+    let has_many = settings.deduplicate_by_group && settings.throughput_by_group;
+    let nodes = || context.backend.catalog.read(|c| c.nodes().count() as u32);
+    if has_many {
+        wanted.fifo.unwrap_or_else(nodes)
+    } else {
+        1
+    }
+}
+
+pub(super) async fn delete_queue(
+    context: &Context<'_>,
+    input: delete_queue::Input,
+) -> Result<Done> {
+    let key = key_of(&input.queue);
+    ask_catalog(context, CatalogOp::DeleteResource(key)).await?;
+    Ok(Done {})
+}
+
+pub(super) async fn purge_queue(context: &Context<'_>, input: purge_queue::Input) -> Result<Done> {
+    let queue = current_queue(context, &input.queue).await?;
+    // The first partition says for all whether it may be. A repetition of the call finds what it
+    // said, and goes on with the others.
+    for (number, partition) in queue.partitions.iter().enumerate() {
+        if purge_partition(context, partition, number > 0).await? == Outcome::PurgeInProgress {
+            return Err(errors::purge_queue_in_progress(input.queue.name.as_str()));
+        }
+    }
+    Ok(Done {})
+}
+
+async fn purge_partition(
+    context: &Context<'_>,
+    partition: &Partition,
+    forced: bool,
+) -> Result<Outcome> {
+    let op = QueueOp::Purge(Purge { forced });
+    let answer = ask_partition(context, partition, op, None).await?;
+    let outcome = match &answer {
+        QueueAnswer::Outcomes(outcomes) => outcomes.outcomes.first().copied(),
+        QueueAnswer::Refused(outcome) => Some(*outcome),
+        _ => None,
+    };
+    match outcome.map(Outcome::try_from) {
+        Some(Ok(outcome @ (Outcome::Done | Outcome::PurgeInProgress))) => Ok(outcome),
+        _ => Err(unexpected_reply(&answer)),
+    }
+}
+
+pub(super) async fn get_queue_url(
+    context: &Context<'_>,
+    input: get_queue_url::Input,
+) -> Result<get_queue_url::Output> {
+    let mut queue = QueueRef::of(&context.call.caller, input.name);
+    queue.account = input.owner.unwrap_or(queue.account);
+    current_queue(context, &queue).await?;
+    Ok(get_queue_url::Output {
+        queue_url: Urls::new(context, &queue.region)?.of(&queue.account, queue.name.as_str()),
+    })
+}
+
+pub(super) async fn list_queues(
+    context: &Context<'_>,
+    input: list_queues::Input,
+) -> Result<list_queues::Output> {
+    let caller = &context.call.caller;
+    let urls = Urls::new(context, &caller.region)?;
+    let page = input.page(caller)?;
+    // Whoever has just created a queue through another node wants to see it here.
+    context.catch_up().await?;
+    let first = ResourceKey {
+        account: caller.account.to_string(),
+        region: caller.region.to_string(),
+        name: input.prefix.clone(),
+        ..ResourceKey::default()
+    };
+    Ok(context.backend.catalog.read(|catalog| {
+        let queues = catalog.resources(&first, page.after());
+        let names = queues.filter_map(|queue| Some(queue.key.as_ref()?.name.as_str()));
+        let url = |name: &str| urls.of(&caller.account, name);
+        list_queues::Output::new(&page, names, url)
+    }))
+}
+
+pub(super) async fn list_dead_letter_source_queues(
+    context: &Context<'_>,
+    input: list_dead_letter_source_queues::Input,
+) -> Result<list_dead_letter_source_queues::Output> {
+    let (page, urls) = (input.page()?, Urls::new(context, &input.queue.region)?);
+    current_queue(context, &input.queue).await?;
+    let (target, queue) = (key_of(&input.queue), &input.queue);
+    Ok(context.backend.catalog.read(|catalog| {
+        let sources = catalog.dead_letter_sources(&target, page.after());
+        let url = |name: &str| urls.of(&queue.account, name);
+        list_dead_letter_source_queues::Output::new(&page, sources, url)
+    }))
+}
+
+/// Makes the URLs of queues in one region.
+struct Urls {
+    endpoint: Endpoint,
+    /// The region as the URLs have it. They omit the default region.
+    region: Region,
+}
+
+impl Urls {
+    /// Fails if the request does not say where the caller reaches the service.
+    pub(super) fn new(context: &Context<'_>, region: &Region) -> Result<Urls> {
+        let agent = context.head.headers.get(USER_AGENT);
+        let agent = agent.and_then(|agent| agent.to_str().ok());
+        Ok(Urls {
+            endpoint: context.endpoint()?,
+            region: match agent.is_some_and(|agent| agent.contains(TERRAFORM)) {
+                true => Region::default_region(),
+                false => region.clone(),
+            },
+        })
+    }
+
+    pub(super) fn of(&self, account: &AccountId, name: &str) -> String {
+        queue_url(&self.endpoint, &self.region, account, name)
+    }
+}
