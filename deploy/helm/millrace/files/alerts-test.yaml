@@ -1,4 +1,4 @@
-# Stories for the rules in alerts.yaml, played by `promtool test rules`: each says what is measured and which alert must fire when, and when not.
+# Tests for alerts.yaml, run by `promtool test rules`. Each gives input series and the alerts expected at given times.
 rule_files:
   - alerts.yaml
 evaluation_interval: 30s
@@ -21,8 +21,8 @@ tests:
           - exp_labels: { severity: critical, instance: one }
             exp_annotations:
               summary: one is not ready for clients
-              description: The node runs, but it has not caught up with the catalog, or has lost touch with the catalog's leader.
-              runbook: "Its log says what it waits for. If it cannot reach the others, repair the network (port 4567) or its seeds, else wait for it to catch up."
+              description: The node is running, but it has not caught up with the catalog or has lost contact with the catalog's leader.
+              runbook: The node's log says what it is waiting for. If it cannot reach its peers, check the network (port 4567) and its seeds. Otherwise wait for it to catch up.
 
   - name: a node that founded a cluster of its own
     interval: 30s
@@ -41,8 +41,8 @@ tests:
           - exp_labels: { severity: critical, instance: four }
             exp_annotations:
               summary: four and 3 of its seeds belong to different clusters
-              description: Two clusters were founded where one was meant. Messages that are sent to one of them cannot be received from the other.
-              runbook: Take the nodes of the smaller cluster out of the load balancer, receive what is in their queues, and start them again with empty data folders, new numbers and `--join`.
+              description: Two clusters were bootstrapped instead of one. Messages sent to one cannot be received from the other.
+              runbook: Remove the smaller cluster's nodes from the load balancer and drain their queues. Then restart them with empty data directories, new node ids and `--join`.
 
   - name: one of three nodes is gone, and its groups have only a majority left
     interval: 30s
@@ -385,8 +385,8 @@ tests:
           - exp_labels: { severity: critical, instance: one, cause: entry }
             exp_annotations:
               summary: "one has quarantined 1 of its replicas (cause: entry)"
-              description: The replica does not vote or serve, and its data stays as it is. If the same group is quarantined on most of its nodes, its queue answers ServiceUnavailable. Other queues are not affected.
-              runbook: "`millrace cluster status` says which, where and why. Cause entry: keep the node's log for a bug report, upgrade to a version that fixes it, then `millrace cluster retry GROUP`. Cause files: see that other replicas of the group are reachable, and replace the disk if this happens again. Cause level: run the newer version on this node."
+              description: A quarantined replica does not vote or serve requests, and its data is left untouched. If a majority of a group is quarantined, its queue returns ServiceUnavailable. Other queues are not affected.
+              runbook: "`millrace cluster status` shows the replicas and the reasons. For cause `entry`, keep the node's log for a bug report, upgrade to a fixed version and run `millrace cluster retry GROUP`. For cause `files`, make sure that the group's other replicas are reachable, and replace the disk if it happens again. For cause `level`, run the newer version on this node."
 
   - name: a worker that panics once, beside one that does not
     interval: 1m

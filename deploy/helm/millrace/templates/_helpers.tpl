@@ -104,7 +104,7 @@ can leave its cluster, and `kubectl exec` runs operators' commands. */}}
 {{- end -}}
 {{- range $name := concat .Values.prometheusRule.disabled (keys .Values.prometheusRule.changes) -}}
 {{- if not (has $name $names) -}}
-{{- fail (printf "prometheusRule names the alert %s, which does not exist" $name) -}}
+{{- fail (printf "prometheusRule refers to the alert %s, which does not exist" $name) -}}
 {{- end -}}
 {{- end -}}
 {{ toYaml $rules }}
@@ -113,17 +113,17 @@ can leave its cluster, and `kubectl exec` runs operators' commands. */}}
 {{/* What no schema can say. */}}
 {{- define "millrace.check" -}}
 {{- if and .Release.IsInstall (lt (int .Values.replicas) (int .Values.bootstrapExpect)) -}}
-{{- fail (printf "replicas is %v, but %v nodes are to found the cluster (bootstrapExpect): it would wait for them for ever" .Values.replicas .Values.bootstrapExpect) -}}
+{{- fail (printf "replicas is %v, but bootstrapExpect is %v: the cluster would never bootstrap" .Values.replicas .Values.bootstrapExpect) -}}
 {{- end -}}
 {{- $live := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "millrace.fullname" .) -}}
 {{- if $live -}}
 {{- $born := dig "metadata" "annotations" "millrace/bootstrap-expect" "" $live -}}
 {{- if and $born (ne $born (toString .Values.bootstrapExpect)) -}}
-{{- fail (printf "bootstrapExpect is fixed at install: this cluster was founded with %s, not %v" $born .Values.bootstrapExpect) -}}
+{{- fail (printf "bootstrapExpect is fixed at install: this cluster was bootstrapped with %s, not %v" $born .Values.bootstrapExpect) -}}
 {{- end -}}
 {{- $isPlain := not (contains "MILLRACE_PEER_TLS_DIR" (toJson $live.spec.template)) -}}
 {{- if and $isPlain .Values.peerTls.enabled (not .Values.peerTls.acceptPlain) -}}
-{{- fail "the nodes of this release know no TLS yet, and would not reach upgraded ones: upgrade with peerTls.acceptPlain=true first, then without it" -}}
+{{- fail "the nodes of this release do not use TLS yet and could not reach upgraded nodes: upgrade with peerTls.acceptPlain=true first, then without it" -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
