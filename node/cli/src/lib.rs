@@ -31,6 +31,10 @@ pub enum Command {
     /// Exits with 3 if some groups have no leader, with 4 if one more failure would stop some
     /// groups, and with 1 if no node answers. Otherwise it exits with 0.
     Status(Status),
+    /// Show recent events from all nodes: leader changes, moves, throttling, management calls.
+    ///
+    /// Nodes that do not respond are listed on standard error, and their events are missing.
+    Events(cluster::events::Flags),
     /// Add, drain and remove nodes, and transfer leadership.
     Cluster(Cluster),
     /// Check whether a node is alive, or ready. The exit code tells.
@@ -93,6 +97,7 @@ pub fn run(command: Command, env: Env) -> LocalBoxFuture<'static, anyhow::Result
                 let env = status.proof.bring(&env)?;
                 cluster::look::run(&env, &status.server, admin, &status.look, status.output).await
             }
+            Command::Events(flags) => cluster::events::run(&env, flags).await,
             Command::Health(flags) => health::check(&env, &flags).await,
             Command::Smoke(flags) => smoke::run(&env, &flags).await,
             Command::Stream(stream) => stream::run(&env, &stream, stop_on_signal()?).await,

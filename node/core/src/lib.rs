@@ -24,3 +24,5 @@ pub mod service;
 pub mod testing;
 pub mod trust;
 pub mod workers;
+
+pub use node_journal as journal;

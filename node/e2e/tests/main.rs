@@ -17,6 +17,7 @@ mod dead_letters;
 mod dev;
 mod elastic;
 mod endpoints;
+mod events;
 mod failover;
 mod front;
 mod growth;

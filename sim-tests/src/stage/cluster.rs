@@ -110,6 +110,7 @@ impl Cluster {
                 saturation: SATURATION,
             },
             replace_after: REPLACE_AFTER,
+            keeps_journal: false,
             park_after: self.park_after,
             timing: Timing::default(),
             wal: WalOptions {

@@ -6,6 +6,7 @@ mod asker;
 mod catalog;
 pub mod command;
 mod drain;
+pub mod events;
 pub mod look;
 mod progress;
 mod rebalance;

@@ -11,8 +11,9 @@ pub mod watchdog;
 /// What is logged unless `MILLRACE_LOG` says otherwise. openraft reports every step of an election
 /// at `info`, for every group; its warnings are about peers that are away, which links report. Its
 /// front calls it an error that a request comes to a replica which is being closed.
+/// The journal reports the failures of sled itself.
 const DEFAULT_FILTER: &str =
-    "info,openraft=error,openraft::raft::raft_inner=off,h2=warn,hyper=warn,sled=warn";
+    "info,openraft=error,openraft::raft::raft_inner=off,h2=warn,hyper=warn,sled=off";
 
 /// The form of the logs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]

@@ -15,6 +15,8 @@ use node_core::service::Services;
 use raft::env::{Acceptor, Caller, Listener};
 use tokio_util::sync::CancellationToken;
 
+mod audit;
+mod events;
 pub mod names;
 mod permissions;
 mod placed;

@@ -4,6 +4,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use node_core::journal::Journal;
 use node_core::routing::internal_client::InternalClient;
 use raft::command::catalog::{CatalogAnswer, CatalogOp};
 use raft::command::cluster::{DrainNode, RecoverGroup, RemoveNode};
@@ -11,6 +12,7 @@ use raft::env::Env;
 use raft::types::GroupId;
 use tonic::{Request, Response, Status};
 
+use super::audit::Audited;
 use super::pb::admin_server::AdminServer;
 use super::permissions::{operator, operator_or_node};
 use super::placed::complete;
@@ -27,6 +29,8 @@ const CATCH_UP_PATIENCE: Duration = Duration::from_secs(2);
 pub struct Service {
     /// The outside world.
     pub env: Env,
+    /// This node's history of events.
+    pub journal: Journal,
     /// Who this node is, and its way to the catalog.
     pub peer_handler: Arc<PeerHandler>,
     /// What this node waits for.
@@ -35,8 +39,8 @@ pub struct Service {
 
 impl Service {
     /// As tonic serves it.
-    pub fn server(self) -> AdminServer<Service> {
-        AdminServer::new(self)
+    pub fn server(self) -> AdminServer<Audited> {
+        AdminServer::new(Audited(self))
     }
 
     pub(super) fn internal(&self) -> Result<InternalClient, Status> {
@@ -82,6 +86,14 @@ impl pb::admin_server::Admin for Service {
             .map_err(|e| Status::unavailable(format!("{e:#}")))?;
         complete(&mut seen, &catalog);
         Ok(Response::new(seen))
+    }
+
+    async fn events(
+        &self,
+        request: Request<pb::EventsRequest>,
+    ) -> Result<Response<pb::EventsReply>, Status> {
+        operator_or_node(&request, request.get_ref().here)?;
+        self.gather_events(request.into_inner()).await.map(Response::new)
     }
 
     async fn drain(

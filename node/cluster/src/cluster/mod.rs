@@ -13,6 +13,7 @@ pub(crate) mod notices;
 pub(crate) mod peer_handler;
 pub mod quorum;
 pub(crate) mod readiness;
+pub(crate) mod recorder;
 mod registration;
 pub(crate) mod shutdown;
 pub mod states;

@@ -6,11 +6,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use node_core::journal::Kind;
 use node_core::routing::catalog::CatalogView;
 use raft::groups::Groups;
 use raft::types::{GroupId, NodeId};
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
+
+use super::recorder::Recorder;
 
 /// How often this looks.
 const INTERVAL: Duration = Duration::from_secs(1);
@@ -20,22 +23,32 @@ const SILENCE: Duration = Duration::from_secs(2);
 const NAMES_MAX: usize = 5;
 
 /// Looks until `end`.
-pub(crate) async fn watch(catalog: Arc<CatalogView>, groups: Arc<Groups>, end: CancellationToken) {
+pub(crate) async fn watch(
+    catalog: Arc<CatalogView>,
+    groups: Arc<Groups>,
+    mut recorder: Recorder,
+    end: CancellationToken,
+) {
     let mut interval = groups.cadence().every(INTERVAL);
     let mut silences = Silences::default();
     let mut leaders = Leaders::default();
     let mut updates = groups.updates();
     while end.run_until_cancelled(interval.tick()).await.is_some() {
+        recorder.sample(&catalog, &groups);
+        let journal = &recorder.journal;
         let (now, peers) = (Instant::now(), catalog.peers());
         let others = catalog.nodes().into_iter().map(|node| NodeId(node.node_id));
         let others = others.filter(|node| *node != peers.me());
         for notice in silences.look(now, others.map(|node| (node, peers.is_connected(node)))) {
             match notice {
                 Notice::Silent(node) => {
+                    journal
+                        .record(Kind::Node, |e| e.of("unreachable", format_args!("node {node}")));
                     let address = peers.address(node).unwrap_or_default();
                     tracing::warn!(%node, address, "node {node} is silent");
                 }
                 Notice::Back(node, after) => {
+                    journal.record(Kind::Node, |e| e.of("reachable", format_args!("node {node}")));
                     tracing::info!(%node, seconds = after.as_secs(), "node {node} answers again");
                 }
             }
@@ -50,6 +63,14 @@ pub(crate) async fn watch(catalog: Arc<CatalogView>, groups: Arc<Groups>, end: C
             .iter()
             .map(|group| (group.id(), group.leadership().leader));
         for (leader, groups) in leaders.look(led) {
+            // Every replica sees the change, but one event is enough.
+            for group in groups.iter().filter(|_| leader == peers.me()) {
+                journal.record(Kind::Leader, |event| {
+                    event
+                        .of("elected", catalog.group_name(*group))
+                        .with("group", group.0)
+                });
+            }
             let names = names(&catalog, &groups);
             tracing::info!(%leader, count = groups.len(), "node {leader} leads now: {names}");
         }

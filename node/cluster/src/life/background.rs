@@ -18,6 +18,7 @@ use crate::admin::service::Service;
 use crate::admin::{self, Admin};
 use crate::cluster::levels::{self, Levels};
 use crate::cluster::readiness::Starting;
+use crate::cluster::recorder::Recorder;
 use crate::cluster::{membership, notices, quorum, states, strangers};
 use crate::placement;
 use crate::placement::moves::{self, Moves};
@@ -36,6 +37,7 @@ impl Core {
     ) -> Admin {
         let end = tasks.end.clone();
         let operators = Service {
+            journal: self.live.journal.clone(),
             env: self.env.clone(),
             peer_handler: self.peer_handler.clone(),
             readiness: self.readiness.clone(),
@@ -115,6 +117,7 @@ impl Member {
             end.clone(),
         ));
         let moves = Moves {
+            journal: core.live.journal.clone(),
             catalog: self.catalog.clone(),
             groups: core.groups.clone(),
             peers: core.peers.clone(),
@@ -184,9 +187,16 @@ impl Member {
         tasks.spawn_safe(self.catalog.clone().keep_recent(end.clone()));
         let (groups, until) = (core.groups.clone(), end.clone());
         tasks.spawn(async move { Ok(groups.maintain(until).await?) });
+        let live = &core.live;
+        let recorder = Recorder::new(
+            live.journal.clone(),
+            live.requests.clone(),
+            core.admission.clone(),
+        );
         tasks.spawn_safe(notices::watch(
             self.catalog.clone(),
             core.groups.clone(),
+            recorder,
             end.clone(),
         ));
         tasks.spawn_safe(strangers::watch(

@@ -8,6 +8,7 @@ use node_core::admission::{Admission, Watched};
 use node_core::clock::AgreedClock;
 use node_core::config::{Config, fit_disk};
 use node_core::edge::http::Port;
+use node_core::journal::Journal;
 use node_core::routing::local::Local;
 use node_core::routing::long_polls::Polls;
 use node_core::routing::router::Router;
@@ -67,6 +68,7 @@ impl Core {
         mut config: Config,
         registry: Arc<dyn Registry>,
         mut env: Env,
+        journal: &Journal,
     ) -> anyhow::Result<Core> {
         let mut identity = Identity::open(&env, &config.data_dir, config.node_id)?;
         config.node_id = identity.node();
@@ -112,7 +114,7 @@ impl Core {
             outlook: Arc::default(),
             peer_handler,
             readiness: Readiness::default(),
-            live: Arc::default(),
+            live: Arc::new(Live::new(journal.clone())),
         })
     }
 

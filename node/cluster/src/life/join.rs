@@ -49,6 +49,7 @@ impl Core {
         };
         *self.peer_handler.internal.write() = Some(internal.clone());
         let backend = Backend {
+            journal: self.live.journal.clone(),
             env: self.env.clone(),
             catalog: catalog.clone(),
             router: self.router.clone(),

@@ -10,6 +10,7 @@ use std::time::Duration;
 use futures::future::BoxFuture;
 use node_core::config::Config;
 use node_core::edge::{http, not_ready};
+use node_core::journal::{Journal, Kind};
 use node_core::routing::catalog::CatalogView;
 use node_core::service::Registry;
 use parking_lot::Mutex;
@@ -39,6 +40,8 @@ use tasks::Tasks;
 const IN_USE_PAUSE: Duration = Duration::from_millis(250);
 /// How long connections may take to notice that a life has ended.
 const END_MAX: Duration = Duration::from_secs(10);
+/// How long a stopping node waits for its last events to be written.
+const JOURNAL_CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Runs a node until `stop`, then hands over what it leads and ends.
 ///
@@ -53,18 +56,44 @@ pub fn run(
     env: Env,
     stop: CancellationToken,
 ) -> BoxFuture<'static, anyhow::Result<()>> {
-    Box::pin(lives(config, registry, env, stop))
+    Box::pin(async move {
+        let journal = start_journal(&config);
+        let outcome = lives(config, registry, env, &journal, stop).await;
+        journal.close(JOURNAL_CLOSE_TIMEOUT).await;
+        outcome
+    })
+}
+
+/// The journal touches the disk at its first event, which comes after the data directory has been
+/// checked and locked.
+fn start_journal(config: &Config) -> Journal {
+    if !config.keeps_journal {
+        return Journal::default();
+    }
+    Journal::start(config.data_dir.join("journal")).unwrap_or_else(|error| {
+        tracing::warn!(%error, "could not start the journal; events are not recorded");
+        Journal::default()
+    })
 }
 
 async fn lives(
     config: Config,
     registry: Arc<dyn Registry>,
     env: Env,
+    journal: &Journal,
     stop: CancellationToken,
 ) -> anyhow::Result<()> {
     let mut last_end: Option<Instant> = None;
     loop {
-        match live(config.clone(), registry.clone(), env.clone(), stop.clone()).await {
+        match live(
+            config.clone(),
+            registry.clone(),
+            env.clone(),
+            journal,
+            stop.clone(),
+        )
+        .await
+        {
             // The last connections of the life before have not noticed its end yet.
             Err(error)
                 if is_in_use(&error) && last_end.is_some_and(|end| end.elapsed() < END_MAX) =>
@@ -91,10 +120,15 @@ async fn live(
     config: Config,
     registry: Arc<dyn Registry>,
     env: Env,
+    journal: &Journal,
     stop: CancellationToken,
 ) -> anyhow::Result<()> {
-    let core = Core::open(config, registry, env)?;
+    let core = Core::open(config, registry, env, journal)?;
     let Ports { api, peers, admin } = core.bind().await?;
+    let node = format!("node {}", core.me.node_id);
+    journal.record(Kind::Node, |event| {
+        event.of("started", &node).with("version", &core.me.version)
+    });
     // `stop` begins the shutdown; `end` ends everything that must work during it.
     let end = CancellationToken::new();
     let _end_with_this_function = end.clone().drop_guard();
@@ -132,6 +166,12 @@ async fn live(
         Err(error) => Err(reason(&core.groups, error).await),
         ended => ended,
     };
+    journal.record(Kind::Node, |event| match &outcome {
+        Ok(()) => event.of("stopped", &node),
+        Err(error) => event
+            .of("stopped", &node)
+            .with("reason", format_args!("{error:#}")),
+    });
     end.cancel();
     core.groups.shutdown().await;
     tasks.shutdown().await;

@@ -138,6 +138,16 @@ node_core::declare_metrics! {
     MEMORY_LIMIT: Gauge Bytes [] "millrace_memory_limit_bytes"
         "Bytes of memory that the process may have. At 60 % of it, what is stored counts as too much.";
 
+    // The journal.
+    JOURNAL_WRITTEN: Counter One [] "millrace_journal_events_written_total"
+        "Events written to this node's journal.";
+    JOURNAL_DROPPED: Counter One [] "millrace_journal_events_dropped_total"
+        "Events dropped because too many of one kind arrived at once, or because the journal could not write.";
+    JOURNAL_RESETS: Counter One [] "millrace_journal_resets_total"
+        "Times that a damaged or stuck journal was set aside and replaced with an empty one.";
+    JOURNAL_BYTES: Gauge Bytes [] "millrace_journal_size_bytes"
+        "Size of the journal's current database on disk.";
+
     // The clock.
     CLOCK_OFFSET: Gauge Seconds [] "millrace_clock_offset_seconds"
         "How far this node's clock is ahead of the time that a majority's clocks allow, negative if it is behind. Beyond a second the agreed time is used instead. Not told while the time is unknown.";

@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use node_core::journal::{Journal, Kind};
 use node_core::routing::catalog::CatalogView;
 use node_core::routing::internal_client::InternalClient;
 use raft::command::catalog::{CatalogOp, GroupRecord};
@@ -41,6 +42,8 @@ pub(crate) const LAG_MAX: u64 = 1_000;
 
 /// What it needs to know and to reach.
 pub(crate) struct Moves {
+    /// This node's history of events.
+    pub(crate) journal: Journal,
     /// Knows what is wanted.
     pub catalog: Arc<CatalogView>,
     /// Knows what this node leads.
@@ -201,7 +204,9 @@ impl Moves {
             .find(|node| !voters.contains(node) && !learners.contains(node));
         if let Some(new) = new {
             tracing::info!(group = %group.id(), node = %new, "a node gets a replica");
-            return group.add_learner(*new).await.map(|()| Step::Done);
+            group.add_learner(*new).await?;
+            self.record("copying", record, ("to_node", new.to_string()));
+            return Ok(Step::Done);
         }
         let lags: BTreeMap<NodeId, Option<u64>> = group.lags().into_iter().collect();
         let lag = |node: &NodeId| lags.get(node).copied().flatten();
@@ -232,6 +237,15 @@ impl Moves {
             version: record.version,
         };
         let answer = self.internal.catalog(CatalogOp::SettleGroup(settle)).await;
-        answer.map(|_| Step::Settled).map_err(|e| e.to_string())
+        answer.map_err(|e| e.to_string())?;
+        self.record("finished", record, ("nodes", format!("{:?}", record.replicas)));
+        Ok(Step::Settled)
+    }
+
+    fn record(&self, action: &str, record: &GroupRecord, (name, value): (&'static str, String)) {
+        self.journal.record(Kind::Move, |event| {
+            let event = event.of(action, self.catalog.group_name(GroupId(record.group_id)));
+            event.with("group", record.group_id).with(name, value)
+        });
     }
 }

@@ -31,6 +31,9 @@ pub struct Config {
     pub renumber: bool,
     /// Where everything that must survive lives.
     pub data_dir: PathBuf,
+    /// Whether the node keeps a journal of events. The simulation does not, because a journal
+    /// needs a thread and a real disk.
+    pub keeps_journal: bool,
     /// `host:port` of the AWS API.
     pub listen: String,
     /// `host:port` of peers and administration (gRPC).

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use node_journal::Journal;
 use parking_lot::Mutex;
 
 use super::WORKER_PANICS;
@@ -11,17 +12,26 @@ use super::page::Page;
 
 /// A counter for each worker.
 #[derive(Default)]
-pub struct Panics(Mutex<BTreeMap<&'static str, Arc<AtomicU64>>>);
+pub struct Panics {
+    counts: Mutex<BTreeMap<&'static str, Arc<AtomicU64>>>,
+    pub(crate) journal: Journal,
+}
 
 impl Panics {
+    /// Counts panics, and has workers record their pauses in `journal`.
+    pub fn new(journal: Journal) -> Panics {
+        let counts = Mutex::default();
+        Panics { counts, journal }
+    }
+
     /// A worker's counter. It is shown from now on, so that an alert sees its first increase.
     pub fn of(&self, worker: &'static str) -> Arc<AtomicU64> {
-        self.0.lock().entry(worker).or_default().clone()
+        self.counts.lock().entry(worker).or_default().clone()
     }
 
     /// Adds the counters to a page.
     pub fn collect(&self, page: &mut Page) {
-        let all = self.0.lock().clone();
+        let all = self.counts.lock().clone();
         for (worker, count) in all {
             page.counter(&WORKER_PANICS, [worker.into()], count.load(Ordering::Relaxed));
         }

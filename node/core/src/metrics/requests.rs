@@ -35,6 +35,8 @@ pub struct Requests {
     operations: RwLock<BTreeMap<&'static str, Arc<Operation>>>,
     waits: Waits,
     refused: AtomicU64,
+    /// Throttled requests by operation since [`Requests::take_throttled`] was last called.
+    throttled: parking_lot::Mutex<BTreeMap<&'static str, u64>>,
     connections: AtomicI64,
     in_flight: AtomicU64,
 }
@@ -70,6 +72,9 @@ impl Requests {
         took: Duration,
         waited: Duration,
     ) {
+        if code.is_some_and(is_throttling) {
+            *self.throttled.lock().entry(operation).or_default() += 1;
+        }
         let known = self.operations.read().get(operation).cloned();
         let operation = known.unwrap_or_else(|| self.new_operation(operation));
         operation.durations.count_time(took.saturating_sub(waited));
@@ -80,6 +85,11 @@ impl Requests {
             None if status == 200 => drop(operation.succeeded.fetch_add(1, Ordering::Relaxed)),
             code => operation.count_other(status, code.unwrap_or_default()),
         }
+    }
+
+    /// Returns the number of requests throttled since the last call, by operation.
+    pub fn take_throttled(&self) -> BTreeMap<&'static str, u64> {
+        std::mem::take(&mut self.throttled.lock())
     }
 
     fn new_operation(&self, name: &'static str) -> Arc<Operation> {
@@ -153,6 +163,11 @@ impl Drop for Started<'_> {
     fn drop(&mut self) {
         self.0.in_flight.fetch_sub(1, Ordering::AcqRel);
     }
+}
+
+/// Each service has its own error code for throttling, such as `RequestThrottled`.
+fn is_throttling(code: &str) -> bool {
+    code.contains("Throttl") || code.contains("ThroughputExceeded")
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use node_journal::Journal;
 use raft::env::Env;
 use raft::groups::Groups;
 
@@ -16,6 +17,8 @@ use crate::routing::router::Router;
 pub struct Backend {
     /// The outside world.
     pub env: Env,
+    /// This node's history of events.
+    pub journal: Journal,
     /// The resources that exist.
     pub catalog: Arc<CatalogView>,
     /// The way to the leaders.

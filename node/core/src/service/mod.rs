@@ -26,11 +26,13 @@ pub mod change_attributes;
 pub mod client;
 pub mod create;
 mod dispatch;
+mod management;
 mod request;
 
 pub use address::Addresses;
 pub use backend::Backend;
 pub use dispatch::{Context, Dispatch, Output, Streamed};
+pub(crate) use management::ManagementCall;
 pub(crate) use request::invocation;
 pub use request::{Call, Operation, Request, Waited, fresh_invocation};
 
@@ -39,6 +41,12 @@ pub type Responding<'a> = BoxFuture<'a, Response<Body>>;
 
 /// One AWS service on one node. A service that only has operations overrides no method.
 pub trait Service: Dispatch + Send + Sync {
+    /// The names of the data-plane operations, busiest first. The journal records calls to all
+    /// other operations, except reads such as `Get…` and `List…`.
+    fn data_operations(&self) -> &'static [&'static str] {
+        &[]
+    }
+
     /// Whether an operation may wait for something to happen, as a long poll does. Such requests
     /// do not count against the limit of concurrent requests.
     fn may_wait(&self, _operation: &str) -> bool {

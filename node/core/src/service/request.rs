@@ -10,7 +10,7 @@ use bytes::Bytes;
 use http::request::Parts;
 use raft::env::Env;
 
-use super::{Backend, Service};
+use super::{Backend, ManagementCall, Service};
 use crate::access::{Question, is_allowed};
 use crate::admission::bodies::Share;
 
@@ -49,6 +49,8 @@ pub struct Request<'a> {
     pub(crate) body: Share<'a>,
     /// The service that it is for.
     pub(crate) addressee: &'a dyn Service,
+    /// Set if the journal records this request.
+    pub(crate) management: Option<Box<ManagementCall>>,
 }
 
 impl Request<'_> {
@@ -75,9 +77,12 @@ impl Request<'_> {
         input
     }
 
-    fn allowed<I: Input>(&self, input: I) -> Result<I, ApiError> {
+    fn allowed<I: Input>(&mut self, input: I) -> Result<I, ApiError> {
         let caller = &self.call.caller;
         let resource = input.resource(caller);
+        if let (Some(call), Some(resource)) = (&mut self.management, &resource) {
+            call.resource = resource.to_string();
+        }
         let question = Question {
             principal: caller.account.as_str(),
             action: self.call.operation.0.name,

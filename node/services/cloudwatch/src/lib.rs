@@ -24,6 +24,10 @@ node_core::declare_metrics! {
 }
 
 impl Service for CloudWatch {
+    fn data_operations(&self) -> &'static [&'static str] {
+        &["PutMetricData"]
+    }
+
     fn collect<'a>(&'a self, _: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
         page.counter(&CLOUDWATCH_METRICS, [], self.metrics_put.load(Ordering::Relaxed));
         Box::pin(ready(()))

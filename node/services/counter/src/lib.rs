@@ -16,7 +16,11 @@ use raft::command::counter::{Add, CounterCommand, CounterOp, CounterReply};
 /// The service.
 pub struct Counters;
 
-impl Service for Counters {}
+impl Service for Counters {
+    fn data_operations(&self) -> &'static [&'static str] {
+        &["AddToCounter"]
+    }
+}
 
 type Context<'a> = node_core::service::Context<'a, Counters>;
 

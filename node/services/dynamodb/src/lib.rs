@@ -13,6 +13,21 @@ mod view;
 pub struct DynamoDb;
 
 impl Service for DynamoDb {
+    fn data_operations(&self) -> &'static [&'static str] {
+        &[
+            "GetItem",
+            "PutItem",
+            "UpdateItem",
+            "DeleteItem",
+            "Query",
+            "Scan",
+            "BatchGetItem",
+            "BatchWriteItem",
+            "TransactGetItems",
+            "TransactWriteItems",
+        ]
+    }
+
     fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
         errors::too_many_tables(exceeded.limit)
     }

@@ -45,6 +45,16 @@ impl Kinesis {
 }
 
 impl Service for Kinesis {
+    fn data_operations(&self) -> &'static [&'static str] {
+        &[
+            "PutRecord",
+            "PutRecords",
+            "GetRecords",
+            "GetShardIterator",
+            "SubscribeToShard",
+        ]
+    }
+
     fn over_quota(&self, key: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
         let limit = exceeded.limit;
         match exceeded.quota() {

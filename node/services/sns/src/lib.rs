@@ -55,6 +55,10 @@ impl Sns {
 }
 
 impl Service for Sns {
+    fn data_operations(&self) -> &'static [&'static str] {
+        &["Publish", "PublishBatch"]
+    }
+
     fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
         match exceeded.quota() {
             Quota::PlatformApplications => errors::too_many_applications(exceeded.limit),

@@ -34,6 +34,18 @@ pub struct Sqs {
 }
 
 impl Service for Sqs {
+    fn data_operations(&self) -> &'static [&'static str] {
+        &[
+            "SendMessage",
+            "ReceiveMessage",
+            "DeleteMessage",
+            "SendMessageBatch",
+            "DeleteMessageBatch",
+            "ChangeMessageVisibility",
+            "ChangeMessageVisibilityBatch",
+        ]
+    }
+
     fn may_wait(&self, operation: &str) -> bool {
         operation == Operation::ReceiveMessage.spec().name
     }

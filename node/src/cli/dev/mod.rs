@@ -171,6 +171,7 @@ fn config(data_dir: &Path, port: u16, index: u16, limits: Limits) -> Config {
         zone_from_kubernetes_node: None,
         partitions: Partitions::default(),
         replace_after: REPLACE_AFTER,
+        keeps_journal: true,
         park_after: PARK_AFTER,
         timing: Timing::default(),
         wal: WalOptions::default(),

@@ -77,6 +77,7 @@ impl Server {
             bootstrap_expect: addresses.bootstrap_expect,
             partitions,
             replace_after,
+            keeps_journal: true,
             park_after,
             timing,
             wal: wal(&self, wrong),

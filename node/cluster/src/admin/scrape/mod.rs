@@ -6,6 +6,7 @@ use std::time::Duration;
 use node_core::admission::{Admission, Watched};
 use node_core::clock::AgreedClock;
 use node_core::config::{ApiTls, Limits};
+use node_core::journal::Journal;
 use node_core::metrics::{Declaration, Page, Panics, Requests};
 use node_core::routing::catalog::CatalogView;
 use node_core::routing::catalog::pages::each_group;
@@ -25,6 +26,7 @@ use crate::metrics::{
     API_CERTIFICATE_EXPIRY, CATALOG_NODES, CATALOG_PARTITIONS, CERTIFICATE_EXPIRY, GROUPS_NOT_OPEN,
     GROUPS_PARKED, GROUPS_QUARANTINED, GROUPS_STUCK, OF_GROUPS, STRANGERS,
 };
+use crate::metrics::{JOURNAL_BYTES, JOURNAL_DROPPED, JOURNAL_RESETS, JOURNAL_WRITTEN};
 use crate::placement::planner::Outlook;
 
 mod admission;
@@ -44,6 +46,8 @@ const GROUPS_AT_ONCE: usize = 64;
 /// What is counted as it happens, or kept from one scrape to the next.
 #[derive(Default)]
 pub struct Live {
+    /// The history of events.
+    pub journal: Journal,
     /// Requests.
     pub requests: Arc<Requests>,
     /// Panics of workers.
@@ -52,6 +56,25 @@ pub struct Live {
     pub disk: DiskUsage,
     /// Terms and leaders that were seen.
     pub seen: Seen,
+}
+
+impl Live {
+    /// Starts all counts at zero.
+    pub(crate) fn new(journal: Journal) -> Live {
+        Live {
+            panics: Arc::new(Panics::new(journal.clone())),
+            journal,
+            ..Live::default()
+        }
+    }
+
+    fn collect_journal(&self, page: &mut Page) {
+        let stats = self.journal.stats();
+        page.counter(&JOURNAL_WRITTEN, [], stats.written);
+        page.counter(&JOURNAL_DROPPED, [], stats.dropped);
+        page.counter(&JOURNAL_RESETS, [], stats.resets);
+        page.gauge(&JOURNAL_BYTES, [], stats.disk_bytes);
+    }
 }
 
 /// The parts of a node that have something to tell.
@@ -101,6 +124,7 @@ impl Sources {
         state.collect(&self.live.seen, &mut page);
         self.live.requests.collect(&self.limits, &mut page);
         self.live.panics.collect(&mut page);
+        self.live.collect_journal(&mut page);
         self.polls.collect(&mut page);
         page.gauge(&GROUPS_STUCK, [], self.outlook.stuck().len());
         if let Some(catalog) = catalog {

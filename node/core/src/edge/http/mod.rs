@@ -21,7 +21,7 @@ use tokio::time::Instant;
 use crate::admission::bodies::{Room, Share};
 use crate::config::{Config, Origins};
 use crate::metrics::Requests;
-use crate::service::{self, Registry, Services, Waited};
+use crate::service::{self, ManagementCall, Registry, Services, Waited};
 
 mod body;
 pub(crate) mod cors;
@@ -199,8 +199,11 @@ impl Frontend {
             _ => service::fresh_invocation(&self.services.backend().env),
         };
         drop(body);
+        let backend = self.services.backend();
+        let management = ManagementCall::begin(&backend.journal, service, &call, request_id);
         let mut request = service::Request {
-            backend: self.services.backend(),
+            backend,
+            management,
             addressee: service,
             call,
             head,
@@ -209,17 +212,27 @@ impl Frontend {
             waited: Waited::default(),
             body: share,
         };
-        let response = service.dispatch(&mut request).await;
-        request.body.release();
-        let response = reply::hold(response, &self.bodies).unwrap_or_else(|| {
-            self.metrics.refused();
-            request.call.fail(&request.call.framing.throttled(), request_id)
-        });
+        let response = self.dispatch(&mut request).await;
         Answered {
             operation,
             response,
             waited: request.waited.total(),
         }
+    }
+
+    /// Runs the operation, and reserves memory for its response.
+    async fn dispatch(&self, request: &mut service::Request<'_>) -> Response<Body> {
+        let response = request.addressee.dispatch(request).await;
+        request.body.release();
+        if let Some(call) = &mut request.management {
+            call.finish(&response);
+        }
+        reply::hold(response, &self.bodies).unwrap_or_else(|| {
+            self.metrics.refused();
+            request
+                .call
+                .fail(&request.call.framing.throttled(), request.request_id)
+        })
     }
 
     /// Answers a request whose body was not read to its end.

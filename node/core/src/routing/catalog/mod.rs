@@ -13,7 +13,7 @@ use raft::group::{Group, Prelude, ProposeError};
 use raft::machine::Machine;
 use raft::machine::catalog::Catalog;
 use raft::peers::Peers;
-use raft::types::Millis;
+use raft::types::{GroupId, Millis};
 use tokio::time::Instant;
 
 pub mod pages;
@@ -129,6 +129,15 @@ impl CatalogView {
     pub fn time(&self) -> Millis {
         let time = |machine: &Machine| self.group.time(machine);
         self.group.replica().read(time)
+    }
+
+    /// A group's name for operators: its resource as `account/region/name`, if it has one.
+    pub fn group_name(&self, group: GroupId) -> String {
+        let resource = self.read(|c| Some(c.group(group)?.resource.as_ref()?.to_string()));
+        resource.unwrap_or_else(|| match group {
+            GroupId::CATALOG => "catalog".to_owned(),
+            group => group.to_string(),
+        })
     }
 
     /// The nodes that the catalog knows.

@@ -12,6 +12,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use futures::FutureExt;
+use node_journal::{Journal, Kind};
 use parking_lot::Mutex;
 use raft::types::GroupId;
 use tokio::time::Instant;
@@ -29,6 +30,7 @@ const MEMORY: Duration = Duration::from_secs(600);
 pub struct Guard {
     worker: &'static str,
     count: Arc<AtomicU64>,
+    journal: Journal,
     /// The end and the length of each group's last pause.
     paused: Mutex<BTreeMap<GroupId, (Instant, Duration)>>,
 }
@@ -38,6 +40,7 @@ impl Guard {
         Guard {
             worker,
             count: panics.of(worker),
+            journal: panics.journal.clone(),
             paused: Mutex::default(),
         }
     }
@@ -77,6 +80,15 @@ impl Guard {
         let pause_seconds = group.map(|group| self.begin_pause(group).as_secs());
         let reason = panic.downcast_ref::<String>().map(String::as_str);
         let reason = reason.or_else(|| panic.downcast_ref::<&str>().copied());
+        // The reason is only logged: a panic's message may quote a client's data.
+        self.journal
+            .record(Kind::Worker, |event| match group.zip(pause_seconds) {
+                Some((group, seconds)) => event
+                    .of("paused", group)
+                    .with("worker", self.worker)
+                    .with("seconds", seconds),
+                None => event.of("panicked", "").with("worker", self.worker),
+            });
         let (worker, group) = (self.worker, group.map(|group| group.0));
         tracing::error!(
             worker,

@@ -1,0 +1,122 @@
+//! `millrace events`: shows the journals of all nodes, merged by time.
+
+use std::io::{ErrorKind, Write};
+use std::time::{Duration, UNIX_EPOCH};
+
+use anyhow::Context;
+use api_wire::timestamp::Timestamp;
+use clap::Args;
+use clap::builder::PossibleValuesParser;
+use node_cluster::admin::pb;
+use node_core::journal::Kind;
+use raft::env::Env;
+
+use super::asker::{Asker, said};
+use crate::Output;
+use crate::proof::Proof;
+
+/// Longer than a node waits for its peers.
+const TIMEOUT: Duration = Duration::from_secs(30);
+
+/// Flags of `events`.
+#[derive(Args, Debug)]
+pub struct Flags {
+    /// `host:port` of any node's peer listener.
+    #[arg(long, env = "MILLRACE_SERVER", default_value = "127.0.0.1:4567")]
+    server: String,
+    #[command(flatten)]
+    proof: Proof,
+    /// Show events from this time on: an age such as 90s, 15m, 2h or 7d, or a UTC time such as
+    /// 2026-01-31T12:00:00Z.
+    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    since: Option<u64>,
+    /// Show events before this time, in the same format as --since.
+    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    until: Option<u64>,
+    /// Show only these kinds of events, separated by commas.
+    #[arg(long, value_delimiter = ',', value_parser = PossibleValuesParser::new(Kind::ALL.map(Kind::name)))]
+    kind: Vec<String>,
+    /// Show only events that this node recorded.
+    #[arg(long)]
+    node: Option<u64>,
+    /// Show only events whose subject contains this string, such as a queue name.
+    #[arg(long)]
+    resource: Option<String>,
+    /// Show at most this many events, up to 10000. The newest are kept.
+    #[arg(long, default_value_t = 100)]
+    limit: u32,
+    /// Output format.
+    #[arg(long, value_enum, default_value_t)]
+    output: Output,
+}
+
+pub(crate) async fn run(env: &Env, flags: Flags) -> anyhow::Result<()> {
+    let mut client = Asker::connect(&flags.proof.bring(env)?, &flags.server).await?;
+    let request = pb::EventsRequest {
+        since_ms: flags.since.unwrap_or(0),
+        until_ms: flags.until,
+        kinds: flags.kind,
+        subject: flags.resource.unwrap_or_default(),
+        node: flags.node,
+        limit: flags.limit,
+        here: false,
+    };
+    let reply = tokio::time::timeout(TIMEOUT, client.0.events(request)).await;
+    let reply = reply.context("request timed out")?.map_err(said)?.into_inner();
+    let output = match flags.output {
+        Output::Table => table(&reply.events),
+        Output::Json => serde_json::to_string_pretty(&reply)? + "\n",
+    };
+    let written = std::io::stdout().write_all(output.as_bytes());
+    for (node, reason) in &reply.unanswered {
+        eprintln!("millrace: the events of node {node} are missing: {reason}");
+    }
+    match written {
+        // The output is often piped into `head`.
+        Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(()),
+        written => Ok(written?),
+    }
+}
+
+fn table(events: &[pb::Event]) -> String {
+    let header = ["TIME", "NODE", "KIND", "ACTION", "SUBJECT", "DETAILS"].map(str::to_owned);
+    let rows: Vec<[String; 6]> = std::iter::once(header).chain(events.iter().map(row)).collect();
+    let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
+    let widths = [0, 1, 2, 3, 4, 5].map(width);
+    let line = |row: &[String; 6]| {
+        let cells = row
+            .iter()
+            .zip(widths)
+            .map(|(cell, width)| format!("{cell:width$}"));
+        cells.collect::<Vec<_>>().join("  ").trim_end().to_owned() + "\n"
+    };
+    rows.iter().map(line).collect()
+}
+
+fn row(event: &pb::Event) -> [String; 6] {
+    let time = Timestamp::from_millis(event.time_ms);
+    let fields = event.fields.iter().map(|(name, value)| format!("{name}={value}"));
+    [
+        time.map_or_else(|| event.time_ms.to_string(), |time| time.to_string()),
+        event.node.to_string(),
+        event.kind.clone(),
+        event.action.clone(),
+        event.subject.clone(),
+        fields.collect::<Vec<_>>().join(" "),
+    ]
+}
+
+/// Returns milliseconds since the Unix epoch.
+fn parse_time(time: &str) -> Result<u64, &'static str> {
+    let now_ms = UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as u64;
+    let age = |(unit, seconds): (char, u64)| {
+        let count: u64 = time.strip_suffix(unit)?.parse().ok()?;
+        Some(now_ms.saturating_sub(count.saturating_mul(seconds * 1000)))
+    };
+    let relative = [('s', 1), ('m', 60), ('h', 3600), ('d', 86_400)]
+        .into_iter()
+        .find_map(age);
+    relative
+        .or_else(|| Timestamp::parse(time).map(Timestamp::as_millis))
+        .ok_or("expected an age such as 15m, or a UTC time such as 2026-01-31T12:00:00Z")
+}
