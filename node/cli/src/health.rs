@@ -14,10 +14,10 @@ pub struct Flags {
     /// `host:port` of the node's admin listener.
     #[arg(long, env = "MILLRACE_ADMIN", default_value = "127.0.0.1:4568")]
     pub admin: String,
-    /// Ask whether the node is ready for clients, not only alive.
+    /// Check readiness instead of liveness.
     #[arg(long)]
     pub ready: bool,
-    /// How many seconds the node may take to answer.
+    /// Timeout for the response, in seconds.
     #[arg(long, default_value_t = 3)]
     pub timeout_seconds: u64,
 }

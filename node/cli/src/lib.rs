@@ -26,10 +26,10 @@ pub use kubernetes::find_zone;
 /// A command that runs no node.
 #[derive(Subcommand, Debug)]
 pub enum Command {
-    /// Show a cluster: its nodes, groups, leaders, lag, and what is wrong.
+    /// Show the cluster's nodes, groups, leaders, lag and problems.
     ///
-    /// Exits with 3 if some groups have no leader, with 4 if one more failure would stop some
-    /// groups, and with 1 if no node answers. Otherwise it exits with 0.
+    /// Exits with 1 if no node responds, 3 if a group has no leader, 4 if a group cannot survive
+    /// another failure, and 0 otherwise.
     Status(Status),
     /// Show recent events from all nodes: leader changes, moves, throttling, management calls.
     ///
@@ -37,19 +37,19 @@ pub enum Command {
     Events(cluster::events::Flags),
     /// Add, drain and remove nodes, and transfer leadership.
     Cluster(Cluster),
-    /// Check whether a node is alive, or ready. The exit code tells.
+    /// Check whether a node is alive or ready. Exits with 0 if it is.
     Health(health::Flags),
-    /// Test a cluster: send a message through it, and receive it.
+    /// Test a cluster by sending and receiving a message.
     Smoke(smoke::Flags),
-    /// List, show and watch streams, and put records.
+    /// List, inspect and tail streams, and put records.
     Stream(stream::Stream),
-    /// List, show and watch topics, publish to them, and subscribe queues.
+    /// List, inspect and tail topics, publish messages, and subscribe queues.
     Topic(topic::Topic),
-    /// Measure how fast a cluster is.
+    /// Measure a cluster's throughput and latency.
     Bench(bench::Flags),
-    /// Make certificates for nodes and operators.
+    /// Create certificates for nodes, operators and the AWS API.
     Certs(certs::Certs),
-    /// Commands for pods of Kubernetes.
+    /// Run Kubernetes lifecycle hooks.
     #[command(subcommand)]
     Kubernetes(kubernetes::Command),
 }
@@ -60,10 +60,10 @@ pub struct Status {
     /// `host:port` of any node's peer listener.
     #[arg(long, env = "MILLRACE_SERVER", default_value = "127.0.0.1:4567")]
     pub server: String,
-    /// `host:port` of any node's admin listener, in place of --server.
+    /// `host:port` of any node's admin listener, instead of --server.
     #[arg(long, conflicts_with = "wait")]
     pub admin: Option<String>,
-    /// Who asks.
+    /// The operator's certificate.
     #[command(flatten)]
     pub proof: proof::Proof,
     /// Whether to wait.
@@ -74,13 +74,13 @@ pub struct Status {
     pub output: Output,
 }
 
-/// Forms of an answer.
+/// Output formats.
 #[derive(Clone, Copy, Debug, Default, ValueEnum)]
 pub enum Output {
-    /// For people.
+    /// Human-readable text.
     #[default]
     Table,
-    /// For programs.
+    /// JSON.
     Json,
 }
 

@@ -8,11 +8,11 @@ use clap::Args;
 use raft::env::Env;
 use raft::env::tls::{SecureNet, Side};
 
-/// The flag for it.
+/// The flag for an operator's certificate.
 #[derive(Args, Clone, Debug, Default)]
 pub struct Proof {
-    /// The folder of an operator's certificate: ca.crt, tls.crt and tls.key. `millrace certs
-    /// operator` makes one. Nodes that run without certificates need none.
+    /// Directory with an operator certificate (ca.crt, tls.crt and tls.key), as created by
+    /// `millrace certs operator`. Not needed if the nodes do not require TLS.
     #[arg(long, env = "MILLRACE_TLS_DIR", global = true)]
     pub tls_dir: Option<PathBuf>,
 }

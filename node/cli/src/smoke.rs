@@ -20,7 +20,7 @@ const WAIT_SECONDS: u32 = 10;
 /// Flags of `smoke`.
 #[derive(Args, Debug)]
 pub struct Flags {
-    /// Where to send it.
+    /// The endpoint to test.
     #[command(flatten)]
     pub target: Target,
 }

@@ -5,24 +5,24 @@ use node_core::config::mistakes::Mistakes;
 use node_sns::config::{FunctionCalls, Functions, Gateways, Mail, is_http};
 use serde::Deserialize;
 
-/// In a configuration file, they are the table `gateways`.
+/// Flags for external gateways. In a configuration file, they form the table `gateways`.
 #[derive(Args, Clone, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
+#[command(next_help_heading = "Gateways")]
 pub struct GatewayFlags {
-    /// Mail server for subscribers with an email address, such as
-    /// `smtps://user:password@smtp.example.com` [default: no emails; in dev, its inbox].
+    /// SMTP server for email subscriptions, such as `smtps://user:password@smtp.example.com`
+    /// [default: no email; `dev` uses its inbox].
     #[arg(long, env = "MILLRACE_SMTP_URL", hide_env_values = true)]
     pub smtp_url: Option<String>,
-    /// Sender of these emails, such as `Orders <orders@example.com>`.
+    /// Sender address for emails, such as `Orders <orders@example.com>`.
     #[arg(long, env = "MILLRACE_EMAIL_FROM")]
     pub email_from: Option<String>,
-    /// URL that takes text messages, as JSON in a POST [default: no text messages; in dev,
-    /// its inbox].
+    /// URL that receives SMS messages as JSON POST requests [default: no SMS; `dev` uses its
+    /// inbox].
     #[arg(long, env = "MILLRACE_SMS_GATEWAY", hide_env_values = true)]
     pub sms_gateway: Option<String>,
-    /// Where subscribed functions are invoked: a service with the Invoke API of Lambda. Write
-    /// NAME=URL for a single function; a URL with a path is used as it is. Several are separated by
-    /// commas [default: no functions].
+    /// Comma-separated URLs of services that implement Lambda's Invoke API. Use NAME=URL for a
+    /// single function. A URL with a path is used unchanged [default: none].
     #[arg(
         long,
         env = "MILLRACE_LAMBDA_ENDPOINT",
@@ -30,9 +30,9 @@ pub struct GatewayFlags {
         value_name = "[NAME=]URL"
     )]
     pub lambda_endpoint: Option<Vec<String>>,
-    /// Calls that a node makes to one function at a time. Write NAME=CALLS for a single function.
-    /// Several are separated by commas. AWS's Runtime Interface Emulator needs 1 [default: 32 for
-    /// each subscription].
+    /// Comma-separated limits on a node's concurrent invocations of each function. Use NAME=CALLS
+    /// for a single function. AWS's Runtime Interface Emulator needs 1 [default: 32 per
+    /// subscription].
     #[arg(
         long,
         env = "MILLRACE_LAMBDA_CONCURRENCY",
@@ -40,11 +40,10 @@ pub struct GatewayFlags {
         value_name = "[NAME=]CALLS"
     )]
     pub lambda_concurrency: Option<Vec<String>>,
-    /// Address of Firebase Cloud Messaging [default: https://fcm.googleapis.com].
+    /// URL of Firebase Cloud Messaging [default: https://fcm.googleapis.com].
     #[arg(long, env = "MILLRACE_FCM_ENDPOINT")]
     pub fcm_endpoint: Option<String>,
-    /// Address of the Apple Push Notification service [default: Apple's, for production or for
-    /// apps under development].
+    /// URL of the Apple Push Notification service [default: Apple's production or sandbox service].
     #[arg(long, env = "MILLRACE_APNS_ENDPOINT")]
     pub apns_endpoint: Option<String>,
 }

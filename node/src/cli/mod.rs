@@ -20,11 +20,11 @@ pub use api_tls::secure_clients;
 /// More threads than any machine has processors.
 const WORKER_THREADS_MAX: usize = 1024;
 
-/// Millrace: a replicated messaging cluster that speaks the wire protocols of AWS.
+/// Millrace: a replicated messaging cluster that speaks AWS's wire protocols.
 #[derive(Parser, Debug)]
 #[command(name = "millrace", version)]
 pub struct Cli {
-    /// Format of the logs, which go to standard error.
+    /// Log format. Logs go to standard error.
     #[arg(
         long,
         env = "MILLRACE_LOG_FORMAT",
@@ -33,10 +33,10 @@ pub struct Cli {
         global = true
     )]
     pub log_format: LogFormat,
-    /// Threads that serve requests [default: half of the processors].
+    /// Number of threads that serve requests [default: half the CPUs].
     #[arg(long, env = "MILLRACE_WORKER_THREADS", global = true)]
     pub worker_threads: Option<usize>,
-    /// What to do.
+    /// The subcommand.
     #[command(subcommand)]
     pub command: Command,
 }
@@ -50,10 +50,10 @@ impl Cli {
     }
 }
 
-/// What to do.
+/// The subcommand.
 #[derive(Subcommand, Debug)]
 pub enum Command {
-    /// Run three nodes in this process, on loopback, for development.
+    /// Run a three-node cluster on loopback in this process, for development.
     Dev(Dev),
     /// Run one node of a cluster.
     Server(Box<Server>),
@@ -65,28 +65,27 @@ pub enum Command {
 /// Flags of `dev`.
 #[derive(Args, Debug)]
 pub struct Dev {
-    /// The folder for the data.
+    /// Data directory.
     #[arg(long, env = "MILLRACE_DATA_DIR", default_value = "millrace-dev")]
     pub data_dir: PathBuf,
-    /// Use a temporary folder, and delete it at the end.
+    /// Use a temporary data directory, and delete it on exit.
     #[arg(long, conflicts_with = "data_dir")]
     pub ephemeral: bool,
-    /// API port of the first node. The other ports follow it.
+    /// API port of the first node. The other ports are derived from it.
     #[arg(long, env = "MILLRACE_PORT", default_value_t = 4566)]
     pub port: u16,
-    /// The folder of a certificate for HTTPS: tls.crt and tls.key. New files take effect without a
-    /// restart [default: a new certificate for localhost].
+    /// Directory with the HTTPS certificate (tls.crt and tls.key). Changed files are reloaded
+    /// automatically [default: a self-signed certificate for localhost].
     #[arg(long, env = "MILLRACE_API_TLS_DIR")]
     pub api_tls_dir: Option<PathBuf>,
-    /// Leave out the signature of notifications to queues, unless the topic sets SignatureVersion.
-    /// AWS always signs them, and some parsers require it, but a signature takes milliseconds of
-    /// CPU time.
+    /// Do not sign notifications to queues unless the topic sets SignatureVersion. Saves
+    /// milliseconds of CPU time per message, but some parsers require the signature.
     #[arg(long, env = "MILLRACE_UNSIGNED_QUEUE_NOTIFICATIONS")]
     pub unsigned_queue_notifications: bool,
-    /// Services through which topics reach people, apps and functions.
+    /// External gateways: email, SMS, push and Lambda.
     #[command(flatten)]
     pub gateways: gateways::GatewayFlags,
-    /// What each account may have.
+    /// Quotas for each account.
     #[command(flatten)]
     pub quotas: quotas::QuotaFlags,
 }

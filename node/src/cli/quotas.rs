@@ -4,47 +4,49 @@ use clap::Args;
 use node_core::config::Quotas;
 use serde::Deserialize;
 
-/// In a configuration file, they are the table `quotas`, without the prefix: `queues = 500`.
+/// Quota flags. In a configuration file, they form the table `quotas`, without the prefix: `queues
+/// = 500`.
 #[derive(Args, Clone, Copy, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
+#[command(next_help_heading = "Quotas")]
 pub struct QuotaFlags {
-    /// Queues of an account in a region [default: 1000000].
+    /// Queues per account and region [default: 1000000].
     #[arg(long = "quota-queues", env = "MILLRACE_QUOTA_QUEUES")]
     pub queues: Option<u64>,
-    /// Standard topics of an account in a region [default: 100000].
+    /// Standard topics per account and region [default: 100000].
     #[arg(long = "quota-topics", env = "MILLRACE_QUOTA_TOPICS")]
     pub topics: Option<u64>,
-    /// FIFO topics of an account in a region [default: 1000].
+    /// FIFO topics per account and region [default: 1000].
     #[arg(long = "quota-fifo-topics", env = "MILLRACE_QUOTA_FIFO_TOPICS")]
     pub fifo_topics: Option<u64>,
-    /// Subscriptions of a standard topic [default: 12500000].
+    /// Subscriptions per standard topic [default: 12500000].
     #[arg(long = "quota-subscriptions", env = "MILLRACE_QUOTA_SUBSCRIPTIONS")]
     pub subscriptions: Option<u64>,
-    /// Subscriptions of a FIFO topic [default: 100].
+    /// Subscriptions per FIFO topic [default: 100].
     #[arg(
         long = "quota-fifo-subscriptions",
         env = "MILLRACE_QUOTA_FIFO_SUBSCRIPTIONS"
     )]
     pub fifo_subscriptions: Option<u64>,
-    /// Platform applications of an account in a region [default: 100000].
+    /// Platform applications per account and region [default: 100000].
     #[arg(
         long = "quota-platform-applications",
         env = "MILLRACE_QUOTA_PLATFORM_APPLICATIONS"
     )]
     pub platform_applications: Option<u64>,
-    /// Streams of an account in a region [default: 20000].
+    /// Streams per account and region [default: 20000].
     #[arg(long = "quota-streams", env = "MILLRACE_QUOTA_STREAMS")]
     pub streams: Option<u64>,
-    /// On-demand streams of an account in a region [default: 50].
+    /// On-demand streams per account and region [default: 50].
     #[arg(
         long = "quota-on-demand-streams",
         env = "MILLRACE_QUOTA_ON_DEMAND_STREAMS"
     )]
     pub on_demand_streams: Option<u64>,
-    /// Open shards of an account's provisioned streams in a region [default: 20000].
+    /// Open shards of provisioned streams per account and region [default: 20000].
     #[arg(long = "quota-shards", env = "MILLRACE_QUOTA_SHARDS")]
     pub shards: Option<u64>,
-    /// Tables of an account in a region [default: 2500].
+    /// Tables per account and region [default: 2500].
     #[arg(long = "quota-tables", env = "MILLRACE_QUOTA_TABLES")]
     pub tables: Option<u64>,
 }

@@ -43,34 +43,35 @@ const RECORDS_MAX: usize = 100_000_000;
 /// Flags of `bench`.
 #[derive(Args, Clone, Debug)]
 pub struct Flags {
-    /// What each connection does, again and again.
+    /// The workload that each connection repeats.
     #[arg(value_enum, default_value_t)]
     pub work: Work,
-    /// Where to do it.
+    /// The endpoint to measure.
     #[command(flatten)]
     pub target: Target,
-    /// Connections. Each has one call at a time.
+    /// Number of connections. Each makes one call at a time.
     #[arg(long, default_value_t = 16)]
     pub connections: usize,
-    /// Queues. Connections are spread over them; with `publish`, each gets all messages.
+    /// Number of queues. Connections are spread across them; with `publish`, each queue gets every
+    /// message.
     #[arg(long, default_value_t = 1)]
     pub queues: usize,
-    /// Use FIFO queues, and a FIFO topic. Each connection has a message group of its own.
+    /// Use FIFO queues and a FIFO topic. Each connection has its own message group.
     #[arg(long)]
     pub fifo: bool,
-    /// Shards of the stream. Connections are spread over them.
+    /// Number of shards in the stream. Connections are spread across them.
     #[arg(long, default_value_t = 4)]
     pub shards: usize,
-    /// Records that are in the stream before it is read, or messages in the queues.
+    /// Number of records or messages to load before reading starts.
     #[arg(long, visible_alias = "messages", default_value_t = 100_000)]
     pub records: usize,
-    /// Bytes of a message, or of a record's data.
+    /// Size of each message or record, in bytes.
     #[arg(long, default_value_t = 1024)]
     pub size: usize,
-    /// Messages in a call, 1 to 10, or records, 1 to 500. More than one makes batches.
+    /// Messages (1 to 10) or records (1 to 500) per call. More than one uses the batch API.
     #[arg(long, default_value_t = 1)]
     pub batch: usize,
-    /// For how long to measure.
+    /// Duration of the measurement, in seconds.
     #[arg(long, default_value_t = 10)]
     pub seconds: u64,
     /// Output format.
@@ -78,26 +79,25 @@ pub struct Flags {
     pub output: Output,
 }
 
-/// What a connection does.
+/// The workload of a connection.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 pub enum Work {
-    /// Sends.
+    /// Send messages.
     #[default]
     Send,
-    /// Receives and deletes, until the queues are empty. They are filled first.
+    /// Fill the queues, then receive and delete until they are empty.
     Receive,
-    /// Sends, receives and deletes.
+    /// Send, receive and delete messages.
     RoundTrip,
-    /// Publishes to a topic that the queues are subscribed to. Deliveries are not counted.
+    /// Publish to a topic with subscribed queues. Deliveries are not counted.
     Publish,
-    /// Puts records into a stream of Kinesis.
+    /// Put records into a Kinesis stream.
     #[value(alias = "kinesis")]
     KinesisPut,
-    /// Reads a stream from its beginning. The cluster must run with `--unlimited-shards`: otherwise
-    /// a shard gives 2 MiB a second.
+    /// Read a stream from the beginning. Run the cluster with `--unlimited-shards`, or each shard
+    /// is limited to 2 MiB per second.
     KinesisGet,
-    /// Puts records into a stream that a consumer is subscribed to, and measures how long each
-    /// takes from the call to the consumer.
+    /// Put records into a stream with a subscribed consumer, and measure the end-to-end latency.
     KinesisFanOut,
 }
 

@@ -22,42 +22,42 @@ const LEAF_DAYS: u32 = 365;
 /// Flags of `certs`.
 #[derive(Args, Debug)]
 pub struct Certs {
-    /// The folder of the authority. Each certificate gets a folder of its own in it.
+    /// The CA's directory. Each certificate gets its own subdirectory.
     #[arg(long, default_value = "millrace-certs", global = true)]
     pub dir: PathBuf,
-    /// Days until the certificate expires [default: 3650 for an authority, else 365].
+    /// Days until the certificate expires [default: 3650 for a CA, otherwise 365].
     #[arg(long, global = true)]
     pub days: Option<u32>,
-    /// What to make.
+    /// The certificate to create.
     #[command(subcommand)]
     pub what: What,
 }
 
-/// What to make.
+/// The certificate to create.
 #[derive(Subcommand, Debug)]
 pub enum What {
-    /// Make an authority for a new cluster. All certificates of the cluster are signed by it.
+    /// Create a CA for a new cluster. It signs all the cluster's certificates.
     Ca {
-        /// A name for the cluster. Whoever connects to a node can read it.
+        /// A name for the cluster. Anyone who connects to a node can see it.
         cluster: String,
     },
-    /// Make a certificate for a node.
+    /// Create a certificate for a node.
     Node {
-        /// The host names and IP addresses at which other nodes reach it, --advertise first.
+        /// The host names and IP addresses that other nodes use to reach it, starting with
+        /// --advertise.
         #[arg(required = true)]
         hosts: Vec<String>,
-        /// The node's certificate is good for operators' commands as well.
+        /// Also allow the certificate to run operator commands.
         #[arg(long)]
         operator: bool,
     },
-    /// Make a certificate for HTTPS, which clients of the AWS API see. It gives no rights in the
-    /// cluster.
+    /// Create an HTTPS certificate for the AWS API. It grants no access to the cluster.
     Api {
         /// The host names and IP addresses that clients use.
         #[arg(required = true)]
         hosts: Vec<String>,
     },
-    /// Make a certificate for operators, for the commands `status` and `cluster`.
+    /// Create an operator certificate for the `status`, `events` and `cluster` commands.
     Operator,
 }
 

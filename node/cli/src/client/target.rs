@@ -21,23 +21,23 @@ use super::signer::Signer;
 const DEFAULT_ENDPOINT: &str = "http://127.0.0.1:4566";
 const DEFAULT_REGION: &str = "us-east-1";
 
-/// Where calls go.
+/// The endpoint and credentials for AWS API calls.
 #[derive(Args, Clone, Debug)]
 pub struct Target {
-    /// The AWS API of a node, or of a service in front of the nodes: an `http` or `https` URL
-    /// [default: the profile's endpoint_url, else http://127.0.0.1:4566].
+    /// The `http` or `https` URL of a node's AWS API or of a load balancer [default: the profile's
+    /// endpoint_url, or http://127.0.0.1:4566].
     #[allow(rustdoc::bare_urls, reason = "this is the text of --help")]
     #[arg(long, env = "AWS_ENDPOINT_URL", global = true)]
     pub endpoint: Option<Uri>,
-    /// The region that the requests are for [default: AWS_REGION, AWS_DEFAULT_REGION, the profile's
-    /// region, else us-east-1].
+    /// The AWS region [default: AWS_REGION, AWS_DEFAULT_REGION, the profile's region, or
+    /// us-east-1].
     #[arg(long, global = true)]
     pub region: Option<String>,
-    /// A profile in AWS's config and credentials files. Its keys sign the requests, unless
+    /// A profile in the AWS config and credentials files. Its keys sign the requests unless
     /// AWS_ACCESS_KEY_ID is set [default: default].
     #[arg(long, env = "AWS_PROFILE", global = true)]
     pub profile: Option<String>,
-    /// A PEM file with the certificates to trust for `https`, instead of this machine's.
+    /// A PEM file with the CA certificates to trust for `https`, instead of the system's.
     #[arg(long, env = "AWS_CA_BUNDLE", value_name = "FILE", global = true)]
     pub ca_bundle: Option<String>,
     /// Read for the first connection.

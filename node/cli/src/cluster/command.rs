@@ -25,94 +25,94 @@ pub struct Cluster {
         global = true
     )]
     pub server: String,
-    /// Who asks.
+    /// The operator's certificate.
     #[command(flatten)]
     pub proof: Proof,
     /// Output format.
     #[arg(long, value_enum, default_value_t, global = true)]
     pub output: Output,
-    /// What to do.
+    /// The subcommand.
     #[command(subcommand)]
     pub action: Action,
 }
 
-/// What to do with a cluster.
+/// The subcommands of `cluster`.
 #[derive(Subcommand, Debug)]
 pub enum Action {
-    /// The same as `millrace status`.
+    /// Show the cluster's status, like `millrace status`.
     Status(look::Flags),
-    /// Show how to start one more node.
+    /// Print the command that starts another node.
     Add,
-    /// Move everything off a node: replicas, leaderships, and its vote in the catalog.
+    /// Move all replicas, leaderships and the catalog vote off a node.
     Drain {
-        /// The node's number.
+        /// The node id.
         node: u64,
         /// Wait until the node is empty.
         #[arg(long)]
         wait: bool,
-        /// Cancel the drain: the node may be given replicas again.
+        /// Cancel the drain, so that the node can hold replicas again.
         #[arg(long, conflicts_with = "wait")]
         undo: bool,
     },
-    /// Remove an empty node for good. Its number is never used again.
+    /// Permanently remove a drained node. Its id is never reused.
     Remove {
-        /// The node's number.
+        /// The node id.
         node: u64,
-        /// The node is lost and not empty: replace its replicas first, and wait for that.
+        /// Remove a lost node that was not drained. Waits until its replicas have been replaced.
         #[arg(long)]
         lost: bool,
     },
     /// Transfer leadership of a group, or of all partitions of a queue, to a node.
     Transfer {
-        /// The group's number, `catalog`, the queue's name, or `account/region/name`.
+        /// A group id, `catalog`, a queue name, or `account/region/name`.
         #[arg(value_name = "GROUP|QUEUE")]
         what: String,
-        /// The node's number.
+        /// The node id.
         node: u64,
-        /// Wait until the node leads.
+        /// Wait until the node is the leader.
         #[arg(long)]
         wait: bool,
-        /// How long to wait at most, in seconds.
+        /// Timeout for --wait, in seconds.
         #[arg(long, default_value_t = 60, requires = "wait")]
         timeout_seconds: u64,
     },
-    /// Open quarantined replicas again, for example after an upgrade.
+    /// Reopen quarantined replicas, for example after an upgrade.
     ///
-    /// A replica is quarantined when its state machine panics on a log entry, or when files of its
-    /// checkpoint cannot be read. Its data stays. `millrace cluster status` says which replicas are
-    /// quarantined, where and why. If a replica fails again, it is quarantined again.
+    /// A replica is quarantined when its state machine panics on a log entry, or when its
+    /// checkpoint files cannot be read. Its data is kept. `millrace cluster status` lists
+    /// quarantined replicas and the reasons. A replica that fails again returns to quarantine.
     Retry {
-        /// The group's number, `catalog`, the queue's name, or `account/region/name`.
+        /// A group id, `catalog`, a queue name, or `account/region/name`.
         #[arg(value_name = "GROUP|QUEUE")]
         what: String,
         /// Retry only the replica on this node [default: all replicas].
         #[arg(long)]
         node: Option<u64>,
-        /// Ignore the replica's checkpoint, and replace it with the state of another replica.
+        /// Discard the replica's checkpoint and fetch a snapshot from another replica.
         #[arg(long)]
         from_peer: bool,
     },
-    /// Compare the states of all replicas. Fails if some differ. The cluster keeps working.
+    /// Compare the state of all replicas, and fail if any differ. The cluster stays available.
     Verify {
-        /// Compare only this queue: its name, or `account/region/name`.
+        /// Compare only this queue, given as a name or as `account/region/name`.
         queue: Option<String>,
     },
-    /// Show the cluster's level, and hold or release it. Holding it keeps a roll-back possible.
+    /// Show, hold or release the cluster's feature level. Holding it keeps a rollback possible.
     ///
-    /// A new version brings a new level, which the cluster takes by itself once every node runs the
-    /// version. After that, no node can run the version before. Hold the level to keep that choice.
+    /// A new version may add a feature level. The cluster adopts it automatically once every node
+    /// runs that version. After that, no node can run the previous version.
     Upgrade {
-        /// Keep the level where it is.
+        /// Keep the current feature level.
         #[arg(long)]
         hold: bool,
-        /// Let the level rise again.
+        /// Allow the feature level to rise again.
         #[arg(long, conflicts_with = "hold")]
         release: bool,
     },
-    /// Wait until replicas and leaders are evenly spread. The cluster spreads them by itself.
+    /// Wait until replicas and leaders are balanced. The cluster balances them automatically.
     Rebalance,
-    /// Continue a group with one replica after its majority is lost for good. Acknowledged messages
-    /// may be lost.
+    /// Recover a group from one replica after its majority is permanently lost. Acknowledged
+    /// messages may be lost.
     UnsafeRecover(recover::Flags),
 }
 

@@ -33,13 +33,13 @@ const AT_RISK: u8 = 4;
 #[error("{}", status::count_at_risk(*.0))]
 struct AtRisk(usize);
 
-/// What `status` does beside showing the cluster.
+/// Flags that make `status` wait.
 #[derive(Args, Debug, Default)]
 pub struct Flags {
     /// Wait until every node is ready, every group has a leader, and no group is at risk.
     #[arg(long)]
     pub wait: bool,
-    /// How long to wait at most, in seconds.
+    /// Timeout for --wait, in seconds.
     #[arg(long, default_value_t = 300, requires = "wait")]
     pub timeout_seconds: u64,
 }

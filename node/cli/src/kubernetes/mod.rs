@@ -17,12 +17,11 @@ mod zone;
 
 pub use zone::find as find_zone;
 
-/// What a pod may ask this binary to do.
+/// The subcommands of `kubernetes`.
 #[derive(Subcommand, Debug)]
 pub enum Command {
-    /// Prepare for the end of this pod (`preStop`): if its StatefulSet has been scaled down, empty
-    /// this node and take it out of the cluster; otherwise only wait until nobody sends it new
-    /// clients.
+    /// Prepare for this pod's termination (`preStop`). If the StatefulSet was scaled down, drain
+    /// and remove the node. Otherwise wait until it is safe to stop.
     Leave(leave::Flags),
 }
 

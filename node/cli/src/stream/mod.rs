@@ -21,36 +21,36 @@ const CALL_TIMEOUT: Duration = Duration::from_secs(30);
 /// Flags of `stream`.
 #[derive(Args, Debug)]
 pub struct Stream {
-    /// Which cluster.
+    /// The endpoint to call.
     #[command(flatten)]
     pub target: Target,
-    /// What to do.
+    /// The subcommand.
     #[command(subcommand)]
     pub command: Command,
 }
 
-/// What to do with streams.
+/// The subcommands of `stream`.
 #[derive(Subcommand, Debug)]
 pub enum Command {
-    /// List the streams of the region.
+    /// List the streams in the region.
     List,
-    /// Show the settings and the shards of a stream.
+    /// Show a stream's settings and shards.
     Show {
-        /// Its name.
+        /// The name.
         stream: String,
     },
     /// Put a record.
     Put {
         /// The stream's name.
         stream: String,
-        /// The partition key, which decides which shard gets the record.
+        /// The partition key, which selects the shard.
         key: String,
         /// The record's data.
         data: String,
     },
-    /// Show what goes into each shard and out of it.
+    /// Show each shard's write and read throughput.
     Stats(stats::Stats),
-    /// Print records as they come, until it is interrupted.
+    /// Print new records until interrupted.
     Tail(tail::Tail),
 }
 

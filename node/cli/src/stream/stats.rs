@@ -21,12 +21,12 @@ const PREFIX: &str = "millrace_stream_";
 pub struct Stats {
     /// The stream's name.
     pub stream: String,
-    /// `host:port` of a node's admin listener. It names the other nodes. Where nodes ask for
-    /// certificates, they must run with `--open-metrics`, and this has to name all of them,
-    /// separated by commas.
+    /// `host:port` of any node's admin listener; the other nodes are discovered from it. If the
+    /// nodes require TLS, run them with `--open-metrics` and list all of them here, separated by
+    /// commas.
     #[arg(long, env = "MILLRACE_ADMIN", default_value = "127.0.0.1:4568")]
     pub admin: String,
-    /// Seconds between the two looks.
+    /// Sampling interval, in seconds.
     #[arg(long, default_value_t = 5)]
     pub seconds: u64,
 }

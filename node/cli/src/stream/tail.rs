@@ -23,7 +23,7 @@ const RECORDS_MAX: usize = 1_000;
 pub struct Tail {
     /// The stream's name.
     pub stream: String,
-    /// Begin with the oldest record instead of the next one.
+    /// Start with the oldest record instead of the next new one.
     #[arg(long)]
     pub from_beginning: bool,
     /// Stop after this many records.

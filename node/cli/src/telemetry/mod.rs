@@ -15,13 +15,13 @@ pub mod watchdog;
 const DEFAULT_FILTER: &str =
     "info,openraft=error,openraft::raft::raft_inner=off,h2=warn,hyper=warn,sled=off";
 
-/// The form of the logs.
+/// Log formats.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
 pub enum LogFormat {
-    /// For people.
+    /// Human-readable text.
     #[default]
     Text,
-    /// A JSON object a line.
+    /// One JSON object per line.
     Json,
 }
 

@@ -19,22 +19,22 @@ const CALL_TIMEOUT: Duration = Duration::from_secs(30);
 /// Flags of `topic`.
 #[derive(Args, Debug)]
 pub struct Topic {
-    /// Which cluster.
+    /// The endpoint to call.
     #[command(flatten)]
     pub target: Target,
-    /// What to do.
+    /// The subcommand.
     #[command(subcommand)]
     pub command: Command,
 }
 
-/// What to do with topics.
+/// The subcommands of `topic`.
 #[derive(Subcommand, Debug)]
 pub enum Command {
-    /// List the topics of the region.
+    /// List the topics in the region.
     List,
-    /// Show the attributes and the subscriptions of a topic.
+    /// Show a topic's attributes and subscriptions.
     Show {
-        /// Its name.
+        /// The name.
         topic: String,
     },
     /// Publish a message.
@@ -43,13 +43,13 @@ pub enum Command {
         topic: String,
         /// The message.
         message: String,
-        /// A text attribute, as NAME=VALUE. May be given several times.
+        /// A string attribute, as NAME=VALUE. Can be repeated.
         #[arg(long = "attribute", value_name = "NAME=VALUE")]
         attributes: Vec<String>,
-        /// The message group; FIFO topics need one.
+        /// The message group id, which FIFO topics require.
         #[arg(long)]
         group: Option<String>,
-        /// The deduplication ID, for FIFO topics that do not take it from the message.
+        /// The deduplication id, for FIFO topics without content-based deduplication.
         #[arg(long)]
         deduplication_id: Option<String>,
     },
@@ -66,7 +66,7 @@ pub enum Command {
         #[arg(long, value_name = "JSON")]
         filter: Option<String>,
     },
-    /// Print what is published, until it is interrupted.
+    /// Print published messages until interrupted.
     Tail(tail::Tail),
 }
 

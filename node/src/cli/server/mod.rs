@@ -19,191 +19,240 @@ pub use security::secure;
 #[derive(Args, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Server {
-    /// A TOML file with any of the other settings.
+    /// TOML configuration file. Its keys are the flags' names, written with underscores.
     #[arg(long, env = "MILLRACE_CONFIG")]
     #[serde(skip)]
+    #[arg(help_heading = "Node")]
     pub config: Option<PathBuf>,
-    /// The number of this node, from 1. Each node of a cluster has its own, and keeps it for ever.
+    /// This node's id, starting at 1. It must be unique in the cluster and never changes.
     #[arg(long, env = "MILLRACE_NODE_ID")]
+    #[arg(help_heading = "Node")]
     pub node_id: Option<u64>,
-    /// Join as a new node, with a number from the cluster, if this number belongs to another node
-    /// or was removed. A removed node then deletes its data [default: false].
+    /// Join with a new id from the cluster if this id is taken or was removed. A removed node then
+    /// deletes its data [default: false].
     #[arg(long, env = "MILLRACE_RENUMBER", num_args = 0..=1, default_missing_value = "true")]
+    #[arg(help_heading = "Node")]
     pub renumber: Option<bool>,
-    /// The folder for all data of this node.
+    /// Data directory.
     #[arg(long, env = "MILLRACE_DATA_DIR")]
+    #[arg(help_heading = "Node")]
     pub data_dir: Option<PathBuf>,
-    /// Address of the AWS API, as `host:port` [default: 0.0.0.0:4566].
+    /// This node's availability zone. Replicas are spread across zones.
+    #[arg(long, env = "MILLRACE_ZONE")]
+    #[arg(help_heading = "Node")]
+    pub zone: Option<String>,
+    /// Read the zone from the topology.kubernetes.io/zone label of this Kubernetes node [default:
+    /// --zone].
+    #[arg(long, env = "MILLRACE_ZONE_FROM_KUBERNETES_NODE")]
+    #[arg(help_heading = "Node")]
+    pub zone_from_kubernetes_node: Option<String>,
+    /// Listen address for the AWS API, as `host:port` [default: 0.0.0.0:4566].
     #[arg(long, env = "MILLRACE_LISTEN")]
+    #[arg(help_heading = "Network")]
     pub listen: Option<String>,
-    /// Address for other nodes and for `millrace cluster`, as `host:port` [default: 0.0.0.0:4567].
+    /// Listen address for other nodes and operator commands, as `host:port` [default:
+    /// 0.0.0.0:4567].
     #[arg(long, env = "MILLRACE_PEER_LISTEN")]
+    #[arg(help_heading = "Network")]
     pub peer_listen: Option<String>,
-    /// Address for health checks, metrics and status, as `host:port` [default: 0.0.0.0:4568].
+    /// Listen address for health checks, metrics and status, as `host:port` [default:
+    /// 0.0.0.0:4568].
     #[arg(long, env = "MILLRACE_ADMIN_LISTEN")]
+    #[arg(help_heading = "Network")]
     pub admin_listen: Option<String>,
-    /// The host name or IP address at which other nodes reach this one [default: the host of
+    /// Host name or IP address that other nodes use to reach this one [default: the host of
     /// --peer-listen].
     #[arg(long, env = "MILLRACE_ADVERTISE")]
+    #[arg(help_heading = "Network")]
     pub advertise: Option<String>,
-    /// The folder of this node's certificates for TLS between nodes: ca.crt, tls.crt and tls.key.
-    /// `millrace certs` makes them. New files take effect without a restart.
+    /// Comma-separated peer addresses (`host:port`) of some of the cluster's nodes.
+    #[arg(long, env = "MILLRACE_SEEDS", value_delimiter = ',')]
+    #[arg(help_heading = "Cluster")]
+    pub seeds: Option<Vec<String>>,
+    /// Number of nodes that bootstrap a new cluster together. Use the same value on each. Ignored
+    /// once the node belongs to a cluster [default: 1 without --seeds; with --seeds, the node only
+    /// joins].
+    #[arg(long, env = "MILLRACE_BOOTSTRAP_EXPECT")]
+    #[arg(help_heading = "Cluster")]
+    pub bootstrap_expect: Option<usize>,
+    /// Only join the cluster at --seeds; never bootstrap one [default: false].
+    #[arg(long, env = "MILLRACE_JOIN", num_args = 0..=1, default_missing_value = "true")]
+    #[arg(help_heading = "Cluster")]
+    pub join: Option<bool>,
+    /// Number of replicas for each partition [default: 3].
+    #[arg(long, env = "MILLRACE_REPLICAS")]
+    #[arg(help_heading = "Cluster")]
+    pub replicas: Option<u32>,
+    /// Seconds that a node may be unreachable before its replicas are replaced on other nodes
+    /// [default: 600].
+    #[arg(long, env = "MILLRACE_REPLACE_AFTER_SECONDS")]
+    #[arg(help_heading = "Cluster")]
+    pub replace_after_seconds: Option<u64>,
+    /// Support only feature levels up to this one, to test upgrades and rollbacks.
+    #[arg(long, env = "MILLRACE_LEVEL_MAX", hide = true)]
+    #[serde(skip)]
+    #[arg(help_heading = "Cluster")]
+    pub level_max: Option<u32>,
+    /// Directory with this node's certificate for mutual TLS (ca.crt, tls.crt and tls.key), as
+    /// created by `millrace certs`. Changed files are reloaded automatically.
     #[arg(long, env = "MILLRACE_PEER_TLS_DIR")]
+    #[arg(help_heading = "Security")]
     pub peer_tls_dir: Option<PathBuf>,
     /// Accept nodes and operators without certificates. Anyone who can connect to --peer-listen can
-    /// then read and change everything. With --peer-tls-dir, TLS is used where the other side
-    /// supports it [default: false].
+    /// then read and change everything. With --peer-tls-dir, TLS is still used with peers that
+    /// support it [default: false].
     #[arg(long, env = "MILLRACE_INSECURE_PEERS", num_args = 0..=1, default_missing_value = "true")]
+    #[arg(help_heading = "Security")]
     pub insecure_peers: Option<bool>,
-    /// Show metrics also to clients without a certificate [default: false].
+    /// Directory with the HTTPS certificate for --listen (tls.crt and tls.key). Changed files are
+    /// reloaded automatically [default: a self-signed certificate].
+    #[arg(long, env = "MILLRACE_API_TLS_DIR")]
+    #[arg(help_heading = "Security")]
+    pub api_tls_dir: Option<PathBuf>,
+    /// Reject plain HTTP requests to the AWS API [default: false].
+    #[arg(long, env = "MILLRACE_API_TLS_REQUIRED", num_args = 0..=1, default_missing_value = "true")]
+    #[arg(help_heading = "Security")]
+    pub api_tls_required: Option<bool>,
+    /// Prefix of queue URLs, such as `https://queues.example.com` [default: the address that the
+    /// client used].
+    #[arg(long, env = "MILLRACE_PUBLIC_URL")]
+    #[arg(help_heading = "HTTP")]
+    pub public_url: Option<String>,
+    /// Build queue URLs from the Forwarded header, or from X-Forwarded-Proto, -Host, -Port and
+    /// -Prefix. Use only behind a proxy that sets or removes these headers [default: false].
+    #[arg(long, env = "MILLRACE_TRUST_FORWARDED", num_args = 0..=1, default_missing_value = "true")]
+    #[arg(help_heading = "HTTP")]
+    pub trust_forwarded: Option<bool>,
+    /// Comma-separated origins that may read responses in a browser, such as
+    /// `https://app.example.com` [default: *].
+    #[arg(long, env = "MILLRACE_CORS_ORIGINS", value_delimiter = ',')]
+    #[arg(help_heading = "HTTP")]
+    pub cors_origins: Option<Vec<String>>,
+    /// Serve metrics to clients without a certificate [default: false].
     #[arg(long, env = "MILLRACE_OPEN_METRICS", num_args = 0..=1, default_missing_value = "true")]
+    #[arg(help_heading = "Metrics")]
     pub open_metrics: Option<bool>,
-    /// How many queues have metrics of their own on this node: the busiest and the deepest. Each
-    /// has about ten series. 0 shows all queues [default: 1000].
+    /// Number of queues with their own metrics on this node, about ten series each. The busiest and
+    /// deepest are chosen; 0 means all [default: 1000].
     #[arg(long, env = "MILLRACE_QUEUES_IN_METRICS")]
+    #[arg(help_heading = "Metrics")]
     pub queues_in_metrics: Option<usize>,
-    /// Peer addresses of some nodes of the cluster, as `host:port`, separated by commas.
-    #[arg(long, env = "MILLRACE_SEEDS", value_delimiter = ',')]
-    pub seeds: Option<Vec<String>>,
-    /// How many new nodes found the cluster together. Give the same number to each of them. It has
-    /// no effect on nodes that belong to a cluster [default: 1 without --seeds; with --seeds the
-    /// node only joins].
-    #[arg(long, env = "MILLRACE_BOOTSTRAP_EXPECT")]
-    pub bootstrap_expect: Option<usize>,
-    /// Never found a cluster, only join that of --seeds [default: false].
-    #[arg(long, env = "MILLRACE_JOIN", num_args = 0..=1, default_missing_value = "true")]
-    pub join: Option<bool>,
-    /// The failure zone of this node. Replicas are spread over zones.
-    #[arg(long, env = "MILLRACE_ZONE")]
-    pub zone: Option<String>,
-    /// Read the zone from this Kubernetes node, from its label topology.kubernetes.io/zone
-    /// [default: --zone].
-    #[arg(long, env = "MILLRACE_ZONE_FROM_KUBERNETES_NODE")]
-    pub zone_from_kubernetes_node: Option<String>,
-    /// Replicas of each queue partition [default: 3].
-    #[arg(long, env = "MILLRACE_REPLICAS")]
-    pub replicas: Option<u32>,
-    /// Seconds of silence after which a node counts as lost, and its replicas are replaced on other
-    /// nodes [default: 600].
-    #[arg(long, env = "MILLRACE_REPLACE_AFTER_SECONDS")]
-    pub replace_after_seconds: Option<u64>,
-    /// Seconds after which an empty queue that nobody sends to gives its memory back. Consumers may
-    /// go on waiting. The next message takes a few milliseconds longer [default: 30].
+    /// Seconds before an idle queue is parked to free its memory. Long polls continue, and the next
+    /// message takes a few milliseconds longer [default: 30].
     #[arg(long, env = "MILLRACE_PARK_AFTER_SECONDS")]
+    #[arg(help_heading = "Queues")]
     pub park_after_seconds: Option<u64>,
-    /// Partitions of a new standard queue, 1 to 64 [default: 1].
+    /// Initial partitions of a standard queue, 1 to 64 [default: 1].
     #[arg(long, env = "MILLRACE_PARTITIONS")]
+    #[arg(help_heading = "Queues")]
     pub partitions: Option<u32>,
-    /// Partitions that a busy standard queue may get, up to 64 [default: twice the number of
-    /// nodes].
+    /// Maximum partitions of a busy standard queue, up to 64 [default: twice the number of nodes].
     #[arg(long, env = "MILLRACE_PARTITIONS_MAX")]
+    #[arg(help_heading = "Queues")]
     pub partitions_max: Option<u32>,
-    /// Seconds for which a partition must be saturated before its queue gets more partitions
-    /// [default: 10].
+    /// Seconds that a partition must be saturated before its queue gets more partitions [default:
+    /// 10].
     #[arg(long, env = "MILLRACE_GROW_AFTER_SECONDS")]
+    #[arg(help_heading = "Queues")]
     pub grow_after_seconds: Option<u64>,
-    /// A partition is saturated when this percentage of its batches is full [default: 80].
+    /// Percentage of full batches at which a partition counts as saturated [default: 80].
     #[arg(long, env = "MILLRACE_GROW_AT_PERCENT")]
+    #[arg(help_heading = "Queues")]
     pub grow_at_percent: Option<u32>,
     /// Partitions of a new high-throughput FIFO queue, up to 64 [default: the number of nodes].
     #[arg(long, env = "MILLRACE_FIFO_PARTITIONS")]
+    #[arg(help_heading = "Queues")]
     pub fifo_partitions: Option<u32>,
-    /// Milliseconds between the heartbeats of a leader [default: 150].
+    /// Let topics deliver to private, loopback and link-local addresses. Any subscriber can then
+    /// make nodes send requests into your network [default: false].
+    #[arg(long, env = "MILLRACE_PRIVATE_ENDPOINTS", num_args = 0..=1, default_missing_value = "true")]
+    #[arg(help_heading = "Topics")]
+    pub private_endpoints: Option<bool>,
+    /// Do not sign notifications to queues unless the topic sets SignatureVersion. Saves
+    /// milliseconds of CPU time per message, but some parsers require the signature. Use the same
+    /// value on all nodes [default: false].
+    #[arg(long, env = "MILLRACE_UNSIGNED_QUEUE_NOTIFICATIONS", num_args = 0..=1, default_missing_value = "true")]
+    #[arg(help_heading = "Topics")]
+    pub unsigned_queue_notifications: Option<bool>,
+    /// Do not enforce AWS's per-shard throughput limits on provisioned streams. The limits per
+    /// second are 1 MiB or 1,000 records in, and 2 MiB and 5 calls out. Use the same value on all
+    /// nodes [default: false].
+    #[arg(long, env = "MILLRACE_UNLIMITED_SHARDS", num_args = 0..=1, default_missing_value = "true")]
+    #[arg(help_heading = "Streams")]
+    pub unlimited_shards: Option<bool>,
+    /// Split a shard of an on-demand stream after it has used more than half of a provisioned
+    /// shard's write capacity for this many seconds [default: 60].
+    #[arg(long, env = "MILLRACE_SPLIT_AFTER_SECONDS")]
+    #[arg(help_heading = "Streams")]
+    pub split_after_seconds: Option<u64>,
+    /// Merge two adjacent shards of an on-demand stream after they have together used less than a
+    /// quarter of a provisioned shard's write capacity for this many seconds. At least four shards
+    /// remain [default: 900].
+    #[arg(long, env = "MILLRACE_MERGE_AFTER_SECONDS")]
+    #[arg(help_heading = "Streams")]
+    pub merge_after_seconds: Option<u64>,
+    /// Throttle the largest resources when disk usage exceeds this percentage (10 to 98) and less
+    /// than 8 GiB is free. All resources are throttled once half of the remainder is used [default:
+    /// 90].
+    #[arg(long, env = "MILLRACE_DISK_HIGH_PERCENT")]
+    #[arg(help_heading = "Limits")]
+    pub disk_high_percent: Option<u64>,
+    /// Stop throttling when disk usage falls below this percentage [default: --disk-high-percent
+    /// minus 5].
+    #[arg(long, env = "MILLRACE_DISK_LOW_PERCENT")]
+    #[arg(help_heading = "Limits")]
+    pub disk_low_percent: Option<u64>,
+    /// Memory limit in bytes. The largest resources are throttled when stored data reaches 60% of
+    /// it, and all resources at 70% [default: the cgroup limit, or the machine's memory].
+    #[arg(long, env = "MILLRACE_MEMORY_LIMIT_BYTES")]
+    #[arg(help_heading = "Limits")]
+    pub memory_limit_bytes: Option<u64>,
+    /// Maximum number of client connections [default: 20000].
+    #[arg(long, env = "MILLRACE_MAX_CONNECTIONS")]
+    #[arg(help_heading = "Limits")]
+    pub max_connections: Option<usize>,
+    /// Maximum number of concurrent requests. Further requests are throttled [default: 8192].
+    #[arg(long, env = "MILLRACE_MAX_REQUESTS")]
+    #[arg(help_heading = "Limits")]
+    pub max_requests: Option<usize>,
+    /// Maximum number of waiting long polls. Further receives are throttled [default: 50000].
+    #[arg(long, env = "MILLRACE_MAX_POLLS")]
+    #[arg(help_heading = "Limits")]
+    pub max_polls: Option<usize>,
+    /// Interval between a leader's heartbeats, in milliseconds [default: 150].
     #[arg(long, env = "MILLRACE_HEARTBEAT_MS")]
+    #[arg(help_heading = "Raft and storage")]
     pub heartbeat_ms: Option<u64>,
-    /// Shortest time that a follower waits after the lease of a silent leader has ended, in
-    /// milliseconds [default: 300].
+    /// Minimum election timeout, counted from the end of the leader's lease, in milliseconds
+    /// [default: 300].
     #[arg(long, env = "MILLRACE_ELECTION_MIN_MS")]
+    #[arg(help_heading = "Raft and storage")]
     pub election_min_ms: Option<u64>,
-    /// Longest such time, and the length of a lease, in milliseconds [default: 600].
+    /// Maximum election timeout, and the length of a leader's lease, in milliseconds [default:
+    /// 600].
     #[arg(long, env = "MILLRACE_ELECTION_MAX_MS")]
+    #[arg(help_heading = "Raft and storage")]
     pub election_max_ms: Option<u64>,
-    /// Bytes of log after which a group writes a checkpoint. A shard writes one after 32 MiB at the
-    /// latest [default: 268435456].
+    /// Bytes of log that a group writes between checkpoints. Shards use at most 32 MiB [default:
+    /// 268435456].
     #[arg(long, env = "MILLRACE_CHECKPOINT_BYTES")]
+    #[arg(help_heading = "Raft and storage")]
     pub checkpoint_bytes: Option<u64>,
-    /// Size of a log file in bytes, at least 4194304. A node uses up to 16 files, and reserves
+    /// Size of a log segment in bytes, at least 4194304. A node uses up to 16 segments and reserves
     /// space for two [default: 67108864].
     #[arg(long, env = "MILLRACE_SEGMENT_BYTES")]
+    #[arg(help_heading = "Raft and storage")]
     pub segment_bytes: Option<u64>,
-    /// Bandwidth limit for snapshots to other nodes, in bytes per second; 0 for none [default:
+    /// Bandwidth limit for sending snapshots, in bytes per second; 0 means unlimited [default:
     /// 33554432].
     #[arg(long, env = "MILLRACE_SNAPSHOT_BYTES_PER_SECOND")]
+    #[arg(help_heading = "Raft and storage")]
     pub snapshot_bytes_per_second: Option<u64>,
-    /// Throttle the largest resources when the disk is fuller than this percentage, 10 to 98, and
-    /// has less than 8 GiB free. All are throttled when half of the rest is used [default: 90].
-    #[arg(long, env = "MILLRACE_DISK_HIGH_PERCENT")]
-    pub disk_high_percent: Option<u64>,
-    /// Stop throttling below this percentage [default: --disk-high-percent less 5].
-    #[arg(long, env = "MILLRACE_DISK_LOW_PERCENT")]
-    pub disk_low_percent: Option<u64>,
-    /// Memory for this node, in bytes. The largest resources are throttled when stored data takes
-    /// 60 % of it, and all at 70 % [default: the limit of the control group, or the memory of the
-    /// machine].
-    #[arg(long, env = "MILLRACE_MEMORY_LIMIT_BYTES")]
-    pub memory_limit_bytes: Option<u64>,
-    /// Limit of open client connections [default: 20000].
-    #[arg(long, env = "MILLRACE_MAX_CONNECTIONS")]
-    pub max_connections: Option<usize>,
-    /// Limit of concurrent requests. More are answered with a throttling error [default: 8192].
-    #[arg(long, env = "MILLRACE_MAX_REQUESTS")]
-    pub max_requests: Option<usize>,
-    /// Act as a version that knows levels up to this one only, to try upgrades and roll-backs.
-    #[arg(long, env = "MILLRACE_LEVEL_MAX", hide = true)]
-    #[serde(skip)]
-    pub level_max: Option<u32>,
-    /// Limit of waiting receives. More are answered with a throttling error [default: 50000].
-    #[arg(long, env = "MILLRACE_MAX_POLLS")]
-    pub max_polls: Option<usize>,
-    /// The folder of the certificate for HTTPS, which --listen takes beside plain HTTP: tls.crt and
-    /// tls.key. New files take effect without a restart [default: a certificate that the node
-    /// makes, for clients that do not check it].
-    #[arg(long, env = "MILLRACE_API_TLS_DIR")]
-    pub api_tls_dir: Option<PathBuf>,
-    /// Refuse requests to the AWS API over plain HTTP [default: false].
-    #[arg(long, env = "MILLRACE_API_TLS_REQUIRED", num_args = 0..=1, default_missing_value = "true")]
-    pub api_tls_required: Option<bool>,
-    /// The address that queue URLs begin with, such as `https://queues.example.com` [default: the
-    /// address that the client used].
-    #[arg(long, env = "MILLRACE_PUBLIC_URL")]
-    pub public_url: Option<String>,
-    /// Clients come through a proxy. Queue URLs then follow its headers Forwarded, or
-    /// X-Forwarded-Proto, -Host, -Port and -Prefix. The proxy must set or remove them [default:
-    /// false].
-    #[arg(long, env = "MILLRACE_TRUST_FORWARDED", num_args = 0..=1, default_missing_value = "true")]
-    pub trust_forwarded: Option<bool>,
-    /// Origins whose web pages may read answers, separated by commas, such as
-    /// `https://app.example.com` [default: *].
-    #[arg(long, env = "MILLRACE_CORS_ORIGINS", value_delimiter = ',')]
-    pub cors_origins: Option<Vec<String>>,
-    /// Let topics also deliver to HTTP endpoints with private, loopback or link-local addresses.
-    /// Anyone who may subscribe can then have nodes send requests into their own network [default:
-    /// false].
-    #[arg(long, env = "MILLRACE_PRIVATE_ENDPOINTS", num_args = 0..=1, default_missing_value = "true")]
-    pub private_endpoints: Option<bool>,
-    /// Leave out the signature of notifications to queues, unless the topic sets SignatureVersion.
-    /// AWS always signs them, and some parsers require it, but a signature takes milliseconds of
-    /// CPU time. To be set on all nodes alike [default: false].
-    #[arg(long, env = "MILLRACE_UNSIGNED_QUEUE_NOTIFICATIONS", num_args = 0..=1, default_missing_value = "true")]
-    pub unsigned_queue_notifications: Option<bool>,
-    /// Let a shard of a provisioned stream take and give as much as it can. Without this, it has
-    /// the throughput of AWS's: 1 MiB or 1,000 records a second in, 2 MiB a second and 5 calls a
-    /// second out. To be set on all nodes alike [default: false].
-    #[arg(long, env = "MILLRACE_UNLIMITED_SHARDS", num_args = 0..=1, default_missing_value = "true")]
-    pub unlimited_shards: Option<bool>,
-    /// Seconds for which a shard of an on-demand stream must take more than half of what one of a
-    /// provisioned stream may, until it is split [default: 60].
-    #[arg(long, env = "MILLRACE_SPLIT_AFTER_SECONDS")]
-    pub split_after_seconds: Option<u64>,
-    /// Seconds for which two neighbours of an on-demand stream must take less than a quarter of
-    /// that together, until they are merged. Four shards stay [default: 900].
-    #[arg(long, env = "MILLRACE_MERGE_AFTER_SECONDS")]
-    pub merge_after_seconds: Option<u64>,
-    /// Services through which topics reach people, apps and functions.
+    /// External gateways: email, SMS, push and Lambda.
     #[command(flatten)]
     #[serde(default)]
     pub gateways: GatewayFlags,
-    /// What each account may have. To be set on all nodes alike.
+    /// Quotas for each account. Use the same values on all nodes.
     #[command(flatten)]
     #[serde(default)]
     pub quotas: QuotaFlags,

@@ -32,28 +32,28 @@ const CATALOG: &str = "catalog";
 /// Flags of `unsafe-recover`.
 #[derive(Args, Debug)]
 pub struct Flags {
-    /// A group's number, the name of a queue, topic, stream or table, `all` for all their groups
-    /// without a majority, or `catalog`.
+    /// A group id, the name of a queue, topic, stream or table, `all` for every such group without
+    /// a majority, or `catalog`.
     ///
-    /// Recover the catalog first if it is lost, too: on the stopped node that has the most of it,
-    /// with --data-dir. Compare the nodes by --dry-run. Start that node afterwards, then the
-    /// others.
+    /// If the catalog has also lost its majority, recover it first. Stop the nodes, compare their
+    /// logs with --data-dir and --dry-run, and recover the most complete one. Start that node
+    /// first, then the others.
     pub what: String,
-    /// The node whose replica goes on [default: the one with the most complete log].
+    /// The node whose replica survives [default: the one with the most complete log].
     #[arg(long)]
     pub survivor: Option<u64>,
-    /// Have groups begin empty that no node has a replica of.
+    /// Restart groups empty if no node has a replica of them.
     ///
-    /// Queues and shards that were never used are such groups once the catalog was recovered.
+    /// After the catalog is recovered, this includes queues and shards that were never used.
     #[arg(long)]
     pub empty: bool,
-    /// For the catalog: the data folder of the survivor, which must be stopped.
+    /// The surviving node's data directory, for recovering the catalog. The node must be stopped.
     #[arg(long)]
     pub data_dir: Option<PathBuf>,
-    /// Only say what it would do, and what it would cost.
+    /// Show the plan and the possible data loss, and change nothing.
     #[arg(long)]
     pub dry_run: bool,
-    /// Do it without asking.
+    /// Do not ask for confirmation.
     #[arg(long, conflicts_with = "dry_run")]
     pub yes: bool,
 }

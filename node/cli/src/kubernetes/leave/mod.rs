@@ -22,28 +22,26 @@ use crate::proof::Proof;
 /// Flags of `kubernetes leave`.
 #[derive(Args, Debug)]
 pub struct Flags {
-    /// Who asks: the pod's certificate must be good for operators, too.
+    /// The pod's certificate, which must also have the operator role.
     #[command(flatten)]
     pub proof: Proof,
-    /// This pod's name, which ends with its number in the StatefulSet.
+    /// This pod's name, which ends with its ordinal in the StatefulSet.
     #[arg(long, env = "MILLRACE_POD_NAME")]
     pub pod: String,
     /// `host:port` of this node's admin listener.
     #[arg(long, env = "MILLRACE_ADMIN", default_value = "127.0.0.1:4568")]
     pub admin: String,
-    /// `host:port` of this node's peer listener, which takes commands for the cluster.
+    /// `host:port` of this node's peer listener.
     #[arg(long, env = "MILLRACE_SERVER", default_value = "127.0.0.1:4567")]
     pub server: String,
-    /// Empty the node and take it out of the cluster if its StatefulSet was scaled down.
+    /// Drain and remove the node if its StatefulSet was scaled down.
     #[arg(long, env = "MILLRACE_DRAIN_ON_SCALE_DOWN")]
     pub drain_on_scale_down: bool,
-    /// How many seconds a node that will come back waits until every group has a majority without
-    /// it.
+    /// Seconds that a restarting node waits for every group to have a majority without it.
     #[arg(long, env = "MILLRACE_STOP_PATIENCE_SECONDS", default_value_t = 60)]
     pub patience_seconds: u64,
-    /// How many seconds the node goes on serving afterwards. Services and ingresses hear of the end
-    /// of a pod when this command begins, and nothing tells when the last of them no longer sends
-    /// clients here.
+    /// Seconds to keep serving afterwards, while services and ingresses stop routing clients to the
+    /// pod.
     #[arg(long, env = "MILLRACE_LINGER_SECONDS", default_value_t = 5)]
     pub linger_seconds: u64,
 }
