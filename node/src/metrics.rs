@@ -9,22 +9,22 @@ pub use crate::services::ALL_METRICS as ALL;
 
 const HEAD: &str = "# Metrics
 
-Each node serves its metrics as OpenMetrics text on its admin port (4568). This table is written by
-a test from their declarations (`declare_metrics!`). `dashboard.json` and `alerts.yaml` in
-`deploy/helm/millrace/files` use no others.
+Each node serves metrics in the OpenMetrics text format on its admin port (4568). A test generates
+this document from the declarations (`declare_metrics!`). The dashboard and alerts in
+`deploy/helm/millrace/files` use only these metrics.
 
-A value may be summed over nodes unless its text says otherwise. What concerns a queue or a group is
-told by the leader alone. A node shows up to 1,000 queues: the busiest and the deepest.
-`--queues-in-metrics` sets another number, or 0 for all.
-`millrace_queues_left_out` says how many more there are, and `millrace_messages` and
-`millrace_oldest_message_age_seconds` leave none out.
+You can sum a metric over nodes unless its description says otherwise. Only the leader reports the
+metrics of a queue or a group. Each node reports up to 1,000 queues, choosing the busiest and the
+deepest. `--queues-in-metrics` changes that limit, and 0 removes it. `millrace_queues_left_out`
+counts the omitted queues. `millrace_messages` and `millrace_oldest_message_age_seconds` always
+cover all queues.
 ";
 
 const GROUPS: &str = "
 ## `/metrics/groups`
 
-One line for each replica on the node, for looking into what the sums above say. It is a page of its
-own, and not to be scraped by default: with thousands of groups it has tens of thousands of lines.
+This page has series for each replica on the node. Use it to investigate the totals above. Do not
+scrape it by default: with thousands of groups, it has tens of thousands of series.
 Group 0 is the catalog.
 ";
 
@@ -34,7 +34,7 @@ pub fn table() -> String {
 }
 
 fn rows(metrics: &[&Declaration]) -> String {
-    let mut text = "\n| name | kind | labels | what it says |\n|---|---|---|---|\n".to_owned();
+    let mut text = "\n| Name | Type | Labels | Meaning |\n|---|---|---|---|\n".to_owned();
     for metric in metrics {
         let kind = match metric.kind {
             Kind::Counter => "counter",

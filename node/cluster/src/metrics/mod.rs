@@ -13,9 +13,9 @@ node_core::declare_metrics! {
 
     // The catalog. Each node tells what it knows of the whole cluster: take the maximum over nodes.
     CATALOG_PARTITIONS: Gauge One [] "millrace_catalog_partitions"
-        "Partitions of all queues of the cluster. Take the maximum over nodes.";
+        "Queue partitions in the cluster. Take the maximum over nodes.";
     CATALOG_NODES: Gauge One [] "millrace_catalog_nodes"
-        "Nodes of the cluster. Take the maximum over nodes.";
+        "Nodes in the cluster. Take the maximum over nodes.";
 
     // Agreement.
     GROUPS: Gauge One [] "millrace_raft_groups"
@@ -23,120 +23,120 @@ node_core::declare_metrics! {
     GROUPS_LED: Gauge One [] "millrace_raft_groups_led"
         "Groups that this node leads.";
     REPLICAS_BYTES: Gauge Bytes [] "millrace_raft_replicas_bytes"
-        "About how many bytes the messages have in the replicas that are open on this node, in memory or in files.";
+        "Approximate size of the messages in this node's open replicas, in memory and on disk.";
     GROUPS_LEADERLESS: Gauge One [] "millrace_raft_groups_leaderless"
-        "Replicas on this node that know no leader. Take the maximum over nodes.";
+        "Replicas on this node with no known leader. Take the maximum over nodes.";
     GROUPS_NOT_OPEN: Gauge One [] "millrace_raft_groups_not_open"
-        "Groups that are placed on this node and not open here, those aside that are parked.";
+        "Replicas assigned to this node that are neither open nor parked.";
     GROUPS_QUIET: Gauge One [] "millrace_raft_groups_quiet"
-        "Open replicas on this node that nothing is new for. They cost no messages and no timers.";
+        "Open replicas on this node that are idle and need no heartbeats or timers.";
     GROUPS_PARKED: Gauge One [] "millrace_raft_groups_parked"
         "Parked replicas on this node. Their queues are idle, and the next call opens them.";
     GROUPS_QUARANTINED: Gauge One ["cause"] "millrace_raft_groups_quarantined"
-        "Replicas on this node that are out of service: a log entry (cause entry), files of the checkpoint (files) or a newer version (level) could not be coped with.";
+        "Quarantined replicas on this node, by cause: entry (a log entry failed), files (the checkpoint is unreadable) or level (a newer version is required).";
     GROUPS_DEGRADED: Gauge One [] "millrace_raft_groups_degraded"
-        "Groups led here of which a replica with a vote is silent or far behind. They are available, but have no more to lose than a majority.";
+        "Groups led by this node that are available but have an unreachable or lagging voter.";
     GROUPS_CRITICAL: Gauge One [] "millrace_raft_groups_critical"
-        "Groups led here with only just a majority of replicas that answer and are up to date: the loss of one more stops them.";
+        "Groups led by this node in which only a bare majority is reachable and up to date. They cannot survive another failure.";
     GROUPS_STUCK: Gauge One [] "millrace_placement_groups_stuck"
-        "Groups that are to live elsewhere and whose moves make no progress, as the node that leads the catalog sees them; 0 on other nodes.";
+        "Groups whose replica moves are making no progress. Reported by the catalog's leader; 0 on other nodes.";
     FOLLOWERS_SILENT: Gauge One [] "millrace_raft_followers_silent"
-        "Replicas that have not answered this node, their leader, for some heartbeats.";
+        "Followers that have missed several heartbeats from this node.";
     FOLLOWER_LAG: Gauge One [] "millrace_raft_follower_lag_entries"
-        "Entries that the farthest follower of any group led here lacks. Take the maximum over nodes.";
+        "Largest follower lag in any group led by this node, in entries. Take the maximum over nodes.";
     FOLLOWERS_REVERTED: Counter One [] "millrace_raft_followers_reverted_total"
-        "Times that a follower of a group led here was found without log entries that it had acknowledged: its disk lies, or was set back.";
+        "Times that a follower of this node was missing log entries that it had acknowledged. Its disk loses synced writes or was restored from a backup.";
     APPLY_LAG: Gauge One [] "millrace_raft_apply_lag_entries"
-        "Entries of its log that the farthest replica on this node has not applied. Take the maximum over nodes.";
+        "Largest number of unapplied log entries in any replica on this node. Take the maximum over nodes.";
     UNCHECKPOINTED: Gauge One [] "millrace_raft_uncheckpointed_entries"
-        "Applied entries of all replicas here that no checkpoint covers: what a restart replays.";
+        "Applied entries on this node that no checkpoint covers. A restart replays them.";
     TERMS: Counter One [] "millrace_raft_terms_total"
-        "Terms that began in groups with a replica here: elections, successful or not. Every replica counts them: take the maximum over nodes.";
+        "Elections, successful or not, in groups with a replica on this node. Every replica counts them, so take the maximum over nodes.";
     LEADERSHIPS: Counter One [] "millrace_raft_leaderships_total"
-        "Times that this node was found to lead a group in a term in which it did not lead it before.";
+        "Times that this node became the leader of a group.";
     BATCHES: Counter One [] "millrace_raft_batches_total"
-        "Log entries with commands that this node proposed as leader.";
+        "Batches of commands that this node proposed as leader. Each is one log entry.";
     COMMANDS: Counter One [] "millrace_raft_commands_total"
-        "Commands in them.";
+        "Commands that this node proposed as leader.";
     COMMANDS_REFUSED: Counter One [] "millrace_raft_commands_refused_total"
-        "Commands that were refused because too many waited at their group.";
+        "Commands rejected because their group's queue of commands was full.";
     COMMANDS_WAITING: Gauge One [] "millrace_raft_commands_waiting"
-        "Commands that wait for a batch.";
+        "Commands waiting for a batch.";
     CALLS_REMEMBERED: Gauge Bytes [] "millrace_calls_remembered_bytes"
-        "About how many bytes the answers to calls have that all replicas here remember, so that a call that an SDK repeats within 5 minutes takes effect once.";
+        "Approximate size of the results that this node's replicas keep, so that a call retried within 5 minutes takes effect once.";
     CALLS_FORGOTTEN: Counter One [] "millrace_calls_forgotten_early_total"
-        "Answers to calls that were forgotten in less than 5 minutes for want of room: a late retry of such a call takes effect again. Every replica counts them: take the maximum over nodes.";
+        "Results evicted in less than 5 minutes for lack of memory. A late retry of such a call takes effect again. Every replica counts them, so take the maximum over nodes.";
     BATCHES_IN_FLIGHT: Gauge One [] "millrace_raft_batches_in_flight"
-        "Batches on their way through the log.";
+        "Batches that were proposed and have not completed.";
 
     // The log and the checkpoints.
     WAL_SYNC: Histogram Seconds [] "millrace_wal_sync_duration_seconds"
-        "Time of one write of the log and its fdatasync.";
+        "Duration of one log write, including fdatasync.";
     WAL_BATCH_RECORDS: Histogram One [] "millrace_wal_batch_records"
-        "Records in one write of the log.";
+        "Records per log write.";
     WAL_BATCH_BYTES: Histogram Bytes [] "millrace_wal_batch_bytes"
-        "Bytes of one write of the log, headers included.";
+        "Bytes per log write, including headers.";
     WAL_QUEUED: Gauge Bytes [] "millrace_wal_queued_bytes"
-        "Bytes that wait to be written to the log or are being written.";
+        "Bytes queued for the log or being written.";
     WAL_SEGMENTS: Gauge One [] "millrace_wal_segments"
-        "Segments of the log that are needed, the one being written included.";
+        "Log segments in use, including the active one.";
     WAL_NEEDED: Gauge Bytes [] "millrace_wal_needed_bytes"
-        "Bytes of these segments.";
+        "Size of the log segments in use.";
     WAL_BUDGET: Gauge Bytes [] "millrace_wal_budget_bytes"
-        "Bytes that needed segments may have before the groups that hold the oldest have to give them up.";
+        "Size of the log above which groups must release their oldest entries.";
     WAL_SPACE: Gauge One [] "millrace_wal_without_space"
-        "1 while the disk has no space for the log, which goes on in its reserve; 2 once that is used up and entries wait; otherwise 0.";
+        "1 while the disk is full and the log uses its reserve, 2 when the reserve is exhausted and entries wait, and 0 otherwise.";
     CHECKPOINT: Histogram Seconds [] "millrace_checkpoint_duration_seconds"
-        "Time to write a checkpoint of a group, of those that were written.";
+        "Duration of successful checkpoint writes.";
     CHECKPOINTS_FAILED: Counter One [] "millrace_checkpoints_failed_total"
         "Checkpoints that could not be written.";
     CHECKPOINTS_WAITING: Gauge One [] "millrace_checkpoints_waiting"
-        "Reads and writes of checkpoints that wait for their worker or are under way.";
+        "Checkpoint reads and writes that are queued or in progress.";
     CHECKPOINTS_PUT_ASIDE: Gauge One [] "millrace_checkpoints_put_aside"
-        "Damaged checkpoints that are kept until another state of their group is on the disk.";
+        "Damaged checkpoints that are kept until their group has a new one on disk.";
     REPLICAS_DIVERGED: Gauge One [] "millrace_replicas_diverged"
-        "Replicas of this node whose state was found to differ from their leader's.";
+        "Replicas on this node whose state differs from their leader's.";
     SNAPSHOT_SENT: Counter Bytes [] "millrace_snapshot_sent_bytes_total"
-        "Bytes of groups' states that this node sent to others, at most --snapshot-bytes-per-second of them.";
+        "Bytes of snapshots sent to other nodes. --snapshot-bytes-per-second limits the rate.";
     SNAPSHOTS_INSTALLED: Counter One [] "millrace_snapshots_installed_total"
-        "States of groups that this node was given by another one, because the entries it lacked were gone or its own state was lost.";
+        "Snapshots installed on this node because a replica was too far behind or had lost its state.";
 
     // The disk.
     DISK_USED: Gauge Bytes ["part"] "millrace_disk_used_bytes"
-        "Bytes that this node occupies on its disk, by part: wal, checkpoints or letters. Some seconds old.";
+        "Disk space used by this node, by part: wal, checkpoints or letters (message bodies). Refreshed every few seconds.";
     DISK_FREE: Gauge Bytes [] "millrace_disk_free_bytes"
-        "Bytes that this node may still use of the file system of its data folder.";
+        "Space available on the data directory's file system.";
     DISK_SIZE: Gauge Bytes [] "millrace_disk_size_bytes"
-        "Size of that file system.";
+        "Size of the data directory's file system.";
 
     DISK_READ: Histogram Seconds [] "millrace_disk_read_duration_seconds"
-        "Time of one read of messages or old log entries from their files, without the time in which it waited for others.";
+        "Duration of one disk read of messages or old log entries, excluding time in the queue.";
     DISK_READS_WAITING: Gauge One [] "millrace_disk_reads_waiting"
-        "Such reads that are not done yet.";
+        "Disk reads of messages or old log entries that are queued or in progress.";
 
     // The other nodes.
     PEERS_CONNECTED: Gauge One [] "millrace_peers_connected"
-        "Other nodes to which this node has a stream.";
+        "Peers that this node is connected to.";
     PEER_CONNECTED: Gauge One ["peer"] "millrace_peer_connected"
-        "Whether this node has a stream to that other one, of those that it ever had something to ask.";
+        "Whether this node is connected to a peer. Covers only peers that it has tried to call.";
     PEER_UNANSWERED: Counter One ["peer", "reason"] "millrace_peer_calls_unanswered_total"
-        "Calls to another node that had no reply, by reason: unreachable, timeout or overloaded.";
+        "Calls to a peer that got no reply, by reason: unreachable, timeout or overloaded.";
     STRANGERS: Gauge One [] "millrace_seeds_of_other_clusters"
-        "Seeds of this node that belong to another cluster: what clients send there is not here.";
+        "Seeds of this node that belong to another cluster.";
     CERTIFICATE_EXPIRY: Gauge Seconds [] "millrace_certificate_expiry_seconds"
-        "When the certificate expires that this node shows to other nodes, from the Unix epoch on. Not told without one.";
+        "Expiry of this node's peer certificate, as Unix time. Absent without a certificate.";
     API_CERTIFICATE_EXPIRY: Gauge Seconds [] "millrace_api_certificate_expiry_seconds"
-        "When the certificate of --api-tls-dir expires, which clients see, from the Unix epoch on. Not told without one.";
+        "Expiry of the certificate in --api-tls-dir, as Unix time. Absent without that flag.";
 
     // Room for more.
     ADMISSION_FULL: Gauge One ["resource"] "millrace_admission_full"
-        "Whether this node's disk or memory is above its high watermark, by resource: disk or memory. Then its largest resources may not grow here, and above the hard watermark none may.";
+        "Whether this node's disk or memory is above its high watermark. If so, its largest resources cannot grow. Above the hard watermark, none can.";
     ADMISSION_REFUSED: Counter One [] "millrace_admission_refused_total"
-        "Commands that this node, as leader, throttled because they add data and no majority of their group has room.";
+        "Commands that this node throttled as leader because they add data and no majority of their group has space.";
     MEMORY_STORED: Gauge Bytes [] "millrace_memory_stored_bytes"
-        "Estimated memory of open replicas, with their messages, and of the catalog.";
+        "Estimated memory used by the catalog and by open replicas, including their messages.";
     MEMORY_LIMIT: Gauge Bytes [] "millrace_memory_limit_bytes"
-        "Bytes of memory that the process may have. At 60 % of it, what is stored counts as too much.";
+        "Memory limit of the process. Throttling starts when stored data reaches 60% of it.";
 
     // The journal.
     JOURNAL_WRITTEN: Counter One [] "millrace_journal_events_written_total"
@@ -150,33 +150,33 @@ node_core::declare_metrics! {
 
     // The clock.
     CLOCK_OFFSET: Gauge Seconds [] "millrace_clock_offset_seconds"
-        "How far this node's clock is ahead of the time that a majority's clocks allow, negative if it is behind. Beyond a second the agreed time is used instead. Not told while the time is unknown.";
+        "Offset of this node's clock from the cluster's agreed time; positive means ahead. Beyond one second, the node uses the agreed time. Absent while the time is unknown.";
     CLOCK_AGREED: Gauge One [] "millrace_clock_agreed"
-        "Whether a majority's clocks, as far as this node hears them, decide the time. If not, it goes on with the monotonic clock from when they last did; a node that has just started writes nothing until they do.";
+        "Whether this node sees a majority of clocks that agree. If not, it continues from the last agreed time with its monotonic clock. A newly started node cannot write until they agree.";
 
     // The node.
     READY: Gauge One [] "millrace_ready"
         "Whether the node is ready for clients.";
     BUILD: Gauge One ["version", "node"] "millrace_build_info"
-        "Always 1; the version of the program and the number of the node are its labels.";
+        "Always 1. The labels give the version and the node id.";
     CPU: Counter Seconds [] "process_cpu_seconds_total"
-        "Processor time, in user and kernel mode.";
+        "User and system CPU time.";
     RESIDENT: Gauge Bytes [] "process_resident_memory_bytes"
-        "Memory in RAM.";
+        "Resident memory size.";
     VIRTUAL: Gauge Bytes [] "process_virtual_memory_bytes"
-        "Address space.";
+        "Virtual memory size.";
     DESCRIPTORS: Gauge One [] "process_open_fds"
         "Open file descriptors.";
     DESCRIPTORS_MAX: Gauge One [] "process_max_fds"
-        "File descriptors that may be open.";
+        "Limit on open file descriptors.";
     THREADS: Gauge One [] "process_threads"
-        "Threads.";
+        "Threads in the process.";
     STANDSTILL: Histogram Seconds [] "millrace_runtime_standstill_duration_seconds"
-        "Time that a runtime thread spent in one step of a task, of those steps that took 50 ms and more and are over. Nothing else has its turn on that thread meanwhile.";
+        "Duration of completed task polls that blocked a runtime thread for 50 ms or more.";
     STANDSTILL_LONGEST: Gauge Seconds [] "millrace_runtime_standstill_longest_seconds"
-        "The longest of these since the process started, one that is not over included. Take the maximum over nodes.";
+        "Longest time that a task has blocked a runtime thread since the process started, including one that is still blocked. Take the maximum over nodes.";
     STANDSTILL_NOW: Gauge One [] "millrace_runtime_threads_standing_still"
-        "Runtime threads that stand still while the page is made.";
+        "Runtime threads that are blocked right now.";
     STARTED: Gauge Seconds [] "process_start_time_seconds"
-        "When the process started, from the Unix epoch on.";
+        "Start time of the process, as Unix time.";
 }

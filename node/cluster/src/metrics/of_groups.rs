@@ -7,9 +7,9 @@ node_core::declare_metrics! {
     GROUP_LEADS: Gauge One ["group", "queue"] "millrace_raft_group_leads"
         "Whether this node leads the group.";
     GROUP_LEADER: Gauge One ["group", "queue"] "millrace_raft_group_leader"
-        "The node that this replica takes for the leader, 0 if it knows none.";
+        "The leader's node id as known to this replica, or 0 if unknown.";
     GROUP_TERM: Gauge One ["group", "queue"] "millrace_raft_group_term"
-        "The term.";
+        "The current Raft term.";
     GROUP_LAST: Gauge One ["group", "queue"] "millrace_raft_group_last_index"
         "Index after the last entry of the log.";
     GROUP_APPLIED: Gauge One ["group", "queue"] "millrace_raft_group_applied_index"
@@ -21,13 +21,13 @@ node_core::declare_metrics! {
     GROUP_LOG: Gauge Bytes ["group", "queue"] "millrace_raft_group_log_bytes"
         "Bytes of the group's entries that are still in the log.";
     GROUP_LOG_HOLDS: Gauge Bytes ["group", "queue"] "millrace_raft_group_log_holds_bytes"
-        "Bytes of the log's segments from that of the group's oldest entry on, which cannot be used again before it goes. Told of quarantined replicas, too.";
+        "Size of the log segments that cannot be reused until the group releases its oldest entry. Also reported for quarantined replicas.";
     GROUP_BYTES: Gauge Bytes ["group", "queue"] "millrace_raft_group_bytes"
-        "About how many bytes the messages have in this replica, in memory or in files.";
+        "Approximate size of the messages in this replica, in memory and on disk.";
     GROUP_WAITING: Gauge One ["group", "queue"] "millrace_raft_group_commands_waiting"
-        "Commands that wait for a batch.";
+        "Commands waiting for a batch.";
     GROUP_FOLLOWER_LAG: Gauge One ["group", "queue", "follower"] "millrace_raft_group_follower_lag_entries"
-        "Entries that a follower lacks, as the leader knows; only told by the leader.";
+        "A follower's lag, in entries. Reported only by the leader.";
     GROUP_FOLLOWER_HEARD: Gauge Seconds ["group", "queue", "follower"] "millrace_raft_group_follower_heard_seconds"
-        "Time since the leader sent what the follower acknowledged last; only told by the leader.";
+        "Time since the leader sent the last request that the follower acknowledged. Reported only by the leader.";
 }

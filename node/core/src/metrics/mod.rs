@@ -21,23 +21,23 @@ crate::declare_metrics! {
     METRICS;
 
     REQUESTS: Counter One ["operation", "status", "code"] "millrace_requests_total"
-        "Requests answered, by operation, HTTP status and AWS error code, which is empty for a success. `Unknown` is an operation that was not recognised.";
+        "Completed requests by operation, HTTP status and AWS error code. The code is empty on success. `Unknown` means an unrecognised operation.";
     REQUEST_DURATION: Histogram Seconds ["operation"] "millrace_request_duration_seconds"
-        "Time from a request's head to its answer, without the time in which a receive waited because there was no message.";
+        "Time from a request's headers to its response, excluding long-poll waits.";
     RECEIVE_WAIT: Histogram Seconds [] "millrace_receive_wait_duration_seconds"
-        "Time that receives waited for a message, of those that did.";
+        "Time that long polls waited for a message. Receives that did not wait are not counted.";
     REQUESTS_REFUSED: Counter One [] "millrace_requests_refused_total"
         "Requests that this node throttled for overload: too many requests, or too many bytes in request bodies and unwritten replies.";
     REQUESTS_IN_FLIGHT: Gauge One [] "millrace_requests_in_flight"
-        "Requests being worked on, waiting receives included.";
+        "Requests in progress, including long polls.";
     POLLS_WAITING: Gauge One [] "millrace_polls_waiting"
-        "Receives that wait for a message at partitions that this node leads.";
+        "Long polls waiting on partitions that this node leads.";
     POLLS_MAX: Gauge One [] "millrace_polls_max"
-        "Receives that may wait at this node at a time; more are refused.";
+        "Limit on waiting long polls. Further receives are throttled.";
     CONNECTIONS: Gauge One [] "millrace_connections"
         "Open client connections.";
     CONNECTIONS_MAX: Gauge One [] "millrace_connections_max"
-        "Client connections that may be open at a time; more wait to be accepted.";
+        "Limit on client connections. Further connections wait to be accepted.";
     WORKER_PANICS: Counter One ["worker"] "millrace_worker_panics_total"
         "Panics of background workers, by worker. Each pauses that worker for one group, for up to a minute. The node keeps running.";
 }

@@ -237,7 +237,7 @@ mod tests {
         SOME;
         REQUESTS: Counter One ["operation", "status", "code"] "millrace_requests_total" "A.";
         QUEUE_VISIBLE: Gauge One ["account", "region", "queue"] "millrace_queue_messages_visible"
-            "B.";
+            "Messages available to receive in the partitions that this node leads (CloudWatch: ApproximateNumberOfMessagesVisible).";
         WAL_SYNC: Histogram Seconds [] "millrace_wal_sync_duration_seconds" "C.";
         READY: Gauge One [] "millrace_ready" "D.";
         DESCRIPTORS: Gauge One [] "process_open_fds" "E.";

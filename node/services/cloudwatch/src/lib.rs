@@ -20,7 +20,7 @@ node_core::declare_metrics! {
     METRICS;
 
     CLOUDWATCH_METRICS: Counter One [] "millrace_cloudwatch_metrics_total"
-        "Metrics that clients have put with CloudWatch's PutMetricData. They are counted, and not kept.";
+        "Metrics received through CloudWatch's PutMetricData. They are counted but not stored.";
 }
 
 impl Service for CloudWatch {

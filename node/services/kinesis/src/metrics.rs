@@ -17,19 +17,19 @@ node_core::declare_metrics! {
     SHARD_RECORDS_IN: Counter One ["account", "region", "stream", "shard"] "millrace_stream_records_in_total"
         "Records put (CloudWatch: IncomingRecords).";
     SHARD_BYTES_IN: Counter Bytes ["account", "region", "stream", "shard"] "millrace_stream_in_bytes_total"
-        "Data and partition keys of the records put (CloudWatch: IncomingBytes).";
+        "Bytes of data and partition keys put (CloudWatch: IncomingBytes).";
     SHARD_RECORDS_OUT: Counter One ["account", "region", "stream", "shard"] "millrace_stream_records_out_total"
-        "Records that readers got, each time that they did (CloudWatch: OutgoingRecords).";
+        "Records read, including repeated reads (CloudWatch: OutgoingRecords).";
     SHARD_BYTES_OUT: Counter Bytes ["account", "region", "stream", "shard"] "millrace_stream_out_bytes_total"
-        "Data and partition keys of the records that readers got (CloudWatch: OutgoingBytes).";
+        "Bytes of data and partition keys read (CloudWatch: OutgoingBytes).";
     SHARD_WRITES_THROTTLED: Counter One ["account", "region", "stream", "shard"] "millrace_stream_writes_throttled_total"
-        "Records refused because the shard had taken as much as it may in a second (CloudWatch: WriteProvisionedThroughputExceeded).";
+        "Records rejected by the shard's write limit (CloudWatch: WriteProvisionedThroughputExceeded).";
     SHARD_READS_THROTTLED: Counter One ["account", "region", "stream", "shard"] "millrace_stream_reads_throttled_total"
-        "Reads refused because the shard had given as much as it may in a second (CloudWatch: ReadProvisionedThroughputExceeded).";
+        "Reads rejected by the shard's read limit (CloudWatch: ReadProvisionedThroughputExceeded).";
     SHARD_ITERATOR_AGE: Gauge Seconds ["account", "region", "stream", "shard"] "millrace_stream_iterator_age_seconds"
-        "How long ago the next record came that a reader had still to read: the longest time of the last minute or two (CloudWatch: IteratorAgeMilliseconds). Take the maximum over nodes.";
+        "Age of a reader's next unread record, as the maximum of the last one to two minutes (CloudWatch: IteratorAgeMilliseconds). Take the maximum over nodes.";
     SHARDS_LEFT_OUT: Gauge One [] "millrace_shards_left_out"
-        "Shards of streams without lines of their own, because there are more than are shown.";
+        "Shards without their own series because the limit was reached.";
 }
 
 /// Shards that have lines of their own.

@@ -16,37 +16,37 @@ node_core::declare_metrics! {
     METRICS;
 
     QUEUE_VISIBLE: Gauge One ["account", "region", "queue"] "millrace_queue_messages_visible"
-        "Messages that may be received (CloudWatch: ApproximateNumberOfMessagesVisible), in the partitions that this node leads.";
+        "Messages available to receive in the partitions that this node leads (CloudWatch: ApproximateNumberOfMessagesVisible).";
     QUEUE_IN_FLIGHT: Gauge One ["account", "region", "queue"] "millrace_queue_messages_in_flight"
-        "Messages that were received and neither deleted nor visible again (CloudWatch: ApproximateNumberOfMessagesNotVisible).";
+        "Messages that were received and are not yet deleted or visible again (CloudWatch: ApproximateNumberOfMessagesNotVisible).";
     QUEUE_DELAYED: Gauge One ["account", "region", "queue"] "millrace_queue_messages_delayed"
-        "Messages that are not visible for the first time yet (CloudWatch: ApproximateNumberOfMessagesDelayed).";
+        "Messages whose delivery delay has not ended (CloudWatch: ApproximateNumberOfMessagesDelayed).";
     QUEUE_OLDEST_AGE: Gauge Seconds ["account", "region", "queue"] "millrace_queue_oldest_message_age_seconds"
-        "Time since the oldest message was sent, 0 without one (CloudWatch: ApproximateAgeOfOldestMessage). Dead letters keep the time at which they were sent first. Take the maximum over nodes.";
+        "Age of the oldest message, or 0 if there is none (CloudWatch: ApproximateAgeOfOldestMessage). Dead letters keep their original send time. Take the maximum over nodes.";
     QUEUE_SENT: Counter One ["account", "region", "queue", "partition"] "millrace_queue_messages_sent_total"
-        "Messages sent, by partition, as its leader has counted since its replica was opened. Neither repetitions nor dead letters count.";
+        "Messages sent to a partition since its leader's replica was opened. Retries and dead letters are not counted.";
     QUEUE_RECEIVED: Counter One ["account", "region", "queue", "partition"] "millrace_queue_messages_received_total"
-        "Messages handed out, each time that they were.";
+        "Messages received, including redeliveries.";
     QUEUE_DELETED: Counter One ["account", "region", "queue", "partition"] "millrace_queue_messages_deleted_total"
-        "Messages deleted by those who received them.";
+        "Messages deleted by consumers.";
     QUEUE_EXPIRED: Counter One ["account", "region", "queue", "partition"] "millrace_queue_messages_expired_total"
-        "Messages dropped because they were past the queue's retention period.";
+        "Messages dropped at the end of the queue's retention period.";
     QUEUES_SHOWN: Gauge One [] "millrace_queues_shown"
-        "Queues with lines of their own on this page.";
+        "Queues that have their own series on this node.";
     QUEUES_LEFT_OUT: Gauge One [] "millrace_queues_left_out"
-        "Queues without lines of their own, because there are more than are shown. The busiest and the deepest are shown.";
+        "Queues without their own series because of --queues-in-metrics. The busiest and deepest queues are shown.";
     MESSAGES: Gauge One ["state"] "millrace_messages"
-        "Messages of all queues, those that are left out above included, by state: visible, in_flight or delayed.";
+        "Messages in all queues by state: visible, in_flight or delayed. Includes queues without their own series.";
     MESSAGES_EXPIRED: Gauge One [] "millrace_expired_messages"
-        "Messages of all queues that are past their retention period and still held. Nobody receives them, and other metrics do not count them; a few thousand at a time are dropped.";
+        "Expired messages in all queues that have not been dropped yet. They cannot be received, and other metrics exclude them. They are dropped a few thousand at a time.";
     OLDEST_AGE: Gauge Seconds [] "millrace_oldest_message_age_seconds"
-        "Time since the oldest message of all queues was sent. Take the maximum over nodes.";
+        "Age of the oldest message in any queue. Take the maximum over nodes.";
     CATALOG_QUEUES: Gauge One [] "millrace_catalog_queues"
-        "Queues of the cluster. Take the maximum over nodes.";
+        "Queues in the cluster. Take the maximum over nodes.";
     CATALOG_MOVE_TASKS: Gauge One [] "millrace_catalog_move_tasks"
-        "Message move tasks that have not ended. Take the maximum over nodes.";
+        "Unfinished message move tasks. Take the maximum over nodes.";
     QUEUES_GROWN: Counter One [] "millrace_queues_grown_total"
-        "Times that this node had a queue's partitions doubled because they had too much to do.";
+        "Times that this node doubled the partitions of a saturated queue.";
 }
 
 /// Adds the queues that this node reports to a page. `grown` counts those that it has enlarged.
