@@ -33,12 +33,12 @@ fn main() -> ExitCode {
     let watchdog = Watchdog::install(builder.worker_threads(threads).enable_all());
     let mut reporter = Reporter::default();
     if let Err(error) = watchdog.start(move |still| reporter.tell(&still)) {
-        tracing::warn!(%error, "the watchdog of the runtime's threads could not be started");
+        tracing::warn!(%error, "could not start the watchdog for runtime threads");
     }
     let runtime = match builder.build() {
         Ok(runtime) => runtime,
         Err(error) => {
-            eprintln!("millrace: no runtime: {error}");
+            eprintln!("millrace: cannot start the runtime: {error}");
             return ExitCode::FAILURE;
         }
     };
@@ -89,7 +89,7 @@ fn raise_descriptor_limit() -> usize {
     let current = match setrlimit(Resource::Nofile, raised) {
         Ok(()) => limit.maximum,
         Err(error) => {
-            tracing::warn!(%error, "the limit of open files could not be raised");
+            tracing::warn!(%error, "could not raise the open file limit");
             limit.current
         }
     };
@@ -112,7 +112,7 @@ async fn execute(
     if !matches!(command, Command::Server(_)) {
         std::mem::take(&mut wrong).end()?;
     }
-    let mut env = Env::real().context("no randomness from the operating system")?;
+    let mut env = Env::real().context("cannot get random numbers from the operating system")?;
     env.host = Arc::new(LinuxHost {
         watchdog: Some(watchdog),
     });

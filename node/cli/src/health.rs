@@ -38,8 +38,8 @@ pub async fn check(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     };
     let answer = tokio::time::timeout(Duration::from_secs(flags.timeout_seconds), asking)
         .await
-        .with_context(|| format!("{} did not answer in time", flags.admin))?
-        .with_context(|| format!("no answer from {}", flags.admin))?;
+        .with_context(|| format!("{} did not respond in time", flags.admin))?
+        .with_context(|| format!("no response from {}", flags.admin))?;
     let says = String::from_utf8_lossy(answer.body()).trim().to_owned();
     anyhow::ensure!(answer.status().is_success(), "{} is {says}", flags.admin);
     println!("{says}");

@@ -40,7 +40,7 @@ async fn smoke(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     let queue = client.call("CreateQueue", json!({ "QueueName": name })).await?;
     let queue = queue["QueueUrl"]
         .as_str()
-        .context("CreateQueue gave no QueueUrl")?;
+        .context("CreateQueue returned no QueueUrl")?;
     let outcome = send_and_receive(&mut client, queue, &name).await;
     // The queue goes even if the message got lost, and that failure matters more than this one.
     let deleted = client.call("DeleteQueue", json!({ "QueueUrl": queue })).await;
@@ -73,7 +73,7 @@ impl Client {
         let begun = Instant::now();
         let answer = tokio::time::timeout(CALL_TIMEOUT, self.0.ask(operation, &input))
             .await
-            .with_context(|| format!("{operation}: no answer in time"))?
+            .with_context(|| format!("{operation}: request timed out"))?
             .with_context(|| format!("{operation} failed"))?;
         println!("{operation:<15} {:>6} ms", begun.elapsed().as_millis());
         Ok(answer)

@@ -92,7 +92,7 @@ def a_node_whose_log_takes_nothing_is_not_ready(nodes):
         for _ in range(50):
             full.fill_to(100)
             nodes[0].sqs.tag_queue(QueueUrl=queue.url, Tags=tags)
-        return "the log takes no entries" in full.get("/health/ready")
+        return "the log cannot accept entries" in full.get("/health/ready")
 
     until("the node to be not ready", is_not_ready)
     send_all(queue, 1)

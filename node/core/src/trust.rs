@@ -26,7 +26,7 @@ pub fn roots_in(path: &Path) -> anyhow::Result<RootCertStore> {
     let certificates = CertificateDer::pem_file_iter(path)?.collect::<Result<Vec<_>, _>>()?;
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(certificates);
-    anyhow::ensure!(!roots.is_empty(), "it has no certificate");
+    anyhow::ensure!(!roots.is_empty(), "it contains no certificate");
     Ok(roots)
 }
 

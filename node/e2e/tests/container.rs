@@ -38,7 +38,7 @@ fn health_tells_a_node_that_is_alone_from_one_that_is_dead() {
     assert_eq!(live(), Ok("live\n".to_owned()));
 
     cluster.kill(0);
-    assert!(live().is_err_and(|reason| reason.contains("no answer from")));
+    assert!(live().is_err_and(|reason| reason.contains("no response from")));
 }
 
 #[test]

@@ -81,7 +81,7 @@ async fn a_node_joins_and_another_leaves_under_load() {
     assert_eq!(status.code(), Some(1));
     let log = cluster.log(0);
     let last = log.lines().last().unwrap();
-    assert!(last.contains("node 1 was taken out of the cluster"), "{last}");
+    assert!(last.contains("node 1 was removed from the cluster"), "{last}");
 
     for (traffic, queue) in traffic.into_iter().zip([&queues[0], &queues[4]]) {
         let history = traffic.drain().await;

@@ -46,8 +46,8 @@ pub fn secure_clients(env: &Env, config: &mut Config) -> anyhow::Result<()> {
         Some(folder) => open(env, folder)?,
         None => {
             tracing::info!(
-                "clients that check certificates cannot connect over TLS: the node has made its \
-                 own. --api-tls-dir gives it another one"
+                "using a self-signed certificate for HTTPS, which clients that verify \
+                 certificates will reject; set --api-tls-dir to use your own"
             );
             make(Some(&config.advertise))?.0
         }

@@ -67,7 +67,7 @@ impl GatewayFlags {
         let mut url = |flag: &str, url: Option<String>| {
             let url = url.filter(|url| !url.is_empty())?;
             wrong.ensure(is_http(&url), || {
-                format!("{flag} must be like https://example.com, not {url}")
+                format!("{flag} must be a URL such as https://example.com, not {url}")
             });
             Some(url.trim_end_matches('/').to_owned())
         };
@@ -81,11 +81,11 @@ impl GatewayFlags {
         });
         let is_smtp = |url: &String| url.starts_with("smtp://") || url.starts_with("smtps://");
         wrong.ensure(smtp.as_ref().is_none_or(is_smtp), || {
-            "--smtp-url must be like smtps://user:password@smtp.example.com".to_owned()
+            "--smtp-url must be a URL such as smtps://user:password@smtp.example.com".to_owned()
         });
         let sender = from.as_ref().map(|from| from.parse::<lettre::message::Mailbox>());
         wrong.ensure(sender.is_none_or(|sender| sender.is_ok()), || {
-            "--email-from must be like Orders <orders@example.com>".to_owned()
+            "--email-from must be an address such as Orders <orders@example.com>".to_owned()
         });
         let mut functions = Vec::new();
         let places = self.lambda_endpoint.unwrap_or_default().into_iter();
@@ -93,7 +93,9 @@ impl GatewayFlags {
             match Functions::parse(&place) {
                 Some(parsed) => functions.push(parsed),
                 None => wrong.ensure(false, || {
-                    format!("--lambda-endpoint must be like http://localhost:3001, not {place}")
+                    format!(
+                        "--lambda-endpoint must be a URL such as http://localhost:3001, not {place}"
+                    )
                 }),
             }
         }
@@ -101,7 +103,7 @@ impl GatewayFlags {
         let limits = self.lambda_concurrency.unwrap_or_default().into_iter();
         for limit in limits.filter(|limit| !limit.is_empty()) {
             wrong.ensure(function_calls.add(&limit).is_some(), || {
-                format!("--lambda-concurrency must be like 1 or orders=4, not {limit}")
+                format!("--lambda-concurrency must be a limit such as 1 or orders=4, not {limit}")
             });
         }
         Gateways {

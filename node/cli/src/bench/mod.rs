@@ -213,7 +213,7 @@ async fn create(env: &Env, flags: &Flags, name: String) -> anyhow::Result<String
         .ask("CreateQueue", &input)
         .await?;
     let url = created["QueueUrl"].as_str().unwrap_or_default();
-    ensure!(!url.is_empty(), "CreateQueue gave no QueueUrl");
+    ensure!(!url.is_empty(), "CreateQueue returned no QueueUrl");
     Ok(url.to_owned())
 }
 
@@ -223,7 +223,7 @@ async fn delete(env: &Env, flags: &Flags, queue: &str) {
         connection.ask("DeleteQueue", &json!({ "QueueUrl": queue })).await
     };
     if let Err(error) = deleted.await {
-        eprintln!("the queue {queue} is left behind: {error:#}");
+        eprintln!("could not delete the queue {queue}: {error:#}");
     }
 }
 

@@ -79,7 +79,7 @@ pub(super) async fn delete(env: &Env, flags: &Flags, name: &str) {
         connection.stream("DeleteStream", &input).await
     };
     if let Err(error) = deleted.await {
-        eprintln!("the stream {name} is left behind: {error:#}");
+        eprintln!("could not delete the stream {name}: {error:#}");
     }
 }
 
@@ -103,7 +103,7 @@ fn all_put(answer: &[u8]) -> anyhow::Result<()> {
     let answer: Value = serde_json::from_slice(answer)?;
     let mut records = answer["Records"].as_array().into_iter().flatten();
     match records.find(|record| record["ErrorCode"].is_string()) {
-        Some(refused) => anyhow::bail!("a record was refused: {}", refused["ErrorMessage"]),
+        Some(refused) => anyhow::bail!("a record was rejected: {}", refused["ErrorMessage"]),
         None => Ok(()),
     }
 }
@@ -170,7 +170,9 @@ impl Worker {
                 });
                 let answer = connection.stream("GetShardIterator", &input).await?;
                 let iterator = answer["ShardIterator"].as_str();
-                iterator.context("there is no iterator")?.to_owned()
+                iterator
+                    .context("GetShardIterator returned no iterator")?
+                    .to_owned()
             }
         };
         let begun = Instant::now();

@@ -20,7 +20,7 @@ pub(super) async fn create(env: &Env, flags: &Flags, run: &str) -> anyhow::Resul
     let mut connection = flags.target.connect(env).await?;
     let created = connection.notify("CreateTopic", &members).await?;
     let arn = created["TopicArn"].as_str();
-    Ok(arn.context("CreateTopic gave no TopicArn")?.to_owned())
+    Ok(arn.context("CreateTopic returned no TopicArn")?.to_owned())
 }
 
 /// Subscribes the queues with these URLs.
@@ -35,7 +35,7 @@ pub(super) async fn subscribe(
         let input = json!({ "QueueUrl": queue, "AttributeNames": ["QueueArn"] });
         let told = connection.ask("GetQueueAttributes", &input).await?;
         let arn = told["Attributes"]["QueueArn"].as_str();
-        let arn = arn.context("GetQueueAttributes gave no QueueArn")?;
+        let arn = arn.context("GetQueueAttributes returned no QueueArn")?;
         let members = [("TopicArn", topic), ("Protocol", "sqs"), ("Endpoint", arn)];
         connection.notify("Subscribe", &members).await?;
     }
@@ -48,7 +48,7 @@ pub(super) async fn delete(env: &Env, flags: &Flags, topic: &str) {
         connection.notify("DeleteTopic", &[("TopicArn", topic)]).await
     };
     if let Err(error) = deleted.await {
-        eprintln!("the topic {topic} is left behind: {error:#}");
+        eprintln!("could not delete the topic {topic}: {error:#}");
     }
 }
 

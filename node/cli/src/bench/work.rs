@@ -231,7 +231,7 @@ fn all_succeeded(answer: &[u8]) -> anyhow::Result<()> {
 pub(super) fn all_entries_succeeded(answer: &Value) -> anyhow::Result<()> {
     let failed = answer["Failed"].as_array().and_then(|failed| failed.first());
     match failed {
-        Some(first) => anyhow::bail!("an entry of a batch failed: {}", first["Message"]),
+        Some(first) => anyhow::bail!("a batch entry failed: {}", first["Message"]),
         None => Ok(()),
     }
 }

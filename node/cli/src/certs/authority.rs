@@ -47,8 +47,8 @@ impl Authority {
         };
         ensure!(
             cluster.split('.').all(is_label) && cluster.len() <= 200,
-            "the cluster's name {cluster:?} must have lower-case letters, digits, hyphens and dots \
-             only"
+            "the cluster name {cluster:?} may contain only lower-case letters, digits, hyphens \
+             and dots"
         );
         let mut params = params(&[], days)?;
         params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
@@ -70,9 +70,9 @@ impl Authority {
     /// If it was not made by [`Authority::new`].
     pub(super) fn read(certificate: String, key: &str) -> anyhow::Result<Authority> {
         let cluster = cluster_of(&certificate).context(
-            "ca.crt was not made by `millrace certs ca`; have its owner sign certificates",
+            "ca.crt was not created by `millrace certs ca`; ask that CA to sign your certificates",
         )?;
-        let key = KeyPair::from_pem(key).context("ca.key has no key")?;
+        let key = KeyPair::from_pem(key).context("ca.key contains no key")?;
         Ok(Authority {
             cluster,
             issuer: Issuer::from_ca_cert_pem(&certificate, key)?,

@@ -29,7 +29,7 @@ pub(super) fn create(path: &Path, text: &str, is_secret: bool) -> anyhow::Result
         .open(path);
     match created {
         Err(error) if error.kind() == ErrorKind::AlreadyExists => {
-            bail!("{} exists already, and is not overwritten", path.display())
+            bail!("{} already exists and will not be overwritten", path.display())
         }
         created => created
             .and_then(|mut file| file.write_all(text.as_bytes()))

@@ -99,8 +99,8 @@ pub fn run(certs: &Certs) -> anyhow::Result<()> {
             };
             issue(dir, &folder, &leaf)?;
             println!(
-                "Copy {} to the nodes' machines, and start the nodes with --api-tls-dir. Have clients \
-                 trust {}.",
+                "Copy {} to each node's machine, and start the nodes with --api-tls-dir. \
+                 Configure clients to trust {}.",
                 folder.display(),
                 dir.join("ca.crt").display()
             );
@@ -136,9 +136,9 @@ fn make_authority(dir: &Path, cluster: &str, days: u32) -> anyhow::Result<()> {
     create(&dir.join("ca.crt"), authority.certificate(), false)?;
     let dir = dir.display();
     println!(
-        "{dir} has the certificate authority of the cluster {cluster}. Keep {dir}/ca.key secret, and \
-         off the nodes.\n\
-         Next: `millrace certs node HOST` for each node, and `millrace certs operator`."
+        "Created the CA for the cluster {cluster} in {dir}. Keep {dir}/ca.key secret, and do not \
+         copy it to the nodes.\n\
+         Next, run `millrace certs node HOST` for each node, and `millrace certs operator`."
     );
     Ok(())
 }
@@ -148,7 +148,7 @@ fn issue(dir: &Path, folder: &Path, leaf: &Leaf<'_>) -> anyhow::Result<()> {
         let path = dir.join(name);
         std::fs::read_to_string(&path).with_context(|| {
             format!(
-                "cannot read {}; `millrace certs ca CLUSTER` makes an authority",
+                "cannot read {}; create a CA with `millrace certs ca CLUSTER`",
                 path.display()
             )
         })

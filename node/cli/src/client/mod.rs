@@ -89,7 +89,8 @@ impl Connection {
             .header("accept", "application/json")
             .header("content-type", "application/x-www-form-urlencoded");
         let answer = self.send("sns", request, form.into()).await?;
-        let mut answer: Value = serde_json::from_slice(&answer).context("the answer is no JSON")?;
+        let mut answer: Value =
+            serde_json::from_slice(&answer).context("the response is not JSON")?;
         let result = format!("{operation}Result");
         Ok(answer[format!("{operation}Response")][result].take())
     }
@@ -103,7 +104,7 @@ impl Connection {
         if body.is_empty() {
             return Ok(Value::Null);
         }
-        serde_json::from_slice(&body).context("the answer is no JSON")
+        serde_json::from_slice(&body).context("the response is not JSON")
     }
 
     /// The same; `input` and the answer are JSON.
@@ -144,7 +145,7 @@ impl Connection {
         let body = Limited::new(answer.into_body(), ANSWER_BYTES_MAX).collect().await;
         let body = body
             .map_err(|error| anyhow::anyhow!(error))
-            .context("the answer broke off")?
+            .context("the response was cut off")?
             .to_bytes();
         let text = || String::from_utf8_lossy(&body);
         anyhow::ensure!(status.is_success(), "{status}: {}", text());
@@ -172,7 +173,7 @@ impl Connection {
         if body.is_empty() {
             return Ok(Value::Null);
         }
-        serde_json::from_slice(&body).context("the answer is no JSON")
+        serde_json::from_slice(&body).context("the response is not JSON")
     }
 }
 

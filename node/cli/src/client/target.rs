@@ -66,7 +66,7 @@ impl Target {
         let (is_https, default_port) = match endpoint.scheme_str() {
             Some("http") => (false, 80),
             Some("https") => (true, 443),
-            _ => bail!("{endpoint} is no http:// or https:// URL"),
+            _ => bail!("{endpoint} is not an http:// or https:// URL"),
         };
         let authority = endpoint.authority().context("the endpoint has no host")?;
         let (host, port) = (authority.host(), authority.port_u16().unwrap_or(default_port));
@@ -76,7 +76,7 @@ impl Target {
         if is_https {
             let config = self.tls.get_or_try_init(|| self.tls_config()).await?;
             let secured = TlsConnector::from(config.clone()).connect(trust::name(host)?, stream);
-            let advice = "--ca-bundle names the certificates to trust";
+            let advice = "use --ca-bundle to set the certificates to trust";
             let failed = || format!("the TLS handshake with {address} failed; {advice}");
             stream = Box::new(secured.await.with_context(failed)?);
         }

@@ -24,8 +24,9 @@ impl Asker {
     pub(super) async fn connect(env: &Env, server: &str) -> anyhow::Result<Asker> {
         check_address(server)?;
         let channel = raft::peers::connect(env.net.clone(), server).await;
-        let channel = channel
-            .map_err(|error| anyhow::anyhow!("no node at {server}: {}", greeting::plain(&error)))?;
+        let channel = channel.map_err(|error| {
+            anyhow::anyhow!("cannot reach a node at {server}: {}", greeting::plain(&error))
+        })?;
         let client = AdminClient::new(channel).max_decoding_message_size(STATUS_BYTES_MAX);
         Ok(Asker(client))
     }
@@ -37,7 +38,7 @@ impl Asker {
 
     pub(super) async fn status(&mut self) -> anyhow::Result<pb::ClusterStatus> {
         let asked = tokio::time::timeout(ASK_TIMEOUT, self.0.status(pb::StatusRequest {})).await;
-        let answer = asked.context("no answer in time")?;
+        let answer = asked.context("request timed out")?;
         Ok(answer.map_err(said)?.into_inner())
     }
 

@@ -31,12 +31,12 @@ use super::recover::Flags;
 /// If the folder cannot be used, its node runs, or it has no catalog.
 pub(super) async fn recover(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     let folder = flags.data_dir.as_ref().context(
-        "the catalog is recovered on a node that is stopped: say with --data-dir where its data folder is",
+        "to recover the catalog, stop the node and pass its data directory with --data-dir",
     )?;
     let mut identity = Identity::of_folder(env, folder)?;
     ensure!(
         !identity.cluster().is_empty(),
-        "the node of this folder belongs to no cluster"
+        "the node in this data directory has not joined a cluster"
     );
     let peers = Peers::new(env.clone(), identity.node());
     let options = GroupsOptions {
@@ -47,9 +47,9 @@ pub(super) async fn recover(env: &Env, flags: &Flags) -> anyhow::Result<()> {
         snapshots: SnapshotOptions::default(),
     };
     let groups = Groups::start(env.clone(), folder, || open_store(folder, env), peers, options)
-        .context("the data folder cannot be used; is the node stopped?")?;
+        .context("cannot open the data directory; is the node stopped?")?;
     let had = groups.log_on_disk(GroupId::CATALOG).await?;
-    let had = had.context("this node has nothing of the catalog")?;
+    let had = had.context("this node has no replica of the catalog")?;
     let epoch = had.epoch().max(identity.catalog_epoch()) + 1;
     if flags.is_confirmed(&cost(&identity, had, epoch))? {
         // The log first: with the identity alone, the node would take its own catalog for one of
@@ -59,7 +59,7 @@ pub(super) async fn recover(env: &Env, flags: &Flags) -> anyhow::Result<()> {
             .await?;
         identity.enter_catalog_epoch(epoch, Vec::new())?;
         eprintln!(
-            "Node {} goes on with the catalog in epoch {epoch}. Start it now.",
+            "Recovered the catalog on node {} in epoch {epoch}. Start the node now.",
             identity.node()
         );
     }
@@ -77,11 +77,15 @@ fn cost(identity: &Identity, had: OnDisk, epoch: u64) -> String {
         .collect();
     let founders: Vec<u64> = founders.iter().map(|founder| founder.node_id).collect();
     format!(
-        "node {} of cluster {}, founded by nodes {founders:?}\n  the catalog's log ends with entry {index} of term {term}, \
-         epoch {}\n  -> this node goes on as the catalog's only voter, in epoch {epoch}.\n\nChoose the node whose log ends with \
-         the highest term, and of these the highest entry: run this with --dry-run on each.\nQueues that were created, \
-         deleted or changed after that entry are as they were before. The data of a queue whose creation is lost is \
-         deleted.\nThe catalog's other voters must not come back as a majority that this node cannot reach.",
+        "node {} of cluster {}, bootstrapped by nodes {founders:?}\n  the catalog's log ends with \
+         entry {index} of term {term}, epoch {}\n  -> this node becomes the catalog's only \
+         voter, in epoch {epoch}.\n\n\
+         Run this with --dry-run on each node, and choose the one whose log ends with the highest \
+         term, then the highest entry.\n\
+         Changes to queues after that entry are undone. A queue that was created after it loses \
+         its data.\n\
+         Do not restart a majority of the catalog's other voters where this node cannot reach \
+         them.",
         identity.node(),
         identity.cluster(),
         had.epoch(),

@@ -15,7 +15,10 @@ impl Asker {
     pub(super) async fn ensure_lost(&mut self, node: u64) -> anyhow::Result<()> {
         let status = self.status().await?;
         let is_alive = status.nodes.iter().any(|n| n.id == node && n.alive);
-        anyhow::ensure!(!is_alive, "node {node} is not lost: it answers; drain it instead");
+        anyhow::ensure!(
+            !is_alive,
+            "node {node} is not lost: it is reachable; drain it instead"
+        );
         Ok(())
     }
 
@@ -38,12 +41,12 @@ impl Asker {
                     "there are too few other nodes to take them".to_owned()
                 } else {
                     format!(
-                        "there are too few other nodes that answer to take them; nodes {silent:?} do not"
+                        "there are too few other reachable nodes to take them; nodes {silent:?} are unreachable"
                     )
                 };
                 bail!(
-                    "node {node} keeps {placed} replicas: {why}. Add a node, or take the drain back: \
-                     millrace cluster drain {node} --undo"
+                    "node {node} still has {placed} replicas: {why}. Add a node, or cancel the \
+                     drain: millrace cluster drain {node} --undo"
                 );
             }
             if line.placed == 0 && !line.catalog_voter {

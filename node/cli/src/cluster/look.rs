@@ -22,7 +22,7 @@ pub(crate) const UNSERVED: u8 = 3;
 
 /// Groups that nobody serves.
 #[derive(Debug, thiserror::Error)]
-#[error("{0} of {1} groups have no leader: what is sent there is refused")]
+#[error("{0} of {1} groups have no leader and cannot serve requests")]
 pub(crate) struct Unserved(usize, usize);
 
 /// The exit code if every group works, but one more failure would stop some.
@@ -127,7 +127,7 @@ pub async fn run(
     // Without its catalog it knows little of the cluster, and that is worth seeing all the more.
     anyhow::ensure!(
         !node.cluster.is_empty(),
-        "node {} belongs to no cluster yet: {}",
+        "node {} has not joined a cluster yet: {}",
         node.node,
         node.waits
     );

@@ -27,7 +27,7 @@ impl Asker {
             });
             let on_their_way = moving as u64 + led_elsewhere.count() as u64;
             let left = status.planned.unwrap_or(0) + on_their_way;
-            bar.left(left, "groups to be placed elsewhere");
+            bar.left(left, "groups to move");
             let is_even = status.planned.is_some() && left == 0;
             calm = if is_even { calm + 1 } else { 0 };
             tokio::time::sleep(POLL_INTERVAL).await;

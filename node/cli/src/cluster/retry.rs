@@ -46,10 +46,10 @@ fn outcome(replica: &pb::Retried) -> String {
     match replica.state() {
         State::NotQuarantined => format!("{group} on node {node}: not quarantined"),
         State::Open => format!("{group} on node {node}: open"),
-        State::Opening => format!("{group} on node {node}: on its way: {reason}"),
+        State::Opening => format!("{group} on node {node}: opening: {reason}"),
         State::Quarantined => format!("{group} on node {node}: quarantined again: {reason}"),
         State::Unreachable | State::Unspecified => {
-            format!("{group} on node {node}: no answer: {reason}")
+            format!("{group} on node {node}: no response: {reason}")
         }
     }
 }

@@ -54,8 +54,9 @@ pub(super) fn show_next_node(
             println!("{}", serde_json::to_string_pretty(&shown)?);
         }
         Output::Table => println!(
-            "Start it with an empty data folder; it joins by itself and gets its share of replicas and leaders:\n\n    \
-             millrace server --join --node-id {number} --renumber --data-dir DIR --advertise HOST {security} --seeds {seeds}\n"
+            "Start the node with an empty data directory. It joins automatically and takes its \
+             share of replicas and leaders:\n\n    millrace server --join --node-id {number} \
+             --renumber --data-dir DIR --advertise HOST {security} --seeds {seeds}\n"
         ),
     }
     Ok(())

@@ -48,16 +48,16 @@ impl Asker {
             }
             if let Some(group) = status.groups.iter().filter(elsewhere).find(is_overruled) {
                 anyhow::bail!(
-                    "the cluster has chosen node {} to lead {} instead: it keeps leaders evenly \
-                     spread, and away from nodes that are drained or silent",
+                    "the cluster has chosen node {} to lead {} instead: it balances leaders and \
+                     avoids drained or unreachable nodes",
                     group.replicas[0],
                     GroupId(group.id)
                 );
             }
             anyhow::ensure!(
                 begun.elapsed() < timeout,
-                "node {node} does not lead {left} of {} groups of {what} after {timeout:?}; \
-                 `millrace status` shows whether it answers and how far its replicas are behind",
+                "node {node} does not lead {left} of {} groups of {what} after {timeout:?}; check \
+                 its reachability and lag with `millrace status`",
                 meant.len()
             );
             progress.left(left as u64, &format!("groups that node {node} does not lead yet"));

@@ -78,9 +78,9 @@ async fn walk(
 ) -> anyhow::Result<pb::Verified> {
     let leader = group.leader.context("it has no leader")?;
     let node = status.nodes.iter().find(|node| node.id == leader);
-    let peer = &node.context("its leader is no node of the cluster")?.peer;
+    let peer = &node.context("its leader is not a member of the cluster")?.peer;
     let channel = raft::peers::connect(env.net.clone(), peer).await;
-    let channel = channel.with_context(|| format!("its leader, node {leader}, does not answer"))?;
+    let channel = channel.with_context(|| format!("its leader, node {leader}, is unreachable"))?;
     let request = pb::VerifyRequest { group: group.id };
     let reply = AdminClient::new(channel).verify(request).await;
     Ok(reply.map_err(said)?.into_inner())

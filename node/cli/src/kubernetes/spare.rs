@@ -34,7 +34,7 @@ pub(super) async fn wait(env: &Env, admin: &str, patience: Duration) {
             return;
         }
         if Instant::now() + PAUSE >= end {
-            tracing::warn!(groups = ?needing, "some groups will have no majority");
+            tracing::warn!(groups = ?needing, "some groups will lose their majority");
             return;
         }
         tokio::time::sleep(PAUSE).await;

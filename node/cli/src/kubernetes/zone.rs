@@ -80,9 +80,9 @@ fn settle(
                 .create_dir_all(data_dir)
                 .and_then(|()| identity::replace(env, data_dir, REMEMBERED, zone.as_bytes()));
             if let Err(error) = remembered {
-                tracing::warn!(%error, "the zone could not be saved");
+                tracing::warn!(%error, "could not save the zone");
             }
-            tracing::info!(zone, "the machine's zone");
+            tracing::info!(zone, "read the zone from Kubernetes");
             zone
         }
         Ok(None) => {
@@ -97,7 +97,7 @@ fn settle(
             tracing::warn!(
                 zone,
                 error = format!("{error:#}"),
-                "the machine's zone could not be read"
+                "could not read the machine's zone"
             );
             zone
         }

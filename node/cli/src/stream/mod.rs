@@ -88,7 +88,7 @@ impl Client {
     async fn call(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
         let answer = self.0.stream(operation, input);
         let answer = tokio::time::timeout(CALL_TIMEOUT, answer).await;
-        answer.context("no answer in 30 seconds")?
+        answer.context("no response within 30 seconds")?
     }
 
     async fn list(&mut self) -> anyhow::Result<()> {

@@ -46,7 +46,7 @@ pub(super) async fn run(env: &Env, region: &str, stats: &Stats) -> anyhow::Resul
     let after = look(env, &nodes, region, &stats.stream).await?;
     anyhow::ensure!(
         !after.is_empty(),
-        "no node has done anything for the stream {} since it started",
+        "no node has served the stream {} since it started",
         stats.stream
     );
     print!("{}", table(&before, &after, took));
@@ -72,8 +72,8 @@ async fn page(env: &Env, admin: &str, path: &str) -> anyhow::Result<String> {
     };
     let answer = tokio::time::timeout(TIMEOUT, asking).await;
     let answer = answer
-        .with_context(|| format!("{admin} did not answer in time"))?
-        .with_context(|| format!("no answer from {admin}"))?;
+        .with_context(|| format!("{admin} did not respond in time"))?
+        .with_context(|| format!("no response from {admin}"))?;
     let text = String::from_utf8_lossy(answer.body()).into_owned();
     anyhow::ensure!(answer.status().is_success(), "{admin}{path}: {}", text.trim());
     Ok(text)

@@ -105,7 +105,7 @@ fn beginning(shards: &[Value], from_beginning: bool) -> (Vec<&str>, BTreeMap<Str
 fn print(record: &Value) -> anyhow::Result<()> {
     let data = STANDARD
         .decode(text(&record["Data"]))
-        .context("data is no base64")?;
+        .context("the record's data is not base64")?;
     println!(
         "{} {}",
         text(&record["PartitionKey"]),

@@ -54,7 +54,7 @@ fn filter(text: &str) -> Result<EnvFilter, String> {
     };
     if let Some(part) = text.split(',').map(str::trim).find(names_no_level) {
         return Err(format!(
-            "{part:?} is no level; give error, warn, info, debug or trace, or a module with one, as in raft=debug"
+            "{part:?} is not a log level; use error, warn, info, debug or trace, optionally for a module, as in raft=debug"
         ));
     }
     EnvFilter::try_new(text).map_err(|error| error.to_string())

@@ -27,15 +27,15 @@ impl Reporter {
         let (thread, milliseconds) = (&still.thread, still.lasted.as_millis());
         match still.spawned_at {
             _ if still.over => {
-                tracing::warn!(thread, milliseconds, "a blocked runtime thread goes on");
+                tracing::warn!(thread, milliseconds, "a blocked runtime thread has resumed");
             }
             Some(place) => tracing::warn!(thread, milliseconds, task = %place, left_out,
-                "a task blocks its runtime thread: no other task runs there"),
+                "a task blocks its runtime thread, so no other task can run on it"),
             None => tracing::warn!(
                 thread,
                 milliseconds,
                 left_out,
-                "a task blocks its runtime thread: no other task runs there"
+                "a task blocks its runtime thread, so no other task can run on it"
             ),
         }
     }

@@ -119,7 +119,7 @@ impl Client {
     async fn call(&mut self, operation: &str, members: &[(&str, &str)]) -> anyhow::Result<Value> {
         let answer = self.connection.notify(operation, members);
         let answer = tokio::time::timeout(CALL_TIMEOUT, answer).await;
-        answer.context("no answer in 30 seconds")?
+        answer.context("no response within 30 seconds")?
     }
 
     fn arn(&self, service: &str, name: &str) -> String {
@@ -186,7 +186,7 @@ impl Client {
         };
         let answer = self.connection.has_queue(region, account, name);
         let answer = tokio::time::timeout(CALL_TIMEOUT, answer).await;
-        answer.context("no answer in 30 seconds")?
+        answer.context("no response within 30 seconds")?
     }
 
     async fn publish(
@@ -202,7 +202,7 @@ impl Client {
             ("Message".to_owned(), message),
         ];
         for (number, attribute) in (1..).zip(attributes) {
-            let (name, value) = attribute.split_once('=').context("an attribute is NAME=VALUE")?;
+            let (name, value) = attribute.split_once('=').context("expected NAME=VALUE")?;
             let entry = format!("MessageAttributes.entry.{number}");
             members.push((format!("{entry}.Name"), name));
             members.push((format!("{entry}.Value.DataType"), "String"));
@@ -243,6 +243,6 @@ impl Client {
         }
         let subscribed = self.call("Subscribe", &members).await?;
         let arn = subscribed["SubscriptionArn"].as_str();
-        Ok(arn.context("Subscribe gave no SubscriptionArn")?.to_owned())
+        Ok(arn.context("Subscribe returned no SubscriptionArn")?.to_owned())
     }
 }

@@ -40,7 +40,7 @@ pub(super) async fn run(
     let created = client.connection.ask("CreateQueue", &create).await?;
     let url = created["QueueUrl"]
         .as_str()
-        .context("CreateQueue gave no QueueUrl")?;
+        .context("CreateQueue returned no QueueUrl")?;
     let subscribed = client
         .subscribe(&tail.topic, &queue, true, tail.filter.as_deref())
         .await;

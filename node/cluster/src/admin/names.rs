@@ -37,7 +37,7 @@ pub fn groups<'a>(status: &'a pb::ClusterStatus, what: &str) -> anyhow::Result<V
     );
     ensure!(
         groups.iter().all(|group| group.queue == groups[0].queue),
-        "several queues are called {what}: say which as account/region/name"
+        "several queues are named {what}; specify one as account/region/name"
     );
     Ok(groups)
 }

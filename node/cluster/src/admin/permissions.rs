@@ -20,6 +20,6 @@ pub(super) fn operator_or_node<T>(request: &Request<T>, for_nodes: bool) -> Resu
         return Ok(());
     }
     Err(Status::permission_denied(
-        "this takes the certificate of an operator",
+        "this requires the certificate of an operator",
     ))
 }

@@ -50,7 +50,7 @@ fn add_silent<'a>(groups: &mut Vec<pb::Group>, records: impl Iterator<Item = &'a
         id: record.group_id,
         kind: MachineKind::of_group(record).name().to_owned(),
         queue: record.resource.as_ref().map(ResourceKey::to_string),
-        unserved: "none of its replicas answers".to_owned(),
+        unserved: "none of its replicas is reachable".to_owned(),
         ..Default::default()
     }));
     groups.sort_by_key(|group| group.id);

@@ -21,7 +21,7 @@ const HEALTH: &str = "/health/";
 const METRICS: &str = "/metrics";
 /// The body of the answer to a caller without a certificate.
 pub(super) const CERTIFICATE_NEEDED: &str =
-    "this takes a certificate of the cluster: use https:// and a client certificate\n";
+    "this requires a cluster certificate: use https:// and a client certificate\n";
 
 /// What is the same for all connections.
 pub(super) struct Port {

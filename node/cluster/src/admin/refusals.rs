@@ -8,21 +8,21 @@ pub(super) fn refused(refusal: &CatalogRefusal) -> Status {
     match refusal.reason() {
         RefusalReason::NoSuchNode => Status::not_found(format!("there is no node {subject}")),
         RefusalReason::NodeRemoved => {
-            Status::failed_precondition(format!("node {subject} was taken out of the cluster"))
+            Status::failed_precondition(format!("node {subject} was removed from the cluster"))
         }
         RefusalReason::NodeHasReplicas => Status::failed_precondition(format!(
-            "the node still has {subject} replicas; drain it first (millrace cluster drain NODE --wait), or say \
-             that it is lost (remove NODE --lost)"
+            "the node still has {subject} replicas; drain it first (millrace cluster drain NODE \
+             --wait), or remove it as lost (remove NODE --lost)"
         )),
         RefusalReason::NodeBelowLevel => Status::failed_precondition(format!(
-            "the cluster has level {subject}, which that node does not know"
+            "the cluster is at feature level {subject}, which that node does not support"
         )),
         RefusalReason::BadPlacement => {
             Status::failed_precondition(format!("that node has no replica of group {subject}"))
         }
         RefusalReason::NoSuchGroup => Status::not_found(format!("there is no group {subject}")),
         RefusalReason::GroupChanged => {
-            Status::aborted(format!("group {subject} was moved at the same time; try again"))
+            Status::aborted(format!("group {subject} was moved concurrently; try again"))
         }
         other => Status::internal(format!("{other:?} {subject}")),
     }

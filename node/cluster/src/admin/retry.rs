@@ -34,7 +34,7 @@ impl Service {
             (Some(group), _) => vec![GroupId(group)],
             (None, Some(name)) => groups_of(&self.internal()?.catalog, name)?,
             (None, None) => {
-                return Err(Status::invalid_argument("neither a group nor a queue is named"));
+                return Err(Status::invalid_argument("specify a group or a queue"));
             }
         };
         // A node without its catalog knows no others, and is asked for its own.
@@ -76,10 +76,10 @@ impl Service {
             let answer = AdminClient::new(channel).retry(request).await;
             let answer = answer.map_err(|status| status.message().to_owned())?;
             let first = answer.into_inner().replicas.into_iter().next();
-            first.ok_or_else(|| "it said nothing".to_owned())
+            first.ok_or_else(|| "the response was empty".to_owned())
         };
         let answer = tokio::time::timeout(ASK_TIMEOUT, asked).await;
-        let answer = answer.unwrap_or_else(|_| Err("no answer in time".to_owned()));
+        let answer = answer.unwrap_or_else(|_| Err("request timed out".to_owned()));
         answer.unwrap_or_else(|reason| retried(node.node_id, group, State::Unreachable, reason))
     }
 }
@@ -102,7 +102,7 @@ fn groups_of(catalog: &CatalogView, name: &str) -> Result<Vec<GroupId>, Status> 
     };
     if found.iter().any(|(key, _)| key != first) {
         return Err(Status::failed_precondition(format!(
-            "several queues are called {name}: say which as account/region/name"
+            "several queues are named {name}; specify one as account/region/name"
         )));
     }
     Ok(found.into_iter().map(|(_, group)| group).collect())

@@ -51,8 +51,8 @@ impl Service {
                     "{quarantine}; retry it on this node with `millrace cluster retry catalog`"
                 )),
                 None => Status::unavailable(match self.readiness.waits().reason() {
-                    Some(reason) => format!("this node belongs to no cluster yet: {reason}"),
-                    None => "this node belongs to no cluster yet".to_owned(),
+                    Some(reason) => format!("this node has not joined a cluster yet: {reason}"),
+                    None => "this node has not joined a cluster yet".to_owned(),
                 }),
             },
         )
@@ -117,7 +117,7 @@ impl pb::admin_server::Admin for Service {
         let node_id = request.into_inner().node;
         if self.internal()?.catalog.read(|c| c.is_removed(node_id)) {
             return Err(Status::failed_precondition(format!(
-                "node {node_id} was taken out of the cluster before"
+                "node {node_id} was already removed from the cluster"
             )));
         }
         self.order(CatalogOp::RemoveNode(RemoveNode { node_id })).await
@@ -138,7 +138,8 @@ impl pb::admin_server::Admin for Service {
         operator(&request)?;
         let group = GroupId(request.into_inner().group);
         let replica = self.peer_handler.groups.get(group);
-        let replica = replica.ok_or_else(|| Status::not_found(format!("{group} is not here")))?;
+        let replica = replica
+            .ok_or_else(|| Status::not_found(format!("{group} is not open on this node")))?;
         let pass = replica.verify(Duration::ZERO).await;
         let pass = pass.map_err(|e| Status::unavailable(e.to_string()))?;
         Ok(Response::new(pb::Verified {
@@ -180,7 +181,7 @@ impl pb::admin_server::Admin for Service {
         let request = request.into_inner();
         if GroupId(request.group) == GroupId::CATALOG {
             return Err(Status::failed_precondition(
-                "the catalog is recovered on a node that is stopped, with --data-dir",
+                "to recover the catalog, stop the node and use --data-dir",
             ));
         }
         let recover = RecoverGroup {

@@ -22,7 +22,7 @@ impl Service {
         // The planner would take the leadership away again at once.
         if catalog.read(|c| c.drains(node)) {
             return Err(Status::failed_precondition(format!(
-                "node {node} is being drained, so it may not lead; to cancel the drain: \
+                "node {node} is being drained and cannot become leader; to cancel the drain: \
                  millrace cluster drain {node} --undo"
             )));
         }
@@ -59,7 +59,7 @@ impl Service {
         if leadership.leads {
             if !group.members().0.contains(&to) {
                 return Err(Status::failed_precondition(format!(
-                    "node {to} does not vote in the catalog"
+                    "node {to} is not a voter in the catalog"
                 )));
             }
             let handed_over = leader_transfer::hand_over(group, catalog.peers(), |node| node == to);

@@ -27,10 +27,10 @@ impl Founding<'_> {
         let has_itself = self.seeds.iter().any(|seed| self.is_itself(seed));
         if self.join {
             wrong.ensure(has_others, || {
-                "--join needs --seeds: addresses of nodes of the cluster".to_owned()
+                "--join needs --seeds with the addresses of existing nodes".to_owned()
             });
             wrong.ensure(self.expect.is_none(), || {
-                "--join founds no cluster, and --bootstrap-expect does: give one of them".to_owned()
+                "--join and --bootstrap-expect cannot be used together".to_owned()
             });
             return None;
         }

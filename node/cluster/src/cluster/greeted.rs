@@ -126,7 +126,7 @@ impl PeerHandler {
         if found {
             reply.promised = asker.node_id != self.me.node_id
                 && identity.promise(&asker).unwrap_or_else(|error| {
-                    tracing::error!(%error, "the promise to found a cluster could not be written");
+                    tracing::error!(%error, "could not save the promise to bootstrap a cluster");
                     false
                 });
             return reply;

@@ -39,7 +39,7 @@ pub(crate) async fn greet(env: &Env, address: &str, hello: HelloRequest) -> Resu
         Ok((reply, record))
     };
     let answered = tokio::time::timeout(GREETING_TIMEOUT, greeting).await;
-    answered.unwrap_or_else(|_| Err("no answer in time".to_owned()))
+    answered.unwrap_or_else(|_| Err("request timed out".to_owned()))
 }
 
 /// Greets all of them at once, so that a silent one holds up the others only once.
@@ -61,13 +61,13 @@ pub fn plain(error: &(dyn std::error::Error + 'static)) -> String {
     loop {
         if let Some(io) = innermost.downcast_ref::<io::Error>() {
             match io.kind() {
-                io::ErrorKind::ConnectionRefused => return "nothing listens there".to_owned(),
-                io::ErrorKind::TimedOut => return "no connection in time".to_owned(),
+                io::ErrorKind::ConnectionRefused => return "connection refused".to_owned(),
+                io::ErrorKind::TimedOut => return "connection timed out".to_owned(),
                 _ => {}
             }
             let tls = io.get_ref().and_then(|inner| inner.downcast_ref());
             if let Some(rustls::Error::AlertReceived(alert)) = tls {
-                return format!("the certificate is refused there ({alert:?})");
+                return format!("the peer rejected the certificate ({alert:?})");
             }
         }
         match innermost.source() {
@@ -94,12 +94,12 @@ pub fn refused(status: &tonic::Status) -> String {
 /// What the gRPC library says of an answer that is plain HTTP: without a body, and with one.
 const ANSWERS_OF_OTHERS: [&str; 2] = ["grpc-status header missing", "invalid compression flag"];
 
-const PEER_LISTENER: &str = "peer listener of Millrace (--peer-listen, port 4567)";
+const PEER_LISTENER: &str = "Millrace peer listener (--peer-listen, port 4567)";
 
 /// A node without TLS, or a command, may have met one with it.
 const ASKS: &str =
-    "It may ask for a certificate (--peer-tls-dir of a node, --tls-dir of a command)";
+    "It may require a certificate (--peer-tls-dir for a node, --tls-dir for a command)";
 
 fn no_peer() -> String {
-    format!("what listens there is no {PEER_LISTENER}")
+    format!("that address is not a {PEER_LISTENER}")
 }

@@ -45,11 +45,11 @@ pub(crate) async fn watch(
                     journal
                         .record(Kind::Node, |e| e.of("unreachable", format_args!("node {node}")));
                     let address = peers.address(node).unwrap_or_default();
-                    tracing::warn!(%node, address, "node {node} is silent");
+                    tracing::warn!(%node, address, "node {node} is unreachable");
                 }
                 Notice::Back(node, after) => {
                     journal.record(Kind::Node, |e| e.of("reachable", format_args!("node {node}")));
-                    tracing::info!(%node, seconds = after.as_secs(), "node {node} answers again");
+                    tracing::info!(%node, seconds = after.as_secs(), "node {node} is reachable again");
                 }
             }
         }
@@ -72,7 +72,7 @@ pub(crate) async fn watch(
                 });
             }
             let names = names(&catalog, &groups);
-            tracing::info!(%leader, count = groups.len(), "node {leader} leads now: {names}");
+            tracing::info!(%leader, count = groups.len(), "node {leader} is now the leader of {names}");
         }
     }
 }

@@ -60,7 +60,7 @@ pub async fn watch(
             given_up += 1;
             match leader_transfer::yield_leadership(&group, &peers).await {
                 Ok(to) => {
-                    tracing::warn!(group = %group.id(), term, %to, "no majority answers in time; another node is to lead");
+                    tracing::warn!(group = %group.id(), term, %to, "no majority responded in time; transferring leadership");
                     seen.given_up(now);
                 }
                 Err(error) => tracing::debug!(group = %group.id(), %error, "no majority answers"),

@@ -93,7 +93,7 @@ pub(super) async fn admit(
         {
             reply.refusal = below_level(node_id, &refusal.subject);
         }
-        Ok(answer) => tracing::warn!(?answer, "a node could not be given a number"),
+        Ok(answer) => tracing::warn!(?answer, "could not assign a node id"),
         Err(error) => tracing::debug!(%error, "a node could not join yet"),
     }
     reply
@@ -101,19 +101,19 @@ pub(super) async fn admit(
 
 pub(super) fn number_taken(node_id: u64) -> String {
     format!(
-        "node {node_id} is a member with another data directory; a node whose directory was lost \
-         needs a new number: start it with --renumber, then run \
-         `millrace cluster remove {node_id} --lost`"
+        "node {node_id} is already a member with another data directory; a node that lost its \
+         directory needs a new id: start it with --renumber, then run `millrace cluster remove \
+         {node_id} --lost`"
     )
 }
 
 pub(super) fn removed(node_id: u64) -> String {
-    format!("node {node_id} was taken out of the cluster, and its number is not used again")
+    format!("node {node_id} was removed from the cluster, and its id cannot be reused")
 }
 
 fn below_level(node_id: u64, level: &str) -> String {
     format!(
-        "the cluster has level {level}, which the version of Millrace on node {node_id} does not know: \
-         run a newer version there"
+        "the cluster is at feature level {level}, which the version of Millrace on node {node_id} \
+         does not support: upgrade that node"
     )
 }

@@ -37,7 +37,7 @@ pub(crate) async fn hand_over(groups: &Arc<Groups>, peers: &Arc<Peers>) {
         node = %peers.me(),
         groups = handed_over,
         without_successor = led.len() - handed_over,
-        "handed over what this node led"
+        "transferred this node's leaderships"
     );
 }
 
@@ -91,6 +91,6 @@ pub(crate) async fn drained(requests: &Requests) {
         }
     };
     if tokio::time::timeout(DRAIN_TIMEOUT, drained).await.is_err() {
-        tracing::warn!("some requests were not finished in time");
+        tracing::warn!("some requests did not finish in time");
     }
 }

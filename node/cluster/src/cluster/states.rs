@@ -127,6 +127,6 @@ fn shortage(state: pb::NodeStateReply) -> Option<Shortage> {
 fn state_in(node: NodeId, body: Body) -> Result<Option<pb::NodeStateReply>, CallError> {
     match body {
         Body::NodeStateReply(state) => Ok(Some(state)),
-        _ => Err(CallError::Failed(node, "it answered something else".to_owned())),
+        _ => Err(CallError::Failed(node, "unexpected response".to_owned())),
     }
 }

@@ -47,8 +47,9 @@ pub(crate) async fn watch(
                     seed,
                     theirs = cluster,
                     ours = peers.cluster(),
-                    "this seed belongs to another cluster: what clients send here is not there. To join it, \
-                     start this node with an empty data folder, a new number and --join"
+                    "this seed belongs to another cluster, and the two do not share messages. To \
+                     join it, start this node with an empty data directory, a new node id and \
+                     --join"
                 );
             }
             readiness.set_strangers(known.keys().map(ToString::to_string).collect());

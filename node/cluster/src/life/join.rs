@@ -95,13 +95,13 @@ impl Core {
                 Ok(group) => return Ok(CatalogView::new(group, peers.clone())),
                 Err(error @ OpenError::NoState(_)) => {
                     let waits = self.readiness.waits();
-                    waits.wait(format!("waits for the catalog's state: {error}"));
+                    waits.wait(format!("waiting for a snapshot of the catalog: {error}"));
                     let seeds = &self.config.seeds;
                     readiness::find_members(&self.env, seeds, &self.me, peers, None).await?;
                     tokio::time::sleep(STATE_PAUSE).await;
                 }
                 Err(error @ OpenError::Quarantined(_)) => {
-                    tracing::error!(%error, "this node serves no clients until its replica of the catalog is retried");
+                    tracing::error!(%error, "this node cannot serve clients until its replica of the catalog is retried");
                     let waits = self.readiness.waits();
                     waits.wait(format!("{error}; see `millrace cluster retry catalog`"));
                     retries.changed().await?;
@@ -134,7 +134,7 @@ impl Core {
         if had.is_some_and(|had| had.epoch() < noted) {
             tracing::warn!(
                 epoch = noted,
-                "this node's replica of an earlier epoch of the catalog is removed"
+                "removing this node's replica of an earlier catalog epoch"
             );
             self.groups.leave(GroupId::CATALOG).await?;
         }

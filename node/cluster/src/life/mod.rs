@@ -106,7 +106,7 @@ async fn lives(
             Err(error) if is_without_catalog(&error) => tracing::error!("{error}"),
             Err(error) if error.is::<Superseded>() => tracing::warn!("{error}"),
             Err(error) if error.is::<Removed>() && config.renumber => {
-                tracing::warn!("{error}; it gives up what it has and joins as a new node");
+                tracing::warn!("{error}; discarding its data and joining as a new node");
                 Identity::open(&env, &config.data_dir, config.node_id)?.spend()?;
             }
             ended => return ended,
@@ -140,7 +140,7 @@ async fn live(
         () = stop.cancelled() => return Ok(()),
         member = core.join() => member?,
         () = not_ready::refuse(&core.env, &core.registry, &api, &core.config.http.origins) => {
-            anyhow::bail!("the API's listener ended by itself")
+            anyhow::bail!("the API listener stopped unexpectedly")
         }
     };
     admin.set_joined(member.catalog.clone(), member.services.clone());
@@ -203,7 +203,7 @@ impl Member {
 /// The catalog goes on in a later epoch, without this node's replica. The node begins a new life,
 /// in which it joins it.
 #[derive(Debug, thiserror::Error)]
-#[error("the catalog goes on in epoch {0}: this node forgets its replica and joins it")]
+#[error("the catalog was recovered in epoch {0}; discarding this node's replica and rejoining")]
 struct Superseded(u64);
 
 fn is_in_use(error: &anyhow::Error) -> bool {

@@ -38,8 +38,8 @@ impl Tasks {
     pub(super) async fn failed(&mut self) -> anyhow::Error {
         match self.all.join_next().await {
             Some(Ok(Err(error))) => error,
-            Some(Err(panic)) => anyhow::anyhow!("a part of the node panicked: {panic}"),
-            Some(Ok(Ok(()))) | None => anyhow::anyhow!("a part of the node ended by itself"),
+            Some(Err(panic)) => anyhow::anyhow!("a background task panicked: {panic}"),
+            Some(Ok(Ok(()))) | None => anyhow::anyhow!("a background task stopped unexpectedly"),
         }
     }
 

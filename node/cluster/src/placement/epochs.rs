@@ -30,7 +30,7 @@ impl Placement {
         };
         let superseded: Vec<GroupId> = groups.iter().copied().filter(is_old).collect();
         for id in superseded {
-            tracing::warn!(group = %id, "a group goes on in a new epoch; its replica here is closed");
+            tracing::warn!(group = %id, "a group was recovered in a new epoch; closing the local replica");
             self.groups.close(id).await;
             self.polls.forget(id);
         }
@@ -61,7 +61,7 @@ pub(super) async fn enter(groups: &Groups, record: &GroupRecord) -> Result<(), O
         let kind = MachineKind::of_group(record);
         groups.begin_epoch(id, kind, record.epoch, &founders).await?;
     } else if had.is_some_and(|had| had.epoch() < record.epoch) {
-        tracing::warn!(group = %id, epoch = record.epoch, "this node's replica of an earlier epoch of a group is removed");
+        tracing::warn!(group = %id, epoch = record.epoch, "removing this node's replica of a group's earlier epoch");
         groups.leave(id).await.map_err(io::Error::other)?;
     }
     Ok(())

@@ -35,7 +35,7 @@ impl Moves {
             if handed_over.await.is_err() {
                 continue;
             }
-            tracing::info!(group = %group.id(), to = %wanted, "transfers a group to its preferred leader");
+            tracing::info!(group = %group.id(), to = %wanted, "transferring a group to its preferred leader");
             there.given.insert(group.id(), Instant::now());
             given += 1;
             if given == HAND_OVERS_MAX {

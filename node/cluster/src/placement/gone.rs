@@ -69,7 +69,7 @@ impl Placement {
             }
             Gone::Moved => {
                 self.groups.leave(id).await?;
-                tracing::info!(group = %id, "a group has moved to other nodes; its replica here is removed");
+                tracing::info!(group = %id, "a group has moved to other nodes; removing the local replica");
             }
         }
         self.left.remove(&id);

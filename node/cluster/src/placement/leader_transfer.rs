@@ -15,7 +15,7 @@ const BEHIND_MAX: u64 = 16;
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum NotHandedOver {
     /// It may be different in a moment.
-    #[error("nobody who may lead is up to date and answers")]
+    #[error("no eligible replica is reachable and up to date")]
     NobodyReady,
     /// The replica has stopped, which is found by others.
     #[error(transparent)]

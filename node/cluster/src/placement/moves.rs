@@ -203,7 +203,7 @@ impl Moves {
             .iter()
             .find(|node| !voters.contains(node) && !learners.contains(node));
         if let Some(new) = new {
-            tracing::info!(group = %group.id(), node = %new, "a node gets a replica");
+            tracing::info!(group = %group.id(), node = %new, "adding a replica");
             group.add_learner(*new).await?;
             self.record("copying", record, ("to_node", new.to_string()));
             return Ok(Step::Done);
@@ -228,7 +228,7 @@ impl Moves {
         let handed_over =
             leader_transfer::hand_over(group, &self.peers, |node| target.contains(&node));
         let handed_over = handed_over.await.map_err(|e| e.to_string());
-        handed_over.map(|to| Step::Waits(format!("node {to} is to lead it")))
+        handed_over.map(|to| Step::Waits(format!("transferring leadership to node {to}")))
     }
 
     async fn settle(&self, record: &GroupRecord) -> Result<Step, String> {

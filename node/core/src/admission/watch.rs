@@ -84,7 +84,7 @@ pub async fn watch(
                 tracing::warn!(
                     used_bytes = used,
                     free_bytes = space.free_bytes,
-                    "the disk of this node is full"
+                    "this node's disk is full"
                 );
             }
             // What the log holds may have to be written once more before the log can let it go.
@@ -101,7 +101,7 @@ pub async fn watch(
                 && memory.look(bytes, marks::memory(limit))
                 && memory.full
             {
-                tracing::warn!(bytes, limit, "the memory of this node is full");
+                tracing::warn!(bytes, limit, "this node's memory is full");
             }
         }
         let is_stale = looks.is_multiple_of(MEMORY_LOOKS);

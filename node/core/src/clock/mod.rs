@@ -128,7 +128,7 @@ impl AgreedClock {
         let clock = |node: &NodeId| {
             let shown = state.reading(*node, self.me, now);
             let shown = shown.map_or_else(
-                || "not heard".to_owned(),
+                || "no response".to_owned(),
                 |shown| format!("{} ms", shown.clock(now).0),
             );
             format!("node {node}: {shown}")

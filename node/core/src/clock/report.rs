@@ -39,15 +39,15 @@ impl Report {
             Some(Trouble::Off) => tracing::error!(
                 offset_ms = standing.offset_ms.unwrap_or_default(),
                 agreed = standing.agreed,
-                "this node's clock is off; the agreed time is used instead. Correct the clock"
+                "this node's clock is off; using the cluster's agreed time until the clock is corrected"
             ),
             Some(Trouble::Unknown) => tracing::error!(
                 clocks = clock.clocks(),
-                "the time is unknown: no majority of clocks agrees. Nothing is written by this node until \
-                 one does. Correct the clocks, or start the nodes that are missing"
+                "the time is unknown: no majority of clocks agrees, so this node cannot write. \
+                 Correct the clocks, or start the missing nodes"
             ),
             Some(Trouble::None) if ended.is_some() => {
-                tracing::info!("this node's clock is right again");
+                tracing::info!("this node's clock is correct again");
             }
             Some(Trouble::None) | None => {}
         }

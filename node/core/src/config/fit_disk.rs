@@ -24,7 +24,7 @@ pub fn fit_disk(config: &mut Config, env: &Env) {
         tracing::warn!(
             disk_bytes = total,
             segment_bytes = segment,
-            "the disk is small: the log has smaller files than configured"
+            "the disk is small; using smaller log segments than configured"
         );
         config.wal.segment_bytes = segment;
     }

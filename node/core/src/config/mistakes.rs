@@ -18,7 +18,7 @@ impl Display for BadSettings {
             [mistake] => f.write_str(mistake),
             mistakes => write!(
                 f,
-                "{} settings are wrong:\n  {}",
+                "{} settings are invalid:\n  {}",
                 mistakes.len(),
                 mistakes.join("\n  ")
             ),
@@ -98,19 +98,19 @@ impl Mistakes {
 /// What is wrong with it.
 pub fn host_and_port(address: &str) -> Result<(&str, u16), &'static str> {
     if address.contains("://") {
-        return Err("is a URL; give host:port");
+        return Err("is a URL; expected host:port");
     }
     let Some((host, port)) = address.rsplit_once(':') else {
-        return Err("has no port; give host:port");
+        return Err("has no port; expected host:port");
     };
     if host.contains(':') && !(host.starts_with('[') && host.ends_with(']')) {
-        return Err("is no host:port; an IPv6 address needs brackets, as in [::1]:4567");
+        return Err("is not host:port; an IPv6 address needs brackets, as in [::1]:4567");
     }
     if host.is_empty() || host.contains(|c: char| c.is_whitespace() || c == '/' || c == ',') {
-        return Err("has no host; give host:port");
+        return Err("has no host; expected host:port");
     }
     match port.parse() {
-        Ok(0) | Err(_) => Err("has no port from 1 to 65535"),
+        Ok(0) | Err(_) => Err("needs a port from 1 to 65535"),
         Ok(port) => Ok((host, port)),
     }
 }
@@ -129,8 +129,8 @@ mod tests {
         let text = mistakes.end().unwrap_err().to_string();
         assert_eq!(
             text,
-            "3 settings are wrong:\n  --partitions must be from 1 to 64, not 0\n  --seeds \"host1\" has no \
-             port; give host:port\n  --node-id is missing"
+            "3 settings are invalid:\n  --partitions must be from 1 to 64, not 0\n  --seeds \"host1\" has no \
+             port; expected host:port\n  --node-id is missing"
         );
         assert!(Mistakes::default().end().is_ok());
     }

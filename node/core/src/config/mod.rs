@@ -240,8 +240,8 @@ impl Limits {
             tracing::info!(
                 connections = left,
                 descriptors,
-                "clients may open fewer connections than --max-connections: raise the limit of open files \
-                 (ulimit -Hn, or LimitNOFILE of systemd) for more"
+                "the open file limit allows fewer connections than --max-connections; raise it \
+                 with ulimit -Hn or systemd's LimitNOFILE"
             );
             self.connections = left;
         }

@@ -58,7 +58,7 @@ impl Connect {
     async fn connect(self, url: Uri) -> io::Result<Link> {
         let host = url
             .host()
-            .ok_or_else(|| io::Error::other("the URL names no host"))?;
+            .ok_or_else(|| io::Error::other("the URL has no host"))?;
         let is_https = url.scheme_str() == Some("https");
         let port = url.port_u16().unwrap_or(if is_https { 443 } else { 80 });
         let stream = self.connect_to(&format!("{host}:{port}")).await?;

@@ -28,7 +28,7 @@ pub async fn fetch(
     let body = Limited::new(body, ANSWER_BYTES_MAX).collect().await;
     let body = body
         .map_err(|error| anyhow::anyhow!(error))
-        .context("the answer broke off")?;
+        .context("the response was cut off")?;
     Ok(Response::from_parts(parts, body.to_bytes()))
 }
 

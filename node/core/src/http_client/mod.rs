@@ -96,7 +96,7 @@ impl Client {
             return Ok(answer);
         };
         let nonce = ring::rand::generate::<[u8; 16]>(&SystemRandom::new());
-        let nonce = nonce.map_err(|_| "the system has no random numbers")?.expose();
+        let nonce = nonce.map_err(|_| "cannot get random numbers")?.expose();
         match credentials.answer(&answer.headers, &uri, &body, u128::from_le_bytes(nonce)) {
             Some(proof) => self.send(uri, headers.clone(), Some(proof), body).await,
             None => Ok(answer),
@@ -126,7 +126,7 @@ impl Client {
                 body: body.map_or_else(|_| Bytes::new(), |body| body.to_bytes()),
             })
         });
-        let too_late = || Err(format!("no answer within {} s", TIMEOUT.as_secs()));
+        let too_late = || Err(format!("no response within {} s", TIMEOUT.as_secs()));
         answered.await.unwrap_or_else(|_| too_late())
     }
 }

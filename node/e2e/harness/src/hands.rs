@@ -194,7 +194,7 @@ impl Cluster {
         let mut out = ask();
         // The command waits two seconds. A busy machine may need more.
         for _ in 0..10 {
-            if String::from_utf8_lossy(&out.stderr).contains("no answer in time") {
+            if String::from_utf8_lossy(&out.stderr).contains("request timed out") {
                 out = ask();
             }
         }

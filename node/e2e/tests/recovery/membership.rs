@@ -27,7 +27,7 @@ async fn a_wiped_node_is_refused_and_a_new_one_joins() {
     let log = cluster.log(2);
     let last = log.lines().last().unwrap();
     assert!(
-        last.contains("refuses this node") && last.contains("--renumber"),
+        last.contains("rejected this node") && last.contains("--renumber"),
         "{last}"
     );
     let here = client(&cluster.endpoint(1));

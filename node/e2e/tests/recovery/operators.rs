@@ -38,26 +38,29 @@ async fn a_lost_majority_is_said_by_status_and_the_log() {
     });
     let text = String::from_utf8(at_risk.unwrap()).unwrap();
     for words in [
-        "2 groups are one failure from stopping",
-        "(000000000000/us-east-1/orders) lacks nodes [3]",
+        "2 groups cannot survive another failure",
+        "(000000000000/us-east-1/orders) is missing nodes [3]",
         "millrace cluster remove 3 --lost",
     ] {
         assert!(text.contains(words), "{text}");
     }
 
     cluster.kill(1);
-    for words in ["node 2 is silent", "node 3 is silent"] {
+    for words in ["node 2 is unreachable", "node 3 is unreachable"] {
         poll::until(LIMIT, words, || cluster.log(0).contains(words).then_some(())).unwrap();
     }
-    assert_eq!(cluster.log(0).matches("node 2 is silent").count(), 1);
+    assert_eq!(cluster.log(0).matches("node 2 is unreachable").count(), 1);
     let lost = millrace(&["status", "--server", &server]);
     let text = String::from_utf8_lossy(&lost.stdout).into_owned();
     assert_eq!(lost.status.code(), Some(3), "{text}{}", errors(&lost));
-    assert!(text.contains("no majority: nodes [2, 3] do not answer"), "{text}");
+    assert!(
+        text.contains("no majority: nodes [2, 3] are unreachable"),
+        "{text}"
+    );
 
     cluster.restart(&[1, 2]);
     poll::until(LIMIT, "the end of the silence", || {
-        cluster.log(0).contains("node 2 answers again").then_some(())
+        cluster.log(0).contains("node 2 is reachable again").then_some(())
     })
     .unwrap();
     let well = millrace(&["status", "--server", &server, "--wait"]);
@@ -78,7 +81,11 @@ fn status_waits_for_a_cluster_that_only_starts() {
     cluster.restart(&[0, 1, 2]);
     let out = waiting.wait_with_output().unwrap();
     assert!(out.status.success(), "{}", errors(&out));
-    assert!(errors(&out).contains("no node at"), "{}", errors(&out));
+    assert!(
+        errors(&out).contains("cannot reach a node at"),
+        "{}",
+        errors(&out)
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -92,7 +99,7 @@ async fn groups_have_names_and_refusals_say_what_to_do() {
         let out = millrace(&["cluster", "--server", &server, "transfer", what, to, "--wait"]);
         assert!(out.status.success(), "{what}: {}", errors(&out));
         assert_eq!((cluster.leader_of("orders") + 1).to_string(), *to, "{what}");
-        let said = format!("node {to} leads now");
+        let said = format!("node {to} is now the leader");
         let log = poll::until(LIMIT, &said, || cluster.log(0).contains(&said).then_some(()));
         log.unwrap();
     }
@@ -115,10 +122,10 @@ async fn groups_have_names_and_refusals_say_what_to_do() {
     let url = format!("http://{server}");
     let nobody = cluster.spare_address().to_string();
     for (server, says) in [
-        (&api, "peer listener of Millrace"),
-        (&admin, "peer listener of Millrace"),
-        (&url, "is a URL; give host:port"),
-        (&nobody, "nothing listens there"),
+        (&api, "Millrace peer listener"),
+        (&admin, "Millrace peer listener"),
+        (&url, "is a URL; expected host:port"),
+        (&nobody, "connection refused"),
     ] {
         let out = millrace(&["status", "--server", server]);
         assert_eq!(out.status.code(), Some(1), "{server}");
@@ -126,7 +133,7 @@ async fn groups_have_names_and_refusals_say_what_to_do() {
     }
     let out = millrace(&["status", "--admin", &api]);
     assert!(
-        errors(&out).contains("no admin listener of Millrace"),
+        errors(&out).contains("not a Millrace admin listener"),
         "{}",
         errors(&out)
     );

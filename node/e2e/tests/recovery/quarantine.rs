@@ -49,7 +49,7 @@ async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
     });
     let refused_with = recovered.unwrap_err();
     assert!(
-        refused_with.contains("and not lost") && refused_with.contains("cluster retry"),
+        refused_with.contains(", not lost") && refused_with.contains("cluster retry"),
         "{refused_with}"
     );
     for i in ALL {

@@ -27,7 +27,7 @@ fn a_node_whose_seeds_are_silent_waits_for_them_and_joins_when_they_answer() {
     cluster.launch(new);
     cluster.await_listening(new);
     let seeds = [0, 1, 2].map(|i| cluster.peer(i).to_string());
-    let words = ["waits for a cluster to join", &seeds[0], &seeds[1], &seeds[2]];
+    let words = ["waiting for a cluster to join", &seeds[0], &seeds[1], &seeds[2]];
     await_reason(&cluster, new, &words);
     poll::until(LIMIT, "the log to say it, too", || {
         cluster.log(new).contains("no seed belongs to one").then_some(())
@@ -56,7 +56,7 @@ fn a_node_with_wrong_seeds_says_what_is_wrong_with_each() {
     cluster.await_listening(new);
     let words = [
         "nosuchhost.invalid:4567 (",
-        "peer listener of Millrace",
+        "Millrace peer listener",
         &api.to_string(),
     ];
     await_reason(&cluster, new, &words);

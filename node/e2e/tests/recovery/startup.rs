@@ -65,7 +65,7 @@ fn all_senseless_settings_are_told_at_once() {
         "--segment-bytes=1",
     ]);
     let wanted = [
-        "millrace: 10 settings are wrong:",
+        "millrace: 10 settings are invalid:",
         "--worker-threads must be from 1 to 1024, not 0",
         "--node-id must be at least 1, not 0",
         "--data-dir is missing",
@@ -93,11 +93,11 @@ fn a_node_does_not_start_in_a_folder_that_is_none() {
     fs::write(data, "a file").unwrap();
     assert_says(
         &refused_in_place(&cluster),
-        &["data folder", data.to_str().unwrap()],
+        &["data directory", data.to_str().unwrap()],
     );
     let below = data.join("below");
     let arguments = replaced(&cluster, "--data-dir", below.to_str().unwrap());
-    assert_says(&refused(&arguments), &["data folder", below.to_str().unwrap()]);
+    assert_says(&refused(&arguments), &["data directory", below.to_str().unwrap()]);
     assert_eq!(fs::read_to_string(data).unwrap(), "a file");
 }
 

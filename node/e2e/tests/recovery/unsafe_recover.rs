@@ -132,7 +132,7 @@ async fn lost_nodes_that_were_taken_out_do_not_go_on_by_themselves() {
     cluster.launch(2);
     for node in [1, 2] {
         let ended = || {
-            let is_told = cluster.log(node).contains("was taken out of the cluster");
+            let is_told = cluster.log(node).contains("was removed from the cluster");
             (is_told && !cluster.is_ready(node)).then_some(())
         };
         poll::until(WHOLE_LIMIT, "a node to know that it was taken out", ended)
@@ -161,10 +161,7 @@ async fn a_cluster_goes_on_with_the_only_node_that_is_left() {
     let (planned, said) = recover_catalog(&cluster, 0, "--dry-run");
     assert!(planned && said.contains("epoch 0"), "{said}");
     let (done, said) = recover_catalog(&cluster, 0, "--yes");
-    assert!(
-        done && said.contains("goes on with the catalog in epoch 1"),
-        "{said}"
-    );
+    assert!(done && said.contains("in epoch 1. Start the node"), "{said}");
     cluster.restart(&[0]);
     let (running, said) = recover_catalog(&cluster, 0, "--yes");
     assert!(!running && said.contains("is the node stopped?"), "{said}");
@@ -173,7 +170,7 @@ async fn a_cluster_goes_on_with_the_only_node_that_is_left() {
     assert!(
         refused
             .as_ref()
-            .is_err_and(|said| said.contains("nothing to go on from")),
+            .is_err_and(|said| said.contains("nothing to recover from")),
         "{refused:?}"
     );
     cluster

@@ -32,7 +32,7 @@ fn keys_are_secret_and_nothing_is_overwritten() {
     let before = std::fs::read(dir.join("ca.key")).unwrap();
     for again in [&["ca", NAME][..], &["node", "host"], &["operator"]] {
         let refused = certs(&dir, again).unwrap_err();
-        assert!(refused.contains("exists already"), "{refused}");
+        assert!(refused.contains("already exists"), "{refused}");
     }
     assert_eq!(std::fs::read(dir.join("ca.key")).unwrap(), before);
     let refused = certs(&folder.path().join("other"), &["ca", "My Cluster"]).unwrap_err();

@@ -226,7 +226,7 @@ async fn wait_ready(env: &Env, port: u16) {
 
 fn announce(data_dir: &Path, certificate: &Path, port: u16, ephemeral: bool) {
     let place = if ephemeral {
-        "gone when this ends".to_owned()
+        "deleted on exit".to_owned()
     } else {
         data_dir.display().to_string()
     };
@@ -235,9 +235,9 @@ fn announce(data_dir: &Path, certificate: &Path, port: u16, ephemeral: bool) {
         .collect();
     println!(
         "\nMillrace is ready: three nodes, every write on the disks of at least two. Data: {place}
-Any node takes any request; the others are at {}. Stop with Ctrl-C.
-They also answer https://, with the certificate in {certificate}.
-Emails and text messages without a gateway are kept at http://127.0.0.1:{port}{inbox}
+Any node can serve any request. The other nodes are at {}. Stop with Ctrl-C.
+They also accept https://, with the certificate in {certificate}.
+Without a gateway, emails and SMS messages are stored at http://127.0.0.1:{port}{inbox}
 
 Paste this into another shell:
 
@@ -245,13 +245,13 @@ Paste this into another shell:
     export AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test
     export AWS_REGION=us-east-1 AWS_DEFAULT_REGION=us-east-1
 
-The SDKs for Python, JavaScript, Java and Go need no more than that. To try it with the AWS CLI:
+The SDKs for Python, JavaScript, Java and Go need nothing else. To try it with the AWS CLI:
 
     aws --endpoint-url $AWS_ENDPOINT_URL sqs create-queue --queue-name hello
     aws --endpoint-url $AWS_ENDPOINT_URL sqs send-message --queue-url $AWS_ENDPOINT_URL/000000000000/hello --message-body 'first message'
     aws --endpoint-url $AWS_ENDPOINT_URL sqs receive-message --queue-url $AWS_ENDPOINT_URL/000000000000/hello --wait-time-seconds 5
 
-(Version 1 of the AWS CLI needs --endpoint-url for SQS; version 2 and the SDKs go by the variable alone.)
+(Version 1 of the AWS CLI needs --endpoint-url for SQS; version 2 and the SDKs need only the variable.)
 ",
         others.join(" and "),
         certificate = certificate.display(),
@@ -273,7 +273,7 @@ impl Temporary {
 impl Drop for Temporary {
     fn drop(&mut self) {
         if let Err(error) = std::fs::remove_dir_all(&self.0) {
-            tracing::warn!(folder = %self.0.display(), %error, "the temporary folder stays behind");
+            tracing::warn!(folder = %self.0.display(), %error, "could not delete the temporary directory");
         }
     }
 }

@@ -61,7 +61,7 @@ fn check_advertised(advertise: &str, seeds: &[String], wrong: &mut Mistakes) -> 
         host_and_port(advertise).is_err() && !advertise.contains("://"),
         || {
             format!(
-                "--advertise {advertise:?} must be a host alone: the ports are those of the listeners"
+                "--advertise {advertise:?} must be a host without a port: the listeners determine the ports"
             )
         },
     );

@@ -18,9 +18,9 @@ pub(super) fn peer_security(given: &Server, wrong: &mut Mistakes) -> PeerSecurit
         .filter(|dir| !dir.as_os_str().is_empty());
     let insecure = given.insecure_peers.unwrap_or(false);
     wrong.ensure(tls_dir.is_some() || insecure, || {
-        "--peer-tls-dir is missing: `millrace certs` makes certificates for it. To run without TLS, \
-         use --insecure-peers. Anyone who can connect to --peer-listen can then read and change \
-         everything"
+        "--peer-tls-dir is missing; create certificates with `millrace certs`. To run without \
+         TLS, use --insecure-peers. Anyone who can connect to --peer-listen can then read and \
+         change everything"
             .to_owned()
     });
     PeerSecurity {

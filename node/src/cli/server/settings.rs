@@ -181,7 +181,8 @@ fn timing(given: &Server, wrong: &mut Mistakes) -> Timing {
     let rises = timing.heartbeat_ms < timing.election_min_ms
         && timing.election_min_ms < timing.election_max_ms;
     wrong.ensure(rises, || {
-        "--heartbeat-ms, --election-min-ms and --election-max-ms must rise in this order".to_owned()
+        "--heartbeat-ms, --election-min-ms and --election-max-ms must be in increasing order"
+            .to_owned()
     });
     wrong.at_least("--heartbeat-ms", timing.heartbeat_ms, 1);
     wrong.within("--election-max-ms", timing.election_max_ms, 1..=60_000);
@@ -205,7 +206,7 @@ fn public_url(given: &Server, wrong: &mut Mistakes) -> Option<Endpoint> {
     let url = given.public_url.as_ref().filter(|url| !url.is_empty())?;
     let parsed = Endpoint::parse(url);
     wrong.ensure(parsed.is_some(), || {
-        format!("--public-url must be like https://queues.example.com, not {url}")
+        format!("--public-url must be a URL such as https://queues.example.com, not {url}")
     });
     parsed
 }
@@ -216,8 +217,7 @@ fn api_tls(given: &Server, wrong: &mut Mistakes) -> ApiTls {
     let dir = dir.filter(|dir| !dir.as_os_str().is_empty());
     let required = given.api_tls_required.unwrap_or(false);
     wrong.ensure(!required || dir.is_some(), || {
-        "--api-tls-required needs --api-tls-dir: no client can check a certificate that the node \
-         makes"
+        "--api-tls-required needs --api-tls-dir: clients cannot verify a self-signed certificate"
             .to_owned()
     });
     ApiTls {

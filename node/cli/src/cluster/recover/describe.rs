@@ -17,8 +17,10 @@ pub(super) fn cost(plan: &Plan, status: &pb::ClusterStatus, now_ms: u64) -> Stri
     if !plan.left_out.is_empty() {
         let _ = write!(text, "\nNot recovered:\n  {}\n", plan.left_out.join("\n  "));
     }
-    text + "\nWhat only the lost replicas had is lost for good, acknowledged or not, and repeated calls may take effect \
-            twice.\nTheir nodes must not come back and reach clients before they reach this cluster."
+    text + "\n\
+            Data that only the lost replicas had is permanently lost, even if it was \
+            acknowledged. Retried calls may take effect twice.\n\
+            If their nodes return, they must reach this cluster before clients reach them."
 }
 
 /// Why a group cannot be recovered, and what to do.
@@ -28,19 +30,19 @@ pub(super) fn why_not(group: &pb::Group, verdict: &Verdict) -> String {
         Verdict::NotOpen(nodes) => {
             let each = nodes.iter().map(|node| {
                 format!(
-                    "node {node} answers, but its replica of group {id} is not open yet; wait until `millrace cluster status` \
-                     shows it"
+                    "node {node} is reachable, but its replica of group {id} is not open yet; \
+                     wait until `millrace cluster status` shows it"
                 )
             });
             each.collect::<Vec<_>>().join("\n")
         }
         Verdict::Quarantined(nodes) => format!(
-            "replicas of group {id} are quarantined on nodes {nodes:?}, and not lost; open them again with `millrace cluster \
-             retry {id}`"
+            "replicas of group {id} are quarantined on nodes {nodes:?}, not lost; reopen them \
+             with `millrace cluster retry {id}`"
         ),
         Verdict::Gone => format!(
-            "no replica of group {id} answers: there is nothing to go on from; --empty has it \
-             begin empty, or delete the {}",
+            "no replica of group {id} is reachable, so there is nothing to recover from; restart \
+             it empty with --empty, or delete the {}",
             holder(group)
         ),
         Verdict::HasMajority => format!("group {id} has a majority"),
@@ -76,17 +78,17 @@ fn of_group(
                 )
             }
             None if quarantined.contains(&node) => {
-                "quarantined; its data is deleted, unless `millrace cluster retry` can open it first"
+                "quarantined; its data will be deleted unless `millrace cluster retry` reopens it first"
                     .to_owned()
             }
-            None if is_alive => "has nothing of it".to_owned(),
+            None if is_alive => "has no replica".to_owned(),
             None => "lost".to_owned(),
         };
         let _ = writeln!(text, "  node {node}: {has}");
     }
     let survivor = request.survivor;
     if request.empty {
-        let _ = writeln!(text, "  -> it begins empty, on node {survivor}.");
+        let _ = writeln!(text, "  -> it restarts empty on node {survivor}.");
         return text;
     }
     let replica = states.iter().find(|replica| replica.node == survivor);
@@ -98,7 +100,7 @@ fn of_group(
         );
     let _ = writeln!(
         text,
-        "  -> node {survivor} goes on. Writes that were acknowledged {since} may be lost, deletes too."
+        "  -> node {survivor} survives. Writes and deletes that were acknowledged {since} may be lost."
     );
     text
 }
@@ -142,10 +144,10 @@ mod tests {
         let text = cost(&plan, &status, 72_000);
         for part in [
             "node 1: log up to entry 50 of term 3",
-            "node 2: has nothing of it",
+            "node 2: has no replica",
             "node 4: lost",
-            "node 5: quarantined; its data is deleted",
-            "node 3 goes on. Writes that were acknowledged in the last 12 s",
+            "node 5: quarantined; its data will be deleted",
+            "node 3 survives. Writes and deletes that were acknowledged in the last 12 s",
             "Not recovered:\n  group 9 is gone",
         ] {
             assert!(text.contains(part), "{part}: {text}");

@@ -73,9 +73,9 @@ impl Flags {
         }
         ensure!(
             std::io::stdin().is_terminal(),
-            "nothing was done: there is no terminal to ask at; say --yes or --dry-run"
+            "nothing was done: cannot ask for confirmation without a terminal; use --yes or --dry-run"
         );
-        eprint!("Type {} to do it: ", self.what);
+        eprint!("Type {} to confirm: ", self.what);
         std::io::stderr().flush()?;
         let mut typed = String::new();
         std::io::stdin().read_line(&mut typed)?;
@@ -104,7 +104,7 @@ pub(super) async fn recover(env: &Env, asker: &mut Asker, flags: &Flags) -> anyh
             changed => changed,
         };
         if let Err(error) = ordered {
-            failed.push(format!("group {} is not recovered: {error:#}", decided.group));
+            failed.push(format!("group {} was not recovered: {error:#}", decided.group));
         }
     }
     ensure!(failed.is_empty(), "{}", failed.join("\n"));

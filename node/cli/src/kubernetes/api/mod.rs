@@ -44,13 +44,15 @@ impl ApiServer {
     /// If this process does not run in a pod.
     pub(super) fn of_this_pod(env: &Env) -> anyhow::Result<ApiServer> {
         let variable = |name| {
-            std::env::var(name).with_context(|| format!("no {name}: this is no Kubernetes pod"))
+            std::env::var(name)
+                .with_context(|| format!("{name} is not set: not running in a Kubernetes pod"))
         };
         let port = variable("KUBERNETES_SERVICE_PORT")?;
         Ok(ApiServer::new(
             env,
             &variable("KUBERNETES_SERVICE_HOST")?,
-            port.parse().context("KUBERNETES_SERVICE_PORT is no port")?,
+            port.parse()
+                .context("KUBERNETES_SERVICE_PORT is not a valid port")?,
             Path::new(SERVICE_ACCOUNT),
         ))
     }
@@ -80,16 +82,17 @@ impl ApiServer {
     pub(super) async fn get<T: DeserializeOwned>(&self, path: &str) -> anyhow::Result<Option<T>> {
         tokio::time::timeout(TIMEOUT, self.ask(path))
             .await
-            .with_context(|| format!("{}:{} did not answer in time", self.host, self.port))?
-            .with_context(|| format!("no {path} from the API server"))
+            .with_context(|| format!("{}:{} did not respond in time", self.host, self.port))?
+            .with_context(|| format!("cannot get {path} from the API server"))
     }
 
     async fn ask<T: DeserializeOwned>(&self, path: &str) -> anyhow::Result<Option<T>> {
         // Tokens are replaced while a pod runs, so that each request reads the newest.
-        let token = String::from_utf8(self.read("token")?).context("the token is no text")?;
+        let token =
+            String::from_utf8(self.read("token")?).context("the token is not valid UTF-8")?;
         let bare = self.host.trim_matches(['[', ']']);
-        let name =
-            ServerName::try_from(bare.to_owned()).context("the API server's host is no name")?;
+        let name = ServerName::try_from(bare.to_owned())
+            .context("the API server's host name is invalid")?;
         let host = match bare.contains(':') {
             true => format!("[{bare}]:{}", self.port),
             false => format!("{bare}:{}", self.port),

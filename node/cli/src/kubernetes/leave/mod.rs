@@ -54,7 +54,7 @@ pub struct Flags {
 pub(super) async fn run(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     // Without its certificate the node cannot leave, but clients have time to go elsewhere.
     let env = &flags.proof.bring(env).unwrap_or_else(|error| {
-        tracing::error!(error = format!("{error:#}"), "no certificate to show");
+        tracing::error!(error = format!("{error:#}"), "cannot load the certificate");
         env.clone()
     });
     let left = match fate(env, &flags.pod).await {
@@ -73,10 +73,7 @@ async fn fate(env: &Env, pod: &str) -> Fate {
     let asked = async { ask(&ApiServer::of_this_pod(env)?, pod).await };
     asked.await.unwrap_or_else(|error| {
         let error = format!("{error:#}");
-        tracing::warn!(
-            error,
-            "this node stays a member: the StatefulSet could not be read"
-        );
+        tracing::warn!(error, "cannot read the StatefulSet; this node remains a member");
         Fate::Returns
     })
 }
@@ -84,7 +81,7 @@ async fn fate(env: &Env, pod: &str) -> Fate {
 /// What this pod's StatefulSet has in store for it.
 async fn ask(api: &ApiServer, pod: &str) -> anyhow::Result<Fate> {
     let (name, ordinal) =
-        split_pod_name(pod).with_context(|| format!("{pod} is no pod of a StatefulSet"))?;
+        split_pod_name(pod).with_context(|| format!("{pod} is not a StatefulSet pod"))?;
     let namespace = api.namespace()?;
     let path = format!("/apis/apps/v1/namespaces/{namespace}/statefulsets/{name}");
     let set: Option<StatefulSet> = api.get(&path).await?;
@@ -96,9 +93,9 @@ async fn ask(api: &ApiServer, pod: &str) -> anyhow::Result<Fate> {
 async fn depart(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     let me = status::ask(env, &flags.admin)
         .await
-        .context("this node does not answer")?;
+        .context("this node does not respond")?;
     if me.cluster.is_empty() {
-        tracing::info!("this node belongs to no cluster");
+        tracing::info!("this node has not joined a cluster");
         return Ok(());
     }
     tracing::info!(

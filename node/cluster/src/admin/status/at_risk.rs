@@ -43,8 +43,8 @@ pub fn at_risk(status: &pb::ClusterStatus) -> Vec<&pb::Group> {
 /// Says how many groups are at risk, as a clause.
 pub fn count_at_risk(count: usize) -> String {
     match count {
-        1 => "1 group is one failure from stopping".to_owned(),
-        _ => format!("{count} groups are one failure from stopping"),
+        1 => "1 group cannot survive another failure".to_owned(),
+        _ => format!("{count} groups cannot survive another failure"),
     }
 }
 
@@ -57,7 +57,11 @@ pub(super) fn advice(status: &pb::ClusterStatus) -> String {
     let mut text = format!("\n{}:\n", count_at_risk(groups.len()));
     for group in groups.iter().take(NAMED_MAX) {
         let (id, name) = (GroupId(group.id), group.queue.as_ref().unwrap_or(&group.kind));
-        let _ = writeln!(text, "  {id} ({name}) lacks nodes {:?}", group.missing_voters);
+        let _ = writeln!(
+            text,
+            "  {id} ({name}) is missing nodes {:?}",
+            group.missing_voters
+        );
     }
     if groups.len() > NAMED_MAX {
         let _ = writeln!(text, "  and {} more", groups.len() - NAMED_MAX);
@@ -70,7 +74,7 @@ pub(super) fn advice(status: &pb::ClusterStatus) -> String {
     {
         let _ = writeln!(
             text,
-            "Start node {0} again. If its disk is lost, add a node (millrace cluster add), then: \
+            "Restart node {0}. If its disk is lost, add a node (millrace cluster add), then run: \
              millrace cluster remove {0} --lost",
             node.id
         );

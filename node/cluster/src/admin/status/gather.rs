@@ -205,15 +205,13 @@ async fn ask_page(env: &Env, address: &str, page: Page) -> anyhow::Result<NodeSt
         let is_forbidden = |answer: &Response<Bytes>| answer.body() == CERTIFICATE_NEEDED;
         anyhow::ensure!(
             !answer.as_ref().is_some_and(is_forbidden),
-            "this node asks for an operator's certificate: name its directory with --tls-dir"
+            "this node requires an operator certificate: pass its directory with --tls-dir"
         );
         let answer = answer.filter(|answer| answer.status().is_success());
         let status = answer.and_then(|answer| serde_json::from_slice(answer.body()).ok());
-        status.context(
-            "what listens there is no admin listener of Millrace (--admin-listen, port 4568)",
-        )
+        status.context("that address is not a Millrace admin listener (--admin-listen, port 4568)")
     };
     tokio::time::timeout(ASK_TIMEOUT, asking)
         .await
-        .context("no answer in time")?
+        .context("request timed out")?
 }

@@ -42,7 +42,7 @@ pub(super) fn level_line(status: &pb::ClusterStatus) -> String {
         let _ = write!(line, ", held by nodes {held:?}");
     }
     if !lacking.is_empty() {
-        let _ = write!(line, "; nodes {lacking:?} do not know level {highest} yet");
+        let _ = write!(line, "; nodes {lacking:?} do not support level {highest} yet");
     }
     if status.groups_below > 0 {
         let _ = write!(line, "; {} groups are still below it", status.groups_below);

@@ -29,7 +29,11 @@ impl FromStr for Page {
     fn from_str(query: &str) -> Result<Page, String> {
         let mut page = Page::first(usize::MAX);
         for parameter in query.split('&').filter(|parameter| !parameter.is_empty()) {
-            let wrong = || format!("{parameter}: /status takes the numbers `from` and `limit`\n");
+            let wrong = || {
+                format!(
+                    "{parameter}: /status accepts only the numeric parameters `from` and `limit`\n"
+                )
+            };
             match parameter.split_once('=') {
                 Some(("from", group)) => page.from = group.parse().map_err(|_| wrong())?,
                 Some(("limit", count)) => page.limit = count.parse().map_err(|_| wrong())?,

@@ -112,15 +112,16 @@ fn next_steps(status: &pb::ClusterStatus) -> String {
         if node.stuck {
             let _ = writeln!(
                 text,
-                "\nNode {0} cannot be emptied: there are too few other nodes. Add one, or take the drain back: \
-                 millrace cluster drain {0} --undo",
+                "\n\
+                 Node {0} cannot be drained: there are too few other nodes. Add a node, or cancel \
+                 the drain: millrace cluster drain {0} --undo",
                 node.id
             );
         }
         for seed in &node.strangers {
             let _ = writeln!(
                 text,
-                "\nNode {}: its seed {seed} belongs to another cluster. What clients send there is not here.",
+                "\nNode {}: its seed {seed} belongs to another cluster. The two clusters do not share messages.",
                 node.id
             );
         }

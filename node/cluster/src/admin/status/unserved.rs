@@ -12,18 +12,18 @@ pub(crate) fn unserved(group: &pb::Group) -> String {
         .iter()
         .max_by_key(|state| (state.last_term, state.last_index));
     let Some(latest) = latest else {
-        return "none of its replicas answers".to_owned();
+        return "none of its replicas is reachable".to_owned();
     };
     let answers = |node: &u64| group.replica_states.iter().any(|state| state.node == *node);
     for set in &latest.voters {
         let silent: Vec<u64> = set.nodes.iter().copied().filter(|node| !answers(node)).collect();
         if silent.len() * 2 >= set.nodes.len() {
-            return format!("no majority: nodes {silent:?} do not answer");
+            return format!("no majority: nodes {silent:?} are unreachable");
         }
     }
     match group.parked {
         true => String::new(),
-        false => "no leader was elected yet".to_owned(),
+        false => "no leader has been elected yet".to_owned(),
     }
 }
 
@@ -46,17 +46,20 @@ mod tests {
             ..pb::Group::default()
         };
         assert_eq!(unserved(&group(Some(1), &[1, 2])), "");
-        assert_eq!(unserved(&group(None, &[1, 2])), "no leader was elected yet");
+        assert_eq!(unserved(&group(None, &[1, 2])), "no leader has been elected yet");
         assert_eq!(
             unserved(&group(None, &[2])),
-            "no majority: nodes [1, 3] do not answer"
+            "no majority: nodes [1, 3] are unreachable"
         );
         let parked = |nodes| pb::Group {
             parked: true,
             ..group(None, nodes)
         };
         assert_eq!(unserved(&parked(&[1, 2])), "");
-        assert_eq!(unserved(&parked(&[2])), "no majority: nodes [1, 3] do not answer");
-        assert_eq!(unserved(&group(None, &[])), "none of its replicas answers");
+        assert_eq!(
+            unserved(&parked(&[2])),
+            "no majority: nodes [1, 3] are unreachable"
+        );
+        assert_eq!(unserved(&group(None, &[])), "none of its replicas is reachable");
     }
 }

@@ -55,7 +55,7 @@ pub(super) async fn found_cluster(
     let cluster = format!("{:016x}{:016x}", env.random.next_u64(), env.random.next_u64());
     let nodes = members.len();
     if identity.lock().found(&cluster, members)? {
-        tracing::info!(cluster, nodes, "founded a cluster");
+        tracing::info!(cluster, nodes, "bootstrapped a new cluster");
     }
     Ok(())
 }

@@ -42,7 +42,7 @@ pub(super) async fn enter(
 
 /// The node begins anew, with what its identity says now.
 #[derive(Debug, thiserror::Error)]
-#[error("this node starts over")]
+#[error("restarting this node")]
 pub(crate) struct StartOver;
 
 /// Enters the living cluster that answers at `seed`: as one of its founders, or as a new member.
@@ -63,7 +63,7 @@ async fn join(
         identity.lock().belong(&reply.cluster, founders)?;
         tracing::info!(
             cluster = reply.cluster,
-            "this node is a founding member of its cluster"
+            "this node is a bootstrap member of its cluster"
         );
         return Ok(());
     }
@@ -76,7 +76,7 @@ async fn join(
         return Ok(());
     };
     if !answer.refusal.is_empty() {
-        anyhow::bail!("the cluster refuses this node: {}", answer.refusal);
+        anyhow::bail!("the cluster rejected this node: {}", answer.refusal);
     }
     if answer.joined && answer.number != 0 && answer.number != me.node_id {
         let number = NodeId(answer.number);

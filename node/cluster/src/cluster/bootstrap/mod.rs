@@ -104,7 +104,7 @@ async fn look_around(
         check_peer(&record)?;
         if record.node_id == me.node_id && (!config.renumber || reply.cluster.is_empty()) {
             anyhow::bail!(
-                "{address} says that it is node {} too; every node needs its own number",
+                "{address} also claims to be node {}; every node needs a unique id",
                 me.node_id
             );
         }
@@ -115,7 +115,10 @@ async fn look_around(
         if let Some(promised) = &promised_to
             && founds_no_more(promised, &Founder::of(&record), &reply)
         {
-            tracing::info!(founder = promised.node_id, "a promise to found a cluster is void");
+            tracing::info!(
+                founder = promised.node_id,
+                "withdrew a promise to bootstrap a cluster"
+            );
             identity.lock().release(promised)?;
         }
         found.insert(NodeId(record.node_id), record);

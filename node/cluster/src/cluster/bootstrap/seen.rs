@@ -24,11 +24,11 @@ impl Seen {
         match self {
             Seen::Cluster(address) => {
                 format!(
-                    "the cluster at {address} cannot take this node in now; it may lack a majority"
+                    "the cluster at {address} cannot add this node now; it may have no majority"
                 )
             }
             Seen::Clusters(seeds) => format!(
-                "the seeds belong to different clusters: {}; name nodes of one cluster only",
+                "the seeds belong to different clusters: {}; list nodes of only one cluster",
                 seeds.join(", ")
             ),
             Seen::Nodes { found, silent } => {
@@ -36,15 +36,15 @@ impl Seen {
                 let numbers = numbers.join(", ");
                 let silent = match silent.as_slice() {
                     [] => String::new(),
-                    silent => format!("; no answer from {}", silent.join(", ")),
+                    silent => format!("; no response from {}", silent.join(", ")),
                 };
                 match expected {
                     Some(expected) => format!(
-                        "waits for {expected} nodes to found a cluster together; here: {numbers}{silent}"
+                        "waiting for {expected} nodes to bootstrap a cluster; present: {numbers}{silent}"
                     ),
                     None => format!(
-                        "waits for a cluster to join: no seed belongs to one{silent}. \
-                         Only nodes with --bootstrap-expect found a cluster"
+                        "waiting for a cluster to join: no seed belongs to one{silent}. Only \
+                         nodes with --bootstrap-expect bootstrap a cluster"
                     ),
                 }
             }

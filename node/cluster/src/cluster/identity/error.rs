@@ -10,7 +10,7 @@ use raft::types::NodeId;
 #[derive(Debug, thiserror::Error)]
 pub enum IdentityError {
     /// The folder cannot be read or written.
-    #[error("data folder {0}: {1}")]
+    #[error("data directory {0}: {1}")]
     Io(PathBuf, io::Error),
     /// The file is not what this version writes.
     #[error("{0} cannot be read: {1}")]
@@ -19,15 +19,15 @@ pub enum IdentityError {
     #[error(transparent)]
     Level(#[from] LevelError),
     /// The folder is another node's.
-    #[error("data folder {0} belongs to node {1}, not to node {2}")]
+    #[error("data directory {0} belongs to node {1}, not to node {2}")]
     Another(PathBuf, NodeId, NodeId),
     /// The log is lost, and with it what the node voted for and acknowledged.
     #[error(
-        "{0} is lost or empty, but this node had a log there: put it back, or give the node an empty \
-         data folder and a new number (--renumber)"
+        "{0} is lost or empty, but this node had a log there: restore it, or start the node with \
+         an empty data directory and a new id (--renumber)"
     )]
     LogLost(PathBuf),
     /// The log is not this node's.
-    #[error("{0} is the log of another node or of an earlier life of this one")]
+    #[error("{0} is the log of another node or of an earlier incarnation of this one")]
     LogOfAnother(PathBuf),
 }

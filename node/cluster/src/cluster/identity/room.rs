@@ -20,7 +20,7 @@ pub(crate) async fn when_there_is_room<T>(
         match write() {
             Err(error) if is_no_space(&error) => {
                 if !std::mem::replace(&mut is_told, true) {
-                    tracing::warn!(%error, "the node's file cannot be written before there is room on the disk");
+                    tracing::warn!(%error, "the disk is full; waiting for space to write node.json");
                 }
                 tokio::time::sleep(PAUSE).await;
             }

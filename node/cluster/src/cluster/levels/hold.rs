@@ -19,13 +19,13 @@ const ROUNDS_MAX: usize = 5;
 #[derive(Debug, thiserror::Error)]
 pub enum HoldError {
     /// The catalog has no leader, or changed too often.
-    #[error("the catalog cannot be reached: {0}")]
+    #[error("the catalog is unreachable: {0}")]
     Unavailable(#[from] RouteError),
     /// The catalog refused a node's record.
-    #[error("the catalog refused the mark of a node: {0:?}")]
+    #[error("the catalog rejected the update of a node: {0:?}")]
     Refused(CatalogRefusal),
     /// Nodes registered again and again meanwhile.
-    #[error("nodes registered at the same time: try again")]
+    #[error("nodes registered concurrently; try again")]
     Restless,
 }
 

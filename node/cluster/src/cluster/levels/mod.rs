@@ -81,7 +81,7 @@ pub async fn run(levels: Levels, stop: CancellationToken) -> anyhow::Result<()> 
         let Some(kept) = stop.run_until_cancelled(kept).await else {
             break;
         };
-        kept.context("the level of the data folder cannot be written")?;
+        kept.context("cannot write the feature level to the data directory")?;
         levels.peers.require_level(level);
         let step = async {
             raise::step(&levels.internal).await;

@@ -16,8 +16,12 @@ pub(super) async fn step(internal: &InternalClient) {
         .catalog(CatalogOp::RaiseLevel(RaiseLevel { to: to.0 }))
         .await
     {
-        Ok(CatalogAnswer::Done(_)) => tracing::info!(level = %to, "the cluster's level has risen"),
-        Ok(answer) => tracing::info!(level = %to, ?answer, "the cluster's level cannot rise yet"),
+        Ok(CatalogAnswer::Done(_)) => {
+            tracing::info!(level = %to, "raised the cluster's feature level")
+        }
+        Ok(answer) => {
+            tracing::info!(level = %to, ?answer, "cannot raise the cluster's feature level yet")
+        }
         Err(error) => {
             tracing::debug!(level = %to, %error, "the catalog was not asked for a higher level")
         }

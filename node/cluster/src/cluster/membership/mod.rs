@@ -38,7 +38,7 @@ pub async fn keep(catalog: Arc<CatalogView>, replace_after: Duration, stop: Canc
         let is_dead = |node| liveness.is_dead(node, replace_after);
         let members = Members::of(&catalog, is_dead, |node| liveness.is_there(node));
         if let Err(error) = step(&catalog, &members).await {
-            tracing::warn!(%error, "the catalog's membership could not be changed yet");
+            tracing::warn!(%error, "could not change the catalog's membership yet");
         }
     }
 }
@@ -185,12 +185,12 @@ async fn step(catalog: &CatalogView, members: &Members) -> Result<(), String> {
     let group = catalog.group();
     let known: BTreeSet<NodeId> = members.voters.union(&members.learners).copied().collect();
     if let Some(new) = members.nodes.difference(&known).next() {
-        tracing::info!(node = %new, "a node gets a replica of the catalog");
+        tracing::info!(node = %new, "adding a replica of the catalog");
         return group.add_learner(*new).await;
     }
     let gone: BTreeSet<NodeId> = members.learners.difference(&members.nodes).copied().collect();
     if !gone.is_empty() {
-        tracing::info!(nodes = ?gone, "removed nodes lose their replicas of the catalog");
+        tracing::info!(nodes = ?gone, "removing the catalog replicas of removed nodes");
         return group.remove_learners(gone).await;
     }
     let wanted = members.wanted();
@@ -200,7 +200,7 @@ async fn step(catalog: &CatalogView, members: &Members) -> Result<(), String> {
     if !wanted.contains(&group.me()) {
         return hand_over(catalog, &wanted).await;
     }
-    tracing::info!(voters = ?wanted, "the catalog has other voters");
+    tracing::info!(voters = ?wanted, "changing the catalog's voters");
     group.set_voters(wanted).await
 }
 

@@ -103,17 +103,17 @@ impl Starting {
             return Ok(if known >= founders {
                 Missing::Nothing
             } else {
-                Missing::Others(format!("{known} of {founders} founders have started"))
+                Missing::Others(format!("{known} of {founders} bootstrap nodes have started"))
             });
         }
         match register(&self.router, levels::registration(&self.catalog, &self.me)).await {
             Ok(()) => Ok(Missing::Look),
             Err(Registration::Removed(reason)) => Err(Removed(reason).into()),
             Err(Registration::Refused(reason)) => {
-                anyhow::bail!("the cluster refuses this node: {reason}")
+                anyhow::bail!("the cluster rejected this node: {reason}")
             }
             Err(Registration::NotNow(reason)) => Ok(Missing::Others(format!(
-                "the catalog does not take this node's record: {reason}"
+                "the catalog rejected this node's registration: {reason}"
             ))),
         }
     }
@@ -122,9 +122,7 @@ impl Starting {
     /// cluster has nothing to do but to wait for its end.
     async fn keep_checking(&self) {
         check(&self.readiness, &self.catalog, || self.find_members()).await;
-        tracing::warn!(
-            "this node was taken out of the cluster; it does nothing any more, and may be stopped"
-        );
+        tracing::warn!("this node was removed from the cluster; it is idle and can be stopped");
         self.readiness.lost();
         std::future::pending::<()>().await;
     }

@@ -28,7 +28,7 @@ pub(super) async fn check<F: Future<Output = anyhow::Result<()>>>(
         readiness.checked(passed, &mut failures);
         if failures >= FAILURES_MAX {
             readiness.waits().wait(match is_stalled {
-                true => "the disk is full, and the log takes no entries".to_owned(),
+                true => "the disk is full, and the log cannot accept entries".to_owned(),
                 false => leaderless(catalog, catalog.peers()),
             });
         }
@@ -55,8 +55,8 @@ pub(super) fn leaderless(catalog: &CatalogView, peers: &Peers) -> String {
     });
     let away: Vec<String> = away.collect();
     let leader = match group.leadership().leader {
-        Some(leader) => format!("waits for the catalog's leader, node {leader}"),
-        None => "waits for the catalog to have a leader".to_owned(),
+        Some(leader) => format!("waiting for the catalog's leader, node {leader}"),
+        None => "waiting for the catalog to elect a leader".to_owned(),
     };
     if away.is_empty() {
         return leader;

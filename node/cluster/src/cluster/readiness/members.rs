@@ -12,7 +12,7 @@ use crate::cluster::greeting::greet_all;
 
 /// The cluster has taken this node out.
 #[derive(Debug, thiserror::Error)]
-#[error("the cluster refuses this node: {0}")]
+#[error("the cluster rejected this node: {0}")]
 pub(crate) struct Removed(pub(super) String);
 
 /// Asks the seeds who they are: addresses may have changed since this node last ran, and the

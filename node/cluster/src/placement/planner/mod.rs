@@ -187,7 +187,7 @@ impl Planner {
                 replicas: change.replicas,
             };
             let (group, replicas) = (change.group_id, &change.replicas);
-            tracing::info!(group, ?replicas, "a group is to move");
+            tracing::info!(group, ?replicas, "moving a group");
             if let Err(error) = self.internal.catalog(CatalogOp::MoveGroup(change)).await {
                 tracing::debug!(%error, "the catalog was not told where a group is to live");
             }

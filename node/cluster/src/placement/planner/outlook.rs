@@ -38,7 +38,7 @@ impl Outlook {
         let before = self.stuck();
         let new = stuck.iter().filter(|(group, _)| !before.contains_key(group));
         for (group, reason) in new.clone().take(NAMED_MAX) {
-            tracing::warn!(group, reason, "the move of a group is stuck");
+            tracing::warn!(group, reason, "a group's move is stuck");
         }
         let unnamed = new.count().saturating_sub(NAMED_MAX);
         if unnamed > 0 {
@@ -46,7 +46,10 @@ impl Outlook {
         }
         let going = before.keys().filter(|group| !stuck.contains_key(group));
         for group in going.take(NAMED_MAX) {
-            tracing::info!(group, "the move of a group goes on, or the group was deleted");
+            tracing::info!(
+                group,
+                "a group's move is no longer stuck, or the group was deleted"
+            );
         }
         *self.0.lock() = Found { planned, stuck };
     }

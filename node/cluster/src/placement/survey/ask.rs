@@ -34,7 +34,7 @@ pub(super) async fn page(
     let answer = link.call(GroupId::CATALOG, Body::Sizes(asked), ANSWER_MAX);
     match answer.await? {
         Body::SizesReply(reply) => Ok(reply),
-        _ => Err(CallError::Failed(node, "it answered something else".to_owned())),
+        _ => Err(CallError::Failed(node, "unexpected response".to_owned())),
     }
 }
 

@@ -187,7 +187,7 @@ impl Survey {
     pub(crate) fn stuck(&self, group: u64) -> Option<String> {
         if !self.is_led(group) {
             let is_over = self.complete.duration_since(self.complete_since?) >= UNLED;
-            return is_over.then(|| "it has no leader, perhaps no majority".to_owned());
+            return is_over.then(|| "it has no leader and may have lost its majority".to_owned());
         }
         let (_, report) = self.led.get(&group)?;
         let stall = report.moving.as_ref().filter(|stall| stall.still >= STILL)?;

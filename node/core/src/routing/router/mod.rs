@@ -41,7 +41,7 @@ const DOUBLED_MAX: u32 = 3;
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RouteError {
     /// No leader could be reached in time. The command may or may not have taken effect.
-    #[error("no leader of {0} answered in time")]
+    #[error("no leader of {0} responded in time")]
     Unavailable(GroupId),
     /// The group has too much to do. The command was not taken.
     #[error("{0} is overloaded")]
@@ -51,7 +51,7 @@ pub enum RouteError {
     #[error("{0} is quarantined on a majority of its replicas")]
     Quarantined(GroupId),
     /// The group was deleted. The command may have taken effect before.
-    #[error("{0} does not exist any more")]
+    #[error("{0} no longer exists")]
     NoSuchGroup(GroupId),
     /// The command exceeds [`raft::group::COMMAND_BYTES_MAX`]. It was not taken.
     #[error("the command is too large for the log of {0}")]

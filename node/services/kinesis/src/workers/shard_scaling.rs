@@ -98,7 +98,7 @@ impl ShardScaling {
             && let Some(after) = scaling::split(stream, shard, share, now)
         {
             self.set(&view, after).await?;
-            tracing::info!(stream = key.name, shard = shard.number, "splits a busy shard");
+            tracing::info!(stream = key.name, shard = shard.number, "splitting a busy shard");
             return Some(());
         }
         let share = share(self.after.merge_after)?;
@@ -107,7 +107,7 @@ impl ShardScaling {
         let after = scaling::merge(stream, (shard, partner), share + of_partner, now)?;
         let shards = [shard.number, partner.number];
         self.set(&view, after).await?;
-        tracing::info!(stream = key.name, ?shards, "merges quiet shards");
+        tracing::info!(stream = key.name, ?shards, "merging quiet shards");
         Some(())
     }
 

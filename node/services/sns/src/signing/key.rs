@@ -90,7 +90,7 @@ fn generate() -> anyhow::Result<NewKey> {
     name.push(DnType::CommonName, COMMON_NAME);
     name.push(DnType::OrganizationName, "Millrace");
     let certificate = params.self_signed(&pair)?.pem();
-    let fingerprint = fingerprint(&certificate).context("a certificate without a digest")?;
+    let fingerprint = fingerprint(&certificate).context("the certificate has no digest")?;
     Ok(NewKey {
         private_key: format!("{fingerprint} {}", STANDARD.encode(key.as_bytes())),
         certificate,
@@ -144,7 +144,7 @@ impl Key {
                 let random = SystemRandom::new();
                 self.sha256
                     .sign(&RSA_PKCS1_SHA256, &random, text.as_bytes(), &mut signature)
-                    .map_err(|error| anyhow::anyhow!("the key does not sign: {error}"))?;
+                    .map_err(|error| anyhow::anyhow!("signing failed: {error}"))?;
                 signature
             }
         };

@@ -151,7 +151,9 @@ impl KeySource {
         let find = async move {
             let _held_until_done = turn;
             let key = this.key.get_or_try_init(|| this.find_key()).await.cloned();
-            key.inspect_err(|error| tracing::warn!(%error, "there is no key to sign notifications"))
+            key.inspect_err(
+                |error| tracing::warn!(%error, "there is no signing key for notifications"),
+            )
         };
         tokio::spawn(find).await?
     }
@@ -179,7 +181,7 @@ impl KeySource {
         if let Some(record) = catalog.read(|c| c.resource(&name()).cloned()) {
             return Ok(record);
         }
-        tracing::info!("making the key that signs notifications");
+        tracing::info!("generating the signing key for notifications");
         let new = self.cryptography.generate().await?;
         let create = CreateResource {
             key: Some(name()),
@@ -192,7 +194,7 @@ impl KeySource {
         };
         match self.internal.catalog(CatalogOp::CreateResource(create)).await? {
             CatalogAnswer::Resource(record) => Ok(record),
-            other => anyhow::bail!("the catalog takes no key: {other:?}"),
+            other => anyhow::bail!("the catalog rejected the key: {other:?}"),
         }
     }
 }

@@ -131,7 +131,11 @@ impl PartitionScaling {
         if let Some(queue) = catalog.resource_here::<Queue>(&key) {
             let partitions = queue.partitions.len();
             self.grown.fetch_add(1, Ordering::Relaxed);
-            tracing::info!(queue = key.name, partitions, "a saturated queue has grown");
+            tracing::info!(
+                queue = key.name,
+                partitions,
+                "added partitions to a saturated queue"
+            );
             self.tell(&queue).await;
         }
         Ok(())

@@ -32,7 +32,7 @@ pub(super) fn plan(flags: &Flags, status: &pb::ClusterStatus) -> anyhow::Result<
             Verdict::HasMajority => {}
             verdict if flags.can_recover(&verdict) => match request(group, flags, status) {
                 Ok(request) => requests.push(request),
-                Err(error) if is_all => left_out.push(format!("{error:#}; the group is left out")),
+                Err(error) if is_all => left_out.push(format!("{error:#}; skipping the group")),
                 Err(error) => return Err(error),
             },
             verdict => left_out.push(describe::why_not(group, &verdict)),
@@ -42,7 +42,7 @@ pub(super) fn plan(flags: &Flags, status: &pb::ClusterStatus) -> anyhow::Result<
         ensure!(left_out.is_empty(), "{}", left_out.join("\n"));
         ensure!(!is_all, "every group has a majority");
         bail!(
-            "{} has a majority of its replicas: nothing is to be recovered, and recovering would lose messages",
+            "{} has a majority of its replicas; recovery is unnecessary and would lose messages",
             flags.what
         );
     }
@@ -59,7 +59,7 @@ pub(super) fn confirm(
     status: &pb::ClusterStatus,
 ) -> anyhow::Result<()> {
     let group = status.groups.iter().find(|group| group.id == decided.group);
-    let group = group.context("it was deleted meanwhile")?;
+    let group = group.context("it was deleted in the meantime")?;
     match judge(group, status) {
         verdict if flags.can_recover(&verdict) => {}
         Verdict::HasMajority => bail!("it has a majority again"),
@@ -68,11 +68,11 @@ pub(super) fn confirm(
     let now = request(group, flags, status)?;
     ensure!(
         (now.version, now.epoch) == (decided.version, decided.epoch),
-        "it was moved or recovered meanwhile; try again"
+        "it was moved or recovered in the meantime; try again"
     );
     ensure!(
         (now.survivor, now.empty) == (decided.survivor, decided.empty),
-        "another replica of it answers meanwhile, on node {}; try again",
+        "another replica has become reachable on node {}; try again",
         now.survivor
     );
     Ok(())
@@ -98,12 +98,12 @@ fn meant<'a>(what: &str, groups: &'a [pb::Group]) -> anyhow::Result<Vec<&'a pb::
     let meant: Vec<&pb::Group> = placed.filter(is_meant).collect();
     ensure!(
         !meant.is_empty(),
-        "there is no group, queue, topic, stream or table called {what}"
+        "there is no group, queue, topic, stream or table named {what}"
     );
     let names: BTreeSet<_> = meant.iter().map(|group| &group.queue).collect();
     ensure!(
         names.len() == 1,
-        "{what} is in several accounts or regions: say ACCOUNT/REGION/NAME"
+        "{what} exists in several accounts or regions; specify ACCOUNT/REGION/NAME"
     );
     Ok(meant)
 }
@@ -147,7 +147,7 @@ fn founder(
     let is_alive = |id: &u64| status.nodes.iter().any(|node| node.id == *id && node.alive);
     let mut members = group.replicas.iter().chain(&group.moving).copied();
     let founder = members.find(|id| is_alive(id) && wished.is_none_or(|wished| wished == *id));
-    founder.with_context(|| format!("no node that group {} could begin on is alive", group.id))
+    founder.with_context(|| format!("no live node can host group {}", group.id))
 }
 
 /// The member's replica that goes on: the one that is wished, or the one whose log is the most
@@ -159,13 +159,13 @@ fn survivor(group: &pb::Group, wished: Option<u64>) -> anyhow::Result<&pb::Repli
     match wished {
         None => replicas
             .max_by_key(|replica| (log_of(replica), Reverse(replica.node)))
-            .with_context(|| format!("no replica of group {} answers", group.id)),
+            .with_context(|| format!("no replica of group {} is reachable", group.id)),
         Some(wished) => replicas.find(|replica| replica.node == wished).with_context(|| {
             let answering = group.replica_states.iter().any(|replica| replica.node == wished);
             let reason = if answering {
-                "is no member"
+                "is not a member"
             } else {
-                "does not answer with a replica"
+                "has no reachable replica"
             };
             format!("node {wished} {reason} of group {}", group.id)
         }),

@@ -60,7 +60,10 @@ fn all_kinds_of_groups_are_recovered_but_the_catalog() {
 fn what_is_gone_begins_empty_if_the_operator_says_so() {
     let status = with(&[2, 3], vec![group(4, "0/r/unused", &[1, 3, 2], vec![])]);
     let said = planned("unused", None, &status).unwrap_err();
-    assert!(said.contains("nothing to go on from; --empty"), "{said}");
+    assert!(
+        said.contains("nothing to recover from; restart it empty with --empty"),
+        "{said}"
+    );
     let flags = Flags {
         empty: true,
         ..flags("unused", None)
@@ -99,12 +102,12 @@ fn what_may_come_back_and_what_is_gone_is_left_out_and_named() {
     for (what, reason) in [
         (
             "closed",
-            "node 2 answers, but its replica of group 2 is not open yet; wait until",
+            "node 2 is reachable, but its replica of group 2 is not open yet; wait until",
         ),
         ("quarantined", "`millrace cluster retry 3`"),
         (
             "gone",
-            "nothing to go on from; --empty has it begin empty, or delete the queue",
+            "nothing to recover from; restart it empty with --empty, or delete the queue",
         ),
     ] {
         assert!(said.contains(reason), "{said}");
@@ -131,9 +134,9 @@ fn the_most_complete_log_goes_on_unless_another_is_wished() {
     assert_eq!(survivor(&group, None).unwrap().node, 3);
     assert_eq!(survivor(&group, Some(1)).unwrap().node, 1);
     let error = survivor(&group, Some(5)).unwrap_err().to_string();
-    assert!(error.contains("node 5 does not answer"), "{error}");
+    assert!(error.contains("node 5 has no reachable replica"), "{error}");
     let error = survivor(&group, Some(9)).unwrap_err().to_string();
-    assert!(error.contains("node 9 is no member"), "{error}");
+    assert!(error.contains("node 9 is not a member"), "{error}");
 }
 
 #[test]
@@ -147,13 +150,13 @@ fn all_skips_groups_of_which_the_wished_node_has_nothing() {
     assert_eq!(plan.requests.iter().map(|r| r.group).collect::<Vec<_>>(), [2]);
     let said = &plan.left_out[0];
     assert!(
-        said.contains("node 2 does not answer with a replica of group 1"),
+        said.contains("node 2 has no reachable replica of group 1"),
         "{said}"
     );
     assert!(
         planned("a", Some(2), &status)
             .unwrap_err()
-            .contains("node 2 does not answer")
+            .contains("node 2 has no reachable replica")
     );
 }
 
@@ -185,12 +188,16 @@ fn what_changed_since_the_operator_looked_is_not_done() {
     let back = later(|group| group.replica_states.extend([replica(2, 1, 9), replica(3, 1, 9)]));
     assert!(back.unwrap_err().contains("majority again"));
     let moved = later(|group| group.version += 1);
-    assert!(moved.unwrap_err().contains("moved or recovered meanwhile"));
+    assert!(moved.unwrap_err().contains("moved or recovered in the meantime"));
     let recovered = later(|group| {
         group.epoch += 1;
         group.replica_states[0].last_term = Some(1 << 32);
     });
-    assert!(recovered.unwrap_err().contains("moved or recovered meanwhile"));
+    assert!(
+        recovered
+            .unwrap_err()
+            .contains("moved or recovered in the meantime")
+    );
     let other = later(|group| group.replica_states.push(replica(2, 1, 10)));
     assert!(other.unwrap_err().contains("on node 2"));
     let gone = confirm(&flags("all", None), &plan.requests[0], &with(&[1], vec![]));

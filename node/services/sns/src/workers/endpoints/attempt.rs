@@ -157,14 +157,14 @@ impl<'a> Attempt<'a> {
     ) -> Sent {
         let begun = Instant::now();
         let sent = timeout(CALL_MAX, self.worker.gateways.send(parcel, permit)).await;
-        let too_late = |_| Sent::new(Outcome::Retry, "no answer in time".to_owned());
+        let too_late = |_| Sent::new(Outcome::Retry, "request timed out".to_owned());
         let sent = sent.unwrap_or_else(too_late);
         self.worker.metrics.attempted(sent.outcome, begun.elapsed());
         let reason = &sent.reason;
         if sent.outcome != Outcome::Retry || sent.is_function_error {
             call.answered();
         } else if call.failed(reason, sent.retry_after.unwrap_or_default()) {
-            tracing::info!(endpoint = target.name(), %reason, "an endpoint begins to fail");
+            tracing::info!(endpoint = target.name(), %reason, "an endpoint started failing");
         }
         tracing::debug!(endpoint = target.name(), %reason, "sent a notification");
         sent
@@ -227,7 +227,7 @@ impl<'a> Attempt<'a> {
         letter: Bytes,
     ) -> Result<Settled, Postponed> {
         let (endpoint, ended) = (target.name(), self.ended(target, reason, false));
-        tracing::info!(%endpoint, %reason, "an endpoint does not take a notification");
+        tracing::info!(%endpoint, %reason, "an endpoint rejected a notification");
         if let Err(error) = self.worker.bury(self.turn.group, &ended, letter).await {
             tracing::debug!(%endpoint, %error, "a dead letter has to wait");
             return Err(Postponed(OWN_PAUSE));
@@ -254,7 +254,7 @@ impl<'a> Attempt<'a> {
             endpoint: &self.worker.endpoint,
         };
         contents.pack(&self.worker.signing).await.map_err(|error| {
-            tracing::warn!(sender = %self.sender, %error, "a notification cannot be made");
+            tracing::warn!(sender = %self.sender, %error, "could not build a notification");
             Postponed(OWN_PAUSE)
         })
     }

@@ -30,7 +30,7 @@ impl Endpoints {
         let is_raw = target.subscribed.as_ref().is_some_and(|to| to.raw);
         let Some(key) = &target.dead_letters else {
             self.metrics.lost();
-            tracing::info!(%endpoint, "a notification is given up");
+            tracing::info!(%endpoint, "abandoned a notification");
             return Ok(());
         };
         let found = self.internal.catalog.resource::<Queue>(key, self.patience);
@@ -40,7 +40,7 @@ impl Endpoints {
         let Some(queue) = queue.filter(|queue| !queue.settings.fifo) else {
             self.metrics.lost();
             self.count(ended, |totals| totals.redrives_failed += 1);
-            tracing::warn!(%endpoint, queue = %key, "dead letters cannot go to this queue");
+            tracing::warn!(%endpoint, queue = %key, "cannot send dead letters to this queue");
             return Ok(());
         };
         let entry = SendEntry {

@@ -116,7 +116,7 @@ impl Notice<'_> {
             message_id: self.message_id(),
             topic_arn: &self.subscribed.topic_arn,
             subject: subject.filter(|subject| !subject.is_empty()),
-            message: std::str::from_utf8(self.text).context("the message is no text")?,
+            message: std::str::from_utf8(self.text).context("the message is not valid UTF-8")?,
             timestamp: self.timestamp(),
             sequence_number: None,
             is_replayed: false,

@@ -117,7 +117,7 @@ impl Audience {
                 // The API takes no such policy. Not to know it is no reason to send what was not
                 // asked for.
                 Some(Err(error)) => {
-                    tracing::error!(%topic, number, %error, "a filter policy cannot be read");
+                    tracing::error!(%topic, number, %error, "cannot parse a filter policy");
                 }
             }
             subscribers.insert(number, subscriber);

@@ -108,7 +108,7 @@ impl Delivery {
         let failed = dead.len() as u64;
         let Some(queue) = letters else {
             let name = &topic.arn;
-            tracing::warn!(topic = %name, queue = %key, failed, "a subscribed queue cannot take messages");
+            tracing::warn!(topic = %name, queue = %key, failed, "a subscribed queue cannot accept messages");
             self.totals.count(&topic.key, |totals| {
                 totals.failed += failed;
                 totals.redrives_failed += u64::from(to.dead_letters.is_some()) * failed;

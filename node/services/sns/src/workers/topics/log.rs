@@ -36,8 +36,8 @@ impl Delivery {
                 ended: time(self.internal.catalog.time().0),
                 destination: &destination.unwrap_or_default(),
                 response: match is_success {
-                    true => "the queue has it",
-                    false => "the queue does not exist, or cannot take it",
+                    true => "accepted by the queue",
+                    false => "the queue does not exist or rejected the message",
                 },
                 attempts: 1,
                 is_success,

@@ -50,7 +50,7 @@ impl Delivery {
             if topic.signs_for(&audience.subscribers[number])
                 && let Err(error) = self.sign(topic, messages).await
             {
-                tracing::info!(topic = topic.arn, %error, "notifications wait for the signing key");
+                tracing::info!(topic = topic.arn, %error, "notifications are waiting for the signing key");
                 return;
             }
         }

@@ -37,7 +37,7 @@ impl Mail {
             Err(error) => return Sent::new(Outcome::Refused, error.to_string()),
         };
         match self.server.send(message).await {
-            Ok(_) => Sent::new(Outcome::Delivered, "the mail server has it".to_owned()),
+            Ok(_) => Sent::new(Outcome::Delivered, "accepted by the mail server".to_owned()),
             Err(error) => {
                 let outcome = match error.is_permanent() {
                     true => Outcome::Refused,

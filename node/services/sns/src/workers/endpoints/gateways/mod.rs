@@ -65,7 +65,7 @@ impl Sent {
                 retry_after: foreign::retry_after(&answer.headers),
                 ..Sent::new(
                     Outcome::of_status(answer.status),
-                    format!("it answers {}", answer.status),
+                    format!("responded with {}", answer.status),
                 )
             },
             Err(reason) => Sent::new(Outcome::Retry, reason),
@@ -123,7 +123,7 @@ impl Gateways {
             subject: subject.map(str::to_owned),
             message: String::from_utf8_lossy(message).into_owned(),
         });
-        Sent::new(Outcome::Delivered, "the inbox has it".to_owned())
+        Sent::new(Outcome::Delivered, "stored in the inbox".to_owned())
     }
 }
 

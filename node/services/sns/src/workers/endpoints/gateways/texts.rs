@@ -73,7 +73,7 @@ impl Gateways {
             _ => Ok(()),
         };
         if let Err(error) = noted {
-            tracing::warn!(%error, "what became of a text message could not be noted");
+            tracing::warn!(%error, "could not record the outcome of an SMS message");
         }
         Sent::of_answer(answer)
     }

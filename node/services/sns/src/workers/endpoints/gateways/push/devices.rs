@@ -78,7 +78,7 @@ impl Gateways {
             version: item.version,
         };
         match self.internal.items(group, ItemsOp::Put(put)).await {
-            Ok(_) => tracing::info!(%endpoint, "switched off an endpoint whose token is not valid"),
+            Ok(_) => tracing::info!(%endpoint, "disabled an endpoint with an invalid token"),
             Err(error) => tracing::debug!(%endpoint, %error, "an endpoint is not switched off yet"),
         }
     }

@@ -37,7 +37,7 @@ pub(super) fn rs256(claims: &impl Serialize, key: &str) -> anyhow::Result<String
         &mut signature,
     )
     .ok()
-    .context("the key does not sign")?;
+    .context("signing failed")?;
     Ok(signed(text, &signature))
 }
 
@@ -53,7 +53,7 @@ pub(super) fn es256(claims: &impl Serialize, key: &str, key_id: &str) -> anyhow:
     let key = key.map_err(|error| anyhow::anyhow!("the key is not usable: {error}"))?;
     let text = unsigned("ES256", Some(key_id), claims)?;
     let signature = key.sign(&random, text.as_bytes()).ok();
-    let signature = signature.context("the key does not sign")?;
+    let signature = signature.context("signing failed")?;
     Ok(signed(text, signature.as_ref()))
 }
 

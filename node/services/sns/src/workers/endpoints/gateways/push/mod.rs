@@ -131,7 +131,7 @@ impl Gateways {
         let ttl = message.ttl_seconds(push.device.application.platform);
         let age_seconds = self.now().as_millis().saturating_sub(push.published_ms) / 1000;
         if ttl.is_some_and(|ttl| ttl > 0 && ttl < age_seconds) {
-            return refuse("the notification has outlived its time to live");
+            return refuse("the notification's time to live has expired");
         }
         let sender = Sender {
             view: &view,
@@ -146,7 +146,7 @@ impl Gateways {
         };
         match outcome {
             Ok(PushOutcome::Delivered) => {
-                Sent::new(Outcome::Delivered, "the push service has it".to_owned())
+                Sent::new(Outcome::Delivered, "accepted by the push service".to_owned())
             }
             Ok(PushOutcome::Retry(reason)) => Sent::new(Outcome::Retry, reason),
             Ok(PushOutcome::Refused(reason)) => refuse(&reason),

@@ -128,11 +128,11 @@ async fn exchange(
     let answer = answer.map_err(|reason| anyhow::anyhow!("no access token: {reason}"))?;
     anyhow::ensure!(
         answer.status.is_success(),
-        "no access token: the server answers {}",
+        "no access token: the server responded with {}",
         answer.status
     );
     let granted = foreign::access_token(&answer.body);
-    let (token, lifetime) = granted.context("no access token in the answer")?;
+    let (token, lifetime) = granted.context("no access token in the response")?;
     Ok((token, lifetime.saturating_sub(MARGIN)))
 }
 
