@@ -1,24 +1,26 @@
 //! The admin service. Whatever changes the cluster is a command to the catalog, so that any node
 //! will do; carrying it out is the planner's and the leaders' work (`placement`).
+//!
+//! Operators may call everything. Nodes may only make the calls that they forward to each other.
+//! See `deploy/certificates.md`.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use node_core::journal::Journal;
 use node_core::routing::internal_client::InternalClient;
-use raft::command::catalog::{CatalogAnswer, CatalogOp};
+use raft::command::catalog::{CatalogAnswer, CatalogOp, CatalogRefusal, RefusalReason};
 use raft::command::cluster::{DrainNode, RecoverGroup, RemoveNode};
 use raft::env::Env;
+use raft::peers::server::caller_of;
 use raft::types::GroupId;
 use tonic::{Request, Response, Status};
 
 use super::audit::Audited;
 use super::pb::admin_server::AdminServer;
-use super::permissions::{operator, operator_or_node};
 use super::placed::complete;
-use super::refusals::refused;
 use super::{pb, status};
-use crate::cluster::levels::hold::{self, HoldError};
+use crate::cluster::levels::{self, HoldError};
 use crate::cluster::peer_handler::PeerHandler;
 use crate::cluster::readiness::Readiness;
 
@@ -156,7 +158,7 @@ impl pb::admin_server::Admin for Service {
     ) -> Result<Response<pb::Done>, Status> {
         operator(&request)?;
         let hold = request.into_inner().hold;
-        match hold::set(&self.internal()?, hold).await {
+        match levels::set(&self.internal()?, hold).await {
             Ok(()) => Ok(Response::new(pb::Done {})),
             Err(HoldError::Refused(refusal)) => Err(refused(&refusal)),
             Err(error) => Err(Status::unavailable(error.to_string())),
@@ -192,5 +194,50 @@ impl pb::admin_server::Admin for Service {
             begins_empty: request.empty,
         };
         self.order(CatalogOp::RecoverGroup(recover)).await
+    }
+}
+
+/// # Errors
+/// If an operator's certificate is missing.
+pub(super) fn operator<T>(request: &Request<T>) -> Result<(), Status> {
+    operator_or_node(request, false)
+}
+
+/// `for_nodes` says whether this is something that nodes ask each other for.
+///
+/// # Errors
+/// If the caller may not ask for it.
+fn operator_or_node<T>(request: &Request<T>, for_nodes: bool) -> Result<(), Status> {
+    let caller = caller_of(request);
+    if caller.is_operator() || for_nodes && caller.is_node() {
+        return Ok(());
+    }
+    Err(Status::permission_denied(
+        "this requires the certificate of an operator",
+    ))
+}
+
+pub(super) fn refused(refusal: &CatalogRefusal) -> Status {
+    let subject = &refusal.subject;
+    match refusal.reason() {
+        RefusalReason::NoSuchNode => Status::not_found(format!("there is no node {subject}")),
+        RefusalReason::NodeRemoved => {
+            Status::failed_precondition(format!("node {subject} was removed from the cluster"))
+        }
+        RefusalReason::NodeHasReplicas => Status::failed_precondition(format!(
+            "the node still has {subject} replicas; drain it first (millrace cluster drain NODE \
+             --wait), or remove it as lost (remove NODE --lost)"
+        )),
+        RefusalReason::NodeBelowLevel => Status::failed_precondition(format!(
+            "the cluster is at feature level {subject}, which that node does not support"
+        )),
+        RefusalReason::BadPlacement => {
+            Status::failed_precondition(format!("that node has no replica of group {subject}"))
+        }
+        RefusalReason::NoSuchGroup => Status::not_found(format!("there is no group {subject}")),
+        RefusalReason::GroupChanged => {
+            Status::aborted(format!("group {subject} was moved concurrently; try again"))
+        }
+        other => Status::internal(format!("{other:?} {subject}")),
     }
 }

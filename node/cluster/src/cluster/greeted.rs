@@ -5,9 +5,11 @@ use bytes::Bytes;
 use futures::future::{BoxFuture, FutureExt};
 use prost::Message;
 use raft::command::catalog::NodeRecord;
+use raft::env::Caller;
 use raft::machine::Machine;
 use raft::peers::pb;
 use raft::types::{GroupId, NodeId};
+use tonic::Status;
 
 use super::identity::{Founder, Identity};
 use super::peer_handler::PeerHandler;
@@ -170,8 +172,27 @@ fn admission(founders: &[Founder], votes_unknown: bool, asker: &Founder) -> Admi
     }
 }
 
+/// Refuses a node whose certificate is not for the host where it says it is. `known` is the node of
+/// the same number and data folder, as the cluster has it: only its own certificate may move it.
+pub(super) fn check(
+    caller: &Caller,
+    asker: &NodeRecord,
+    known: Option<&NodeRecord>,
+) -> Result<(), Status> {
+    let addresses = std::iter::once(asker).chain(known).map(|node| &node.peer_address);
+    for address in addresses {
+        if !caller.is_at(address) {
+            return Err(Status::permission_denied(format!(
+                "the certificate is not for the host of {address}"
+            )));
+        }
+    }
+    Ok(())
+}
+
 #[cfg(test)]
 mod tests {
+
     use super::*;
 
     fn node(node_id: u64, incarnation: &str) -> Founder {

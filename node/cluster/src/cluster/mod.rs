@@ -2,7 +2,6 @@
 //! what it answers to other nodes, and how it leaves.
 
 pub mod bootstrap;
-mod claims;
 pub mod founding;
 mod greeted;
 pub mod greeting;

@@ -32,7 +32,6 @@ mod lanes;
 pub(crate) mod leader_transfer;
 pub(crate) mod liveness;
 pub(crate) mod moves;
-mod opening;
 pub(crate) mod parked;
 pub(crate) mod plan;
 pub(crate) mod planner;

@@ -12,11 +12,14 @@ use raft::peers::Peers;
 use raft::peers::pb::{self, command_reply};
 use raft::types::GroupId;
 
+use super::candidates;
 use super::catalog::CatalogView;
 use super::long_polls::Polls;
 use super::readers::Readers;
-use super::{candidates, reads};
 use crate::admission::Admission;
+
+/// How long a parked group may take to get a leader, after somebody gave it a command.
+pub(super) const WAKE_MAX: Duration = Duration::from_secs(2);
 
 /// What became of a command.
 pub struct Done {
@@ -38,9 +41,6 @@ impl Done {
         Done { waited, ..self }
     }
 }
-
-/// How long a parked group may take to get a leader, after somebody gave it a command.
-pub(super) const WAKE_MAX: Duration = Duration::from_secs(2);
 
 /// Executes commands on groups that this node leads.
 #[derive(Clone)]
@@ -110,7 +110,7 @@ impl Local {
         {
             return Either::Left(Either::Right(std::future::ready(Err(error))));
         }
-        let looked = receive.is_none().then(|| reads::look(&group, &command));
+        let looked = receive.is_none().then(|| look(&group, &command));
         if let Some(reply) = looked.flatten() {
             let done = Ok(Done::at_once(reply));
             return Either::Left(Either::Right(std::future::ready(done)));
@@ -241,4 +241,15 @@ fn reply_of(reply: command_reply::Reply) -> pb::CommandReply {
         reply: Some(reply),
         waited_us: 0,
     }
+}
+
+/// The reply to a command that only reads items. None if it does more, or if this leader has no
+/// lease: then the log shows whether it still leads.
+pub(super) fn look(group: &Group, command: &Bytes) -> Option<Reply> {
+    // First the lease, then the state: this has all that was acknowledged when the lease was held.
+    if group.kind() != MachineKind::Items || !group.leads_with_lease() {
+        return None;
+    }
+    let machine = group.replica();
+    machine.read(|machine| machine.as_items()?.look(command))
 }

@@ -9,6 +9,5 @@ pub mod internal_client;
 pub mod local;
 pub mod long_polls;
 pub mod readers;
-mod reads;
 pub mod router;
 mod shards;

@@ -1,10 +1,10 @@
 //! What the file `node.json` has.
 
+use bytes::Bytes;
+use raft::command::catalog::NodeRecord;
 use raft::level::Level;
 use raft::types::NodeId;
 use serde::{Deserialize, Serialize};
-
-use super::Founder;
 
 /// The version of the file. Version 1 had no level.
 pub(super) const FORMAT: u32 = 2;
@@ -75,4 +75,36 @@ pub struct Acquaintance {
     pub node_id: u64,
     /// `host:port`.
     pub peer_address: String,
+}
+
+/// A node that founds a cluster or takes part in that.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Founder {
+    /// Its number.
+    pub node_id: u64,
+    /// Its incarnation.
+    pub incarnation: String,
+    /// Where it was reached at the founding.
+    pub peer_address: String,
+}
+
+impl Founder {
+    /// The node that introduces itself so.
+    pub fn of(record: &NodeRecord) -> Founder {
+        Founder {
+            node_id: record.node_id,
+            incarnation: String::from_utf8_lossy(&record.incarnation).into_owned(),
+            peer_address: record.peer_address.clone(),
+        }
+    }
+
+    /// As others are told about it.
+    pub fn record(&self) -> NodeRecord {
+        NodeRecord {
+            node_id: self.node_id,
+            incarnation: Bytes::from(self.incarnation.clone().into_bytes()),
+            peer_address: self.peer_address.clone(),
+            ..Default::default()
+        }
+    }
 }

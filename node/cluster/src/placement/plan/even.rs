@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::Placed;
-use super::change::{replaced, with, without};
 use super::state::{State, bytes_of_weight, weight};
+use super::{Placed, replaced, with, without};
 
 /// A replica moves if it weighs no more than this part of the difference between two nodes: for
 /// each byte that goes over the network, they come closer by half a byte.

@@ -12,18 +12,16 @@
 
 use std::collections::BTreeMap;
 
-mod change;
+use even::Movable;
+use room::Room;
+use state::State;
+
 mod even;
 mod repair;
 mod room;
 mod state;
-#[cfg(test)]
-mod tests;
 
-use even::Movable;
 pub(crate) use room::Bounds;
-use room::Room;
-use state::State;
 
 /// A node that replicas may be on.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -117,3 +115,26 @@ pub(crate) fn is_stuck(nodes: &[Node], groups: &[Placed], node: u64) -> bool {
     let mut here = groups.iter().filter(|group| group.replicas.contains(&node));
     here.any(|group| !takes(group))
 }
+
+/// The group, to be placed on these nodes.
+fn with(group: &Placed, replicas: Vec<u64>) -> Placed {
+    Placed {
+        replicas,
+        ..group.clone()
+    }
+}
+
+fn without(replicas: &[u64], node: u64) -> Vec<u64> {
+    replicas.iter().copied().filter(|other| *other != node).collect()
+}
+
+/// The new one takes the other's place, but leads only if it has no company: it has everything yet
+/// to learn.
+fn replaced(replicas: &[u64], old: u64, new: u64) -> Vec<u64> {
+    let mut replicas = without(replicas, old);
+    replicas.push(new);
+    replicas
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,9 +1,8 @@
 //! Puts right what is amiss with a group: replicas on nodes where none may stay, too few or too
 //! many of them, or several in one zone.
 
-use super::Placed;
-use super::change::{replaced, with, without};
 use super::state::State;
+use super::{Placed, replaced, with, without};
 
 impl State<'_> {
     /// What is amiss with a group, put right by one change.

@@ -10,23 +10,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use node_core::routing::catalog::pages::PAGE_GROUPS;
+use raft::group::Group;
 use raft::groups::Groups;
-use raft::peers::{Peers, pb};
-use raft::types::NodeId;
+use raft::machine::{Machine, ParkedMessages};
+use raft::peers::pb::frame::Body;
+use raft::peers::{CallError, Peers, pb};
+use raft::types::{GroupId, NodeId};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
 use super::sizes::Sizes;
-use super::stalls::Stalls;
-
-mod ask;
-mod tell;
-#[cfg(test)]
-mod tests;
-
-use ask::Report;
-pub(crate) use ask::parked_on;
-pub(crate) use tell::tell;
+use super::stalls::{Stall, Stalls};
 
 /// How often nodes are asked.
 const INTERVAL: Duration = Duration::from_secs(5);
@@ -39,6 +33,12 @@ const PATIENCE: Duration = Duration::from_secs(30);
 const UNLED: Duration = Duration::from_secs(15);
 /// A move that has made no progress for so long is stuck.
 const STILL: Duration = Duration::from_secs(30);
+
+/// How long one answer may take.
+const ANSWER_MAX: Duration = Duration::from_secs(2);
+
+/// Groups in one answer: about 10 KB. Who leads more is asked again.
+const GROUPS_MAX: usize = 1_000;
 
 /// What the leader of the catalog has been told since it became that.
 pub(crate) struct Survey {
@@ -144,14 +144,14 @@ impl Survey {
             let stalls = self.stalls.clone();
             self.asking.spawn(async move {
                 let is_me = node == groups.me();
-                let reports = ask::all(|after| {
+                let reports = all(|after| {
                     let asked = pb::Sizes { after, only_led };
                     let (groups, peers, stalls) = (groups.clone(), peers.clone(), stalls.clone());
                     async move {
                         if is_me {
                             Ok(tell(&groups, &stalls, &asked))
                         } else {
-                            ask::page(&peers, node, asked).await
+                            page(&peers, node, asked).await
                         }
                     }
                 });
@@ -194,3 +194,136 @@ impl Survey {
         Some(stall.reason.clone())
     }
 }
+
+/// What a leader tells of its group.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Report {
+    group: u64,
+    bytes: u64,
+    moving: Option<Stall>,
+    /// It is parked, as far as that node knows.
+    is_parked: bool,
+    /// The index of a parked group's last entry; 0 if it has none, or is not parked.
+    last: u64,
+}
+
+async fn page(
+    peers: &Arc<Peers>,
+    node: NodeId,
+    asked: pb::Sizes,
+) -> Result<pb::SizesReply, CallError> {
+    let link = peers.control(node).ok_or(CallError::Unreachable(node))?;
+    let answer = link.call(GroupId::CATALOG, Body::Sizes(asked), ANSWER_MAX);
+    match answer.await? {
+        Body::SizesReply(reply) => Ok(reply),
+        _ => Err(CallError::Failed(node, "unexpected response".to_owned())),
+    }
+}
+
+/// The groups that are parked on a node, each with the index of its last entry.
+pub(crate) async fn parked_on(
+    peers: &Arc<Peers>,
+    node: NodeId,
+) -> Result<Vec<(GroupId, u64)>, CallError> {
+    let only_led = false;
+    let reports = all(|after| page(peers, node, pb::Sizes { after, only_led })).await?;
+    let parked = reports.into_iter().filter(|report| report.is_parked);
+    Ok(parked
+        .map(|report| (GroupId(report.group), report.last))
+        .collect())
+}
+
+/// Fetches all pages of reports. `ask` gets the last group of the previous page.
+async fn all<F>(ask: impl Fn(u64) -> F) -> Result<Vec<Report>, CallError>
+where
+    F: Future<Output = Result<pb::SizesReply, CallError>>,
+{
+    let mut reports: Vec<Report> = Vec::new();
+    loop {
+        let after = reports.last().map_or(0, |report| report.group);
+        let reply = ask(after).await?;
+        let is_last = !reply.more;
+        reports.extend(in_words(reply).skip_while(|report| report.group <= after));
+        // An answer that does not go on would be asked for again for ever.
+        if is_last || reports.last().is_none_or(|report| report.group == after) {
+            return Ok(reports);
+        }
+        // This node answers itself without waiting.
+        tokio::task::yield_now().await;
+    }
+}
+
+fn in_words(reply: pb::SizesReply) -> impl Iterator<Item = Report> {
+    let moving = reply.moving.into_iter().map(|moving| {
+        let still = Duration::from_millis(moving.still_ms);
+        let reason = moving.reason;
+        (moving.group, Stall { still, reason })
+    });
+    let mut moving: BTreeMap<u64, Stall> = moving.collect();
+    let sized = reply.groups.into_iter().zip(reply.bytes);
+    let led = sized.map(|(group, bytes)| (group, bytes, None));
+    let parked_bytes = reply.parked_bytes.into_iter().chain(std::iter::repeat(0));
+    let parked = reply.parked.into_iter().zip(parked_bytes);
+    let parked = parked.zip(reply.parked_last.into_iter().chain(std::iter::repeat(0)));
+    let parked = parked.map(|((group, bytes), last)| (group, bytes, Some(last)));
+    let mut reports: Vec<Report> = led
+        .chain(parked)
+        .map(|(group, bytes, last)| Report {
+            group,
+            bytes,
+            moving: moving.remove(&group),
+            is_parked: last.is_some(),
+            last: last.unwrap_or(0),
+        })
+        .collect();
+    reports.sort_by_key(|report| report.group);
+    reports.into_iter()
+}
+
+/// A group that this node reports.
+enum Here {
+    Led(Arc<Group>),
+    Parked(ParkedMessages),
+}
+
+/// What one node tells: the groups that it leads, and those that are parked there.
+pub(crate) fn tell(groups: &Groups, stalls: &Stalls, asked: &pb::Sizes) -> pb::SizesReply {
+    let now = Instant::now();
+    // One more than fits shows that another page follows.
+    let (after, count) = (GroupId(asked.after), GROUPS_MAX + 1);
+    let open = groups.list_from(GroupId(asked.after.saturating_add(1)), usize::MAX);
+    let led = open.into_iter().filter(|group| group.leads_with_all());
+    let led = led.take(count).map(|group| (group.id(), Here::Led(group)));
+    let parked = if asked.only_led { 0 } else { count };
+    let parked = groups.parked_after(after, parked).into_iter();
+    let parked = parked.map(|(id, messages)| (id, Here::Parked(messages)));
+    let mut asked_for = parked.chain(led).collect::<BTreeMap<_, _>>().into_iter();
+    let mut reply = pb::SizesReply::default();
+    for (id, here) in asked_for.by_ref().take(GROUPS_MAX) {
+        let group = match here {
+            Here::Led(group) => group,
+            Here::Parked(messages) => {
+                reply.parked.push(id.0);
+                reply.parked_bytes.push(messages.bytes);
+                reply
+                    .parked_last
+                    .push(groups.last_parked(id).map_or(0, |last| last.index));
+                continue;
+            }
+        };
+        reply.groups.push(group.id().0);
+        reply.bytes.push(group.replica().read(Machine::message_bytes));
+        reply
+            .moving
+            .extend(stalls.of(group.id(), now).map(|stall| pb::Moving {
+                group: group.id().0,
+                still_ms: u64::try_from(stall.still.as_millis()).unwrap_or(u64::MAX),
+                reason: stall.reason,
+            }));
+    }
+    reply.more = asked_for.next().is_some();
+    reply
+}
+
+#[cfg(test)]
+mod tests;

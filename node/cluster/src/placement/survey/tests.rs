@@ -2,9 +2,8 @@ use node_core::testing;
 use raft::peers::pb;
 use raft::types::GroupId;
 
-use super::ask::{all, in_words};
-use super::tell::GROUPS_MAX;
 use super::*;
+use super::{GROUPS_MAX, all, in_words};
 use crate::placement::stalls::Stall;
 
 fn reply(groups: &[u64], more: bool) -> pb::SizesReply {

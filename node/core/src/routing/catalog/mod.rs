@@ -12,18 +12,19 @@ use raft::command::cluster::EnterEpoch;
 use raft::group::{Group, Prelude, ProposeError};
 use raft::machine::Machine;
 use raft::machine::catalog::Catalog;
-use raft::peers::Peers;
+use raft::peers::pb::frame::Body;
+use raft::peers::{Peers, pb};
 use raft::types::{GroupId, Millis};
-use tokio::time::Instant;
+use tokio::time::{Instant, MissedTickBehavior};
+use tokio_util::sync::CancellationToken;
+
+use views::Views;
 
 pub mod pages;
-mod recent;
 mod view;
 mod views;
-mod wait;
 
 pub use view::{Partition, Resource, View, rank, replicas};
-use views::Views;
 
 /// A node that has not heard for so long what the catalog's majority knows serves no queue by its
 /// name, unless the catalog [holds names](Catalog::holds_names). A deleted queue's name may stand
@@ -32,6 +33,12 @@ use views::Views;
 /// (`raft/machine/src/catalog/cluster/closings.rs`), so that a partition's leader vouches for its
 /// queue with each commit, and messages go on while the catalog is away.
 const RECENT: Duration = Duration::from_secs(40);
+
+/// How long one question to the leader may take.
+const ASK_TIMEOUT: Duration = Duration::from_secs(1);
+const RETRY_PAUSE: Duration = Duration::from_millis(20);
+/// How often it asks.
+const CONFIRM_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Turns a resource's attributes into the settings of its state machines. The services know how.
 pub trait Settings: Send + Sync {
@@ -143,6 +150,74 @@ impl CatalogView {
     /// The nodes that the catalog knows.
     pub fn nodes(&self) -> Vec<NodeRecord> {
         self.read(|c| c.nodes().cloned().collect())
+    }
+
+    /// Sees to it that this node's knowledge is recent, until `stop`.
+    pub async fn keep_recent(self: Arc<Self>, stop: CancellationToken) {
+        let mut interval = tokio::time::interval(CONFIRM_INTERVAL);
+        interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        while stop.run_until_cancelled(interval.tick()).await.is_some() {
+            // What is not confirmed is noticed by those who ask for a queue.
+            let _ = self.catch_up(CONFIRM_INTERVAL).await;
+        }
+    }
+
+    /// Returns when the local replica has everything that was acknowledged before the call.
+    ///
+    /// # Errors
+    /// [`ProposeError::NotLeader`] if the catalog has no leader within `patience`.
+    pub async fn catch_up(&self, patience: Duration) -> Result<(), ProposeError> {
+        let caught_up = async {
+            loop {
+                if let Some(index) = self.read_index().await {
+                    return self.group.wait_applied(index).await;
+                }
+                tokio::time::sleep(RETRY_PAUSE).await;
+            }
+        };
+        let asked = Instant::now();
+        // Boxed: each send may come here and hardly any does, but all would carry its 4 KiB.
+        let done = tokio::time::timeout(patience, Box::pin(caught_up)).await;
+        done.unwrap_or(Err(ProposeError::NotLeader(None)))?;
+        let mut confirmed = self.confirmed.lock();
+        *confirmed = asked.max(*confirmed);
+        Ok(())
+    }
+
+    async fn read_index(&self) -> Option<u64> {
+        let leadership = self.group.leadership();
+        if leadership.leads {
+            return self.group.read_index_by_lease().await.ok();
+        }
+        let link = self.peers.control(leadership.leader?)?;
+        match link
+            .call(GroupId::CATALOG, Body::ReadIndex(pb::ReadIndex {}), ASK_TIMEOUT)
+            .await
+        {
+            Ok(Body::ReadIndexReply(reply)) => reply.index,
+            _ => None,
+        }
+    }
+
+    /// Waits until something is so in the local replica. Says whether it is before `until`.
+    pub async fn comes_true(
+        &self,
+        until: Instant,
+        mut is_so: impl FnMut(&Catalog) -> bool,
+    ) -> bool {
+        let mut applied = self.group.replica().applied();
+        let comes_true = async {
+            loop {
+                applied.mark_unchanged();
+                if self.read(&mut is_so) {
+                    return true;
+                }
+                if applied.changed().await.is_err() {
+                    return false;
+                }
+            }
+        };
+        tokio::time::timeout_at(until, comes_true).await.unwrap_or(false)
     }
 }
 

@@ -9,25 +9,25 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use parking_lot::Mutex;
+use raft::group::{COMMAND_BYTES_MAX, ProposeError};
 use raft::groups::Groups;
 use raft::machine::Reply;
-use raft::peers::Peers;
+use raft::peers::pb::frame::Body;
+use raft::peers::pb::propose_error::Reason;
+use raft::peers::pb::{self, command_reply};
+use raft::peers::{CallError, Peers};
 use raft::types::{GroupId, NodeId};
 use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::time::Instant;
 
 use super::catalog::CatalogView;
-use super::local::Local;
+use super::local::{Done, Local};
 use crate::config::Limits;
-
-mod attempt;
-mod counts;
-mod outages;
-mod target;
-
-use attempt::Attempt;
 use outages::Outages;
 use target::Broken;
+
+mod outages;
+mod target;
 
 /// How long a node is trusted to answer a command, beyond the time a receive may wait. Then the
 /// command is sent again, to whoever leads by then.
@@ -247,4 +247,181 @@ impl Router {
             () = pause => {}
         }
     }
+
+    async fn attempt(
+        &self,
+        node: NodeId,
+        command: &Command,
+        wait: Duration,
+        deadline: Instant,
+    ) -> Attempt {
+        if node == self.peers.me() {
+            let done = self.local.execute(
+                command.group,
+                command.bytes.clone(),
+                command.receive.map(|_| wait),
+            );
+            return tokio::select! {
+                // A reply that has come is taken even if the leader changed meanwhile.
+                biased;
+                done = done => match done {
+                    Ok(done) => Attempt::Done(done),
+                    Err(ProposeError::NotLeader(leader)) => Attempt::Again(leader),
+                    Err(ProposeError::Busy) => Attempt::Failed(RouteError::Busy(command.group)),
+                    Err(ProposeError::Stopped) => Attempt::Again(None),
+                    Err(ProposeError::Quarantined) => Attempt::Quarantined,
+                    Err(ProposeError::TooLarge) => {
+                        Attempt::Failed(RouteError::TooLarge(command.group))
+                    }
+                },
+                () = self.leader_changed_from(command.group, node) => Attempt::Again(None),
+                () = tokio::time::sleep_until(deadline) => {
+                    Attempt::Failed(RouteError::Unavailable(command.group))
+                }
+            };
+        }
+        // The leader would reject it, but a link might not even carry it there.
+        if command.bytes.len() > COMMAND_BYTES_MAX {
+            return Attempt::Failed(RouteError::TooLarge(command.group));
+        }
+        let Some(link) = self.peers.link(node) else {
+            return Attempt::Again(None);
+        };
+        let body = Body::Command(pb::Command {
+            command: command.bytes.clone(),
+            receive: command.receive.is_some(),
+            wait_ms: u64::try_from(wait.as_millis()).unwrap_or(u64::MAX),
+        });
+        let call = link.call(command.group, body, wait + ATTEMPT_TIMEOUT);
+        tokio::select! {
+            // A reply that has come is taken even if the leader changed meanwhile.
+            biased;
+            reply = call => match reply {
+                Ok(body) => self.remote_reply(node, command.group, body),
+                Err(CallError::Overloaded(_)) => Attempt::Failed(RouteError::Busy(command.group)),
+                Err(
+                    CallError::Unreachable(_)
+                    | CallError::Timeout(_)
+                    | CallError::Failed(..)
+                    | CallError::Superseded(..),
+                ) => Attempt::Again(None),
+            },
+            () = self.leader_changed_from(command.group, node) => Attempt::Again(None),
+        }
+    }
+
+    fn remote_reply(&self, node: NodeId, group: GroupId, body: Body) -> Attempt {
+        let Body::CommandReply(pb::CommandReply {
+            reply: Some(reply),
+            waited_us,
+        }) = body
+        else {
+            return Attempt::Again(None);
+        };
+        let waited = Duration::from_micros(waited_us);
+        let done = |reply| Attempt::Done(Done { reply, waited });
+        let reply = match reply {
+            command_reply::Reply::Queue(bytes)
+            | command_reply::Reply::Catalog(bytes)
+            | command_reply::Reply::Other(bytes) => Reply::encoded(bytes),
+            command_reply::Reply::Error(error) => {
+                return match error.reason() {
+                    Reason::NotLeader => {
+                        Attempt::Again((error.leader != 0).then_some(NodeId(error.leader)))
+                    }
+                    Reason::Busy => Attempt::Failed(RouteError::Busy(group)),
+                    Reason::Unintelligible => done(Reply::Unintelligible),
+                    Reason::Quarantined => Attempt::Quarantined,
+                    // A replica that is not open there may be opening, or be gone for good: the
+                    // catalog knows.
+                    Reason::NoSuchGroup | Reason::Stopped | Reason::Unspecified => {
+                        Attempt::Again(None)
+                    }
+                };
+            }
+        };
+        if self.groups.get(group).is_none() {
+            self.remember(group, node);
+        }
+        done(reply)
+    }
+
+    /// Returns when this node's replica of the group follows another leader than `node`. A parked
+    /// replica follows none: then it returns when `node` falls silent.
+    async fn leader_changed_from(&self, group: GroupId, node: NodeId) {
+        let is_parked = || self.groups.get(group).is_none() && self.groups.is_parked(group);
+        while node != self.peers.me() && is_parked() {
+            Box::pin(tokio::time::sleep_until(self.groups.cadence().next())).await;
+            if self.groups.is_silent(node) {
+                return;
+            }
+        }
+        let Some(group) = self.groups.get(group) else {
+            return std::future::pending().await;
+        };
+        loop {
+            let seen = group.leadership();
+            if seen.leader.is_some_and(|leader| leader != node) {
+                return;
+            }
+            group.leadership_changed(seen).await;
+        }
+    }
+
+    /// The numbers of messages of a partition, from its leader; nothing if none can be reached in
+    /// time.
+    pub async fn counts(&self, group: GroupId, replicas: &[NodeId]) -> Option<pb::CountsReply> {
+        let begun = Instant::now();
+        let mut parked = BTreeMap::new();
+        for attempt in 0.. {
+            let known = self.groups.get(group).and_then(|g| g.leadership().leader);
+            let known = known.filter(|leader| !parked.contains_key(leader));
+            let target =
+                known.or_else(|| replicas.get(attempt % replicas.len().max(1)).copied())?;
+            let counts = if target == self.peers.me() {
+                Some(self.local.counts(group))
+            } else {
+                self.counts_from(target, group).await
+            };
+            if let Some(counts) = counts.filter(|c| c.leads) {
+                return Some(counts);
+            }
+            if let Some(counts) = counts.filter(|c| c.parked) {
+                let is_new = parked.insert(target, counts).is_none();
+                // Without a majority, nothing can have changed since. One of them may have been
+                // away when the group was parked the last time.
+                if parked.len() > replicas.len() / 2 {
+                    return parked.into_values().max_by_key(|c| c.last);
+                }
+                if is_new {
+                    continue;
+                }
+            }
+            if begun.elapsed() > self.patience || self.was_deleted(group) {
+                break;
+            }
+            tokio::time::sleep(RETRY_PAUSE).await;
+        }
+        None
+    }
+
+    async fn counts_from(&self, node: NodeId, group: GroupId) -> Option<pb::CountsReply> {
+        let link = self.peers.control(node)?;
+        match link
+            .call(group, Body::Counts(pb::Counts {}), ATTEMPT_TIMEOUT)
+            .await
+        {
+            Ok(Body::CountsReply(counts)) => Some(counts),
+            _ => None,
+        }
+    }
+}
+
+enum Attempt {
+    Done(Done),
+    Failed(RouteError),
+    /// Try again; perhaps that node leads.
+    Again(Option<NodeId>),
+    /// That node's replica is out of service.
+    Quarantined,
 }

@@ -1,7 +1,7 @@
 //! `SubscribeToShard`: records are sent as they come, for five minutes at most.
 //!
 //! A consumer has one subscription to a shard. The shard's leader knows which one that is
-//! (`routing/readers.rs`): each read says which subscription it is for.
+//! (`routing::readers`): each read says which subscription it is for.
 
 use std::sync::Arc;
 use std::time::Duration;

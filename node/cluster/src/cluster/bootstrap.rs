@@ -1,0 +1,355 @@
+//! How a node comes to belong to a cluster.
+//!
+//! A cluster is born once, when the expected number of nodes with empty folders have found each
+//! other through the seeds. The one with the smallest number founds it, after each of the others
+//! promised, durably, to found with no other. A node that finds a living cluster joins it instead.
+//! An empty node never founds a second cluster as long as any seed that it reaches belongs to one.
+//! Only a node that was told how many found a cluster takes part in that; others join, and wait for
+//! their seeds as long as it takes.
+//!
+//! Nodes may find each other in any order, so that several may set out to found. None can count on
+//! the same node as another: a promise is exclusive, and the founder's own is asked for once more
+//! at the moment of founding. They do not block each other for ever either: a founder gives way to
+//! a smaller number, and a node takes its promise back when it hears, from the very node it
+//! promised to, that this one gave way or has a new data folder.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+use node_core::config::Config;
+use parking_lot::Mutex;
+use prost::Message;
+use raft::command::catalog::NodeRecord;
+use raft::env::Env;
+use raft::peers::Peers;
+use raft::peers::pb::{HelloReply, HelloRequest};
+use raft::types::NodeId;
+
+use super::greeting::{Answer, greet, greet_all, hello};
+use super::identity::{Founder, Identity};
+use super::levels::check_peer;
+use super::waits::Waits;
+
+/// Pause between rounds of greetings.
+const ROUND_PAUSE: Duration = Duration::from_millis(100);
+
+/// Returns once this node belongs to a cluster. `waits` says meanwhile what is missing.
+///
+/// # Errors
+/// If a living cluster refuses this node for good, or the identity cannot be written.
+pub(crate) async fn belong(
+    env: &Env,
+    config: &Config,
+    identity: &Mutex<Identity>,
+    me: &NodeRecord,
+    peers: &Arc<Peers>,
+    waits: &Waits,
+) -> anyhow::Result<()> {
+    loop {
+        let cluster = identity.lock().cluster().to_owned();
+        if !cluster.is_empty() {
+            peers.set_cluster(&cluster);
+            return Ok(());
+        }
+        let seen = look_around(env, config, identity, me).await?;
+        if let (Seen::Nodes { found, .. }, Some(expected)) = (&seen, config.bootstrap_expect) {
+            found_cluster(env, expected, identity, me, found).await?;
+        }
+        if identity.lock().cluster().is_empty() {
+            waits.wait(seen.missing(config.bootstrap_expect));
+            tokio::time::sleep(ROUND_PAUSE).await;
+        }
+    }
+}
+
+/// Greets everybody once, and joins a living cluster if there is one.
+async fn look_around(
+    env: &Env,
+    config: &Config,
+    identity: &Mutex<Identity>,
+    me: &NodeRecord,
+) -> anyhow::Result<Seen> {
+    let promised_to = identity.lock().promised_to().cloned();
+    let promised_to = promised_to.filter(|p| p.incarnation.as_bytes() != me.incarnation);
+    let mut addresses: Vec<&str> = config.seeds.iter().map(String::as_str).collect();
+    if let Some(promised) = &promised_to
+        && !addresses.contains(&promised.peer_address.as_str())
+    {
+        addresses.push(&promised.peer_address);
+    }
+    let mut found = BTreeMap::from([(NodeId(me.node_id), me.clone())]);
+    let mut silent = Vec::new();
+    let mut living = Vec::new();
+    for (address, answer) in greet_all(env, &addresses, me).await {
+        let (reply, record) = match answer {
+            Ok(answer) => answer,
+            Err(reason) => {
+                silent.push(format!("{address} ({reason})"));
+                continue;
+            }
+        };
+        if record.incarnation == me.incarnation {
+            continue;
+        }
+        check_peer(&record)?;
+        if record.node_id == me.node_id && (!config.renumber || reply.cluster.is_empty()) {
+            anyhow::bail!(
+                "{address} also claims to be node {}; every node needs a unique id",
+                me.node_id
+            );
+        }
+        if !reply.cluster.is_empty() {
+            living.push((address, (reply, record)));
+            continue;
+        }
+        if let Some(promised) = &promised_to
+            && founds_no_more(promised, &Founder::of(&record), &reply)
+        {
+            tracing::info!(
+                founder = promised.node_id,
+                "withdrew a promise to bootstrap a cluster"
+            );
+            identity.lock().release(promised)?;
+        }
+        found.insert(NodeId(record.node_id), record);
+    }
+    if living.is_empty() {
+        return Ok(Seen::Nodes { found, silent });
+    }
+    enter(env, config, identity, me, &living).await
+}
+
+/// What one round of greetings found.
+enum Seen {
+    /// No cluster: nodes that belong to none, this one among them, and seeds that did not answer.
+    Nodes {
+        found: BTreeMap<NodeId, NodeRecord>,
+        silent: Vec<String>,
+    },
+    /// A living cluster, which this node joined, or cannot join yet.
+    Cluster(String),
+    /// Seeds that belong to different clusters. Joining either of them would be a guess.
+    Clusters(Vec<String>),
+}
+
+impl Seen {
+    /// What this node waits for, for an operator.
+    fn missing(&self, expected: Option<usize>) -> String {
+        match self {
+            Seen::Cluster(address) => {
+                format!(
+                    "the cluster at {address} cannot add this node now; it may have no majority"
+                )
+            }
+            Seen::Clusters(seeds) => format!(
+                "the seeds belong to different clusters: {}; list nodes of only one cluster",
+                seeds.join(", ")
+            ),
+            Seen::Nodes { found, silent } => {
+                let numbers: Vec<String> = found.keys().map(ToString::to_string).collect();
+                let numbers = numbers.join(", ");
+                let silent = match silent.as_slice() {
+                    [] => String::new(),
+                    silent => format!("; no response from {}", silent.join(", ")),
+                };
+                match expected {
+                    Some(expected) => format!(
+                        "waiting for {expected} nodes to bootstrap a cluster; present: {numbers}{silent}"
+                    ),
+                    None => format!(
+                        "waiting for a cluster to join: no seed belongs to one{silent}. Only \
+                         nodes with --bootstrap-expect bootstrap a cluster"
+                    ),
+                }
+            }
+        }
+    }
+}
+
+/// Founds a cluster with those who promise, if they are enough. Only the smallest number sets out
+/// to, but who did goes on whatever nodes appear later.
+async fn found_cluster(
+    env: &Env,
+    expected: usize,
+    identity: &Mutex<Identity>,
+    me: &NodeRecord,
+    found: &BTreeMap<NodeId, NodeRecord>,
+) -> anyhow::Result<()> {
+    if found.len() < expected {
+        return Ok(());
+    }
+    let itself = Founder::of(me);
+    let smallest = found.first_key_value().map(|(id, _)| id.0) == Some(me.node_id);
+    let promised_to = identity.lock().promised_to().cloned();
+    if promised_to.is_none() && !smallest {
+        return Ok(());
+    }
+    if !identity.lock().promise(&itself)? {
+        return Ok(());
+    }
+    let mut members = vec![itself];
+    for other in found.values().filter(|o| o.node_id != me.node_id) {
+        if members.len() == expected {
+            break;
+        }
+        let request = HelloRequest {
+            found: true,
+            ..hello(me)
+        };
+        if let Ok((reply, record)) = greet(env, &other.peer_address, request).await
+            && reply.promised
+            && record.incarnation == other.incarnation
+        {
+            members.push(Founder::of(&record));
+        }
+    }
+    if members.len() < expected {
+        return Ok(());
+    }
+    members.sort_by_key(|m| m.node_id);
+    let cluster = format!("{:016x}{:016x}", env.random.next_u64(), env.random.next_u64());
+    let nodes = members.len();
+    if identity.lock().found(&cluster, members)? {
+        tracing::info!(cluster, nodes, "bootstrapped a new cluster");
+    }
+    Ok(())
+}
+
+/// Joins the cluster that these seeds belong to, by the first that takes this node in.
+async fn enter(
+    env: &Env,
+    config: &Config,
+    identity: &Mutex<Identity>,
+    me: &NodeRecord,
+    living: &[(&str, Answer)],
+) -> anyhow::Result<Seen> {
+    let clusters: BTreeSet<&str> = living
+        .iter()
+        .map(|(_, (reply, _))| reply.cluster.as_str())
+        .collect();
+    if clusters.len() > 1 {
+        let seed =
+            |(address, (reply, _)): &(&str, Answer)| format!("{address} to {}", reply.cluster);
+        return Ok(Seen::Clusters(living.iter().map(seed).collect()));
+    }
+    for (address, (reply, _)) in living {
+        join(env, config, identity, me, address, reply).await?;
+        if !identity.lock().cluster().is_empty() {
+            break;
+        }
+    }
+    Ok(Seen::Cluster(living[0].0.to_owned()))
+}
+
+/// The node begins anew, with what its identity says now.
+#[derive(Debug, thiserror::Error)]
+#[error("restarting this node")]
+pub(crate) struct StartOver;
+
+/// Enters the living cluster that answers at `seed`: as one of its founders, or as a new member.
+async fn join(
+    env: &Env,
+    config: &Config,
+    identity: &Mutex<Identity>,
+    me: &NodeRecord,
+    seed: &str,
+    reply: &HelloReply,
+) -> anyhow::Result<()> {
+    if reply.promised {
+        let members = reply
+            .members
+            .iter()
+            .filter_map(|m| NodeRecord::decode(m.clone()).ok());
+        let founders = members.map(|m| Founder::of(&m)).collect();
+        identity.lock().belong(&reply.cluster, founders)?;
+        tracing::info!(
+            cluster = reply.cluster,
+            "this node is a bootstrap member of its cluster"
+        );
+        return Ok(());
+    }
+    let request = HelloRequest {
+        join: true,
+        renumber: config.renumber,
+        ..hello(me)
+    };
+    let Ok((answer, _)) = greet(env, seed, request).await else {
+        return Ok(());
+    };
+    if !answer.refusal.is_empty() {
+        anyhow::bail!("the cluster rejected this node: {}", answer.refusal);
+    }
+    if answer.joined && answer.number != 0 && answer.number != me.node_id {
+        let number = NodeId(answer.number);
+        identity.lock().belong_as(number, &answer.cluster)?;
+        tracing::info!(cluster = answer.cluster, %number, "joined an existing cluster under another node id");
+        return Err(StartOver.into());
+    }
+    if answer.joined {
+        identity.lock().belong(&answer.cluster, Vec::new())?;
+        tracing::info!(cluster = answer.cluster, "joined an existing cluster");
+    }
+    Ok(())
+}
+
+/// Whether a promise is void after this reply, which was asked for when the promise stood already:
+/// the promised founder, without a cluster, is not promised to itself any more, or has lost the
+/// folder in which it was. Should it set out to found again, it will ask for a new promise.
+fn founds_no_more(promised: &Founder, speaker: &Founder, reply: &HelloReply) -> bool {
+    if speaker.node_id != promised.node_id || !reply.cluster.is_empty() {
+        return false;
+    }
+    let to_itself = reply
+        .members
+        .iter()
+        .filter_map(|m| NodeRecord::decode(m.clone()).ok())
+        .any(|m| Founder::of(&m).incarnation == promised.incarnation);
+    speaker.incarnation != promised.incarnation || !to_itself
+}
+
+#[cfg(test)]
+mod tests {
+
+    use super::*;
+
+    fn node(node_id: u64, incarnation: &str) -> Founder {
+        Founder {
+            node_id,
+            incarnation: incarnation.to_owned(),
+            peer_address: String::new(),
+        }
+    }
+
+    fn promised_to(members: &[Founder]) -> HelloReply {
+        HelloReply {
+            members: members
+                .iter()
+                .map(|m| m.record().encode_to_vec().into())
+                .collect(),
+            ..Default::default()
+        }
+    }
+
+    #[test]
+    fn a_promise_is_void_only_by_the_word_of_the_founder() {
+        let (founder, reborn, other) = (node(2, "a"), node(2, "b"), node(1, "c"));
+        let stands = |speaker: &Founder, reply| !founds_no_more(&founder, speaker, &reply);
+        assert!(stands(&founder, promised_to(std::slice::from_ref(&founder))));
+        assert!(
+            stands(&other, promised_to(std::slice::from_ref(&other))),
+            "another node speaks"
+        );
+        assert!(
+            !stands(&founder, promised_to(std::slice::from_ref(&other))),
+            "it gave way"
+        );
+        assert!(!stands(&founder, promised_to(&[])), "it was released itself");
+        assert!(!stands(&reborn, promised_to(&[])), "its folder was lost");
+        let founded = HelloReply {
+            cluster: "cluster".to_owned(),
+            ..Default::default()
+        };
+        assert!(stands(&founder, founded), "it has founded");
+    }
+}

@@ -1,0 +1,271 @@
+//! Levels in a running cluster: see `raft/types/src/level.rs` for what they are.
+//!
+//! A node registers with the level that it knows. The catalog's leader raises the cluster's level
+//! as soon as every node knows a higher one and none is held. The leader of each group
+//! then raises its group's level, within a second in groups that have nothing to do
+//! and with the next batch in others (`placement/lanes.rs`).
+//!
+//! A level never sinks. Until it rises, every node can run its old version again: an operator who
+//! wants that choice holds the cluster first ([`hold`]).
+//! The hold is a mark in each node's version string. One marked node is enough to hold the level.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::Context;
+use futures::StreamExt;
+use node_core::routing::catalog::CatalogView;
+use node_core::routing::internal_client::InternalClient;
+use node_core::routing::router::RouteError;
+use parking_lot::Mutex;
+use raft::command::catalog::{CatalogAnswer, CatalogOp, CatalogRefusal, NodeRecord};
+use raft::command::cluster::RaiseLevel;
+use raft::command::set_level;
+use raft::group::Group;
+use raft::groups::{Groups, Updates};
+use raft::level::{Level, NodeVersion};
+use raft::machine::{Machine, MachineKind};
+use raft::peers::Peers;
+use raft::planted::{Bug, planted};
+use raft::types::NodeId;
+use tokio_util::sync::CancellationToken;
+
+use super::identity::{Identity, when_there_is_room};
+
+/// How often it looks.
+const INTERVAL: Duration = Duration::from_secs(1);
+
+/// Groups that are told at a time.
+const TOLD_MAX: usize = 16;
+
+/// How long the catalog may take to be up to date.
+const PATIENCE: Duration = Duration::from_secs(5);
+/// Rounds through the nodes. A node that registers at the same time may come back with the mark of
+/// before.
+const ROUNDS_MAX: usize = 5;
+
+/// The version that a node of this program registers with.
+pub(crate) fn own_version(level: Level) -> String {
+    let version = NodeVersion {
+        release: env!("CARGO_PKG_VERSION").to_owned(),
+        level,
+        held: false,
+    };
+    version.to_string()
+}
+
+/// Rejects a peer that is older than every level of this version. The catalog cannot do that while
+/// a cluster is bootstrapped, because it has no level yet.
+pub(crate) fn check_peer(peer: &NodeRecord) -> anyhow::Result<()> {
+    anyhow::ensure!(
+        peer.level() >= Level::OLDEST,
+        "node {} at {} knows levels up to {}, and this version of Millrace needs level {}: run a \
+         newer version there",
+        peer.node_id,
+        peer.peer_address,
+        peer.level(),
+        Level::OLDEST
+    );
+    Ok(())
+}
+
+/// What raising levels takes.
+pub struct Levels {
+    /// The catalog, and the way to its leader.
+    pub internal: InternalClient,
+    /// The groups of this node.
+    pub groups: Arc<Groups>,
+    /// The other nodes.
+    pub peers: Arc<Peers>,
+    /// The file that says what the data folder has.
+    pub identity: Arc<Mutex<Identity>>,
+}
+
+/// Raises levels until `stop`.
+///
+/// # Errors
+/// If the data folder's level cannot be written.
+pub async fn run(levels: Levels, stop: CancellationToken) -> anyhow::Result<()> {
+    let mut interval = levels.internal.catalog.group().cadence().every(INTERVAL);
+    let mut spread = Spread::new(&levels.groups);
+    while stop.run_until_cancelled(interval.tick()).await.is_some() {
+        let level = levels.internal.catalog.read(|c| c.level());
+        let kept = when_there_is_room(|| levels.identity.lock().raise_level(level));
+        let Some(kept) = stop.run_until_cancelled(kept).await else {
+            break;
+        };
+        kept.context("cannot write the feature level to the data directory")?;
+        levels.peers.require_level(level);
+        let step = async {
+            step(&levels.internal).await;
+            let level = levels.internal.catalog.read(|c| c.level());
+            spread.step(level, &levels.groups).await;
+        };
+        stop.run_until_cancelled(step).await;
+    }
+    Ok(())
+}
+
+/// How a node is to be registered: as it is, and held if any node is. Otherwise a node that joins
+/// or comes back would be the one that lets the level rise.
+pub(crate) fn registration(catalog: &CatalogView, me: &NodeRecord) -> NodeRecord {
+    let (_, held) = catalog.read(|c| c.level_of_nodes());
+    match held.is_empty() {
+        true => me.clone(),
+        false => marked(me, true),
+    }
+}
+
+/// Whether the catalog knows a node as it is, held or not.
+pub(crate) fn is_registered(catalog: &CatalogView, me: &NodeRecord) -> bool {
+    let known = catalog.read(|c| c.node(NodeId(me.node_id)).cloned());
+    let wanted = registration(catalog, me);
+    known.is_some_and(|known| known == wanted || (known == marked(me, true)))
+}
+
+/// Proposes the level that all nodes know, if it is higher than the cluster's.
+async fn step(internal: &InternalClient) {
+    let Some(to) = due(&internal.catalog) else {
+        return;
+    };
+    match internal
+        .catalog(CatalogOp::RaiseLevel(RaiseLevel { to: to.0 }))
+        .await
+    {
+        Ok(CatalogAnswer::Done(_)) => {
+            tracing::info!(level = %to, "raised the cluster's feature level")
+        }
+        Ok(answer) => {
+            tracing::info!(level = %to, ?answer, "cannot raise the cluster's feature level yet")
+        }
+        Err(error) => {
+            tracing::debug!(level = %to, %error, "the catalog was not asked for a higher level")
+        }
+    }
+}
+
+fn due(catalog: &CatalogView) -> Option<Level> {
+    // No lease is needed: the log decides. A cluster of one node has none.
+    if !catalog.group().leads_with_all() {
+        return None;
+    }
+    if planted(Bug::LevelTooEarly) {
+        return (catalog.read(|c| c.level()) < Level::LATEST).then_some(Level::LATEST);
+    }
+    let (voters, learners) = catalog.group().members();
+    catalog.read(|c| {
+        // A founder votes before it has registered: of what it knows, nothing is known yet.
+        let are_registered = voters.union(&learners).all(|node| c.node(*node).is_some());
+        let (known, held) = c.level_of_nodes();
+        (are_registered && held.is_empty() && known > c.level()).then_some(known)
+    })
+}
+
+/// Looks at all groups when the cluster's level has risen, and otherwise at updated ones.
+struct Spread {
+    updates: Updates,
+    level: Level,
+}
+
+impl Spread {
+    fn new(groups: &Groups) -> Spread {
+        Spread {
+            updates: groups.updates(),
+            level: Level::ZERO,
+        }
+    }
+
+    /// Raises the level of each led group that is below `level`, the cluster's.
+    async fn step(&mut self, level: Level, groups: &Groups) {
+        if std::mem::replace(&mut self.level, level) != level {
+            self.updates.include_all();
+        }
+        let is_below = |group: &Arc<Group>| {
+            group.kind() != MachineKind::Catalog
+                && group.replica().read(Machine::level) < level
+                && group.leadership().leads
+        };
+        let below = self.updates.look(groups).open.into_iter().filter(is_below);
+        let raised = futures::stream::iter(below).map(async |group| {
+            if let Err(error) = group.propose(set_level(level)).await {
+                tracing::debug!(group = %group.id(), %error, "a group's level cannot rise yet");
+            }
+            self.updates.include(group.id());
+        });
+        raised.buffer_unordered(TOLD_MAX).collect::<()>().await;
+    }
+}
+
+/// Why the level is not held, or not released.
+#[derive(Debug, thiserror::Error)]
+pub enum HoldError {
+    /// The catalog has no leader, or changed too often.
+    #[error("the catalog is unreachable: {0}")]
+    Unavailable(#[from] RouteError),
+    /// The catalog refused a node's record.
+    #[error("the catalog rejected the update of a node: {0:?}")]
+    Refused(CatalogRefusal),
+    /// Nodes registered again and again meanwhile.
+    #[error("nodes registered concurrently; try again")]
+    Restless,
+}
+
+/// A node's record with the mark, or without it.
+pub(crate) fn marked(record: &NodeRecord, held: bool) -> NodeRecord {
+    let mut version: NodeVersion = record.node_version();
+    version.held = held;
+    let mut record = record.clone();
+    record.version = version.to_string();
+    record
+}
+
+/// Marks all nodes, or none any more. Returns when the catalog has it.
+///
+/// # Errors
+/// See [`HoldError`].
+pub async fn set(internal: &InternalClient, held: bool) -> Result<(), HoldError> {
+    let catalog = &internal.catalog;
+    for _ in 0..ROUNDS_MAX {
+        let caught_up = catalog.catch_up(PATIENCE).await;
+        caught_up.map_err(|_| RouteError::Unavailable(raft::types::GroupId::CATALOG))?;
+        let nodes = catalog.nodes();
+        let changes: Vec<NodeRecord> = nodes
+            .iter()
+            .map(|node| marked(node, held))
+            .filter(|node| !nodes.contains(node))
+            .collect();
+        if changes.is_empty() {
+            return Ok(());
+        }
+        for change in changes {
+            let answer = internal.catalog(CatalogOp::RegisterNode(change)).await?;
+            if let CatalogAnswer::Refused(refusal) = answer {
+                return Err(HoldError::Refused(refusal));
+            }
+        }
+    }
+    Err(HoldError::Restless)
+}
+
+#[cfg(test)]
+mod tests {
+
+    use super::*;
+
+    #[test]
+    fn the_mark_comes_and_goes() {
+        let node = |version: &str| NodeRecord {
+            version: version.to_owned(),
+            ..NodeRecord::default()
+        };
+        let version = |record: NodeRecord| record.version;
+        assert_eq!(
+            version(marked(&node("0.1.0+level.8"), true)),
+            "0.1.0+level.8.held"
+        );
+        assert_eq!(
+            version(marked(&node("0.1.0+level.8.held"), false)),
+            "0.1.0+level.8"
+        );
+    }
+}

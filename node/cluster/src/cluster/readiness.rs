@@ -1,0 +1,371 @@
+//! Whether this node is ready for clients: it belongs to a cluster, its catalog has caught up, its
+//! log takes entries, and the cluster knows where it is. That is checked again and again, so that
+//! balancers avoid a node that is cut off. It still serves the requests that come: their group may
+//! have a majority.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use node_core::routing::catalog::CatalogView;
+use node_core::routing::router::Router;
+use parking_lot::Mutex;
+use raft::command::catalog::NodeRecord;
+use raft::env::Env;
+use raft::peers::Peers;
+use raft::types::NodeId;
+use tokio::sync::Notify;
+use tokio_util::sync::CancellationToken;
+use tonic_health::ServingStatus;
+
+use super::greeting::greet_all;
+use super::levels;
+use super::registration::{Registration, register};
+use super::waits::Waits;
+
+/// Failed checks in a row after which the node is not ready; elections fail fewer.
+const FAILURES_MAX: u32 = 3;
+
+/// How often a node that has not caught up greets its seeds.
+const LOOK_PAUSE: Duration = Duration::from_millis(500);
+const RETRY_PAUSE: Duration = Duration::from_millis(50);
+
+/// How often a ready node is checked, and how long one check may take.
+const CHECK_INTERVAL: Duration = Duration::from_secs(1);
+
+/// Shared by everybody who must know.
+#[derive(Clone, Default)]
+pub struct Readiness(Arc<State>);
+
+#[derive(Default)]
+struct State {
+    ready: AtomicBool,
+    was_ready: AtomicBool,
+    leaving: AtomicBool,
+    waits: Waits,
+    strangers: Mutex<Vec<String>>,
+    changed: Notify,
+}
+
+impl Readiness {
+    /// What the node waits for as long as it is not ready.
+    pub fn waits(&self) -> &Waits {
+        &self.0.waits
+    }
+
+    /// Seeds that were found to belong to another cluster.
+    pub(crate) fn strangers(&self) -> Vec<String> {
+        self.0.strangers.lock().clone()
+    }
+
+    pub(crate) fn set_strangers(&self, seeds: Vec<String>) {
+        *self.0.strangers.lock() = seeds;
+    }
+
+    /// What `/health/ready` says.
+    pub fn text(&self) -> String {
+        if self.is_ready() {
+            return "ready\n".to_owned();
+        }
+        let leaving = self.0.leaving.load(Ordering::Acquire);
+        let reason = match self.0.waits.reason() {
+            _ if leaving => ": the node is leaving".to_owned(),
+            Some(reason) => format!(": {reason}"),
+            None => String::new(),
+        };
+        format!("not ready{reason}\n")
+    }
+
+    /// Whether clients should come.
+    pub fn is_ready(&self) -> bool {
+        self.0.ready.load(Ordering::Acquire) && !self.0.leaving.load(Ordering::Acquire)
+    }
+
+    /// Whether clients that come are served: once the node was ready, always.
+    pub(crate) fn may_serve(&self) -> bool {
+        self.0.was_ready.load(Ordering::Acquire)
+    }
+
+    /// The node is going away, and will not be ready again.
+    pub fn lost(&self) {
+        self.0.leaving.store(true, Ordering::Release);
+        self.0.changed.notify_waiters();
+    }
+
+    fn set(&self, ready: bool) {
+        if ready {
+            self.0.waits.end();
+        }
+        self.0.was_ready.fetch_or(ready, Ordering::AcqRel);
+        self.0.ready.store(ready, Ordering::Release);
+        self.0.changed.notify_waiters();
+    }
+
+    /// Follows the outcome of a check; `failures` counts those that failed in a row.
+    fn checked(&self, passed: bool, failures: &mut u32) {
+        *failures = if passed { 0 } else { failures.saturating_add(1) };
+        let was = self.0.ready.load(Ordering::Acquire);
+        if passed && !was {
+            tracing::info!("ready again");
+            self.set(true);
+        } else if *failures >= FAILURES_MAX && was {
+            tracing::warn!("not ready: this node cannot follow the catalog");
+            self.set(false);
+        }
+    }
+
+    /// The standard gRPC health service, which says the same.
+    pub(crate) async fn grpc_health(&self, end: CancellationToken) -> tonic::service::Routes {
+        let (reporter, service) = tonic_health::server::health_reporter();
+        reporter.set_service_status("", ServingStatus::NotServing).await;
+        let state = self.clone();
+        tokio::spawn(end.run_until_cancelled_owned(async move {
+            loop {
+                let changed = state.0.changed.notified();
+                tokio::pin!(changed);
+                // From here on no change is missed.
+                changed.as_mut().enable();
+                let status = if state.is_ready() {
+                    ServingStatus::Serving
+                } else {
+                    ServingStatus::NotServing
+                };
+                reporter.set_service_status("", status).await;
+                changed.await;
+            }
+        }));
+        tonic::service::Routes::new(service)
+    }
+}
+
+/// A node that starts, and what it takes to become ready.
+pub(crate) struct Starting {
+    /// What it is to become.
+    pub readiness: Readiness,
+    /// The outside world.
+    pub env: Env,
+    /// Where other nodes may be found.
+    pub seeds: Vec<String>,
+    /// Who this node is.
+    pub me: NodeRecord,
+    /// Its replica of the catalog.
+    pub catalog: Arc<CatalogView>,
+    /// Its way to the catalog's leader.
+    pub router: Arc<Router>,
+    /// Its connections.
+    pub peers: Arc<Peers>,
+    /// How many nodes founded the cluster, if this one was among them.
+    pub founders: usize,
+}
+
+impl Starting {
+    /// Works until this node is ready, then checks until `end` that it still is.
+    ///
+    /// # Errors
+    /// If the cluster refuses this node.
+    pub(crate) async fn achieve(self, end: CancellationToken) -> anyhow::Result<()> {
+        match end.run_until_cancelled(self.become_known()).await {
+            Some(known) => known?,
+            None => return Ok(()),
+        }
+        self.readiness.set(true);
+        tracing::info!(node = self.me.node_id, "ready");
+        end.run_until_cancelled(self.keep_checking()).await;
+        Ok(())
+    }
+
+    /// Returns once the catalog here is up to date and has this node and all founders.
+    async fn become_known(&self) -> anyhow::Result<()> {
+        loop {
+            let caught_up = tokio::select! {
+                // Once it has caught up, nobody has to be looked for.
+                biased;
+                caught_up = self.catalog.catch_up(Duration::MAX) => caught_up,
+                refused = self.look_for_members() => return Err(refused),
+            };
+            if caught_up.is_ok() {
+                match self.missing().await? {
+                    Missing::Nothing => return Ok(()),
+                    // The next look at the catalog tells whether the record is there.
+                    Missing::Look => continue,
+                    Missing::Others(reason) => self.readiness.waits().wait(reason),
+                }
+            }
+            tokio::time::sleep(RETRY_PAUSE).await;
+        }
+    }
+
+    /// Greets the seeds until one refuses this node: addresses may have changed since it last ran,
+    /// all of them at once, too.
+    async fn look_for_members(&self) -> anyhow::Error {
+        loop {
+            if let Err(refused) = self.find_members().await {
+                return refused;
+            }
+            let reason = leaderless(&self.catalog, &self.peers);
+            self.readiness.waits().wait(reason);
+            tokio::time::sleep(LOOK_PAUSE).await;
+        }
+    }
+
+    async fn find_members(&self) -> anyhow::Result<()> {
+        let catalog = Some(&self.catalog);
+        find_members(&self.env, &self.seeds, &self.me, &self.peers, catalog).await
+    }
+
+    /// Registers this node if its record is missing, else looks for the founders.
+    async fn missing(&self) -> anyhow::Result<Missing> {
+        if levels::is_registered(&self.catalog, &self.me) {
+            // With fewer nodes known, a queue would get too few replicas.
+            let known = self.catalog.read(|c| c.nodes().count() + c.removed());
+            let founders = self.founders;
+            return Ok(if known >= founders {
+                Missing::Nothing
+            } else {
+                Missing::Others(format!("{known} of {founders} bootstrap nodes have started"))
+            });
+        }
+        match register(&self.router, levels::registration(&self.catalog, &self.me)).await {
+            Ok(()) => Ok(Missing::Look),
+            Err(Registration::Removed(reason)) => Err(Removed(reason).into()),
+            Err(Registration::Refused(reason)) => {
+                anyhow::bail!("the cluster rejected this node: {reason}")
+            }
+            Err(Registration::NotNow(reason)) => Ok(Missing::Others(format!(
+                "the catalog rejected this node's registration: {reason}"
+            ))),
+        }
+    }
+
+    /// Checks whether the node is still ready. Never returns: a node that was taken out of the
+    /// cluster has nothing to do but to wait for its end.
+    async fn keep_checking(&self) {
+        check(&self.readiness, &self.catalog, || self.find_members()).await;
+        tracing::warn!("this node was removed from the cluster; it is idle and can be stopped");
+        self.readiness.lost();
+        std::future::pending::<()>().await;
+    }
+}
+
+/// What the catalog lacks before this node is ready.
+enum Missing {
+    Nothing,
+    /// This node's record was just written.
+    Look,
+    /// Something that others have to do; the reason is for an operator.
+    Others(String),
+}
+
+/// A replica that cannot learn from the leader how far the catalog is, or cannot get there, is
+/// stale: perhaps others have moved, and their seeds know. Returns when the catalog says that this
+/// node was removed.
+async fn check<F: Future<Output = anyhow::Result<()>>>(
+    readiness: &Readiness,
+    catalog: &CatalogView,
+    find_members: impl Fn() -> F,
+) {
+    let me = catalog.group().me().0;
+    let mut interval = catalog.group().cadence().every(CHECK_INTERVAL);
+    let mut failures = 0;
+    loop {
+        interval.tick().await;
+        let is_stalled = catalog.group().is_log_stalled();
+        let passed = !is_stalled && catalog.catch_up(CHECK_INTERVAL).await.is_ok();
+        readiness.checked(passed, &mut failures);
+        if failures >= FAILURES_MAX {
+            readiness.waits().wait(match is_stalled {
+                true => "the disk is full, and the log cannot accept entries".to_owned(),
+                false => leaderless(catalog, catalog.peers()),
+            });
+        }
+        if catalog.read(|c| c.is_removed(me)) {
+            return;
+        }
+        // Who says that it was removed knows it before this node's catalog does.
+        if failures >= FAILURES_MAX && find_members().await.is_err() {
+            return;
+        }
+    }
+}
+
+/// Why a catalog that does not catch up may not.
+fn leaderless(catalog: &CatalogView, peers: &Peers) -> String {
+    let group = catalog.group();
+    let (voters, _) = group.members();
+    let away = voters.iter().filter(|node| !peers.is_connected(**node));
+    let away = away.map(|node| {
+        let address = peers
+            .address(*node)
+            .unwrap_or_else(|| "address unknown".to_owned());
+        format!("node {node} ({address})")
+    });
+    let away: Vec<String> = away.collect();
+    let leader = match group.leadership().leader {
+        Some(leader) => format!("waiting for the catalog's leader, node {leader}"),
+        None => "waiting for the catalog to elect a leader".to_owned(),
+    };
+    if away.is_empty() {
+        return leader;
+    }
+    format!("{leader}; no connection to {}", away.join(", "))
+}
+
+/// The cluster has taken this node out.
+#[derive(Debug, thiserror::Error)]
+#[error("the cluster rejected this node: {0}")]
+pub(crate) struct Removed(String);
+
+/// Asks the seeds who they are: addresses may have changed since this node last ran, and the
+/// catalog may have gone on without this node.
+///
+/// # Errors
+/// If one says that this node was taken out of the cluster.
+pub(crate) async fn find_members(
+    env: &Env,
+    seeds: &[String],
+    me: &NodeRecord,
+    peers: &Arc<Peers>,
+    catalog: Option<&Arc<CatalogView>>,
+) -> anyhow::Result<()> {
+    let seeds: Vec<&str> = seeds.iter().map(String::as_str).collect();
+    for (_, answer) in greet_all(env, &seeds, me).await {
+        if let Ok((reply, record)) = answer
+            && reply.cluster == peers.cluster()
+            && record.node_id != me.node_id
+        {
+            if !reply.refusal.is_empty() {
+                return Err(Removed(reply.refusal).into());
+            }
+            peers.told_address(NodeId(record.node_id), &record.peer_address);
+            if let Some(catalog) = catalog {
+                catalog.group().heard_of_epoch(reply.catalog_epoch);
+            }
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+
+    use super::*;
+
+    #[test]
+    fn readiness_follows_the_checks_until_the_node_leaves() {
+        let readiness = Readiness::default();
+        let mut failures = 0;
+        assert!(!readiness.is_ready() && !readiness.may_serve());
+        readiness.set(true);
+        for passed in [false, false, true, false, false] {
+            readiness.checked(passed, &mut failures);
+            assert!(readiness.is_ready(), "never three failures in a row");
+        }
+        readiness.checked(false, &mut failures);
+        assert!(!readiness.is_ready() && readiness.may_serve());
+        readiness.checked(true, &mut failures);
+        assert!(readiness.is_ready());
+        readiness.lost();
+        readiness.checked(true, &mut failures);
+        assert!(!readiness.is_ready() && readiness.may_serve());
+    }
+}
