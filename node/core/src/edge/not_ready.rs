@@ -11,9 +11,9 @@ use hyper::body::Incoming;
 use raft::env::Env;
 use tokio_util::sync::CancellationToken;
 
-use super::http::{Port, Stop, cors, early, request_id, serve};
+use super::http::{Port, Stop, cors, early, serve};
 use crate::config::Origins;
-use crate::service::Registry;
+use crate::service::{Registry, random_id};
 
 /// Refuses every request that comes in by `port`, as long as it is polled.
 pub async fn refuse(env: &Env, registry: &Arc<dyn Registry>, port: &Port, origins: &Origins) {
@@ -36,7 +36,7 @@ fn answer(
     origins: &Origins,
     request: Request<Incoming>,
 ) -> Response<Body> {
-    let request_id = request_id(env);
+    let request_id = random_id(env).to_string();
     let (head, body) = request.into_parts();
     let unavailable = || {
         registry

@@ -34,7 +34,7 @@ pub use backend::Backend;
 pub use dispatch::{Context, Dispatch, Output, Streamed};
 pub(crate) use management::ManagementCall;
 pub(crate) use request::invocation;
-pub use request::{Call, Operation, Request, Waited, fresh_invocation};
+pub use request::{Call, Operation, Request, Waited, fresh_invocation, random_id};
 
 /// The response to a request, once it is ready.
 pub type Responding<'a> = BoxFuture<'a, Response<Body>>;

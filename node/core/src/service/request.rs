@@ -6,6 +6,7 @@ use std::time::Duration;
 use api_wire::endpoint::Endpoint;
 use api_wire::error::{self, ApiError};
 use api_wire::protocol::{self, Input, OperationSpec};
+use api_wire::types::MessageId;
 use bytes::Bytes;
 use http::request::Parts;
 use raft::env::Env;
@@ -129,4 +130,11 @@ pub fn fresh_invocation(env: &Env) -> Bytes {
     key[..8].copy_from_slice(&env.random.next_u64().to_le_bytes());
     key[8..].copy_from_slice(&env.random.next_u64().to_le_bytes());
     Bytes::copy_from_slice(&key)
+}
+
+/// A random UUID (RFC 9562, version 4), such as a request's id.
+pub fn random_id(env: &Env) -> MessageId {
+    let random = u128::from(env.random.next_u64()) << 64 | u128::from(env.random.next_u64());
+    let id = uuid::Builder::from_random_bytes(random.to_be_bytes());
+    MessageId(id.into_uuid().into_bytes())
 }

@@ -7,13 +7,11 @@ use std::time::Duration;
 use api_wire::endpoint::Scheme;
 use api_wire::error::{self, ApiError, ErrorSpec};
 use api_wire::protocol::Body;
-use api_wire::types::MessageId;
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::request::Parts;
 use http::{Request, Response};
 use hyper::body::Incoming;
-use raft::env::Env;
 use raft::planted::{Bug, planted};
 use tokio::sync::Semaphore;
 use tokio::time::Instant;
@@ -102,7 +100,7 @@ impl Frontend {
     async fn answer(&self, request: Request<Incoming>) -> Response<Body> {
         let begun = Instant::now();
         let _started = self.metrics.started();
-        let request_id = request_id(&self.services.backend().env);
+        let request_id = service::random_id(&self.services.backend().env).to_string();
         let (head, body) = request.into_parts();
         let mut simple = cors::preflight(&head, &request_id);
         if simple.is_none()
@@ -276,11 +274,4 @@ impl Answered {
             waited: Duration::ZERO,
         }
     }
-}
-
-/// A new request's id: a random UUID.
-pub(crate) fn request_id(env: &Env) -> String {
-    let (a, b) = (env.random.next_u64(), env.random.next_u64());
-    let (a, b) = (a & !0xf000 | 0x4000, b & !(0b11 << 62) | 0b10 << 62);
-    MessageId((u128::from(a) << 64 | u128::from(b)).to_be_bytes()).to_string()
 }

@@ -17,7 +17,7 @@ use api_wire::error::{self, ApiError};
 use api_wire::types::MessageId;
 use bytes::Bytes;
 use node_core::service::create::create_once_free;
-use node_core::service::{change_attributes, fresh_invocation};
+use node_core::service::{change_attributes, random_id};
 use prost::Message;
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, CreateResource, RefusalReason, ResourceKey, ResourceType,
@@ -196,7 +196,7 @@ pub(super) async fn create_platform_endpoint(
 ) -> Result<create_platform_endpoint::Output> {
     let missing = errors::application_does_not_exist;
     let application = find_application(context, &input.application, missing).await?;
-    let id = new_id(context);
+    let id = random_id(&context.backend.env);
     let written = put_item(context, &application, put(id, 0, input.attributes.clone()));
     let endpoint = match written.await? {
         Ok(_) => EndpointRef::new(input.application, id),
@@ -212,15 +212,6 @@ pub(super) async fn create_platform_endpoint(
     Ok(create_platform_endpoint::Output {
         endpoint_arn: endpoint,
     })
-}
-
-/// A random UUID (RFC 9562, version 4).
-fn new_id(context: &Context<'_>) -> MessageId {
-    let random = fresh_invocation(&context.backend.env);
-    let mut id: [u8; 16] = random.as_ref().try_into().unwrap_or_default();
-    id[6] = id[6] & 0x0f | 0x40;
-    id[8] = id[8] & 0x3f | 0x80;
-    MessageId(id)
 }
 
 pub(super) async fn list_endpoints_by_platform_application(
