@@ -3,6 +3,8 @@
 //! Production hands in the real ones ([`real`]), the simulation hands in turmoil's. Code in this
 //! workspace never calls `SystemTime::now`, a random generator, `std::fs` or `tokio::net` on its
 //! own (timers may use `tokio::time`, which simulation controls).
+//!
+//! [`Backoff`] and [`RateLimiter`] are here so that every crate paces itself on that clock.
 
 use std::future::Future;
 use std::net::SocketAddr;
@@ -18,19 +20,23 @@ use raft_types::Millis;
 use raft_types::level::Level;
 
 mod acceptor;
+mod backoff;
 mod caller;
 pub mod histogram;
 mod host;
 mod io;
 pub mod probe;
+mod rate_limiter;
 pub mod real;
 pub mod tls;
 
 pub use self::io::{Blocking, Io, Job, READS_MAX, ReadStats};
 pub use acceptor::{Accepted, Acceptor, Crowd};
+pub use backoff::Backoff;
 pub use caller::Caller;
 pub use host::{Host, NoHost, ProcessUsage, Space, StandstillStats};
 pub use raft_types::DiskFile;
+pub use rate_limiter::RateLimiter;
 
 /// Everything a node needs from outside, cheap to clone.
 #[derive(Clone)]

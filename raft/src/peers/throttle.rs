@@ -6,10 +6,12 @@ use std::time::Duration;
 use tokio::sync::Mutex;
 use tokio::time::Instant;
 
+use crate::env::RateLimiter;
+
 /// Whoever is about to send waits here until what was sent before has had its time.
 pub struct Throttle {
     bytes_per_second: u64,
-    free_at: Mutex<Instant>,
+    limiter: Mutex<RateLimiter>,
     passed: AtomicU64,
 }
 
@@ -18,7 +20,7 @@ impl Throttle {
     pub fn new(bytes_per_second: u64) -> Throttle {
         Throttle {
             bytes_per_second,
-            free_at: Mutex::new(Instant::now()),
+            limiter: Mutex::default(),
             passed: AtomicU64::new(0),
         }
     }
@@ -38,10 +40,10 @@ impl Throttle {
     }
 
     async fn wait(&self, bytes: usize) {
-        let mut free_at = self.free_at.lock().await;
-        tokio::time::sleep_until(*free_at).await;
+        let mut limiter = self.limiter.lock().await;
+        limiter.wait().await;
         let takes = bytes as f64 / self.bytes_per_second as f64;
-        *free_at = Instant::now() + Duration::from_secs_f64(takes);
+        limiter.charge(Instant::now(), Duration::from_secs_f64(takes));
     }
 }
 

@@ -8,13 +8,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use parking_lot::Mutex;
+use raft::env::Backoff;
 use raft::group::Group;
 use raft::types::{GroupId, NodeId};
 use tokio::time::Instant;
 
-/// The pause after a step that failed, and the longest one, after several in a row.
-const PAUSE: Duration = Duration::from_millis(250);
-const PAUSE_MAX: Duration = Duration::from_secs(30);
+/// The pauses after steps that failed in a row.
+const PAUSES: Backoff = Backoff::new(Duration::from_millis(250), Duration::from_secs(30));
 
 /// A state that was begun anew so often does not get there.
 const RESTARTS_MAX: u32 = 5;
@@ -129,9 +129,8 @@ impl Stalls {
     pub fn failed(&self, group: GroupId, reason: String, now: Instant) {
         if let Some(known) = self.0.lock().get_mut(&group) {
             known.reason = reason;
-            let pause = PAUSE.saturating_mul(2_u32.saturating_pow(known.failures));
+            known.due = now + PAUSES.pause(known.failures);
             known.failures = known.failures.saturating_add(1);
-            known.due = now + pause.min(PAUSE_MAX);
         }
     }
 
@@ -243,7 +242,7 @@ mod tests {
             stalls.failed(GROUP, "no majority".to_owned(), now);
             let began = now;
             while !stalls.look(GROUP, seen(1, &[], None), now) {
-                now += PAUSE;
+                now += PAUSES.pause(0);
             }
             pauses.push(now.duration_since(began).as_millis());
         }

@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use raft::command::shard::{ReadRecords, Records, ShardRefusal, Subscription};
+use raft::env::RateLimiter;
 use raft::types::GroupId;
 use tokio::time::Instant;
 
@@ -16,6 +17,8 @@ use tokio::time::Instant;
 const CALLS: u32 = 5;
 /// Bytes in a second. A single call may give more; then the next ones wait for it.
 pub(crate) const BYTES_PER_SECOND: u64 = 2 << 20;
+/// Readers may be this far ahead of their rates.
+pub const BURST: Duration = Duration::from_secs(1);
 /// AWS: a consumer can take over its own subscription once that is so old.
 const TAKEN_OVER_AFTER_MS: u64 = 5_000;
 /// A subscription reads more often than this.
@@ -26,40 +29,10 @@ const FORGOTTEN_AFTER: Duration = Duration::from_secs(15);
 pub(super) struct Readers(Mutex<BTreeMap<GroupId, OfShard>>);
 
 struct OfShard {
-    calls: Bucket,
-    bytes: Bucket,
+    calls: RateLimiter,
+    bytes: RateLimiter,
     subscriptions: Vec<(Subscription, Instant)>,
     used: Instant,
-}
-
-/// Fills with what is given, and runs out as time goes by: it has room for a second's worth.
-#[derive(Clone, Copy, Debug)]
-pub struct Bucket {
-    empty_at: Instant,
-}
-
-impl Bucket {
-    /// An empty one.
-    pub fn new() -> Bucket {
-        Bucket {
-            empty_at: Instant::now(),
-        }
-    }
-
-    /// Puts in what takes so long to run out.
-    pub fn fill(&mut self, content: Duration) {
-        self.empty_at = self.empty_at.max(Instant::now()) + content;
-    }
-
-    /// After how long there is room again.
-    pub fn room_in(&self) -> Duration {
-        let full = Instant::now() + Duration::from_secs(1);
-        self.empty_at.saturating_duration_since(full)
-    }
-
-    fn has_room(&self) -> bool {
-        self.empty_at < Instant::now() + Duration::from_secs(1)
-    }
 }
 
 /// How long a shard needs to give this many bytes at its read limit.
@@ -77,10 +50,11 @@ impl Readers {
             if let Some(subscription) = question.subscription {
                 return readers.subscribe(subscription);
             }
-            if !readers.calls.has_room() || !readers.bytes.has_room() {
+            let now = Instant::now();
+            if readers.calls.backlog(now).max(readers.bytes.backlog(now)) >= BURST {
                 return Err(ShardRefusal::Throttled);
             }
-            readers.calls.fill(Duration::from_secs(1) / CALLS);
+            readers.calls.charge(now, Duration::from_secs(1) / CALLS);
             Ok(())
         })
     }
@@ -98,7 +72,7 @@ impl Readers {
         }
         if question.is_limited {
             let given = of_bytes(bytes(records));
-            self.with(shard, |readers| readers.bytes.fill(given));
+            self.with(shard, |readers| readers.bytes.charge(Instant::now(), given));
         }
         Ok(())
     }
@@ -110,8 +84,8 @@ impl Readers {
             shards.retain(|_, readers| readers.used + FORGOTTEN_AFTER > now);
         }
         let readers = shards.entry(shard).or_insert_with(|| OfShard {
-            calls: Bucket::new(),
-            bytes: Bucket::new(),
+            calls: RateLimiter::default(),
+            bytes: RateLimiter::default(),
             subscriptions: Vec::new(),
             used: now,
         });

@@ -8,13 +8,12 @@ use parking_lot::MutexGuard;
 use tokio::time::Instant;
 
 use super::{Replica, State, next_index};
+use crate::env::Backoff;
 use crate::group::types::SnapshotMeta;
 use crate::group::unwritten::Unwritten;
 
-/// After a checkpoint for which there was no space, none is tried for so long. The pause doubles so
-/// often at most.
-const NO_SPACE_PAUSE: Duration = Duration::from_secs(10);
-const NO_SPACE_DOUBLED_MAX: u32 = 4;
+/// Pauses after checkpoints for which there was no space.
+const NO_SPACE: Backoff = Backoff::new(Duration::from_secs(10), Duration::from_secs(160));
 
 impl Replica {
     /// How many entries a durable checkpoint covers.
@@ -25,7 +24,7 @@ impl Replica {
     /// There was no space for a checkpoint: each attempt would write much for nothing.
     pub(in crate::group) fn pause_for_space(&self) {
         let times = self.no_space_times.fetch_add(1, Ordering::Relaxed);
-        let pause = NO_SPACE_PAUSE * 2_u32.pow(times.min(NO_SPACE_DOUBLED_MAX));
+        let pause = NO_SPACE.pause(times);
         *self.no_space_until.lock() = Some(Instant::now() + pause);
     }
 

@@ -8,14 +8,13 @@ use tokio::sync::mpsc;
 use tokio::time::timeout;
 
 use super::{Ends, Shared};
-use crate::env::Env;
+use crate::env::{Backoff, Env};
 use crate::level::Level;
 use crate::peers::pb::{self, Frame, Frames};
 use crate::peers::{CONNECT_TIMEOUT, direct, level};
 
-/// Waits between connection attempts: the first, doubled up to the last.
-const RECONNECT_FIRST: Duration = Duration::from_millis(20);
-const RECONNECT_LAST: Duration = Duration::from_millis(500);
+/// Pauses between connection attempts.
+const RECONNECT: Backoff = Backoff::new(Duration::from_millis(20), Duration::from_millis(500));
 /// How long a node may take to accept a stream. At an old address something else may listen that
 /// takes the connection and never answers, such as the node's own API.
 const OPEN_TIMEOUT: Duration = Duration::from_secs(3);
@@ -29,16 +28,16 @@ pub(super) async fn keep_connected(
     shared: Arc<Shared>,
     mut queue: mpsc::Receiver<Frame>,
 ) {
-    let mut pause = RECONNECT_FIRST;
+    let mut pause = RECONNECT.pause(0);
     loop {
         let address = shared.address.lock().current().unwrap_or_default().to_owned();
         match exchange(&env, &ends, &address, &shared, &mut queue).await {
-            Ok(()) => pause = RECONNECT_FIRST,
-            Err(_) if shared.connected.load(Ordering::Relaxed) => pause = RECONNECT_FIRST,
+            Ok(()) => pause = RECONNECT.pause(0),
+            Err(_) if shared.connected.load(Ordering::Relaxed) => pause = RECONNECT.pause(0),
             Err(error) => {
                 tracing::debug!(node = %ends.node, %address, %error, "no stream to peer");
                 shared.address.lock().failed(&address);
-                pause = (pause * 2).min(RECONNECT_LAST);
+                pause = RECONNECT.next(pause);
             }
         }
         shared.connected.store(false, Ordering::Relaxed);

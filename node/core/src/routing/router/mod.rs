@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use parking_lot::Mutex;
+use raft::env::Backoff;
 use raft::group::{COMMAND_BYTES_MAX, ProposeError};
 use raft::groups::Groups;
 use raft::machine::Reply;
@@ -32,10 +33,9 @@ mod target;
 /// How long a node is trusted to answer a command, beyond the time a receive may wait. Then the
 /// command is sent again, to whoever leads by then.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(2);
-/// Pause before the first retry while a group has no leader. It doubles up to `DOUBLED_MAX` times,
-/// so that retries leave the node time for elections.
-const RETRY_PAUSE: Duration = Duration::from_millis(20);
-const DOUBLED_MAX: u32 = 3;
+/// Pauses between retries while a group has no leader. They grow, so that retries leave the node
+/// time for elections.
+const RETRY: Backoff = Backoff::new(Duration::from_millis(20), Duration::from_millis(160));
 
 /// Why a command has no reply.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -215,8 +215,7 @@ impl Router {
             let free = self.leaderless.try_acquire();
             *place = Some(free.map_err(|_| RouteError::Unavailable(command.group))?);
         }
-        self.pause(command, RETRY_PAUSE * 2_u32.pow(attempt.min(DOUBLED_MAX)))
-            .await;
+        self.pause(command, RETRY.pause(attempt)).await;
         Ok(())
     }
 
@@ -400,7 +399,7 @@ impl Router {
             if begun.elapsed() > self.patience || self.was_deleted(group) {
                 break;
             }
-            tokio::time::sleep(RETRY_PAUSE).await;
+            tokio::time::sleep(RETRY.pause(0)).await;
         }
         None
     }

@@ -14,15 +14,15 @@ use std::time::Duration;
 use futures::FutureExt;
 use node_journal::{Journal, Kind};
 use parking_lot::Mutex;
+use raft::env::Backoff;
 use raft::types::GroupId;
 use tokio::time::Instant;
 
 use super::after;
 use crate::metrics::Panics;
 
-/// The pause after a group's first panic. It doubles with each further one.
-const PAUSE_MIN: Duration = Duration::from_secs(1);
-const PAUSE_MAX: Duration = Duration::from_secs(60);
+/// The pauses after a group's panics.
+const PAUSES: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(60));
 /// A group that has not panicked for this long starts again with the shortest pause.
 const MEMORY: Duration = Duration::from_secs(600);
 
@@ -108,7 +108,7 @@ impl Guard {
         let (until, pause) = paused.entry(group).or_insert((now, Duration::ZERO));
         // Work that was already under way does not lengthen a pause.
         if *until <= now {
-            *pause = pause.saturating_mul(2).clamp(PAUSE_MIN, PAUSE_MAX);
+            *pause = PAUSES.next(*pause);
             *until = after(now, *pause);
         }
         *pause

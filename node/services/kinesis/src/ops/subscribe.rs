@@ -14,12 +14,13 @@ use futures::Stream;
 use futures::stream::unfold;
 use node_core::routing::catalog::Partition;
 use node_core::routing::internal_client::InternalClient;
-use node_core::routing::readers::{self, Bucket};
+use node_core::routing::readers;
 use node_core::routing::router::RouteError;
 use node_core::service::Streamed;
 use raft::command::catalog::ShardRecord;
 use raft::command::shard as pb;
 use raft::command::shard::{ReadRecords, Records};
+use raft::env::RateLimiter;
 use raft::planted::{Bug, planted};
 use tokio::time::Instant;
 
@@ -64,7 +65,7 @@ struct Subscription {
     partition: Option<Partition>,
     question: ReadRecords,
     /// What it was given in the last second, if that has a limit.
-    given: Option<Bucket>,
+    given: Option<RateLimiter>,
     until: Instant,
     /// How long the next event waits for records. The first one does not: a consumer that begins
     /// at `LATEST` cannot resume without a gap before it has an event.
@@ -109,7 +110,7 @@ async fn begin(context: &Context<'_>, input: Input) -> Result<Subscription> {
         streams: context.service.streams.clone(),
         consumer: input.consumer,
         partition: partition.cloned(),
-        given: context.service.config.limits_shards.then(Bucket::new),
+        given: context.service.config.limits_shards.then(RateLimiter::default),
         silence: Duration::ZERO,
         shard: shard.clone(),
         question: ReadRecords {
@@ -170,7 +171,7 @@ impl Subscription {
             }
         }
         if let Some(given) = &self.given {
-            tokio::time::sleep(given.room_in()).await;
+            tokio::time::sleep(given.backlog(Instant::now()).saturating_sub(readers::BURST)).await;
         }
         let left = self.until.saturating_duration_since(Instant::now());
         if left.is_zero() {
@@ -202,7 +203,7 @@ impl Subscription {
         let span = read.span.unwrap_or_default();
         let behind = reading::behind(&read, &span);
         if let Some(given) = &mut self.given {
-            given.fill(readers::of_bytes(readers::bytes(&read)));
+            given.charge(Instant::now(), readers::of_bytes(readers::bytes(&read)));
         }
         let stream = stream_key(&self.consumer.stream);
         let shard = ShardId(self.shard.number);

@@ -13,6 +13,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use parking_lot::Mutex;
+use raft::env::{Backoff, RateLimiter};
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
@@ -84,8 +85,8 @@ struct State {
     calls_max: Option<usize>,
     /// Since when the running calls have gone without an answer.
     silent_since: Option<Instant>,
-    /// The target gets no call before this time.
-    opens: Option<Instant>,
+    /// The target gets no call while this has a backlog.
+    rate: RateLimiter,
     failures: u32,
     outage: Option<Outage>,
     pause: Duration,
@@ -200,14 +201,13 @@ impl Call<'_> {
     /// failure is the first of a series.
     pub fn failed(self, reason: &str, retry_after: Duration) -> bool {
         let (mut state, now) = (self.lane.state.lock(), Instant::now());
-        let factor = if self.is_probe { 2 } else { 1 };
-        state.pause = state
-            .pause
-            .saturating_mul(factor)
-            .min(self.pause_max)
-            .max(PAUSE_MIN);
+        let backoff = Backoff::new(PAUSE_MIN, self.pause_max);
+        state.pause = match self.is_probe {
+            true => backoff.next(state.pause),
+            false => backoff.clamp(state.pause),
+        };
         state.failures = state.failures.saturating_add(1);
-        state.opens = state.opens.max(Some(after(now, retry_after)));
+        state.rate.hold(now, retry_after);
         state.outage = Some(Outage {
             first: state.outage.as_ref().map_or(now, |outage| outage.first),
             last: now,
@@ -232,9 +232,9 @@ impl State {
 
     /// Reserves the next start of a call that the rate allows.
     fn next_start(&mut self, now: Instant, per_second_max: Option<u32>) -> Instant {
-        let start = self.opens.map_or(now, |opens| opens.max(now));
+        let start = after(now, self.rate.backlog(now));
         if let Some(gap) = per_second_max.and_then(|n| Duration::from_secs(1).checked_div(n)) {
-            self.opens = Some(after(start, gap));
+            self.rate.charge(now, gap);
         }
         start
     }
@@ -278,7 +278,7 @@ impl State {
             let calls_max = self.calls_max.unwrap_or(CALLS_MAX);
             if is_crowded { calls_max.min(2) } else { calls_max }
         };
-        self.messages >= messages_max || self.opens.is_some_and(|opens| opens > after(now, SLOW))
+        self.messages >= messages_max || self.rate.backlog(now) > SLOW
     }
 
     fn is_paused(&self, now: Instant) -> bool {
@@ -288,7 +288,7 @@ impl State {
     fn is_remembered(&self, now: Instant) -> bool {
         let is_recent = |outage: &Outage| now.duration_since(outage.last) < MEMORY;
         self.messages > 0
-            || self.opens.is_some_and(|opens| opens > now)
+            || !self.rate.backlog(now).is_zero()
             || self.outage.as_ref().is_some_and(is_recent)
     }
 }

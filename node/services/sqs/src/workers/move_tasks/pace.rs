@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use node_core::workers::frame::after;
+use raft::env::RateLimiter;
 use tokio::time::Instant;
 
 /// Messages that leave at a time.
@@ -14,7 +14,7 @@ const BATCHES_A_SECOND: f64 = 10.0;
 pub(super) struct Pace {
     /// Messages a second; none for as many as can.
     rate: Option<f64>,
-    next: Instant,
+    limiter: RateLimiter,
 }
 
 impl Pace {
@@ -23,7 +23,7 @@ impl Pace {
     pub(super) fn new(rate_max: u32, parts: usize) -> Pace {
         Pace {
             rate: (rate_max > 0).then(|| f64::from(rate_max) / parts.max(1) as f64),
-            next: Instant::now(),
+            limiter: RateLimiter::default(),
         }
     }
 
@@ -37,8 +37,9 @@ impl Pace {
     pub(super) async fn after(&mut self, messages: usize) {
         if let Some(rate) = self.rate {
             let share = messages as f64 / rate;
-            self.next = after(self.next.max(Instant::now()), Duration::from_secs_f64(share));
-            tokio::time::sleep_until(self.next).await;
+            self.limiter
+                .charge(Instant::now(), Duration::from_secs_f64(share));
+            self.limiter.wait().await;
         }
     }
 }
