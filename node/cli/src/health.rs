@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 use clap::Args;
-use node_core::http_client::fetch;
+use node_core::http_client;
 use raft::env::Env;
 
 /// Flags of `health`.
@@ -34,7 +34,7 @@ pub async fn check(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     };
     let asking = async {
         let stream = env.net.connect(&flags.admin).await?;
-        fetch::fetch(stream, fetch::get(&flags.admin, path)?).await
+        http_client::get(stream, &flags.admin, path, &[]).await
     };
     let answer = tokio::time::timeout(Duration::from_secs(flags.timeout_seconds), asking)
         .await

@@ -5,9 +5,8 @@ use anyhow::Context;
 use api_wire::types::AccountId;
 use bytes::Bytes;
 use http::{Request, Response, request};
-use http_body_util::{BodyExt, Full, Limited};
 use hyper::body::Incoming;
-use hyper::client::conn::http1::SendRequest;
+use node_core::http_client;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::Value;
 
@@ -24,7 +23,7 @@ const ANSWER_BYTES_MAX: usize = 32 << 20;
 
 /// A connection to an endpoint, for one call at a time.
 pub(crate) struct Connection {
-    sender: SendRequest<Full<Bytes>>,
+    http: http_client::Connection,
     host: String,
     signer: Signer,
 }
@@ -142,11 +141,7 @@ impl Connection {
     ) -> anyhow::Result<Bytes> {
         let answer = self.ask_for(service, request, body).await?;
         let status = answer.status();
-        let body = Limited::new(answer.into_body(), ANSWER_BYTES_MAX).collect().await;
-        let body = body
-            .map_err(|error| anyhow::anyhow!(error))
-            .context("the response was cut off")?
-            .to_bytes();
+        let body = http_client::read_body(answer.into_body(), ANSWER_BYTES_MAX).await?;
         let text = || String::from_utf8_lossy(&body);
         anyhow::ensure!(status.is_success(), "{status}: {}", text());
         Ok(body)
@@ -160,8 +155,7 @@ impl Connection {
     ) -> anyhow::Result<Response<Incoming>> {
         let mut request = request.header("host", &self.host).body(body)?;
         self.signer.sign(service, &mut request)?;
-        self.sender.ready().await?;
-        Ok(self.sender.send_request(request.map(Full::from)).await?)
+        self.http.send(request).await
     }
 
     /// The same with values. Operations without an output give none.

@@ -6,9 +6,7 @@ use std::sync::Arc;
 use anyhow::{Context, bail};
 use clap::Args;
 use http::Uri;
-use hyper::client::conn::http1::handshake;
-use hyper_util::rt::TokioIo;
-use node_core::trust;
+use node_core::{http_client, trust};
 use raft::env::Env;
 use tokio::sync::OnceCell;
 use tokio_rustls::TlsConnector;
@@ -80,11 +78,8 @@ impl Target {
             let failed = || format!("the TLS handshake with {address} failed; {advice}");
             stream = Box::new(secured.await.with_context(failed)?);
         }
-        let (sender, connection) = handshake(TokioIo::new(stream)).await?;
-        // It ends with the sender, and what breaks it breaks the call, too.
-        tokio::spawn(connection);
         Ok(Connection {
-            sender,
+            http: http_client::Connection::open(stream).await?,
             host: authority.as_str().to_owned(),
             signer: Signer {
                 credentials: profile.credentials(),

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 use clap::Args;
-use node_core::http_client::fetch;
+use node_core::http_client;
 use raft::env::Env;
 use serde_json::Value;
 use tokio::time::Instant;
@@ -68,7 +68,7 @@ async fn nodes(env: &Env, admin: &str) -> anyhow::Result<Vec<String>> {
 async fn page(env: &Env, admin: &str, path: &str) -> anyhow::Result<String> {
     let asking = async {
         let stream = env.net.connect(admin).await?;
-        fetch::fetch(stream, fetch::get(admin, path)?).await
+        http_client::get(stream, admin, path, &[]).await
     };
     let answer = tokio::time::timeout(TIMEOUT, asking).await;
     let answer = answer

@@ -1,4 +1,5 @@
-//! Sends requests to HTTP endpoints.
+//! All outbound HTTP. Workers use [`Client`], which pools connections. Commands and status checks
+//! use a single [`Connection`], because they choose its TLS and must not have a request retried.
 //!
 //! Anyone who may subscribe chooses where nodes connect to. So a node connects to public addresses
 //! only, unless its operator allows others, and it follows no redirect: AWS follows none either.
@@ -11,7 +12,7 @@ use api_wire::foreign::Credentials;
 use bytes::Bytes;
 use http::header::{AUTHORIZATION, HeaderMap, HeaderValue};
 use http::{Method, Request, StatusCode, Uri};
-use http_body_util::{BodyExt, Full, Limited};
+use http_body_util::Full;
 use hyper_util::client::legacy::{Builder, Client as Pool};
 use hyper_util::rt::{TokioExecutor, TokioTimer};
 use raft::env::Net;
@@ -19,11 +20,12 @@ use ring::rand::SystemRandom;
 
 mod addresses;
 mod connect;
-pub mod fetch;
+mod connection;
 mod link;
 
 pub use connect::Identity;
 use connect::{Connect, Tls};
+pub use connection::{Connection, get, read_body};
 
 /// How long an endpoint may take to answer, as on AWS.
 pub const TIMEOUT: Duration = Duration::from_secs(15);
@@ -119,11 +121,11 @@ impl Client {
             let response = self.0.request(request).await.map_err(|error| reason(&error))?;
             let (head, body) = response.into_parts();
             // A connection can be used again only after this.
-            let body = Limited::new(body, ANSWER_BYTES_MAX).collect().await;
+            let body = read_body(body, ANSWER_BYTES_MAX).await;
             Ok(Answer {
                 status: head.status,
                 headers: head.headers,
-                body: body.map_or_else(|_| Bytes::new(), |body| body.to_bytes()),
+                body: body.unwrap_or_default(),
             })
         });
         let too_late = || Err(format!("no response within {} s", TIMEOUT.as_secs()));

@@ -6,15 +6,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context;
-use http::header::{ACCEPT, AUTHORIZATION};
-use node_core::http_client::fetch;
+use node_core::{http_client, trust};
 use raft::env::Env;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use tokio_rustls::TlsConnector;
-use tokio_rustls::rustls::crypto::ring;
+use tokio_rustls::rustls::pki_types::CertificateDer;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
-use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName};
 use tokio_rustls::rustls::{ClientConfig, RootCertStore};
 
 /// Where every pod finds its service account, unless it asked not to.
@@ -91,21 +89,16 @@ impl ApiServer {
         let token =
             String::from_utf8(self.read("token")?).context("the token is not valid UTF-8")?;
         let bare = self.host.trim_matches(['[', ']']);
-        let name = ServerName::try_from(bare.to_owned())
-            .context("the API server's host name is invalid")?;
+        let name = trust::name(bare).context("the API server's host name is invalid")?;
         let host = match bare.contains(':') {
             true => format!("[{bare}]:{}", self.port),
             false => format!("{bare}:{}", self.port),
         };
-        let mut request = fetch::get(&host, path)?;
         let bearer = format!("Bearer {}", token.trim());
-        request.headers_mut().insert(AUTHORIZATION, bearer.try_into()?);
-        request
-            .headers_mut()
-            .insert(ACCEPT, "application/json".try_into()?);
+        let headers = [("authorization", &*bearer), ("accept", "application/json")];
         let tls = TlsConnector::from(Arc::new(self.trust()?));
         let stream = tls.connect(name, self.env.net.connect(&host).await?).await?;
-        let answer = fetch::fetch(stream, request).await?;
+        let answer = http_client::get(stream, &host, path, &headers).await?;
         match answer.status() {
             http::StatusCode::NOT_FOUND => Ok(None),
             status if status.is_success() => Ok(Some(serde_json::from_slice(answer.body())?)),
@@ -121,11 +114,7 @@ impl ApiServer {
         for certificate in CertificateDer::pem_slice_iter(&self.read("ca.crt")?) {
             roots.add(certificate?)?;
         }
-        let config = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
-            .with_safe_default_protocol_versions()?
-            .with_root_certificates(roots)
-            .with_no_client_auth();
-        Ok(config)
+        Ok(trust::client(roots)?.with_no_client_auth())
     }
 
     /// Through `std::fs`: the node's own files are opened for writing, too, and these are on a

@@ -6,7 +6,7 @@ use std::time::Duration;
 use anyhow::Context;
 use bytes::Bytes;
 use http::Response;
-use node_core::http_client::fetch;
+use node_core::http_client;
 use raft::env::Env;
 use raft::level::NodeVersion;
 
@@ -200,7 +200,7 @@ async fn ask_page(env: &Env, address: &str, page: Page) -> anyhow::Result<NodeSt
     let asking = async {
         let stream = env.net.connect_node(address).await;
         let stream = stream.map_err(|error| anyhow::anyhow!(plain(&error)))?;
-        let answer = fetch::fetch(stream, fetch::get(address, &page.path())?).await;
+        let answer = http_client::get(stream, address, &page.path(), &[]).await;
         let answer = answer.ok();
         let is_forbidden = |answer: &Response<Bytes>| answer.body() == CERTIFICATE_NEEDED;
         anyhow::ensure!(

@@ -11,7 +11,7 @@ use tokio::io::DuplexStream;
 
 use super::outgoing::WRITE_TIMEOUT;
 use super::*;
-use crate::http_client::fetch::{fetch, get};
+use crate::http_client::get;
 
 /// Gives one connection.
 struct Once(Mutex<Option<DuplexStream>>);
@@ -42,8 +42,7 @@ fn connected(tls: Option<Arc<ServerTls>>) -> (DuplexStream, Port) {
 
 /// What a client gets whose request is answered with this body.
 async fn served(body: Body) -> Response<Bytes> {
-    let get = get("localhost", "/").unwrap();
-    serving(body, async |near| fetch(near, get).await.unwrap()).await
+    serving(body, async |near| get(near, "localhost", "/", &[]).await.unwrap()).await
 }
 
 /// Runs a client whose first request is answered with this body.
