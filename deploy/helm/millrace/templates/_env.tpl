@@ -1,4 +1,4 @@
-{{/* The node's settings. A name may stand only once, so that `settings` and `extraEnv` cannot replace what is said here. */}}
+{{/* The node's settings. Each name may appear only once, so `settings` and `extraEnv` cannot override these. */}}
 {{- define "millrace.env" -}}
 - name: MILLRACE_POD_NAME
   valueFrom:
@@ -11,7 +11,7 @@
 - name: MILLRACE_RENUMBER
   value: "true"
 - name: MILLRACE_DATA_DIR
-  # A folder inside of the volume: its top may hold what file systems put there, such as lost+found.
+  # A subdirectory, because the volume's root may contain entries such as lost+found.
   value: /var/lib/millrace/node
 - name: MILLRACE_ADVERTISE
   value: $(MILLRACE_POD_NAME).{{ include "millrace.podDomain" . }}

@@ -20,7 +20,7 @@ app.kubernetes.io/name: {{ default .Chart.Name .Values.nameOverride | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end -}}
 
-{{/* Of the pods that are nodes: the pod of `helm test` is none. */}}
+{{/* Selects only node pods, not the pod of `helm test`. */}}
 {{- define "millrace.nodes" -}}
 {{ include "millrace.selector" . }}
 app.kubernetes.io/component: node
@@ -53,7 +53,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- or .Values.drainOnScaleDown .Values.zones.fromNodes -}}
 {{- end -}}
 
-{{/* A ClusterRole has no namespace, so that its name has it. */}}
+{{/* A ClusterRole has no namespace, so its name includes the release's namespace. */}}
 {{- define "millrace.clusterRole" -}}
 {{ printf "%s-%s-zones" .Release.Namespace (include "millrace.fullname" .) | trunc 63 | trimSuffix "-" }}
 {{- end -}}
@@ -110,7 +110,7 @@ can leave its cluster, and `kubectl exec` runs operators' commands. */}}
 {{ toYaml $rules }}
 {{- end -}}
 
-{{/* What no schema can say. */}}
+{{/* Checks that the schema cannot express. */}}
 {{- define "millrace.check" -}}
 {{- if and .Release.IsInstall (lt (int .Values.replicas) (int .Values.bootstrapExpect)) -}}
 {{- fail (printf "replicas is %v, but bootstrapExpect is %v: the cluster would never bootstrap" .Values.replicas .Values.bootstrapExpect) -}}

@@ -20,7 +20,7 @@ spec:
     name: {{ .Values.peerTls.certManager.issuer }}
     kind: {{ .Values.peerTls.certManager.kind }}
 {{- else }}
-# Made once: an upgrade keeps what is there.
+# Created at install. Upgrades keep the existing secret.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -13,7 +13,7 @@ spec:
   selector:
     matchLabels:
       {{- include "millrace.selector" . | nindent 6 }}
-      # This service has the pods that are not ready, too: they are what one wants to look at.
+      # This service includes pods that are not ready, whose metrics matter most.
       app.kubernetes.io/component: peers
   endpoints:
     {{- range $path := .Values.serviceMonitor.groups | ternary (list "/metrics" "/metrics/groups") (list "/metrics") }}

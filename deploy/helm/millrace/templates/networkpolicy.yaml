@@ -26,7 +26,7 @@ spec:
             matchLabels:
               {{- include "millrace.selector" $ | nindent 14 }}
       {{- end }}
-    # Metrics and health; machines reach the pods that they run in any case.
+    # Metrics and health; a machine can always reach its own pods.
     - ports:
         - port: admin
       from:
@@ -56,7 +56,7 @@ spec:
         - port: 53
           protocol: TCP
     {{- if eq (include "millrace.asksApiServer" .) "true" }}
-    # The API server: behind its service it is no pod, so that only its ports tell it.
+    # The API server is not a pod, so it can only be matched by port.
     - ports:
         - port: 443
         - port: 6443

@@ -7,9 +7,9 @@ metadata:
   labels:
     {{- include "millrace.labels" . | nindent 4 }}
 spec:
-  # One node fewer leaves every group its majority.
+  # Every group keeps its majority with one node down.
   maxUnavailable: {{ .Values.podDisruptionBudget.maxUnavailable }}
-  # A pod that is not ready adds nothing that an eviction could take away, and must not hold up the drain of its machine.
+  # Evicting a pod that is not ready costs no availability, so it must not block a drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:

@@ -15,7 +15,7 @@ automountServiceAccountToken: false
 {{- end }}
 {{- if and .Values.rbac.create .Values.drainOnScaleDown }}
 ---
-# How many pods there are to be: a pod beyond that leaves the cluster before it ends.
+# A pod reads the desired replica count to learn whether it must leave the cluster.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

@@ -1,4 +1,4 @@
-# Gives each pod a name of its own. Nodes must find each other before any of them is ready.
+# Gives each pod its own DNS name. Nodes must find each other before any of them is ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -23,7 +23,7 @@ spec:
       port: 4568
       targetPort: admin
 ---
-# For clients: any ready node takes any request.
+# For clients: any ready node can serve any request.
 apiVersion: v1
 kind: Service
 metadata:

@@ -11,10 +11,10 @@ metadata:
 spec:
   serviceName: {{ include "millrace.peers" . }}
   replicas: {{ .Values.replicas }}
-  # A pod's number is the node's number, and those begin at 1.
+  # A pod's ordinal is its node id, and node ids start at 1.
   ordinals:
     start: 1
-  # The founders must meet, so that none can wait for another one's readiness. An upgrade replaces one pod after the other nevertheless.
+  # Bootstrap nodes need each other to become ready, so they start in parallel. Upgrades still replace one pod at a time.
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -47,7 +47,7 @@ spec:
     spec:
       serviceAccountName: {{ include "millrace.serviceAccount" . }}
       automountServiceAccountToken: {{ include "millrace.asksApiServer" . }}
-      # Variables of the form MILLRACE_PORT, which Kubernetes makes from a service's name, would be taken for settings.
+      # Kubernetes derives variables such as MILLRACE_PORT from service names, and the node would read them as settings.
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
       {{- with .Values.priorityClassName }}
@@ -81,7 +81,7 @@ spec:
               containerPort: 4567
             - name: admin
               containerPort: 4568
-          # Nothing listens before the log has been read, and a long log takes its time.
+          # The node does not listen until it has read its log, which can take a while.
           startupProbe:
             httpGet:
               path: /health/live
@@ -89,7 +89,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 10
             failureThreshold: {{ max 1 (div .Values.startupSeconds 2) }}
-          # Up to date with the catalog, and known to the cluster under its address.
+          # Ready means caught up with the catalog, and registered at the current address.
           readinessProbe:
             httpGet:
               path: /health/ready
@@ -97,8 +97,8 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 2
-          # A node that is at fault ends by itself. This is for a process that hangs: one that is only slow answers within a
-          # long patience, and being killed would make it slower.
+          # A node with a fatal error exits by itself, so this probe only catches hangs. Its timeout is long, because
+          # killing a slow node would only make it slower.
           livenessProbe:
             httpGet:
               path: /health/live

@@ -175,7 +175,7 @@ impl Moves {
                     return self.stalls.failed(id, reason, Instant::now());
                 }
                 Err(_) => {
-                    let reason = "no majority agrees to the change of members in time".to_owned();
+                    let reason = "the membership change timed out without a majority".to_owned();
                     tracing::debug!(group = %id, reason, "a step of a move failed");
                     return self.stalls.failed(id, reason, Instant::now());
                 }

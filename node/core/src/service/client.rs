@@ -177,6 +177,6 @@ impl Request<'_> {
 
 /// The reply to a command was of another kind.
 pub fn unexpected_reply(answer: &dyn Debug) -> ApiError {
-    tracing::error!(?answer, "the answer does not fit the command");
+    tracing::error!(?answer, "unexpected reply to a command");
     error::internal_failure()
 }

@@ -180,7 +180,7 @@ async fn commit(context: &Context<'_>, mut parts: Vec<Part<'_>>, token: &Token) 
     let committed = decide(context, &pending).await?;
     // Whoever needs an item that is left over does the same.
     if let Err(error) = finish(context, &parts, &pending, committed).await {
-        tracing::info!(%error, "a decided transaction is finished later");
+        tracing::info!(%error, "a decided transaction will be completed later");
     }
     // Done without a decision: the home knew the token, and this attempt was rolled back.
     Ok(if committed || is_done {

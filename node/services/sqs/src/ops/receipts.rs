@@ -144,7 +144,7 @@ fn outcome(outcome: i32, handle: &ReceiptHandle, timeout_seconds: u32) -> Result
         Ok(Outcome::NotInFlight) => Err(errors::message_not_inflight()),
         Ok(Outcome::BeyondTwelveHours) => Err(errors::beyond_twelve_hours(timeout_seconds)),
         other => {
-            tracing::error!(?other, "the outcome does not fit a receipt");
+            tracing::error!(?other, "unexpected outcome for a receipt handle");
             Err(error::internal_failure())
         }
     }
