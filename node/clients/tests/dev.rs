@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::process::{Command, Output};
 
-use harness::{Dev, Ports, run};
+use harness::{Dev, Load, Ports, run};
 
 use crate::tools::{first_call, venv};
 
@@ -25,6 +25,7 @@ fn paste(lines: &[&str], path: &Path) -> Output {
 
 #[test]
 fn the_printed_commands_work() {
+    Load::Busy.reserve();
     let programs = venv::programs();
     let ports = Ports::reserve().unwrap();
     let folder = tempfile::tempdir().unwrap();

@@ -8,7 +8,7 @@ use aws_sdk_sqs::Client;
 use aws_sdk_sqs::config::retry::RetryConfig;
 use aws_sdk_sqs::error::{ProvideErrorMetadata, SdkError};
 use aws_sdk_sqs::types::{DeleteMessageBatchRequestEntry, Message};
-use harness::{Cluster, client_within, poll};
+use harness::{Cluster, Load, client_within, poll};
 
 use crate::tools::venv;
 
@@ -125,6 +125,7 @@ async fn await_room(
 
 #[tokio::test(flavor = "multi_thread")]
 async fn when_all_disks_are_full_consumers_make_room_and_nothing_is_lost() {
+    Load::Busy.reserve();
     let mut cluster = Cluster::start_on_disks(3, DISK_BYTES, &[]);
     let client = client(&cluster, 0);
     let url = client.create_queue().queue_name("filled").send().await;
@@ -180,6 +181,7 @@ async fn when_all_disks_are_full_consumers_make_room_and_nothing_is_lost() {
 
 /// Runs a script on three nodes with small disks. No node may end.
 fn passes_on_small_disks(script: &str) {
+    Load::Busy.reserve();
     let mut script = venv::script(script);
     // Without their own limits, shards throttle only for lack of room.
     let mut cluster = Cluster::start_on_disks(3, DISK_BYTES, &["--unlimited-shards"]);

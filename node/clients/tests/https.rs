@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 use std::process::Command;
 
-use harness::{Authority, Cluster, TlsProxy, run};
+use harness::{Authority, Cluster, Load, TlsProxy, run};
 
 use crate::tools::{compiled, npm, venv};
 
@@ -30,6 +30,7 @@ fn boto3_connects_with_and_without_checks() {
 /// SDKs send to the queue's URL, not to the endpoint that they were given.
 #[tokio::test(flavor = "multi_thread")]
 async fn behind_a_tls_proxy() {
+    Load::Busy.reserve();
     let cluster = Cluster::start_with(1, &["--trust-forwarded"]);
     let (listen, node) = (cluster.spare_address(), cluster.addresses()[0]);
     let proxy = TlsProxy::start(listen, node, cluster.folder()).await;

@@ -6,7 +6,7 @@
 use std::io::{BufRead, BufReader};
 use std::process::Stdio;
 
-use harness::{Balancer, Cluster};
+use harness::{Balancer, Cluster, Load};
 
 use crate::tools::venv;
 
@@ -26,6 +26,7 @@ const LINES: &str = "MILLRACE_TEST_LINES";
 /// Runs the script, which says where it is, and kills the queue's leader halfway in and halfway
 /// out.
 async fn survive(queue: &str, lines: usize) {
+    Load::Busy.reserve();
     let lines = std::env::var(LINES).unwrap_or_else(|_| lines.to_string());
     let mut command = venv::script("words.py");
     let mut cluster = Cluster::start(3);

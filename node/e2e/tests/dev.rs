@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use harness::{Dev, Ports, client, millrace_command};
+use harness::{Dev, Load, Ports, client, millrace_command};
 
 use crate::front::https::Http2;
 use crate::recovery::addresses::rounds;
@@ -12,6 +12,7 @@ use crate::recovery::{create, receive_exactly, send_each};
 /// Who tries it out reads every line. None alarms about nothing, from the start to the end.
 #[tokio::test(flavor = "multi_thread")]
 async fn it_starts_and_ends_without_an_alarm() {
+    Load::Busy.reserve();
     let ports = Ports::reserve().unwrap();
     let folder = tempfile::tempdir().unwrap();
     let (dev, said) = Dev::start(folder.path(), ports.address(0).port(), &[]);

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use aws_sdk_sqs::Client;
 use futures::StreamExt;
-use harness::{Balancer, Cluster, client_within, poll};
+use harness::{Balancer, Cluster, Load, client_within, poll};
 use serde_json::Value;
 
 use crate::failover::{
@@ -33,6 +33,7 @@ const QUEUES: [&str; 8] = [
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_joins_and_another_leaves_under_load() {
+    Load::Heavy.reserve();
     let mut cluster = Cluster::start(3);
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
     let client = client_within(balancer.endpoint(), ATTEMPT_LIMIT, CALL_LIMIT);
@@ -99,6 +100,7 @@ async fn a_node_joins_and_another_leaves_under_load() {
 /// was taken out, is a new node.
 #[tokio::test(flavor = "multi_thread")]
 async fn who_lost_its_disk_or_was_taken_out_joins_under_another_number() {
+    Load::Busy.reserve();
     let mut cluster = Cluster::start_with(3, &["--renumber"]);
     let client = client_within(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
     let queue = Queue::create(&client, "renumbered", VISIBILITY).await;
@@ -139,6 +141,7 @@ async fn who_lost_its_disk_or_was_taken_out_joins_under_another_number() {
 /// A node that is dead for good is replaced by hand at once, or by itself after a while.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_dead_node_is_replaced() {
+    Load::Busy.reserve();
     let mut cluster = Cluster::start_with(4, &["--replace-after-seconds", "3"]);
     let client = client_within(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
     let queue = Queue::create(&client, "bereaved.fifo", VISIBILITY).await;
@@ -214,6 +217,7 @@ async fn a_node_that_nobody_can_replace_keeps_what_it_has() {
 /// stays where it is.
 #[tokio::test(flavor = "multi_thread")]
 async fn large_queues_are_spread_over_nodes() {
+    Load::Busy.reserve();
     let cluster = Cluster::start_with(4, &["--replicas", "1", "--partitions-max", "1"]);
     let client = client_within(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
     let mut queues = Vec::new();

@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex};
 use aws_sdk_sqs::Client;
 use aws_sdk_sqs::types::SendMessageBatchRequestEntry;
 use futures::StreamExt;
-use harness::{Balancer, Cluster, client, raw};
+use harness::{Balancer, Cluster, Load, client, raw};
 
 /// Calls at a time: together far more bytes than the log takes at once.
 const AT_ONCE: usize = 48;
@@ -24,6 +24,7 @@ const LOSE_EVERY: usize = 40;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_saturated_queue_grows() {
+    Load::Heavy.reserve();
     let at_once = ["--grow-after-seconds", "1", "--grow-at-percent", "5"];
     let flags = [&at_once[..], &["--partitions-max", "2"]].concat();
     let cluster = Cluster::start_with(3, &flags);
@@ -57,8 +58,8 @@ pub(crate) async fn saturate(
     url: &str,
     name: &str,
     partitions: usize,
-) -> Arc<Load> {
-    let load = Arc::<Load>::default();
+) -> Arc<Sends> {
+    let load = Arc::<Sends>::default();
     let workers =
         (0..AT_ONCE).map(|_| tokio::spawn(work(sqs.clone(), url.to_owned(), load.clone())));
     let workers: Vec<_> = workers.collect();
@@ -72,7 +73,7 @@ pub(crate) async fn saturate(
 
 /// What workers share.
 #[derive(Default)]
-pub(crate) struct Load {
+pub(crate) struct Sends {
     next: AtomicUsize,
     has_grown: AtomicBool,
     /// What was acknowledged.
@@ -82,7 +83,7 @@ pub(crate) struct Load {
 }
 
 /// Sends until the queue has grown.
-async fn work(sqs: Client, url: String, load: Arc<Load>) {
+async fn work(sqs: Client, url: String, load: Arc<Sends>) {
     for _ in 0..CALLS_MAX {
         if load.has_grown.load(Ordering::Relaxed) {
             return;

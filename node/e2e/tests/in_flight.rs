@@ -6,7 +6,7 @@ use std::time::Duration;
 use aws_sdk_sqs::Client;
 use aws_sdk_sqs::types::{QueueAttributeName, SendMessageBatchRequestEntry};
 use futures::{StreamExt, TryStreamExt};
-use harness::{Cluster, client};
+use harness::{Cluster, Load, client};
 
 const LIMIT: usize = 120_000;
 /// Calls at a time.
@@ -14,6 +14,7 @@ const AT_ONCE: usize = 48;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn no_more_than_120_000_messages_are_in_flight() {
+    Load::Heavy.reserve();
     let cluster = Cluster::start(3);
     let sqs = client(&cluster.endpoint(0));
     let create = sqs.create_queue().queue_name("in-flight");

@@ -9,7 +9,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use aws_sdk_sqs::types::QueueAttributeName;
-use harness::{Balancer, Cluster, Release, client, client_within, poll};
+use harness::{Balancer, Cluster, Load, Release, client, client_within, poll};
 use raft::level::Level;
 use serde_json::Value;
 
@@ -82,6 +82,7 @@ async fn lead_in_turn(cluster: &Cluster, queues: &[Queue], traffic: &[Traffic]) 
 
 #[tokio::test(flavor = "multi_thread")]
 async fn nodes_are_upgraded_and_rolled_back_under_load() {
+    Load::Heavy.reserve();
     // Small, so that states travel and checkpoints are written by both versions.
     let flags = ["--checkpoint-bytes", "65536"];
     let mut cluster = Cluster::start_as(Release::Before, 3, &flags);

@@ -4,7 +4,7 @@ use std::time::{Duration, Instant};
 
 use aws_sdk_sqs::Client;
 use futures::StreamExt;
-use harness::{Cluster, client_within, poll};
+use harness::{Cluster, Load, client_within, poll};
 use serde_json::Value;
 
 use crate::growth::saturate;
@@ -23,6 +23,7 @@ const AT_ONCE: usize = 10;
 /// places for whatever is new.
 #[tokio::test(flavor = "multi_thread")]
 async fn new_queues_and_partitions_go_to_nodes_that_answer() {
+    Load::Heavy.reserve();
     let flags = [
         "--replace-after-seconds",
         "3",
@@ -83,6 +84,7 @@ const STEADY_LIMIT: Duration = Duration::from_secs(60);
 /// reason, and handed over each time it reached the age for replacement.
 #[test]
 fn a_quiet_catalog_keeps_its_leader() {
+    Load::Idle.reserve();
     let cluster = Cluster::start_with(3, &["--replace-after-seconds", "1"]);
     let mut last = (None, Instant::now());
     let steady = poll::until(STEADY_LIMIT, "the catalog to stay in one term", || {
@@ -103,6 +105,7 @@ const AWAY: Duration = Duration::from_secs(50);
 /// three replicas on the others goes on, by way of both.
 #[tokio::test(flavor = "multi_thread")]
 async fn messages_go_on_while_the_catalog_is_away() {
+    Load::Idle.reserve();
     let mut cluster = Cluster::start(5);
     let client = client_within(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
     send(&client, "kept-on").await.unwrap();

@@ -6,7 +6,7 @@ use std::time::Duration;
 use aws_sdk_sqs::Client;
 use aws_sdk_sqs::types::QueueAttributeName;
 use futures::{StreamExt, stream};
-use harness::{Cluster, client, poll};
+use harness::{Cluster, Load, client, poll};
 use serde_json::Value;
 
 const FLAGS: [&str; 2] = ["--park-after-seconds", "1"];
@@ -70,6 +70,7 @@ fn await_parked(cluster: &Cluster, groups: usize) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_queue_that_nobody_uses_is_parked_and_there_with_the_next_call() {
+    Load::Idle.reserve();
     let mut cluster = Cluster::start_with(3, &FLAGS);
     let clients: Vec<Client> = cluster.endpoints().iter().map(|url| client(url)).collect();
     let plain = create(&clients[0], "plain", &[]).await;
@@ -129,6 +130,7 @@ async fn places(client: &Client, url: &str) -> [String; 3] {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_queue_is_parked_with_messages_that_are_delayed_or_in_flight() {
+    Load::Idle.reserve();
     let mut cluster = Cluster::start_with(3, &FLAGS);
     let client = client(&cluster.endpoints()[1]);
     let url = create(&client, "slow-jobs", &[("VisibilityTimeout", "3600")]).await;
@@ -180,6 +182,7 @@ fn replicas_by_page(cluster: &Cluster) -> Vec<u64> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn thousands_of_queues_are_found_after_a_restart_and_listed_by_page() {
+    Load::Busy.reserve();
     let mut cluster = Cluster::start(1);
     let client = client(&cluster.endpoint(0));
     // More than `cluster status` asks for at a time.
@@ -203,6 +206,7 @@ async fn thousands_of_queues_are_found_after_a_restart_and_listed_by_page() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn messages_of_a_parked_queue_become_too_old() {
+    Load::Idle.reserve();
     let cluster = Cluster::start_with(3, &FLAGS);
     let client = client(&cluster.endpoints()[0]);
     let url = create(&client, "forgotten", &[("MessageRetentionPeriod", "60")]).await;
@@ -228,6 +232,7 @@ async fn messages_of_a_parked_queue_become_too_old() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_consumer_that_waits_keeps_no_queue_awake_and_gets_the_next_message() {
+    Load::Idle.reserve();
     const QUEUES: usize = 4;
     let mut cluster = Cluster::start_with(3, &FLAGS);
     let clients: Vec<Client> = cluster.endpoints().iter().map(|url| client(url)).collect();

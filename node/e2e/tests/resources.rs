@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use harness::{Cluster, client, poll, raw};
+use harness::{Cluster, Load, client, poll, raw};
 use serde_json::{Value, json};
 
 use crate::recovery::{create, receive_exactly};
@@ -69,6 +69,7 @@ fn await_memory(cluster: &Cluster, what: &str, is_so: impl Fn(f64) -> bool) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_backlog_of_large_messages_leaves_memory() {
+    Load::Busy.reserve();
     const MEMORY: usize = 64 << 20;
     const MESSAGE: usize = 1 << 20;
     // A parked queue would give its memory back, too.

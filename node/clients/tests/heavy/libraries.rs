@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use harness::streams::{STREAM, create_stream};
-use harness::{Authority, Cluster, run};
+use harness::{Authority, Cluster, Load, run};
 
 use crate::tools::compiled;
 
@@ -13,6 +13,7 @@ const LIMIT_SECONDS: &str = "240";
 
 #[test]
 fn the_client_library_reads_what_the_producer_library_writes() {
+    Load::Heavy.reserve();
     let folder = tempfile::tempdir().unwrap();
     let authority = Authority::new(&folder.path().join("made"), "orders");
     let certificate = authority.api("127.0.0.1");

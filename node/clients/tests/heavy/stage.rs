@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use harness::streams::{STREAM, call, create_stream};
-use harness::{Authority, Balancer, Cluster};
+use harness::{Authority, Balancer, Cluster, Load};
 use serde_json::json;
 use tempfile::TempDir;
 
@@ -21,6 +21,7 @@ pub(super) struct Stage {
 
 impl Stage {
     pub(super) async fn new(shards: usize) -> Self {
+        Load::Heavy.reserve();
         let folder = tempfile::tempdir().unwrap();
         let authority = Authority::new(&folder.path().join("made"), "orders");
         let certificate = authority.api("127.0.0.1");

@@ -14,7 +14,7 @@ use std::time::Duration;
 
 pub(crate) use calls::Queue;
 pub(crate) use checks::violations;
-use harness::{Balancer, Cluster, client, client_within};
+use harness::{Balancer, Cluster, Load, client, client_within};
 pub(crate) use history::History;
 use recorder::Recorder;
 use tokio::time::timeout;
@@ -36,6 +36,7 @@ pub(crate) const CALL_LIMIT: Duration = Duration::from_secs(10);
 
 #[tokio::test(flavor = "multi_thread")]
 async fn leaders_die_under_load() {
+    Load::Heavy.reserve();
     let mut cluster = Cluster::start(3);
     let balancer = Balancer::losing(cluster.spare_address(), cluster.addresses(), LOSE_EVERY).await;
     let client = client_within(balancer.endpoint(), ATTEMPT_LIMIT, CALL_LIMIT);
@@ -124,6 +125,7 @@ async fn all_nodes_die_at_once() {
 /// Nodes stop politely one by one, as in an upgrade; the queue serves all the while.
 #[tokio::test(flavor = "multi_thread")]
 async fn nodes_are_restarted_one_by_one() {
+    Load::Busy.reserve();
     let mut cluster = Cluster::start(3);
     let balancer = Balancer::start(cluster.spare_address(), cluster.addresses()).await;
     let client = client_within(balancer.endpoint(), ATTEMPT_LIMIT, CALL_LIMIT);

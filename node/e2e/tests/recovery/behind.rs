@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use aws_sdk_sqs::error::ProvideErrorMetadata;
-use harness::{Cluster, client};
+use harness::{Cluster, Load, client};
 
 use super::{SMALL_CHECKPOINTS, create, delete, receive, receive_exactly, send, send_each};
 
@@ -20,6 +20,7 @@ fn bodies(range: std::ops::Range<usize>) -> impl Iterator<Item = String> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_follower_behind_the_purged_log_gets_a_snapshot() {
+    Load::Busy.reserve();
     let mut cluster = Cluster::start_with(3, &SMALL_CHECKPOINTS);
     let any = client(&cluster.endpoint(0));
     let fifo = create(&any, "behind.fifo", 30).await;
@@ -69,6 +70,7 @@ type Wreck = fn(&Path);
 
 #[tokio::test(flavor = "multi_thread")]
 async fn lost_and_damaged_checkpoints_are_fetched_from_a_peer() {
+    Load::Busy.reserve();
     let mut cluster = Cluster::start_with(3, &SMALL_CHECKPOINTS);
     let any = client(&cluster.endpoint(0));
     let url = create(&any, "wrecked.fifo", 30).await;

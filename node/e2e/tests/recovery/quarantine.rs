@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use aws_sdk_sqs::error::ProvideErrorMetadata;
-use harness::{Cluster, client, poll, raw};
+use harness::{Cluster, Load, client, poll, raw};
 use serde_json::Value;
 
 use super::{create, receive, send};
@@ -19,6 +19,7 @@ const TOLD_LIMIT: Duration = Duration::from_secs(30);
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
+    Load::Idle.reserve();
     let mut cluster = Cluster::start(3);
     let any = client(&cluster.endpoint(0));
     let poisoned = create(&any, "poisoned", 30).await;

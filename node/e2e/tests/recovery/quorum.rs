@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use aws_sdk_sqs::Client;
 use aws_sdk_sqs::config::retry::RetryConfig;
-use harness::{Answer, Balancer, Cluster, client, client_within, raw};
+use harness::{Answer, Balancer, Cluster, Load, client, client_within, raw};
 
 use super::{create, delete, receive, receive_exactly, send, send_each};
 
@@ -15,6 +15,7 @@ const WAIT_MIN: Duration = Duration::from_secs(5);
 
 #[tokio::test(flavor = "multi_thread")]
 async fn without_a_quorum_sends_are_refused_and_repeated() {
+    Load::Idle.reserve();
     let mut cluster = Cluster::start(3);
     let url = create(&client(&cluster.endpoint(0)), "quorum", 30).await;
     let alone = cluster.leader_of("quorum");
@@ -96,6 +97,7 @@ async fn are_refused(api: SocketAddr, url: &str) {
 /// Requests that wait for a leader take half of what a node works on; the rest is for others.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_queue_without_a_leader_leaves_room_for_others() {
+    Load::Idle.reserve();
     let mut cluster = Cluster::start_with(3, &["--max-requests", "2"]);
     let url = create(&client(&cluster.endpoint(0)), "leaderless", 30).await;
     let leader = cluster.leader_of("leaderless");

@@ -1,11 +1,12 @@
 //! The largest record. It is longer than a segment of the log on a small disk.
 
-use harness::Cluster;
 use harness::streams::{STREAM, call, until_active};
+use harness::{Cluster, Load};
 use serde_json::json;
 
 #[test]
 fn a_record_that_exceeds_a_segment_outlasts_all_nodes() {
+    Load::Busy.reserve();
     let flags = ["--segment-bytes=4194304", "--unlimited-shards"];
     let mut cluster = Cluster::start_with(3, &flags);
     let node = cluster.addresses()[0];

@@ -7,7 +7,7 @@ use std::ops::Range;
 use std::time::Duration;
 
 use harness::streams::{STREAM, call};
-use harness::{Cluster, millrace_command, poll, run};
+use harness::{Cluster, Load, millrace_command, poll, run};
 use serde_json::{Value, json};
 
 const LIMIT: Duration = Duration::from_secs(120);
@@ -21,6 +21,7 @@ const PAUSE: Duration = Duration::from_millis(500);
 
 #[test]
 fn shards_follow_the_load() {
+    Load::Busy.reserve();
     let flags = ["--split-after-seconds", "1", "--merge-after-seconds", "4"];
     let cluster = Cluster::start_with(3, &flags);
     let nodes = cluster.addresses();
