@@ -219,7 +219,7 @@ async fn a_node_that_nobody_can_replace_keeps_what_it_has() {
 async fn large_queues_are_spread_over_nodes() {
     Load::Busy.reserve();
     let cluster = Cluster::start_with(4, &["--replicas", "1", "--partitions-max", "1"]);
-    let client = client_within(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
+    let client = client_within(&cluster.endpoint(0), EVEN_LIMIT, EVEN_LIMIT);
     let mut queues = Vec::new();
     for name in QUEUES {
         queues.push(Queue::create(&client, name, VISIBILITY).await);

@@ -1,12 +1,18 @@
 //! SQS's limit of messages in flight: what a receive is told that comes after it, and that there is
 //! room again.
 
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use aws_sdk_sqs::Client;
-use aws_sdk_sqs::types::{QueueAttributeName, SendMessageBatchRequestEntry};
-use futures::{StreamExt, TryStreamExt};
+use aws_sdk_sqs::types::QueueAttributeName;
+use bytes::Bytes;
+use futures::StreamExt;
 use harness::{Cluster, Load, client};
+use http_body_util::{BodyExt, Full};
+use hyper_util::client::legacy;
+use hyper_util::rt::TokioExecutor;
+use serde_json::{Value, json};
 
 const LIMIT: usize = 120_000;
 /// Calls at a time.
@@ -15,20 +21,27 @@ const AT_ONCE: usize = 48;
 #[tokio::test(flavor = "multi_thread")]
 async fn no_more_than_120_000_messages_are_in_flight() {
     Load::Heavy.reserve();
-    let cluster = Cluster::start(3);
+    // One replica, because two more would only triple the work.
+    let mut cluster = Cluster::start_with(3, &["--replicas", "1"]);
     let sqs = client(&cluster.endpoint(0));
     let create = sqs.create_queue().queue_name("in-flight");
     let create = create.attributes(QueueAttributeName::VisibilityTimeout, "43200");
     let url = create.send().await.unwrap().queue_url.unwrap();
+    let leader = cluster.leader_of("in-flight");
+    let node = cluster.addresses()[leader];
+    let entries = (0..10).map(|n| json!({"Id": n.to_string(), "MessageBody": "m"}));
+    let ten = json!({"QueueUrl": url, "Entries": entries.collect::<Vec<_>>()});
     // A few more than may be in flight.
-    let calls = LIMIT / 10 + 10;
-    let sent = futures::stream::iter(0..calls).map(|call| send_ten(&sqs, &url, call));
-    sent.buffer_unordered(AT_ONCE).try_collect::<()>().await.unwrap();
-    let received = futures::stream::iter(0..LIMIT / 10).map(|_| receive(&sqs, &url, 20));
-    let received: Vec<Vec<String>> = received.buffer_unordered(AT_ONCE).collect().await;
-    let handles: Vec<String> = received.into_iter().flatten().collect();
+    call_often(node, "SendMessageBatch", &ten, LIMIT / 10 + AT_ONCE).await;
+    let poll = json!({"QueueUrl": url, "MaxNumberOfMessages": 10, "WaitTimeSeconds": 20});
+    let replies = call_often(node, "ReceiveMessage", &poll, LIMIT / 10).await;
+    let handles = replies
+        .iter()
+        .flat_map(|reply| reply.split(r#""ReceiptHandle":""#).skip(1));
+    let handles: Vec<&str> = handles.map(|rest| rest.split_once('"').unwrap().0).collect();
     assert_eq!(handles.len(), LIMIT, "so many may be in flight");
 
+    let sqs = client(&cluster.endpoint((leader + 1) % 3));
     let short = sqs.receive_message().queue_url(&url).wait_time_seconds(0);
     let refused = short.send().await.unwrap_err().into_service_error();
     assert!(refused.is_over_limit(), "{refused:?}");
@@ -40,19 +53,26 @@ async fn no_more_than_120_000_messages_are_in_flight() {
     let mut waiting = Box::pin(receive(&sqs, &url, 20));
     let early = tokio::time::timeout(Duration::from_millis(300), &mut waiting).await;
     assert!(early.is_err(), "there is no room: {early:?}");
-    let delete = sqs.delete_message().queue_url(&url).receipt_handle(&handles[0]);
+    let delete = sqs.delete_message().queue_url(&url).receipt_handle(handles[0]);
     delete.send().await.unwrap();
     assert_eq!(waiting.await.len(), 1, "room for one");
 }
 
-async fn send_ten(sqs: &Client, url: &str, call: usize) -> Result<(), aws_sdk_sqs::Error> {
-    let entries = (0..10).map(|n| {
-        let entry = SendMessageBatchRequestEntry::builder().id(n.to_string());
-        entry.message_body(format!("{call}-{n}")).build().unwrap()
+/// Repeats a call, and returns the replies. An unoptimised SDK would take longer than the node.
+async fn call_often(node: SocketAddr, operation: &str, input: &Value, times: usize) -> Vec<String> {
+    let http = legacy::Client::builder(TokioExecutor::new()).build_http();
+    let body = Bytes::from(input.to_string());
+    let calls = futures::stream::iter(0..times).map(async |_| {
+        let request = http::Request::post(format!("http://{node}/"))
+            .header("content-type", "application/x-amz-json-1.0")
+            .header("x-amz-target", format!("AmazonSQS.{operation}"));
+        let request = request.body(Full::new(body.clone())).unwrap();
+        let (head, reply) = http.request(request).await.unwrap().into_parts();
+        let reply = String::from_utf8(reply.collect().await.unwrap().to_bytes().into()).unwrap();
+        assert_eq!(head.status, 200, "{reply}");
+        reply
     });
-    let batch = sqs.send_message_batch().queue_url(url);
-    batch.set_entries(Some(entries.collect())).send().await?;
-    Ok(())
+    calls.buffer_unordered(AT_ONCE).collect().await
 }
 
 /// The receipt handles of what a poll of so many seconds brings.

@@ -100,6 +100,8 @@ fn a_quiet_catalog_keeps_its_leader() {
 
 /// Longer than a node without a catalog once went on, which was 40 s.
 const AWAY: Duration = Duration::from_secs(50);
+/// The time between two sends.
+const PACE: Duration = Duration::from_millis(250);
 
 /// Three of five nodes are gone, and with them the catalog's majority. A queue that has two of its
 /// three replicas on the others goes on, by way of both.
@@ -134,7 +136,9 @@ async fn messages_go_on_while_the_catalog_is_away() {
     }
     let began = Instant::now();
     let mut turns = 0..;
+    let mut pace = tokio::time::interval(PACE);
     while began.elapsed() < AWAY {
+        pace.tick().await;
         let turn: usize = turns.next().unwrap();
         let client = &clients[turn % 2];
         let body = format!("{turn}");

@@ -85,8 +85,11 @@ async fn leaders_die_under_load() {
 
 /// Waits until every queue has acknowledged some more sends.
 pub(crate) async fn progress(traffic: &[Traffic]) {
-    for one in traffic {
-        let more = one.recorder.acknowledged() + PROGRESS;
+    let goals: Vec<usize> = traffic
+        .iter()
+        .map(|one| one.recorder.acknowledged() + PROGRESS)
+        .collect();
+    for (one, more) in traffic.iter().zip(goals) {
         timeout(PROGRESS_LIMIT, one.recorder.acknowledges(more))
             .await
             .unwrap_or_else(|_| panic!("{} takes no messages", one.name));

@@ -1,7 +1,7 @@
 //! Strangers who hold on to a node, and send next to nothing, keep nobody else from using it.
 
 use std::net::SocketAddr;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use harness::{Cluster, raw};
 use serde_json::json;
@@ -10,7 +10,8 @@ use tokio::net::TcpStream;
 use tokio::task::JoinSet;
 
 const OF_EACH_KIND: usize = 200;
-const ROUNDS: usize = 300;
+/// Few, because the silent clients' polls end after 20 seconds.
+const ROUNDS: usize = 10;
 /// Between two bytes of a slow body.
 const TRICKLE: Duration = Duration::from_millis(500);
 
@@ -21,9 +22,7 @@ async fn strangers_lock_nobody_out() {
     for queue in ["used", "polled"] {
         call(node, "CreateQueue", &json!({"QueueName": queue}));
     }
-    let alone = tokio::task::spawn_blocking(move || use_queue(node))
-        .await
-        .unwrap();
+    use_queue(node);
 
     // With these lengths, what is announced fills the room for bodies to the last byte.
     let small = head(node, "SendMessage", "content-length: 2097152");
@@ -42,7 +41,7 @@ async fn strangers_lock_nobody_out() {
             }
         });
     }
-    let beside = tokio::task::spawn_blocking(move || use_queue(node))
+    tokio::task::spawn_blocking(move || use_queue(node))
         .await
         .unwrap();
     // They were there all the time.
@@ -51,14 +50,10 @@ async fn strangers_lock_nobody_out() {
         let early = stream.try_read(&mut [0; 1024]);
         assert!(early.is_err(), "a silent client was answered: {early:?}");
     }
-    println!(
-        "the slowest of a hundred calls took {alone:?} before they came, {beside:?} beside them"
-    );
 }
 
-/// Sends and receives; gives the 99th percentile of the calls' times.
-fn use_queue(node: SocketAddr) -> Duration {
-    let mut times = Vec::new();
+/// Sends and receives.
+fn use_queue(node: SocketAddr) {
     for round in 0..ROUNDS {
         for (operation, input) in [
             (
@@ -67,13 +62,9 @@ fn use_queue(node: SocketAddr) -> Duration {
             ),
             ("ReceiveMessage", json!({"QueueUrl": "/000000000000/used"})),
         ] {
-            let begun = Instant::now();
             call(node, operation, &input);
-            times.push(begun.elapsed());
         }
     }
-    times.sort();
-    times[times.len() * 99 / 100]
 }
 
 fn call(node: SocketAddr, operation: &str, input: &serde_json::Value) {
