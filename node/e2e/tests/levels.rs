@@ -5,7 +5,6 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 use std::time::Duration;
 
 use aws_sdk_sqs::types::QueueAttributeName;
@@ -170,16 +169,15 @@ const FOLDER_BEFORE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../.ci/level-b
 
 /// Unpacks a stored data directory.
 fn unpack(archive: &str, folder: &Path) {
-    std::fs::create_dir_all(folder).unwrap();
-    let mut tar = Command::new("tar");
-    tar.args([
-        "xzf",
-        &format!("{FOLDER_BEFORE}/{archive}.tar.gz"),
-        "--strip-components=1",
-        "-C",
-    ]);
-    let status = tar.arg(folder).status().expect("tar can be started");
-    assert!(status.success(), "tar ended with {status}");
+    let archive = std::fs::File::open(format!("{FOLDER_BEFORE}/{archive}.tar.gz")).unwrap();
+    let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(archive));
+    for entry in archive.entries().unwrap() {
+        let mut entry = entry.unwrap();
+        // The first component is the directory's old name.
+        let path = folder.join(entry.path().unwrap().iter().skip(1).collect::<PathBuf>());
+        std::fs::create_dir_all(path.parent().unwrap()).unwrap();
+        entry.unpack(path).unwrap();
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]
