@@ -11,7 +11,6 @@ mod clocks;
 mod command_line;
 mod conformance;
 mod container;
-#[cfg(feature = "counter")]
 mod counter;
 mod dead_letters;
 mod dev;
