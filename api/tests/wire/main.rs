@@ -97,7 +97,7 @@ fn answer(text: &str) -> String {
     let body = response.body().whole().cloned().unwrap_or_default();
     match std::str::from_utf8(&body) {
         Ok(text) if !is_cbor(response.headers()) => writeln!(out, "{text}").unwrap(),
-        _ => writeln!(out, "{}", to_hex(&body)).unwrap(),
+        _ => writeln!(out, "{}", hex::encode(&body)).unwrap(),
     }
     out
 }
@@ -106,20 +106,6 @@ fn is_cbor(headers: &HeaderMap) -> bool {
     let content_type = headers.get("content-type");
     content_type
         .is_some_and(|value| value == "application/x-amz-cbor-1.1" || value == "application/cbor")
-}
-
-fn to_hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
-}
-
-fn from_hex(text: &str) -> Bytes {
-    let (pairs, rest) = text.as_bytes().as_chunks::<2>();
-    assert!(rest.is_empty(), "a byte has two digits");
-    let byte = |pair: &[u8; 2]| {
-        let pair = std::str::from_utf8(pair).unwrap();
-        u8::from_str_radix(pair, 16).unwrap()
-    };
-    pairs.iter().map(byte).collect()
 }
 
 fn request(text: &str) -> (Parts, Bytes) {
@@ -141,7 +127,7 @@ fn request(text: &str) -> (Parts, Bytes) {
     let (head, ()) = request.body(()).unwrap().into_parts();
     let is_hex = is_cbor(&head.headers);
     let body = if is_hex {
-        from_hex(std::str::from_utf8(&body).unwrap())
+        hex::decode(&body).unwrap().into()
     } else {
         body
     };

@@ -4,6 +4,7 @@
 
 use std::fmt;
 
+use chrono::{DateTime, Datelike, NaiveDate, Timelike, Utc};
 use ciborium::tag::{Captured, Required};
 use serde::de::{self, Deserialize, Deserializer, Visitor};
 use serde::ser::{Serialize, Serializer};
@@ -11,8 +12,6 @@ use serde::ser::{Serialize, Serializer};
 /// What a [`Timestamp`] is called towards serializers, for those that write dates.
 pub(crate) const NAME: &str = "Timestamp";
 
-/// The milliseconds of a day.
-pub const DAY_MS: u64 = 86_400_000;
 /// The last millisecond of the year 9999. Dates have four digits for the year.
 const MILLIS_MAX: u64 = 253_402_300_799_999;
 /// The tag that CBOR gives to times. AWS counts milliseconds behind it, not seconds.
@@ -46,59 +45,43 @@ impl Timestamp {
         let (time, fraction) = time.split_once('.').unwrap_or((time, "0"));
         let [year, month, day] = numbers(date, '-')?;
         let [hour, minute, second] = numbers(time, ':')?;
-        let is_time = hour < 24 && minute < 60 && second < 60;
         let is_fraction = fraction.bytes().all(|digit| digit.is_ascii_digit());
-        let millis: u64 = format!("{fraction:0<3}").get(..3)?.parse().ok()?;
-        let seconds = (hour * 60 + minute) * 60 + second;
-        let days = (is_time && is_fraction).then(|| days(year, month, day))??;
-        Some(Timestamp(days * DAY_MS + seconds * 1000 + millis))
+        let millis = format!("{fraction:0<3}")
+            .get(..3)
+            .filter(|_| is_fraction)?
+            .parse()
+            .ok()?;
+        let date = NaiveDate::from_ymd_opt(year.try_into().ok()?, month, day)?;
+        let time = date.and_hms_milli_opt(hour, minute, second, millis)?.and_utc();
+        time.timestamp_millis().try_into().ok().map(Timestamp)
     }
 }
 
 /// Three numbers of digits only.
-fn numbers(text: &str, separator: char) -> Option<[u64; 3]> {
+fn numbers(text: &str, separator: char) -> Option<[u32; 3]> {
     let number = |part: &str| {
         let is_number = (1..=4).contains(&part.len()) && part.bytes().all(|b| b.is_ascii_digit());
         is_number.then(|| part.parse().ok()).flatten()
     };
-    let numbers: Option<Vec<u64>> = text.split(separator).map(number).collect();
+    let numbers: Option<Vec<u32>> = text.split(separator).map(number).collect();
     numbers?.try_into().ok()
 }
 
-/// The days from 1970 to a date, if there is such a date.
-fn days(year: u64, month: u64, day: u64) -> Option<u64> {
-    // Years begin in March here, so that a leap day is the last one.
-    let (of_year, months) = match month {
-        1 | 2 => (year.checked_sub(1)?, month + 9),
-        3..=12 => (year, month - 3),
-        _ => return None,
-    };
-    let leap_days = of_year / 4 - of_year / 100 + of_year / 400;
-    let days = of_year * 365 + leap_days + (months * 153 + 2) / 5 + day.checked_sub(1)?;
-    let since_1970 = days.checked_sub(DAYS_TO_1970)?;
-    (date(since_1970) == (year, month, day)).then_some(since_1970)
-}
-
-/// The days from March of the year 0 to 1970.
-const DAYS_TO_1970: u64 = 719_468;
-
-/// The date of a day, counted from 1 January 1970: year, month, day of the month.
-pub fn date(since_1970: u64) -> (u64, u64, u64) {
-    let days = since_1970 + DAYS_TO_1970;
-    let (era, day) = (days / 146_097, days % 146_097);
-    let year = (day - day / 1460 + day / 36_524 - day / 146_096) / 365;
-    let day = day - (year * 365 + year / 4 - year / 100);
-    let month = (day * 5 + 2) / 153;
-    let day_of_month = day - (month * 153 + 2) / 5 + 1;
-    let year = era * 400 + year + month / 10;
-    (year, (month + 2) % 12 + 1, day_of_month)
+/// The date and time of a number of milliseconds since 1970. It saturates in the year 262142.
+pub fn utc(millis: u64) -> DateTime<Utc> {
+    let time = i64::try_from(millis)
+        .ok()
+        .and_then(DateTime::from_timestamp_millis);
+    time.unwrap_or(DateTime::<Utc>::MAX_UTC)
 }
 
 impl fmt::Display for Timestamp {
+    // Every notification has a time, so this avoids chrono's format strings, which allocate.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (year, month, day) = date(self.0 / DAY_MS);
-        let (seconds, millis) = (self.0 % DAY_MS / 1000, self.0 % 1000);
-        let (hour, minute, second) = (seconds / 3600, seconds / 60 % 60, seconds % 60);
+        let time = utc(self.0).naive_utc();
+        let (year, month, day) = (time.year(), time.month(), time.day());
+        let (hour, minute, second) = (time.hour(), time.minute(), time.second());
+        let millis = self.0 % 1000;
         write!(
             f,
             "{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{millis:03}Z"

@@ -4,6 +4,7 @@ use std::fmt;
 
 use base64_simd::STANDARD;
 use bytes::Bytes;
+use hex::FromHex;
 use serde::de::{Deserialize, Deserializer, Error as _, Visitor};
 use serde::ser::{Serialize, Serializer};
 
@@ -85,30 +86,27 @@ pub struct MessageId(pub [u8; 16]);
 impl MessageId {
     /// The id that is shown as `text`.
     pub fn parse(text: &str) -> Option<MessageId> {
-        let digits = text.bytes().filter(|byte| *byte != b'-');
-        let digits: Option<Vec<u32>> = digits.map(|digit| char::from(digit).to_digit(16)).collect();
-        let (pairs, rest) = digits.as_deref()?.as_chunks::<2>();
-        let bytes: Option<Vec<u8>> = pairs
-            .iter()
-            .map(|[high, low]| u8::try_from(high << 4 | low).ok())
-            .collect();
-        let id = MessageId(bytes?.try_into().ok()?);
-        (rest.is_empty() && id.to_string() == text).then_some(id)
+        let id = MessageId(parse_uuid(text)?);
+        (id.to_string() == text).then_some(id)
     }
+}
+
+/// Reads 32 hexadecimal digits in any letter case, with hyphens anywhere. It does not allocate.
+pub(crate) fn parse_uuid(text: &str) -> Option<[u8; 16]> {
+    let mut given = text.bytes().filter(|byte| *byte != b'-');
+    let digits: [u8; 32] = std::array::from_fn(|_| given.next().unwrap_or_default());
+    <[u8; 16]>::from_hex(digits)
+        .ok()
+        .filter(|_| given.next().is_none())
 }
 
 impl fmt::Display for MessageId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        const HEX: &[u8; 16] = b"0123456789abcdef";
         let mut text = [b'-'; 36];
-        let mut at = 0;
-        for (i, byte) in self.0.iter().enumerate() {
-            if matches!(i, 4 | 6 | 8 | 10) {
-                at += 1;
-            }
-            text[at] = HEX[usize::from(byte >> 4)];
-            text[at + 1] = HEX[usize::from(byte & 15)];
-            at += 2;
+        let groups = [0..4, 4..6, 6..8, 8..10, 10..16];
+        for (hyphens, group) in groups.into_iter().enumerate() {
+            let digits = &mut text[2 * group.start + hyphens..2 * group.end + hyphens];
+            hex::encode_to_slice(&self.0[group], digits).expect("a byte has two digits");
         }
         f.write_str(std::str::from_utf8(&text).expect("hexadecimal digits are ASCII"))
     }

@@ -2,27 +2,14 @@
 
 use std::fmt;
 
-use api_wire::timestamp::{DAY_MS, date};
-
-/// The first of January 1970 was a Thursday.
-const DAYS: [&str; 7] = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"];
-const MONTHS: [&str; 12] = [
-    "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
-];
+use api_wire::timestamp::utc;
 
 /// A time in milliseconds since 1970, shown as Java shows dates.
 pub(super) struct JavaDate(pub(super) u64);
 
 impl fmt::Display for JavaDate {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (days, seconds) = (self.0 / DAY_MS, self.0 % DAY_MS / 1000);
-        let (year, month, day) = date(days);
-        let (weekday, month) = (DAYS[(days % 7) as usize], MONTHS[(month - 1) as usize]);
-        let (hour, minute, second) = (seconds / 3600, seconds / 60 % 60, seconds % 60);
-        write!(
-            f,
-            "{weekday} {month} {day:02} {hour:02}:{minute:02}:{second:02} UTC {year}"
-        )
+        utc(self.0).format("%a %b %d %H:%M:%S UTC %Y").fmt(f)
     }
 }
 

@@ -122,16 +122,12 @@ fn length(bytes: usize) -> u32 {
 mod tests {
     use super::*;
 
-    fn hex(message: &[u8]) -> String {
-        message.iter().map(|byte| format!("{byte:02x}")).collect()
-    }
-
     /// The first two are vectors of the AWS SDKs. The third was read back by botocore.
     #[test]
     fn messages_are_framed_as_sdks_expect() {
-        assert_eq!(hex(&message(&[], b"")), "000000100000000005c248eb7d98c8ff");
+        assert_eq!(hex::encode(message(&[], b"")), "000000100000000005c248eb7d98c8ff");
         assert_eq!(
-            hex(&message(&[], b"{'foo':'bar'}")),
+            hex::encode(message(&[], b"{'foo':'bar'}")),
             "0000001d00000000fd528c5a7b27666f6f273a27626172277dc3653936"
         );
         let event = message(&[(":event-type", "Tick"), (":message-type", "event")], b"{}");
@@ -139,7 +135,7 @@ mod tests {
         let event_type = "0b3a6576656e742d747970650700045469636b";
         let message_type = "0d3a6d6573736167652d747970650700056576656e74";
         assert_eq!(
-            hex(&event),
+            hex::encode(event),
             format!("{lengths_and_checksum}{event_type}{message_type}7b7da4fecf08")
         );
     }

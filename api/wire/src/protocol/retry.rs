@@ -1,6 +1,7 @@
 //! What an SDK says of the tries of one call.
 
 use super::asked::Asked;
+use crate::types::parse_uuid;
 
 /// Which call a request is a try of, and which try.
 #[derive(Clone, Copy, Debug)]
@@ -24,17 +25,4 @@ fn parse_attempt(text: &str) -> Option<u32> {
     let mut members = text.split(';').filter_map(|member| member.trim().split_once('='));
     let (_, number) = members.find(|(name, _)| *name == "attempt")?;
     number.parse().ok()
-}
-
-fn parse_uuid(text: &str) -> Option<[u8; 16]> {
-    let mut digits = text
-        .bytes()
-        .filter(|b| *b != b'-')
-        .map(|b| char::from(b).to_digit(16));
-    let mut id = [0; 16];
-    for byte in &mut id {
-        let (high, low) = (digits.next()??, digits.next()??);
-        *byte = u8::try_from(high * 16 + low).ok()?;
-    }
-    digits.next().is_none().then_some(id)
 }

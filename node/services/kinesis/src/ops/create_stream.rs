@@ -25,8 +25,7 @@ pub(super) async fn create(context: &Context<'_>, input: Input) -> Result<Done> 
     if shards > SHARDS_MAX {
         return Err(errors::too_many_shards(&stream, 0, shards, SHARDS_MAX));
     }
-    let call = context.invocation.iter().map(|byte| format!("{byte:02x}"));
-    let made_by = (MADE_BY.to_owned(), call.collect::<String>());
+    let made_by = (MADE_BY.to_owned(), hex::encode(&context.invocation));
     let mut complete = settings.attributes();
     complete.extend([made_by.clone()]);
     let command = CreateResource {

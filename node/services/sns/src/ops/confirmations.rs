@@ -31,7 +31,7 @@ pub(super) fn new_token(topic: &TopicView) -> Result<String> {
     let mut token = [0; TOKEN_BYTES];
     let filled = SystemRandom::new().fill(&mut token);
     filled.map_err(|_| error::internal_failure())?;
-    let secret: String = token.iter().map(|byte| format!("{byte:02x}")).collect();
+    let secret = hex::encode(token);
     Ok(format!("{:0GROUP_DIGITS$x}{secret}", topic.log().group.0))
 }
 

@@ -101,8 +101,7 @@ fn generate() -> anyhow::Result<NewKey> {
 pub(super) fn fingerprint(certificate: &str) -> Option<String> {
     let (_, pem) = parse_x509_pem(certificate.as_bytes()).ok()?;
     let digest = digest(&SHA256, &pem.contents);
-    let bytes = digest.as_ref().iter().take(FINGERPRINT_BYTES);
-    Some(bytes.map(|byte| format!("{byte:02x}")).collect())
+    Some(hex::encode(&digest.as_ref()[..FINGERPRINT_BYTES]))
 }
 
 /// The cluster's key.

@@ -2,6 +2,8 @@
 
 use std::net::IpAddr;
 
+use ipnet::IpNet;
+
 use crate::filter::error::PolicyError;
 
 /// The bytes of an address: 4 or 16.
@@ -18,15 +20,20 @@ pub(in crate::filter) struct Network {
 impl Address {
     /// The address that a text spells.
     pub(in crate::filter) fn parse(text: &str) -> Option<Address> {
-        if !looks_like_one(text) {
-            return None;
-        }
-        let bytes = match text.parse::<IpAddr>().ok()?.to_canonical() {
+        parse_ip(text).map(Address::of)
+    }
+
+    fn of(ip: IpAddr) -> Address {
+        Address(match ip {
             IpAddr::V4(ip) => ip.octets().to_vec(),
             IpAddr::V6(ip) => ip.octets().to_vec(),
-        };
-        Some(Address(bytes))
+        })
     }
+}
+
+fn parse_ip(text: &str) -> Option<IpAddr> {
+    let ip: IpAddr = looks_like_one(text).then(|| text.parse().ok())??;
+    Some(ip.to_canonical())
 }
 
 /// Whether a text is of the form that AWS tries to parse. Most texts are not, and cost little here.
@@ -62,7 +69,7 @@ impl Network {
             let reason = "Malformed CIDR, mask bits must not be negative";
             return Err(PolicyError::new(reason));
         };
-        let Some(address) = Address::parse(ip) else {
+        let Some(address) = parse_ip(ip) else {
             let what = if looks_like_one(ip) {
                 "Invalid"
             } else {
@@ -70,20 +77,15 @@ impl Network {
             };
             return Err(PolicyError::new(format!("{what} IP address: {ip}")));
         };
-        let (version, bits_max) = if address.0.len() == 4 { (4, 32) } else { (6, 128) };
-        if bits >= bits_max {
+        let (version, bits_max) = if address.is_ipv4() { (4, 32) } else { (6, 128) };
+        let bits = u8::try_from(bits).ok().filter(|bits| *bits < bits_max);
+        let Some(network) = bits.and_then(|bits| IpNet::new(address, bits).ok()) else {
             let reason = format!("IPv{version} mask bits must be < {bits_max}");
             return Err(PolicyError::new(reason));
-        }
-        let fixed = |at: usize| match bits.saturating_sub(at * 8) {
-            0 => 0,
-            fixed @ 1..8 => !(0xff_u8 >> fixed),
-            _ => 0xff,
         };
-        let bytes = || address.0.iter().enumerate();
         Ok(Network {
-            first: Address(bytes().map(|(at, byte)| byte & fixed(at)).collect()),
-            last: Address(bytes().map(|(at, byte)| byte | !fixed(at)).collect()),
+            first: Address::of(network.network()),
+            last: Address::of(network.broadcast()),
         })
     }
 
