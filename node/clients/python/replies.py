@@ -76,16 +76,15 @@ def check_sqs(operation, protocol, body):
     _check_success(_sqs().operation_model(operation), protocol, body)
 
 
-def unseen(service, protocol, is_wanted=lambda source: True):
+def unseen(service, protocol, is_wanted=lambda operation: True):
     """The served operations of which no success was checked.
 
-    `is_wanted` selects operations by the path of their source file.
+    `is_wanted` selects operations by name.
     """
     sources = API_SOURCES / service / "src"
     served = re.findall(r"^    (\w+) \{\s+on_resource:", (sources / "lib.rs").read_text(), re.MULTILINE)
     assert served, f"no operations in {sources}"
-    files = {file.stem.replace("_", ""): file for file in sources.rglob("*.rs")}
-    wanted = [operation for operation in served if is_wanted(files.get(operation.lower(), sources))]
+    wanted = filter(is_wanted, served)
     return [operation for operation in wanted if (service, protocol, operation) not in _seen]
 
 

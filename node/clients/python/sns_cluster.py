@@ -86,9 +86,9 @@ def texts(messages):
     return [json.loads(message["Body"])["Message"] for message in messages]
 
 
-def needs_gateway(source):
-    """Whether the operation in this source file succeeds only with a stand-in for another service."""
-    return source.parent.name in ("platform", "sms") or source.stem == "confirm_subscription"
+def needs_gateway(operation):
+    """Whether an operation succeeds only with a stand-in for another service."""
+    return any(word in operation for word in ("Platform", "Endpoint", "SMS", "Number", "Confirm"))
 
 
 def verify(envelope):

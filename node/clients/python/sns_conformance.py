@@ -13,4 +13,4 @@ from sns_cluster import Topics, needs_gateway
 
 if __name__ == "__main__":
     # `sns_gateways.py` covers the others.
-    main(Topics, covers=[("sns", "query", lambda source: not needs_gateway(source))])
+    main(Topics, covers=[("sns", "query", lambda name: not needs_gateway(name))])

@@ -4,35 +4,16 @@
 use api_wire::protocol::{Codec, Service, operations};
 use serde::Serialize;
 
-pub mod batch_get_item;
-pub mod batch_write_item;
-pub mod create_table;
-pub mod delete_item;
-pub mod delete_table;
-pub mod describe_continuous_backups;
-pub mod describe_table;
-pub mod describe_time_to_live;
 pub mod errors;
 mod expression;
-pub mod get_item;
 pub mod item;
-pub mod list_tables;
-pub mod list_tags_of_resource;
-pub mod put_item;
-pub mod query;
-pub mod scan;
+mod ops;
 pub mod table;
-pub mod tag_resource;
 pub mod tags;
-pub mod transact_get_items;
-pub mod transact_write_items;
 pub mod transaction;
-pub mod untag_resource;
-pub mod update_continuous_backups;
-pub mod update_item;
-pub mod update_table;
-pub mod update_time_to_live;
 pub mod value;
+
+pub use ops::*;
 
 operations! {
     BatchGetItem { on_resource: false, has_result: true, members: &[] }

@@ -1,9 +1,9 @@
 //! The Simple Notification Service: its table of operations, and what its operations share.
 //!
-//! One file for each operation, with its `Input` (checked in two steps: what can be said without
-//! the topic when it is decoded, the rest against [`topic_attributes::TopicSettings`]) and its
-//! `Output`. Those on mobile push are in [`platform`], those on text messages in [`sms`]. What is
-//! delivered to queues is made of the types of [`api_sqs`].
+//! A module for each operation (in `ops`), with its `Input` (checked in two steps: what can be said
+//! without the topic when it is decoded, the rest against [`topic_attributes::TopicSettings`]) and
+//! its `Output`. Those on mobile push are in [`platform`], those on text messages in [`sms`]. What
+//! is delivered to queues is made of the types of [`api_sqs`].
 
 use api_wire::protocol::{Codec, Member, Service, operations};
 
@@ -20,6 +20,7 @@ pub mod message;
 pub mod message_attributes;
 pub(crate) mod message_structure;
 pub mod notification;
+mod ops;
 pub mod page;
 pub mod platform;
 pub mod policy;
@@ -33,27 +34,7 @@ pub mod topic_attributes;
 pub mod topic_name;
 mod wire;
 
-pub mod add_permission;
-pub mod confirm_subscription;
-pub mod create_topic;
-pub mod delete_topic;
-pub mod get_data_protection_policy;
-pub mod get_subscription_attributes;
-pub mod get_topic_attributes;
-pub mod list_subscriptions;
-pub mod list_subscriptions_by_topic;
-pub mod list_tags_for_resource;
-pub mod list_topics;
-pub mod publish;
-pub mod publish_batch;
-pub mod put_data_protection_policy;
-pub mod remove_permission;
-pub mod set_subscription_attributes;
-pub mod set_topic_attributes;
-pub mod subscribe;
-pub mod tag_resource;
-pub mod unsubscribe;
-pub mod untag_resource;
+pub use ops::*;
 
 /// How the protocols serve this service.
 pub const SERVICE: Service = Service {

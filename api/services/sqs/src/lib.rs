@@ -1,7 +1,8 @@
 //! The Simple Queue Service: its table of operations, and what its operations share.
 //!
-//! One file for each operation, with its `Input` (checked in two steps: what can be said without
-//! the queue when it is decoded, the rest against [`attributes::QueueSettings`]) and its `Output`.
+//! A module for each operation (in `ops`), with its `Input` (checked in two steps: what can be said
+//! without the queue when it is decoded, the rest against [`attributes::QueueSettings`]) and its
+//! `Output`.
 
 use api_wire::protocol::{Codec, Member, Service, operations};
 
@@ -15,6 +16,7 @@ pub mod message;
 pub mod message_attributes;
 pub mod move_task;
 pub mod number;
+mod ops;
 pub mod page;
 pub mod queue_arn;
 pub mod queue_name;
@@ -25,29 +27,7 @@ pub mod tags;
 pub mod trace_header;
 pub(crate) mod wire;
 
-pub mod add_permission;
-pub mod cancel_message_move_task;
-pub mod change_message_visibility;
-pub mod change_message_visibility_batch;
-pub mod create_queue;
-pub mod delete_message;
-pub mod delete_message_batch;
-pub mod delete_queue;
-pub mod get_queue_attributes;
-pub mod get_queue_url;
-pub mod list_dead_letter_source_queues;
-pub mod list_message_move_tasks;
-pub mod list_queue_tags;
-pub mod list_queues;
-pub mod purge_queue;
-pub mod receive_message;
-pub mod remove_permission;
-pub mod send_message;
-pub mod send_message_batch;
-pub mod set_queue_attributes;
-pub mod start_message_move_task;
-pub mod tag_queue;
-pub mod untag_queue;
+pub use ops::*;
 
 /// How the protocols serve this service.
 pub const SERVICE: Service = Service {

@@ -9,7 +9,6 @@ use super::body::Body;
 use super::event_stream::Event;
 use super::framing::Framing;
 use super::input::Encoded;
-use super::retry::Retry;
 use super::service::Operation;
 use crate::arn::Arn;
 use crate::error::ApiError;
@@ -26,7 +25,8 @@ pub struct Recognised<'a, O> {
     pub framing: Framing,
     /// What the request is signed with.
     pub signature: Signature<'a>,
-    pub(super) retry: Retry,
+    pub(super) invocation: Option<[u8; 16]>,
+    pub(super) attempt: Option<u32>,
     pub(super) trace: Option<String>,
     pub(super) input: Encoded,
 }
@@ -78,8 +78,8 @@ impl<O: Operation> Recognised<'_, O> {
             operation: self.operation,
             caller,
             framing,
-            invocation: self.retry.invocation,
-            attempt: self.retry.attempt,
+            invocation: self.invocation,
+            attempt: self.attempt,
             trace: self.trace,
             input: self.input,
         })

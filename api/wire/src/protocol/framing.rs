@@ -5,7 +5,6 @@ use http::header::{CONTENT_TYPE, HeaderName};
 use http::{HeaderValue, Response, StatusCode};
 use serde::Serialize;
 
-use super::asked::RPC_V2_CBOR;
 use super::body::Body;
 use super::codec::{Codec, Formats};
 use super::event_stream::{self, Event};
@@ -23,6 +22,8 @@ pub struct Framing {
     pub service: &'static Service,
 }
 
+/// What `smithy-protocol` says of Smithy RPC v2 with CBOR.
+pub(super) const RPC_V2_CBOR: &str = "rpc-v2-cbor";
 const SMITHY_PROTOCOL: HeaderName = HeaderName::from_static("smithy-protocol");
 const REQUEST_ID: HeaderName = HeaderName::from_static("x-amzn-requestid");
 const ERROR_TYPE: HeaderName = HeaderName::from_static("x-amzn-errortype");

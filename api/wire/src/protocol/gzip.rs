@@ -6,9 +6,8 @@ use bytes::Bytes;
 use flate2::read::MultiGzDecoder;
 use http::request::Parts;
 
-use super::asked::Asked;
 use super::call::Refused;
-use super::choose::choose;
+use super::recognise::framing_and_encoding;
 use super::service::Entry;
 use crate::error::{self, ApiError};
 
@@ -31,10 +30,7 @@ pub fn plain_body<O>(
     if !head.headers.contains_key(http::header::CONTENT_ENCODING) {
         return Ok(body);
     }
-    let asked = Asked::of(head, &[]);
-    let encoding = asked.content_encoding.unwrap_or_default().trim();
-    // A compressed form does not show its action.
-    let (_, framing) = choose(table, &asked, None, &asked.signature());
+    let (framing, encoding) = framing_and_encoding(table, head);
     if !framing.service.takes_gzip || !encoding.eq_ignore_ascii_case(GZIP) {
         return Ok(body);
     }

@@ -3,12 +3,10 @@
 //! Knows no service and no operation: all that differs between them comes from a table that is
 //! handed in ([`Entry`], [`Service`], [`OperationSpec`], [`Member`]).
 
-mod asked;
 mod aws_json;
 mod body;
 mod call;
 mod cbor;
-mod choose;
 mod codec;
 mod event_reader;
 mod event_stream;
@@ -21,7 +19,6 @@ mod query;
 mod query_json;
 mod recognise;
 mod rest_json;
-mod retry;
 mod route;
 mod service;
 mod xml;

@@ -1,31 +1,50 @@
-//! Which operation a request asks for, once its service and its codec are chosen.
+//! Finds out which service, protocol and operation a request is for.
+//!
+//! Four things name the service, and the first one that is in the table decides: the prefix of
+//! `X-Amz-Target` (or the service in the path of Smithy RPC v2), the service that the request is
+//! signed for, the `Version` of a form, and its `Action`. Programs sign with odd or no credentials,
+//! so none of them must be there. A request that names nothing is for the first service of the
+//! table.
+//!
+//! A call of Smithy RPC v2 says which protocol it speaks, and names service and operation in its
+//! path. `X-Amz-Target` makes a request AWS JSON, or CBOR. Anything else is a form with an
+//! `Action`, in the body or in the URL, at `/` or at a resource's own path. Some programs and
+//! proxies set headers on all requests that fit only some: then an `Action` decides. Services of
+//! REST protocols have neither: their operations are methods and paths.
 
 use std::borrow::Cow;
 
 use bytes::Bytes;
 use http::request::Parts;
+use http::{HeaderMap, Method};
 
-use super::asked::Asked;
 use super::call::{Recognised, Refused};
-use super::choose::choose;
 use super::codec::Codec;
-use super::framing::Framing;
+use super::framing::{Framing, RPC_V2_CBOR};
 use super::gzip::GZIP;
 use super::input::{Beside, Encoded, FormParts};
-use super::retry::Retry;
+use super::query::{self, Charset};
 use super::service::{Entry, Operation, Service};
+use super::without_mark;
 use crate::endpoint;
 use crate::error::{self, ApiError};
+use crate::sigv4::Signature;
+use crate::types::parse_uuid;
 
 const FORM: &str = "application/x-www-form-urlencoded";
 
+/// Answers for a service that is in no table.
+static UNKNOWN: Service = Service::UNKNOWN;
+
 /// How to answer a request of which only the head is known, such as one whose body is too long.
 pub fn framing_of<O: Operation>(table: &'static [Entry<O>], head: &Parts) -> Framing {
-    let asked = Asked::of(head, &[]);
+    let request = Request::of(head, &[]);
     // A body that is called a form most likely is one.
-    let is_form = asked.media_type().eq_ignore_ascii_case(FORM);
-    let action = asked.parameter("Action").or(is_form.then_some(Cow::Borrowed("")));
-    choose(table, &asked, action.as_deref(), &asked.signature()).1
+    let is_form = request.media_type().eq_ignore_ascii_case(FORM);
+    let action = request
+        .parameter("Action")
+        .or(is_form.then_some(Cow::Borrowed("")));
+    choose(table, &request, action.as_deref(), &request.signature()).1
 }
 
 /// Finds out what a request asks for. Its body is kept, not read, if it is no form.
@@ -37,26 +56,27 @@ pub fn recognise<'a, O: Operation>(
     head: &'a Parts,
     body: &'a Bytes,
 ) -> Result<Recognised<'a, O>, Refused> {
-    let asked = Asked::of(head, body);
-    let may_be_form = asked.target.is_none() || asked.media_type().eq_ignore_ascii_case(FORM);
-    let action = may_be_form.then(|| asked.parameter("Action")).flatten();
-    let signature = asked.signature();
-    let (entry, framing) = choose(table, &asked, action.as_deref(), &signature);
+    let request = Request::of(head, body);
+    let may_be_form = request.target.is_none() || request.media_type().eq_ignore_ascii_case(FORM);
+    let action = may_be_form.then(|| request.parameter("Action")).flatten();
+    let signature = request.signature();
+    let (entry, framing) = choose(table, &request, action.as_deref(), &signature);
     let refuse = |error| Refused { framing, error };
-    check_encoding(&asked, framing.service).map_err(refuse)?;
+    check_encoding(&request, framing.service).map_err(refuse)?;
     let found = match framing.codec {
-        Codec::AwsJson10 | Codec::AwsJson11 | Codec::Cbor => target_operation(entry, &asked),
-        Codec::Query | Codec::QueryInJson => query_operation(entry, &asked, action.as_deref()),
-        Codec::RestJson => rest_operation(entry, &asked),
-        Codec::RpcCbor => rpc_operation(entry, &asked),
+        Codec::AwsJson10 | Codec::AwsJson11 | Codec::Cbor => target_operation(entry, &request),
+        Codec::Query | Codec::QueryInJson => query_operation(entry, &request, action.as_deref()),
+        Codec::RestJson => rest_operation(entry, &request),
+        Codec::RpcCbor => rpc_operation(entry, &request),
     };
     let (operation, beside) = found.map_err(refuse)?;
     Ok(Recognised {
         operation,
         framing,
         signature,
-        retry: Retry::of(&asked),
-        trace: asked.trace.map(str::to_owned),
+        invocation: request.invocation.and_then(parse_uuid),
+        attempt: request.attempt.and_then(parse_attempt),
+        trace: request.trace.map(str::to_owned),
         input: Encoded {
             body: body.clone(),
             beside,
@@ -64,11 +84,85 @@ pub fn recognise<'a, O: Operation>(
     })
 }
 
+/// How to answer a request whose body is still compressed, and its `Content-Encoding`.
+pub(super) fn framing_and_encoding<'a, O>(
+    table: &'static [Entry<O>],
+    head: &'a Parts,
+) -> (Framing, &'a str) {
+    let request = Request::of(head, &[]);
+    // A compressed form does not show its action.
+    let (_, framing) = choose(table, &request, None, &request.signature());
+    (framing, request.content_encoding.unwrap_or_default().trim())
+}
+
+/// The service, if it is in the table, and how to answer.
+fn choose<O>(
+    table: &'static [Entry<O>],
+    request: &Request<'_>,
+    action: Option<&str>,
+    signature: &Signature<'_>,
+) -> (Option<&'static Entry<O>>, Framing) {
+    let entry = find(table, request, action, signature);
+    let names_none = request.target.is_none() && signature.service().is_none();
+    let default = table.first().filter(|_| names_none);
+    let service = entry.or(default).map_or(&UNKNOWN, |entry| &entry.service);
+    let codec = codec(service, request, action.is_some());
+    (entry, Framing { codec, service })
+}
+
+/// The service that a request names.
+fn find<O>(
+    table: &'static [Entry<O>],
+    request: &Request<'_>,
+    action: Option<&str>,
+    signature: &Signature<'_>,
+) -> Option<&'static Entry<O>> {
+    let named = |column: fn(&Service) -> &'static str, name: Option<&str>| {
+        let name = name.filter(|name| !name.is_empty())?;
+        table.iter().find(|entry| column(&entry.service) == name)
+    };
+    let by_version = || {
+        let version = action.and_then(|_| request.parameter("Version"));
+        named(|service| service.version, version.as_deref())
+    };
+    let has_operation = |entry: &&Entry<O>| match action {
+        Some(action) => entry.named(action).is_some(),
+        None => entry.service.route(request.method, request.path).is_some(),
+    };
+    let prefix = request.target.and_then(|target| target.split_once('.'));
+    let prefix = prefix.or_else(|| request.rpc()).map(|(prefix, _)| prefix);
+    named(|service| service.target_prefix, prefix)
+        .or_else(|| named(|service| service.signing_name, signature.service()))
+        .or_else(by_version)
+        .or_else(|| table.iter().find(has_operation))
+}
+
+fn codec(service: &Service, request: &Request<'_>, has_action: bool) -> Codec {
+    let said = Codec::of_media_type(request.media_type());
+    let has_target = !has_action && (request.target.is_some() || said.is_some());
+    let has_routes = service.speaks(Codec::RestJson);
+    if request.rpc().is_some() && service.speaks(Codec::RpcCbor) {
+        return Codec::RpcCbor;
+    }
+    if has_target {
+        service.target_codec(said)
+    } else if service.speaks(Codec::Query) && (has_action || !has_routes) {
+        match request.accepts_json() {
+            true => Codec::QueryInJson,
+            false => Codec::Query,
+        }
+    } else if has_routes {
+        Codec::RestJson
+    } else {
+        service.target_codec(said)
+    }
+}
+
 /// SDKs compress only what a service's model lets them. That was undone by [`plain_body`].
 ///
 /// [`plain_body`]: super::plain_body
-fn check_encoding(asked: &Asked<'_>, service: &Service) -> Result<(), ApiError> {
-    let encoding = asked.content_encoding.unwrap_or_default().trim();
+fn check_encoding(request: &Request<'_>, service: &Service) -> Result<(), ApiError> {
+    let encoding = request.content_encoding.unwrap_or_default().trim();
     let is_gzip = service.takes_gzip && encoding.eq_ignore_ascii_case(GZIP);
     if encoding.is_empty() || encoding.eq_ignore_ascii_case("identity") || is_gzip {
         return Ok(());
@@ -83,9 +177,9 @@ fn check_encoding(asked: &Asked<'_>, service: &Service) -> Result<(), ApiError> 
 type Found<O> = Result<(O, Beside), ApiError>;
 
 /// The operation of a target.
-fn target_operation<O>(entry: Option<&Entry<O>>, asked: &Asked<'_>) -> Found<O> {
+fn target_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O> {
     let unknown = |message| ApiError::new(&error::UNKNOWN_OPERATION, message);
-    let Some(target) = asked.target else {
+    let Some(target) = request.target else {
         return Err(unknown(
             "The request must contain the header X-Amz-Target.".to_owned(),
         ));
@@ -104,8 +198,8 @@ fn target_operation<O>(entry: Option<&Entry<O>>, asked: &Asked<'_>) -> Found<O> 
 }
 
 /// The operation at the end of a path of Smithy RPC v2.
-fn rpc_operation<O>(entry: Option<&Entry<O>>, asked: &Asked<'_>) -> Found<O> {
-    let (service, name) = asked.rpc().unwrap_or_default();
+fn rpc_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O> {
+    let (service, name) = request.rpc().unwrap_or_default();
     let found = entry.and_then(|entry| {
         let is_its_own = entry.service.target_prefix == service;
         entry.named(name).filter(|_| is_its_own)
@@ -120,7 +214,7 @@ fn rpc_operation<O>(entry: Option<&Entry<O>>, asked: &Asked<'_>) -> Found<O> {
 /// The operation of a form.
 fn query_operation<O: Operation>(
     entry: Option<&Entry<O>>,
-    asked: &Asked<'_>,
+    request: &Request<'_>,
     action: Option<&str>,
 ) -> Found<O> {
     let Some(action) = action else {
@@ -130,10 +224,10 @@ fn query_operation<O: Operation>(
         ));
     };
     // An endpoint may have a path of its own, under which all operations are served.
-    let on_resource = endpoint::path_of(asked.path) != asked.path.trim_end_matches('/');
+    let on_resource = endpoint::path_of(request.path) != request.path.trim_end_matches('/');
     let found = entry.and_then(|entry| entry.named(action));
     let found = found.filter(|operation| operation.spec().on_resource || !on_resource);
-    let found = found.map(|operation| (operation, Beside::Form(form_parts(asked))));
+    let found = found.map(|operation| (operation, Beside::Form(form_parts(request))));
     found.ok_or_else(|| {
         let message = format!("The action {action} is not valid for this endpoint.");
         ApiError::new(&error::INVALID_ACTION, message + &not_served(entry))
@@ -141,14 +235,14 @@ fn query_operation<O: Operation>(
 }
 
 /// The operation of a method and a path.
-fn rest_operation<O>(entry: Option<&Entry<O>>, asked: &Asked<'_>) -> Found<O> {
+fn rest_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O> {
     let found = entry.and_then(|entry| {
-        let (route, mut members) = entry.service.route(asked.method, asked.path)?;
-        members.extend(route.bound(asked.url_query, asked.headers));
+        let (route, mut members) = entry.service.route(request.method, request.path)?;
+        members.extend(route.bound(request.url_query, request.headers));
         Some((entry.named(route.operation)?, Beside::Bound(members)))
     });
     found.ok_or_else(|| {
-        let (method, path) = (asked.method, asked.path);
+        let (method, path) = (request.method, request.path);
         let message = format!("The operation {method} {path} is not known to this endpoint.");
         ApiError::new(&error::UNKNOWN_OPERATION, message + &not_served(entry))
     })
@@ -161,11 +255,132 @@ fn not_served<O>(entry: Option<&Entry<O>>) -> String {
     text.unwrap_or_default()
 }
 
-fn form_parts(asked: &Asked<'_>) -> FormParts {
-    let has_path = !matches!(asked.path, "" | "/");
+fn form_parts(request: &Request<'_>) -> FormParts {
+    let has_path = !matches!(request.path, "" | "/");
     FormParts {
-        charset: asked.charset(),
-        url_query: asked.url_query.map(str::to_owned),
-        resource_path: has_path.then(|| asked.path.to_owned()),
+        charset: request.charset(),
+        url_query: request.url_query.map(str::to_owned),
+        resource_path: has_path.then(|| request.path.to_owned()),
     }
+}
+
+/// The parts of a request that protocols need. Every request comes here, so the headers are read in
+/// one pass.
+#[derive(Debug)]
+struct Request<'a> {
+    method: &'a Method,
+    headers: &'a HeaderMap,
+    target: Option<&'a str>,
+    content_encoding: Option<&'a str>,
+    /// The id that an SDK gives to all tries of one call.
+    invocation: Option<&'a str>,
+    /// Which of the tries this is.
+    attempt: Option<&'a str>,
+    trace: Option<&'a str>,
+    path: &'a str,
+    url_query: Option<&'a str>,
+    /// The protocol that calls of Smithy's RPC name.
+    smithy_protocol: Option<&'a str>,
+    content_type: Option<&'a str>,
+    accept: Option<&'a str>,
+    authorization: Option<&'a str>,
+    body: &'a [u8],
+}
+
+impl<'a> Request<'a> {
+    fn of(head: &'a Parts, body: &'a [u8]) -> Request<'a> {
+        let mut request = Request {
+            method: &head.method,
+            headers: &head.headers,
+            path: head.uri.path(),
+            url_query: head.uri.query(),
+            body: without_mark(body),
+            target: None,
+            content_encoding: None,
+            invocation: None,
+            attempt: None,
+            trace: None,
+            smithy_protocol: None,
+            content_type: None,
+            accept: None,
+            authorization: None,
+        };
+        for (name, value) in &head.headers {
+            let said = match name.as_str() {
+                "x-amz-target" => &mut request.target,
+                "content-type" => &mut request.content_type,
+                "content-encoding" => &mut request.content_encoding,
+                "accept" => &mut request.accept,
+                "authorization" => &mut request.authorization,
+                "amz-sdk-invocation-id" => &mut request.invocation,
+                "amz-sdk-request" => &mut request.attempt,
+                "smithy-protocol" => &mut request.smithy_protocol,
+                "x-amzn-trace-id" => &mut request.trace,
+                _ => continue,
+            };
+            // The first header of a name counts.
+            if said.is_none() {
+                *said = value.to_str().ok();
+            }
+        }
+        request
+    }
+
+    /// The service and the operation that a call of Smithy RPC v2 names at the end of its path:
+    /// `/service/<service>/operation/<operation>`.
+    fn rpc(&self) -> Option<(&'a str, &'a str)> {
+        (self.smithy_protocol? == RPC_V2_CBOR).then_some(())?;
+        let (rest, operation) = self.path.rsplit_once("/operation/")?;
+        let (_, service) = rest.rsplit_once("/service/")?;
+        Some((service, operation))
+    }
+
+    /// The media type of the body, without its parameters.
+    fn media_type(&self) -> &'a str {
+        first_media_type(self.content_type)
+    }
+
+    /// Whether a caller of the query protocol would rather have JSON than XML.
+    fn accepts_json(&self) -> bool {
+        first_media_type(self.accept).eq_ignore_ascii_case("application/json")
+    }
+
+    /// A parameter of the form, in the body or in the URL.
+    fn parameter(&self, name: &str) -> Option<Cow<'a, str>> {
+        let in_url = || query::value_of(self.url_query?.as_bytes(), name);
+        query::value_of(self.body, name).or_else(in_url)
+    }
+
+    /// The charset that a form is said to have. Only the one that older programs use instead of
+    /// UTF-8 is known.
+    fn charset(&self) -> Charset {
+        let content_type = self.content_type.unwrap_or_default().to_ascii_lowercase();
+        let mut parameters = content_type
+            .split(';')
+            .skip(1)
+            .filter_map(|text| text.split_once('='));
+        let charset = parameters.find(|(name, _)| name.trim() == "charset");
+        match charset.map(|(_, value)| value.trim().trim_matches('"')) {
+            Some("iso-8859-1" | "latin1") => Charset::Latin1,
+            _ => Charset::Utf8,
+        }
+    }
+
+    /// What the request is signed with.
+    fn signature(&self) -> Signature<'a> {
+        Signature::of(self.authorization, self.url_query)
+    }
+}
+
+/// The first media type of a header, without its parameters.
+fn first_media_type(header: Option<&str>) -> &str {
+    let first = header.and_then(|value| value.split([',', ';']).next());
+    first.unwrap_or_default().trim()
+}
+
+/// `attempt=2; max=4`, in any order and with other members.
+fn parse_attempt(text: &str) -> Option<u32> {
+    let mut members = text.split(';').filter_map(|member| member.trim().split_once('='));
+    let (_, number) = members.find(|(name, _)| *name == "attempt")?;
+    number.parse().ok()
 }

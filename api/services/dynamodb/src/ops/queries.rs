@@ -1,0 +1,128 @@
+//! Reading many items of one table.
+
+use api_wire::arn::Arn;
+use api_wire::error::ApiError;
+use api_wire::integer::Integer;
+use api_wire::protocol;
+use api_wire::sigv4::Caller;
+use serde::Deserialize;
+
+use crate::errors::{invalid, within};
+use crate::item::find::WireFind;
+use crate::item::{Find, Page};
+use crate::table::TableRef;
+use crate::table::name::missing;
+
+/// `Query`.
+pub mod query {
+    use super::*;
+
+    /// Items of one partition key that are asked for.
+    #[derive(Debug)]
+    pub struct Input {
+        pub table: TableRef,
+        /// What is looked for.
+        pub find: Find,
+    }
+
+    #[derive(Debug, Deserialize)]
+    #[serde(rename_all = "PascalCase")]
+    pub struct Wire {
+        table_name: Option<String>,
+        scan_index_forward: Option<bool>,
+        #[serde(flatten)]
+        find: WireFind,
+    }
+
+    impl protocol::Input for Input {
+        type Wire = Wire;
+
+        fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
+            let mut find = wire.find.check()?;
+            find.is_backward = wire.scan_index_forward == Some(false);
+            if find.keys.is_none() {
+                return Err(missing("keyConditionExpression"));
+            }
+            Ok(Input {
+                table: TableRef::read(wire.table_name, caller)?,
+                find,
+            })
+        }
+
+        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+            Some(self.table.arn())
+        }
+    }
+
+    /// The items, in the order of their sort keys.
+    pub type Output = Page;
+}
+
+/// `Scan`.
+pub mod scan {
+    use super::*;
+
+    /// Parts into which a scan may be divided.
+    const SEGMENTS_MAX: u32 = 1_000_000;
+
+    /// Any items that are asked for.
+    #[derive(Debug)]
+    pub struct Input {
+        pub table: TableRef,
+        /// What is looked for.
+        pub find: Find,
+    }
+
+    #[derive(Debug, Deserialize)]
+    #[serde(rename_all = "PascalCase")]
+    pub struct Wire {
+        table_name: Option<String>,
+        segment: Option<Integer>,
+        total_segments: Option<Integer>,
+        #[serde(flatten)]
+        find: WireFind,
+    }
+
+    impl protocol::Input for Input {
+        type Wire = Wire;
+
+        fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
+            let mut find = wire.find.check()?;
+            // Only queries have conditions for keys.
+            find.keys = None;
+            find.segment = segment(wire.segment, wire.total_segments)?;
+            Ok(Input {
+                table: TableRef::read(wire.table_name, caller)?,
+                find,
+            })
+        }
+
+        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+            Some(self.table.arn())
+        }
+    }
+
+    fn segment(
+        segment: Option<Integer>,
+        total: Option<Integer>,
+    ) -> Result<Option<(u32, u32)>, ApiError> {
+        let segment = within(segment, "segment", 0, SEGMENTS_MAX - 1)?;
+        let total = within(total, "totalSegments", 1, SEGMENTS_MAX)?;
+        match (segment, total) {
+            (None, None) => Ok(None),
+            (Some(_), None) => Err(invalid(
+                "The TotalSegments parameter is required but was not present in the request when Segment parameter is present",
+            )),
+            (None, Some(_)) => Err(invalid(
+                "The Segment parameter is required but was not present in the request when parameter TotalSegments is present",
+            )),
+            (Some(segment), Some(total)) if segment >= total => Err(invalid(format!(
+                "The Segment parameter is zero-based and must be less than parameter TotalSegments: Segment: {segment} is not less than TotalSegments: {total}"
+            ))),
+            (Some(segment), Some(total)) => Ok(Some((segment, total))),
+        }
+    }
+
+    /// The items.
+    pub type Output = Page;
+}

@@ -1,0 +1,234 @@
+//! Time to live and continuous backups.
+
+use api_wire::arn::Arn;
+use api_wire::error::ApiError;
+use api_wire::integer::{Integer, in_range};
+use api_wire::protocol;
+use api_wire::sigv4::Caller;
+use serde::{Deserialize, Serialize};
+
+use crate::errors::{invalid, invalid_parameters};
+use crate::table::name::missing;
+use crate::table::{TableRef, TableSettings};
+
+/// `DescribeTimeToLive`.
+pub mod describe_time_to_live {
+    use super::*;
+
+    pub use crate::describe_table::Input;
+
+    /// The attribute that says when an item ends.
+    #[derive(Debug, Serialize)]
+    #[serde(rename_all = "PascalCase")]
+    pub struct Output {
+        time_to_live_description: Description,
+    }
+
+    #[derive(Debug, Serialize)]
+    #[serde(rename_all = "PascalCase")]
+    struct Description {
+        time_to_live_status: &'static str,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        attribute_name: Option<String>,
+    }
+
+    impl Output {
+        /// What a table's settings say.
+        pub fn new(settings: &TableSettings) -> Output {
+            let attribute_name = settings.time_to_live.clone();
+            let status = if attribute_name.is_some() {
+                "ENABLED"
+            } else {
+                "DISABLED"
+            };
+            Output {
+                time_to_live_description: Description {
+                    time_to_live_status: status,
+                    attribute_name,
+                },
+            }
+        }
+    }
+}
+
+/// `UpdateTimeToLive`.
+pub mod update_time_to_live {
+    use super::*;
+
+    /// A table's new setting.
+    #[derive(Debug)]
+    pub struct Input {
+        pub table: TableRef,
+        specification: Specification,
+    }
+
+    #[derive(Debug, Deserialize)]
+    #[serde(rename_all = "PascalCase")]
+    pub struct Wire {
+        table_name: Option<String>,
+        time_to_live_specification: Option<Specification>,
+    }
+
+    /// The setting as it comes, and as it is answered.
+    #[derive(Clone, Debug, Serialize, Deserialize)]
+    #[serde(rename_all = "PascalCase")]
+    struct Specification {
+        attribute_name: String,
+        enabled: bool,
+    }
+
+    impl protocol::Input for Input {
+        type Wire = Wire;
+
+        fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
+            let specification = wire.time_to_live_specification;
+            Ok(Input {
+                table: TableRef::read(wire.table_name, caller)?,
+                specification: specification.ok_or_else(|| missing("timeToLiveSpecification"))?,
+            })
+        }
+
+        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+            Some(self.table.arn())
+        }
+    }
+
+    impl Input {
+        /// Changes a table's settings.
+        ///
+        /// # Errors
+        /// If they are so already, or another attribute has the time.
+        pub fn change(&self, settings: &mut TableSettings) -> Result<(), ApiError> {
+            let (name, before) = (&self.specification.attribute_name, &settings.time_to_live);
+            settings.time_to_live = match (before, self.specification.enabled) {
+                (None, true) => Some(name.clone()),
+                (Some(before), false) if before == name => None,
+                (None, false) => return Err(invalid("TimeToLive is already disabled")),
+                (Some(before), true) if before == name => {
+                    return Err(invalid("TimeToLive is already enabled"));
+                }
+                (Some(before), _) => {
+                    return Err(invalid(format!(
+                        "TimeToLive is active on a different AttributeName: current AttributeName is {before}"
+                    )));
+                }
+            };
+            Ok(())
+        }
+
+        /// What is answered then.
+        pub fn output(self) -> Output {
+            Output {
+                time_to_live_specification: self.specification,
+            }
+        }
+    }
+
+    /// The setting as it is now.
+    #[derive(Debug, Serialize)]
+    #[serde(rename_all = "PascalCase")]
+    pub struct Output {
+        time_to_live_specification: Specification,
+    }
+}
+
+/// `DescribeContinuousBackups`.
+pub mod describe_continuous_backups {
+    use super::*;
+
+    pub use crate::describe_table::Input;
+
+    /// What is kept of the setting. There are no backups.
+    #[derive(Debug, Serialize)]
+    #[serde(rename_all = "PascalCase")]
+    pub struct Output {
+        continuous_backups_description: Description,
+    }
+
+    #[derive(Debug, Serialize)]
+    #[serde(rename_all = "PascalCase")]
+    struct Description {
+        continuous_backups_status: &'static str,
+        point_in_time_recovery_description: Recovery,
+    }
+
+    #[derive(Debug, Serialize)]
+    #[serde(rename_all = "PascalCase")]
+    struct Recovery {
+        point_in_time_recovery_status: &'static str,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        recovery_period_in_days: Option<u32>,
+    }
+
+    impl Output {
+        /// What a table's settings say.
+        pub fn new(settings: &TableSettings) -> Output {
+            let is_on = settings.recovery_days.is_some();
+            Output {
+                continuous_backups_description: Description {
+                    continuous_backups_status: "ENABLED",
+                    point_in_time_recovery_description: Recovery {
+                        point_in_time_recovery_status: if is_on { "ENABLED" } else { "DISABLED" },
+                        recovery_period_in_days: settings.recovery_days,
+                    },
+                },
+            }
+        }
+    }
+}
+
+/// `UpdateContinuousBackups`. The setting is kept and shown; there are no backups.
+pub mod update_continuous_backups {
+    use super::*;
+
+    /// Days for which a table can be restored, if a request does not say.
+    const DAYS: u32 = 35;
+
+    /// A table's new setting.
+    #[derive(Debug)]
+    pub struct Input {
+        pub table: TableRef,
+        /// For how many days it can be restored; none to switch that off.
+        pub recovery_days: Option<u32>,
+    }
+
+    #[derive(Debug, Deserialize)]
+    #[serde(rename_all = "PascalCase")]
+    pub struct Wire {
+        table_name: Option<String>,
+        point_in_time_recovery_specification: Option<Specification>,
+    }
+
+    /// The setting as it comes.
+    #[derive(Debug, Deserialize)]
+    #[serde(rename_all = "PascalCase")]
+    struct Specification {
+        point_in_time_recovery_enabled: bool,
+        recovery_period_in_days: Option<Integer>,
+    }
+
+    impl protocol::Input for Input {
+        type Wire = Wire;
+
+        fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
+            let specification = wire.point_in_time_recovery_specification;
+            let specification =
+                specification.ok_or_else(|| missing("pointInTimeRecoverySpecification"))?;
+            let days = in_range(specification.recovery_period_in_days, 1, DAYS).map_err(|_| {
+                invalid_parameters(format!("RecoveryPeriodInDays must be between 1 and {DAYS}"))
+            })?;
+            let is_on = specification.point_in_time_recovery_enabled;
+            Ok(Input {
+                table: TableRef::read(wire.table_name, caller)?,
+                recovery_days: is_on.then_some(days.unwrap_or(DAYS)),
+            })
+        }
+
+        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+            Some(self.table.arn())
+        }
+    }
+
+    /// The setting as it is now.
+    pub type Output = crate::describe_continuous_backups::Output;
+}

@@ -1,0 +1,226 @@
+//! Transactions.
+
+use api_wire::arn::Arn;
+use api_wire::error::ApiError;
+use api_wire::json::Json;
+use api_wire::protocol;
+use api_wire::sigv4::Caller;
+use serde::{Deserialize, Serialize};
+
+use crate::errors::{invalid, invalid_parameters};
+use crate::get_item::{Shown, WireShown};
+use crate::item::parameters::Parameters;
+use crate::item::{Action, Write};
+use crate::table::TableRef;
+use crate::table::name::missing;
+use crate::transact_write_items::WRITES_MAX;
+use crate::transaction::check_total;
+use crate::value::Item;
+use crate::value::wire::{self, WireItem};
+
+/// `TransactGetItems`.
+pub mod transact_get_items {
+    use super::*;
+
+    /// Items that are asked for as they are at one moment.
+    #[derive(Debug)]
+    pub struct Input {
+        /// The items.
+        pub items: Vec<Asked>,
+    }
+
+    /// An item that is asked for.
+    #[derive(Debug)]
+    pub struct Asked {
+        /// Its table.
+        pub table: TableRef,
+        /// Its key.
+        pub key: Item,
+        shown: Shown,
+    }
+
+    #[derive(Debug, Deserialize)]
+    #[serde(rename_all = "PascalCase")]
+    pub struct Wire {
+        transact_items: Option<Vec<WireItems>>,
+    }
+
+    #[derive(Debug, Deserialize)]
+    #[serde(rename_all = "PascalCase")]
+    struct WireItems {
+        get: WireGet,
+    }
+
+    #[derive(Debug, Deserialize)]
+    #[serde(rename_all = "PascalCase")]
+    struct WireGet {
+        table_name: Option<String>,
+        key: Option<WireItem>,
+        #[serde(flatten)]
+        shown: WireShown,
+    }
+
+    impl protocol::Input for Input {
+        type Wire = Wire;
+
+        fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
+            let items = wire.transact_items.ok_or_else(|| missing("transactItems"))?;
+            if !(1..=WRITES_MAX).contains(&items.len()) {
+                return Err(invalid(format!(
+                    "1 validation error detected: Value at 'transactItems' failed to satisfy constraint: Member must have length between 1 and {WRITES_MAX}"
+                )));
+            }
+            let items = items.into_iter().map(|WireItems { get }| {
+                let key = get.key.ok_or_else(|| missing("transactItems.member.get.key"))?;
+                Ok(Asked {
+                    table: TableRef::read(get.table_name, caller)?,
+                    key: wire::item(key)?,
+                    shown: get.shown.check()?,
+                })
+            });
+            Ok(Input {
+                items: items.collect::<Result<_, ApiError>>()?,
+            })
+        }
+
+        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+            None
+        }
+    }
+
+    /// The items, in the order in which they were asked for.
+    #[derive(Debug, Default, PartialEq, Eq, Serialize)]
+    #[serde(rename_all = "PascalCase")]
+    pub struct Output {
+        responses: Vec<Response>,
+        #[serde(skip)]
+        bytes: usize,
+    }
+
+    #[derive(Debug, PartialEq, Eq, Serialize)]
+    #[serde(rename_all = "PascalCase")]
+    struct Response {
+        /// None if there is no such item.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        item: Option<Json>,
+    }
+
+    impl Output {
+        /// Adds what was found for the next item.
+        ///
+        /// # Errors
+        /// `ValidationException` if the items are too large for one transaction.
+        pub fn add(&mut self, asked: &Asked, item: Option<Item>) -> Result<(), ApiError> {
+            let item = item.map(|item| Json::of(&asked.shown.of(item)));
+            self.bytes += item.as_ref().map_or(0, Json::bytes);
+            self.responses.push(Response { item });
+            check_total(self.bytes)
+        }
+    }
+}
+
+/// `TransactWriteItems`.
+pub mod transact_write_items {
+    use super::*;
+
+    /// Writes of one transaction.
+    pub(crate) const WRITES_MAX: usize = 100;
+
+    /// Writes that are done all together, or not at all.
+    #[derive(Debug)]
+    pub struct Input {
+        /// Each with its table.
+        pub writes: Vec<(TableRef, Write)>,
+        /// Requests with the same token take effect once.
+        pub token: Option<String>,
+    }
+
+    #[derive(Debug, Deserialize)]
+    #[serde(rename_all = "PascalCase")]
+    pub struct Wire {
+        transact_items: Option<Vec<WireItems>>,
+        client_request_token: Option<String>,
+    }
+
+    /// One of these is there.
+    #[derive(Debug, Deserialize)]
+    #[serde(rename_all = "PascalCase")]
+    struct WireItems {
+        condition_check: Option<WireWrite>,
+        put: Option<WireWrite>,
+        delete: Option<WireWrite>,
+        update: Option<WireWrite>,
+    }
+
+    #[derive(Debug, Deserialize)]
+    #[serde(rename_all = "PascalCase")]
+    struct WireWrite {
+        table_name: Option<String>,
+        item: Option<WireItem>,
+        key: Option<WireItem>,
+        #[serde(flatten)]
+        parameters: Parameters,
+    }
+
+    impl protocol::Input for Input {
+        type Wire = Wire;
+
+        fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
+            let items = wire.transact_items.ok_or_else(|| missing("transactItems"))?;
+            if !(1..=WRITES_MAX).contains(&items.len()) {
+                return Err(invalid(format!(
+                    "1 validation error detected: Value at 'transactItems' failed to satisfy constraint: Member must have length between 1 and {WRITES_MAX}"
+                )));
+            }
+            let writes = items.into_iter().map(|item| item.check(caller));
+            Ok(Input {
+                writes: writes.collect::<Result<_, _>>()?,
+                token: wire.client_request_token,
+            })
+        }
+
+        fn resource<'a>(&'a self, _: &'a Caller) -> Option<Arn<'a>> {
+            None
+        }
+    }
+
+    impl WireItems {
+        fn check(self, caller: &Caller) -> Result<(TableRef, Write), ApiError> {
+            let one = "TransactItems can only contain one of Check, Put, Update or Delete";
+            let kinds = [self.condition_check, self.put, self.delete, self.update];
+            let mut given = kinds.into_iter().enumerate();
+            let mut given = given.by_ref().filter_map(|(kind, write)| Some((kind, write?)));
+            let (Some((kind, wire)), None) = (given.next(), given.next()) else {
+                return Err(invalid(one));
+            };
+            let checked = wire.parameters.check()?;
+            let named =
+                |item: Option<WireItem>, member| wire::item(item.ok_or_else(|| missing(member))?);
+            let update = checked.update;
+            let action = match kind {
+                0 if checked.condition.is_none() => {
+                    return Err(missing("transactItems.member.conditionCheck.conditionExpression"));
+                }
+                0 => Action::Check(named(wire.key, "transactItems.member.conditionCheck.key")?),
+                1 => Action::Put(named(wire.item, "transactItems.member.put.item")?),
+                2 => Action::Delete(named(wire.key, "transactItems.member.delete.key")?),
+                _ => {
+                    let key = named(wire.key, "transactItems.member.update.key")?;
+                    let update = update.ok_or_else(|| {
+                        invalid_parameters("An update of a transaction needs an UpdateExpression")
+                    })?;
+                    Action::Update(key, update)
+                }
+            };
+            let write = Write {
+                action,
+                condition: checked.condition,
+                shows_item: checked.shows_item,
+            };
+            Ok((TableRef::read(wire.table_name, caller)?, write))
+        }
+    }
+
+    /// Nothing more to say.
+    pub type Output = crate::Done;
+}

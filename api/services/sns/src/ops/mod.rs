@@ -1,0 +1,16 @@
+//! A module for each operation, in files by subject. Each has an `Input` and an `Output`. `Wire`
+//! is the request before it is checked.
+
+#![allow(missing_docs, reason = "these names mean the same in every operation")]
+
+mod policies;
+pub mod publish;
+pub mod publish_batch;
+mod subscriptions;
+mod tags;
+mod topics;
+
+pub use policies::*;
+pub use subscriptions::*;
+pub use tags::*;
+pub use topics::*;

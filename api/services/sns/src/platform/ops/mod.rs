@@ -1,0 +1,10 @@
+//! A module for each operation, in files by subject. Each has an `Input` and an `Output`. `Wire`
+//! is the request before it is checked.
+
+#![allow(missing_docs, reason = "these names mean the same in every operation")]
+
+mod applications;
+mod endpoints;
+
+pub use applications::*;
+pub use endpoints::*;

@@ -1,0 +1,12 @@
+//! A module for each operation, in files by subject. Each has an `Input` and an `Output`. `Wire`
+//! is the request before it is checked.
+
+#![allow(missing_docs, reason = "these names mean the same in every operation")]
+
+mod account;
+mod opt_outs;
+mod sandbox;
+
+pub use account::*;
+pub use opt_outs::*;
+pub use sandbox::*;

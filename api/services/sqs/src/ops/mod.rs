@@ -1,0 +1,23 @@
+//! A module for each operation, in files by subject. Each has an `Input` and an `Output`. `Wire`
+//! is the request before it is checked.
+
+#![allow(missing_docs, reason = "these names mean the same in every operation")]
+
+mod attributes;
+mod delete;
+mod move_tasks;
+mod permissions;
+mod queues;
+pub mod receive_message;
+mod send;
+mod tags;
+mod visibility;
+
+pub use attributes::*;
+pub use delete::*;
+pub use move_tasks::*;
+pub use permissions::*;
+pub use queues::*;
+pub use send::*;
+pub use tags::*;
+pub use visibility::*;
