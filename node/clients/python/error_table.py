@@ -41,7 +41,7 @@ ERRORS = {
     "UnsupportedOperation": Error(LEGACY + "UnsupportedOperation"),
 }
 
-# Errors of the model that no request can cause, for the reasons that api/README.md gives.
+# Errors of the model that no request can cause, for the reasons that api/services/sqs/README.md gives.
 NO_CAUSE = {
     "InvalidIdFormat",
     "InvalidSecurity",

@@ -20,7 +20,7 @@ from sns_cluster import Topics
 from sns_error_fixture import Fixture
 from stand_ins import Http
 
-# Errors of the model that no request can cause, for the reasons that api/README.md gives.
+# Errors of the model that no request can cause, for the reasons that api/services/sns/README.md gives.
 # `quotas.py` provokes those for too many topics and subscriptions.
 NO_CAUSE = {
     "ConcurrentAccessException",

@@ -1,5 +1,5 @@
-//! A receive that comes back empty has looked while there was nothing to receive (`api/README.md`:
-//! a visible message is found by every receive).
+//! A receive that comes back empty has looked while there was nothing to receive
+//! (`api/services/sqs/README.md`: a visible message is found by every receive).
 //!
 //! SQS lets short polls on standard queues miss messages (it asks only some of its servers).
 //! Millrace does not: the leader of the partition looks, under its lease. A receive is wrong if

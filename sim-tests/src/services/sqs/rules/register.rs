@@ -1,5 +1,5 @@
-//! An attribute of a queue is a linearizable register (`api/README.md`: changes of queues are there
-//! when the call returns, on every node).
+//! An attribute of a queue is a linearizable register (`api/services/sqs/README.md`: changes of
+//! queues are there when the call returns, on every node).
 //!
 //! With values that are never set twice this is decided by intervals (Gibbons and Korach, "Testing
 //! shared memories", 1997). A value's zone is from the first end to the last beginning of the calls
