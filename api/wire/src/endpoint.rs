@@ -74,7 +74,7 @@ impl Host {
         let address = name.strip_prefix('[').and_then(|name| name.strip_suffix(']'));
         let is_valid = match address {
             Some(address) => address.parse::<Ipv6Addr>().is_ok(),
-            None => !name.is_empty() && name.bytes().all(is_of_name),
+            None => !name.is_empty() && name.bytes().all(is_host_byte),
         };
         is_valid.then(|| Host {
             name: name.to_owned(),
@@ -85,7 +85,7 @@ impl Host {
 
 /// Names of hosts have letters, digits, hyphens and dots; those of containers often underscores,
 /// too.
-fn is_of_name(byte: u8) -> bool {
+fn is_host_byte(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.' | b'_')
 }
 

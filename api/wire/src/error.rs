@@ -117,7 +117,7 @@ impl ApiError {
     pub fn new(spec: &'static ErrorSpec, message: impl Into<Cow<'static, str>>) -> ApiError {
         ApiError {
             spec,
-            message: crate::text::shortened(message.into()),
+            message: crate::text::truncate_message(message.into()),
             members: None,
         }
     }

@@ -21,7 +21,7 @@ pub enum BadToken {
     /// No list issued it.
     Unknown,
     /// It is another list's.
-    OfOtherList,
+    WrongList,
 }
 
 impl List {
@@ -45,7 +45,7 @@ impl List {
         if list == self {
             Ok(name)
         } else {
-            Err(BadToken::OfOtherList)
+            Err(BadToken::WrongList)
         }
     }
 }
@@ -76,7 +76,7 @@ mod tests {
         let (topics, others) = (List::of(&["topics", "a"]), List::of(&["topicsa"]));
         let token = topics.token("news");
         assert_eq!(topics.open(&token).as_deref(), Ok("news"));
-        assert_eq!(others.open(&token), Err(BadToken::OfOtherList));
+        assert_eq!(others.open(&token), Err(BadToken::WrongList));
         for made_up in ["", "news", &token[1..], &format!("{token}AA")] {
             assert_eq!(topics.open(made_up), Err(BadToken::Unknown), "{made_up}");
         }

@@ -23,7 +23,7 @@ pub struct Text(pub Bytes);
 
 /// Reads something from the body of a request. A [`Text`] in it is a part of that body if it is
 /// written there as it is, without escapes. Otherwise it is a copy.
-pub(crate) fn sharing<T>(request: &Bytes, read: impl FnOnce() -> T) -> T {
+pub(crate) fn with_request_body<T>(request: &Bytes, read: impl FnOnce() -> T) -> T {
     REQUEST.set(request.clone());
     let value = read();
     REQUEST.set(Bytes::new());
@@ -80,7 +80,7 @@ impl<'de> Visitor<'de> for TextVisitor {
 }
 
 /// An error message, cut if it is too long.
-pub(crate) fn shortened(message: Cow<'static, str>) -> Cow<'static, str> {
+pub(crate) fn truncate_message(message: Cow<'static, str>) -> Cow<'static, str> {
     match message.len() > MESSAGE_BYTES_MAX {
         true => format!("{}...", prefix(&message, MESSAGE_BYTES_MAX)).into(),
         false => message,
@@ -98,7 +98,7 @@ mod tests {
     use super::*;
 
     fn read(request: &Bytes) -> Text {
-        sharing(request, || serde_json::from_slice(request).unwrap())
+        with_request_body(request, || serde_json::from_slice(request).unwrap())
     }
 
     #[test]
@@ -115,7 +115,7 @@ mod tests {
     #[test]
     fn text_from_elsewhere_is_copied() {
         let request = Bytes::from_static(b"another request");
-        let text: Text = sharing(&request, || serde_json::from_str(r#""body""#).unwrap());
+        let text: Text = with_request_body(&request, || serde_json::from_str(r#""body""#).unwrap());
         assert_eq!(text.0, "body");
         let text: Text = serde_json::from_str(r#""body""#).unwrap();
         assert_eq!(text.0, "body");

@@ -142,7 +142,7 @@ pub(crate) fn invalid_attribute_value(name: &str) -> ApiError {
 }
 
 /// [`INVALID_ATTRIBUTE_VALUE`] with a reason.
-pub(crate) fn unfit_attribute_value(name: &str, reason: impl Display) -> ApiError {
+pub(crate) fn invalid_attribute_value_because(name: &str, reason: impl Display) -> ApiError {
     ApiError::new(
         &INVALID_ATTRIBUTE_VALUE,
         format!("Invalid value for the parameter {name}. Reason: {reason}"),
@@ -178,7 +178,7 @@ pub(crate) fn empty_value(entry: &str, place: usize, member: &str) -> ApiError {
 }
 
 /// What a batch as a whole is refused with if one of its entries is at fault.
-pub(crate) fn of_whole_batch(entry: ApiError) -> ApiError {
+pub(crate) fn as_batch_error(entry: ApiError) -> ApiError {
     if entry.is(&EMPTY_VALUE) {
         ApiError::new(&INVALID_PARAMETER_VALUE, entry.message().to_owned())
     } else {
@@ -327,7 +327,7 @@ pub(crate) fn deduplication_id_missing() -> ApiError {
 }
 
 /// A member is for the other type of queue.
-pub(crate) fn unfit_for_queue_type(value: impl Display, member: &str) -> ApiError {
+pub(crate) fn invalid_for_queue_type(value: impl Display, member: &str) -> ApiError {
     invalid_value(
         value,
         member,

@@ -175,7 +175,7 @@ impl OutgoingMessage {
     fn delay_ms(&self, queue: &QueueSettings) -> Result<u64, ApiError> {
         match self.delay_seconds {
             Some(seconds) if queue.fifo && seconds > 0 => {
-                Err(errors::unfit_for_queue_type(seconds, "DelaySeconds"))
+                Err(errors::invalid_for_queue_type(seconds, "DelaySeconds"))
             }
             Some(seconds) if !queue.fifo => Ok(u64::from(seconds) * 1000),
             _ => Ok(queue.delay_ms),
@@ -199,7 +199,7 @@ impl OutgoingMessage {
     fn deduplication_id(&self, queue: &QueueSettings) -> Result<String, ApiError> {
         match &self.deduplication_id {
             Some(id) if !queue.fifo => {
-                Err(errors::unfit_for_queue_type(id, "MessageDeduplicationId"))
+                Err(errors::invalid_for_queue_type(id, "MessageDeduplicationId"))
             }
             Some(id) => Ok(id.clone()),
             None if queue.fifo => Ok(sha256_hex(&self.body)),

@@ -46,7 +46,7 @@ impl PageRequest {
 fn refuse(token: BadToken) -> ApiError {
     let message = match token {
         BadToken::Unknown => "Invalid or expired next token.",
-        BadToken::OfOtherList => {
+        BadToken::WrongList => {
             "Invalid NextToken value. If you are passing in NextToken, you must not change the other \
              request parameters."
         }

@@ -4,7 +4,7 @@ use serde::de::{DeserializeSeed, Error, MapAccess, SeqAccess};
 
 use super::budget;
 use super::guard::{Guard, Role};
-use super::mismatch::{self, Worded};
+use super::mismatch::{self, RewordedError};
 
 /// A `BTreeMap` allocates room for this many entries at once.
 const MAP_SLOTS_MIN: usize = 11;
@@ -44,7 +44,7 @@ impl<A, const JSON: bool> Children<A, JSON> {
 }
 
 impl<'de, A: SeqAccess<'de>, const JSON: bool> SeqAccess<'de> for Children<A, JSON> {
-    type Error = Worded<A::Error>;
+    type Error = RewordedError<A::Error>;
 
     fn next_element_seed<S: DeserializeSeed<'de>>(
         &mut self,
@@ -53,8 +53,8 @@ impl<'de, A: SeqAccess<'de>, const JSON: bool> SeqAccess<'de> for Children<A, JS
         mismatch::enter_item(self.count);
         self.count += 1;
         let item = self.access.next_element_seed(Guard::<S, JSON>(seed, Role::Value));
-        let item = item.map_err(Worded)?;
-        mismatch::return_to(self.parent);
+        let item = item.map_err(RewordedError)?;
+        mismatch::truncate_path(self.parent);
         if item.is_some() {
             self.charge::<Self::Error>(size_of::<S::Value>(), LIST_SLOTS_MIN)?;
         }
@@ -63,7 +63,7 @@ impl<'de, A: SeqAccess<'de>, const JSON: bool> SeqAccess<'de> for Children<A, JS
 }
 
 impl<'de, A: MapAccess<'de>, const JSON: bool> MapAccess<'de> for Children<A, JSON> {
-    type Error = Worded<A::Error>;
+    type Error = RewordedError<A::Error>;
 
     fn next_key_seed<S: DeserializeSeed<'de>>(
         &mut self,
@@ -71,7 +71,7 @@ impl<'de, A: MapAccess<'de>, const JSON: bool> MapAccess<'de> for Children<A, JS
     ) -> Result<Option<S::Value>, Self::Error> {
         self.count += 1;
         let key = self.access.next_key_seed(Guard::<S, JSON>(seed, Role::Key));
-        let key = key.map_err(Worded)?;
+        let key = key.map_err(RewordedError)?;
         if key.is_some() {
             self.charge::<Self::Error>(size_of::<S::Value>(), MAP_SLOTS_MIN)?;
         }
@@ -84,8 +84,8 @@ impl<'de, A: MapAccess<'de>, const JSON: bool> MapAccess<'de> for Children<A, JS
     ) -> Result<S::Value, Self::Error> {
         self.charge::<Self::Error>(size_of::<S::Value>(), MAP_SLOTS_MIN)?;
         let value = self.access.next_value_seed(Guard::<S, JSON>(seed, Role::Value));
-        let value = value.map_err(Worded)?;
-        mismatch::return_to(self.parent);
+        let value = value.map_err(RewordedError)?;
+        mismatch::truncate_path(self.parent);
         Ok(value)
     }
 }

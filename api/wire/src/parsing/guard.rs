@@ -9,7 +9,7 @@ use serde::de::{
 };
 
 use super::children::Children;
-use super::mismatch::{self, Worded};
+use super::mismatch::{self, RewordedError};
 
 /// The name under which ciborium passes a tagged value as an enum.
 const CBOR_TAG: &str = "@@TAG@@";
@@ -21,9 +21,9 @@ pub(crate) struct Guarded<T, const JSON: bool>(pub(crate) T);
 
 impl<'de, T: Deserialize<'de>, const JSON: bool> Deserialize<'de> for Guarded<T, JSON> {
     fn deserialize<D: Deserializer<'de>>(parser: D) -> Result<Self, D::Error> {
-        mismatch::return_to(0);
+        mismatch::truncate_path(0);
         let value = T::deserialize(Guard::<D, JSON>(parser, Role::Value));
-        value.map(Guarded).map_err(unworded)
+        value.map(Guarded).map_err(inner_error)
     }
 }
 
@@ -40,7 +40,7 @@ pub(super) enum Role {
     Struct,
 }
 
-fn unworded<E>(error: Worded<E>) -> E {
+fn inner_error<E>(error: RewordedError<E>) -> E {
     error.0
 }
 
@@ -55,16 +55,16 @@ macro_rules! typed {
         ) -> Result<V::Value, Self::Error> {
             let visitor = Guard::<V, JSON>(visitor, self.1);
             if JSON {
-                self.0.deserialize_any(visitor).map_err(Worded)
+                self.0.deserialize_any(visitor).map_err(RewordedError)
             } else {
-                self.0.$method($($argument,)* visitor).map_err(Worded)
+                self.0.$method($($argument,)* visitor).map_err(RewordedError)
             }
         }
     )*};
 }
 
 impl<'de, D: Deserializer<'de>, const JSON: bool> Deserializer<'de> for Guard<D, JSON> {
-    type Error = Worded<D::Error>;
+    type Error = RewordedError<D::Error>;
 
     typed! {
         deserialize_any() deserialize_bool() deserialize_char() deserialize_f32() deserialize_f64()
@@ -84,15 +84,17 @@ impl<'de, D: Deserializer<'de>, const JSON: bool> Deserializer<'de> for Guard<D,
     ) -> Result<V::Value, Self::Error> {
         let visitor = Guard::<V, JSON>(visitor, Role::Struct);
         if JSON {
-            self.0.deserialize_any(visitor).map_err(Worded)
+            self.0.deserialize_any(visitor).map_err(RewordedError)
         } else {
-            self.0.deserialize_struct(name, fields, visitor).map_err(Worded)
+            self.0
+                .deserialize_struct(name, fields, visitor)
+                .map_err(RewordedError)
         }
     }
 
     fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Self::Error> {
         let visitor = Guard::<V, JSON>(visitor, self.1);
-        self.0.deserialize_option(visitor).map_err(Worded)
+        self.0.deserialize_option(visitor).map_err(RewordedError)
     }
 
     fn deserialize_newtype_struct<V: Visitor<'de>>(
@@ -111,14 +113,17 @@ impl<'de, D: Deserializer<'de>, const JSON: bool> Deserializer<'de> for Guard<D,
     ) -> Result<V::Value, Self::Error> {
         // Only timestamps are tagged, and they allocate nothing.
         if !JSON && name == CBOR_TAG {
-            return self.0.deserialize_enum(name, variants, visitor).map_err(Worded);
+            return self
+                .0
+                .deserialize_enum(name, variants, visitor)
+                .map_err(RewordedError);
         }
         self.deserialize_any(Variant(visitor))
     }
 
     /// What is skipped takes no memory.
     fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Self::Error> {
-        self.0.deserialize_ignored_any(visitor).map_err(Worded)
+        self.0.deserialize_ignored_any(visitor).map_err(RewordedError)
     }
 
     fn is_human_readable(&self) -> bool {
@@ -132,14 +137,14 @@ impl<'de, S: DeserializeSeed<'de>, const JSON: bool> DeserializeSeed<'de> for Gu
     fn deserialize<D: Deserializer<'de>>(self, parser: D) -> Result<S::Value, D::Error> {
         self.0
             .deserialize(Guard::<D, JSON>(parser, self.1))
-            .map_err(unworded)
+            .map_err(inner_error)
     }
 }
 
 macro_rules! scalars {
     ($($method:ident($($value:ident: $type:ty)?))*) => {$(
         fn $method<E: Error>(self $(, $value: $type)?) -> Result<V::Value, E> {
-            self.0.$method($($value)?).map_err(unworded)
+            self.0.$method($($value)?).map_err(inner_error)
         }
     )*};
 }
@@ -150,7 +155,7 @@ macro_rules! strings {
             if self.1 == Role::Key {
                 enter_member::<E>(&text)?;
             }
-            self.0.$method(text).map_err(unworded)
+            self.0.$method(text).map_err(inner_error)
         }
     )*};
 }
@@ -158,7 +163,7 @@ macro_rules! strings {
 fn enter_member<E: Error>(key: &str) -> Result<(), E> {
     mismatch::enter_member(key);
     match key.starts_with(RESERVED_KEYS) {
-        true => Err(unworded(Error::unknown_field(key, &[]))),
+        true => Err(inner_error(Error::unknown_field(key, &[]))),
         false => Ok(()),
     }
 }
@@ -181,23 +186,23 @@ impl<'de, V: Visitor<'de>, const JSON: bool> Visitor<'de> for Guard<V, JSON> {
     fn visit_some<D: Deserializer<'de>>(self, parser: D) -> Result<V::Value, D::Error> {
         self.0
             .visit_some(Guard::<D, JSON>(parser, self.1))
-            .map_err(unworded)
+            .map_err(inner_error)
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, items: A) -> Result<V::Value, A::Error> {
         // serde would take a list as the members of a structure, in their order.
         if self.1 == Role::Struct {
-            return Err(unworded(Error::invalid_type(Unexpected::Seq, &self)));
+            return Err(inner_error(Error::invalid_type(Unexpected::Seq, &self)));
         }
         self.0
             .visit_seq(Children::<A, JSON>::new(items, self.1))
-            .map_err(unworded)
+            .map_err(inner_error)
     }
 
     fn visit_map<A: MapAccess<'de>>(self, entries: A) -> Result<V::Value, A::Error> {
         self.0
             .visit_map(Children::<A, JSON>::new(entries, self.1))
-            .map_err(unworded)
+            .map_err(inner_error)
     }
 }
 

@@ -20,13 +20,13 @@ thread_local! {
     static PATH: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// The length of the current path, for [`return_to`].
+/// The length of the current path, for [`truncate_path`].
 pub(super) fn position() -> usize {
     PATH.with_borrow(String::len)
 }
 
 /// Cuts the path back to an earlier [`position`].
-pub(super) fn return_to(position: usize) {
+pub(super) fn truncate_path(position: usize) {
     PATH.with_borrow_mut(|path| path.truncate(position));
 }
 
@@ -39,7 +39,7 @@ pub(super) fn enter_item(index: usize) {
 }
 
 /// A sentence about the current member.
-fn about_member(predicate: impl Display) -> String {
+fn member_message(predicate: impl Display) -> String {
     PATH.with_borrow(|path| match path.strip_prefix('.').unwrap_or(path) {
         "" => format!("The input {predicate}."),
         path => format!("The member {path} {predicate}."),
@@ -48,7 +48,7 @@ fn about_member(predicate: impl Display) -> String {
 
 /// The message for the member at which parsing stopped. `expected` is a parser's word for its type.
 pub(crate) fn wrong_type(expected: &str) -> String {
-    about_member(format_args!("must be {}", wire_type(expected)))
+    member_message(format_args!("must be {}", wire_type(expected)))
 }
 
 /// The wire's word for what serde or ciborium expects.
@@ -69,19 +69,19 @@ fn wire_type(expected: &str) -> &str {
 
 /// A parser's error, with our wording for the errors that `Deserialize` implementations make.
 #[derive(Debug)]
-pub(super) struct Worded<E>(pub(super) E);
+pub(super) struct RewordedError<E>(pub(super) E);
 
-impl<E: Display> Display for Worded<E> {
+impl<E: Display> Display for RewordedError<E> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.fmt(f)
     }
 }
 
-impl<E: Error> std::error::Error for Worded<E> {}
+impl<E: Error> std::error::Error for RewordedError<E> {}
 
-impl<E: Error> Error for Worded<E> {
+impl<E: Error> Error for RewordedError<E> {
     fn custom<T: Display>(message: T) -> Self {
-        Worded(E::custom(message))
+        RewordedError(E::custom(message))
     }
 
     fn invalid_type(found: Unexpected<'_>, expected: &dyn Expected) -> Self {
@@ -98,7 +98,7 @@ impl<E: Error> Error for Worded<E> {
         };
         let expected = expected.to_string();
         let expected = wire_type(&expected);
-        Self::custom(about_member(format_args!("must be {expected}, not {found}")))
+        Self::custom(member_message(format_args!("must be {expected}, not {found}")))
     }
 
     fn invalid_value(_: Unexpected<'_>, expected: &dyn Expected) -> Self {
@@ -110,18 +110,21 @@ impl<E: Error> Error for Worded<E> {
     }
 
     fn unknown_variant(_: &str, known: &'static [&'static str]) -> Self {
-        Self::custom(about_member(format_args!("must be one of {}", known.join(", "))))
+        Self::custom(member_message(format_args!(
+            "must be one of {}",
+            known.join(", ")
+        )))
     }
 
     fn unknown_field(_: &str, _: &'static [&'static str]) -> Self {
-        Self::custom(about_member("is not known"))
+        Self::custom(member_message("is not known"))
     }
 
     fn missing_field(name: &'static str) -> Self {
-        Self::custom(about_member(format_args!("must have the member {name}")))
+        Self::custom(member_message(format_args!("must have the member {name}")))
     }
 
     fn duplicate_field(_: &'static str) -> Self {
-        Self::custom(about_member(DUPLICATE))
+        Self::custom(member_message(DUPLICATE))
     }
 }

@@ -21,7 +21,7 @@ const VALIDATION: (&str, &str) = ("ValidationException", "com.amazon.coral.valid
 pub(super) fn decode<T: DeserializeOwned>(body: &[u8]) -> Result<T, ApiError> {
     let body = if body.trim_ascii().is_empty() { b"{}" } else { body };
     let read = match parsing::json_in_budget(body) {
-        Err(error) if parsing::is_duplicate(&error) => last_of_each(body),
+        Err(error) if parsing::is_duplicate(&error) => decode_with_duplicates(body),
         read => read,
     };
     read.map_err(|error| {
@@ -36,7 +36,7 @@ pub(super) fn decode<T: DeserializeOwned>(body: &[u8]) -> Result<T, ApiError> {
 
 /// Reads an input with members of the same name, of which the last one counts, as with most
 /// parsers. serde's structures reject such members, so this is a second try.
-fn last_of_each<T: DeserializeOwned>(body: &[u8]) -> serde_json::Result<T> {
+fn decode_with_duplicates<T: DeserializeOwned>(body: &[u8]) -> serde_json::Result<T> {
     let unique = serde_json::to_vec(&parsing::json_in_budget::<Value>(body)?)?;
     parsing::json_in_budget(&unique)
 }

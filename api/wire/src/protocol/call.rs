@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 use super::body::Body;
 use super::event_stream::Event;
 use super::framing::Framing;
-use super::input::Encoded;
+use super::input::RawInput;
 use super::service::Operation;
 use crate::arn::Arn;
 use crate::error::ApiError;
@@ -28,7 +28,7 @@ pub struct Recognised<'a, O> {
     pub(super) invocation: Option<[u8; 16]>,
     pub(super) attempt: Option<u32>,
     pub(super) trace: Option<String>,
-    pub(super) input: Encoded,
+    pub(super) input: RawInput,
 }
 
 /// A request whose operation and caller are known.
@@ -46,7 +46,7 @@ pub struct Call<O> {
     pub attempt: Option<u32>,
     /// The X-Ray trace that the request belongs to (`X-Amzn-Trace-Id`).
     pub trace: Option<String>,
-    input: Encoded,
+    input: RawInput,
 }
 
 /// A request that is answered without being dispatched.
@@ -138,7 +138,7 @@ impl<O: Operation> Call<O> {
 
     /// Drops the request's body, once the input is read. It must not be read again.
     pub fn forget_body(&mut self) {
-        self.input = Encoded::default();
+        self.input = RawInput::default();
     }
 
     /// The response to a success.

@@ -6,29 +6,29 @@ use serde::de::DeserializeOwned;
 use super::codec::{Codec, Formats};
 use super::framing::Framing;
 use super::query::{self, Charset, Form};
-use super::route::Bound;
+use super::route::BoundMembers;
 use super::service::{Operation, OperationSpec};
-use super::{aws_json, cbor, rest_json, without_mark};
+use super::{aws_json, cbor, rest_json, without_bom};
 use crate::error::{self, ApiError};
 use crate::text;
 
 /// The parts of a request that hold the input.
 #[derive(Debug, Default)]
-pub(super) struct Encoded {
+pub(super) struct RawInput {
     pub(super) body: Bytes,
-    pub(super) beside: Beside,
+    pub(super) outside_body: OutsideBody,
 }
 
 /// The parts of an input that are not in the body.
 #[derive(Debug, Default)]
-pub(super) enum Beside {
+pub(super) enum OutsideBody {
     /// There are none.
     #[default]
     Nothing,
     /// Those of a form.
     Form(FormParts),
     /// Members in the path, in the URL's query and in headers.
-    Bound(Bound),
+    BoundMembers(BoundMembers),
 }
 
 /// What belongs to a form besides the body.
@@ -42,26 +42,26 @@ pub(super) struct FormParts {
     pub(super) resource_path: Option<String>,
 }
 
-impl Encoded {
+impl RawInput {
     /// Reads the input of the operation in the caller's protocol.
     pub(super) fn read<O: Operation, T: DeserializeOwned>(
         &self,
         framing: Framing,
         operation: &'static OperationSpec,
     ) -> Result<T, ApiError> {
-        let body = without_mark(&self.body);
+        let body = without_bom(&self.body);
         let is_cbor = matches!(framing.codec, Codec::Cbor | Codec::RpcCbor);
-        text::sharing(&self.body, || match &self.beside {
-            Beside::Form(form) if const { Formats::of(O::PROTOCOLS).query } => {
+        text::with_request_body(&self.body, || match &self.outside_body {
+            OutsideBody::Form(form) if const { Formats::of(O::PROTOCOLS).query } => {
                 form.read(body, framing, operation)
             }
-            Beside::Bound(bound) if const { Formats::of(O::PROTOCOLS).rest } => {
+            OutsideBody::BoundMembers(bound) if const { Formats::of(O::PROTOCOLS).rest } => {
                 rest_json::decode(body, bound)
             }
-            Beside::Nothing if is_cbor && const { Formats::of(O::PROTOCOLS).cbor } => {
+            OutsideBody::Nothing if is_cbor && const { Formats::of(O::PROTOCOLS).cbor } => {
                 cbor::decode(&self.body)
             }
-            Beside::Nothing if !is_cbor && const { Formats::of(O::PROTOCOLS).json } => {
+            OutsideBody::Nothing if !is_cbor && const { Formats::of(O::PROTOCOLS).json } => {
                 aws_json::decode(body)
             }
             // `recognise` accepts only the protocols of the operation's service.

@@ -37,6 +37,6 @@ pub use route::{Binding, Place, Route, Scalar};
 pub use service::{Entry, Operation, OperationSpec, Service};
 
 /// A body without the byte order mark that some programs begin UTF-8 with.
-fn without_mark(body: &[u8]) -> &[u8] {
+fn without_bom(body: &[u8]) -> &[u8] {
     body.strip_prefix(b"\xef\xbb\xbf").unwrap_or(body)
 }

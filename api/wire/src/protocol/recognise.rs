@@ -22,10 +22,10 @@ use super::call::{Recognised, Refused};
 use super::codec::Codec;
 use super::framing::{Framing, RPC_V2_CBOR};
 use super::gzip::GZIP;
-use super::input::{Beside, Encoded, FormParts};
+use super::input::{FormParts, OutsideBody, RawInput};
 use super::query::{self, Charset};
 use super::service::{Entry, Operation, Service};
-use super::without_mark;
+use super::without_bom;
 use crate::endpoint;
 use crate::error::{self, ApiError};
 use crate::sigv4::Signature;
@@ -69,7 +69,7 @@ pub fn recognise<'a, O: Operation>(
         Codec::RestJson => rest_operation(entry, &request),
         Codec::RpcCbor => rpc_operation(entry, &request),
     };
-    let (operation, beside) = found.map_err(refuse)?;
+    let (operation, outside_body) = found.map_err(refuse)?;
     Ok(Recognised {
         operation,
         framing,
@@ -77,9 +77,9 @@ pub fn recognise<'a, O: Operation>(
         invocation: request.invocation.and_then(parse_uuid),
         attempt: request.attempt.and_then(parse_attempt),
         trace: request.trace.map(str::to_owned),
-        input: Encoded {
+        input: RawInput {
             body: body.clone(),
-            beside,
+            outside_body,
         },
     })
 }
@@ -174,7 +174,7 @@ fn check_encoding(request: &Request<'_>, service: &Service) -> Result<(), ApiErr
 }
 
 /// An operation, and what of its input is not in the body.
-type Found<O> = Result<(O, Beside), ApiError>;
+type Found<O> = Result<(O, OutsideBody), ApiError>;
 
 /// The operation of a target.
 fn target_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O> {
@@ -190,7 +190,7 @@ fn target_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found
         let is_its_own = !prefix.is_empty() && entry.service.target_prefix == prefix;
         entry.named(name).filter(|_| is_its_own)
     });
-    let found = found.map(|operation| (operation, Beside::Nothing));
+    let found = found.map(|operation| (operation, OutsideBody::Nothing));
     found.ok_or_else(|| {
         let message = format!("The operation {target} is not known to this endpoint.");
         unknown(message + &not_served(entry))
@@ -204,7 +204,7 @@ fn rpc_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O>
         let is_its_own = entry.service.target_prefix == service;
         entry.named(name).filter(|_| is_its_own)
     });
-    let found = found.map(|operation| (operation, Beside::Nothing));
+    let found = found.map(|operation| (operation, OutsideBody::Nothing));
     found.ok_or_else(|| {
         let message = format!("The operation {service}.{name} is not known to this endpoint.");
         ApiError::new(&error::UNKNOWN_OPERATION, message + &not_served(entry))
@@ -227,7 +227,7 @@ fn query_operation<O: Operation>(
     let on_resource = endpoint::path_of(request.path) != request.path.trim_end_matches('/');
     let found = entry.and_then(|entry| entry.named(action));
     let found = found.filter(|operation| operation.spec().on_resource || !on_resource);
-    let found = found.map(|operation| (operation, Beside::Form(form_parts(request))));
+    let found = found.map(|operation| (operation, OutsideBody::Form(form_parts(request))));
     found.ok_or_else(|| {
         let message = format!("The action {action} is not valid for this endpoint.");
         ApiError::new(&error::INVALID_ACTION, message + &not_served(entry))
@@ -239,7 +239,7 @@ fn rest_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O
     let found = entry.and_then(|entry| {
         let (route, mut members) = entry.service.route(request.method, request.path)?;
         members.extend(route.bound(request.url_query, request.headers));
-        Some((entry.named(route.operation)?, Beside::Bound(members)))
+        Some((entry.named(route.operation)?, OutsideBody::BoundMembers(members)))
     });
     found.ok_or_else(|| {
         let (method, path) = (request.method, request.path);
@@ -294,7 +294,7 @@ impl<'a> Request<'a> {
             headers: &head.headers,
             path: head.uri.path(),
             url_query: head.uri.query(),
-            body: without_mark(body),
+            body: without_bom(body),
             target: None,
             content_encoding: None,
             invocation: None,

@@ -4,11 +4,14 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
 use super::aws_json;
-use super::route::Bound;
+use super::route::BoundMembers;
 use crate::error::ApiError;
 
 /// Reads an input whose members stand in the body and outside it. Those outside come first.
-pub(super) fn decode<T: DeserializeOwned>(body: &[u8], bound: &Bound) -> Result<T, ApiError> {
+pub(super) fn decode<T: DeserializeOwned>(
+    body: &[u8],
+    bound: &BoundMembers,
+) -> Result<T, ApiError> {
     let mut members: Map<String, Value> = aws_json::decode(body)?;
     for (member, value) in bound {
         members.insert((*member).to_owned(), value.clone());

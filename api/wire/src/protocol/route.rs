@@ -57,14 +57,14 @@ pub enum Scalar {
 }
 
 /// Members that were found outside the body, and their values.
-pub(super) type Bound = Vec<(&'static str, Value)>;
+pub(super) type BoundMembers = Vec<(&'static str, Value)>;
 
 impl Route {
     /// The members in a path, if it is the operation's. A slash at the end does not matter.
-    pub(super) fn labels(&self, method: &Method, path: &str) -> Option<Bound> {
+    pub(super) fn labels(&self, method: &Method, path: &str) -> Option<BoundMembers> {
         (method == self.method).then_some(())?;
         let mut parts = path.trim_end_matches('/').split('/');
-        let mut labels = Bound::new();
+        let mut labels = BoundMembers::new();
         for expected in self.path.trim_end_matches('/').split('/') {
             let part = parts.next()?;
             let label = expected
@@ -84,7 +84,7 @@ impl Route {
     }
 
     /// The members in the URL's query and in headers.
-    pub(super) fn bound(&self, url_query: Option<&str>, headers: &HeaderMap) -> Bound {
+    pub(super) fn bound(&self, url_query: Option<&str>, headers: &HeaderMap) -> BoundMembers {
         let value = |binding: &Binding| {
             let text = match binding.place {
                 Place::Query(name) => query::value_of(url_query?.as_bytes(), name)?,

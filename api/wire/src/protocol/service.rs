@@ -7,7 +7,7 @@ use http::Method;
 
 use super::codec::Codec;
 use super::members::Member;
-use super::route::{Bound, Route};
+use super::route::{BoundMembers, Route};
 use crate::error::{self, ApiError, ErrorSpec};
 
 /// A service as protocols see it.
@@ -91,7 +91,11 @@ impl Service {
     }
 
     /// The operation at a path, and the members that stand in the path.
-    pub(super) fn route(&self, method: &Method, path: &str) -> Option<(&'static Route, Bound)> {
+    pub(super) fn route(
+        &self,
+        method: &Method,
+        path: &str,
+    ) -> Option<(&'static Route, BoundMembers)> {
         let mut found = self.routes.iter();
         found.find_map(|route| Some((route, route.labels(method, path)?)))
     }

@@ -24,7 +24,7 @@ pub(crate) enum Step {
 
 /// There is no place for a value, as what it would be a member of does not exist.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct NoPlace;
+pub(crate) struct MissingParent;
 
 impl Path {
     /// The attribute of this name.
@@ -46,12 +46,12 @@ impl Path {
     }
 
     /// Puts a value there. One behind the end of a list becomes its last member.
-    pub(crate) fn set(&self, item: &mut Item, value: AttributeValue) -> Result<(), NoPlace> {
+    pub(crate) fn set(&self, item: &mut Item, value: AttributeValue) -> Result<(), MissingParent> {
         let Some((last, before)) = self.steps.split_last() else {
             item.insert(self.root.clone(), value);
             return Ok(());
         };
-        match (self.parent(item, before).ok_or(NoPlace)?, last) {
+        match (self.parent(item, before).ok_or(MissingParent)?, last) {
             (AttributeValue::M(map), Step::Member(name)) => {
                 map.insert(name.clone(), value);
             }
@@ -59,18 +59,18 @@ impl Path {
                 Some(place) => *place = value,
                 None => list.push(value),
             },
-            _ => return Err(NoPlace),
+            _ => return Err(MissingParent),
         }
         Ok(())
     }
 
     /// Takes a value away, if there is one.
-    pub(crate) fn remove(&self, item: &mut Item) -> Result<(), NoPlace> {
+    pub(crate) fn remove(&self, item: &mut Item) -> Result<(), MissingParent> {
         let Some((last, before)) = self.steps.split_last() else {
             item.remove(&self.root);
             return Ok(());
         };
-        match (self.parent(item, before).ok_or(NoPlace)?, last) {
+        match (self.parent(item, before).ok_or(MissingParent)?, last) {
             (AttributeValue::M(map), Step::Member(name)) => {
                 map.remove(name);
             }
@@ -79,7 +79,7 @@ impl Path {
                     list.remove(*index);
                 }
             }
-            _ => return Err(NoPlace),
+            _ => return Err(MissingParent),
         }
         Ok(())
     }

@@ -3,7 +3,7 @@
 use api_wire::error::ApiError;
 
 use super::parser::Parser;
-use super::path::{NoPlace, Path};
+use super::path::{MissingParent, Path};
 use super::placeholders::Placeholders;
 use crate::errors::invalid;
 use crate::value::{AttributeValue, Item, check_memory, check_size};
@@ -49,7 +49,7 @@ impl Update {
 
     /// The item after the update. Expressions read the values from before it.
     pub(crate) fn apply(&self, before: &Item) -> Result<Item, ApiError> {
-        let no_place = |NoPlace| {
+        let no_place = |MissingParent| {
             invalid("The document path provided in the update expression is invalid for update")
         };
         let mut after = before.clone();

@@ -270,7 +270,7 @@ fn missed(keys: &Keys, has_partition: bool) -> ApiError {
 
 /// The filter of a query is for what keys do not say.
 fn check_filter(filter: &Condition, keys: &Keys) -> Result<(), ApiError> {
-    match keys.names().find(|name| filter.asks_for(name)) {
+    match keys.names().find(|name| filter.depends_on(name)) {
         Some(name) => Err(invalid(format!(
             "Filter Expression can only contain non-primary key attributes: Primary key attribute: {name}"
         ))),

@@ -124,7 +124,7 @@ impl Pager<'_> {
     /// Takes an item, which may have expired. Each item is added at most once.
     pub fn add(&mut self, item: Item) {
         let position = self.position(&item);
-        if self.is_asked(&item, &position) {
+        if self.matches_key_condition(&item, &position) {
             let entry = self.entry(item);
             self.bytes += entry.bytes;
             self.json_bytes += entry.json_bytes();
@@ -162,7 +162,7 @@ impl Pager<'_> {
     }
 
     /// A scan asks for every item at its places, a query only for some.
-    fn is_asked(&self, item: &Item, position: &Position) -> bool {
+    fn matches_key_condition(&self, item: &Item, position: &Position) -> bool {
         let Some(condition) = &self.find.keys else {
             return true;
         };

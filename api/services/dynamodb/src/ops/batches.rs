@@ -48,12 +48,12 @@ pub mod batch_get_item {
     #[derive(Debug, Deserialize)]
     #[serde(rename_all = "PascalCase")]
     pub struct Wire {
-        request_items: Option<BTreeMap<String, WireAsked>>,
+        request_items: Option<BTreeMap<String, WireKeysAndAttributes>>,
     }
 
     #[derive(Debug, Deserialize)]
     #[serde(rename_all = "PascalCase")]
-    struct WireAsked {
+    struct WireKeysAndAttributes {
         keys: Vec<WireItem>,
         #[serde(flatten)]
         options: Options,

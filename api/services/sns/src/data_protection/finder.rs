@@ -6,7 +6,7 @@ use regex::bytes::{Regex, RegexBuilder};
 
 use super::deidentify::continues;
 use super::keywords::Keywords;
-use super::metered::{Metered, Next};
+use super::metered::{Metered, SearchResult};
 
 /// Memory in which a thread remembers how an expression runs.
 pub(super) const CACHE_BYTES_MAX: usize = 256 << 10;
@@ -75,7 +75,10 @@ impl Finder {
             match &form.pattern {
                 Pattern::Managed(regex) => {
                     let search = |at| regex.find_at(text, at);
-                    let next = |at| search(at).map_or(Next::End, |next| Next::Match(next.range()));
+                    let next = |at| {
+                        search(at)
+                            .map_or(SearchResult::End, |next| SearchResult::Match(next.range()))
+                    };
                     form.find(text, next, &mut found);
                 }
                 Pattern::Custom(regex) => form.find(text, regex.searcher(text), &mut found),
@@ -98,13 +101,18 @@ impl Finder {
 
 impl Form {
     /// Adds this form's values to `found`. `search` finds the next match from an offset on.
-    fn find(&self, text: &[u8], mut search: impl FnMut(usize) -> Next, found: &mut Matches) {
+    fn find(
+        &self,
+        text: &[u8],
+        mut search: impl FnMut(usize) -> SearchResult,
+        found: &mut Matches,
+    ) {
         let (mut keywords, mut at) = (None, 0);
         while at <= text.len() {
             let next = match search(at) {
-                Next::End => return,
-                Next::Match(next) if found.ranges.len() < MATCHES_MAX => next,
-                Next::Match(_) | Next::TooCostly => {
+                SearchResult::End => return,
+                SearchResult::Match(next) if found.ranges.len() < MATCHES_MAX => next,
+                SearchResult::Match(_) | SearchResult::TooCostly => {
                     found.is_partial = true;
                     return;
                 }
@@ -114,7 +122,7 @@ impl Form {
             // Only a text with such values is searched for keywords, and only once.
             let is_near = |keywords: &Keywords, places: &mut Option<Vec<_>>| {
                 let places = places.get_or_insert_with(|| keywords.find(text));
-                Keywords::are_near(places, &value)
+                Keywords::any_near(places, &value)
             };
             let wanted = self.keywords.as_ref();
             if is_it && wanted.is_none_or(|wanted| is_near(wanted, &mut keywords)) {

@@ -46,7 +46,7 @@ impl Keywords {
     }
 
     /// Whether one of these places is near a value.
-    pub(super) fn are_near(places: &[Range<usize>], value: &Range<usize>) -> bool {
+    pub(super) fn any_near(places: &[Range<usize>], value: &Range<usize>) -> bool {
         let first = places.partition_point(|place| place.end + DISTANCE_MAX < value.start);
         let next = places.get(first);
         next.is_some_and(|place| place.start <= value.end + DISTANCE_MAX)

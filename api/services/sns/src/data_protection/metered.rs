@@ -47,29 +47,31 @@ impl Metered {
 
     /// A function that finds the next match in `text` from an offset on. All of its calls share one
     /// budget.
-    pub(super) fn searcher<'a>(&'a self, text: &'a [u8]) -> impl FnMut(usize) -> Next + 'a {
+    pub(super) fn searcher<'a>(&'a self, text: &'a [u8]) -> impl FnMut(usize) -> SearchResult + 'a {
         let mut cache = self.caches.get();
         // The cache may be nearly full from earlier texts.
         let rebuilds_max = rebuilds(&cache) + 2 + text.len() / BYTES_PER_REBUILD;
         let mut read = 0;
         move |at| {
             if read > READS_MAX * text.len() || rebuilds(&cache) > rebuilds_max {
-                return Next::TooCostly;
+                return SearchResult::TooCostly;
             }
             let before = cache.as_parts().0.search_total_len();
             let found = self.regex.try_search(&mut cache, &Input::new(text).range(at..));
             // A rebuild resets this counter. Rebuilds have their own limit.
             read += cache.as_parts().0.search_total_len().saturating_sub(before);
             match found {
-                Ok(found) => found.map_or(Next::End, |found| Next::Match(found.range())),
-                Err(_) => Next::TooCostly,
+                Ok(found) => {
+                    found.map_or(SearchResult::End, |found| SearchResult::Match(found.range()))
+                }
+                Err(_) => SearchResult::TooCostly,
             }
         }
     }
 }
 
 /// The outcome of one search.
-pub(super) enum Next {
+pub(super) enum SearchResult {
     Match(Range<usize>),
     End,
     /// The budget is spent, and the rest of the text was not searched.

@@ -9,7 +9,7 @@ use super::retry::RetryPolicy;
 
 /// How a document shows an optional member that was not given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Absent {
+pub(super) enum AbsentStyle {
     /// As `null`, in a subscription's policy (recorded on AWS).
     Null,
     /// Not at all, like the other optional members of a topic's policy.
@@ -43,7 +43,7 @@ impl GivenRetryPolicy {
     /// Reads and checks a policy, if there is one.
     pub(super) fn read(
         members: Option<Members>,
-        absent: Absent,
+        absent: AbsentStyle,
     ) -> Result<Option<GivenRetryPolicy>, InvalidPolicy> {
         let Some(members) = members else {
             return Ok(None);
@@ -82,12 +82,12 @@ impl From<RetryPolicy> for GivenRetryPolicy {
     }
 }
 
-impl Absent {
+impl AbsentStyle {
     fn unless<T>(self, is_given: bool, member: Member<T>) -> Member<T> {
         match (is_given, self) {
             (true, _) => member,
-            (false, Absent::Null) => Some(None),
-            (false, Absent::Omitted) => None,
+            (false, AbsentStyle::Null) => Some(None),
+            (false, AbsentStyle::Omitted) => None,
         }
     }
 }

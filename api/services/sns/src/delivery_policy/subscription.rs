@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::ThrottlePolicy;
 use super::content_type::{Framing, RequestPolicy};
-use super::given::{Absent, GivenRetryPolicy};
+use super::given::{AbsentStyle, GivenRetryPolicy};
 use super::parse::{InvalidPolicy, Members};
 
 const BAD_TYPE: &str = "If RawMessageDelivery is disabled the Content-Type can only be set to \
@@ -41,8 +41,8 @@ impl SubscriptionPolicy {
         let request = members.object("requestPolicy")?;
         let request = request.map(|it| RequestPolicy::read(it, framing, refusal));
         let policy = SubscriptionPolicy {
-            healthy_retry_policy: GivenRetryPolicy::read(healthy, Absent::Null)?,
-            sickly_retry_policy: GivenRetryPolicy::read(sickly, Absent::Null)?,
+            healthy_retry_policy: GivenRetryPolicy::read(healthy, AbsentStyle::Null)?,
+            sickly_retry_policy: GivenRetryPolicy::read(sickly, AbsentStyle::Null)?,
             throttle_policy: throttle.map(ThrottlePolicy::read).transpose()?,
             request_policy: request.transpose()?,
             guaranteed: members.boolean("guaranteed")?,

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::ThrottlePolicy;
 use super::content_type::{Framing, RequestPolicy};
-use super::given::{Absent, GivenRetryPolicy};
+use super::given::{AbsentStyle, GivenRetryPolicy};
 use super::parse::{InvalidPolicy, Members};
 
 const BAD_TYPE: &str = "Content-Type set at the Topic DeliveryPolicy level can only be \
@@ -51,8 +51,8 @@ impl TopicPolicy {
         let request = http.object("defaultRequestPolicy")?;
         let request = request.map(|it| RequestPolicy::read(it, Framing::Envelope, BAD_TYPE));
         let policy = TopicPolicy {
-            default_healthy_retry_policy: GivenRetryPolicy::read(healthy, Absent::Omitted)?,
-            default_sickly_retry_policy: GivenRetryPolicy::read(sickly, Absent::Omitted)?,
+            default_healthy_retry_policy: GivenRetryPolicy::read(healthy, AbsentStyle::Omitted)?,
+            default_sickly_retry_policy: GivenRetryPolicy::read(sickly, AbsentStyle::Omitted)?,
             disable_subscription_overrides: http.boolean("disableSubscriptionOverrides")?,
             default_throttle_policy: throttle.map(ThrottlePolicy::read).transpose()?,
             default_request_policy: request.transpose()?,

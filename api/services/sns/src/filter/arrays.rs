@@ -34,7 +34,7 @@ const _: () = assert!(1 << KEYS_MAX <= Sets::BITS);
 /// A set has those conditions on values that the part fulfils, and those conditions on absence that
 /// it breaks.
 #[derive(Clone, Copy)]
-struct Ability {
+struct Coverage {
     sets: Sets,
     /// The conditions on absence for whose keys there is a value anywhere in the part.
     present: Set,
@@ -57,9 +57,9 @@ pub(super) fn agree(
         *direct.entry(place.element).or_default() |= 1 << place.condition;
     }
     // Arrays with visited elements, whose parents are still to come. The innermost is on top.
-    let mut arrays: Vec<(Element, Ability)> = Vec::new();
+    let mut arrays: Vec<(Element, Coverage)> = Vec::new();
     while let Some((id, conditions)) = direct.pop_last() {
-        let mut ability = Ability::of_values(conditions, wanted);
+        let mut ability = Coverage::of_values(conditions, wanted);
         while let Some((_, array)) = arrays.pop_if(|(array, _)| array.parent == id) {
             ability = ability.and(array.of_array(wanted));
         }
@@ -76,34 +76,34 @@ pub(super) fn agree(
     false
 }
 
-impl Ability {
+impl Coverage {
     /// That of the values directly in an element: each of them may be used or not.
-    fn of_values(conditions: Set, wanted: Set) -> Ability {
+    fn of_values(conditions: Set, wanted: Set) -> Coverage {
         let present = conditions & !wanted;
         let subsets = (0..=wanted).filter(|set| set & !(conditions & wanted) == 0);
-        Ability {
+        Coverage {
             sets: subsets.fold(0, |sets, set| sets | 1 << (set | present)),
             present,
         }
     }
 
     /// That of two parts which may be used together.
-    fn and(self, other: Ability) -> Ability {
+    fn and(self, other: Coverage) -> Coverage {
         let mut sets = 0;
         for one in members(self.sets) {
             for another in members(other.sets) {
                 sets |= 1 << (one | another);
             }
         }
-        Ability {
+        Coverage {
             sets,
             present: self.present | other.present,
         }
     }
 
     /// That of two elements of which one may be used.
-    fn or(self, other: Ability) -> Ability {
-        Ability {
+    fn or(self, other: Coverage) -> Coverage {
+        Coverage {
             sets: self.sets | other.sets,
             present: self.present | other.present,
         }
@@ -111,13 +111,13 @@ impl Ability {
 
     /// That of an array, from that of its elements together. An absence is judged by the used
     /// element alone only if an earlier condition uses it, otherwise by all elements.
-    fn of_array(self, wanted: Set) -> Ability {
+    fn of_array(self, wanted: Set) -> Coverage {
         let broken = |set: Set| {
             let used = set & wanted;
             let decided = if used == 0 { 0 } else { !0 << used.trailing_zeros() };
             used | set & decided | self.present & !decided
         };
-        Ability {
+        Coverage {
             sets: members(self.sets).fold(0, |sets, set| sets | 1 << broken(set)),
             present: self.present,
         }

@@ -29,7 +29,7 @@ pub(super) fn read<'a>(body: &'a [u8], keys: &Keys) -> Option<Fields<'a>> {
         arrays: 0,
     };
     let mut json = serde_json::Deserializer::from_slice(body);
-    let root = Inside {
+    let root = ValueReader {
         reader: &mut reader,
         element: ROOT,
         array: None,
@@ -49,7 +49,7 @@ struct Reader<'k, 'a> {
 }
 
 /// Reads one value.
-struct Inside<'r, 'k, 'a> {
+struct ValueReader<'r, 'k, 'a> {
     reader: &'r mut Reader<'k, 'a>,
     /// The element that the value is in.
     element: ElementId,
@@ -57,7 +57,7 @@ struct Inside<'r, 'k, 'a> {
     array: Option<usize>,
 }
 
-impl<'a> Inside<'_, '_, 'a> {
+impl<'a> ValueReader<'_, '_, 'a> {
     /// The element that the members of an object or an array are in: itself, if it is an element.
     fn enter(&mut self) -> ElementId {
         let Some(array) = self.array else {
@@ -82,7 +82,7 @@ impl<'a> Inside<'_, '_, 'a> {
     }
 }
 
-impl<'de> DeserializeSeed<'de> for Inside<'_, '_, 'de> {
+impl<'de> DeserializeSeed<'de> for ValueReader<'_, '_, 'de> {
     type Value = ();
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
@@ -90,7 +90,7 @@ impl<'de> DeserializeSeed<'de> for Inside<'_, '_, 'de> {
     }
 }
 
-impl<'de> Visitor<'de> for Inside<'_, '_, 'de> {
+impl<'de> Visitor<'de> for ValueReader<'_, '_, 'de> {
     type Value = ();
 
     fn expecting(&self, f: &mut Formatter<'_>) -> fmt::Result {
@@ -138,7 +138,7 @@ impl<'de> Visitor<'de> for Inside<'_, '_, 'de> {
         self.reader.arrays += 1;
         loop {
             let reader = &mut *self.reader;
-            let item = items.next_element_seed(Inside {
+            let item = items.next_element_seed(ValueReader {
                 reader,
                 element,
                 array,
@@ -159,7 +159,7 @@ impl<'de> Visitor<'de> for Inside<'_, '_, 'de> {
         while members.next_key_seed(Step(&mut self.reader.path))?.is_some() {
             if self.reader.keys.have_prefix(&self.reader.path) {
                 let reader = &mut *self.reader;
-                members.next_value_seed(Inside {
+                members.next_value_seed(ValueReader {
                     reader,
                     element,
                     array: None,

@@ -12,7 +12,7 @@ pub(super) struct Condition {
     /// The key. In a nested policy, the keys that lead to it, joined by dots.
     pub(super) path: String,
     /// What must be found there.
-    pub(super) wants: Wants,
+    pub(super) wants: Requirement,
 }
 
 impl Condition {
@@ -21,15 +21,15 @@ impl Condition {
     pub(super) fn finds(&self, value: &Value<'_>) -> bool {
         let subject = Subject::new(value);
         match &self.wants {
-            Wants::Value(tests) => tests.iter().any(|test| test.passes(&subject)),
-            Wants::Absence => true,
+            Requirement::Value(tests) => tests.iter().any(|test| test.passes(&subject)),
+            Requirement::Absence => true,
         }
     }
 }
 
 /// What must be found at a key.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Wants {
+pub(super) enum Requirement {
     /// A value that passes one of these tests.
     Value(Vec<Test>),
     /// No value at all.

@@ -69,7 +69,7 @@ pub(super) struct Fields<'a> {
 
 impl<'a> Fields<'a> {
     /// Whether an array has several elements, so that conditions must agree on one.
-    pub(super) fn have_rivals(&self) -> bool {
+    pub(super) fn has_multiple_elements(&self) -> bool {
         let elements = self.elements.iter().skip(1);
         let mut arrays = elements.map(|element| element.array).collect::<Vec<_>>();
         arrays.sort_unstable();

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::arrays::{self, Place};
-use super::condition::{Condition, Test, Wants};
+use super::condition::{Condition, Requirement, Test};
 use super::fields::{Fields, KeyId, Keys};
 use super::policy::Branch;
 use super::subject::Subject;
@@ -24,7 +24,7 @@ pub(super) type PolicyId = usize;
 pub(super) struct Index {
     keys: Keys,
     /// The tests of each key.
-    tests: Vec<Tests>,
+    tests: Vec<KeyTests>,
     /// The conditions, each with its key.
     conditions: Vec<(KeyId, Arc<Condition>)>,
     /// The number of each condition.
@@ -40,7 +40,7 @@ pub(super) struct Index {
 
 /// The tests of a key, each with the conditions that it fulfils.
 #[derive(Clone, Debug, Default)]
-struct Tests {
+struct KeyTests {
     /// Tests for one exact value are looked up.
     equal: BTreeMap<Value<'static>, Vec<ConditionId>>,
     /// Others are tried.
@@ -73,7 +73,7 @@ impl Index {
         for (position, condition) in branch.iter().enumerate() {
             let condition_id = self.condition(condition);
             compiled.conditions.push(condition_id);
-            if let Wants::Value(_) = condition.wants {
+            if let Requirement::Value(_) = condition.wants {
                 compiled.on_values |= 1 << position;
                 self.users[condition_id].push(id);
             }
@@ -94,12 +94,14 @@ impl Index {
         let id = self.conditions.len();
         let key = self.keys.add(&condition.path);
         if key == self.tests.len() {
-            self.tests.push(Tests::default());
+            self.tests.push(KeyTests::default());
         }
         match &condition.wants {
-            Wants::Value(tests) => tests.iter().for_each(|test| self.tests[key].add(test, id)),
+            Requirement::Value(tests) => {
+                tests.iter().for_each(|test| self.tests[key].add(test, id))
+            }
             // It is met where it is broken.
-            Wants::Absence => self.tests[key].add(&Test::Anything, id),
+            Requirement::Absence => self.tests[key].add(&Test::Anything, id),
         }
         self.ids.insert(Arc::clone(condition), id);
         self.conditions.push((key, Arc::clone(condition)));
@@ -110,7 +112,7 @@ impl Index {
     /// The policies that a message matches, in ascending order.
     pub(super) fn matching(&self, mut fields: Fields<'_>) -> Vec<PolicyId> {
         let met = self.meet(&fields);
-        let must_agree = fields.have_rivals();
+        let must_agree = fields.has_multiple_elements();
         if must_agree {
             fields.sort();
         }
@@ -130,8 +132,8 @@ impl Index {
     }
 
     /// Finds out which conditions the values of a message meet.
-    fn meet(&self, fields: &Fields<'_>) -> Met {
-        let mut met = Met {
+    fn meet(&self, fields: &Fields<'_>) -> MatchedConditions {
+        let mut met = MatchedConditions {
             conditions: vec![false; self.conditions.len()],
             missing: self.wanted.clone(),
             candidates: Vec::new(),
@@ -170,7 +172,7 @@ impl Index {
 }
 
 /// What the values of a message meet.
-struct Met {
+struct MatchedConditions {
     /// Whether each condition is met anywhere. One on absence is met where it is broken.
     conditions: Vec<bool>,
     /// How many conditions on values each branch still lacks.
@@ -179,7 +181,7 @@ struct Met {
     candidates: Vec<BranchId>,
 }
 
-impl Met {
+impl MatchedConditions {
     /// Whether a message has no values where a branch wants none.
     fn leaves_absent(&self, branch: &Compiled) -> bool {
         let ids = &branch.conditions;
@@ -203,7 +205,7 @@ impl Met {
     }
 }
 
-impl Tests {
+impl KeyTests {
     fn add(&mut self, test: &Test, condition: ConditionId) {
         let conditions = match test {
             Test::Equal(value) => self.equal.entry(value.clone()).or_default(),

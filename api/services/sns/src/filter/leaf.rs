@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::condition::{Condition, Test, Wants};
+use super::condition::{Condition, Requirement, Test};
 use super::error::PolicyError;
 use super::json::Node;
 use super::operators::{self, Element};
@@ -52,8 +52,8 @@ impl Leaf {
     pub(super) fn into_alternatives(mut self) -> Vec<Arc<Condition>> {
         self.tests.sort_unstable();
         self.tests.dedup();
-        let value = (!self.tests.is_empty()).then_some(Wants::Value(self.tests));
-        let absence = self.absence.then_some(Wants::Absence);
+        let value = (!self.tests.is_empty()).then_some(Requirement::Value(self.tests));
+        let absence = self.absence.then_some(Requirement::Absence);
         let condition = |wants| {
             let path = self.path.clone();
             Arc::new(Condition { path, wants })

@@ -113,7 +113,7 @@ fn check_target(
         }
         (None, Some(target), None) => {
             let arn = parts(Some(&target), "TargetArn")?;
-            if EndpointRef::is_meant(&arn) {
+            if EndpointRef::is_endpoint_arn(&arn) {
                 let endpoint = EndpointRef::parse(Some(&target), "TargetArn", caller);
                 return endpoint.map(Target::Endpoint);
             }

@@ -46,7 +46,7 @@ pub mod create_topic {
         fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
             let name = wire::required(wire.name, "name")?;
             let given = wire.attributes.unwrap_or_default();
-            let fifo = topic_attributes::ask_for_fifo(&given);
+            let fifo = topic_attributes::requests_fifo(&given);
             let policy = wire.data_protection_policy.map(data_protection::check);
             let tags = wire.tags.filter(|tags| !tags.is_empty());
             Ok(Input {

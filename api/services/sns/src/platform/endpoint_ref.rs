@@ -40,7 +40,7 @@ impl EndpointRef {
     }
 
     /// Whether an ARN is meant to be one.
-    pub(in super::super) fn is_meant(arn: &Arn<'_>) -> bool {
+    pub(in super::super) fn is_endpoint_arn(arn: &Arn<'_>) -> bool {
         arn.resource.starts_with(KIND)
     }
 

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::super::platform::Platform;
-use super::{Message, PushOutcome, may_pass};
+use super::{Message, PushOutcome, is_retryable};
 
 /// How long SNS lets a push service try if the message does not say it: four weeks.
 const TTL_SECONDS_DEFAULT: u64 = 28 * 24 * 3600;
@@ -123,7 +123,7 @@ pub fn outcome(status: u16, body: &[u8]) -> PushOutcome {
         _ if status == 410 => PushOutcome::Gone(reason),
         // The next attempt has a new provider token.
         "ExpiredProviderToken" => PushOutcome::Retry(reason),
-        _ if may_pass(status) => PushOutcome::Retry(reason),
+        _ if is_retryable(status) => PushOutcome::Retry(reason),
         _ => PushOutcome::Refused(reason),
     }
 }

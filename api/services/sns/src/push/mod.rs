@@ -64,7 +64,7 @@ impl<'a> Message<'a> {
 }
 
 /// Whether a request that failed with this status may succeed later.
-fn may_pass(status: u16) -> bool {
+fn is_retryable(status: u16) -> bool {
     matches!(status, 408 | 429 | 500..)
 }
 

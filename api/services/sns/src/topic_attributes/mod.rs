@@ -44,7 +44,7 @@ pub struct NewAttributes {
 }
 
 /// Whether the attributes of a new topic ask for a FIFO topic.
-pub(super) fn ask_for_fifo(given: &Map) -> bool {
+pub(super) fn requests_fifo(given: &Map) -> bool {
     let asked = given.get(FIFO_TOPIC);
     asked.is_some_and(|value| value.eq_ignore_ascii_case("true"))
 }

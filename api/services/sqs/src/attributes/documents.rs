@@ -8,7 +8,7 @@ use api_wire::types::Region;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::super::errors::unfit_attribute_value;
+use super::super::errors::invalid_attribute_value_because;
 use super::super::queue_arn::QueueArn;
 
 const RECEIVES_MAX: u64 = 1000;
@@ -24,7 +24,7 @@ pub(super) fn redrive_policy(text: &str) -> Result<String, ApiError> {
     let refuse = |reason: String| Err(invalid_value(text, NAME, reason));
     let Ok(Value::Object(document)) = parsing::json(text) else {
         let reason = "Redrive policy is not a valid JSON map.";
-        return Err(unfit_attribute_value(NAME, reason));
+        return Err(invalid_attribute_value_because(NAME, reason));
     };
     for name in [COUNT, TARGET] {
         if !document.contains_key(name) {
@@ -102,7 +102,7 @@ pub(super) fn redrive_allow_policy(text: &str) -> Result<String, ApiError> {
     let policy: Result<RedriveAllowPolicy, _> = parsing::json(text);
     let mut policy = policy.map_err(|_| {
         let reason = format!("{REFUSED}, as it’s in an unsupported format.");
-        unfit_attribute_value(ALLOW_POLICY, reason)
+        invalid_attribute_value_because(ALLOW_POLICY, reason)
     })?;
     let by_queue = policy.redrive_permission == RedrivePermission::ByQueue;
     let sources = policy.source_queue_arns.as_ref().map(Vec::len);

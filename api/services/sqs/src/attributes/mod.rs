@@ -40,7 +40,7 @@ pub struct NewAttributes {
 }
 
 /// Whether the attributes of a new queue ask for a FIFO queue. Many programs send Python's `True`.
-pub(crate) fn ask_for_fifo(given: &Map) -> bool {
+pub(crate) fn requests_fifo(given: &Map) -> bool {
     let asked = given.get(FIFO_QUEUE);
     asked.is_some_and(|value| value.eq_ignore_ascii_case("true"))
 }
@@ -96,9 +96,9 @@ pub struct Changes(Map);
 /// Checks changes of the attributes of a queue of which only the type is known, by its name.
 pub fn changes(given: Map, fifo: bool) -> Result<Changes, ApiError> {
     // Standard queues do not even know the attribute.
-    if fifo && given.contains_key(FIFO_QUEUE) && !ask_for_fifo(&given) {
+    if fifo && given.contains_key(FIFO_QUEUE) && !requests_fifo(&given) {
         let reason = "Modifying queue type is not supported.";
-        return Err(errors::unfit_attribute_value(FIFO_QUEUE, reason));
+        return Err(errors::invalid_attribute_value_because(FIFO_QUEUE, reason));
     }
     canonical(given, fifo).map(Changes)
 }
@@ -109,7 +109,7 @@ impl Changes {
     pub fn check_scope_stays(&self) -> Result<(), ApiError> {
         if self.0.get(CONTENT_SCOPE).is_some_and(|scope| scope == "queue") {
             let reason = "This queue keeps the value messageGroup until all nodes are upgraded.";
-            return Err(errors::unfit_attribute_value(CONTENT_SCOPE, reason));
+            return Err(errors::invalid_attribute_value_because(CONTENT_SCOPE, reason));
         }
         Ok(())
     }
@@ -174,7 +174,7 @@ fn check_together(given: &Map, after: &Map) -> Result<(), ApiError> {
     let is = |map: &Map, name: &str, value: &str| map.get(name).is_some_and(|v| v == value);
     if is(after, THROUGHPUT, "perMessageGroupId") && !is(after, CONTENT_SCOPE, "messageGroup") {
         let reason = "To set FifoThroughputLimit to perMessageGroupId, the DeduplicationScope must be messageGroup.";
-        return Err(errors::unfit_attribute_value(THROUGHPUT, reason));
+        return Err(errors::invalid_attribute_value_because(THROUGHPUT, reason));
     }
     let key_given = given.get(KMS_KEY).is_some_and(|key| !key.is_empty());
     if key_given && is(given, MANAGED_SSE, "true") {

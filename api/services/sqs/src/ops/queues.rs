@@ -47,7 +47,7 @@ pub mod create_queue {
             let name = wire::required(wire.queue_name, "QueueName")?;
             let mut given = wire.attributes.unwrap_or_default();
             attributes::expand_principals(&mut given, &caller.region);
-            let fifo = attributes::ask_for_fifo(&given);
+            let fifo = attributes::requests_fifo(&given);
             let redrive_policy = given.get(attributes::REDRIVE_POLICY).cloned();
             let in_region = attributes::check_region(&given, &caller.region);
             let name_checked = QueueName::of_new_queue(&name, fifo)?;

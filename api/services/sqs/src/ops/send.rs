@@ -134,7 +134,7 @@ pub mod send_message_batch {
                     |message: OutgoingMessage| message.traced(trace).prepare(queue, SentBy::Batch);
                 let Entry { id, content } = entry;
                 match content.and_then(prepare) {
-                    Err(error) if queue.fifo => Err(errors::of_whole_batch(error)),
+                    Err(error) if queue.fifo => Err(errors::as_batch_error(error)),
                     content => Ok(Entry { id, content }),
                 }
             };

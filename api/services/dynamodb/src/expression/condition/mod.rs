@@ -108,7 +108,7 @@ impl Condition {
 
 impl Condition {
     /// Whether it depends on an attribute.
-    pub(crate) fn asks_for(&self, attribute: &str) -> bool {
+    pub(crate) fn depends_on(&self, attribute: &str) -> bool {
         let is_of = |path: &Path| path.root == attribute;
         let asks = |operand: &Operand| match operand {
             Operand::Path(path) | Operand::Size(path) => is_of(path),
@@ -116,9 +116,9 @@ impl Condition {
         };
         match self {
             Condition::All(conditions) | Condition::Any(conditions) => {
-                conditions.iter().any(|condition| condition.asks_for(attribute))
+                conditions.iter().any(|condition| condition.depends_on(attribute))
             }
-            Condition::Not(condition) => condition.asks_for(attribute),
+            Condition::Not(condition) => condition.depends_on(attribute),
             Condition::Compare(left, _, right)
             | Condition::BeginsWith(left, right)
             | Condition::Contains(left, right) => asks(left) || asks(right),

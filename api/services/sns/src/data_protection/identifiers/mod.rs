@@ -100,13 +100,13 @@ impl Row {
 }
 
 /// What finds an identifier: compiled for the first policy that names it, and then shared by all.
-struct Known {
+struct CachedFinder {
     name: &'static str,
     rows: Vec<Row>,
     finder: OnceLock<Arc<Finder>>,
 }
 
-static KNOWN: LazyLock<Vec<Known>> = LazyLock::new(|| {
+static KNOWN: LazyLock<Vec<CachedFinder>> = LazyLock::new(|| {
     let tables = [
         credentials::ROWS,
         drivers_licenses::ROWS,
@@ -117,11 +117,11 @@ static KNOWN: LazyLock<Vec<Known>> = LazyLock::new(|| {
         phone_numbers::ROWS,
         taxes::ROWS,
     ];
-    let mut known: Vec<Known> = Vec::new();
+    let mut known: Vec<CachedFinder> = Vec::new();
     let mut add =
         |name: &'static str, row: &Row| match known.iter_mut().find(|known| known.name == name) {
             Some(known) => known.rows.push(*row),
-            None => known.push(Known {
+            None => known.push(CachedFinder {
                 name,
                 rows: vec![*row],
                 finder: OnceLock::new(),

@@ -13,16 +13,16 @@ const USER_ID: &[u8] = &[0x09, 0x92, 0x26, 0x89, 0x93, 0xf2, 0x2c, 0x64, 0x01, 0
 
 /// What matters of a certificate.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Facts {
+pub(super) struct CertificateInfo {
     /// When it expires, such as `2027-04-09T14:27:56Z`.
     pub(super) expires: String,
     /// The app that it is for.
     pub(super) bundle_id: Option<String>,
 }
 
-impl Facts {
+impl CertificateInfo {
     /// Reads a canonical block.
-    pub(super) fn read(certificate: &str) -> Option<Facts> {
+    pub(super) fn read(certificate: &str) -> Option<CertificateInfo> {
         let der = pem::decode(certificate)?;
         let certificate = elements(&der).next()?;
         let signed = elements(certificate.content).next()?;
@@ -31,7 +31,7 @@ impl Facts {
         let (validity, subject) = (members.nth(3)?, members.next()?);
         let is_list = |element: &Element<'_>| element.tag == SEQUENCE;
         let lists = is_list(&validity) && is_list(&subject);
-        lists.then_some(Facts {
+        lists.then_some(CertificateInfo {
             expires: date(elements(validity.content).nth(1)?)?,
             bundle_id: user_id(subject.content),
         })
@@ -75,12 +75,12 @@ mod tests {
 
     #[test]
     fn a_certificate_says_for_whom_and_until_when() {
-        let facts = Facts {
+        let facts = CertificateInfo {
             expires: "2126-11-29T22:31:16Z".to_owned(),
             bundle_id: Some("com.example.app".to_owned()),
         };
-        assert_eq!(Facts::read(CERTIFICATE), Some(facts));
-        assert_eq!(Facts::read(KEY), None);
+        assert_eq!(CertificateInfo::read(CERTIFICATE), Some(facts));
+        assert_eq!(CertificateInfo::read(KEY), None);
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use api_wire::parsing;
-use certificate::Facts;
+use certificate::CertificateInfo;
 use serde::Deserialize;
 
 use super::super::topic_attributes::Map;
@@ -115,7 +115,7 @@ impl Credentials {
 
     fn certificate(certificate: &str, key: &str) -> Option<Credentials> {
         let certificate = pem::block(certificate, &["CERTIFICATE"])?;
-        Facts::read(&certificate)?;
+        CertificateInfo::read(&certificate)?;
         let keys = ["PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY"];
         let key = pem::block(key, &keys)?;
         Some(Credentials::Certificate { certificate, key })
@@ -135,7 +135,7 @@ impl Credentials {
             Credentials::ServiceAccount { .. } => None,
             Credentials::SigningKey { bundle_id, .. } => Some(bundle_id.clone()),
             Credentials::Certificate { certificate, .. } => {
-                let bundle_id = Facts::read(certificate)?.bundle_id;
+                let bundle_id = CertificateInfo::read(certificate)?.bundle_id;
                 bundle_id.filter(|bundle_id| is_bundle_id(bundle_id))
             }
         }
@@ -145,7 +145,7 @@ impl Credentials {
     pub(super) fn expires(&self) -> Option<String> {
         match self {
             Credentials::Certificate { certificate, .. } => {
-                Facts::read(certificate).map(|facts| facts.expires)
+                CertificateInfo::read(certificate).map(|facts| facts.expires)
             }
             _ => None,
         }

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::super::{PushOutcome, may_pass};
+use super::super::{PushOutcome, is_retryable};
 
 /// An answer to a request that failed.
 #[derive(Debug, Default, Deserialize)]
@@ -51,17 +51,17 @@ pub fn outcome(status: u16, body: &[u8]) -> PushOutcome {
     };
     match code {
         "UNREGISTERED" | "SENDER_ID_MISMATCH" => PushOutcome::Gone(reason),
-        "INVALID_ARGUMENT" if failure.blames_token() => PushOutcome::Gone(reason),
+        "INVALID_ARGUMENT" if failure.is_bad_token() => PushOutcome::Gone(reason),
         // The access token has expired.
         "UNAUTHENTICATED" => PushOutcome::Retry(reason),
-        _ if may_pass(status) => PushOutcome::Retry(reason),
+        _ if is_retryable(status) => PushOutcome::Retry(reason),
         _ => PushOutcome::Refused(reason),
     }
 }
 
 impl Failure {
     /// Whether the device's token is wrong, not the rest of the message: the code is the same.
-    fn blames_token(&self) -> bool {
+    fn is_bad_token(&self) -> bool {
         let mut violations = self.details.iter().flat_map(|detail| &detail.field_violations);
         violations.any(|violation| violation.field == "message.token")
             || self.message.contains("registration token")

@@ -53,18 +53,18 @@ pub(super) fn element<T: Serialize + ?Sized>(
 /// them.
 pub(super) fn escape(out: &mut String, text: &str) {
     let mut rest = text;
-    while let Some(at) = rest.find(|c| stand_in(c).is_some()) {
+    while let Some(at) = rest.find(|c| escape_sequence(c).is_some()) {
         let (plain, special) = rest.split_at(at);
         out.push_str(plain);
         let mut special = special.chars();
-        out.push_str(special.next().and_then(stand_in).unwrap_or_default());
+        out.push_str(special.next().and_then(escape_sequence).unwrap_or_default());
         rest = special.as_str();
     }
     out.push_str(rest);
 }
 
 /// What is written for a character that cannot stand for itself.
-fn stand_in(c: char) -> Option<&'static str> {
+fn escape_sequence(c: char) -> Option<&'static str> {
     Some(match c {
         '&' => "&amp;",
         '<' => "&lt;",
