@@ -1,10 +1,13 @@
 //! The errors of DynamoDB, with AWS's texts.
 
+use std::fmt::Display;
+
 use std::borrow::Cow;
 
 use api_wire::error::{ApiError, ErrorSpec, specs};
 use api_wire::integer::{Integer, in_range};
 use api_wire::json::Json;
+use api_wire::validation::{Quoted, Violations};
 
 use super::transaction::Reason;
 use super::value::Item;
@@ -127,9 +130,7 @@ pub(crate) fn within(
     max: u32,
 ) -> Result<Option<u32>, ApiError> {
     in_range(number, min, max).map_err(|number| {
-        invalid(format!(
-            "1 validation error detected: Value '{number}' at '{member}' failed to satisfy constraint: Member must have value between {min} and {max}"
-        ))
+        violation(number, member, format_args!("have value between {min} and {max}"))
     })
 }
 
@@ -137,4 +138,26 @@ pub(crate) fn within(
 pub fn too_many_tables(limit: u64) -> ApiError {
     let reason = api_wire::error::quota_reached(limit, "tables");
     ApiError::new(&LIMIT_EXCEEDED, format!("Subscriber limit exceeded: {reason}"))
+}
+
+/// A member breaks a constraint of the model. `must` continues "Member must".
+pub(crate) fn violation(value: impl Display, at: impl Display, must: impl Display) -> ApiError {
+    let constraint = format!("Member must {must}");
+    Violations::single(&VALIDATION, |all| all.add(at, Quoted(value), constraint))
+}
+
+/// A required member is missing.
+pub(crate) fn missing(at: &str) -> ApiError {
+    Violations::single(&VALIDATION, |all| all.missing(at))
+}
+
+/// A member has none of `values`, a list with commas.
+pub(crate) fn not_in_enum(value: &str, at: impl Display, values: &str) -> ApiError {
+    violation(value, at, format_args!("satisfy enum value set: [{values}]"))
+}
+
+/// A list has too few or too many items.
+pub(crate) fn length_not_within(at: &str, min: usize, max: usize) -> ApiError {
+    let constraint = format!("Member must have length between {min} and {max}");
+    Violations::single(&VALIDATION, |all| all.add_without_value(at, constraint))
 }

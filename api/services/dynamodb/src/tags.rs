@@ -3,9 +3,8 @@
 use api_wire::error::ApiError;
 use api_wire::tags::{self, Broken, KEY_LENGTH_MAX, Pass, Rule, VALUE_LENGTH_MAX};
 
-use super::errors::{invalid, invalid_parameters};
 use super::table::TableRef;
-use super::table::name::missing;
+use crate::errors::{invalid, invalid_parameters, missing, violation};
 
 pub(crate) use api_wire::tags::Tag;
 pub use api_wire::tags::Tags;
@@ -26,9 +25,11 @@ pub(crate) fn check(tags: Vec<Tag>) -> Result<Tags, ApiError> {
 }
 
 fn bad_length(Broken { key, .. }: Broken<'_>) -> ApiError {
-    invalid(format!(
-        "1 validation error detected: Value '{key}' at 'tags.member.key' failed to satisfy constraint: Member must have 1 to 128 characters, and its value at most 256"
-    ))
+    violation(
+        key,
+        "tags.member.key",
+        "have 1 to 128 characters, and its value at most 256",
+    )
 }
 
 /// The table would have more tags than it may.

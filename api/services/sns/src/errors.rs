@@ -7,6 +7,7 @@
 use std::fmt::Display;
 
 use api_wire::error::{ApiError, ErrorSpec, specs};
+use api_wire::validation::{Quoted, Violations};
 
 use super::platform::EndpointRef;
 
@@ -103,18 +104,14 @@ pub(crate) fn no_value(parameter: &str) -> ApiError {
 }
 
 /// [`VALIDATION_ERROR`]: the value at a place in the request breaks a bound of the model.
-pub(crate) fn constraint(value: Option<&str>, place: &str, constraint: impl Display) -> ApiError {
-    let value = value.map_or_else(|| "null".to_owned(), |value| format!("'{value}'"));
-    let message = format!(
-        "1 validation error detected: Value {value} at '{place}' failed to satisfy constraint: \
-         Member must {constraint}"
-    );
-    ApiError::new(&VALIDATION_ERROR, message)
+pub(crate) fn constraint(value: &str, place: &str, must: impl Display) -> ApiError {
+    let constraint = format!("Member must {must}");
+    Violations::single(&VALIDATION_ERROR, |all| all.add(place, Quoted(value), constraint))
 }
 
 /// [`VALIDATION_ERROR`]: a member that must be there is not.
 pub(crate) fn missing(place: &str) -> ApiError {
-    constraint(None, place, "not be null")
+    Violations::single(&VALIDATION_ERROR, |all| all.missing(place))
 }
 
 /// [`INVALID_PARAMETER_VALUE`]: an attribute of a message breaks a rule.

@@ -54,7 +54,7 @@ impl<K: Display> Page<K> {
                 ..1 => "have value greater than or equal to 1".to_owned(),
                 _ => format!("have value less than or equal to {most}"),
             };
-            constraint(Some(&number.to_string()), "maxResults", bound)
+            constraint(&number.to_string(), "maxResults", bound)
         })?;
         Ok(Page {
             length: length.unwrap_or(most) as usize,

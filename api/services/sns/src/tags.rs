@@ -72,7 +72,7 @@ fn system_tag(_: Broken<'_>) -> ApiError {
 fn check_key(key: &str, place: &str) -> Result<(), ApiError> {
     if key.is_empty() {
         let bound = "have length greater than or equal to 1";
-        return Err(constraint(Some(key), place, bound));
+        return Err(constraint(key, place, bound));
     }
     check_length(key, place, KEY_LENGTH_MAX)
 }
@@ -82,7 +82,7 @@ fn check_length(text: &str, place: &str, max: usize) -> Result<(), ApiError> {
         return Ok(());
     }
     let bound = format!("have length less than or equal to {max}");
-    Err(constraint(Some(text), place, bound))
+    Err(constraint(text, place, bound))
 }
 
 #[cfg(test)]

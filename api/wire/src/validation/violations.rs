@@ -25,6 +25,20 @@ impl Violations {
         }
     }
 
+    /// The error for hand-written checks, which stop at the first violation.
+    pub fn single(spec: &'static ErrorSpec, add: impl FnOnce(&mut Violations)) -> ApiError {
+        let mut violations = Violations::default();
+        add(&mut violations);
+        ApiError::new(spec, violations.to_string())
+    }
+
+    /// Adds a violation that does not show its value.
+    pub fn add_without_value(&mut self, at: impl Display, constraint: impl Display) {
+        self.push(format_args!(
+            "Value at '{at}' failed to satisfy constraint: {constraint}"
+        ));
+    }
+
     /// Adds a violation. `value` is shown as it is, so most values need [`Quoted`].
     pub fn add(&mut self, at: impl Display, value: impl Display, constraint: impl Display) {
         self.push(format_args!(
@@ -67,9 +81,7 @@ impl Violations {
     #[cold]
     pub(super) fn broken(&mut self, at: &Path, value: &dyn Display, constraint: &dyn Display) {
         match at.is_sensitive {
-            true => self.push(format_args!(
-                "Value at '{at}' failed to satisfy constraint: {constraint}"
-            )),
+            true => self.add_without_value(at, constraint),
             false => self.add(at, Quoted(value), constraint),
         }
     }

@@ -9,7 +9,7 @@ use serde::Deserialize;
 use super::condition::{Comparison, Condition, Operand};
 use super::path::Path;
 use super::update::{Source, Update};
-use crate::errors::{invalid, invalid_parameters};
+use crate::errors::{invalid_parameters, not_in_enum};
 use crate::value::AttributeValue;
 use crate::value::wire::{self, Wire};
 
@@ -42,9 +42,7 @@ pub(crate) fn condition(
     match operator {
         None | Some("AND") => Ok(Condition::All(conditions)),
         Some("OR") => Ok(Condition::Any(conditions)),
-        Some(other) => Err(invalid(format!(
-            "1 validation error detected: Value '{other}' at 'conditionalOperator' failed to satisfy constraint: Member must satisfy enum value set: [OR, AND]"
-        ))),
+        Some(other) => Err(not_in_enum(other, "conditionalOperator", "OR, AND")),
     }
 }
 
@@ -118,9 +116,11 @@ fn compare(path: Path, operator: &str, values: Vec<AttributeValue>) -> Result<Co
             return Err(wrong_count());
         }
         _ => {
-            return Err(invalid(format!(
-                "1 validation error detected: Value '{operator}' at 'comparisonOperator' failed to satisfy constraint: Member must satisfy enum value set: [IN, NULL, BETWEEN, LT, NOT_CONTAINS, EQ, GT, NOT_NULL, NE, LE, BEGINS_WITH, GE, CONTAINS]"
-            )));
+            return Err(not_in_enum(
+                operator,
+                "comparisonOperator",
+                "IN, NULL, BETWEEN, LT, NOT_CONTAINS, EQ, GT, NOT_NULL, NE, LE, BEGINS_WITH, GE, CONTAINS",
+            ));
         }
     };
     match (first, second) {
@@ -146,9 +146,11 @@ pub(crate) fn update(updates: BTreeMap<String, AttributeUpdate>) -> Result<Updat
                 )));
             }
             (action, _) => {
-                return Err(invalid(format!(
-                    "1 validation error detected: Value '{action}' at 'attributeUpdates.{name}.member.action' failed to satisfy constraint: Member must satisfy enum value set: [ADD, PUT, DELETE]"
-                )));
+                return Err(not_in_enum(
+                    action,
+                    format_args!("attributeUpdates.{name}.member.action"),
+                    "ADD, PUT, DELETE",
+                ));
             }
         }
     }

@@ -3,7 +3,7 @@
 use api_wire::error::ApiError;
 use serde::{Deserialize, Serialize};
 
-use super::parameters::not_in;
+use crate::errors::not_in_enum;
 use crate::table::TableRef;
 use crate::value::{Item, item_bytes};
 
@@ -31,7 +31,11 @@ impl WireCapacity {
         match self.return_consumed_capacity.as_deref() {
             None | Some("NONE") => Ok(ShowsCapacity(false)),
             Some("TOTAL" | "INDEXES") => Ok(ShowsCapacity(true)),
-            Some(other) => Err(not_in(other, "returnConsumedCapacity", "INDEXES, TOTAL, NONE")),
+            Some(other) => Err(not_in_enum(
+                other,
+                "returnConsumedCapacity",
+                "INDEXES, TOTAL, NONE",
+            )),
         }
     }
 }

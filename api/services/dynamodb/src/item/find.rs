@@ -6,8 +6,8 @@ use api_wire::error::ApiError;
 use serde::Deserialize;
 
 use super::capacity::{ShowsCapacity, WireCapacity};
-use super::parameters::{check_mix, not_in};
-use crate::errors::{invalid, invalid_parameters};
+use super::parameters::check_mix;
+use crate::errors::{invalid, invalid_parameters, not_in_enum, violation};
 use crate::expression::condition::{Comparison, Condition, Operand};
 use crate::expression::legacy::{self, Expectation};
 use crate::expression::path::Path;
@@ -123,14 +123,12 @@ impl WireFind {
             }
             Some(other) => {
                 let values = "SPECIFIC_ATTRIBUTES, COUNT, ALL_ATTRIBUTES, ALL_PROJECTED_ATTRIBUTES";
-                return Err(not_in(other, "select", values));
+                return Err(not_in_enum(other, "select", values));
             }
         };
         let limit = self.limit.map(|limit| match usize::try_from(limit) {
             Ok(limit @ 1..) => Ok(limit),
-            _ => Err(invalid(format!(
-                "1 validation error detected: Value '{limit}' at 'limit' failed to satisfy constraint: Member must have value greater than or equal to 1"
-            ))),
+            _ => Err(violation(limit, "limit", "have value greater than or equal to 1")),
         });
         Ok(Find {
             index: self.index_name,

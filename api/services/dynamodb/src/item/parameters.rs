@@ -7,7 +7,7 @@ use api_wire::error::ApiError;
 use serde::Deserialize;
 
 use super::write::ReturnValues;
-use crate::errors::invalid;
+use crate::errors::{invalid, not_in_enum};
 use crate::expression::condition::Condition;
 use crate::expression::legacy::{self, AttributeUpdate, Expectation};
 use crate::expression::placeholders::Placeholders;
@@ -74,7 +74,7 @@ impl Parameters {
             None | Some("NONE") => false,
             Some("ALL_OLD") => true,
             Some(other) => {
-                return Err(not_in(
+                return Err(not_in_enum(
                     other,
                     "returnValuesOnConditionCheckFailure",
                     "ALL_OLD, NONE",
@@ -104,13 +104,6 @@ pub(crate) fn check_mix(older: &[(&str, bool)], newer: &[(&str, bool)]) -> Resul
     }
 }
 
-/// A member has a value that it cannot have.
-pub(crate) fn not_in(value: &str, member: &str, values: &str) -> ApiError {
-    invalid(format!(
-        "1 validation error detected: Value '{value}' at '{member}' failed to satisfy constraint: Member must satisfy enum value set: [{values}]"
-    ))
-}
-
 /// Reads `ReturnValues`. Only updates have all of them.
 pub(crate) fn return_values(text: Option<&str>, is_update: bool) -> Result<ReturnValues, ApiError> {
     match text {
@@ -122,7 +115,7 @@ pub(crate) fn return_values(text: Option<&str>, is_update: bool) -> Result<Retur
         Some("ALL_NEW" | "UPDATED_OLD" | "UPDATED_NEW") => {
             Err(invalid("Return values set to invalid value"))
         }
-        Some(other) => Err(not_in(
+        Some(other) => Err(not_in_enum(
             other,
             "returnValues",
             "ALL_NEW, UPDATED_OLD, ALL_OLD, NONE, UPDATED_NEW",

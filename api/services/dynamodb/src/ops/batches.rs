@@ -9,11 +9,10 @@ use api_wire::protocol;
 use api_wire::sigv4::Caller;
 use serde::{Deserialize, Serialize};
 
-use crate::errors::invalid;
+use crate::errors::{invalid, missing};
 use crate::get_item::{Shown, WireShown};
 use crate::item::{Action, Write};
 use crate::table::TableRef;
-use crate::table::name::missing;
 use crate::value::Item;
 use crate::value::wire::{self, WireItem};
 

@@ -8,6 +8,7 @@ use api_wire::protocol;
 use api_wire::sigv4::Caller;
 use serde::{Deserialize, Serialize};
 
+use crate::errors::missing;
 use crate::expression::path::Path;
 use crate::expression::placeholders::Placeholders;
 use crate::expression::projection::{self, project};
@@ -15,7 +16,6 @@ use crate::item::capacity::WireCapacity;
 use crate::item::parameters::{Parameters, check_mix, return_values};
 use crate::item::{Action, ConsumedCapacity, ShowsCapacity, Write, WriteInput, WriteOutput};
 use crate::table::TableRef;
-use crate::table::name::missing;
 use crate::value::wire::{self, WireItem};
 use crate::value::{Item, item_bytes};
 

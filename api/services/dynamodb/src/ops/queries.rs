@@ -7,11 +7,10 @@ use api_wire::protocol;
 use api_wire::sigv4::Caller;
 use serde::Deserialize;
 
-use crate::errors::{invalid, within};
+use crate::errors::{invalid, missing, within};
 use crate::item::find::WireFind;
 use crate::item::{Find, Page};
 use crate::table::TableRef;
-use crate::table::name::missing;
 
 /// `Query`.
 pub mod query {

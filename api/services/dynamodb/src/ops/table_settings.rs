@@ -7,8 +7,7 @@ use api_wire::protocol;
 use api_wire::sigv4::Caller;
 use serde::{Deserialize, Serialize};
 
-use crate::errors::{invalid, invalid_parameters};
-use crate::table::name::missing;
+use crate::errors::{invalid, invalid_parameters, missing};
 use crate::table::{TableRef, TableSettings};
 
 /// `DescribeTimeToLive`.

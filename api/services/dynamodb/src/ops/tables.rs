@@ -8,13 +8,11 @@ use api_wire::sigv4::Caller;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
-use crate::errors::{invalid, invalid_parameters, within};
-use crate::item::parameters::not_in;
+use crate::errors::{invalid, invalid_parameters, missing, not_in_enum, within};
 use crate::table::capacity::{OnDemand, Throughput, Warm};
 use crate::table::encryption::SseSpecification;
 use crate::table::index::Index;
 use crate::table::keys::{AttributeDefinition, KeySchemaElement};
-use crate::table::name::missing;
 use crate::table::{TableDescription, TableRef, TableSettings};
 use crate::tags::{self, Tag, Tags};
 
@@ -98,7 +96,9 @@ pub mod create_table {
             (Some("PAY_PER_REQUEST"), Some(_)) => Err(invalid_parameters(
                 "Neither ReadCapacityUnits nor WriteCapacityUnits can be specified when BillingMode is PAY_PER_REQUEST",
             )),
-            (Some(other), _) => Err(not_in(other, "billingMode", "PROVISIONED, PAY_PER_REQUEST")),
+            (Some(other), _) => {
+                Err(not_in_enum(other, "billingMode", "PROVISIONED, PAY_PER_REQUEST"))
+            }
         }
     }
 

@@ -7,12 +7,11 @@ use api_wire::protocol;
 use api_wire::sigv4::Caller;
 use serde::{Deserialize, Serialize};
 
-use crate::errors::{invalid, invalid_parameters};
+use crate::errors::{invalid, invalid_parameters, length_not_within, missing};
 use crate::get_item::{Shown, WireShown};
 use crate::item::parameters::Parameters;
 use crate::item::{Action, Write};
 use crate::table::TableRef;
-use crate::table::name::missing;
 use crate::transact_write_items::WRITES_MAX;
 use crate::transaction::check_total;
 use crate::value::Item;
@@ -66,9 +65,7 @@ pub mod transact_get_items {
         fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
             let items = wire.transact_items.ok_or_else(|| missing("transactItems"))?;
             if !(1..=WRITES_MAX).contains(&items.len()) {
-                return Err(invalid(format!(
-                    "1 validation error detected: Value at 'transactItems' failed to satisfy constraint: Member must have length between 1 and {WRITES_MAX}"
-                )));
+                return Err(length_not_within("transactItems", 1, WRITES_MAX));
             }
             let items = items.into_iter().map(|WireItems { get }| {
                 let key = get.key.ok_or_else(|| missing("transactItems.member.get.key"))?;
@@ -168,9 +165,7 @@ pub mod transact_write_items {
         fn check(wire: Wire, caller: &Caller) -> Result<Input, ApiError> {
             let items = wire.transact_items.ok_or_else(|| missing("transactItems"))?;
             if !(1..=WRITES_MAX).contains(&items.len()) {
-                return Err(invalid(format!(
-                    "1 validation error detected: Value at 'transactItems' failed to satisfy constraint: Member must have length between 1 and {WRITES_MAX}"
-                )));
+                return Err(length_not_within("transactItems", 1, WRITES_MAX));
             }
             let writes = items.into_iter().map(|item| item.check(caller));
             Ok(Input {

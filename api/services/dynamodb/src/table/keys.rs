@@ -4,7 +4,7 @@ use api_wire::error::ApiError;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use crate::errors::{invalid, invalid_parameters};
+use crate::errors::{invalid, invalid_parameters, length_not_within};
 use crate::value::{AttributeValue, Item};
 
 /// The greatest size of a partition key's value, and of a sort key's, in bytes.
@@ -59,9 +59,7 @@ impl Keys {
                 ));
             }
             _ => {
-                return Err(invalid(
-                    "1 validation error detected: Value at 'keySchema' failed to satisfy constraint: Member must have length between 1 and 2",
-                ));
+                return Err(length_not_within("keySchema", 1, 2));
             }
         }
         if types.len() == 2 && schema[0].attribute_name == schema[1].attribute_name {

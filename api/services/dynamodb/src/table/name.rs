@@ -5,7 +5,7 @@ use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
 use api_wire::types::{AccountId, Region};
 
-use crate::errors::{self, invalid};
+use crate::errors::{self, missing, violation};
 
 /// What stands before a table's name in its ARN.
 const PREFIX: &str = "table/";
@@ -77,11 +77,7 @@ impl TableRef {
 
 /// Checks the name of a table or an index: 3 to 255 letters, digits, `_`, `-` and `.`.
 pub(super) fn check_name(member: &str, name: &str) -> Result<(), ApiError> {
-    let wrong = |rule: &str| {
-        Err(invalid(format!(
-            "1 validation error detected: Value '{name}' at '{member}' failed to satisfy constraint: Member must {rule}"
-        )))
-    };
+    let wrong = |rule: &str| Err(violation(name, member, rule));
     let is_valid = |byte: u8| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte);
     match name.len() {
         0..3 => wrong("have length greater than or equal to 3"),
@@ -91,11 +87,4 @@ pub(super) fn check_name(member: &str, name: &str) -> Result<(), ApiError> {
         }
         _ => Ok(()),
     }
-}
-
-/// A member is missing.
-pub(crate) fn missing(member: &str) -> ApiError {
-    invalid(format!(
-        "1 validation error detected: Value null at '{member}' failed to satisfy constraint: Member must not be null"
-    ))
 }

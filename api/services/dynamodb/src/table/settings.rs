@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 use super::capacity::{self, OnDemand, Throughput, Warm};
 use super::index::Index;
 use super::keys::{AttributeDefinition, KeySchemaElement, Keys};
-use crate::errors::{invalid, invalid_parameters};
+use crate::errors::{invalid, invalid_parameters, not_in_enum};
 use crate::value::{AttributeValue, Item, check_limits};
 
 /// Indexes that a table may have.
@@ -100,10 +100,11 @@ impl TableSettings {
     pub(crate) fn check(&self) -> Result<(), ApiError> {
         for definition in &self.attribute_definitions {
             if !["S", "N", "B"].contains(&definition.attribute_type.as_str()) {
-                return Err(invalid(format!(
-                    "1 validation error detected: Value '{}' at 'attributeDefinitions.member.attributeType' failed to satisfy constraint: Member must satisfy enum value set: [B, N, S]",
-                    definition.attribute_type
-                )));
+                return Err(not_in_enum(
+                    &definition.attribute_type,
+                    "attributeDefinitions.member.attributeType",
+                    "B, N, S",
+                ));
             }
         }
         self.keys()?;

@@ -33,7 +33,7 @@ impl OneTimePassword {
             _ if text.bytes().all(|b| b.is_ascii_digit()) => return Ok(OneTimePassword(text)),
             _ => "satisfy regular expression pattern: ^[0-9]+$",
         };
-        Err(constraint(Some(&text), PLACE, bound))
+        Err(constraint(&text, PLACE, bound))
     }
 
     /// The digits.
@@ -67,7 +67,7 @@ impl LanguageCode {
         let known = LANGUAGES.into_iter().find(|known| *known == code);
         known.map(LanguageCode).ok_or_else(|| {
             let bound = format!("satisfy enum value set: [{}]", LANGUAGES.join(", "));
-            constraint(Some(&code), "languageCode", bound)
+            constraint(&code, "languageCode", bound)
         })
     }
 
