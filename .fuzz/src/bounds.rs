@@ -145,7 +145,7 @@ pub fn new_attributes(new: &attributes::NewAttributes, fifo: bool) {
 /// nothing more.
 pub fn changes(changes: &attributes::Changes, fifo: bool) {
     let mut current = attributes::complete(&Map::new(), fifo);
-    let Ok(first) = changes.clone().against(&current) else {
+    let Ok(first) = changes.clone().apply_to(&current) else {
         return;
     };
     assert!(first.keys().all(|name| attributes::is_settable(name)));
@@ -153,7 +153,7 @@ pub fn changes(changes: &attributes::Changes, fifo: bool) {
     current.retain(|_, value| !value.is_empty());
     let second = changes
         .clone()
-        .against(&current)
+        .apply_to(&current)
         .expect("what was right is right again");
     let mut after = current.clone();
     after.extend(second);

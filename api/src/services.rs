@@ -58,8 +58,8 @@ pub type Call = protocol::Call<Operation>;
 ///
 /// # Errors
 /// If it cannot be unpacked, or is longer than `bytes_max` then.
-pub fn plain_body(head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Refused> {
-    protocol::plain_body(SERVICES, head, body, bytes_max)
+pub fn decompress(head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Refused> {
+    protocol::decompress(SERVICES, head, body, bytes_max)
 }
 
 /// Finds out what a request asks for.

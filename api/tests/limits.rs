@@ -4,7 +4,7 @@
 
 use api::error::ApiError;
 use api::protocol::Input;
-use api::services::{Call, plain_body, recognise};
+use api::services::{Call, decompress, recognise};
 use api::sqs::attributes::{QueueSettings, complete};
 use api::sqs::message::SentBy;
 use api::sqs::receipt::ReceiptHandle;
@@ -53,13 +53,13 @@ fn batch(bytes: [usize; 2]) -> String {
     )
 }
 
-/// What `plain_body` makes of a body of a service, of at most 100 bytes.
+/// What `decompress` makes of a body of a service, of at most 100 bytes.
 fn plain(service: &str, encoding: &str, body: &[u8]) -> Result<Bytes, u16> {
     let credential = format!("AWS4-HMAC-SHA256 Credential=a/20260101/r/{service}/aws4_request");
     let request = http::Request::post("/").header("authorization", credential);
     let request = request.header("content-encoding", encoding);
     let (head, ()) = request.body(()).unwrap().into_parts();
-    let plain = plain_body(&head, Bytes::copy_from_slice(body), 100);
+    let plain = decompress(&head, Bytes::copy_from_slice(body), 100);
     plain.map_err(|refused| refused.respond("an-id").status().as_u16())
 }
 

@@ -64,8 +64,8 @@ impl Registry for ServicesConfig {
         api::services::framing_of(head)
     }
 
-    fn plain_body(&self, head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Refused> {
-        api::services::plain_body(head, body, bytes_max)
+    fn decompress(&self, head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Refused> {
+        api::services::decompress(head, body, bytes_max)
     }
 
     fn puts_records(&self, head: &Parts) -> bool {

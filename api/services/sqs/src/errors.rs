@@ -269,7 +269,7 @@ pub fn receipt_handle_expired_in_batch() -> ApiError {
 }
 
 /// The message whose visibility is to change is gone.
-pub fn message_is_gone(handle: impl Display) -> ApiError {
+pub fn message_does_not_exist(handle: impl Display) -> ApiError {
     let reason = "Message does not exist or is not available for visibility timeout change.";
     invalid_value(handle, "ReceiptHandle", reason)
 }
@@ -281,7 +281,7 @@ pub fn message_is_gone_in_batch() -> ApiError {
 }
 
 /// A message would be invisible for more than twelve hours since it was received.
-pub fn beyond_twelve_hours(visibility_timeout: impl Display) -> ApiError {
+pub fn total_visibility_too_long(visibility_timeout: impl Display) -> ApiError {
     let reason = "Total VisibilityTimeout for the message is beyond the limit [43200 seconds].";
     invalid_value(visibility_timeout, "VisibilityTimeout", reason)
 }
@@ -403,7 +403,7 @@ pub(crate) fn task_handle_is_invalid() -> ApiError {
 }
 
 /// Only queues that others have for their dead letters can be a move task's source.
-pub fn not_for_dead_letters() -> ApiError {
+pub fn not_a_dead_letter_queue() -> ApiError {
     let message = "Source queue must be configured as a Dead Letter Queue.";
     ApiError::new(&INVALID_PARAMETER_VALUE, message)
 }
@@ -421,13 +421,13 @@ pub fn move_to_other_type() -> ApiError {
 }
 
 /// Another move task of the queue has not ended.
-pub fn move_task_runs() -> ApiError {
+pub fn move_task_already_running() -> ApiError {
     let message = "There is already a task running. Only one active task is allowed for a source queue arn at a given time.";
     ApiError::new(&INVALID_PARAMETER_VALUE, message)
 }
 
 /// A task that does not run cannot be cancelled.
-pub fn move_task_runs_not() -> ApiError {
+pub fn move_task_not_running() -> ApiError {
     ApiError::new(&INVALID_PARAMETER_VALUE, "Only active tasks can be cancelled.")
 }
 

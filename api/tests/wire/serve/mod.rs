@@ -133,7 +133,7 @@ impl Server {
             GetQueueAttributes => self.get_queue_attributes(),
             SetQueueAttributes => {
                 let input: sqs::set_queue_attributes::Input = self.decode()?;
-                let changes = input.changes.against(&exists(&input.queue)?)?;
+                let changes = input.changes.apply_to(&exists(&input.queue)?)?;
                 self.decoded.push(format!("changes {changes:?}"));
                 self.reply(&Done {})
             }
@@ -382,7 +382,7 @@ fn failure(queue: &str) -> Option<ApiError> {
         "full" => errors::too_many_in_flight(),
         "attempted" => errors::attempt_not_retryable("try-1"),
         "visible-again" => errors::message_not_inflight(),
-        "gone" => errors::message_is_gone(ReceiptHandle {
+        "gone" => errors::message_does_not_exist(ReceiptHandle {
             group: 7,
             sequence: 41,
             delivery: 2,
@@ -392,7 +392,7 @@ fn failure(queue: &str) -> Option<ApiError> {
             sequence: 41,
             delivery: 2,
         }),
-        "half-a-day" => errors::beyond_twelve_hours(43_200),
+        "half-a-day" => errors::total_visibility_too_long(43_200),
         "shared" => errors::label_exists("send-1"),
         "unshared" => errors::no_such_label("send-1"),
         "much-shared" => errors::too_much_in_policy("Statements", 21, 20),

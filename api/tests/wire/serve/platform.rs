@@ -58,7 +58,7 @@ impl Server {
             SetPlatformApplicationAttributes => {
                 let input: platform::set_platform_application_attributes::Input = self.decode()?;
                 let current = application(&input.application)?;
-                let after = input.change()?.against(&current);
+                let after = input.change()?.apply_to(&current);
                 self.decoded.push(format!("after {after:?}"));
                 self.reply(&Done {})
             }

@@ -64,7 +64,7 @@ impl Server {
             }
             SetSMSAttributes => {
                 let input: sms::set_sms_attributes::Input = self.decode()?;
-                let after = input.change.against(&account());
+                let after = input.change.apply_to(&account());
                 self.decoded.push(format!("after {after:?}"));
                 self.reply(&Done {})
             }

@@ -89,7 +89,7 @@ impl Server {
             SetSubscriptionAttributes => self.set_subscription_attributes(),
             SetTopicAttributes => {
                 let input: sns::set_topic_attributes::Input = self.decode()?;
-                let after = input.change.against(&exists(&input.topic)?, [Protocol::Sqs])?;
+                let after = input.change.apply_to(&exists(&input.topic)?, [Protocol::Sqs])?;
                 self.decoded.push(format!("after {after:?}"));
                 self.reply(&Done {})
             }
@@ -156,7 +156,7 @@ impl Server {
     fn get_subscription_attributes(&mut self) -> Answer {
         let input: sns::get_subscription_attributes::Input = self.decode()?;
         let listed = subscribed(&input.subscription)?;
-        let described = subscription_attributes::Described {
+        let described = subscription_attributes::SubscriptionInfo {
             subscription: input.subscription,
             owner: listed.owner,
             principal: Some(self.call.caller.principal_arn()),
@@ -175,7 +175,7 @@ impl Server {
         let input: sns::set_subscription_attributes::Input = self.decode()?;
         let listed = subscribed(&input.subscription)?;
         let topic = TopicSettings::of(&exists(&input.subscription.topic)?);
-        let after = input.change.against(&Map::new(), &listed.endpoint, &topic)?;
+        let after = input.change.apply_to(&Map::new(), &listed.endpoint, &topic)?;
         self.decoded.push(format!("after {after:?}"));
         self.reply(&Done {})
     }

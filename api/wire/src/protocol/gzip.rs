@@ -21,7 +21,7 @@ const UNPACKED_BASE_BYTES: usize = 2 << 20;
 /// # Errors
 /// If the body cannot be unpacked, or is then longer than `bytes_max`, or than 2 MiB plus twice its
 /// compressed length.
-pub fn plain_body<O>(
+pub fn decompress<O>(
     table: &'static [Entry<O>],
     head: &Parts,
     body: Bytes,

@@ -29,7 +29,7 @@ pub use codec::Codec;
 pub use event_reader::{EventMessage, EventReader};
 pub use event_stream::Event;
 pub use framing::Framing;
-pub use gzip::plain_body;
+pub use gzip::decompress;
 pub use members::{Kind, Member, Members};
 pub use operations::operations;
 pub use recognise::{framing_of, recognise};

@@ -158,9 +158,9 @@ fn codec(service: &Service, request: &Request<'_>, has_action: bool) -> Codec {
     }
 }
 
-/// SDKs compress only what a service's model lets them. That was undone by [`plain_body`].
+/// SDKs compress only what a service's model lets them. That was undone by [`decompress`].
 ///
-/// [`plain_body`]: super::plain_body
+/// [`decompress`]: super::decompress
 fn check_encoding(request: &Request<'_>, service: &Service) -> Result<(), ApiError> {
     let encoding = request.content_encoding.unwrap_or_default().trim();
     let is_gzip = service.takes_gzip && encoding.eq_ignore_ascii_case(GZIP);

@@ -101,11 +101,11 @@ pub trait Registry: Send + Sync {
     /// See [`protocol::framing_of`].
     fn framing_of(&self, head: &Parts) -> Framing;
 
-    /// See [`protocol::plain_body`].
+    /// See [`protocol::decompress`].
     ///
     /// # Errors
     /// If the body cannot be decompressed, or is longer than `bytes_max` then.
-    fn plain_body(&self, head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Refused>;
+    fn decompress(&self, head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Refused>;
 
     /// Whether a request puts records, and so may have a larger body than others.
     fn puts_records(&self, head: &Parts) -> bool;

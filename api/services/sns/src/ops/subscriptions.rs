@@ -342,7 +342,7 @@ pub mod set_subscription_attributes {
     #[derive(Debug)]
     pub struct Input {
         pub subscription: SubscriptionRef,
-        /// The change, which is yet to be checked [against](Change::against) the subscription.
+        /// The change, which is yet to be [applied](Change::apply_to) to the subscription.
         pub change: Change,
     }
 

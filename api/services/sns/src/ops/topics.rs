@@ -177,7 +177,7 @@ pub mod set_topic_attributes {
     #[derive(Debug)]
     pub struct Input {
         pub topic: TopicRef,
-        /// The change, which is yet to be checked [against](Change::against) the topic.
+        /// The change, which is yet to be [applied](Change::apply_to) to the topic.
         pub change: Change,
     }
 

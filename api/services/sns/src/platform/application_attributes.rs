@@ -60,7 +60,7 @@ impl ApplicationAttributes {
     }
 
     /// All attributes of an application that now has `current`, after the change.
-    pub fn against(self, current: &Map) -> Map {
+    pub fn apply_to(self, current: &Map) -> Map {
         let mut after = current.clone();
         if self.0.contains_key(CREDENTIAL) {
             after.retain(|name, _| !CREDENTIALS.contains(&name.as_str()));
@@ -323,7 +323,7 @@ mod tests {
             .into_map();
         let change = |given: &[(&str, &str)], current: &Map| {
             let change = ApplicationAttributes::of_change(map(given), &apns).unwrap();
-            change.against(current)
+            change.apply_to(current)
         };
         let disabled = change(&[(ENABLED, "False"), ("EventDeliveryFailure", "")], &current);
         let settings = ApplicationSettings::of(&disabled);

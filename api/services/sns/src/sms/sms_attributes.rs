@@ -36,7 +36,7 @@ impl SmsAttributes {
     }
 
     /// All attributes of an account that now has `current`, after the change.
-    pub fn against(self, current: &Map) -> Map {
+    pub fn apply_to(self, current: &Map) -> Map {
         let mut after = current.clone();
         after.extend(self.0);
         after.retain(|_, value| !value.is_empty());
@@ -154,7 +154,7 @@ mod tests {
     fn check(name: &str, value: &str) -> Result<Map, String> {
         let given = Map::from([(name.to_owned(), value.to_owned())]);
         let checked = SmsAttributes::check(given, &AccountId::default_account());
-        let checked = checked.map(|attributes| attributes.against(&Map::new()));
+        let checked = checked.map(|attributes| attributes.apply_to(&Map::new()));
         checked.map_err(|error| error.message().to_owned())
     }
 

@@ -100,7 +100,7 @@ impl Change {
     }
 
     /// The attributes of a subscription of `endpoint` that now has `current`, after the change.
-    pub fn against(
+    pub fn apply_to(
         self,
         current: &Map,
         endpoint: &Endpoint,
@@ -193,7 +193,7 @@ fn check_together(
 
 /// What is known of a subscription beside its attributes.
 #[derive(Clone, Debug)]
-pub struct Described {
+pub struct SubscriptionInfo {
     /// Which it is.
     pub subscription: SubscriptionRef,
     /// The account that subscribed.
@@ -213,7 +213,7 @@ pub struct Described {
 }
 
 /// All attributes that a subscription shows.
-pub fn shown(attributes: &Map, described: &Described) -> Map {
+pub fn shown(attributes: &Map, described: &SubscriptionInfo) -> Map {
     let mut shown = attributes.clone();
     shown.retain(|_, value| !value.is_empty());
     if shown.contains_key(FILTER_POLICY) {

@@ -26,7 +26,7 @@ fn map(attributes: &[(&str, &str)]) -> Map {
 fn set(name: &str, value: &str) -> Result<Map, String> {
     let topic = TopicSettings::of(&Map::new());
     let change = Change::check(Some(name.into()), Some(value.into()), false);
-    let after = change.and_then(|change| change.against(&Map::new(), &queue("orders"), &topic));
+    let after = change.and_then(|change| change.apply_to(&Map::new(), &queue("orders"), &topic));
     after.map_err(|error| error.message().replacen("Invalid parameter: ", "", 1))
 }
 
@@ -121,7 +121,7 @@ fn a_change_without_a_value_removes_a_policy() {
         ("DeliveryPolicy", r#"{"guaranteed":false}"#),
     ] {
         let change = Change::check(Some(name.into()), None, false).unwrap();
-        let after = change.against(&map(&[(name, value)]), &queue("orders"), &topic);
+        let after = change.apply_to(&map(&[(name, value)]), &queue("orders"), &topic);
         assert_eq!(after, Ok(Map::new()), "{name}");
     }
 }
@@ -177,7 +177,7 @@ fn a_default_is_as_good_as_nothing() {
 #[test]
 fn a_scope_is_shown_with_its_policy() {
     let id = "arn:aws:sns:us-east-1:000000000000:news:0123abcd-0000-4000-8000-000000000001";
-    let described = Described {
+    let described = SubscriptionInfo {
         subscription: SubscriptionRef::read(id).unwrap(),
         owner: AccountId::default_account(),
         principal: None,

@@ -117,7 +117,7 @@ impl Change {
 
     /// The attributes of a topic that now has `current`, after the change. `subscribed` are the
     /// protocols of its subscriptions.
-    pub fn against(
+    pub fn apply_to(
         self,
         current: &Map,
         subscribed: impl IntoIterator<Item = Protocol>,

@@ -102,7 +102,7 @@ fn a_topic_keeps_what_was_set() {
 fn a_change_fits_the_topic() {
     let change = |name, value, current: &[(&str, &str)], subscribed: &[Protocol]| {
         let change = set("news.fifo", name, value).unwrap();
-        let after = change.against(&map(current), subscribed.iter().copied());
+        let after = change.apply_to(&map(current), subscribed.iter().copied());
         after.map_err(|error| error.message().to_owned())
     };
     let grouped = [("FifoThroughputScope", "MessageGroup")];

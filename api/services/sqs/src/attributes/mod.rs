@@ -116,7 +116,7 @@ impl Changes {
 
     /// What to change of a queue that now has the attributes `current`: the changes and what
     /// follows from them.
-    pub fn against(self, current: &Map) -> Result<Map, ApiError> {
+    pub fn apply_to(self, current: &Map) -> Result<Map, ApiError> {
         let mut changes = self.0;
         let mut after = current.clone();
         after.extend(changes.clone());

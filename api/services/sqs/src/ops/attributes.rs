@@ -133,7 +133,7 @@ pub mod set_queue_attributes {
     #[derive(Debug)]
     pub struct Input {
         pub queue: QueueRef,
-        /// The attributes, yet to be seen [against](Changes::against) the queue's present ones.
+        /// The attributes, yet to be [applied](Changes::apply_to) to the queue's present ones.
         pub changes: Changes,
         /// The new redrive policy as the caller wrote it, which refusals quote.
         pub redrive_policy: Option<String>,

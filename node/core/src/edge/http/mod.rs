@@ -160,7 +160,7 @@ impl Frontend {
         request_id: &str,
     ) -> Answered {
         let sent = body.len();
-        let body = match self.registry.plain_body(head, body, self.body_bytes_max(head)) {
+        let body = match self.registry.decompress(head, body, self.body_bytes_max(head)) {
             Ok(body) => body,
             Err(refused) => return Answered::unknown(refused.respond(request_id)),
         };

@@ -168,7 +168,7 @@ pub(super) async fn set_platform_application_attributes(
     let key = application_key(&input.application);
     let missing = errors::application_does_not_exist;
     change_attributes::change::<PlatformApplication>(context, &key, missing, |application| {
-        Ok(input.change()?.against(&application.record.attributes))
+        Ok(input.change()?.apply_to(&application.record.attributes))
     })
     .await?;
     Ok(set_platform_application_attributes::Output {})

@@ -141,7 +141,7 @@ pub(super) async fn set_sms_attributes(
     // Nobody deletes it.
     let missing = error::service_unavailable;
     change_attributes::change::<TextMessages>(context, &key, missing, |view| {
-        Ok(input.change.clone().against(&view.record.attributes))
+        Ok(input.change.clone().apply_to(&view.record.attributes))
     })
     .await?;
     Ok(set_sms_attributes::Output {})

@@ -2,7 +2,7 @@
 
 use api_sns::delivery_policy::EffectivePolicy;
 use api_sns::endpoint::Protocol;
-use api_sns::subscription_attributes::{Described, shown};
+use api_sns::subscription_attributes::{SubscriptionInfo, shown};
 use api_sns::{errors, get_subscription_attributes, set_subscription_attributes};
 use api_wire::timestamp::Timestamp;
 use raft::command::topic::{Replay, SetSubscription, TopicAnswer, TopicOp};
@@ -21,7 +21,7 @@ pub(super) async fn get_subscription_attributes(
         let of_topic = &topic.record.attributes;
         EffectivePolicy::of_attributes(of_topic, &subscription.attributes).to_json()
     };
-    let described = Described {
+    let described = SubscriptionInfo {
         owner: owner(&subscription)?,
         principal: Some(subscription.principal.clone()).filter(|arn| !arn.is_empty()),
         endpoint,
@@ -44,7 +44,7 @@ pub(super) async fn set_subscription_attributes(
     let before = &subscription.attributes;
     let endpoint = endpoint(&subscription)?;
     let replay = input.change.replay().map(replay);
-    let mut changes = input.change.against(before, &endpoint, &topic.settings)?;
+    let mut changes = input.change.apply_to(before, &endpoint, &topic.settings)?;
     for name in before.keys() {
         // An empty value removes an attribute.
         changes.entry(name.clone()).or_default();

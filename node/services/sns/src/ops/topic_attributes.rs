@@ -58,7 +58,7 @@ pub(super) async fn set_topic_attributes(
     }
     change_topic(context, &input.topic, |topic| {
         let change = input.change.clone();
-        change.against(&topic.record.attributes, subscribed.iter().copied())
+        change.apply_to(&topic.record.attributes, subscribed.iter().copied())
     })
     .await?;
     // A quiet topic would keep an archive that was switched off. Its leader's replica of the

@@ -67,7 +67,7 @@ pub(super) async fn set_queue_attributes(
         }
         let command = SetAttributes {
             key: queue.record.key.clone(),
-            changes: input.changes.clone().against(&queue.record.attributes)?,
+            changes: input.changes.clone().apply_to(&queue.record.attributes)?,
             version: queue.record.version,
         };
         let op = CatalogOp::SetAttributes(command);

@@ -140,9 +140,9 @@ fn outcome(outcome: i32, handle: &ReceiptHandle, timeout_seconds: u32) -> Result
     match Outcome::try_from(outcome) {
         Ok(Outcome::Done) => Ok(Done {}),
         Ok(Outcome::ReceiptExpired) => Err(errors::receipt_handle_expired(handle)),
-        Ok(Outcome::NoSuchMessage) => Err(errors::message_is_gone(handle)),
+        Ok(Outcome::NoSuchMessage) => Err(errors::message_does_not_exist(handle)),
         Ok(Outcome::NotInFlight) => Err(errors::message_not_inflight()),
-        Ok(Outcome::BeyondTwelveHours) => Err(errors::beyond_twelve_hours(timeout_seconds)),
+        Ok(Outcome::BeyondTwelveHours) => Err(errors::total_visibility_too_long(timeout_seconds)),
         other => {
             tracing::error!(?other, "unexpected outcome for a receipt handle");
             Err(error::internal_failure())

@@ -194,7 +194,7 @@ pub mod set_platform_application_attributes {
     }
 
     impl Input {
-        /// The change, to be applied [against](ApplicationAttributes::against) the current
+        /// The change, to be [applied](ApplicationAttributes::apply_to) to the current
         /// attributes. Call this once the application is found: AWS looks for it before it checks
         /// attributes.
         ///

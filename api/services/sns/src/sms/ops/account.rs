@@ -75,7 +75,7 @@ pub mod set_sms_attributes {
     /// What to change for the caller's account.
     #[derive(Debug)]
     pub struct Input {
-        /// The change, to be applied [against](SmsAttributes::against) what there is.
+        /// The change, to be [applied](SmsAttributes::apply_to) to what there is.
         pub change: SmsAttributes,
     }
 
