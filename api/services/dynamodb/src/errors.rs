@@ -8,9 +8,7 @@ use api_wire::error::{ApiError, ErrorSpec, specs};
 use api_wire::integer::{Integer, in_range};
 use api_wire::json::Json;
 use api_wire::validation::{Quoted, Violations};
-
-use super::transaction::Reason;
-use super::value::Item;
+use serde::Serialize;
 
 specs! {
     /// An input or an expression is wrong.
@@ -72,27 +70,12 @@ pub fn table_exists(name: &str) -> ApiError {
 }
 
 /// [`CONDITIONAL_CHECK_FAILED`], with the item if the caller wants it.
-pub(crate) fn condition_failed(item: Option<&Item>) -> ApiError {
+pub(crate) fn condition_failed(item: Option<&impl Serialize>) -> ApiError {
     let error = ApiError::new(&CONDITIONAL_CHECK_FAILED, "The conditional request failed");
     match item {
         Some(item) => error.with_members([("Item", Json::of(item))].into()),
         None => error,
     }
-}
-
-/// [`TRANSACTION_CANCELED`], with a reason for each write.
-pub fn transaction_canceled(reasons: &[Reason]) -> ApiError {
-    let codes: Vec<&str> = reasons.iter().map(|reason| reason.code).collect();
-    let message = format!(
-        "Transaction cancelled, please refer cancellation reasons for specific reasons [{}]",
-        codes.join(", ")
-    );
-    let members = [
-        ("CancellationReasons", Json::of(&reasons)),
-        // The model writes it so, for this error alone.
-        ("Message", Json::of(&message)),
-    ];
-    ApiError::new(&TRANSACTION_CANCELED, message).with_members(members.into())
 }
 
 /// [`IDEMPOTENT_PARAMETER_MISMATCH`].

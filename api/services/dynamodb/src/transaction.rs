@@ -23,12 +23,27 @@ pub fn check_total(bytes: usize) -> Result<(), ApiError> {
     }
 }
 
+/// `TransactionCanceledException`, with a reason for each write.
+pub fn canceled(reasons: &[Reason]) -> ApiError {
+    let codes: Vec<&str> = reasons.iter().map(|reason| reason.code).collect();
+    let message = format!(
+        "Transaction cancelled, please refer cancellation reasons for specific reasons [{}]",
+        codes.join(", ")
+    );
+    let members = [
+        ("CancellationReasons", Json::of(&reasons)),
+        // The model writes it so, for this error alone.
+        ("Message", Json::of(&message)),
+    ];
+    ApiError::new(&errors::TRANSACTION_CANCELED, message).with_members(members.into())
+}
+
 /// `CancellationReason`: what one write of a transaction says.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct Reason {
     /// `None` if the write could have been done.
-    pub(crate) code: &'static str,
+    code: &'static str,
     /// The item that is not as its condition says, if the caller wants to see it.
     #[serde(skip_serializing_if = "Option::is_none")]
     item: Option<Json>,

@@ -9,8 +9,6 @@ use std::fmt::Display;
 use api_wire::error::{ApiError, ErrorSpec, specs};
 use api_wire::validation::{Quoted, Violations};
 
-use super::platform::EndpointRef;
-
 /// A row whose shape is called like its code, but for the word at the end.
 macro_rules! exception {
     ($code:literal) => {
@@ -223,7 +221,7 @@ pub fn endpoint_does_not_exist() -> ApiError {
 }
 
 /// The application has this endpoint for the same device. Clients read the ARN out of the text.
-pub fn endpoint_exists(endpoint: &EndpointRef) -> ApiError {
+pub fn endpoint_exists(endpoint: impl Display) -> ApiError {
     let attributes = "already exists with the same Token, but different attributes.";
     invalid_because("Token", format_args!("Endpoint {endpoint} {attributes}"))
 }
@@ -234,7 +232,7 @@ pub fn endpoint_disabled() -> ApiError {
 }
 
 /// The platform endpoint to subscribe does not exist.
-pub fn no_endpoint_to_subscribe(endpoint: &EndpointRef) -> ApiError {
+pub fn no_endpoint_to_subscribe(endpoint: impl Display) -> ApiError {
     // AWS has no space there.
     let reason = format_args!("Endpoint does not exist for endpoint arn{endpoint}");
     invalid_because("Endpoint", reason)
@@ -308,6 +306,7 @@ pub fn too_many_applications(limit: u64) -> ApiError {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::platform::EndpointRef;
 
     #[test]
     fn clients_find_the_arn_of_an_endpoint_that_exists() {

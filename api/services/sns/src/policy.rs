@@ -12,8 +12,8 @@ use super::attribute_error::AttributeError;
 use super::errors::{self, invalid};
 use super::json_text::compact;
 use super::topic_arn::TopicRef;
-use super::topic_attributes::Map;
 use super::{add_permission, remove_permission};
+use crate::wire::Map;
 
 /// The attribute of a topic that holds it.
 const ATTRIBUTE: &str = "Policy";

@@ -1,11 +1,16 @@
 //! Small checks that many operations' wire forms need.
 
+use std::collections::BTreeMap;
+
 use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
 use serde::Deserialize;
 
 use super::errors;
 use super::topic_arn::TopicRef;
+
+/// Attributes by name.
+pub type Map = BTreeMap<String, String>;
 
 /// The wire form of operations that take a topic and nothing else.
 #[derive(Debug, Deserialize)]

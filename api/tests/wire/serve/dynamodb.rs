@@ -4,7 +4,7 @@ use api::dynamodb::item::{Find, Page, WriteInput, WriteOutput};
 use api::dynamodb::table::{Contents, TableDescription, TableRef, TableSettings};
 use api::dynamodb::transaction::Reason;
 use api::dynamodb::value::{Item, read_item};
-use api::dynamodb::{Done, Operation, errors, *};
+use api::dynamodb::{Done, Operation, *};
 use api::error::ApiError;
 
 use super::{Answer, Server};
@@ -126,7 +126,7 @@ impl Server {
             .iter()
             .map(|outcome| Reason::of(outcome.as_ref().copied()));
         let reasons: Vec<Reason> = reasons.collect::<Result<_, _>>()?;
-        Err(errors::transaction_canceled(&reasons))
+        Err(transaction::canceled(&reasons))
     }
 
     fn table(&mut self, operation: Operation) -> Answer {

@@ -1,16 +1,8 @@
 //! The policy that applies to the deliveries of an HTTP(S) subscription.
 
-use std::collections::BTreeMap;
-
 use serde::Serialize;
 
-use super::super::subscription_attributes::SubscriptionSettings;
-use super::{Framing, RequestPolicy, RetryPolicy, SubscriptionPolicy, ThrottlePolicy, TopicPolicy};
-
-type Map = BTreeMap<String, String>;
-
-/// The attribute of topics and of subscriptions.
-const ATTRIBUTE: &str = "DeliveryPolicy";
+use super::{RequestPolicy, RetryPolicy, SubscriptionPolicy, ThrottlePolicy, TopicPolicy};
 
 /// The subscription's policy, then the topic's defaults, then those of AWS.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -29,21 +21,6 @@ pub struct EffectivePolicy {
 }
 
 impl EffectivePolicy {
-    /// The policy of a subscription with these attributes, of a topic with those.
-    pub fn of_attributes(topic: &Map, subscription: &Map) -> EffectivePolicy {
-        // A raw delivery may have more content types.
-        let framing = match SubscriptionSettings::of(subscription).raw {
-            true => Framing::Raw,
-            false => Framing::Envelope,
-        };
-        let topic = topic
-            .get(ATTRIBUTE)
-            .and_then(|text| TopicPolicy::parse(text).ok());
-        let own = subscription.get(ATTRIBUTE);
-        let own = own.and_then(|text| SubscriptionPolicy::parse(text, framing).ok());
-        EffectivePolicy::of(&topic.unwrap_or_default(), &own.unwrap_or_default())
-    }
-
     /// Merges both policies. Pass the default value for a policy that is not set.
     pub fn of(topic: &TopicPolicy, subscription: &SubscriptionPolicy) -> EffectivePolicy {
         let ignored = SubscriptionPolicy::default();

@@ -12,10 +12,10 @@ use super::super::attribute_error::AttributeError;
 use super::super::errors::invalid_because;
 use super::super::feedback;
 use super::super::topic_arn::TopicRef;
-use super::super::topic_attributes::Map;
 use super::application_ref::ApplicationRef;
 use super::credentials::Credentials;
 use super::platforms::Platform;
+use crate::wire::Map;
 
 pub(super) const CREDENTIAL: &str = "PlatformCredential";
 pub(super) const PRINCIPAL: &str = "PlatformPrincipal";

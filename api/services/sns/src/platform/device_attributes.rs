@@ -4,8 +4,8 @@
 use api_wire::error::ApiError;
 
 use super::super::errors::{invalid_because, missing};
-use super::super::topic_attributes::Map;
 use super::platforms::Platform;
+use crate::wire::Map;
 
 const TOKEN: &str = "Token";
 const USER_DATA: &str = "CustomUserData";

@@ -4,10 +4,10 @@ use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
 use serde::Deserialize;
 
-use super::super::topic_attributes::Map;
 use super::super::wire::required;
 use super::application_ref::ApplicationRef;
 use super::endpoint_ref::EndpointRef;
+use crate::wire::Map;
 
 /// The wire form of operations that take an application and nothing else.
 #[derive(Debug, Deserialize)]

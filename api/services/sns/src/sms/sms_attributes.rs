@@ -6,7 +6,7 @@ use api_wire::types::{AccountId, text};
 use super::super::errors::INVALID_PARAMETER;
 use super::super::feedback;
 use super::super::message_attributes::MessageAttribute;
-use super::super::topic_attributes::Map;
+use crate::wire::Map;
 
 pub(super) const SPEND_LIMIT: &str = "MonthlySpendLimit";
 const STATUS_ROLE: &str = "DeliveryStatusIAMRole";

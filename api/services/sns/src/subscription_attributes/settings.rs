@@ -8,6 +8,7 @@ use super::{
     DELIVERY_POLICY, FILTER_POLICY, FILTER_SCOPE, Map, RAW_DELIVERY, REDRIVE_POLICY, REPLAY_POLICY,
     ROLE,
 };
+use crate::delivery_policy::{EffectivePolicy, Framing, SubscriptionPolicy, TopicPolicy};
 use crate::filter::Scope;
 
 /// What a subscription's attributes demand.
@@ -52,5 +53,22 @@ impl SubscriptionSettings {
             role: text(ROLE),
             replay: attributes.get(REPLAY_POLICY).and_then(|policy| replay(policy)),
         }
+    }
+}
+
+impl EffectivePolicy {
+    /// The policy of a subscription with these attributes, of a topic with those.
+    pub fn of_attributes(topic: &Map, subscription: &Map) -> EffectivePolicy {
+        // A raw delivery may have more content types.
+        let framing = match SubscriptionSettings::of(subscription).raw {
+            true => Framing::Raw,
+            false => Framing::Envelope,
+        };
+        let topic = topic
+            .get(DELIVERY_POLICY)
+            .and_then(|text| TopicPolicy::parse(text).ok());
+        let own = subscription.get(DELIVERY_POLICY);
+        let own = own.and_then(|text| SubscriptionPolicy::parse(text, framing).ok());
+        EffectivePolicy::of(&topic.unwrap_or_default(), &own.unwrap_or_default())
     }
 }

@@ -4,8 +4,6 @@
 //! topic's map holds what was set; for the rest AWS shows nothing, or a value that is made up when
 //! it is asked for.
 
-use std::collections::BTreeMap;
-
 use api_wire::error::ApiError;
 use api_wire::timestamp::Timestamp;
 use api_wire::types::AccountId;
@@ -31,8 +29,7 @@ use table::{
     THROUGHPUT_SCOPE, row,
 };
 
-/// Attributes by name.
-pub type Map = BTreeMap<String, String>;
+pub use crate::wire::Map;
 
 /// The attributes of a topic to be created.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -8,7 +8,7 @@ use std::fmt::{self, Write as _};
 
 use api_dynamodb::item::{Action, Write};
 use api_dynamodb::table::TableRef;
-use api_dynamodb::transaction::{Reason, check_total};
+use api_dynamodb::transaction::{self, Reason, check_total};
 use api_dynamodb::{errors, transact_write_items};
 use bytes::Bytes;
 use node_core::service::fresh_invocation;
@@ -112,9 +112,7 @@ async fn changes<'a>(
     let reasons = outcomes
         .iter()
         .map(|outcome| Reason::of(outcome.as_ref().copied()));
-    Err(errors::transaction_canceled(
-        &reasons.collect::<Result<Vec<_>>>()?,
-    ))
+    Err(transaction::canceled(&reasons.collect::<Result<Vec<_>>>()?))
 }
 
 impl Change {

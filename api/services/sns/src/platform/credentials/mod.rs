@@ -6,9 +6,9 @@ use api_wire::parsing;
 use certificate::CertificateInfo;
 use serde::Deserialize;
 
-use super::super::topic_attributes::Map;
 use super::application_attributes::{BUNDLE_ID, CREDENTIAL, PRINCIPAL, TEAM_ID};
 use super::platforms::Platform;
+use crate::wire::Map;
 
 mod certificate;
 mod der;

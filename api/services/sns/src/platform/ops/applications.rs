@@ -13,7 +13,7 @@ use crate::platform::application_attributes::{ApplicationAttributes, shown};
 use crate::platform::application_ref::{ApplicationName, ApplicationRef};
 use crate::platform::platforms::Platform;
 use crate::platform::wire::{self, OnlyApplication};
-use crate::topic_attributes::Map;
+use crate::wire::Map;
 use crate::wire::required;
 
 /// `CreatePlatformApplication`.

@@ -11,7 +11,7 @@ use crate::platform::application_ref::ApplicationRef;
 use crate::platform::device_attributes::{DeviceAttributes, DeviceChange};
 use crate::platform::endpoint_ref::EndpointRef;
 use crate::platform::wire::{self, OnlyEndpoint};
-use crate::topic_attributes::Map;
+use crate::wire::Map;
 
 /// `CreatePlatformEndpoint`.
 pub mod create_platform_endpoint {

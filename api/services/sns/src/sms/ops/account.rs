@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::page::Page;
 use crate::sms::phone_number::PhoneNumber;
 use crate::sms::sms_attributes::{SPEND_LIMIT, SmsAttributes, SmsSettings, SmsType};
-use crate::topic_attributes::Map;
+use crate::wire::Map;
 use crate::wire::required;
 
 /// `GetSMSAttributes`.
