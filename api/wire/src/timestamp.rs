@@ -34,7 +34,7 @@ impl Timestamp {
 
     /// From seconds since 1970, rounded to the nearest millisecond. Any finite number is a time:
     /// the operation decides whether it is too late. A time before 1970 becomes 1970.
-    pub fn from_seconds(seconds: f64) -> Option<Timestamp> {
+    pub(crate) fn from_seconds(seconds: f64) -> Option<Timestamp> {
         let millis = (seconds * 1000.0).round();
         seconds.is_finite().then_some(Timestamp(millis as u64))
     }

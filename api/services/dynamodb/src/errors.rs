@@ -21,8 +21,6 @@ specs! {
     CONDITIONAL_CHECK_FAILED = ErrorSpec::sender("ConditionalCheckFailedException");
     /// A write of a transaction could not be done, and so none was.
     TRANSACTION_CANCELED = ErrorSpec::sender("TransactionCanceledException");
-    /// Other writes of the same item came first, again and again.
-    TRANSACTION_CONFLICT = ErrorSpec::sender("TransactionConflictException");
     /// The account has as many tables as it may.
     LIMIT_EXCEEDED = ErrorSpec::sender("LimitExceededException");
     /// A transaction's token was used with other parameters.
@@ -82,11 +80,6 @@ pub(crate) fn condition_failed(item: Option<&impl Serialize>) -> ApiError {
 pub fn token_reused() -> ApiError {
     let message = "The ClientRequestToken was already used for a request with other parameters";
     ApiError::new(&IDEMPOTENT_PARAMETER_MISMATCH, message)
-}
-
-/// [`TRANSACTION_CONFLICT`].
-pub fn conflict() -> ApiError {
-    ApiError::new(&TRANSACTION_CONFLICT, "Transaction is ongoing for the item")
 }
 
 /// [`TABLE_FULL`].

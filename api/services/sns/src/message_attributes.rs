@@ -12,7 +12,7 @@ use serde::Deserialize;
 
 use super::errors::{invalid, invalid_message_attribute as refuse, missing};
 
-pub use api_sqs::message_attributes::{MessageAttribute, Transport};
+pub use api_sqs::message_attributes::MessageAttribute;
 
 const NAME_BYTES_MAX: usize = 256;
 const NUMBER_DIGITS_MAX: usize = 38;
@@ -23,7 +23,7 @@ const SCALE_END: i64 = 126;
 /// A value as requests have it.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub struct ValueWire {
+pub(crate) struct ValueWire {
     data_type: Option<String>,
     string_value: Option<String>,
     binary_value: Option<Blob>,

@@ -19,7 +19,7 @@ use crate::wire::Map;
 const ATTRIBUTE: &str = "Policy";
 
 /// A policy is at most this long.
-pub const POLICY_BYTES_MAX: usize = 30_720;
+pub(crate) const POLICY_BYTES_MAX: usize = 30_720;
 
 /// What can be granted for a topic. `SNS:*` cannot: it has operations that are about no topic.
 const ACTIONS: [&str; 12] = [

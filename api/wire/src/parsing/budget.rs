@@ -41,7 +41,7 @@ pub(crate) fn is_exceeded() -> bool {
 }
 
 /// The error for a request that exceeds its budget.
-pub fn too_many_values() -> ApiError {
+pub(crate) fn too_many_values() -> ApiError {
     let message = "The request has too many parameters, list items or map entries.";
     ApiError::new(&REQUEST_TOO_LARGE, message)
 }

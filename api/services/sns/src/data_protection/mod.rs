@@ -30,7 +30,7 @@ pub use protection::{Protection, Rules, Verdict};
 /// The name under which a topic's policy is kept. It is no attribute for clients.
 pub const ATTRIBUTE: &str = "DataProtectionPolicy";
 /// A policy is at most this long.
-pub const POLICY_BYTES_MAX: usize = 30_720;
+pub(crate) const POLICY_BYTES_MAX: usize = 30_720;
 
 /// Why a policy is refused.
 type Refused<T> = Result<T, String>;

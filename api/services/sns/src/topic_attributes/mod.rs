@@ -73,13 +73,6 @@ pub(super) fn of_new_topic(
     Ok(NewAttributes { given, complete })
 }
 
-/// Whether a topic has the attributes that a caller gives who would create it again. What the
-/// caller leaves out may have any value.
-pub fn agree(topic: &Map, given: &Map) -> bool {
-    let of_topic = |name| topic.get(name).map_or("", String::as_str);
-    given.iter().all(|(name, value)| of_topic(name) == value)
-}
-
 /// A change of one attribute, which is right by itself; an empty value removes it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {

@@ -93,9 +93,6 @@ fn a_topic_keeps_what_was_set() {
     let fifo = of_new_topic(map(&[("FifoTopic", "True")]), true, &account).unwrap();
     let expected = map(&[("FifoTopic", "true"), ("ContentBasedDeduplication", "false")]);
     assert_eq!(fifo.complete, expected);
-    assert!(agree(&fifo.complete, &fifo.given));
-    assert!(!agree(&fifo.complete, &map(&[("DisplayName", "x")])));
-    assert!(agree(&fifo.complete, &map(&[("DisplayName", "")])));
 }
 
 #[test]
