@@ -7,6 +7,7 @@ import sys
 from pathlib import Path
 
 COLUMNS = 100
+GENERATED = ":!*/generated.rs"
 COMMENT = re.compile(r"\s*//[/!]?")
 # Tables, code, links and whatever else a line break would spoil.
 FIXED = re.compile(r"\s*([|<\[#]|    )")
@@ -21,7 +22,7 @@ def prose(path, line):
 
 
 def main():
-    files = subprocess.run(["git", "ls-files", "-z", "*.rs", "*.md"], check=True, capture_output=True, text=True)
+    files = subprocess.run(["git", "ls-files", "-z", "*.rs", "*.md", GENERATED], check=True, capture_output=True, text=True)
     wrong = 0
     for path in map(Path, filter(None, files.stdout.split("\0"))):
         is_code = False

@@ -12,6 +12,7 @@ from pathlib import Path
 
 FUNCTION_MAX = 70
 FILE_MAX = 500
+GENERATED = ":!*/generated.rs"
 KNOWN = Path(__file__).with_name("known.txt")
 FUNCTION = re.compile(r"^(\s*)(?:pub(?:\([^)]*\))? )?(?:default )?(?:const )?(?:async )?(?:unsafe )?fn (\w+)")
 
@@ -30,7 +31,7 @@ def functions(lines):
 
 def too_long():
     """What is longer than it may be: its name, its lines, and how many it may have."""
-    listed = subprocess.run(["git", "ls-files", "-z", "*.rs"], check=True, capture_output=True, text=True)
+    listed = subprocess.run(["git", "ls-files", "-z", "*.rs", GENERATED], check=True, capture_output=True, text=True)
     for path in map(Path, filter(None, listed.stdout.split("\0"))):
         lines = path.read_text().splitlines()
         if "tests" not in path.parts and path.stem != "tests":

@@ -101,3 +101,21 @@ fn model_path(service: &str) -> PathBuf {
 fn read(path: &Path) -> Result<String> {
     fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn generated_files_are_current() {
+        let jobs = jobs().unwrap();
+        assert!(!jobs.is_empty());
+        for job in jobs {
+            assert!(
+                job.is_current(&job.generate().unwrap()),
+                "{} is out of date: run `cargo run -p api-codegen`",
+                job.output.display()
+            );
+        }
+    }
+}
