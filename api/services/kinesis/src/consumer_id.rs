@@ -3,13 +3,10 @@
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
-use serde::Deserialize;
 
 use super::consumer_ref::ConsumerRef;
 use super::errors;
-use super::rules::{CONSUMER_ARN, NAME, STREAM_ARN};
 use super::stream_ref::StreamRef;
-use super::violations::Violations;
 
 /// Which consumer an operation is for.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,36 +70,15 @@ impl NamedConsumer {
         NamedConsumer { id, resource }
     }
 
-    pub(super) fn arn(&self) -> Arn<'_> {
-        self.id.stream().arn_of(&self.resource)
-    }
-}
-
-/// The wire form of operations that take a consumer and nothing else.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "PascalCase")]
-pub struct OnlyConsumer {
-    #[serde(rename = "StreamARN")]
-    stream_arn: Option<String>,
-    consumer_name: Option<String>,
-    #[serde(rename = "ConsumerARN")]
-    consumer_arn: Option<String>,
-}
-
-impl OnlyConsumer {
-    pub(super) fn consumer(self, caller: &Caller) -> Result<NamedConsumer, ApiError> {
-        let mut model = Violations::default();
-        let arn = self.consumer_arn.as_deref();
-        model.text("consumerARN", arn, &CONSUMER_ARN);
-        model.text("consumerName", self.consumer_name.as_deref(), &NAME);
-        model.text("streamARN", self.stream_arn.as_deref(), &STREAM_ARN);
-        model.refuse()?;
-        let id = match (arn, self.stream_arn, self.consumer_name) {
-            (Some(arn), None, None) => ConsumerId::Arn(consumer(arn)?),
-            (None, Some(arn), Some(name)) => ConsumerId::Name {
-                stream: StreamRef::given(None, Some(&arn), caller)?,
-                name,
-            },
+    /// The consumer that a request names in `ConsumerARN`, in `StreamARN` and `ConsumerName`, or in
+    /// all three.
+    pub(super) fn from_members(
+        arn: &Option<String>,
+        stream_arn: &Option<String>,
+        name: &Option<String>,
+        caller: &Caller,
+    ) -> Result<NamedConsumer, ApiError> {
+        let id = match (arn, stream_arn.as_deref(), name.as_deref()) {
             (Some(arn), stream, name) => {
                 let consumer = consumer(arn)?;
                 let is_other = stream.is_some_and(|stream| stream != consumer.stream.to_string())
@@ -112,10 +88,18 @@ impl OnlyConsumer {
                 }
                 ConsumerId::Arn(consumer)
             }
+            (None, Some(arn), Some(name)) => ConsumerId::Name {
+                stream: StreamRef::given(None, Some(arn), caller)?,
+                name: name.to_owned(),
+            },
             _ => return Err(errors::no_consumer_named()),
         };
         id.stream().check_region(caller)?;
         Ok(NamedConsumer::new(id))
+    }
+
+    pub(super) fn arn(&self) -> Arn<'_> {
+        self.id.stream().arn_of(&self.resource)
     }
 }
 
@@ -129,11 +113,11 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
-    use crate::example::{caller, stream};
+    use crate::example::{input, stream};
+    use crate::{DescribeStreamConsumerInput, OnConsumer};
 
     fn named(wire: Value) -> Result<NamedConsumer, ApiError> {
-        let wire: OnlyConsumer = serde_json::from_value(wire).unwrap();
-        wire.consumer(&caller())
+        input::<OnConsumer<DescribeStreamConsumerInput>>(wire).map(|input| input.consumer)
     }
 
     #[test]

@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Serialize, Serializer};
 
-use super::stream_name::is_name;
+use super::patterns::is_name;
 use super::stream_ref::StreamRef;
 
 const LENGTH_MAX: usize = 128;

@@ -4,17 +4,19 @@ use api_wire::error::ApiError;
 use api_wire::protocol::Input;
 use api_wire::sigv4::Caller;
 use api_wire::timestamp::Timestamp;
-use api_wire::types::{AccountId, Blob, Region};
+use api_wire::types::{AccountId, Region};
 use bytes::Bytes;
 
+use super::generated::{Record, SequenceNumberRange, Shard, StreamStatus};
 use super::hash_range::HashRange;
+use super::reading::RecordData;
 use super::sequence_number::SequenceNumber;
-use super::shape::{Record, SequenceNumberRange, Shard, StreamState, StreamStatus};
 use super::shard_id::ShardId;
 use super::shard_iterator::ShardIterator;
 use super::stream_name::StreamName;
 use super::stream_ref::StreamRef;
 use super::stream_settings::StreamSettings;
+use super::streams::StreamState;
 
 /// A caller with credentials.
 pub(super) fn caller() -> Caller {
@@ -96,9 +98,9 @@ pub(super) fn iterator(name: &str) -> ShardIterator {
 pub(super) fn record() -> Record {
     Record {
         sequence_number: SequenceNumber::first(ShardId(1), 1_700_000_000),
-        approximate_arrival_timestamp: Timestamp::from_millis(1_700_000_000_250).unwrap(),
-        data: Blob(Bytes::from_static(b"\xff\xfe")),
-        partition_key: "k".to_owned(),
+        approximate_arrival_timestamp: Timestamp::from_millis(1_700_000_000_250),
+        data: RecordData(Bytes::from_static(b"\xff\xfe")),
+        partition_key: Some("k".to_owned()),
         encryption_type: None,
     }
 }

@@ -3,14 +3,11 @@
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
-use serde::Deserialize;
 
 use super::consumer_id::{ConsumerId, NamedConsumer};
 use super::consumer_ref::ConsumerRef;
 use super::errors;
-use super::rules::RESOURCE_ARN;
 use super::stream_ref::StreamRef;
-use super::violations::Violations;
 
 /// A stream or a consumer.
 #[derive(Debug)]
@@ -22,15 +19,8 @@ pub enum Resource {
 }
 
 impl Resource {
-    /// Ends the checks against the model with that of `ResourceARN`, and gives the resource.
-    pub(super) fn check(
-        mut model: Violations,
-        arn: Option<&str>,
-        caller: &Caller,
-    ) -> Result<Resource, ApiError> {
-        model.text("resourceARN", arn, &RESOURCE_ARN);
-        let arn = model.needed("resourceARN", arn);
-        model.refuse()?;
+    /// The resource of a request's `ResourceARN`.
+    pub(super) fn from_arn(arn: &str, caller: &Caller) -> Result<Resource, ApiError> {
         let resource = match (StreamRef::read(arn), ConsumerRef::read(arn)) {
             (Some(stream), _) => Resource::Stream(stream),
             (None, Some(consumer)) => {
@@ -58,27 +48,20 @@ impl Resource {
     }
 }
 
-/// The wire form of operations that take a resource and nothing else.
-#[derive(Debug, Deserialize)]
-pub struct OnlyResource {
-    #[serde(rename = "ResourceARN")]
-    arn: Option<String>,
-}
-
-impl OnlyResource {
-    pub(super) fn resource(self, caller: &Caller) -> Result<Resource, ApiError> {
-        Resource::check(Violations::default(), self.arn.as_deref(), caller)
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
-    use crate::example::{caller, stream};
+    use crate::example::{input, stream};
+    use crate::{GetResourcePolicyInput, OnResource};
 
     #[test]
     fn streams_and_consumers_are_resources() {
-        let check = |arn: Option<&str>| Resource::check(Violations::default(), arn, &caller());
+        let check = |arn: Option<&str>| {
+            let input = input::<OnResource<GetResourcePolicyInput>>(json!({ "ResourceARN": arn }));
+            input.map(|input| input.resource)
+        };
         let stream = stream("s").to_string();
         let consumer = format!("{stream}/consumer/c:7");
         for (arn, is_stream) in [(&stream, true), (&consumer, false)] {

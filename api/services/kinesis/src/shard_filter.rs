@@ -4,33 +4,12 @@ use std::fmt;
 
 use api_wire::error::ApiError;
 use api_wire::timestamp::Timestamp;
-use serde::Deserialize;
+use api_wire::validation::Enumeration;
 
-use super::choices::{self, choices};
 use super::errors;
-use super::rules::NAME;
+use super::generated::{ShardFilterInput, ShardFilterType};
 use super::shard_id::ShardId;
 use super::stream_ref::StreamRef;
-use super::violations::Violations;
-use super::wire;
-
-choices! {
-    /// The kinds of filters.
-    pub(super) FilterType {
-        /// See [`ShardFilter::AfterShardId`].
-        AfterShardId = "AFTER_SHARD_ID",
-        /// See [`ShardFilter::AtTrimHorizon`].
-        AtTrimHorizon = "AT_TRIM_HORIZON",
-        /// See [`ShardFilter::FromTrimHorizon`].
-        FromTrimHorizon = "FROM_TRIM_HORIZON",
-        /// See [`ShardFilter::AtLatest`].
-        AtLatest = "AT_LATEST",
-        /// See [`ShardFilter::AtTimestamp`].
-        AtTimestamp = "AT_TIMESTAMP",
-        /// See [`ShardFilter::FromTimestamp`].
-        FromTimestamp = "FROM_TIMESTAMP",
-    }
-}
 
 /// A filter of shards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -74,14 +53,21 @@ impl ShardFilter {
         }
     }
 
-    fn of(kind: FilterType, shard: Option<ShardId>, time: Option<Timestamp>) -> Option<Self> {
+    /// The filter of a request for the shards of `stream`.
+    pub(super) fn parse(given: ShardFilterInput, stream: &StreamRef) -> Result<Self, ApiError> {
+        let shard = given.shard_id.map(|id| stream.shard(&id)).transpose()?;
+        let filter = ShardFilter::of(given.r#type, shard, given.timestamp);
+        filter.ok_or_else(|| errors::incomplete_shard_filter(given.r#type))
+    }
+
+    fn of(kind: ShardFilterType, shard: Option<ShardId>, time: Option<Timestamp>) -> Option<Self> {
         Some(match kind {
-            FilterType::AfterShardId => ShardFilter::AfterShardId(shard?),
-            FilterType::AtTrimHorizon => ShardFilter::AtTrimHorizon,
-            FilterType::FromTrimHorizon => ShardFilter::FromTrimHorizon,
-            FilterType::AtLatest => ShardFilter::AtLatest,
-            FilterType::AtTimestamp => ShardFilter::AtTimestamp(time?),
-            FilterType::FromTimestamp => ShardFilter::FromTimestamp(time?),
+            ShardFilterType::AfterShardId => ShardFilter::AfterShardId(shard?),
+            ShardFilterType::AtTrimHorizon => ShardFilter::AtTrimHorizon,
+            ShardFilterType::FromTrimHorizon => ShardFilter::FromTrimHorizon,
+            ShardFilterType::AtLatest => ShardFilter::AtLatest,
+            ShardFilterType::AtTimestamp => ShardFilter::AtTimestamp(time?),
+            ShardFilterType::FromTimestamp => ShardFilter::FromTimestamp(time?),
         })
     }
 
@@ -89,7 +75,7 @@ impl ShardFilter {
     pub(super) fn read(text: &str) -> Option<ShardFilter> {
         let (kind, value) = text.split_once('=')?;
         let time = value.parse().ok().and_then(Timestamp::from_millis);
-        ShardFilter::of(choices::read(kind)?, ShardId::read(value), time)
+        ShardFilter::of(ShardFilterType::parse(kind)?, ShardId::read(value), time)
     }
 }
 
@@ -97,45 +83,14 @@ impl ShardFilter {
 impl fmt::Display for ShardFilter {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (kind, value) = match self {
-            ShardFilter::AfterShardId(shard) => (FilterType::AfterShardId, u64::from(shard.0)),
-            ShardFilter::AtTrimHorizon => (FilterType::AtTrimHorizon, 0),
-            ShardFilter::FromTrimHorizon => (FilterType::FromTrimHorizon, 0),
-            ShardFilter::AtLatest => (FilterType::AtLatest, 0),
-            ShardFilter::AtTimestamp(time) => (FilterType::AtTimestamp, time.as_millis()),
-            ShardFilter::FromTimestamp(time) => (FilterType::FromTimestamp, time.as_millis()),
+            ShardFilter::AfterShardId(shard) => (ShardFilterType::AfterShardId, u64::from(shard.0)),
+            ShardFilter::AtTrimHorizon => (ShardFilterType::AtTrimHorizon, 0),
+            ShardFilter::FromTrimHorizon => (ShardFilterType::FromTrimHorizon, 0),
+            ShardFilter::AtLatest => (ShardFilterType::AtLatest, 0),
+            ShardFilter::AtTimestamp(time) => (ShardFilterType::AtTimestamp, time.as_millis()),
+            ShardFilter::FromTimestamp(time) => (ShardFilterType::FromTimestamp, time.as_millis()),
         };
         write!(f, "{kind}={value}")
-    }
-}
-
-/// A filter as requests have it.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "PascalCase")]
-pub(super) struct FilterWire {
-    r#type: Option<String>,
-    shard_id: Option<String>,
-    timestamp: Option<Timestamp>,
-}
-
-impl FilterWire {
-    /// Checks the filter against the model.
-    pub(super) fn kind(&self, model: &mut Violations) -> FilterType {
-        model.text("shardFilter.shardId", self.shard_id.as_deref(), &NAME);
-        model.needed_choice("shardFilter.type", self.r#type.as_deref())
-    }
-
-    /// The filter, once the whole request keeps the bounds of the model.
-    pub(super) fn check(
-        self,
-        kind: FilterType,
-        stream: &StreamRef,
-    ) -> Result<ShardFilter, ApiError> {
-        let shard = self
-            .shard_id
-            .map(|shard| wire::shard(&shard, stream))
-            .transpose()?;
-        let filter = ShardFilter::of(kind, shard, self.timestamp);
-        filter.ok_or_else(|| errors::incomplete_shard_filter(kind))
     }
 }
 

@@ -2,29 +2,12 @@
 
 use api_wire::error::ApiError;
 use api_wire::timestamp::Timestamp;
-use serde::Deserialize;
 
-use super::choices::choices;
 use super::errors;
+use super::generated::ShardIteratorType;
 use super::sequence_number::SequenceNumber;
 use super::shard_id::ShardId;
 use super::stream_ref::StreamRef;
-
-choices! {
-    /// The kinds of positions.
-    pub(super) PositionType {
-        /// Behind the record of a sequence number.
-        AfterSequenceNumber = "AFTER_SEQUENCE_NUMBER",
-        /// Behind the last record.
-        Latest = "LATEST",
-        /// With the first record that arrived then or later.
-        AtTimestamp = "AT_TIMESTAMP",
-        /// With the record of a sequence number.
-        AtSequenceNumber = "AT_SEQUENCE_NUMBER",
-        /// With the oldest record.
-        TrimHorizon = "TRIM_HORIZON",
-    }
-}
 
 /// Where to begin.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,15 +24,6 @@ pub enum StartingPosition {
     AfterSequenceNumber(SequenceNumber),
 }
 
-/// A position as requests have it.
-#[derive(Debug, Default, Deserialize)]
-#[serde(rename_all = "PascalCase")]
-pub(super) struct PositionWire {
-    pub(super) r#type: Option<String>,
-    pub(super) sequence_number: Option<String>,
-    pub(super) timestamp: Option<Timestamp>,
-}
-
 impl StartingPosition {
     /// The position in a shard. Its parts keep the bounds of the model. A sequence number of no
     /// other kind than the service's own can be read.
@@ -58,7 +32,7 @@ impl StartingPosition {
     /// `InvalidArgumentException` if a part is missing or too much, or if the sequence number is
     /// none, or another shard's.
     pub(super) fn check(
-        kind: PositionType,
+        kind: ShardIteratorType,
         number: Option<&str>,
         timestamp: Option<Timestamp>,
         (stream, shard): (&StreamRef, ShardId),
@@ -73,12 +47,14 @@ impl StartingPosition {
             }
         };
         let position = match kind {
-            PositionType::AtSequenceNumber => StartingPosition::AtSequenceNumber(read()?),
-            PositionType::AfterSequenceNumber => StartingPosition::AfterSequenceNumber(read()?),
+            ShardIteratorType::AtSequenceNumber => StartingPosition::AtSequenceNumber(read()?),
+            ShardIteratorType::AfterSequenceNumber => {
+                StartingPosition::AfterSequenceNumber(read()?)
+            }
             _ if number.is_some() => return Err(errors::sequence_number_unwanted(kind)),
-            PositionType::TrimHorizon => StartingPosition::TrimHorizon,
-            PositionType::Latest => StartingPosition::Latest,
-            PositionType::AtTimestamp => {
+            ShardIteratorType::TrimHorizon => StartingPosition::TrimHorizon,
+            ShardIteratorType::Latest => StartingPosition::Latest,
+            ShardIteratorType::AtTimestamp => {
                 StartingPosition::AtTimestamp(timestamp.ok_or_else(errors::timestamp_missing)?)
             }
         };
@@ -105,7 +81,7 @@ mod tests {
     use crate::example::stream;
 
     fn check(
-        kind: PositionType,
+        kind: ShardIteratorType,
         number: Option<&str>,
         millis: Option<u64>,
     ) -> Result<StartingPosition, String> {
@@ -123,24 +99,24 @@ mod tests {
         let text = number.to_string();
         let text = Some(text.as_str());
         assert_eq!(
-            check(PositionType::Latest, None, None),
+            check(ShardIteratorType::Latest, None, None),
             Ok(StartingPosition::Latest)
         );
         assert_eq!(
-            check(PositionType::TrimHorizon, None, Some(1)),
+            check(ShardIteratorType::TrimHorizon, None, Some(1)),
             Ok(StartingPosition::TrimHorizon)
         );
         assert_eq!(
-            check(PositionType::AtSequenceNumber, text, None),
+            check(ShardIteratorType::AtSequenceNumber, text, None),
             Ok(StartingPosition::AtSequenceNumber(number))
         );
         assert_eq!(
-            check(PositionType::AfterSequenceNumber, text, None),
+            check(ShardIteratorType::AfterSequenceNumber, text, None),
             Ok(StartingPosition::AfterSequenceNumber(number))
         );
         let time = Timestamp::from_millis(5).unwrap();
         assert_eq!(
-            check(PositionType::AtTimestamp, None, Some(5)),
+            check(ShardIteratorType::AtTimestamp, None, Some(5)),
             Ok(StartingPosition::AtTimestamp(time))
         );
     }
@@ -153,31 +129,31 @@ mod tests {
         let other = SequenceNumber::first(ShardId(5), 1_700_000_000).to_string();
         for (kind, number, refusal) in [
             (
-                PositionType::AtSequenceNumber,
+                ShardIteratorType::AtSequenceNumber,
                 None,
                 format!("{either} AT_SEQUENCE_NUMBER and no StartingSequenceNumber."),
             ),
             (
-                PositionType::Latest,
+                ShardIteratorType::Latest,
                 Some("5"),
                 format!("{either} LATEST and also a StartingSequenceNumber."),
             ),
             (
-                PositionType::AfterSequenceNumber,
+                ShardIteratorType::AfterSequenceNumber,
                 Some("5"),
                 "StartingSequenceNumber 5 used in GetShardIterator on shard shardId-000000000002 \
                  in stream s under account 000000000000 is invalid."
                     .to_owned(),
             ),
             (
-                PositionType::AfterSequenceNumber,
+                ShardIteratorType::AfterSequenceNumber,
                 Some(other.as_str()),
                 "Invalid StartingSequenceNumber. It encodes shardId-000000000005, while it was \
                  used in a call to a shard with shardId-000000000002"
                     .to_owned(),
             ),
             (
-                PositionType::AtTimestamp,
+                ShardIteratorType::AtTimestamp,
                 None,
                 "Must specify timestampInMillis parameter for iterator of type AT_TIMESTAMP. \
                  Current request has no timestamp parameter."
@@ -190,7 +166,7 @@ mod tests {
 
     #[test]
     fn no_position_is_in_the_future() {
-        let position = check(PositionType::AtTimestamp, None, Some(5)).unwrap();
+        let position = check(ShardIteratorType::AtTimestamp, None, Some(5)).unwrap();
         assert_eq!(position.check_time(5), Ok(()));
         assert_eq!(
             position.check_time(4).unwrap_err().message(),

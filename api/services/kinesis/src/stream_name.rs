@@ -3,6 +3,8 @@
 use api_wire::types::text;
 use serde::{Serialize, Serializer};
 
+use super::patterns::is_name;
+
 /// What ARNs say before a stream's name.
 const TYPE: &str = "stream/";
 const LENGTH_MAX: usize = 128;
@@ -42,12 +44,6 @@ impl Serialize for StreamName {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(self.as_str())
     }
-}
-
-/// Whether a text has only characters that names of streams, consumers and shards may have.
-pub(super) fn is_name(text: &str) -> bool {
-    let is_allowed = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'_' | b'.' | b'-');
-    !text.is_empty() && text.bytes().all(is_allowed)
 }
 
 #[cfg(test)]

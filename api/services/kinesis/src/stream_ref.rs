@@ -5,10 +5,12 @@ use std::fmt;
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
+use api_wire::timestamp::Timestamp;
 use api_wire::types::{AccountId, Region};
 use serde::{Serialize, Serializer};
 
 use super::errors;
+use super::shard_id::ShardId;
 use super::stream_name::StreamName;
 
 /// Which stream an operation is for.
@@ -70,6 +72,44 @@ impl StreamRef {
         }
         stream.check_region(caller)?;
         Ok(stream)
+    }
+
+    /// [`StreamRef::given`], for the members of a request.
+    pub(super) fn from_members(
+        name: &Option<String>,
+        arn: &Option<String>,
+        caller: &Caller,
+    ) -> Result<StreamRef, ApiError> {
+        StreamRef::given(name.as_deref(), arn.as_deref(), caller)
+    }
+
+    /// [`StreamRef::given`], for a request that has no `StreamName`.
+    pub(super) fn from_arn<'a>(
+        arn: impl Into<Option<&'a String>>,
+        caller: &Caller,
+    ) -> Result<StreamRef, ApiError> {
+        StreamRef::given(None, arn.into().map(String::as_str), caller)
+    }
+
+    /// The shard of this stream that a request names.
+    pub(super) fn shard(&self, id: &str) -> Result<ShardId, ApiError> {
+        ShardId::read(id).ok_or_else(|| errors::no_shard_id(id, self))
+    }
+
+    /// Rejects a request for an earlier or later stream of the same name. Not all clients send
+    /// fractions of the second, and some lose a millisecond when they convert the time.
+    pub(super) fn check_created(
+        &self,
+        given: Option<Timestamp>,
+        created_ms: u64,
+    ) -> Result<(), ApiError> {
+        let fits = |given_ms: u64| {
+            given_ms == created_ms / 1000 * 1000 || given_ms.abs_diff(created_ms) <= 1
+        };
+        match given.map(Timestamp::as_millis).is_none_or(fits) {
+            true => Ok(()),
+            false => Err(errors::stream_not_found(self)),
+        }
     }
 
     /// Each region serves its own streams only. A request without credentials is for no region.

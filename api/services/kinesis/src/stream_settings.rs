@@ -2,57 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::choices::{self, Choice, choices};
+use api_wire::validation::Enumeration;
 
-choices! {
-    /// Who says how many shards a stream has.
-    pub StreamMode {
-        /// The service, by the traffic.
-        OnDemand = "ON_DEMAND",
-        /// The owner.
-        Provisioned = "PROVISIONED",
-    }
-}
-
-choices! {
-    /// How the records of a stream are encrypted.
-    pub EncryptionType {
-        /// Not at all.
-        None = "NONE",
-        /// With a key of the key service.
-        Kms = "KMS",
-    }
-}
-
-choices! {
-    /// What decides which shard gets a record.
-    pub RecordDistributionStrategy {
-        /// The service, whatever the partition key is.
-        Auto = "AUTO",
-        /// The partition key.
-        UserPartitionKey = "USER_PARTITION_KEY",
-    }
-}
-
-choices! {
-    /// A metric that is kept for each shard.
-    pub ShardLevelMetric {
-        /// How old records are when they are read.
-        IteratorAgeMilliseconds = "IteratorAgeMilliseconds",
-        /// Calls that were refused because too much was put.
-        WriteProvisionedThroughputExceeded = "WriteProvisionedThroughputExceeded",
-        /// Bytes that were put.
-        IncomingBytes = "IncomingBytes",
-        /// Records that were put.
-        IncomingRecords = "IncomingRecords",
-        /// Bytes that were read.
-        OutgoingBytes = "OutgoingBytes",
-        /// Records that were read.
-        OutgoingRecords = "OutgoingRecords",
-        /// Calls that were refused because too much was read.
-        ReadProvisionedThroughputExceeded = "ReadProvisionedThroughputExceeded",
-    }
-}
+use super::generated::{EncryptionType, RecordDistributionStrategy, ShardLevelMetric, StreamMode};
 
 /// Attributes of streams by name.
 pub type Attributes = BTreeMap<String, String>;
@@ -125,7 +77,7 @@ impl StreamSettings {
             max_record_size_kib: number(MAX_RECORD_SIZE_KIB).unwrap_or(default.max_record_size_kib),
             encryption_type: choice(text(ENCRYPTION_TYPE), default.encryption_type),
             key_id: text(KEY_ID).cloned(),
-            shard_level_metrics: metrics.split(',').filter_map(choices::read).collect(),
+            shard_level_metrics: metrics.split(',').filter_map(Enumeration::parse).collect(),
             warm_throughput_mibps: number(WARM_THROUGHPUT_MIBPS),
             record_distribution_strategy: choice(
                 text(RECORD_DISTRIBUTION_STRATEGY),
@@ -163,7 +115,7 @@ impl StreamSettings {
     }
 
     fn all(&self) -> [(&'static str, String); 10] {
-        let metrics = self.shard_level_metrics.iter().map(|metric| metric.as_str());
+        let metrics = self.shard_level_metrics.iter().map(|metric| metric.name());
         let mut metrics: Vec<&str> = metrics.collect();
         metrics.sort_unstable();
         let warm = self.warm_throughput_mibps.map(|warm| warm.to_string());
@@ -183,8 +135,8 @@ impl StreamSettings {
     }
 }
 
-fn choice<C: Choice>(text: Option<&String>, default: C) -> C {
-    text.and_then(|text| choices::read(text)).unwrap_or(default)
+fn choice<C: Enumeration>(text: Option<&String>, default: C) -> C {
+    text.and_then(|text| C::parse(text)).unwrap_or(default)
 }
 
 #[cfg(test)]

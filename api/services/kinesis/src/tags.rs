@@ -1,20 +1,19 @@
-//! Tags of streams and consumers: what keys and values may be.
+//! Tags of streams and consumers. The model bounds their lengths; the other rules are here.
 
 use std::collections::BTreeMap;
-use std::fmt::{self, Display};
+use std::ops::Bound;
 
 use api_wire::error::ApiError;
-use serde::Serialize;
+use api_wire::page;
 
 use super::errors;
-use super::violations::{Quoted, Violations};
+use super::generated::*;
+use super::resource::Resource;
+use super::stream_ref::StreamRef;
+use super::target::addressed;
 
 /// A stream or consumer has at most this many.
 pub const TAGS_MAX: usize = 50;
-/// A request has at most this many, and they are refused later.
-const LISTED_MAX: usize = 200;
-const KEY_LENGTH: (usize, usize) = (1, 128);
-const VALUE_LENGTH: (usize, usize) = (0, 256);
 /// What keys of AWS's own tags begin with.
 const RESERVED: &str = "aws:";
 /// Marks that keys and values may have, besides letters, digits and spaces.
@@ -23,98 +22,21 @@ const MARKS: &str = "_./=+-@:";
 /// Tags by key.
 pub type Tags = BTreeMap<String, String>;
 
-/// A tag as replies have it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "PascalCase")]
-pub(crate) struct Tag {
-    key: String,
-    value: String,
-}
-
-/// Tags as replies list them.
-pub(super) fn listed(tags: impl IntoIterator<Item = (String, String)>) -> Vec<Tag> {
-    let tags = tags.into_iter().map(|(key, value)| Tag { key, value });
-    tags.collect()
-}
-
-/// Checks the lengths of tags in a request.
-pub(super) fn check_lengths(model: &mut Violations, tags: Option<&Tags>) {
-    let Some(tags) = tags else {
-        return;
-    };
-    if !tags.keys().all(|key| is_within(key, KEY_LENGTH)) {
-        let bound = format_args!("Map keys must satisfy constraint: {}", Within(KEY_LENGTH));
-        model.add("tags", Quoted(Shown(tags)), bound);
-    }
-    if !tags.values().all(|value| is_within(value, VALUE_LENGTH)) {
-        let bound = format_args!("Map value must satisfy constraint: {}", Within(VALUE_LENGTH));
-        model.add("tags", Quoted(Shown(tags)), bound);
-    }
-    model.length("tags", Quoted(Shown(tags)), tags.len(), (1, LISTED_MAX));
-}
-
-/// Checks the lengths of keys in a request.
-fn check_keys(model: &mut Violations, keys: Option<&[String]>) {
-    let Some(keys) = keys else {
-        return;
-    };
-    let shown = format!("'[{}]'", keys.join(", "));
-    if !keys.iter().all(|key| is_within(key, KEY_LENGTH)) {
-        let bound = format_args!("Member must satisfy constraint: {}", Within(KEY_LENGTH));
-        model.add("tagKeys", &shown, bound);
-    }
-    model.length("tagKeys", &shown, keys.len(), (1, TAGS_MAX));
-}
-
-/// The tags of a request that must have some.
-pub(super) fn needed(model: &mut Violations, tags: Option<Tags>) -> Tags {
-    check_lengths(model, tags.as_ref());
-    model.needed("tags", tags)
-}
-
-/// The keys of a request that must have some.
-pub(super) fn needed_keys(model: &mut Violations, keys: Option<Vec<String>>) -> Vec<String> {
-    check_keys(model, keys.as_deref());
-    model.needed("tagKeys", keys)
-}
-
-fn is_within(text: &str, (min, max): (usize, usize)) -> bool {
-    (min..=max).contains(&text.chars().count())
-}
-
-/// Tags as refusals show them.
-struct Shown<'a>(&'a Tags);
-
-impl Display for Shown<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let tags: Vec<String> = self
-            .0
-            .iter()
-            .map(|(key, value)| format!("{key}={value}"))
-            .collect();
-        write!(f, "{{{}}}", tags.join(", "))
-    }
-}
-
-/// The bounds of a length as refusals show them.
-struct Within((usize, usize));
-
-impl Display for Within {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (min, max) = self.0;
-        write!(
-            f,
-            "[Member must have length less than or equal to {max}, Member must have length greater \
-             than or equal to {min}]"
-        )
-    }
+addressed! {
+    AddTagsToStreamInput => StreamRef::from_members(stream_name, stream_arn),
+        |request| check(&request.tags);
+    ListTagsForStreamInput => StreamRef::from_members(stream_name, stream_arn);
+    RemoveTagsFromStreamInput => StreamRef::from_members(stream_name, stream_arn);
+    ListTagsForResourceInput => Resource::from_arn(resource_arn);
+    TagResourceInput => Resource::from_arn(resource_arn), |request| check(&request.tags);
+    UntagResourceInput => Resource::from_arn(resource_arn);
 }
 
 /// Checks what tags of a request are made of.
 ///
 /// # Errors
 /// `InvalidArgumentException`.
-pub(super) fn check(tags: Tags) -> Result<Tags, ApiError> {
+fn check(tags: &Tags) -> Result<(), ApiError> {
     // AWS rejects tabs and newlines.
     let is_space = |char: char| char.is_whitespace() && !char.is_control();
     let is_allowed = |char: char| char.is_alphanumeric() || is_space(char) || MARKS.contains(char);
@@ -125,7 +47,14 @@ pub(super) fn check(tags: Tags) -> Result<Tags, ApiError> {
     if let Some(key) = tags.keys().find(|key| key.starts_with(RESERVED)) {
         return Err(errors::reserved_tag(key));
     }
-    Ok(tags)
+    Ok(())
+}
+
+/// Checks the tags with which a stream or consumer is created.
+pub(super) fn check_initial(tags: Option<&Tags>) -> Result<(), ApiError> {
+    let Some(tags) = tags else { return Ok(()) };
+    check(tags)?;
+    with(&Tags::new(), tags).map(drop)
 }
 
 /// The tags of a resource that gets others.
@@ -141,9 +70,42 @@ pub fn with(existing: &Tags, new: &Tags) -> Result<Tags, ApiError> {
     }
 }
 
+impl ListTagsForStreamOutput {
+    /// The requested page of a stream's tags.
+    pub fn new(request: &ListTagsForStreamInput, tags: &Tags) -> Self {
+        let after = request.exclusive_start_tag_key.as_ref();
+        let after = after.map_or(Bound::Unbounded, Bound::Excluded);
+        let rest = tags.range::<String, _>((after, Bound::Unbounded)).map(listed);
+        let limit = request.limit.map_or(TAGS_MAX, |limit| limit as usize);
+        let (tags, has_more_tags) = page::take(rest, limit);
+        ListTagsForStreamOutput {
+            tags,
+            has_more_tags,
+        }
+    }
+}
+
+impl From<&Tags> for ListTagsForResourceOutput {
+    fn from(tags: &Tags) -> Self {
+        let tags = Some(tags.iter().map(listed).collect());
+        ListTagsForResourceOutput { tags }
+    }
+}
+
+fn listed((key, value): (&String, &String)) -> Tag {
+    Tag {
+        key: key.clone(),
+        value: Some(value.clone()),
+    }
+}
+
 #[cfg(test)]
 mod tests {
+    use serde_json::{Value, json};
+
     use super::*;
+    use crate::OnStream;
+    use crate::example::{input, refusal};
 
     fn tags(pairs: &[(&str, &str)]) -> Tags {
         let pairs = pairs
@@ -154,38 +116,49 @@ mod tests {
 
     #[test]
     fn lengths_are_bounds_of_the_model() {
-        let mut model = Violations::default();
-        check_lengths(&mut model, Some(&tags(&[("", "v")])));
-        check_lengths(&mut model, Some(&tags(&[])));
-        check_keys(&mut model, Some(&[String::new()]));
-        check_keys(&mut model, Some(&[]));
+        let add = |tags: Value| {
+            refusal::<OnStream<AddTagsToStreamInput>>(json!({ "StreamName": "s", "Tags": tags }))
+        };
+        let remove = |keys: Value| {
+            let wire = json!({ "StreamName": "s", "TagKeys": keys });
+            refusal::<OnStream<RemoveTagsFromStreamInput>>(wire)
+        };
         let length = "Member must have length";
         let within =
             format!("[{length} less than or equal to 128, {length} greater than or equal to 1]");
-        assert_eq!(
-            model.refuse().unwrap_err().message(),
-            format!(
-                "4 validation errors detected: Value '{{=v}}' at 'tags' failed to satisfy \
-                 constraint: Map keys must satisfy constraint: {within}; Value '{{}}' at 'tags' \
-                 failed to satisfy constraint: {length} greater than or equal to 1; Value '[]' at \
-                 'tagKeys' failed to satisfy constraint: Member must satisfy constraint: {within}; \
-                 Value '[]' at 'tagKeys' failed to satisfy constraint: {length} greater than or \
-                 equal to 1"
-            )
-        );
-        let mut model = Violations::default();
-        check_lengths(&mut model, Some(&tags(&[(&"é".repeat(128), "")])));
-        assert_eq!(model.refuse(), Ok(()));
+        let (keys, items) = ("Map keys must satisfy", "Member must satisfy");
+        let empty = format!("{length} greater than or equal to 1");
+        for (message, value, constraint) in [
+            (
+                add(json!({ "": "v" })),
+                "'{=v}' at 'tags'",
+                format!("{keys} constraint: {within}"),
+            ),
+            (add(json!({})), "'{}' at 'tags'", empty.clone()),
+            (
+                remove(json!([""])),
+                "'[]' at 'tagKeys'",
+                format!("{items} constraint: {within}"),
+            ),
+            (remove(json!([])), "'[]' at 'tagKeys'", empty),
+        ] {
+            let expected = format!(
+                "ValidationException: 1 validation error detected: Value {value} failed to satisfy \
+                 constraint: {constraint}"
+            );
+            assert_eq!(message, expected);
+        }
+        assert_eq!(add(json!({ "é".repeat(128): "" })), "");
     }
 
     #[test]
     fn tags_have_letters_digits_spaces_and_some_marks() {
         let good = tags(&[("Ü 1_./=+-@:", "x")]);
-        assert_eq!(check(good.clone()), Ok(good));
+        assert_eq!(check(&good), Ok(()));
         for key in ["a%", "a;b", "\u{0}"] {
-            assert_eq!(check(tags(&[(key, "")])), Err(errors::invalid_tag_characters()));
+            assert_eq!(check(&tags(&[(key, "")])), Err(errors::invalid_tag_characters()));
         }
-        assert_eq!(check(tags(&[("aws:x", "")])), Err(errors::reserved_tag("aws:x")));
+        assert_eq!(check(&tags(&[("aws:x", "")])), Err(errors::reserved_tag("aws:x")));
     }
 
     #[test]
@@ -195,5 +168,52 @@ mod tests {
         assert_eq!((again.len(), again["7"].as_str()), (50, "new"));
         let more = with(&fifty, &tags(&[("x", "")]));
         assert_eq!(more, Err(errors::too_many_tags(50)));
+    }
+
+    #[test]
+    fn a_stream_gets_tags() {
+        let wire = json!({ "StreamName": "s", "Tags": { "a": "b" } });
+        assert_eq!(
+            input::<OnStream<AddTagsToStreamInput>>(wire)
+                .unwrap()
+                .request
+                .tags["a"],
+            "b"
+        );
+        let message = refusal::<OnStream<AddTagsToStreamInput>>(json!({ "StreamName": "s" }));
+        assert!(message.contains("null at 'tags'"), "{message}");
+    }
+
+    #[test]
+    fn a_stream_loses_tags() {
+        let wire = json!({ "StreamName": "s", "TagKeys": ["a", "b"] });
+        assert_eq!(
+            input::<OnStream<RemoveTagsFromStreamInput>>(wire)
+                .unwrap()
+                .request
+                .tag_keys,
+            ["a", "b"]
+        );
+        let message = refusal::<OnStream<RemoveTagsFromStreamInput>>(json!({ "StreamName": "s" }));
+        assert!(message.contains("null at 'tagKeys'"), "{message}");
+    }
+
+    #[test]
+    fn tags_come_in_pages() {
+        let tags = ["a", "b", "c"].map(|key| (key.to_owned(), "v".to_owned()));
+        let page = |wire: Value| {
+            let input: OnStream<ListTagsForStreamInput> = input(wire).unwrap();
+            serde_json::to_value(ListTagsForStreamOutput::new(&input.request, &tags.clone().into()))
+                .unwrap()
+        };
+        let tag = |key: &str| json!({ "Key": key, "Value": "v" });
+        assert_eq!(
+            page(json!({ "StreamName": "s", "Limit": 2 })),
+            json!({ "Tags": [tag("a"), tag("b")], "HasMoreTags": true })
+        );
+        assert_eq!(
+            page(json!({ "StreamName": "s", "ExclusiveStartTagKey": "b" })),
+            json!({ "Tags": [tag("c")], "HasMoreTags": false })
+        );
     }
 }

@@ -1,12 +1,12 @@
 //! AWS STS, as far as tools call it to learn their account before they begin.
 
-use api_wire::protocol::{Codec, Service, operations};
+use api_wire::protocol::{Codec, Service};
 
-pub mod get_caller_identity;
+#[rustfmt::skip]
+mod generated;
+mod identity;
 
-operations! {
-    GetCallerIdentity { on_resource: false, has_result: true, members: &[] }
-}
+pub use generated::*;
 
 /// How the protocols serve this service.
 pub const SERVICE: Service = Service {

@@ -1,19 +1,10 @@
 //! The same for Kinesis. What a stream is like, its name says.
 
-use std::fmt::Debug;
-
 use api::error::ApiError;
-use api::kinesis::put_records::Outcome;
-use api::kinesis::shape::{
-    ChildShard, Consumer, ConsumerStatus, Record, SequenceNumberRange, Shard, StreamState,
-    StreamStatus, StreamSummary,
-};
-use api::kinesis::subscribe_to_shard::SubscribeToShardEvent;
 use api::kinesis::tags::Tags;
 use api::kinesis::*;
-use api::protocol::{Event, Input};
+use api::protocol::Event;
 use api::timestamp::Timestamp;
-use api::types::Blob;
 use bytes::Bytes;
 use futures::stream;
 
@@ -25,171 +16,281 @@ const NOW_MS: u64 = 1_700_000_060_000;
 
 impl Server {
     pub(super) fn kinesis(&mut self, operation: Operation) -> Answer {
-        use Operation::*;
+        if !operation.spec().has_result {
+            self.changed(operation)?;
+            return self.reply(&Done {});
+        }
         match operation {
-            AddTagsToStream => self.done(|i: &add_tags_to_stream::Input| exists(&i.stream)),
-            CreateStream => self.done(|i: &create_stream::Input| exists(&i.stream)),
-            DecreaseStreamRetentionPeriod => {
-                self.done(|i: &decrease_stream_retention_period::Input| i.check_existing(168))
-            }
-            DeleteResourcePolicy => self.done(|_: &delete_resource_policy::Input| Ok(())),
-            DeleteStream => self.done(|i: &delete_stream::Input| exists(&i.stream)),
-            DeregisterStreamConsumer => {
-                self.done(|i: &deregister_stream_consumer::Input| known(&i.consumer.id).map(drop))
-            }
-            IncreaseStreamRetentionPeriod => {
-                self.done(|i: &increase_stream_retention_period::Input| i.check_existing(24))
-            }
-            MergeShards => self.done(|i: &merge_shards::Input| {
-                let range = |shard: ShardId| HashRange::evenly(3)[shard.0 as usize];
-                i.merge(&range(i.shard), &range(i.adjacent)).map(drop)
-            }),
-            PutResourcePolicy => self.done(|_: &put_resource_policy::Input| Ok(())),
-            RemoveTagsFromStream => {
-                self.done(|i: &remove_tags_from_stream::Input| exists(&i.stream))
-            }
-            SplitShard => {
-                self.done(|i: &split_shard::Input| i.split(&HashRange::evenly(1)[0]).map(drop))
-            }
-            StartStreamEncryption => {
-                self.done(|i: &start_stream_encryption::Input| exists(&i.stream))
-            }
-            StopStreamEncryption => {
-                self.done(|i: &stop_stream_encryption::Input| exists(&i.stream))
-            }
-            TagResource => self.done(|_: &tag_resource::Input| Ok(())),
-            UntagResource => self.done(|_: &untag_resource::Input| Ok(())),
-            UpdateMaxRecordSize => self.done(|i: &update_max_record_size::Input| exists(&i.stream)),
-            UpdateStreamMode => self.done(|i: &update_stream_mode::Input| exists(&i.stream)),
-            UpdateStreamRecordDistributionStrategy => {
-                self.done(|i: &update_stream_record_distribution_strategy::Input| exists(&i.stream))
-            }
-            GetRecords => self.get_records(),
-            GetShardIterator => self.get_shard_iterator(),
-            PutRecord => self.put_record(),
-            PutRecords => self.put_records(),
-            SubscribeToShard => self.subscribe_to_shard(),
+            Operation::GetRecords => self.get_records(),
+            Operation::GetShardIterator => self.get_shard_iterator(),
+            Operation::ListShards => self.list_shards(),
+            Operation::ListStreams => self.list_streams(),
+            Operation::PutRecord => self.put_record(),
+            Operation::PutRecords => self.put_records(),
+            Operation::SubscribeToShard => self.subscribe_to_shard(),
             _ => self.described(operation),
         }
     }
 
     /// Operations that answer nothing but success.
-    fn done<I: Input + Debug>(&mut self, check: impl Fn(&I) -> Result<(), ApiError>) -> Answer {
-        let input: I = self.decode()?;
-        check(&input)?;
-        self.reply(&Done {})
+    fn changed(&mut self, operation: Operation) -> Result<(), ApiError> {
+        match operation {
+            Operation::AddTagsToStream => {
+                decode!(self, i: OnStream<AddTagsToStreamInput> => {
+                    stream: i.stream,
+                    tags: i.request.tags,
+                });
+                exists(&i.stream)
+            }
+            Operation::CreateStream => exists(&self.decode::<CreateStream>()?.stream),
+            Operation::DeleteResourcePolicy => {
+                decode!(self, i: OnResource<DeleteResourcePolicyInput> => { resource: i.resource });
+                Ok(())
+            }
+            Operation::DeleteStream => {
+                decode!(self, i: OnStream<DeleteStreamInput> => {
+                    stream: i.stream,
+                    enforce_consumer_deletion: i.request.enforce_consumer_deletion == Some(true),
+                });
+                exists(&i.stream)
+            }
+            Operation::DeregisterStreamConsumer => {
+                decode!(self, i: OnConsumer<DeregisterStreamConsumerInput> => {
+                    consumer: i.consumer,
+                });
+                known(&i.consumer.id).map(drop)
+            }
+            Operation::MergeShards => {
+                let i: MergeShards = self.decode()?;
+                let range = |shard: ShardId| HashRange::evenly(3)[shard.0 as usize];
+                i.merge(&range(i.shard), &range(i.adjacent)).map(drop)
+            }
+            Operation::PutResourcePolicy => {
+                decode!(self, i: OnResource<PutResourcePolicyInput> => {
+                    resource: i.resource,
+                    policy: i.request.policy,
+                });
+                Ok(())
+            }
+            Operation::RemoveTagsFromStream => {
+                decode!(self, i: OnStream<RemoveTagsFromStreamInput> => {
+                    stream: i.stream,
+                    keys: i.request.tag_keys,
+                });
+                exists(&i.stream)
+            }
+            Operation::SplitShard => {
+                let i: SplitShard = self.decode()?;
+                i.split(&HashRange::evenly(1)[0]).map(drop)
+            }
+            Operation::TagResource => {
+                decode!(self, i: OnResource<TagResourceInput> => {
+                    resource: i.resource,
+                    tags: i.request.tags,
+                });
+                Ok(())
+            }
+            Operation::UntagResource => {
+                decode!(self, i: OnResource<UntagResourceInput> => {
+                    resource: i.resource,
+                    keys: i.request.tag_keys,
+                });
+                Ok(())
+            }
+            _ => self.changed_setting(operation),
+        }
     }
 
-    /// Operations that describe streams, consumers and accounts.
-    fn described(&mut self, operation: Operation) -> Answer {
-        use Operation::*;
+    /// Those of them that change a setting.
+    fn changed_setting(&mut self, operation: Operation) -> Result<(), ApiError> {
         match operation {
-            DescribeAccountSettings => {
-                self.decode::<describe_account_settings::Input>()?;
-                self.reply(&settings_of_account(CommitmentStatus::Disabled))
+            Operation::DecreaseStreamRetentionPeriod => {
+                decode!(self, i: OnStream<DecreaseStreamRetentionPeriodInput> => {
+                    stream: i.stream,
+                    hours: i.request.retention_period_hours,
+                });
+                i.new_hours(168).map(drop)
             }
-            UpdateAccountSettings => {
-                let input: update_account_settings::Input = self.decode()?;
-                self.reply(&settings_of_account(input.commitment))
+            Operation::IncreaseStreamRetentionPeriod => {
+                decode!(self, i: OnStream<IncreaseStreamRetentionPeriodInput> => {
+                    stream: i.stream,
+                    hours: i.request.retention_period_hours,
+                });
+                i.new_hours(24).map(drop)
             }
-            DescribeLimits => {
-                self.decode::<describe_limits::Input>()?;
-                self.reply(&describe_limits::Output {
+            Operation::StartStreamEncryption => {
+                decode!(self, i: OnStream<StartStreamEncryptionInput> => {
+                    stream: i.stream,
+                    key_id: i.request.key_id,
+                });
+                exists(&i.stream)
+            }
+            Operation::StopStreamEncryption => {
+                decode!(self, i: OnStream<StopStreamEncryptionInput> => {
+                    stream: i.stream,
+                    key_id: i.request.key_id,
+                });
+                exists(&i.stream)
+            }
+            Operation::UpdateMaxRecordSize => {
+                decode!(self, i: OnStream<UpdateMaxRecordSizeInput> => {
+                    stream: i.stream,
+                    max_record_size_kib: i.request.max_record_size_in_ki_b,
+                });
+                exists(&i.stream)
+            }
+            Operation::UpdateStreamMode => {
+                decode!(self, i: OnStream<UpdateStreamModeInput> => {
+                    stream: i.stream,
+                    mode: i.request.stream_mode_details.stream_mode,
+                    warm_throughput_mibps: i.request.warm_throughput_mi_bps,
+                });
+                exists(&i.stream)
+            }
+            Operation::UpdateStreamRecordDistributionStrategy => {
+                decode!(self, i: OnStream<UpdateStreamRecordDistributionStrategyInput> => {
+                    stream: i.stream,
+                    strategy: i.request.record_distribution_strategy,
+                });
+                exists(&i.stream)
+            }
+            other => panic!("{other:?} is served elsewhere"),
+        }
+    }
+
+    /// Operations that describe consumers, resources and accounts.
+    fn described(&mut self, operation: Operation) -> Answer {
+        match operation {
+            Operation::DescribeAccountSettings => {
+                decode!(self, _i: DescribeAccountSettingsInput => {});
+                self.reply(&DescribeAccountSettingsOutput {
+                    minimum_throughput_billing_commitment: commitment(CommitmentStatus::Disabled),
+                })
+            }
+            Operation::UpdateAccountSettings => {
+                decode!(self, i: UpdateAccountSettingsInput => {
+                    commitment: i.minimum_throughput_billing_commitment.status,
+                });
+                let status = i.minimum_throughput_billing_commitment.status;
+                self.reply(&UpdateAccountSettingsOutput {
+                    minimum_throughput_billing_commitment: commitment(status),
+                })
+            }
+            Operation::DescribeLimits => {
+                decode!(self, _i: DescribeLimitsInput => {});
+                self.reply(&DescribeLimitsOutput {
                     shard_limit: 500,
                     open_shard_count: 7,
                     on_demand_stream_count: 1,
                     on_demand_stream_count_limit: 50,
                 })
             }
-            DescribeStreamConsumer => {
-                let input: describe_stream_consumer::Input = self.decode()?;
-                let consumer = known(&input.consumer.id)?;
-                let status = ConsumerStatus::Active;
-                self.reply(&describe_stream_consumer::Output::new(consumer, status))
+            Operation::DescribeStreamConsumer => {
+                decode!(self, i: OnConsumer<DescribeStreamConsumerInput> => {
+                    consumer: i.consumer,
+                });
+                let consumer = known(&i.consumer.id)?;
+                self.reply(&DescribeStreamConsumerOutput::new(
+                    consumer,
+                    ConsumerStatus::Active,
+                ))
             }
-            RegisterStreamConsumer => {
-                let input: register_stream_consumer::Input = self.decode()?;
-                exists(&input.stream)?;
-                let consumer = consumer(&input.stream, &input.name);
+            Operation::RegisterStreamConsumer => {
+                decode!(self, i: OnStream<RegisterStreamConsumerInput> => {
+                    stream: i.stream,
+                    name: i.request.consumer_name,
+                    tags: i.request.tags.unwrap_or_default(),
+                });
+                exists(&i.stream)?;
+                let consumer = consumer(&i.stream, &i.request.consumer_name);
                 let consumer = Consumer::new(consumer, ConsumerStatus::Creating);
-                self.reply(&register_stream_consumer::Output { consumer })
+                self.reply(&RegisterStreamConsumerOutput { consumer })
             }
-            GetResourcePolicy => {
-                self.decode::<get_resource_policy::Input>()?;
-                self.reply(&get_resource_policy::Output::from(None))
+            Operation::GetResourcePolicy => {
+                decode!(self, i: OnResource<GetResourcePolicyInput> => { resource: i.resource });
+                self.reply(&GetResourcePolicyOutput::from(None))
             }
-            ListTagsForResource => {
-                self.decode::<list_tags_for_resource::Input>()?;
-                self.reply(&list_tags_for_resource::Output::from(tags_of_all()))
+            Operation::ListTagsForResource => {
+                decode!(self, i: OnResource<ListTagsForResourceInput> => { resource: i.resource });
+                self.reply(&ListTagsForResourceOutput::from(&tags_of_all()))
             }
+            Operation::ListStreamConsumers => self.list_stream_consumers(),
             _ => self.described_stream(operation),
         }
     }
 
+    /// Operations that describe a stream.
     fn described_stream(&mut self, operation: Operation) -> Answer {
-        use Operation::*;
         match operation {
-            DescribeStream => {
-                let input: describe_stream::Input = self.decode()?;
+            Operation::DescribeStream => {
+                let input: DescribeStream = self.decode()?;
                 let state = state(&input.stream)?;
-                let shards = shards(input.after);
-                self.reply(&describe_stream::Output::new(&input, state, shards))
+                self.reply(&DescribeStreamOutput::new(&input, state, shards(input.after)))
             }
-            DescribeStreamSummary => {
-                let input: describe_stream_summary::Input = self.decode()?;
-                let state = state(&input.stream)?;
-                self.reply(&describe_stream_summary::Output::new(state, 2, 1))
+            Operation::DescribeStreamSummary => {
+                decode!(self, i: OnStream<DescribeStreamSummaryInput> => { stream: i.stream });
+                self.reply(&DescribeStreamSummaryOutput::new(state(&i.stream)?, 2, 1))
             }
-            DisableEnhancedMonitoring => {
-                let input: disable_enhanced_monitoring::Input = self.decode()?;
-                let now = state(&input.stream)?.settings.shard_level_metrics;
-                let then = input.desired(&now);
-                self.reply(&disable_enhanced_monitoring::Output::new(input.stream, now, then))
+            Operation::DisableEnhancedMonitoring => {
+                decode!(self, i: OnStream<DisableEnhancedMonitoringInput> => {
+                    stream: i.stream,
+                    metrics: ShardLevelMetric::expand(&i.request.shard_level_metrics),
+                });
+                let now = state(&i.stream)?.settings.shard_level_metrics;
+                let then = i.request.desired(&now);
+                self.reply(&EnhancedMonitoringOutput::new(i.stream, now, then))
             }
-            EnableEnhancedMonitoring => {
-                let input: enable_enhanced_monitoring::Input = self.decode()?;
-                let now = state(&input.stream)?.settings.shard_level_metrics;
-                let then = input.desired(&now);
-                self.reply(&enable_enhanced_monitoring::Output::new(input.stream, now, then))
+            Operation::EnableEnhancedMonitoring => {
+                decode!(self, i: OnStream<EnableEnhancedMonitoringInput> => {
+                    stream: i.stream,
+                    metrics: ShardLevelMetric::expand(&i.request.shard_level_metrics),
+                });
+                let now = state(&i.stream)?.settings.shard_level_metrics;
+                let then = i.request.desired(&now);
+                self.reply(&EnhancedMonitoringOutput::new(i.stream, now, then))
             }
-            ListShards => self.list_shards(),
-            ListStreamConsumers => {
-                let input: list_stream_consumers::Input = self.decode()?;
-                exists(&input.stream)?;
-                let names = ["one", "two"].into_iter();
-                let names =
-                    names.filter(|name| input.page.after().is_none_or(|after| **name > **after));
-                let consumers = names.map(|name| consumer(&input.stream, name));
-                let consumers = consumers.map(|one| Consumer::new(one, ConsumerStatus::Active));
-                self.reply(&list_stream_consumers::Output::new(
-                    &input.page,
-                    consumers,
-                    NOW_MS,
-                )?)
+            Operation::ListTagsForStream => {
+                decode!(self, i: OnStream<ListTagsForStreamInput> => {
+                    stream: i.stream,
+                    after: i.request.exclusive_start_tag_key,
+                    limit: i.request.limit.unwrap(),
+                });
+                exists(&i.stream)?;
+                self.reply(&ListTagsForStreamOutput::new(&i.request, &tags_of_all()))
             }
-            ListStreams => self.list_streams(),
-            ListTagsForStream => {
-                let input: list_tags_for_stream::Input = self.decode()?;
-                exists(&input.stream)?;
-                self.reply(&list_tags_for_stream::Output::new(&input, &tags_of_all()))
+            Operation::UpdateShardCount => {
+                decode!(self, i: OnStream<UpdateShardCountInput> => {
+                    stream: i.stream,
+                    target: i.request.target_shard_count,
+                });
+                exists(&i.stream)?;
+                i.request.check_target(2)?;
+                self.reply(&UpdateShardCountOutput::new(i, 2))
             }
-            UpdateShardCount => {
-                let input: update_shard_count::Input = self.decode()?;
-                exists(&input.stream)?;
-                input.check_target(2)?;
-                self.reply(&update_shard_count::Output::new(input, 2))
-            }
-            UpdateStreamWarmThroughput => {
-                let input: update_stream_warm_throughput::Input = self.decode()?;
-                exists(&input.stream)?;
-                self.reply(&update_stream_warm_throughput::Output::from(input))
+            Operation::UpdateStreamWarmThroughput => {
+                decode!(self, i: OnStream<UpdateStreamWarmThroughputInput> => {
+                    stream: i.stream,
+                    mibps: i.request.warm_throughput_mi_bps,
+                });
+                exists(&i.stream)?;
+                self.reply(&UpdateStreamWarmThroughputOutput::from(i))
             }
             other => panic!("{other:?} is served elsewhere"),
         }
     }
 
+    fn list_stream_consumers(&mut self) -> Answer {
+        let input: ListStreamConsumers = self.decode()?;
+        exists(&input.stream)?;
+        let names = ["one", "two"].into_iter();
+        let names = names.filter(|name| input.page.after().is_none_or(|after| **name > **after));
+        let consumers = names.map(|name| consumer(&input.stream, name));
+        let consumers = consumers.map(|one| Consumer::new(one, ConsumerStatus::Active));
+        self.reply(&ListStreamConsumersOutput::new(&input.page, consumers, NOW_MS)?)
+    }
+
     fn list_streams(&mut self) -> Answer {
-        let input: list_streams::Input = self.decode()?;
+        let input: ListStreams = self.decode()?;
         let names = ["clicks", "orders"].map(|name| StreamName::parse(name).unwrap());
         let names = names.into_iter().filter(|name| Some(name) > input.page.after());
         let caller = self.call.caller.clone();
@@ -198,11 +299,11 @@ impl Server {
             let mode = state.settings.mode;
             StreamSummary::new(state.stream, state.status, mode, state.created)
         });
-        self.reply(&list_streams::Output::new(&input.page, streams, NOW_MS)?)
+        self.reply(&ListStreamsOutput::new(&input.page, streams, NOW_MS)?)
     }
 
     fn list_shards(&mut self) -> Answer {
-        let input: list_shards::Input = self.decode()?;
+        let input: ListShards = self.decode()?;
         exists(&input.stream)?;
         input.check_created(CREATED_MS)?;
         let listed = shards(input.after).filter(|shard| {
@@ -213,11 +314,11 @@ impl Server {
             let has = |filter: ShardFilter| filter.has(shard.shard_id, opening, CREATED_MS);
             input.filter.is_none_or(has)
         });
-        self.reply(&list_shards::Output::new(&input, listed, NOW_MS)?)
+        self.reply(&ListShardsOutput::new(&input, listed, NOW_MS)?)
     }
 
     fn get_shard_iterator(&mut self) -> Answer {
-        let input: get_shard_iterator::Input = self.decode()?;
+        let input: GetShardIterator = self.decode()?;
         exists(&input.stream)?;
         input.position.check_time(NOW_MS)?;
         if input.shard.0 > 2 {
@@ -231,30 +332,31 @@ impl Server {
             since_ms: 0,
             issued_ms: NOW_MS,
         };
-        self.reply(&get_shard_iterator::Output::from(&iterator))
+        let shard_iterator = Some(iterator.encode());
+        self.reply(&GetShardIteratorOutput { shard_iterator })
     }
 
     fn get_records(&mut self) -> Answer {
-        let input: get_records::Input = self.decode()?;
+        let input: GetRecords = self.decode()?;
         input.iterator.check_age(NOW_MS)?;
         if input.iterator.shard == 0 {
-            return self.reply(&get_records::Output::end(vec![child()]));
+            return self.reply(&GetRecordsOutput::end(vec![child()]));
         }
         let next = ShardIterator {
             from: 1,
             ..input.iterator
         };
-        self.reply(&get_records::Output::new(vec![record()], &next, 0))
+        self.reply(&GetRecordsOutput::new(vec![record()], &next, 0))
     }
 
     fn put_record(&mut self) -> Answer {
-        let input: put_record::Input = self.decode()?;
+        let input: PutRecord = self.decode()?;
         exists(&input.stream)?;
         input.check_order(NOW_MS)?;
         if input.dry_run {
             return Err(errors::dry_run());
         }
-        self.reply(&put_record::Output {
+        self.reply(&PutRecordOutput {
             shard_id: ShardId(1),
             sequence_number: number(1),
             encryption_type: None,
@@ -262,7 +364,7 @@ impl Server {
     }
 
     fn put_records(&mut self) -> Answer {
-        let input: put_records::Input = self.decode()?;
+        let input: PutRecords = self.decode()?;
         exists(&input.stream)?;
         let outcomes = (1..).zip(&input.records).map(|(index, record)| {
             if record.hash_key == Some(HashKey::MAX) {
@@ -273,23 +375,21 @@ impl Server {
                 shard_id: ShardId(1),
             }
         });
-        self.reply(&put_records::Output::new(outcomes.collect(), None))
+        self.reply(&PutRecordsOutput::new(outcomes.collect(), None))
     }
 
     fn subscribe_to_shard(&mut self) -> Answer {
-        let input: subscribe_to_shard::Input = self.decode()?;
+        let input: SubscribeToShard = self.decode()?;
         exists(&input.consumer.stream)?;
         let event = Event::from(SubscribeToShardEvent {
             records: vec![record()],
             continuation_sequence_number: Some(record().sequence_number),
             millis_behind_latest: 0,
-            child_shards: Vec::new(),
+            child_shards: None,
         });
         let end = errors::subscription_in_use(&input.consumer, input.shard);
         let events = stream::iter([Ok(event), Err(end)]);
-        Ok(self
-            .call
-            .stream(&subscribe_to_shard::Output {}, events, REQUEST_ID))
+        Ok(self.call.stream(&SubscribeToShardOutput {}, events, REQUEST_ID))
     }
 }
 
@@ -364,9 +464,9 @@ fn number(index: u64) -> SequenceNumber {
 fn record() -> Record {
     Record {
         sequence_number: number(0),
-        approximate_arrival_timestamp: Timestamp::from_millis(NOW_MS + 7).unwrap(),
-        data: Blob(Bytes::from_static(b"\xf3\x89\x9a\xc2")),
-        partition_key: "Zürich".to_owned(),
+        approximate_arrival_timestamp: Timestamp::from_millis(NOW_MS + 7),
+        data: RecordData(Bytes::from_static(b"\xf3\x89\x9a\xc2")),
+        partition_key: Some("Zürich".to_owned()),
         encryption_type: None,
     }
 }
@@ -393,12 +493,10 @@ fn tags_of_all() -> Tags {
     tags.map(|(key, value)| (key.to_owned(), value.to_owned())).into()
 }
 
-fn settings_of_account(status: CommitmentStatus) -> AccountSettings {
-    AccountSettings {
-        minimum_throughput_billing_commitment: Commitment {
-            status,
-            started_at: None,
-            ended_at: None,
-        },
-    }
+fn commitment(status: CommitmentStatus) -> Option<Commitment> {
+    Some(Commitment {
+        status,
+        started_at: None,
+        ended_at: None,
+    })
 }

@@ -18,13 +18,22 @@ use api::sqs::receive_message::Delivered;
 use api::sqs::sequence_number::SequenceNumber;
 use api::sqs::tags::{TAGS_MAX, Tags};
 use api::sqs::{self, Done, dead_letters, errors};
-use api::sts::{self, get_caller_identity};
+use api::sts::{self, GetCallerIdentityInput, GetCallerIdentityOutput};
 use api::types::{AccountId, MessageId};
 use bytes::Bytes;
 use http::Response;
 use http::request::Parts;
 use serde::Serialize;
 use std::fmt::Debug;
+
+/// Decodes an input that holds a generated request, and records these of its values. The
+/// transcripts thus depend on no name or member of a model that an update could change.
+macro_rules! decode {
+    ($server:ident, $input:ident: $type:ty => { $($name:ident: $value:expr),* $(,)? }) => {
+        let $input: $type = $server.call.decode()?;
+        $server.record(&[$(format!("{}: {:?}", stringify!($name), $value)),*]);
+    };
+}
 
 mod dynamodb;
 mod kinesis;
@@ -105,8 +114,8 @@ impl Server {
                 self.reply(&cloudwatch::Done {})
             }
             services::Operation::Sts(sts::Operation::GetCallerIdentity) => {
-                let _: get_caller_identity::Input = self.decode()?;
-                self.reply(&get_caller_identity::Output::from(&self.call.caller))
+                decode!(self, _input: GetCallerIdentityInput => {});
+                self.reply(&GetCallerIdentityOutput::from(&self.call.caller))
             }
             #[allow(unreachable_patterns, reason = "tests may have another service")]
             other => panic!("{} is another test's", other.spec().name),
@@ -200,8 +209,18 @@ impl Server {
 
     fn decode<I: Input + Debug>(&mut self) -> Result<I, ApiError> {
         let input = self.call.decode::<I>()?;
-        self.decoded.push(format!("{input:?}"));
+        // Transcripts call every input `Input`, whatever the name of its type is.
+        let shown = format!("{input:?}");
+        let fields = shown.trim_start_matches(char::is_alphanumeric);
+        self.decoded.push(format!("Input{fields}"));
         Ok(input)
+    }
+
+    fn record(&mut self, fields: &[String]) {
+        self.decoded.push(match fields {
+            [] => "Input".to_owned(),
+            _ => format!("Input {{ {} }}", fields.join(", ")),
+        });
     }
 
     fn reply<T: Serialize>(&self, output: &T) -> Answer {

@@ -1,6 +1,6 @@
 //! AWS STS: a caller learns who it is.
 
-use api_sts::get_caller_identity;
+use api_sts::{GetCallerIdentityInput, GetCallerIdentityOutput};
 use api_wire::error::ApiError;
 use node_core::service::{Context, Service};
 
@@ -9,14 +9,13 @@ pub struct Sts;
 
 impl Service for Sts {}
 
-node_core::handlers! {
+api_sts::with_handlers!(node_core::handlers! {
     Sts serves api_sts;
-    GetCallerIdentity => get_caller_identity,
-}
+});
 
 async fn get_caller_identity(
     context: &Context<'_, Sts>,
-    _: get_caller_identity::Input,
-) -> Result<get_caller_identity::Output, ApiError> {
+    _: GetCallerIdentityInput,
+) -> Result<GetCallerIdentityOutput, ApiError> {
     Ok((&context.call.caller).into())
 }

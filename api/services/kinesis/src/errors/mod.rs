@@ -1,12 +1,11 @@
-//! Kinesis's own errors: a row for each, and a constructor with AWS's wording for each way it comes
-//! about.
+//! Kinesis's errors: the generated rows, and a constructor with AWS's message for each cause.
 //!
 //! Recorded error messages of AWS are copied exactly, with their punctuation. Where there is no
 //! recording, the message is ours.
 
 use std::fmt::Display;
 
-use api_wire::error::{ApiError, ErrorSpec, specs};
+use api_wire::error::ApiError;
 
 mod consumers;
 mod reading;
@@ -17,6 +16,7 @@ mod shards;
 mod streams;
 mod tags;
 
+pub use crate::generated::specs::*;
 pub use consumers::*;
 pub use reading::*;
 pub use records::*;
@@ -25,32 +25,6 @@ pub use scaling::*;
 pub use shards::*;
 pub use streams::*;
 pub(super) use tags::*;
-
-specs! {
-    /// The call would have worked. Only calls that are a test get this.
-    DRY_RUN_OPERATION = ErrorSpec::sender("DryRunOperationException");
-    /// A shard iterator is too old.
-    EXPIRED_ITERATOR = ErrorSpec::sender("ExpiredIteratorException");
-    /// The token of a list is too old.
-    EXPIRED_NEXT_TOKEN = ErrorSpec::sender("ExpiredNextTokenException");
-    /// A member is wrong in a way that the service's model does not know.
-    INVALID_ARGUMENT = ErrorSpec::sender("InvalidArgumentException");
-    /// There would be too many of something, or there are too many calls.
-    LIMIT_EXCEEDED = ErrorSpec::sender("LimitExceededException");
-    /// More is put to a shard, or read from it, than it allows.
-    PROVISIONED_THROUGHPUT_EXCEEDED = ErrorSpec::sender("ProvisionedThroughputExceededException");
-    /// The resource exists, or is in a state that does not allow the call.
-    RESOURCE_IN_USE = ErrorSpec::sender("ResourceInUseException");
-    /// There is no such stream, shard or consumer.
-    RESOURCE_NOT_FOUND = ErrorSpec::sender("ResourceNotFoundException");
-    /// A member breaks a bound of the model, or the call is for streams of the other mode.
-    VALIDATION = ErrorSpec::sender("ValidationException");
-}
-
-/// [`VALIDATION`] with the text of all violations.
-pub(super) fn validation(message: String) -> ApiError {
-    ApiError::new(&VALIDATION, message)
-}
 
 fn invalid(message: String) -> ApiError {
     ApiError::new(&INVALID_ARGUMENT, message)

@@ -4,11 +4,10 @@ use api_wire::error::ApiError;
 
 use super::streams::named;
 use super::{EXPIRED_ITERATOR, EXPIRED_NEXT_TOKEN, INVALID_ARGUMENT, invalid};
+use crate::generated::{ShardFilterType, ShardIteratorType};
 use crate::java_date::JavaDate;
 use crate::sequence_number::SequenceNumber;
-use crate::shard_filter::FilterType;
 use crate::shard_id::ShardId;
-use crate::starting_position::PositionType;
 use crate::stream_ref::StreamRef;
 
 /// [`INVALID_ARGUMENT`].
@@ -41,16 +40,16 @@ pub(crate) fn expired_next_token(max_ms: u64) -> ApiError {
 }
 
 /// [`INVALID_ARGUMENT`]: the position is a record's, and none is named.
-pub(crate) fn sequence_number_missing(kind: PositionType) -> ApiError {
+pub(crate) fn sequence_number_missing(kind: ShardIteratorType) -> ApiError {
     position_mismatch(kind, "no StartingSequenceNumber")
 }
 
 /// [`INVALID_ARGUMENT`]: the position is no record's, and one is named.
-pub(crate) fn sequence_number_unwanted(kind: PositionType) -> ApiError {
+pub(crate) fn sequence_number_unwanted(kind: ShardIteratorType) -> ApiError {
     position_mismatch(kind, "also a StartingSequenceNumber")
 }
 
-fn position_mismatch(kind: PositionType, what: &str) -> ApiError {
+fn position_mismatch(kind: ShardIteratorType, what: &str) -> ApiError {
     invalid(format!(
         "Must either specify (1) AT_SEQUENCE_NUMBER or AFTER_SEQUENCE_NUMBER and \
          StartingSequenceNumber or (2) TRIM_HORIZON or LATEST and no StartingSequenceNumber. \
@@ -121,9 +120,9 @@ pub(crate) fn number_of_other_shard(other: ShardId, shard: ShardId) -> ApiError 
 }
 
 /// [`INVALID_ARGUMENT`]: a filter of shards lacks what its type needs.
-pub(crate) fn incomplete_shard_filter(kind: FilterType) -> ApiError {
+pub(crate) fn incomplete_shard_filter(kind: ShardFilterType) -> ApiError {
     let member = match kind {
-        FilterType::AfterShardId => "ShardId",
+        ShardFilterType::AfterShardId => "ShardId",
         _ => "Timestamp",
     };
     invalid(format!(

@@ -5,9 +5,8 @@ use api_wire::error::ApiError;
 use super::{
     INVALID_ARGUMENT, LIMIT_EXCEEDED, RESOURCE_IN_USE, RESOURCE_NOT_FOUND, VALIDATION, invalid,
 };
-use crate::shape::StreamStatus;
+use crate::generated::{StreamMode, StreamStatus};
 use crate::stream_ref::StreamRef;
-use crate::stream_settings::StreamMode;
 
 /// The stream as messages name it.
 pub(super) fn named(stream: &StreamRef) -> String {

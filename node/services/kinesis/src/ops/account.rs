@@ -1,8 +1,9 @@
 //! What an account may have, and what it has set for all its streams of a region.
 
 use api_kinesis::{
-    Commitment, CommitmentStatus, describe_account_settings, describe_limits,
-    update_account_settings,
+    Commitment, CommitmentStatus, DescribeAccountSettingsInput, DescribeAccountSettingsOutput,
+    DescribeLimitsInput, DescribeLimitsOutput, UpdateAccountSettingsInput,
+    UpdateAccountSettingsOutput,
 };
 use api_wire::timestamp::Timestamp;
 use node_core::service::client::unexpected_reply;
@@ -18,15 +19,16 @@ use crate::ops::Context;
 const STARTED: &str = "CommitmentStartedMs";
 const ENDED: &str = "CommitmentEndedMs";
 
-pub(super) async fn limits(
+pub(super) async fn describe_limits(
     context: &Context<'_>,
-    _: describe_limits::Input,
-) -> Result<describe_limits::Output> {
+    _: DescribeLimitsInput,
+) -> Result<DescribeLimitsOutput> {
     context.catch_up().await?;
     let first = own_key(context, ResourceType::Stream);
-    let used = |quota| context.backend.catalog.read(|c| c.used(&first, quota)) as usize;
-    let limit = |quota| context.backend.limits.quotas.limit(quota) as usize;
-    Ok(describe_limits::Output {
+    let count = |count: u64| u32::try_from(count).unwrap_or(u32::MAX);
+    let used = |quota| count(context.backend.catalog.read(|c| c.used(&first, quota)));
+    let limit = |quota| count(context.backend.limits.quotas.limit(quota));
+    Ok(DescribeLimitsOutput {
         shard_limit: limit(Quota::Shards),
         open_shard_count: used(Quota::Shards),
         on_demand_stream_count: used(Quota::OnDemandStreams),
@@ -34,10 +36,17 @@ pub(super) async fn limits(
     })
 }
 
-pub(super) async fn settings(
+pub(super) async fn describe_account_settings(
     context: &Context<'_>,
-    _: describe_account_settings::Input,
-) -> Result<describe_account_settings::Output> {
+    _: DescribeAccountSettingsInput,
+) -> Result<DescribeAccountSettingsOutput> {
+    Ok(DescribeAccountSettingsOutput {
+        minimum_throughput_billing_commitment: Some(commitment(context).await?),
+    })
+}
+
+/// The commitment of the caller's account, as it is now.
+pub(super) async fn commitment(context: &Context<'_>) -> Result<Commitment> {
     context.catch_up().await?;
     let key = own_key(context, ResourceType::StreamAccount);
     let time = |name: &str| {
@@ -51,20 +60,17 @@ pub(super) async fn settings(
         true => CommitmentStatus::Enabled,
         false => CommitmentStatus::Disabled,
     };
-    let commitment = Commitment {
+    Ok(Commitment {
         status,
         started_at,
         ended_at,
-    };
-    Ok(describe_account_settings::Output {
-        minimum_throughput_billing_commitment: commitment,
     })
 }
 
-pub(super) async fn set(
+pub(super) async fn update_account_settings(
     context: &Context<'_>,
-    input: update_account_settings::Input,
-) -> Result<update_account_settings::Output> {
+    input: UpdateAccountSettingsInput,
+) -> Result<UpdateAccountSettingsOutput> {
     let key = own_key(context, ResourceType::StreamAccount);
     let create = CatalogOp::CreateResource(CreateResource {
         key: Some(key.clone()),
@@ -73,7 +79,7 @@ pub(super) async fn set(
     let first = fresh_invocation(&context.backend.env);
     context.catalog_answer_to(first, create).await?;
     let now = context.backend.catalog.time().0.to_string();
-    let changes = match input.commitment {
+    let changes = match input.minimum_throughput_billing_commitment.status {
         CommitmentStatus::Enabled => [(STARTED, now), (ENDED, String::new())],
         CommitmentStatus::Disabled => [(STARTED, String::new()), (ENDED, now)],
     };
@@ -84,7 +90,9 @@ pub(super) async fn set(
         version: 0,
     });
     match context.catalog_answer(set).await? {
-        CatalogAnswer::Resource(_) => settings(context, describe_account_settings::Input {}).await,
+        CatalogAnswer::Resource(_) => Ok(UpdateAccountSettingsOutput {
+            minimum_throughput_billing_commitment: Some(commitment(context).await?),
+        }),
         other => Err(unexpected_reply(&other)),
     }
 }

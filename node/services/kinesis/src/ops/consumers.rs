@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use api_kinesis::shape::{Consumer, ConsumerStatus};
 use api_kinesis::{
-    CommitmentStatus, ConsumerId, ConsumerRef, Done, StreamMode, StreamRef,
-    deregister_stream_consumer, describe_account_settings, describe_stream_consumer, errors,
-    list_stream_consumers, register_stream_consumer,
+    CommitmentStatus, Consumer, ConsumerId, ConsumerRef, ConsumerStatus,
+    DeregisterStreamConsumerInput, DescribeStreamConsumerInput, DescribeStreamConsumerOutput, Done,
+    ListStreamConsumers, ListStreamConsumersOutput, OnConsumer, OnStream,
+    RegisterStreamConsumerInput, RegisterStreamConsumerOutput, StreamMode, StreamRef, errors,
 };
 use raft::command::catalog::ConsumerRecord;
 
@@ -20,13 +20,13 @@ const CONSUMERS_MAX: usize = 20;
 /// The same for a stream on demand whose account has a commitment: "On-demand Advantage".
 const ADVANTAGE_CONSUMERS_MAX: usize = 50;
 
-pub(super) async fn register(
+pub(super) async fn register_stream_consumer(
     context: &Context<'_>,
-    input: register_stream_consumer::Input,
-) -> Result<register_stream_consumer::Output> {
-    let register_stream_consumer::Input { stream, name, tags } = input;
-    let account = account::settings(context, describe_account_settings::Input {}).await?;
-    let commitment = account.minimum_throughput_billing_commitment.status;
+    input: OnStream<RegisterStreamConsumerInput>,
+) -> Result<RegisterStreamConsumerOutput> {
+    let OnStream { stream, request } = input;
+    let (name, tags) = (request.consumer_name, request.tags.unwrap_or_default());
+    let commitment = account::commitment(context).await?.status;
     let work_out = |view: &StreamView, now: raft::types::Millis| {
         let mut content = view.content().clone();
         let place = content
@@ -60,14 +60,14 @@ pub(super) async fn register(
         name: name.clone(),
     };
     let consumer = find(&view, &named)?;
-    Ok(register_stream_consumer::Output {
+    Ok(RegisterStreamConsumerOutput {
         consumer: Consumer::new(consumer, ConsumerStatus::Active),
     })
 }
 
-pub(super) async fn deregister(
+pub(super) async fn deregister_stream_consumer(
     context: &Context<'_>,
-    input: deregister_stream_consumer::Input,
+    input: OnConsumer<DeregisterStreamConsumerInput>,
 ) -> Result<Done> {
     let id = input.consumer.id;
     let view = current_stream(context, id.stream()).await?;
@@ -100,23 +100,23 @@ pub(super) async fn until_arns_are_spent(context: &Context<'_>, view: &StreamVie
     }
 }
 
-pub(super) async fn describe(
+pub(super) async fn describe_stream_consumer(
     context: &Context<'_>,
-    input: describe_stream_consumer::Input,
-) -> Result<describe_stream_consumer::Output> {
+    input: OnConsumer<DescribeStreamConsumerInput>,
+) -> Result<DescribeStreamConsumerOutput> {
     let id = input.consumer.id;
     let view = current_stream(context, id.stream()).await?;
     let consumer = find(&view, &id)?;
-    Ok(describe_stream_consumer::Output::new(
+    Ok(DescribeStreamConsumerOutput::new(
         consumer,
         ConsumerStatus::Active,
     ))
 }
 
-pub(super) async fn list(
+pub(super) async fn list_stream_consumers(
     context: &Context<'_>,
-    input: list_stream_consumers::Input,
-) -> Result<list_stream_consumers::Output> {
+    input: ListStreamConsumers,
+) -> Result<ListStreamConsumersOutput> {
     let view = current_stream(context, &input.stream).await?;
     input.check_created(view.record.created_ms)?;
     let after = input.page.after();
@@ -125,7 +125,7 @@ pub(super) async fn list(
     let consumers = consumers
         .map(|consumer| Consumer::new(reference(&input.stream, consumer), ConsumerStatus::Active));
     let now = context.backend.catalog.time();
-    list_stream_consumers::Output::new(&input.page, consumers, now.0)
+    ListStreamConsumersOutput::new(&input.page, consumers, now.0)
 }
 
 /// The consumer that a request means.

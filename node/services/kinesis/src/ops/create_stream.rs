@@ -1,7 +1,6 @@
 //! `CreateStream`.
 
-use api_kinesis::create_stream::Input;
-use api_kinesis::{Done, errors};
+use api_kinesis::{CreateStream, Done, errors};
 use node_core::service::create::create_once_free;
 use raft::command::catalog::CreateResource;
 
@@ -14,8 +13,8 @@ use crate::view::stream_key;
 /// exists.
 const MADE_BY: &str = "MadeBy";
 
-pub(super) async fn create(context: &Context<'_>, input: Input) -> Result<Done> {
-    let Input {
+pub(super) async fn create_stream(context: &Context<'_>, input: CreateStream) -> Result<Done> {
+    let CreateStream {
         stream,
         shards,
         settings,

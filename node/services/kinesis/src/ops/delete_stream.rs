@@ -1,7 +1,6 @@
 //! `DeleteStream`.
 
-use api_kinesis::delete_stream::Input;
-use api_kinesis::{Done, errors};
+use api_kinesis::{DeleteStreamInput, Done, OnStream, errors};
 use node_core::service::client::unexpected_reply;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason};
 
@@ -10,10 +9,14 @@ use super::{Result, current_stream};
 use crate::ops::Context;
 use crate::view::{StreamViewExt, stream_key};
 
-pub(super) async fn delete(context: &Context<'_>, input: Input) -> Result<Done> {
-    let stream = input.stream;
+pub(super) async fn delete_stream(
+    context: &Context<'_>,
+    input: OnStream<DeleteStreamInput>,
+) -> Result<Done> {
+    let OnStream { stream, request } = input;
+    let is_enforced = request.enforce_consumer_deletion.unwrap_or(false);
     match current_stream(context, &stream).await {
-        Ok(view) if input.enforce_consumer_deletion => until_arns_are_spent(context, &view).await,
+        Ok(view) if is_enforced => until_arns_are_spent(context, &view).await,
         Ok(view) if view.content().consumers.is_empty() => {}
         Ok(_) => return Err(errors::stream_has_consumers(&stream)),
         // The call may be a retry. The catalog remembers its first answer.

@@ -1,9 +1,10 @@
 //! What exists: streams and their shards.
 
-use api_kinesis::shape::{self, SequenceNumberRange, StreamState, StreamStatus, StreamSummary};
 use api_kinesis::{
-    SequenceNumber, ShardId, StreamName, StreamRef, StreamSettings, describe_stream,
-    describe_stream_summary, list_shards, list_streams,
+    DescribeStream, DescribeStreamOutput, DescribeStreamSummaryInput, DescribeStreamSummaryOutput,
+    ListShards, ListShardsOutput, ListStreams, ListStreamsOutput, OnStream, SequenceNumber,
+    SequenceNumberRange, Shard, ShardId, StreamName, StreamRef, StreamSettings, StreamState,
+    StreamStatus, StreamSummary,
 };
 use api_wire::timestamp::Timestamp;
 use raft::command::catalog::{ResourceKey, ResourceType, ShardRecord};
@@ -14,25 +15,25 @@ use crate::ops::Context;
 use crate::streams;
 use crate::view::{StreamView, StreamViewExt, range_of};
 
-pub(super) async fn stream(
+pub(super) async fn describe_stream(
     context: &Context<'_>,
-    input: describe_stream::Input,
-) -> Result<describe_stream::Output> {
+    input: DescribeStream,
+) -> Result<DescribeStreamOutput> {
     let view = current_stream(context, &input.stream).await?;
     let state = state(&view, &input.stream);
     let now = context.backend.catalog.time();
     let shards = shards(&view, input.after, now).map(|shard| shown(&view, shard));
-    Ok(describe_stream::Output::new(&input, state, shards))
+    Ok(DescribeStreamOutput::new(&input, state, shards))
 }
 
-pub(super) async fn summary(
+pub(super) async fn describe_stream_summary(
     context: &Context<'_>,
-    input: describe_stream_summary::Input,
-) -> Result<describe_stream_summary::Output> {
+    input: OnStream<DescribeStreamSummaryInput>,
+) -> Result<DescribeStreamSummaryOutput> {
     let view = current_stream(context, &input.stream).await?;
     let consumers = view.content().consumers.len();
     let state = state(&view, &input.stream);
-    Ok(describe_stream_summary::Output::new(
+    Ok(DescribeStreamSummaryOutput::new(
         state,
         open_shards(&view).count(),
         consumers,
@@ -41,8 +42,8 @@ pub(super) async fn summary(
 
 pub(super) async fn list_shards(
     context: &Context<'_>,
-    input: list_shards::Input,
-) -> Result<list_shards::Output> {
+    input: ListShards,
+) -> Result<ListShardsOutput> {
     let view = current_stream(context, &input.stream).await?;
     input.check_created(view.record.created_ms)?;
     let now = context.backend.catalog.time();
@@ -56,13 +57,13 @@ pub(super) async fn list_shards(
     };
     let shards = shards(&view, input.after, now).filter(is_listed);
     let shards = shards.map(|shard| shown(&view, shard));
-    list_shards::Output::new(&input, shards, now.0)
+    ListShardsOutput::new(&input, shards, now.0)
 }
 
 pub(super) async fn list_streams(
     context: &Context<'_>,
-    input: list_streams::Input,
-) -> Result<list_streams::Output> {
+    input: ListStreams,
+) -> Result<ListStreamsOutput> {
     context.catch_up().await?;
     let caller = &context.call.caller;
     let first = ResourceKey {
@@ -89,7 +90,7 @@ pub(super) async fn list_streams(
                 created,
             ))
         });
-        list_streams::Output::new(&input.page, streams, now.0)
+        ListStreamsOutput::new(&input.page, streams, now.0)
     })
 }
 
@@ -131,12 +132,12 @@ fn shards(
     })
 }
 
-fn shown(view: &StreamView, shard: &ShardRecord) -> shape::Shard {
+fn shown(view: &StreamView, shard: &ShardRecord) -> Shard {
     let id = ShardId(shard.number);
     let mut parents = shard.parents.iter().copied().map(ShardId);
     let ending = (!streams::is_open(view.content(), shard))
         .then(|| SequenceNumber::last(id, shard.born_seconds, shard.closed_ms / 1000));
-    shape::Shard {
+    Shard {
         shard_id: id,
         parent_shard_id: parents.next(),
         adjacent_parent_shard_id: parents.next(),

@@ -1,4 +1,4 @@
-//! The operations: the list of their handlers, and what those share.
+//! The operations: one handler for each, with its name, and what the handlers share.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -28,52 +28,26 @@ mod settings;
 mod subscribe;
 mod tags;
 
+// `with_handlers!` finds each handler by the name of its operation.
+use account::*;
+use consumers::*;
+use create_stream::*;
+use delete_stream::*;
+use describe::*;
+use put::*;
+use reading::*;
+use resharding::*;
+use retention::*;
+use settings::*;
+use subscribe::*;
+use tags::*;
+
 type Context<'a> = node_core::service::Context<'a, Kinesis>;
 type Result<T> = std::result::Result<T, ApiError>;
 
-node_core::handlers! {
+api_kinesis::with_handlers!(node_core::handlers! {
     Kinesis serves api_kinesis;
-    AddTagsToStream => tags::add,
-    CreateStream => create_stream::create,
-    DecreaseStreamRetentionPeriod => retention::keep_shorter,
-    DeleteResourcePolicy => tags::delete_policy,
-    DeleteStream => delete_stream::delete,
-    DeregisterStreamConsumer => consumers::deregister,
-    DescribeAccountSettings => account::settings,
-    DescribeLimits => account::limits,
-    DescribeStream => describe::stream,
-    DescribeStreamConsumer => consumers::describe,
-    DescribeStreamSummary => describe::summary,
-    DisableEnhancedMonitoring => settings::monitor_less,
-    EnableEnhancedMonitoring => settings::monitor_more,
-    GetRecords => reading::records,
-    GetResourcePolicy => tags::policy,
-    GetShardIterator => reading::iterator,
-    IncreaseStreamRetentionPeriod => retention::keep_longer,
-    ListShards => describe::list_shards,
-    ListStreamConsumers => consumers::list,
-    ListStreams => describe::list_streams,
-    ListTagsForResource => tags::list_of_resource,
-    ListTagsForStream => tags::list,
-    MergeShards => resharding::merge,
-    PutRecord => put::one,
-    PutRecords => put::many,
-    PutResourcePolicy => tags::put_policy,
-    RegisterStreamConsumer => consumers::register,
-    RemoveTagsFromStream => tags::remove,
-    SplitShard => resharding::split,
-    StartStreamEncryption => settings::encrypt,
-    StopStreamEncryption => settings::do_not_encrypt,
-    SubscribeToShard => subscribe::subscribe,
-    TagResource => tags::tag,
-    UntagResource => tags::untag,
-    UpdateAccountSettings => account::set,
-    UpdateMaxRecordSize => settings::max_record_size,
-    UpdateShardCount => resharding::scale,
-    UpdateStreamMode => settings::mode,
-    UpdateStreamRecordDistributionStrategy => settings::distribution,
-    UpdateStreamWarmThroughput => settings::warm_throughput,
-}
+});
 
 /// Only active streams can be changed.
 fn check_active(view: &StreamView, stream: &StreamRef) -> Result<()> {

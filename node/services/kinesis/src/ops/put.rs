@@ -7,10 +7,9 @@
 
 use std::sync::Arc;
 
-use api_kinesis::put_records::{self, Outcome};
 use api_kinesis::{
-    EncryptionType, Entry, HashKey, RecordDistributionStrategy, ShardId, StreamRef, errors,
-    put_record,
+    EncryptionType, Entry, HashKey, Outcome, PutRecord, PutRecordOutput, PutRecords,
+    PutRecordsOutput, RecordDistributionStrategy, ShardId, StreamRef, errors,
 };
 use api_wire::error;
 use api_wire::sigv4::signed_at;
@@ -18,7 +17,7 @@ use futures::future::join_all;
 use node_core::routing::catalog::Partition;
 use node_core::service::client::unexpected_reply;
 use raft::command::catalog::ShardRecord;
-use raft::command::shard::{Placed, PutRecords, Recall, RecordEntry, ShardAnswer, ShardOp};
+use raft::command::shard::{self as pb, Placed, Recall, RecordEntry, ShardAnswer, ShardOp};
 use raft::planted::{Bug, planted};
 use raft::types::Millis;
 use tokio::time::Instant;
@@ -35,10 +34,7 @@ const REPEATED: Millis = Millis(10 * 60 * 1000);
 /// How far a client's clock may be ahead of the cluster's.
 const CLOCKS_APART: Millis = Millis(5_000);
 
-pub(super) async fn one(
-    context: &Context<'_>,
-    input: put_record::Input,
-) -> Result<put_record::Output> {
+pub(super) async fn put_record(context: &Context<'_>, input: PutRecord) -> Result<PutRecordOutput> {
     input.check_order(context.backend.catalog.time().0)?;
     let view = find_stream(context, &input.stream).await?;
     let encryption_type = encryption(&view);
@@ -48,17 +44,17 @@ pub(super) async fn one(
     }
     let place = call.put(view).await?.pop().ok_or_else(error::internal_failure)?;
     let (shard_id, sequence_number) = place?;
-    Ok(put_record::Output {
+    Ok(PutRecordOutput {
         shard_id,
         sequence_number,
         encryption_type,
     })
 }
 
-pub(super) async fn many(
+pub(super) async fn put_records(
     context: &Context<'_>,
-    input: put_records::Input,
-) -> Result<put_records::Output> {
+    input: PutRecords,
+) -> Result<PutRecordsOutput> {
     let view = find_stream(context, &input.stream).await?;
     let encryption_type = encryption(&view);
     let call = Call::new(context, &input.stream, &view, input.records)?;
@@ -81,7 +77,7 @@ pub(super) async fn many(
         },
         Err(error) => error.into(),
     });
-    Ok(put_records::Output::new(outcomes.collect(), encryption_type))
+    Ok(PutRecordsOutput::new(outcomes.collect(), encryption_type))
 }
 
 fn encryption(view: &StreamView) -> Option<EncryptionType> {
@@ -205,7 +201,7 @@ impl<'a> Call<'a> {
             }
         };
         let entries = records.iter().map(entry).collect();
-        let put = ShardOp::Put(PutRecords { entries });
+        let put = ShardOp::Put(pb::PutRecords { entries });
         let answer = shard_answer(self.context, records[0].partition, put).await;
         if let Ok(Some(ShardAnswer::Placed(placed))) = &answer {
             self.count(view, records[0].shard, records.len(), placed);

@@ -3,13 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_kinesis::shape::{ChildShard, Record};
 use api_kinesis::{
-    EncryptionType, SequenceNumber, ShardId, ShardIterator, StartingPosition, errors, get_records,
-    get_shard_iterator,
+    ChildShard, EncryptionType, GetRecords, GetRecordsOutput, GetShardIterator,
+    GetShardIteratorOutput, Record, RecordData, SequenceNumber, ShardId, ShardIterator,
+    StartingPosition, StreamRef, errors,
 };
 use api_wire::timestamp::Timestamp;
-use api_wire::types::Blob;
 use node_core::routing::catalog::Partition;
 use node_core::routing::readers;
 use node_core::service::client::unexpected_reply;
@@ -17,7 +16,7 @@ use raft::command::catalog::{ResourceKey, ShardRecord};
 use raft::command::shard::{ReadRecords, Records, ShardAnswer, ShardOp, ShardRefusal, Span};
 use raft::planted::{Bug, planted};
 
-use super::{Result, StreamRef, current_stream, shard_read, stream_with_shard};
+use super::{Result, current_stream, shard_read, stream_with_shard};
 use crate::metrics::Streams;
 use crate::ops::Context;
 use crate::view::{StreamView, StreamViewExt, range_of};
@@ -28,10 +27,10 @@ const BYTES_MAX: u64 = 9 << 20;
 /// How long `GetShardIterator` waits for the catalog before it asks the shard instead.
 const CATALOG_PATIENCE: Duration = Duration::from_secs(1);
 
-pub(super) async fn iterator(
+pub(super) async fn get_shard_iterator(
     context: &Context<'_>,
-    input: get_shard_iterator::Input,
-) -> Result<get_shard_iterator::Output> {
+    input: GetShardIterator,
+) -> Result<GetShardIteratorOutput> {
     let (stream, now_ms) = (input.stream, context.backend.catalog.time().0);
     let view = stream_confirmed(context, &stream, input.shard).await?;
     input.position.check_time(now_ms)?;
@@ -40,21 +39,22 @@ pub(super) async fn iterator(
     if input.dry_run {
         return Err(errors::dry_run());
     }
-    Ok((&ShardIterator {
+    let iterator = ShardIterator {
         stream_created_ms: view.record.created_ms,
         shard: input.shard.0,
         from,
         since_ms,
         issued_ms: now_ms,
         stream,
-    })
-        .into())
+    };
+    let shard_iterator = Some(iterator.encode());
+    Ok(GetShardIteratorOutput { shard_iterator })
 }
 
-pub(super) async fn records(
+pub(super) async fn get_records(
     context: &Context<'_>,
-    input: get_records::Input,
-) -> Result<get_records::Output> {
+    input: GetRecords,
+) -> Result<GetRecordsOutput> {
     let (iterator, now_ms) = (input.iterator, context.backend.catalog.time().0);
     let (stream, id) = (&iterator.stream, ShardId(iterator.shard));
     let mut view = stream_with_shard(context, stream, id).await?;
@@ -72,7 +72,7 @@ pub(super) async fn records(
         return Err(errors::dry_run());
     }
     let Some(partition) = partition else {
-        return Ok(get_records::Output::end(children(&view, shard)));
+        return Ok(GetRecordsOutput::end(children(&view, shard)));
     };
     let question = ReadRecords {
         from: iterator.from,
@@ -98,14 +98,14 @@ pub(super) async fn records(
         // This node may not have heard of its children.
         let view = current_stream(context, stream).await?;
         let (shard, _) = view.shard(iterator.shard).unwrap_or((shard, None));
-        return Ok(get_records::Output::end(children(&view, shard)));
+        return Ok(GetRecordsOutput::end(children(&view, shard)));
     }
     let next = ShardIterator {
         from: next,
         issued_ms: now_ms,
         ..iterator
     };
-    Ok(get_records::Output::new(records, &next, behind))
+    Ok(GetRecordsOutput::new(records, &next, behind))
 }
 
 /// Counts what a reader got.
@@ -143,10 +143,9 @@ pub(super) fn shown(view: &StreamView, shard: &ShardRecord, read: Records) -> Ve
             arrived_seconds: record.arrived_ms / 1000,
             shard: shard.number,
         },
-        approximate_arrival_timestamp: Timestamp::from_millis(record.arrived_ms)
-            .unwrap_or_default(),
-        data: Blob(record.data),
-        partition_key: record.partition_key,
+        approximate_arrival_timestamp: Timestamp::from_millis(record.arrived_ms),
+        data: RecordData(record.data),
+        partition_key: Some(record.partition_key),
         encryption_type,
     });
     records.collect()

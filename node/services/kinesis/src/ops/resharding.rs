@@ -3,8 +3,8 @@
 
 use api_kinesis::scaling::{self, NewShard, Parent};
 use api_kinesis::{
-    Done, HashRange, ShardId, StreamMode, StreamRef, errors, merge_shards, split_shard,
-    update_shard_count,
+    Done, HashRange, MergeShards, OnStream, ShardId, SplitShard, StreamMode, StreamRef,
+    UpdateShardCountInput, UpdateShardCountOutput, errors,
 };
 use raft::command::catalog::{ShardPhase, ShardRecord};
 use raft::types::Millis;
@@ -20,7 +20,7 @@ use crate::view::{StreamView, StreamViewExt, range_of};
 const SCALINGS_MAX: usize = 10;
 const DAY: Millis = Millis(24 * 60 * 60 * 1000);
 
-pub(super) async fn split(context: &Context<'_>, input: split_shard::Input) -> Result<Done> {
+pub(super) async fn split_shard(context: &Context<'_>, input: SplitShard) -> Result<Done> {
     let work_out = |view: &StreamView, now| {
         let shard = changeable(view, &input.stream, input.shard)?;
         let (low, high) = input.split(&range_of(shard))?;
@@ -42,7 +42,7 @@ pub(super) async fn split(context: &Context<'_>, input: split_shard::Input) -> R
         .map(|_| Done {})
 }
 
-pub(super) async fn merge(context: &Context<'_>, input: merge_shards::Input) -> Result<Done> {
+pub(super) async fn merge_shards(context: &Context<'_>, input: MergeShards) -> Result<Done> {
     let work_out = |view: &StreamView, now| {
         let shard = changeable(view, &input.stream, input.shard)?;
         let adjacent = changeable(view, &input.stream, input.adjacent)?;
@@ -59,16 +59,16 @@ pub(super) async fn merge(context: &Context<'_>, input: merge_shards::Input) -> 
         .map(|_| Done {})
 }
 
-pub(super) async fn scale(
+pub(super) async fn update_shard_count(
     context: &Context<'_>,
-    input: update_shard_count::Input,
-) -> Result<update_shard_count::Output> {
+    input: OnStream<UpdateShardCountInput>,
+) -> Result<UpdateShardCountOutput> {
     let stream = &input.stream;
     let before = current_stream(context, stream).await?;
     let work_out = |view: &StreamView, now: Millis| {
         check_changeable(view, stream)?;
         let open: Vec<&ShardRecord> = open_shards(view).collect();
-        input.check_target(open.len())?;
+        input.request.check_target(open.len())?;
         let is_recent = |at: &u64| Millis(*at).after(DAY) > now;
         let mut scaled = view.content().scaled_ms.clone();
         scaled.retain(is_recent);
@@ -78,7 +78,7 @@ pub(super) async fn scale(
         scaled.push(now.0);
         let ranges: Vec<HashRange> = open.iter().map(|shard| range_of(shard)).collect();
         let numbers: Vec<u32> = open.iter().map(|shard| shard.number).collect();
-        let plan = scaling::plan(&ranges, input.target);
+        let plan = scaling::plan(&ranges, input.request.target_shard_count as usize);
         let mut change = replace(view, stream, &numbers, &plan, now)?;
         if let Some(content) = &mut change.content {
             content.scaled_ms = scaled;
@@ -87,7 +87,7 @@ pub(super) async fn scale(
     };
     change_stream(context, stream, work_out).await?;
     let open = open_shards(&before).count();
-    Ok(update_shard_count::Output::new(input, open))
+    Ok(UpdateShardCountOutput::new(input, open))
 }
 
 /// The shards of a provisioned stream can be changed while no others are.

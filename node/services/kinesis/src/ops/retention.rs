@@ -1,8 +1,8 @@
 //! Changes of how long a stream keeps its records.
 
 use api_kinesis::{
-    Done, StreamRef, StreamSettings, decrease_stream_retention_period,
-    increase_stream_retention_period,
+    DecreaseStreamRetentionPeriodInput, Done, IncreaseStreamRetentionPeriodInput, OnStream,
+    StreamRef, StreamSettings,
 };
 use futures::future::join_all;
 use raft::command::shard::ShardOp;
@@ -15,31 +15,30 @@ use crate::view::StreamViewExt;
 /// Shards that are configured at a time. Most of them may have to be woken.
 const AT_ONCE_MAX: usize = 64;
 
-pub(super) async fn keep_longer(
+pub(super) async fn increase_stream_retention_period(
     context: &Context<'_>,
-    input: increase_stream_retention_period::Input,
+    input: OnStream<IncreaseStreamRetentionPeriodInput>,
 ) -> Result<Done> {
     let change = |settings: &mut StreamSettings| {
-        input.check_existing(settings.retention_hours)?;
-        if input.hours > settings.retention_hours {
+        let hours = input.new_hours(settings.retention_hours)?;
+        if hours > settings.retention_hours {
             let now = context.backend.catalog.time();
             let kept_since_ms = (now.0 + 1).saturating_sub(settings.retention_ms());
             settings.kept_since_ms = settings.kept_since_ms.max(kept_since_ms);
         }
-        settings.retention_hours = input.hours;
+        settings.retention_hours = hours;
         Ok(())
     };
     change_settings(context, &input.stream, change).await?;
     configure_shards(context, &input.stream).await
 }
 
-pub(super) async fn keep_shorter(
+pub(super) async fn decrease_stream_retention_period(
     context: &Context<'_>,
-    input: decrease_stream_retention_period::Input,
+    input: OnStream<DecreaseStreamRetentionPeriodInput>,
 ) -> Result<Done> {
     let change = |settings: &mut StreamSettings| {
-        input.check_existing(settings.retention_hours)?;
-        settings.retention_hours = input.hours;
+        settings.retention_hours = input.new_hours(settings.retention_hours)?;
         Ok(())
     };
     change_settings(context, &input.stream, change).await?;

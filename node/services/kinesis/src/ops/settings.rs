@@ -1,10 +1,12 @@
 //! Changes of a stream's settings.
 
 use api_kinesis::{
-    Done, EncryptionType, ShardLevelMetric, StreamMode, StreamRef, StreamSettings,
-    disable_enhanced_monitoring, enable_enhanced_monitoring, errors, start_stream_encryption,
-    stop_stream_encryption, update_max_record_size, update_stream_mode,
-    update_stream_record_distribution_strategy, update_stream_warm_throughput,
+    DisableEnhancedMonitoringInput, DisableEnhancedMonitoringOutput, Done,
+    EnableEnhancedMonitoringInput, EnableEnhancedMonitoringOutput, EncryptionType, OnStream,
+    ShardLevelMetric, StartStreamEncryptionInput, StopStreamEncryptionInput, StreamMode, StreamRef,
+    StreamSettings, UpdateMaxRecordSizeInput, UpdateStreamModeInput,
+    UpdateStreamRecordDistributionStrategyInput, UpdateStreamWarmThroughputInput,
+    UpdateStreamWarmThroughputOutput, errors,
 };
 use raft::types::Millis;
 
@@ -35,31 +37,35 @@ pub(super) async fn change_settings(
     change_stream(context, stream, work_out).await.map(|_| Done {})
 }
 
-pub(super) async fn max_record_size(
+pub(super) async fn update_max_record_size(
     context: &Context<'_>,
-    input: update_max_record_size::Input,
+    input: OnStream<UpdateMaxRecordSizeInput>,
 ) -> Result<Done> {
     let change = |settings: &mut StreamSettings| {
-        settings.max_record_size_kib = input.max_record_size_kib;
+        settings.max_record_size_kib = input.request.max_record_size_in_ki_b;
         Ok(())
     };
     change_settings(context, &input.stream, change).await
 }
 
-pub(super) async fn mode(context: &Context<'_>, input: update_stream_mode::Input) -> Result<Done> {
-    let stream = &input.stream;
+pub(super) async fn update_stream_mode(
+    context: &Context<'_>,
+    input: OnStream<UpdateStreamModeInput>,
+) -> Result<Done> {
+    let OnStream { stream, request } = &input;
+    let mode = request.stream_mode_details.stream_mode;
     let work_out = |view: &StreamView, now: Millis| {
         check_active(view, stream)?;
         let mut settings = view.settings.clone();
-        settings.warm_throughput_mibps = input.warm_throughput_mibps;
-        if settings.mode == input.mode {
+        settings.warm_throughput_mibps = request.warm_throughput_mi_bps;
+        if settings.mode == mode {
             return Ok(Change {
                 content: None,
-                settings: input.warm_throughput_mibps.map(|_| settings),
+                settings: request.warm_throughput_mi_bps.map(|_| settings),
             });
         }
-        input.check_existing(settings.record_distribution_strategy)?;
-        settings.mode = input.mode;
+        request.check_existing(settings.record_distribution_strategy)?;
+        settings.mode = mode;
         let mut content = view.content().clone();
         content.mode_changed_ms.retain(|at| Millis(*at).after(DAY) > now);
         if content.mode_changed_ms.len() >= MODE_CHANGES_MAX {
@@ -74,36 +80,36 @@ pub(super) async fn mode(context: &Context<'_>, input: update_stream_mode::Input
     change_stream(context, stream, work_out).await.map(|_| Done {})
 }
 
-pub(super) async fn warm_throughput(
+pub(super) async fn update_stream_warm_throughput(
     context: &Context<'_>,
-    input: update_stream_warm_throughput::Input,
-) -> Result<update_stream_warm_throughput::Output> {
+    input: OnStream<UpdateStreamWarmThroughputInput>,
+) -> Result<UpdateStreamWarmThroughputOutput> {
     let change = |settings: &mut StreamSettings| {
         if settings.mode == StreamMode::Provisioned {
             return Err(errors::stream_is_provisioned(&input.stream));
         }
-        settings.warm_throughput_mibps = Some(input.mibps);
+        settings.warm_throughput_mibps = Some(input.request.warm_throughput_mi_bps);
         Ok(())
     };
     change_settings(context, &input.stream, change).await?;
     Ok(input.into())
 }
 
-pub(super) async fn encrypt(
+pub(super) async fn start_stream_encryption(
     context: &Context<'_>,
-    input: start_stream_encryption::Input,
+    input: OnStream<StartStreamEncryptionInput>,
 ) -> Result<Done> {
     let change = |settings: &mut StreamSettings| {
         settings.encryption_type = EncryptionType::Kms;
-        settings.key_id = Some(input.key_id.clone());
+        settings.key_id = Some(input.request.key_id.clone());
         Ok(())
     };
     change_settings(context, &input.stream, change).await
 }
 
-pub(super) async fn do_not_encrypt(
+pub(super) async fn stop_stream_encryption(
     context: &Context<'_>,
-    input: stop_stream_encryption::Input,
+    input: OnStream<StopStreamEncryptionInput>,
 ) -> Result<Done> {
     let change = |settings: &mut StreamSettings| {
         settings.encryption_type = EncryptionType::None;
@@ -113,30 +119,30 @@ pub(super) async fn do_not_encrypt(
     change_settings(context, &input.stream, change).await
 }
 
-pub(super) async fn monitor_more(
+pub(super) async fn enable_enhanced_monitoring(
     context: &Context<'_>,
-    input: enable_enhanced_monitoring::Input,
-) -> Result<enable_enhanced_monitoring::Output> {
+    input: OnStream<EnableEnhancedMonitoringInput>,
+) -> Result<EnableEnhancedMonitoringOutput> {
     let current = current_stream(context, &input.stream).await?;
     let current = current.settings.shard_level_metrics.clone();
-    let desired = input.desired(&current);
+    let desired = input.request.desired(&current);
     monitor(context, &input.stream, &desired).await?;
-    Ok(enable_enhanced_monitoring::Output::new(
+    Ok(EnableEnhancedMonitoringOutput::new(
         input.stream,
         current,
         desired,
     ))
 }
 
-pub(super) async fn monitor_less(
+pub(super) async fn disable_enhanced_monitoring(
     context: &Context<'_>,
-    input: disable_enhanced_monitoring::Input,
-) -> Result<disable_enhanced_monitoring::Output> {
+    input: OnStream<DisableEnhancedMonitoringInput>,
+) -> Result<DisableEnhancedMonitoringOutput> {
     let current = current_stream(context, &input.stream).await?;
     let current = current.settings.shard_level_metrics.clone();
-    let desired = input.desired(&current);
+    let desired = input.request.desired(&current);
     monitor(context, &input.stream, &desired).await?;
-    Ok(disable_enhanced_monitoring::Output::new(
+    Ok(DisableEnhancedMonitoringOutput::new(
         input.stream,
         current,
         desired,
@@ -155,15 +161,15 @@ async fn monitor(
     change_settings(context, stream, change).await
 }
 
-pub(super) async fn distribution(
+pub(super) async fn update_stream_record_distribution_strategy(
     context: &Context<'_>,
-    input: update_stream_record_distribution_strategy::Input,
+    input: OnStream<UpdateStreamRecordDistributionStrategyInput>,
 ) -> Result<Done> {
     let change = |settings: &mut StreamSettings| {
         if settings.mode == StreamMode::Provisioned {
             return Err(errors::stream_is_provisioned(&input.stream));
         }
-        settings.record_distribution_strategy = input.strategy;
+        settings.record_distribution_strategy = input.request.record_distribution_strategy;
         Ok(())
     };
     change_settings(context, &input.stream, change).await

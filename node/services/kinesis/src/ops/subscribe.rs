@@ -6,8 +6,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use api_kinesis::subscribe_to_shard::{Input, Output, SubscribeToShardEvent};
-use api_kinesis::{ConsumerId, ConsumerRef, SequenceNumber, ShardId, errors};
+use api_kinesis::{
+    ConsumerId, ConsumerRef, SequenceNumber, ShardId, SubscribeToShard, SubscribeToShardEvent,
+    SubscribeToShardOutput, errors,
+};
 use api_wire::error::{self, ApiError};
 use api_wire::protocol::Event;
 use futures::Stream;
@@ -46,10 +48,13 @@ const RECORDS_MAX: u32 = 10_000;
 const TRIES: u32 = 3;
 
 /// The answer is a stream of events, or a refusal.
-pub(super) async fn subscribe(context: &Context<'_>, input: Input) -> Result<Streamed> {
+pub(super) async fn subscribe_to_shard(
+    context: &Context<'_>,
+    input: SubscribeToShard,
+) -> Result<Streamed> {
     let events = events(begin(context, input).await?);
     Ok(Streamed(context.call.stream(
-        &Output {},
+        &SubscribeToShardOutput {},
         events,
         context.request_id,
     )))
@@ -85,7 +90,7 @@ enum Progress {
     Ended,
 }
 
-async fn begin(context: &Context<'_>, input: Input) -> Result<Subscription> {
+async fn begin(context: &Context<'_>, input: SubscribeToShard) -> Result<Subscription> {
     let stream = &input.consumer.stream;
     // Another node may have registered the consumer, or heard of the shard, a moment ago.
     let view = current_stream(context, stream).await?;
@@ -222,7 +227,7 @@ impl Subscription {
             records: reading::shown(&view, &self.shard, read),
             continuation_sequence_number: Some(continuation),
             millis_behind_latest: behind,
-            child_shards: Vec::new(),
+            child_shards: None,
         })
     }
 
@@ -248,12 +253,7 @@ impl Subscription {
         let view = self.view()?;
         self.progress = Progress::Ended;
         self.release();
-        Ok(SubscribeToShardEvent {
-            records: Vec::new(),
-            continuation_sequence_number: None,
-            millis_behind_latest: 0,
-            child_shards: reading::children(&view, &self.shard),
-        })
+        Ok(SubscribeToShardEvent::end(reading::children(&view, &self.shard)))
     }
 
     /// Tells the shard's leader that the consumer may subscribe again at once.

@@ -2,9 +2,10 @@
 
 use api_kinesis::tags::{self, Tags};
 use api_kinesis::{
-    ConsumerId, Done, Resource, StreamRef, add_tags_to_stream, delete_resource_policy,
-    get_resource_policy, list_tags_for_resource, list_tags_for_stream, put_resource_policy,
-    remove_tags_from_stream, tag_resource, untag_resource,
+    AddTagsToStreamInput, ConsumerId, DeleteResourcePolicyInput, Done, GetResourcePolicyInput,
+    GetResourcePolicyOutput, ListTagsForResourceInput, ListTagsForResourceOutput,
+    ListTagsForStreamInput, ListTagsForStreamOutput, OnResource, OnStream, PutResourcePolicyInput,
+    RemoveTagsFromStreamInput, Resource, StreamRef, TagResourceInput, UntagResourceInput, errors,
 };
 use node_core::service::client::unexpected_reply;
 use raft::command::catalog::{
@@ -17,65 +18,78 @@ use super::{Result, consumers, current_stream};
 use crate::ops::Context;
 use crate::view::{StreamView, StreamViewExt, stream_key};
 
-pub(super) async fn add(context: &Context<'_>, input: add_tags_to_stream::Input) -> Result<Done> {
-    tag_stream(context, &input.stream, input.tags).await
-}
-
-pub(super) async fn remove(
+pub(super) async fn add_tags_to_stream(
     context: &Context<'_>,
-    input: remove_tags_from_stream::Input,
+    input: OnStream<AddTagsToStreamInput>,
 ) -> Result<Done> {
-    untag_stream(context, &input.stream, input.keys).await
+    tag_stream(context, &input.stream, input.request.tags).await
 }
 
-pub(super) async fn list(
+pub(super) async fn remove_tags_from_stream(
     context: &Context<'_>,
-    input: list_tags_for_stream::Input,
-) -> Result<list_tags_for_stream::Output> {
+    input: OnStream<RemoveTagsFromStreamInput>,
+) -> Result<Done> {
+    untag_stream(context, &input.stream, input.request.tag_keys).await
+}
+
+pub(super) async fn list_tags_for_stream(
+    context: &Context<'_>,
+    input: OnStream<ListTagsForStreamInput>,
+) -> Result<ListTagsForStreamOutput> {
     let view = current_stream(context, &input.stream).await?;
-    Ok(list_tags_for_stream::Output::new(&input, &view.record.tags))
+    Ok(ListTagsForStreamOutput::new(&input.request, &view.record.tags))
 }
 
-pub(super) async fn tag(context: &Context<'_>, input: tag_resource::Input) -> Result<Done> {
-    let consumer = match input.resource {
-        Resource::Stream(stream) => return tag_stream(context, &stream, input.tags).await,
-        Resource::Consumer(consumer) => consumer.id,
-    };
-    let change = |consumer: &mut ConsumerRecord| {
-        consumer.tags = tags::with(&consumer.tags, &input.tags)?;
-        Ok(())
-    };
-    change_consumer(context, &consumer, change).await
-}
-
-pub(super) async fn untag(context: &Context<'_>, input: untag_resource::Input) -> Result<Done> {
-    let consumer = match input.resource {
-        Resource::Stream(stream) => return untag_stream(context, &stream, input.keys).await,
-        Resource::Consumer(consumer) => consumer.id,
-    };
-    let change = |consumer: &mut ConsumerRecord| {
-        consumer.tags.retain(|key, _| !input.keys.contains(key));
-        Ok(())
-    };
-    change_consumer(context, &consumer, change).await
-}
-
-pub(super) async fn list_of_resource(
+pub(super) async fn tag_resource(
     context: &Context<'_>,
-    input: list_tags_for_resource::Input,
-) -> Result<list_tags_for_resource::Output> {
+    input: OnResource<TagResourceInput>,
+) -> Result<Done> {
+    let consumer = match input.resource {
+        Resource::Stream(stream) => return tag_stream(context, &stream, input.request.tags).await,
+        Resource::Consumer(consumer) => consumer.id,
+    };
+    let change = |consumer: &mut ConsumerRecord| {
+        consumer.tags = tags::with(&consumer.tags, &input.request.tags)?;
+        Ok(())
+    };
+    change_consumer(context, &consumer, change).await
+}
+
+pub(super) async fn untag_resource(
+    context: &Context<'_>,
+    input: OnResource<UntagResourceInput>,
+) -> Result<Done> {
+    let consumer = match input.resource {
+        Resource::Stream(stream) => {
+            return untag_stream(context, &stream, input.request.tag_keys).await;
+        }
+        Resource::Consumer(consumer) => consumer.id,
+    };
+    let change = |consumer: &mut ConsumerRecord| {
+        consumer
+            .tags
+            .retain(|key, _| !input.request.tag_keys.contains(key));
+        Ok(())
+    };
+    change_consumer(context, &consumer, change).await
+}
+
+pub(super) async fn list_tags_for_resource(
+    context: &Context<'_>,
+    input: OnResource<ListTagsForResourceInput>,
+) -> Result<ListTagsForResourceOutput> {
     let view = current_stream(context, input.resource.stream()).await?;
     let tags = match &input.resource {
-        Resource::Stream(_) => view.record.tags.clone(),
-        Resource::Consumer(consumer) => record(&view, &consumer.id)?.tags.clone(),
+        Resource::Stream(_) => &view.record.tags,
+        Resource::Consumer(consumer) => &record(&view, &consumer.id)?.tags,
     };
     Ok(tags.into())
 }
 
-pub(super) async fn policy(
+pub(super) async fn get_resource_policy(
     context: &Context<'_>,
-    input: get_resource_policy::Input,
-) -> Result<get_resource_policy::Output> {
+    input: OnResource<GetResourcePolicyInput>,
+) -> Result<GetResourcePolicyOutput> {
     let view = current_stream(context, input.resource.stream()).await?;
     let policy = match &input.resource {
         Resource::Stream(_) => view.settings.policy.clone(),
@@ -84,16 +98,16 @@ pub(super) async fn policy(
     Ok(policy.filter(|policy| !policy.is_empty()).into())
 }
 
-pub(super) async fn put_policy(
+pub(super) async fn put_resource_policy(
     context: &Context<'_>,
-    input: put_resource_policy::Input,
+    input: OnResource<PutResourcePolicyInput>,
 ) -> Result<Done> {
-    set_policy(context, &input.resource, &input.policy).await
+    set_policy(context, &input.resource, &input.request.policy).await
 }
 
-pub(super) async fn delete_policy(
+pub(super) async fn delete_resource_policy(
     context: &Context<'_>,
-    input: delete_resource_policy::Input,
+    input: OnResource<DeleteResourcePolicyInput>,
 ) -> Result<Done> {
     set_policy(context, &input.resource, "").await
 }
@@ -109,7 +123,7 @@ fn record<'a>(view: &'a StreamView, id: &ConsumerId) -> Result<&'a ConsumerRecor
 /// Sets a resource's policy. An empty `policy` deletes the one that it must have.
 async fn set_policy(context: &Context<'_>, resource: &Resource, policy: &str) -> Result<Done> {
     let check = |before: &str| match before.is_empty() && policy.is_empty() {
-        true => Err(api_kinesis::errors::no_policy(resource)),
+        true => Err(errors::no_policy(resource)),
         false => Ok(()),
     };
     match resource {
@@ -181,7 +195,7 @@ async fn untag_stream(
 async fn done_by_catalog(context: &Context<'_>, stream: &StreamRef, op: CatalogOp) -> Result<Done> {
     match context.catalog_answer(op).await? {
         CatalogAnswer::Done(_) => Ok(Done {}),
-        CatalogAnswer::Refused(_) => Err(api_kinesis::errors::stream_not_found(stream)),
+        CatalogAnswer::Refused(_) => Err(errors::stream_not_found(stream)),
         other => Err(unexpected_reply(&other)),
     }
 }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use api_kinesis::create_stream::ON_DEMAND_SHARDS;
+use api_kinesis::ON_DEMAND_SHARDS;
 use api_kinesis::scaling::{NewShard, Parent};
 use raft::command::catalog::{ShardPhase, ShardRecord, StreamRecord};
 use raft::command::shard::Load;

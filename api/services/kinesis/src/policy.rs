@@ -1,0 +1,84 @@
+//! Resource policies of streams and consumers. A policy is kept, and shown as it came.
+
+use api_wire::error::ApiError;
+use api_wire::parsing;
+use serde_json::{Map, Value};
+
+use super::errors;
+use super::generated::{
+    DeleteResourcePolicyInput, GetResourcePolicyInput, GetResourcePolicyOutput,
+    PutResourcePolicyInput,
+};
+use super::resource::Resource;
+use super::target::addressed;
+
+/// A policy is at most this long.
+const BYTES_MAX: usize = 20 << 10;
+
+addressed! {
+    DeleteResourcePolicyInput => Resource::from_arn(resource_arn);
+    GetResourcePolicyInput => Resource::from_arn(resource_arn);
+    PutResourcePolicyInput => Resource::from_arn(resource_arn),
+        |request| is_policy(&request.policy).then_some(()).ok_or_else(errors::invalid_policy);
+}
+
+fn is_policy(text: &str) -> bool {
+    let document: Option<Map<String, Value>> = parsing::json(text).ok();
+    let has_statements = |document: Map<String, Value>| match document.get("Statement") {
+        Some(Value::Array(list)) => !list.is_empty() && list.iter().all(Value::is_object),
+        statement => statement.is_some_and(Value::is_object),
+    };
+    text.len() <= BYTES_MAX && document.is_some_and(has_statements)
+}
+
+impl From<Option<String>> for GetResourcePolicyOutput {
+    /// Without a policy, AWS answers an empty object.
+    fn from(policy: Option<String>) -> GetResourcePolicyOutput {
+        GetResourcePolicyOutput {
+            policy: policy.unwrap_or_else(|| "{}".to_owned()),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::OnResource;
+    use crate::example::{input, refusal, stream};
+
+    #[test]
+    fn a_policy_is_an_object_with_statements() {
+        let put = |policy: &str| json!({ "ResourceARN": stream("s"), "Policy": policy });
+        let policy = r#"{ "Version": "2012-10-17", "Statement": [{ "Effect": "Allow" }] }"#;
+        assert_eq!(
+            input::<OnResource<PutResourcePolicyInput>>(put(policy))
+                .unwrap()
+                .request
+                .policy,
+            policy
+        );
+        let long = format!("{policy}{}", " ".repeat(BYTES_MAX));
+        for text in [
+            "",
+            "x",
+            "[]",
+            "{}",
+            r#"{"Statement":[]}"#,
+            r#"{"Statement":[1]}"#,
+            &long,
+        ] {
+            let refused = errors::invalid_policy().to_string();
+            assert_eq!(
+                refusal::<OnResource<PutResourcePolicyInput>>(put(text)),
+                refused,
+                "{text}"
+            );
+        }
+        let message = refusal::<OnResource<PutResourcePolicyInput>>(json!({}));
+        for text in ["null at 'policy'", "null at 'resourceARN'"] {
+            assert!(message.contains(text), "{message}");
+        }
+    }
+}
