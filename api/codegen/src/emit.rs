@@ -67,7 +67,7 @@ impl File<'_> {
         writeln!(self.out, "\nprotocol::operations! {{")?;
         for (name, operation) in &self.service.model.operations {
             let has_result = operation.output.is_some();
-            let members = list(self.query_members(operation).context(name.clone())?.into_values());
+            let members = self.query_table(operation).context(name.clone())?;
             let row =
                 format!("on_resource: false, has_result: {has_result}, members: &[{members}]");
             writeln!(self.out, "    {name} {{ {row} }}")?;
@@ -76,10 +76,18 @@ impl File<'_> {
     }
 
     /// The rows that tell the query protocol how an operation's lists and maps are written.
-    fn query_members(&self, operation: &Operation) -> Result<BTreeMap<String, String>> {
+    /// A name can be a list in the request and a map in the response, and then has two rows.
+    fn query_table(&self, operation: &Operation) -> Result<String> {
+        let request = self.query_members(&operation.input)?;
+        let mut response = self.query_members(&operation.output)?;
+        response.retain(|name, row| request.get(name) != Some(row));
+        Ok(list(request.into_values().chain(response.into_values())))
+    }
+
+    fn query_members(&self, root: &Option<Member>) -> Result<BTreeMap<String, String>> {
         let (service, mut rows) = (self.service, BTreeMap::new());
-        let roots = operation.input.iter().chain(&operation.output);
-        for structure in service.reach(roots.filter(|_| service.speaks_query()), |_, _| true) {
+        for structure in service.reach(root.iter().filter(|_| service.speaks_query()), |_, _| true)
+        {
             for (name, member) in &service.shape(&structure).members {
                 let name = self.wire_name(name, member)?;
                 if let Some(row) = self.query_member(name, member)? {

@@ -99,4 +99,11 @@ impl Members {
             .chain(self.service)
             .find(|member| member.name == name)
     }
+
+    /// The row of the member `name` in a response. An operation has two rows of one name if its
+    /// request and its response differ: the request's comes first.
+    pub(super) fn in_response(&self, name: &str) -> Option<&'static Member> {
+        let mut rows = self.operation.iter().rev().chain(self.service);
+        rows.find(|member| member.name == name)
+    }
 }

@@ -220,7 +220,7 @@ impl ser::SerializeStruct for Fields {
         name: &'static str,
         value: &T,
     ) -> Result<(), Error> {
-        let (members, member) = (self.members, self.members.get(name));
+        let (members, member) = (self.members, self.members.in_response(name));
         let value = value.serialize(Json { members, member })?;
         self.fields.insert(name.to_owned(), value);
         Ok(())

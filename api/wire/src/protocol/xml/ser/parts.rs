@@ -25,7 +25,7 @@ impl ser::SerializeStruct for Fields<'_> {
         name: &'static str,
         value: &T,
     ) -> Result<(), XmlError> {
-        let member = self.members.get(name);
+        let member = self.members.in_response(name);
         value.serialize(Element {
             out: self.out,
             members: self.members,
