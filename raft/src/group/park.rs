@@ -45,11 +45,18 @@ impl Group {
             applied == Some((index, term))
         });
         let is_idle = self.proposer.waiting() == 0
-            && self.replica.senders().is_empty()
+            && !self.sends_snapshot()
             && !self.replica.is_checkpointing()
             && !self.replica.has_ended();
         (is_applied && is_idle && self.messages_to_park().is_some())
             .then_some(LastEntry { index, term })
+    }
+
+    /// Only a leader learns that a snapshot was installed. After it has stepped down, it would keep
+    /// the group open until the sender times out.
+    fn sends_snapshot(&self) -> bool {
+        let senders = self.replica.senders();
+        !senders.is_empty() && (self.leadership().leads || !senders.have_sent_all())
     }
 
     /// The machine's messages, if it waits for nothing. None if it has some and its time is ahead:

@@ -108,6 +108,11 @@ impl SnapshotSenders {
         open.len() < before
     }
 
+    /// Whether every receiver has read its whole snapshot.
+    pub(crate) fn have_sent_all(&self) -> bool {
+        self.open.lock().iter().all(|sender| sender.has_all())
+    }
+
     /// Whether there are any.
     pub(crate) fn is_empty(&self) -> bool {
         self.open.lock().is_empty()
