@@ -13,12 +13,12 @@ pub mod store;
 mod support;
 
 pub use raft_env::{self as env, histogram, probe};
-pub use raft_machine::{command, level, machine};
+pub use raft_machine::{self as machine, command, level};
 pub use raft_types::planted;
 pub use raft_wal as wal;
 
 /// Ids and times, so that one kind of number is not mistaken for another.
 pub mod types {
-    pub use raft_machine::machine::MachineKind;
+    pub use raft_machine::MachineKind;
     pub use raft_types::{GroupId, LogIndex, Millis, NodeId};
 }

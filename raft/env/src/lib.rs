@@ -13,11 +13,11 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
 
+use raft_types::Millis;
+use raft_types::level::Level;
 use tokio::io::{AsyncRead, AsyncWrite};
 
 use crate::probe::Probe;
-use raft_types::Millis;
-use raft_types::level::Level;
 
 mod acceptor;
 mod backoff;

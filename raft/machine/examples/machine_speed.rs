@@ -10,13 +10,13 @@ use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use prost::Message;
+use raft_machine::Reply;
 use raft_machine::command::Batch;
 use raft_machine::command::queue::{
     Configure, Delete, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receipt, Receive, Send,
     SendEntry,
 };
-use raft_machine::machine::Reply;
-use raft_machine::machine::{Machine, MachineKind};
+use raft_machine::{Machine, MachineKind};
 use raft_types::Millis;
 
 /// Messages that wait while the rest is measured.

@@ -10,7 +10,7 @@ use bytes::Bytes;
 use prost::Message;
 use raft_machine::command::Batch;
 use raft_machine::command::queue::{ChangeVisibility, QueueCommand, QueueOp, SetLevel};
-use raft_machine::machine::{Machine, MachineKind};
+use raft_machine::{Machine, MachineKind};
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -2,24 +2,24 @@
 
 use bytes::{Buf, Bytes};
 use prost::Message as _;
+use raft_types::Millis;
 
 use super::base::clock::Clock;
 use super::base::idempotency;
+use super::base::row::{LoadError, single_key};
 use super::base::window::{Limits, Remember, Window, WindowLoader};
-use super::kind::StateMachine;
-use super::row::{LoadError, single_key};
 use super::{
-    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, WindowStats, tables,
+    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine,
+    WindowStats, tables,
 };
 use crate::command::counter::{CounterCommand, CounterOp, CounterReply};
 use crate::command::{Batch, need};
 use crate::level::Level;
-use crate::types::Millis;
 
 const ANSWERS: Limits = Limits::of_time(idempotency::SPAN, tables::INVOCATIONS);
 
 /// A number, and the answers to recent calls.
-pub(super) struct Counter {
+pub(crate) struct Counter {
     clock: Clock,
     level: Level,
     value: i64,
@@ -44,7 +44,7 @@ struct StateRecord {
 }
 
 impl Counter {
-    pub(super) fn new() -> Counter {
+    pub(crate) fn new() -> Counter {
         Counter {
             clock: Clock::default(),
             level: Level::ZERO,
@@ -53,7 +53,7 @@ impl Counter {
         }
     }
 
-    pub(super) fn load(
+    pub(crate) fn load(
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
     ) -> Result<Counter, LoadError> {
         let (mut state, mut answers) = (StateRecord::default(), WindowLoader::new(ANSWERS));

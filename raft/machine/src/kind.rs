@@ -3,72 +3,18 @@
 //! A further kind is a file or folder beside this one that implements [`StateMachine`], a number in
 //! [`MachineKind`], a line in [`KINDS`], and one in `level/table/mod.rs` with its operations.
 
-use std::any::Any;
-use std::collections::BTreeSet;
-
 use bytes::Bytes;
 
 use super::catalog::Catalog;
-#[cfg(feature = "counter")]
-use super::counter::Counter;
 use super::items::Items;
-use super::queue::{Chunk, Garbage, Queue, Stored};
+use super::queue::Queue;
 use super::shard::Shard;
 use super::topic::Topic;
-use super::{
-    Delta, Later, LoadError, ParkedMessages, Reply, Row, ScanCursor, Skip, Wake, WindowStats,
-};
-use crate::command::Batch;
+use super::{Chunk, LoadError, StateMachine};
 use crate::command::catalog::{GroupRecord, ResourceKey, ResourceType};
-use crate::level::Level;
-use crate::types::Millis;
 
-/// The state of one replica of one group. [`super::Machine`] says what each function promises.
-pub(super) trait StateMachine: Any + Send + Sync {
-    fn kind(&self) -> MachineKind;
-    fn now(&self) -> Millis;
-    fn level(&self) -> Level;
-    fn apply(&mut self, batch: &Batch) -> Vec<Reply>;
-    fn cut(&mut self) -> (Delta, Later);
-    fn rows(&self) -> Vec<Row>;
-    fn scan(&self) -> ScanCursor;
-    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row>;
-    fn remembered(&self) -> WindowStats;
-    fn parked_messages(&self, now: Millis) -> Option<ParkedMessages>;
-
-    /// Has no default, so that no kind escapes admission. Match the operations without a wildcard.
-    fn adds_bytes(&self, command: &Bytes) -> bool;
-    fn stored_bytes(&self) -> u64;
-
-    /// This has no default: a kind that reused a number after a recovery would lose data silently.
-    fn skip_numbers(&mut self, skip: Skip);
-
-    /// For kinds that leave something to do that no command does.
-    fn take_wakes(&mut self) -> BTreeSet<Wake> {
-        BTreeSet::new()
-    }
-
-    /// For kinds whose changes may be too many for one cut.
-    fn cut_some(&mut self, _rows_max: usize) -> Option<Delta> {
-        None
-    }
-
-    /// For kinds whose payloads go to files.
-    fn release(&mut self, _stored: Vec<(u64, Stored)>, _front: u64) {}
-
-    /// For kinds that drop much at a time.
-    fn take_garbage(&mut self) -> Option<Garbage> {
-        None
-    }
-
-    /// For kinds whose states grow large.
-    fn message_bytes(&self) -> u64 {
-        0
-    }
-
-    /// It has no default: a node throttles by this number, so every kind must count.
-    fn memory_bytes(&self) -> u64;
-}
+#[cfg(feature = "counter")]
+use super::counter::Counter;
 
 /// Rows of a state, keys and encoded values.
 type Rows<'a> = &'a mut dyn Iterator<Item = (Bytes, Bytes)>;
@@ -77,14 +23,14 @@ type Rows<'a> = &'a mut dyn Iterator<Item = (Bytes, Bytes)>;
 type Load = fn(Rows<'_>, Vec<Chunk>) -> Result<Box<dyn StateMachine>, LoadError>;
 
 /// How machines of a kind come into being.
-pub(super) struct Kind {
-    pub(super) number: MachineKind,
+pub(crate) struct Kind {
+    pub(crate) number: MachineKind,
     /// What operators call it.
     name: &'static str,
     /// The types of the resources that have groups of it; none for the catalog.
     resources: &'static [ResourceType],
-    pub(super) new: fn() -> Box<dyn StateMachine>,
-    pub(super) load: Load,
+    pub(crate) new: fn() -> Box<dyn StateMachine>,
+    pub(crate) load: Load,
 }
 
 /// All kinds.
@@ -144,7 +90,7 @@ static KINDS: &[Kind] = &[
 ];
 
 impl Kind {
-    pub(super) fn of(number: MachineKind) -> &'static Kind {
+    pub(crate) fn of(number: MachineKind) -> &'static Kind {
         let found = KINDS.iter().find(|kind| kind.number == number);
         found.expect("every number of a kind has its line")
     }

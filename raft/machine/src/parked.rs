@@ -1,6 +1,6 @@
 //! What is to be known of a parked group without opening it.
 
-use crate::types::Millis;
+use raft_types::Millis;
 
 /// The messages of a queue partition that waits only for consumers and timers: none is on its way
 /// to another queue. Of a topic it is the archive, and of a shard all records. Its group may be

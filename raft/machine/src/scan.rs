@@ -6,8 +6,8 @@
 //! holds only for what that cut held: a row that came after it and went before the next one is in
 //! no delta. So no more is read than that.
 
-use crate::machine::Row;
-use crate::machine::catalog::RowName;
+use crate::Row;
+use crate::command::catalog::ResourceKey;
 
 /// A place in a state, where a slice of it begins.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -22,20 +22,20 @@ pub struct Position {
 pub struct ScanCursor {
     /// Which of the numbered tables is next, counting from 1; at 0 there is all that has no
     /// numbers.
-    pub(super) table: usize,
+    pub(crate) table: usize,
     /// The first number that was not read yet.
-    pub(super) next: u64,
+    pub(crate) next: u64,
     /// For each numbered table, the number after those of the last cut.
-    pub(super) ends: Vec<u64>,
+    pub(crate) ends: Vec<u64>,
     /// The catalog's next row with a name, if a part ended before it.
-    pub(super) named: Option<RowName>,
+    pub(crate) named: Option<RowName>,
     /// Whether reading has to end at a [`Position`].
-    pub(super) is_slice: bool,
+    pub(crate) is_slice: bool,
 }
 
 impl ScanCursor {
     /// Of numbered tables with these ends.
-    pub(super) fn of(ends: Vec<u64>) -> ScanCursor {
+    pub(crate) fn of(ends: Vec<u64>) -> ScanCursor {
         ScanCursor {
             table: 0,
             next: 0,
@@ -46,7 +46,7 @@ impl ScanCursor {
     }
 
     /// Goes to a place, from where everything is read that is there now, in a cut or not.
-    pub(super) fn go_to(&mut self, at: Position) {
+    pub(crate) fn go_to(&mut self, at: Position) {
         let last = self.ends.len() + 1;
         self.table = usize::try_from(at.table).map_or(last, |table| table.min(last));
         self.next = at.next;
@@ -55,7 +55,7 @@ impl ScanCursor {
     }
 
     /// Where reading goes on; none if everything was read.
-    pub(super) fn position(&self) -> Option<Position> {
+    pub(crate) fn position(&self) -> Option<Position> {
         let (table, next) = (self.table as u64, self.next);
         (!self.is_done()).then_some(Position { table, next })
     }
@@ -66,7 +66,7 @@ impl ScanCursor {
     }
 
     /// Whatever `read` gives, once.
-    pub(super) fn take_whole(&mut self, read: impl FnOnce() -> Vec<Row>) -> Vec<Row> {
+    pub(crate) fn take_whole(&mut self, read: impl FnOnce() -> Vec<Row>) -> Vec<Row> {
         if self.table > 0 {
             return Vec::new();
         }
@@ -76,7 +76,7 @@ impl ScanCursor {
 
     /// Adds rows of the present table, which `numbered` gives from the next number on, until they
     /// have about `bytes_max`. Once there are no more, the next table follows.
-    pub(super) fn take_numbered(
+    pub(crate) fn take_numbered(
         &mut self,
         numbered: impl Iterator<Item = (u64, Row)>,
         rows: &mut Vec<Row>,
@@ -94,4 +94,21 @@ impl ScanCursor {
         self.table += 1;
         self.next = 0;
     }
+}
+
+/// Names a row of the catalog's own tables.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum RowName {
+    Node(u64),
+    NodeStanding(u64),
+    Resource(ResourceKey),
+    Group(u64),
+    DeletedName(ResourceKey),
+    MoveTask(u64),
+    Closing(u64),
+}
+
+impl RowName {
+    /// No row stands before this one.
+    pub(crate) const FIRST: RowName = RowName::Node(0);
 }

@@ -6,53 +6,53 @@
 //! Numbers are from 0x01 to 0x7f.
 
 /// One row: counters, settings and the version of the format. In every machine.
-pub(super) const META: u8 = 0x01;
+pub(crate) const META: u8 = 0x01;
 /// Answers to recent API calls, numbered in order of arrival. In every machine.
-pub(super) const INVOCATIONS: u8 = 0x02;
+pub(crate) const INVOCATIONS: u8 = 0x02;
 
 /// Catalog: nodes, by number.
-pub(super) const NODES: u8 = 0x10;
+pub(crate) const NODES: u8 = 0x10;
 /// Catalog: queues, by account, region and name.
-pub(super) const QUEUES: u8 = 0x11;
+pub(crate) const QUEUES: u8 = 0x11;
 /// Catalog: groups, by number.
-pub(super) const GROUPS: u8 = 0x12;
+pub(crate) const GROUPS: u8 = 0x12;
 /// Catalog: names that were given up a moment ago.
-pub(super) const DELETED_NAMES: u8 = 0x13;
+pub(crate) const DELETED_NAMES: u8 = 0x13;
 /// Catalog: move tasks, by number.
-pub(super) const MOVE_TASKS: u8 = 0x14;
+pub(crate) const MOVE_TASKS: u8 = 0x14;
 /// Catalog: nodes that drain or were removed, by number.
-pub(super) const NODE_STANDINGS: u8 = 0x15;
+pub(crate) const NODE_STANDINGS: u8 = 0x15;
 /// Catalog: deleted groups that may still get commands done, by number.
-pub(super) const CLOSINGS: u8 = 0x16;
+pub(crate) const CLOSINGS: u8 = 0x16;
 /// Catalog: resources that are no queues, by account, region, name and type.
-pub(super) const RESOURCES: u8 = 0x17;
+pub(crate) const RESOURCES: u8 = 0x17;
 
 /// Queue and topic: deduplication ids of the last minutes, numbered in order of arrival.
-pub(super) const DEDUPLICATION: u8 = 0x20;
+pub(crate) const DEDUPLICATION: u8 = 0x20;
 /// Queue and topic: messages, by sequence. Shard: the records of sealed blocks, by the block's
 /// number.
 pub const MESSAGES: u8 = 0x21;
 /// Queue: messages that leave for another partition, by the number of their entry in the outbox.
-pub(super) const OUTBOX: u8 = 0x22;
+pub(crate) const OUTBOX: u8 = 0x22;
 /// Queue: partitions that messages came from, by group.
-pub(super) const INBOX: u8 = 0x23;
+pub(crate) const INBOX: u8 = 0x23;
 /// Queue: one row, what the latest move task has got done.
-pub(super) const MOVES: u8 = 0x24;
+pub(crate) const MOVES: u8 = 0x24;
 /// Queue: receives with an attempt id of the last minutes, numbered in order of arrival.
-pub(super) const ATTEMPTS: u8 = 0x25;
+pub(crate) const ATTEMPTS: u8 = 0x25;
 
 /// Topic: subscriptions, by number.
-pub(super) const SUBSCRIPTIONS: u8 = 0x30;
+pub(crate) const SUBSCRIPTIONS: u8 = 0x30;
 /// Topic: how far subscribers are that have less than the others, by the subscription's number.
-pub(super) const SUBSCRIBERS_BEHIND: u8 = 0x31;
+pub(crate) const SUBSCRIBERS_BEHIND: u8 = 0x31;
 
 /// Items, by number.
-pub(super) const ITEMS: u8 = 0x38;
+pub(crate) const ITEMS: u8 = 0x38;
 
 /// Shard: what is known of sealed blocks, by their number.
 pub const BLOCKS: u8 = 0x40;
 /// Shard: the records of the open block, in pages that are numbered from 0 in each block.
-pub(super) const OPEN_RECORDS: u8 = 0x41;
+pub(crate) const OPEN_RECORDS: u8 = 0x41;
 
 /// Of the store, not of a machine: chunks of payloads, by their first sequence (`store/blobs`).
 pub const CHUNKS: u8 = 0x7f;

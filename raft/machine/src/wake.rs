@@ -3,7 +3,7 @@
 //! A machine notes wakes while it applies entries. They are hints for the node, and no part of the
 //! state: one that is lost costs time, and replicas compute the same with or without them.
 
-use crate::types::GroupId;
+use raft_types::GroupId;
 
 /// A reason to look at a group, for the node that leads it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -55,7 +55,7 @@ mod tests {
         CatalogCommand, CatalogOp, CreateResource, NodeRecord, ResourceKey,
     };
     use crate::command::move_tasks::StartMoveTask;
-    use crate::machine::{Machine, MachineKind};
+    use crate::{Machine, MachineKind};
 
     fn key(name: &str) -> ResourceKey {
         ResourceKey {

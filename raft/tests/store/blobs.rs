@@ -13,9 +13,7 @@ use raft::command::queue::{
 };
 use raft::env::Disk;
 use raft::env::real::StdDisk;
-use raft::machine::queue::{Bits, Chunk};
-use raft::machine::{Delta, Machine, MachineKind};
-use raft::machine::{PendingReply, Reply};
+use raft::machine::{Bits, Chunk, Delta, Machine, MachineKind, PendingReply, Reply};
 use raft::store::{BlobOptions, BlobStore, MemoryStore, Store, StoreError};
 use raft::types::GroupId;
 

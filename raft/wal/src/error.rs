@@ -4,8 +4,9 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use super::format::FORMAT_VERSION;
 use raft_types::{GroupId, LogIndex};
+
+use super::format::FORMAT_VERSION;
 
 /// An error of the write-ahead log. Cloned to everybody who waits for the write that failed.
 #[derive(Clone, Debug, thiserror::Error)]

@@ -4,13 +4,14 @@ use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use raft_env::{Disk, DiskFile};
+
 use super::error::WalError;
 use super::format::{
     BATCH_HEADER_BYTES, BatchHeader, HeaderError, SEGMENT_HEADER_BYTES, SegmentHeader, salt,
 };
 use super::scan::Scanner;
 use super::segment::Segment;
-use raft_env::{Disk, DiskFile};
 
 /// A file whose contents nobody needs.
 pub(super) struct FreeFile {

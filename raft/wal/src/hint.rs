@@ -5,7 +5,6 @@
 //! that made room for it.
 
 use bytes::Bytes;
-
 use raft_types::planted::{Bug, planted};
 
 /// A commit hint, and how many operations of its group were queued before it.

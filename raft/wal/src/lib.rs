@@ -23,16 +23,16 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use tokio::sync::oneshot;
-
 use raft_env::{Env, Waker};
 use raft_types::GroupId;
+use tokio::sync::oneshot;
 
 mod entries;
 mod error;
 mod folder;
 mod format;
 mod found;
+mod group_index;
 mod group_log;
 mod hint;
 mod live;
@@ -54,8 +54,8 @@ mod writer;
 pub use error::WalError;
 use folder::Folder;
 use format::SEGMENT_HEADER_BYTES;
+use group_index::{GroupIndex, GroupIndexState};
 pub use group_log::GroupLog;
-use group_log::{GroupIndex, GroupIndexState};
 pub use options::WalOptions;
 pub use read::Run;
 pub use shared::Done;

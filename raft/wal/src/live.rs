@@ -9,12 +9,12 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use bytes::Bytes;
+use raft_types::GroupId;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::entries::Dead;
 use super::format::RecordKind;
 use super::segment::Segment;
-use raft_types::GroupId;
 
 /// The kinds of records of which only the latest counts.
 const MARK_KINDS: [RecordKind; 3] = [RecordKind::Vote, RecordKind::Purge, RecordKind::Committed];

@@ -17,9 +17,10 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use raft_env::{Disk, DiskFile};
+
 use super::error::WalError;
 use super::format::{HeaderError, MANIFEST_USED, ManifestSlot};
-use raft_env::{Disk, DiskFile};
 
 const NAME: &str = "wal.manifest";
 const NEW_NAME: &str = "wal.manifest.new";

@@ -2,8 +2,7 @@
 
 use bytes::Bytes;
 
-use super::format;
-use super::format::{BATCH_HEADER_BYTES, RECORD_HEADER_BYTES, SEGMENT_HEADER_BYTES};
+use super::format::{self, BATCH_HEADER_BYTES, RECORD_HEADER_BYTES, SEGMENT_HEADER_BYTES};
 use super::stats::BatchObserver;
 
 /// Sizes and bounds.

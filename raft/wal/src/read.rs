@@ -3,12 +3,12 @@
 use std::ops::Range;
 
 use bytes::Bytes;
+use raft_types::LogIndex;
 
 use super::entries::Location;
 use super::error::WalError;
 use super::format::{RECORD_HEADER_BYTES, RecordError, RecordKind, decode_record};
 use super::group_log::GroupLog;
-use raft_types::LogIndex;
 
 /// Entries without holes.
 #[derive(Debug, Default, PartialEq, Eq)]

@@ -4,10 +4,11 @@ use std::ops::Range;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use super::error::WalError;
-use super::format::{BATCH_HEADER_BYTES, SegmentHeader};
 use raft_env::DiskFile;
 use raft_types::planted::{Bug, planted};
+
+use super::error::WalError;
+use super::format::{BATCH_HEADER_BYTES, SegmentHeader};
 
 /// A segment in use.
 pub(super) struct Segment {

@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 
 use bytes::Bytes;
 use parking_lot::{Mutex, RwLock};
+use raft_types::GroupId;
 use rustc_hash::FxHashMap;
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
@@ -15,12 +16,11 @@ use super::WalOptions;
 use super::entries::Dead;
 use super::error::WalError;
 use super::format::{RECORD_HEADER_BYTES, RecordKind};
-use super::group_log::GroupIndex;
+use super::group_index::GroupIndex;
 use super::seal::Seals;
 use super::segment::Segment;
 use super::spares::Spares;
 use super::stats::Counters;
-use raft_types::GroupId;
 
 /// Called once: when what it belongs to is durable, or when it never will be.
 pub type Done = Box<dyn FnOnce(Result<(), WalError>) + Send>;

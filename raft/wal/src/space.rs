@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
 
+use raft_types::GroupId;
+
 use super::shared::Shared;
 use super::{GroupLog, Wal};
-use raft_types::GroupId;
 
 /// On a full disk, the last half of a segment is kept for the catalog. So a resource can still be
 /// deleted when the other groups have used up the reserve.

@@ -19,10 +19,10 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
 use parking_lot::Mutex;
+use raft_env::{Disk, is_no_space};
 
 use super::error::WalError;
 use super::found::FreeFile;
-use raft_env::{Disk, is_no_space};
 
 /// Files that only an emergency may use.
 pub(super) const RESERVE_FILES: usize = 2;

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use super::group_log::GroupIndex;
+use super::group_index::GroupIndex;
 
 /// What bookkeeping weighs, so that tiny entries are bounded too.
 const OVERHEAD: usize = 64;

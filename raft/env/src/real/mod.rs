@@ -7,9 +7,10 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use super::{Clock, Env, Io, Random, Uptime};
 use raft_types::Millis;
 use raft_types::level::Level;
+
+use super::{Clock, Env, Io, Random, Uptime};
 
 mod disk;
 mod host;

@@ -1,10 +1,9 @@
 //! The threads that read. They come as they are needed, and end with the pool.
 
 use std::collections::VecDeque;
-use std::io;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
-use std::thread;
+use std::{io, thread};
 
 use parking_lot::{Condvar, Mutex, MutexGuard};
 

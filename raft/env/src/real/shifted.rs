@@ -7,9 +7,9 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use parking_lot::Mutex;
+use raft_types::Millis;
 
 use super::super::{Clock, Env};
-use raft_types::Millis;
 
 /// Names the file, if a test wants to set the clock.
 const VARIABLE: &str = "MILLRACE_TEST_CLOCK_OFFSET_FILE";

@@ -1,5 +1,6 @@
 //! What a certificate says about its owner.
 
+use raft_types::Millis;
 use tokio_rustls::rustls::client::verify_server_name;
 use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName};
 use tokio_rustls::rustls::server::ParsedCertificate;
@@ -7,7 +8,6 @@ use x509_parser::certificate::X509Certificate;
 use x509_parser::extensions::GeneralName;
 
 use super::CredentialsError;
-use raft_types::Millis;
 
 /// The last label of the names that give roles. No public domain ends with it.
 const DOMAIN: &str = "millrace";

@@ -2,12 +2,12 @@
 
 use std::path::Path;
 
+use raft_types::Millis;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
 
 use super::CredentialsError;
 use super::certificate::expiry_of;
-use raft_types::Millis;
 
 /// The authority's certificate, the own certificate and its key.
 pub const FILES: [&str; 3] = [AUTHORITY, CERTIFICATE, KEY];

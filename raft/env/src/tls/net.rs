@@ -5,9 +5,10 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use raft_types::Millis;
 use tokio::io::{AsyncBufReadExt, BufReader};
-use tokio_rustls::rustls::pki_types::ServerName;
-use tokio_rustls::rustls::{self, pki_types};
+use tokio_rustls::rustls::pki_types::{self, ServerName};
+use tokio_rustls::rustls::{self};
 use tokio_rustls::{TlsAcceptor, TlsConnector};
 
 use super::certificate::host_of;
@@ -16,7 +17,6 @@ use super::files::Files;
 use super::reload::Current;
 use super::{Certificate, CredentialsError, HANDSHAKE};
 use crate::{BoxFuture, Caller, Io, Listener, Net, Stream};
-use raft_types::Millis;
 
 /// The TLS library reads 4 KiB at a time. With this buffer, that is not a system call each time.
 const READ_BYTES: usize = 32 << 10;

@@ -5,11 +5,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use parking_lot::RwLock;
+use raft_types::Millis;
 
 use super::CredentialsError;
 use super::files::Files;
 use crate::Io;
-use raft_types::Millis;
 
 /// How often the files are read. Kubernetes replaces a link to their folder, which tools that watch
 /// files do not notice everywhere.

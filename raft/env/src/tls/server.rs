@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::{fmt, io};
 
+use raft_types::Millis;
 use tokio::io::BufReader;
 use tokio::sync::Semaphore;
 use tokio_rustls::LazyConfigAcceptor;
@@ -16,7 +17,6 @@ use super::CredentialsError;
 use super::files::Files;
 use super::reload::Current;
 use crate::{Io, Stream};
-use raft_types::Millis;
 
 /// The protocols of HTTP that clients may choose, the best one first.
 const PROTOCOLS: [&[u8]; 2] = [b"h2", b"http/1.1"];

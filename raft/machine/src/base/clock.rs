@@ -4,33 +4,33 @@
 //! caught up, so that sequence order is also order of sending. What leaders do if it is very far
 //! behind: `group/pace.rs`.
 
-use crate::types::Millis;
+use raft_types::Millis;
 
 /// The latest time that any batch carried.
 #[derive(Clone, Copy, Default)]
-pub(in crate::machine) struct Clock {
+pub(crate) struct Clock {
     now: Millis,
 }
 
 impl Clock {
     /// A clock that shows `now`.
-    pub(in crate::machine) fn at(now: Millis) -> Clock {
+    pub(crate) fn at(now: Millis) -> Clock {
         Clock { now }
     }
 
     /// Takes over a batch's time and returns the machine's.
-    pub(in crate::machine) fn advance(&mut self, stamped_ms: u64) -> Millis {
+    pub(crate) fn advance(&mut self, stamped_ms: u64) -> Millis {
         self.now = self.clamp(Millis(stamped_ms));
         self.now
     }
 
     /// What `time` means to the machine: it is never earlier than what it has already seen.
-    pub(in crate::machine) fn clamp(&self, time: Millis) -> Millis {
+    pub(crate) fn clamp(&self, time: Millis) -> Millis {
         self.now.max(time)
     }
 
     /// The time of the last batch.
-    pub(in crate::machine) fn now(&self) -> Millis {
+    pub(crate) fn now(&self) -> Millis {
         self.now
     }
 }

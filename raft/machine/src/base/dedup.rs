@@ -5,39 +5,39 @@
 //! about 100 bytes, however long the id is.
 
 use bytes::{Buf, BufMut, Bytes};
+use raft_types::Millis;
 use sha2::{Digest, Sha256};
 
 use super::message_id::MessageId;
+use super::row::LoadError;
+use crate::base::idempotency;
+use crate::base::window::{Key, Limits, Remember, Window};
 use crate::command::queue::SentEntry;
 use crate::level::Level;
-use crate::machine::base::idempotency;
-use crate::machine::base::window::{Key, Limits, Remember, Window};
-use crate::machine::row::LoadError;
-use crate::machine::tables;
-use crate::types::Millis;
+use crate::tables;
 
 /// SQS's deduplication interval.
 const INTERVAL: Millis = Millis(5 * 60 * 1000);
 
 /// How long the ids are remembered, and how many are forgotten at a time.
-pub(in crate::machine) const LIMITS: Limits = Limits {
+pub(crate) const LIMITS: Limits = Limits {
     at_once: idempotency::FORGOTTEN_AT_ONCE,
     ..Limits::of_time(INTERVAL, tables::DEDUPLICATION)
 };
 
 /// The deduplication ids of the last five minutes.
-pub(in crate::machine) type Deduplication = Window<Original>;
+pub(crate) type Deduplication = Window<Original>;
 
 /// The message that a deduplication id stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::machine) struct Original {
-    pub(in crate::machine) id: MessageId,
-    pub(in crate::machine) sequence: u64,
+pub(crate) struct Original {
+    pub(crate) id: MessageId,
+    pub(crate) sequence: u64,
 }
 
 impl Original {
     /// How many bytes it has in a row.
-    pub(in crate::machine) const BYTES: usize = size_of::<MessageId>() + size_of::<u64>();
+    pub(crate) const BYTES: usize = size_of::<MessageId>() + size_of::<u64>();
 }
 
 impl From<&Original> for SentEntry {
@@ -51,13 +51,13 @@ impl From<&Original> for SentEntry {
 
 impl Deduplication {
     /// With no ids.
-    pub(in crate::machine) fn empty() -> Deduplication {
+    pub(crate) fn empty() -> Deduplication {
         Window::new(LIMITS)
     }
 
     /// The message that an id stood for before the scope of deduplication changed. `within` is the
     /// group if that was the scope. On AWS such an id still is a duplicate; here from level 9 on.
-    pub(in crate::machine) fn of_former_scope(
+    pub(crate) fn of_former_scope(
         &self,
         level: Level,
         deduplication_id: &str,
@@ -70,7 +70,7 @@ impl Deduplication {
 
 /// The key of a deduplication id, within a group or in the whole queue. A digest instead of the
 /// text keeps entries small, and nobody can choose ids that collide.
-pub(in crate::machine) fn key(deduplication_id: &str, within: Option<&str>) -> Key {
+pub(crate) fn key(deduplication_id: &str, within: Option<&str>) -> Key {
     let mut digest = Sha256::new();
     match within {
         None => digest.update([0]),
@@ -84,7 +84,7 @@ pub(in crate::machine) fn key(deduplication_id: &str, within: Option<&str>) -> K
 }
 
 /// The key of a claim on a deduplication id. It differs from all keys of messages.
-pub(in crate::machine) fn claim_key(deduplication_id: &str) -> Key {
+pub(crate) fn claim_key(deduplication_id: &str) -> Key {
     finish(Sha256::new_with_prefix([2]), deduplication_id)
 }
 

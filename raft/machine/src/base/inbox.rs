@@ -11,15 +11,15 @@ use std::ops::Range;
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::planted::{Bug, planted};
 
-use crate::machine::row::{Delta, LoadError, Row, number_in_key, numbered_key};
-use crate::machine::tables;
-use crate::planted::{Bug, planted};
+use super::row::{Delta, LoadError, Row, number_in_key, numbered_key};
+use crate::tables;
 
 /// By origin. A group is kept for good: groups are never reused, and a late repetition must be
 /// known.
 #[derive(Default)]
-pub(in crate::machine) struct Inbox {
+pub(crate) struct Inbox {
     origins: BTreeMap<u64, InboxRecord>,
     touched: BTreeSet<u64>,
 }
@@ -37,7 +37,7 @@ struct InboxRecord {
 
 impl Inbox {
     /// Whether this entry has not arrived yet; from now on it has.
-    pub(in crate::machine) fn arrives(&mut self, origin: u64, number: u64) -> bool {
+    pub(crate) fn arrives(&mut self, origin: u64, number: u64) -> bool {
         let is_new = match self.origins.get(&origin) {
             Some(known) => number > known.last,
             None => !self.has_ended(origin),
@@ -51,7 +51,7 @@ impl Inbox {
 
     /// So many origins directly before this one have ended, for good. What is known of them is
     /// forgotten. Does nothing if this one has ended itself.
-    pub(in crate::machine) fn end_before(&mut self, origin: u64, count: u64) {
+    pub(crate) fn end_before(&mut self, origin: u64, count: u64) {
         let known = self.origins.get(&origin).copied().unwrap_or_default();
         if count <= known.ended_before || self.has_ended(origin) {
             return;
@@ -86,11 +86,11 @@ impl Inbox {
         Some(Row::encoded(numbered_key(tables::INBOX, origin), record))
     }
 
-    pub(in crate::machine) fn rows(&self, rows: &mut Vec<Row>) {
+    pub(crate) fn rows(&self, rows: &mut Vec<Row>) {
         rows.extend(self.origins.keys().filter_map(|origin| self.row(*origin)));
     }
 
-    pub(in crate::machine) fn take_delta(&mut self, delta: &mut Delta) {
+    pub(crate) fn take_delta(&mut self, delta: &mut Delta) {
         for origin in std::mem::take(&mut self.touched) {
             match self.row(origin) {
                 Some(row) => delta.puts.push(row),
@@ -100,7 +100,7 @@ impl Inbox {
     }
 
     /// Puts back what a row says.
-    pub(in crate::machine) fn load(&mut self, key: &[u8], value: Bytes) -> Result<(), LoadError> {
+    pub(crate) fn load(&mut self, key: &[u8], value: Bytes) -> Result<(), LoadError> {
         let record = InboxRecord::decode(value)
             .map_err(|error| LoadError::undecodable(tables::INBOX, error))?;
         self.origins.insert(number_in_key(key)?, record);

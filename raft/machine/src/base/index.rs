@@ -16,7 +16,7 @@ use std::collections::HashMap;
 use std::hash::{BuildHasher, RandomState};
 
 /// What things are found by.
-pub(in crate::machine) type Key = [u8; 16];
+pub(crate) type Key = [u8; 16];
 
 /// Maps of a large index.
 const PARTS: usize = 256;
@@ -24,7 +24,7 @@ const PARTS: usize = 256;
 const UNDIVIDED_MAX: usize = 4_096;
 
 /// Numbers by key.
-pub(in crate::machine) struct Index {
+pub(crate) struct Index {
     hash: RandomState,
     /// One map, or [`PARTS`] of them.
     parts: Vec<HashMap<Key, u64, RandomState>>,
@@ -32,7 +32,7 @@ pub(in crate::machine) struct Index {
 }
 
 impl Index {
-    pub(in crate::machine) fn new() -> Index {
+    pub(crate) fn new() -> Index {
         let hash = RandomState::new();
         Index {
             parts: vec![HashMap::with_hasher(hash.clone())],
@@ -42,12 +42,12 @@ impl Index {
     }
 
     /// The number of a key.
-    pub(in crate::machine) fn get(&self, key: &Key) -> Option<u64> {
+    pub(crate) fn get(&self, key: &Key) -> Option<u64> {
         self.parts[self.part(key)].get(key).copied()
     }
 
     /// A key's number is another one from now on.
-    pub(in crate::machine) fn insert(&mut self, key: Key, number: u64) {
+    pub(crate) fn insert(&mut self, key: Key, number: u64) {
         if self.len >= UNDIVIDED_MAX && self.parts.len() == 1 {
             self.divide();
         }
@@ -58,7 +58,7 @@ impl Index {
     }
 
     /// Forgets a key, if this is its number. Returns whether it was.
-    pub(in crate::machine) fn remove(&mut self, key: &Key, number: u64) -> bool {
+    pub(crate) fn remove(&mut self, key: &Key, number: u64) -> bool {
         let part = self.part(key);
         let part = &mut self.parts[part];
         if part.get(key) != Some(&number) {

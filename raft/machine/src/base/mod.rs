@@ -1,16 +1,23 @@
 //! The parts that machines of several kinds are made of. Each knows how it becomes rows, and what
 //! of it changed since the last cut.
 
-pub(super) mod arn_partition;
-pub(super) mod clock;
-pub(super) mod dedup;
-pub(super) mod idempotency;
-pub(super) mod inbox;
-pub(super) mod index;
-pub(super) mod message_id;
-pub(super) mod outbox;
-pub(super) mod payload;
-pub(super) mod ring;
-pub(super) mod settings;
-pub(super) mod skip;
-pub(super) mod window;
+pub(crate) mod arn_partition;
+pub(crate) mod chunk;
+pub(crate) mod clock;
+pub(crate) mod dedup;
+pub(crate) mod garbage;
+pub(crate) mod idempotency;
+pub(crate) mod inbox;
+pub(crate) mod index;
+pub(crate) mod message;
+pub(crate) mod message_id;
+pub(crate) mod message_row;
+pub(crate) mod mix;
+pub(crate) mod outbox;
+pub(crate) mod payload;
+pub(crate) mod ring;
+pub mod row;
+pub(crate) mod settings;
+pub(crate) mod skip;
+pub(crate) mod turn;
+pub(crate) mod window;

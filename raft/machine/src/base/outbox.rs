@@ -11,20 +11,20 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use bytes::Bytes;
+use raft_types::GroupId;
 
-use crate::machine::row::{Delta, LoadError, Row, number_in_key, numbered_key};
-use crate::machine::tables;
-use crate::types::GroupId;
+use super::row::{Delta, LoadError, Row, number_in_key, numbered_key};
+use crate::tables;
 
 /// An entry, as its row holds it.
-pub(in crate::machine) trait Outgoing: prost::Message + Default + Clone {
+pub(crate) trait Outgoing: prost::Message + Default + Clone {
     /// The group that it is for.
     fn target(&self) -> GroupId;
 }
 
 /// All that is on its way.
 #[derive(Default)]
-pub(in crate::machine) struct Outbox<E> {
+pub(crate) struct Outbox<E> {
     /// How many entries there have been.
     count: u64,
     entries: BTreeMap<u64, E>,
@@ -38,7 +38,7 @@ pub(in crate::machine) struct Outbox<E> {
 
 impl<E: Outgoing> Outbox<E> {
     /// An empty outbox whose last entry had the number `count`.
-    pub(in crate::machine) fn after(count: u64) -> Outbox<E> {
+    pub(crate) fn after(count: u64) -> Outbox<E> {
         Outbox {
             count,
             saved: count,
@@ -47,33 +47,33 @@ impl<E: Outgoing> Outbox<E> {
     }
 
     /// How many entries there have been.
-    pub(in crate::machine) fn count(&self) -> u64 {
+    pub(crate) fn count(&self) -> u64 {
         self.count
     }
 
     /// Entries on their way, by number.
-    pub(in crate::machine) fn iter(&self) -> impl ExactSizeIterator<Item = (u64, &E)> {
+    pub(crate) fn iter(&self) -> impl ExactSizeIterator<Item = (u64, &E)> {
         self.entries.iter().map(|(number, entry)| (*number, entry))
     }
 
     /// Adds an entry and gives its number.
-    pub(in crate::machine) fn push(&mut self, entry: E) -> u64 {
+    pub(crate) fn push(&mut self, entry: E) -> u64 {
         self.count += 1;
         self.entries.insert(self.count, entry);
         self.count
     }
 
     /// Leaves the next `numbers` numbers unused.
-    pub(in crate::machine) fn skip(&mut self, numbers: u64) {
+    pub(crate) fn skip(&mut self, numbers: u64) {
         self.count += numbers;
     }
 
-    pub(in crate::machine) fn get(&self, number: u64) -> Option<&E> {
+    pub(crate) fn get(&self, number: u64) -> Option<&E> {
         self.entries.get(&number)
     }
 
     /// Changes an entry, if it is still on its way.
-    pub(in crate::machine) fn change(&mut self, number: u64, change: impl FnOnce(&mut E)) {
+    pub(crate) fn change(&mut self, number: u64, change: impl FnOnce(&mut E)) {
         if let Some(entry) = self.entries.get_mut(&number) {
             change(entry);
             if number <= self.saved {
@@ -83,44 +83,37 @@ impl<E: Outgoing> Outbox<E> {
     }
 
     /// An entry has arrived, or is not to arrive any more.
-    pub(in crate::machine) fn remove(&mut self, number: u64) {
+    pub(crate) fn remove(&mut self, number: u64) {
         if self.entries.remove(&number).is_some() && number <= self.saved {
             self.gone.push(number);
         }
     }
 
     /// The entries for a target up to a number: what it has taken in once it says that number.
-    pub(in crate::machine) fn sent_to(
-        &self,
-        target: GroupId,
-        up_to: u64,
-    ) -> impl Iterator<Item = (u64, &E)> {
+    pub(crate) fn sent_to(&self, target: GroupId, up_to: u64) -> impl Iterator<Item = (u64, &E)> {
         let until = self.entries.range(..=up_to);
         until
             .map(|(number, entry)| (*number, entry))
             .filter(move |(_, entry)| entry.target() == target)
     }
 
-    pub(in crate::machine) fn rows(&self, rows: &mut Vec<Row>) {
+    pub(crate) fn rows(&self, rows: &mut Vec<Row>) {
         rows.extend(self.iter().map(row));
     }
 
     /// The number after those that the last cut held.
-    pub(in crate::machine) fn saved_end(&self) -> u64 {
+    pub(crate) fn saved_end(&self) -> u64 {
         self.saved + 1
     }
 
     /// Rows of the entries with numbers in a range.
-    pub(in crate::machine) fn rows_in(
-        &self,
-        numbers: Range<u64>,
-    ) -> impl Iterator<Item = (u64, Row)> {
+    pub(crate) fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
         let there = self.entries.range(numbers);
         there.map(|(number, entry)| (*number, row((*number, entry))))
     }
 
     /// Adds what changed since the last call.
-    pub(in crate::machine) fn take_delta(&mut self, delta: &mut Delta) {
+    pub(crate) fn take_delta(&mut self, delta: &mut Delta) {
         let gone = std::mem::take(&mut self.gone).into_iter();
         let gone = gone.map(|number| numbered_key(tables::OUTBOX, number));
         delta.deletes.extend(gone);
@@ -136,7 +129,7 @@ impl<E: Outgoing> Outbox<E> {
     }
 
     /// Puts back what a row says, and gives its number.
-    pub(in crate::machine) fn load(&mut self, key: &[u8], value: Bytes) -> Result<u64, LoadError> {
+    pub(crate) fn load(&mut self, key: &[u8], value: Bytes) -> Result<u64, LoadError> {
         let entry =
             E::decode(value).map_err(|error| LoadError::undecodable(tables::OUTBOX, error))?;
         let number = number_in_key(key)?;
@@ -155,7 +148,7 @@ fn row<E: prost::Message>((number, entry): (u64, &E)) -> Row {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::machine::base::inbox::Inbox;
+    use crate::base::inbox::Inbox;
 
     #[derive(Clone, Copy, PartialEq, prost::Message)]
     struct Note {

@@ -14,27 +14,26 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use bytes::Bytes;
+use raft_types::{DiskFile, Millis};
 
 use super::message_id::MessageId;
-use crate::types::DiskFile;
-use crate::types::Millis;
 
 /// A guess of what a message costs in memory beside its payload.
 const OVERHEAD_BYTES: u64 = 150;
 
 /// The parts of a payload before they are packed.
-pub(in crate::machine) struct PayloadFields<'a> {
-    pub(in crate::machine) id: MessageId,
-    pub(in crate::machine) sent: Millis,
-    pub(in crate::machine) group: &'a str,
-    pub(in crate::machine) deduplication_id: &'a str,
-    pub(in crate::machine) body: &'a [u8],
-    pub(in crate::machine) attributes: &'a [u8],
+pub(crate) struct PayloadFields<'a> {
+    pub(crate) id: MessageId,
+    pub(crate) sent: Millis,
+    pub(crate) group: &'a str,
+    pub(crate) deduplication_id: &'a str,
+    pub(crate) body: &'a [u8],
+    pub(crate) attributes: &'a [u8],
 }
 
 /// What was sent. Clones share it.
 #[derive(Clone)]
-pub(in crate::machine) enum Payload {
+pub(crate) enum Payload {
     /// In memory.
     InMemory(Packed),
     /// In a file.
@@ -43,7 +42,7 @@ pub(in crate::machine) enum Payload {
 
 /// A payload in one piece.
 #[derive(Clone)]
-pub(in crate::machine) struct Packed {
+pub(crate) struct Packed {
     /// Id (16 bytes), time (8), the lengths of group, deduplication id and body (4 each), all
     /// little-endian, then these three and the attributes. Files of payloads have this layout, too;
     /// rows have their own.
@@ -53,13 +52,13 @@ pub(in crate::machine) struct Packed {
 /// A payload in a file, and what of it is always at hand.
 #[derive(Clone)]
 pub struct Stored {
-    pub(in crate::machine) file: Arc<dyn DiskFile>,
+    pub(crate) file: Arc<dyn DiskFile>,
     /// Where its record begins.
-    pub(in crate::machine) at: u32,
+    pub(crate) at: u32,
     /// The record's length: a checksum and the packed payload.
-    pub(in crate::machine) length: u32,
-    pub(in crate::machine) sent: Millis,
-    pub(in crate::machine) group: Option<Arc<str>>,
+    pub(crate) length: u32,
+    pub(crate) sent: Millis,
+    pub(crate) group: Option<Arc<str>>,
 }
 
 const ID: Range<usize> = 0..16;
@@ -70,7 +69,7 @@ const HEADER: usize = 36;
 const CHECKSUM: usize = 4;
 
 impl Payload {
-    pub(in crate::machine) fn new(fields: &PayloadFields) -> Payload {
+    pub(crate) fn new(fields: &PayloadFields) -> Payload {
         let texts = [
             fields.group.as_bytes(),
             fields.deduplication_id.as_bytes(),
@@ -81,7 +80,7 @@ impl Payload {
     }
 
     /// A body that is in parts, and nothing else.
-    pub(in crate::machine) fn of_parts(sent: Millis, body: &[&[u8]]) -> Payload {
+    pub(crate) fn of_parts(sent: Millis, body: &[&[u8]]) -> Payload {
         let parts = body.iter().copied();
         let length = parts.clone().map(<[u8]>::len).sum();
         Payload::pack(MessageId::default(), sent, [0, 0, length], parts)
@@ -113,7 +112,7 @@ impl Payload {
     }
 
     /// When it was sent.
-    pub(in crate::machine) fn sent(&self) -> Millis {
+    pub(crate) fn sent(&self) -> Millis {
         match self {
             Payload::InMemory(packed) => packed.sent(),
             Payload::OnDisk(stored) => stored.sent,
@@ -121,7 +120,7 @@ impl Payload {
     }
 
     /// Its message group; empty for none.
-    pub(in crate::machine) fn group(&self) -> &str {
+    pub(crate) fn group(&self) -> &str {
         match self {
             Payload::InMemory(packed) => packed.group(),
             Payload::OnDisk(stored) => stored.group.as_deref().unwrap_or_default(),
@@ -129,7 +128,7 @@ impl Payload {
     }
 
     /// About how many bytes of memory it takes with its message.
-    pub(in crate::machine) fn memory_bytes(&self) -> u64 {
+    pub(crate) fn memory_bytes(&self) -> u64 {
         let held = match self {
             Payload::InMemory(packed) => packed.bytes.len() as u64,
             Payload::OnDisk(_) => 0,
@@ -138,7 +137,7 @@ impl Payload {
     }
 
     /// About how many bytes the message has, wherever they are.
-    pub(in crate::machine) fn approximate_bytes(&self) -> u64 {
+    pub(crate) fn approximate_bytes(&self) -> u64 {
         let payload = match self {
             Payload::InMemory(packed) => packed.bytes.len(),
             Payload::OnDisk(stored) => stored.length as usize - CHECKSUM,
@@ -150,7 +149,7 @@ impl Payload {
     ///
     /// # Errors
     /// If its file cannot be read, or has something else there.
-    pub(in crate::machine) fn fetch(&self) -> io::Result<Packed> {
+    pub(crate) fn fetch(&self) -> io::Result<Packed> {
         match self {
             Payload::InMemory(packed) => Ok(packed.clone()),
             Payload::OnDisk(stored) => stored.read(),
@@ -160,13 +159,13 @@ impl Payload {
 
 impl Stored {
     /// Whether a payload can take so many bytes of its file.
-    pub(in crate::machine) fn may_have(length: u32) -> bool {
+    pub(crate) fn may_have(length: u32) -> bool {
         length as usize >= CHECKSUM + HEADER
     }
 
     /// Several payloads in their order. Neighbours in a file, as a receive from the front of a
     /// backlog takes them, cost one read together.
-    pub(in crate::machine) fn read_all(payloads: &[Stored]) -> io::Result<Vec<Packed>> {
+    pub(crate) fn read_all(payloads: &[Stored]) -> io::Result<Vec<Packed>> {
         let mut packed = Vec::with_capacity(payloads.len());
         for run in payloads.chunk_by(Stored::is_followed_by) {
             let bytes = run.iter().map(|payload| payload.length as usize).sum();
@@ -228,13 +227,13 @@ impl Stored {
 
 impl Packed {
     /// Its record in a file.
-    pub(in crate::machine) fn write_record(&self, to: &mut Vec<u8>) {
+    pub(crate) fn write_record(&self, to: &mut Vec<u8>) {
         to.extend_from_slice(&crc32c::crc32c(&self.bytes).to_le_bytes());
         to.extend_from_slice(&self.bytes);
     }
 
     /// Its parts.
-    pub(in crate::machine) fn fields(&self) -> PayloadFields<'_> {
+    pub(crate) fn fields(&self) -> PayloadFields<'_> {
         let [group, deduplication_id, body] = self.ranges();
         PayloadFields {
             id: self.array(ID),
@@ -247,7 +246,7 @@ impl Packed {
     }
 
     /// Id, body and attributes, without copying them.
-    pub(in crate::machine) fn shared(&self) -> [Bytes; 3] {
+    pub(crate) fn shared(&self) -> [Bytes; 3] {
         let [_, _, body] = self.ranges();
         let all = Bytes::from_owner(self.bytes.clone());
         [all.slice(ID), all.slice(body.clone()), all.slice(body.end..)]

@@ -10,7 +10,7 @@ use std::collections::VecDeque;
 use std::ops::Range;
 use std::sync::Arc;
 
-use crate::machine::row::LoadError;
+use super::row::LoadError;
 
 /// Entries of a block. All blocks have as many, but for the first, from which entries go, and the
 /// last, to which they come.
@@ -18,10 +18,10 @@ const BLOCK: usize = 1024;
 
 /// No ring gets so far, but a damaged number may be as great as any. Those that are loaded have to
 /// be smaller, so that counting on from them cannot overflow.
-pub(in crate::machine) const NUMBERS_END: u64 = 1 << 60;
+pub(crate) const NUMBERS_END: u64 = 1 << 60;
 
 /// The entries with numbers `first..end`.
-pub(in crate::machine) struct Ring<T> {
+pub(crate) struct Ring<T> {
     /// None of them is empty.
     blocks: Blocks<T>,
     first: u64,
@@ -33,29 +33,29 @@ pub(in crate::machine) struct Ring<T> {
 type Blocks<T> = VecDeque<Arc<VecDeque<T>>>;
 
 /// The entries of a ring as they were.
-pub(in crate::machine) struct Shared<T> {
+pub(crate) struct Shared<T> {
     blocks: Blocks<T>,
     first: u64,
 }
 
 /// What changed since the last cut.
-pub(in crate::machine) struct RingChanges {
+pub(crate) struct RingChanges {
     /// Numbers that were in the last cut and are gone.
-    pub(in crate::machine) gone: Range<u64>,
+    pub(crate) gone: Range<u64>,
     /// Numbers that are new.
-    pub(in crate::machine) new: Range<u64>,
+    pub(crate) new: Range<u64>,
 }
 
 impl<T> Shared<T> {
     /// The entries with their numbers, in order.
-    pub(in crate::machine) fn iter(&self) -> impl Iterator<Item = (u64, &T)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (u64, &T)> {
         (self.first..).zip(self.blocks.iter().flat_map(|block| block.iter()))
     }
 }
 
 impl<T: Clone> Ring<T> {
     /// An empty ring whose first entry will have number 0.
-    pub(in crate::machine) fn new() -> Ring<T> {
+    pub(crate) fn new() -> Ring<T> {
         Ring {
             blocks: VecDeque::new(),
             first: 0,
@@ -65,7 +65,7 @@ impl<T: Clone> Ring<T> {
     }
 
     /// An empty ring whose first entry will have the number after `last`.
-    pub(in crate::machine) fn after(last: u64) -> Ring<T> {
+    pub(crate) fn after(last: u64) -> Ring<T> {
         Ring {
             first: last + 1,
             saved: last + 1..last + 1,
@@ -74,7 +74,7 @@ impl<T: Clone> Ring<T> {
     }
 
     /// Adds an entry and returns its number.
-    pub(in crate::machine) fn push(&mut self, entry: T) -> u64 {
+    pub(crate) fn push(&mut self, entry: T) -> u64 {
         match self.blocks.back_mut().filter(|last| last.len() < BLOCK) {
             Some(last) => Arc::make_mut(last).push_back(entry),
             None => self.blocks.push_back(Arc::new(VecDeque::from([entry]))),
@@ -84,12 +84,12 @@ impl<T: Clone> Ring<T> {
     }
 
     /// The oldest entry.
-    pub(in crate::machine) fn front(&self) -> Option<&T> {
+    pub(crate) fn front(&self) -> Option<&T> {
         self.blocks.front()?.front()
     }
 
     /// Removes the oldest entry.
-    pub(in crate::machine) fn pop(&mut self) -> Option<(u64, T)> {
+    pub(crate) fn pop(&mut self) -> Option<(u64, T)> {
         let block = Arc::make_mut(self.blocks.front_mut()?);
         let entry = block.pop_front()?;
         if block.is_empty() {
@@ -106,7 +106,7 @@ impl<T: Clone> Ring<T> {
 
     /// Removes all entries; their numbers are not used again. They are handed out, as dropping them
     /// may take long.
-    pub(in crate::machine) fn clear(&mut self) -> Shared<T> {
+    pub(crate) fn clear(&mut self) -> Shared<T> {
         let first = self.first;
         self.first = self.end();
         self.len = 0;
@@ -117,7 +117,7 @@ impl<T: Clone> Ring<T> {
     }
 
     /// The entries as they are now, as a cut of all of them. Costs as much as there are blocks.
-    pub(in crate::machine) fn take_whole(&mut self) -> Shared<T> {
+    pub(crate) fn take_whole(&mut self) -> Shared<T> {
         self.saved = self.numbers();
         Shared {
             blocks: self.blocks.clone(),
@@ -126,7 +126,7 @@ impl<T: Clone> Ring<T> {
     }
 
     /// The entry with a number, if it is still there.
-    pub(in crate::machine) fn get(&self, number: u64) -> Option<&T> {
+    pub(crate) fn get(&self, number: u64) -> Option<&T> {
         let at = usize::try_from(number.checked_sub(self.first)?).ok()?;
         let first = self.blocks.front()?;
         match at.checked_sub(first.len()) {
@@ -136,7 +136,7 @@ impl<T: Clone> Ring<T> {
     }
 
     /// The same, to change it. That is no change for the next cut.
-    pub(in crate::machine) fn get_mut(&mut self, number: u64) -> Option<&mut T> {
+    pub(crate) fn get_mut(&mut self, number: u64) -> Option<&mut T> {
         let at = usize::try_from(number.checked_sub(self.first)?).ok()?;
         let first = self.blocks.front()?.len();
         let (block, place) = match at.checked_sub(first) {
@@ -147,28 +147,28 @@ impl<T: Clone> Ring<T> {
     }
 
     /// The number that the next entry will get.
-    pub(in crate::machine) fn end(&self) -> u64 {
+    pub(crate) fn end(&self) -> u64 {
         self.first + self.len as u64
     }
 
     /// How many entries there are.
-    pub(in crate::machine) fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.len
     }
 
     /// The numbers of all entries.
-    pub(in crate::machine) fn numbers(&self) -> Range<u64> {
+    pub(crate) fn numbers(&self) -> Range<u64> {
         self.first..self.end()
     }
 
     /// The number after those that the last cut held.
-    pub(in crate::machine) fn saved_end(&self) -> u64 {
+    pub(crate) fn saved_end(&self) -> u64 {
         self.saved.end
     }
 
     /// What changed since the last call, with so many new entries at most, the oldest ones. The
     /// others stay new.
-    pub(in crate::machine) fn take_some(&mut self, max: usize) -> RingChanges {
+    pub(crate) fn take_some(&mut self, max: usize) -> RingChanges {
         let begin = self.saved.end.max(self.first);
         let end = self.end().min(begin.saturating_add(max as u64));
         let saved = std::mem::replace(&mut self.saved, self.first..end);
@@ -179,15 +179,12 @@ impl<T: Clone> Ring<T> {
     }
 
     /// How many entries are new since the last cut.
-    pub(in crate::machine) fn new_entries(&self) -> usize {
+    pub(crate) fn new_entries(&self) -> usize {
         (self.end() - self.saved.end.max(self.first)) as usize
     }
 
     /// A ring of loaded entries, which must be all up to `end`. They count as saved.
-    pub(in crate::machine) fn load(
-        mut entries: Vec<(u64, T)>,
-        end: u64,
-    ) -> Result<Ring<T>, LoadError> {
+    pub(crate) fn load(mut entries: Vec<(u64, T)>, end: u64) -> Result<Ring<T>, LoadError> {
         if end >= NUMBERS_END {
             return Err(LoadError::Damaged(format!(
                 "{end} as the number of the next entry"

@@ -5,12 +5,12 @@
 
 use bytes::Bytes;
 
+use crate::MachineKind;
 use crate::command::{Need, need, operation_tag};
-use crate::types::MachineKind;
 
 /// Splits a batch's commands into those that come before the expiry, and the others. The first part
 /// is empty, or ends with the settings.
-pub(in crate::machine) fn split_leading(
+pub(crate) fn split_leading(
     kind: MachineKind,
     commands: &[Bytes],
     configure_tag: u32,

@@ -9,9 +9,9 @@ use crate::level::Level;
 
 /// What one recovery adds to a sequence, an index or a version: about 1.1 trillion. A group that
 /// takes 100,000 messages a second needs 127 days for that many.
-pub(in crate::machine) const STEP: u64 = 1 << 40;
+pub(crate) const STEP: u64 = 1 << 40;
 
-/// Later epochs skip nothing, because a queue's sequences must fit in 48 bits (`queue/turns.rs`).
+/// Later epochs skip nothing, because a queue's sequences must fit in 48 bits (`base/turn.rs`).
 const EPOCHS_MAX: u64 = 250;
 
 /// The recoveries that a machine has yet to skip numbers for: 1 to 250.
@@ -31,22 +31,22 @@ impl Skip {
     }
 
     /// The amount for a counter of messages, records or writes.
-    pub(in crate::machine) fn numbers(self) -> u64 {
+    pub(crate) fn numbers(self) -> u64 {
         self.times(STEP)
     }
 
     /// The amount for a counter that has no room for [`STEP`], and so has a step of its own.
-    pub(in crate::machine) fn times(self, step: u64) -> u64 {
+    pub(crate) fn times(self, step: u64) -> u64 {
         self.0 * step
     }
 
     /// One recovery.
     #[cfg(test)]
-    pub(in crate::machine) const ONCE: Skip = Skip(1);
+    pub(crate) const ONCE: Skip = Skip(1);
 }
 
 /// Whether `next` is `expected`, or lies whole steps beyond it.
-pub(in crate::machine) fn follows(expected: u64, next: u64) -> bool {
+pub(crate) fn follows(expected: u64, next: u64) -> bool {
     next.checked_sub(expected)
         .is_some_and(|gap| gap.is_multiple_of(STEP))
 }

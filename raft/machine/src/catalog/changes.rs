@@ -2,25 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::command::catalog::ResourceKey;
-use crate::machine::Wake;
-
-/// Names a row of the catalog's own tables.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::machine) enum RowName {
-    Node(u64),
-    NodeStanding(u64),
-    Resource(ResourceKey),
-    Group(u64),
-    DeletedName(ResourceKey),
-    MoveTask(u64),
-    Closing(u64),
-}
-
-impl RowName {
-    /// No row stands before this one.
-    pub(super) const FIRST: RowName = RowName::Node(0);
-}
+use crate::Wake;
+use crate::scan::RowName;
 
 /// What changed since the last cut, and how often anything did.
 #[derive(Default)]

@@ -45,7 +45,7 @@ mod tests {
     };
     use crate::command::cluster::{CloseReplicas, RaiseLevel};
     use crate::level::{Level, NodeVersion};
-    use crate::machine::{Machine, MachineKind, Reply};
+    use crate::{Machine, MachineKind, Reply};
 
     fn apply(catalog: &mut Machine, op: CatalogOp) -> CatalogAnswer {
         let command = CatalogCommand::new(Bytes::new(), op);

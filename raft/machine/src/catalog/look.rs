@@ -2,13 +2,14 @@
 
 use std::ops::Bound;
 
+use raft_types::{GroupId, NodeId};
+
 use super::Catalog;
 use crate::command::catalog::{
     GroupRecord, NodeRecord, Quota, ResourceKey, ResourceRecord, ResourceType,
 };
 use crate::command::move_tasks::MoveTask;
 use crate::level::{Level, table};
-use crate::types::{GroupId, NodeId};
 
 impl Catalog {
     /// The cluster's level.

@@ -3,15 +3,15 @@
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
+use raft_types::Millis;
 
 use super::Catalog;
 use crate::command::Batch;
 use crate::level::Level;
-use crate::machine::kind::StateMachine;
-use crate::machine::{
-    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, Wake, WindowStats,
+use crate::{
+    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine, Wake,
+    WindowStats,
 };
-use crate::types::Millis;
 
 /// Estimated memory of a group's record, with its key and its lists of nodes.
 const GROUP_BYTES: u64 = 512;

@@ -9,10 +9,10 @@
 //! type is a line in [`ResourceType`](crate::command::catalog::ResourceType), and its rules, if it
 //! has any of its own, are a folder beside [`queues`].
 
+use crate::base::clock::Clock;
+use crate::base::idempotency;
+use crate::base::window::Window;
 use crate::command::catalog::{CatalogAnswer, CatalogRefusal, RefusalReason};
-use crate::machine::base::clock::Clock;
-use crate::machine::base::idempotency;
-use crate::machine::base::window::Window;
 
 mod changes;
 mod cluster;
@@ -29,7 +29,6 @@ mod signers;
 pub use queues::arn;
 pub use resources::GROWTH_SPAN;
 
-pub(super) use changes::RowName;
 use cluster::Cluster;
 use remembered::Remembered;
 use resources::Resources;
@@ -50,7 +49,7 @@ type Answer = Result<CatalogAnswer, CatalogRefusal>;
 
 impl Catalog {
     /// An empty catalog.
-    pub(super) fn new() -> Catalog {
+    pub(crate) fn new() -> Catalog {
         Catalog {
             clock: Clock::default(),
             cluster: Cluster::new(),

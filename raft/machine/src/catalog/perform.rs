@@ -2,18 +2,18 @@
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
 
-use super::changes::RowName;
-use super::remembered::Remembered;
-use super::{Catalog, remembered};
+use super::Catalog;
+use super::remembered::{self, Remembered};
+use crate::base::idempotency;
 use crate::command::catalog::{
     CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, RefusalReason, ResourceKey,
 };
 use crate::command::{Batch, need};
 use crate::level::Level;
-use crate::machine::base::idempotency;
-use crate::machine::{MachineKind, Reply};
-use crate::types::Millis;
+use crate::scan::RowName;
+use crate::{MachineKind, Reply};
 
 impl Catalog {
     pub(super) fn apply_batch(&mut self, batch: &Batch) -> Vec<Reply> {

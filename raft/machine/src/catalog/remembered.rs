@@ -3,10 +3,10 @@
 use bytes::Bytes;
 use prost::Message as _;
 
+use crate::base::row::LoadError;
+use crate::base::window::Remember;
 use crate::command::catalog::{CatalogAnswer, CatalogOp, CatalogReply};
-use crate::machine::base::window::Remember;
-use crate::machine::row::LoadError;
-use crate::machine::tables;
+use crate::tables;
 
 /// An answer in the window.
 #[derive(Clone)]

@@ -7,8 +7,8 @@ use super::Batch;
 use super::catalog::OfType;
 use super::cluster::RaiseLevel;
 use super::set_level::SetLevel;
+use crate::MachineKind;
 use crate::level::{Level, table};
-use crate::types::MachineKind;
 
 /// The tag of the invocation, which every command has beside its operation.
 const INVOCATION: u64 = 1;

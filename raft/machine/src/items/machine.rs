@@ -2,17 +2,17 @@
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
 
 use super::{ITEM_BYTES, Items, key};
+use crate::base::idempotency;
 use crate::command::Batch;
 use crate::command::items::{ItemsCommand, ItemsOp};
 use crate::level::Level;
-use crate::machine::base::idempotency;
-use crate::machine::kind::StateMachine;
-use crate::machine::{
-    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, WindowStats,
+use crate::{
+    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine,
+    WindowStats,
 };
-use crate::types::Millis;
 
 impl StateMachine for Items {
     fn kind(&self) -> MachineKind {

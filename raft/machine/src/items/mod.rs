@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
 
 use super::base::clock::Clock;
 use super::base::idempotency;
@@ -21,7 +22,6 @@ use crate::command::items::{
 };
 use crate::command::{Batch, need};
 use crate::level::Level;
-use crate::types::Millis;
 
 mod machine;
 mod read;
@@ -62,7 +62,7 @@ pub struct Items {
 }
 
 impl Items {
-    pub(super) fn new() -> Items {
+    pub(crate) fn new() -> Items {
         Items {
             clock: Clock::default(),
             level: Level::ZERO,

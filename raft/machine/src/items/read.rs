@@ -4,10 +4,10 @@ use bytes::Bytes;
 use prost::Message as _;
 
 use super::{Items, key, optional_key, reply};
+use crate::Reply;
 use crate::command::items::{
     Found, Item, ItemsAnswer, ItemsCommand, ItemsOp, ListItems, ReadItems,
 };
-use crate::machine::Reply;
 
 /// Items that are read at a time.
 const READ_MAX: u32 = 1_000;

@@ -4,17 +4,17 @@ use std::ops::Range;
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
 
 use super::{Items, limits};
+use crate::base::clock::Clock;
+use crate::base::index::Index;
+use crate::base::row::{Delta, LoadError, Row, numbered_key, single_key};
+use crate::base::window::WindowLoader;
 use crate::command::items::Item;
 use crate::level::Level;
-use crate::machine::base::clock::Clock;
-use crate::machine::base::index::Index;
-use crate::machine::base::window::WindowLoader;
-use crate::machine::row::{Delta, LoadError, Row, numbered_key, single_key};
-use crate::machine::scan::ScanCursor;
-use crate::machine::tables;
-use crate::types::Millis;
+use crate::scan::ScanCursor;
+use crate::tables;
 
 /// The version of the rows' format. Rises when older code could no longer read them.
 const FORMAT: u32 = 1;
@@ -112,9 +112,7 @@ impl Items {
         delta
     }
 
-    pub(in crate::machine) fn load(
-        rows: impl IntoIterator<Item = (Bytes, Bytes)>,
-    ) -> Result<Items, LoadError> {
+    pub(crate) fn load(rows: impl IntoIterator<Item = (Bytes, Bytes)>) -> Result<Items, LoadError> {
         let (mut items, mut meta) = (Items::new(), None);
         let mut invocations = WindowLoader::new(limits(Level::LATEST, 0));
         for (key, value) in rows {

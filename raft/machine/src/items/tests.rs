@@ -1,7 +1,7 @@
 use super::*;
+use crate::Machine;
 use crate::command::items::{Full, ItemWrite, ListItems, ReadItems, RemoveItem, WriteItems};
 use crate::command::set_level;
-use crate::machine::Machine;
 
 type Rows = Vec<(Bytes, Bytes)>;
 

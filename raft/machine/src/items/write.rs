@@ -1,14 +1,14 @@
 //! WriteItems: writes several items, all of them or none.
 
 use bytes::Bytes;
+use raft_types::planted::{Bug, planted};
 
 use super::{Items, conflict, key};
+use crate::base::idempotency;
+use crate::base::row::LoadError;
+use crate::base::window::Remember;
 use crate::command::items::{Done, Full, ItemWrite, ItemsAnswer, WriteItems};
 use crate::level::Level;
-use crate::machine::base::idempotency;
-use crate::machine::base::window::Remember;
-use crate::machine::row::LoadError;
-use crate::planted::{Bug, planted};
 
 impl Items {
     /// Writes unless that was done before. A node repeats a write whose reply a failover has lost.

@@ -1,14 +1,15 @@
 //! Accept: takes in messages that leave another partition, each once
-//! ([`crate::machine::base::outbox`]).
+//! ([`crate::base::outbox`]).
 
-use super::message::{History, Message, MessageState};
-use super::turns::Turn;
+use raft_types::Millis;
+
 use super::{ApplyContext, Queue};
+use crate::Wake;
+use crate::base::message::{History, Message, MessageState};
+use crate::base::message_id::{MessageId, message_id};
+use crate::base::payload::{Payload, PayloadFields};
+use crate::base::turn::Turn;
 use crate::command::queue::{Accept, Incoming, Outcome, Outcomes, QueueAnswer, SendEntry};
-use crate::machine::Wake;
-use crate::machine::base::message_id::{MessageId, message_id};
-use crate::machine::base::payload::{Payload, PayloadFields};
-use crate::types::Millis;
 
 impl Queue {
     pub(super) fn accept(&mut self, context: ApplyContext, command: Accept) -> QueueAnswer {

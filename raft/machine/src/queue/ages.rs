@@ -12,8 +12,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use super::message::MessageState;
-use crate::types::Millis;
+use raft_types::Millis;
+
+use crate::base::message::{At, MessageState};
 
 /// Sequences of a block.
 const BLOCK: u64 = 256;
@@ -46,15 +47,6 @@ pub(super) struct StateCounts {
     pub(super) ready: usize,
     pub(super) delayed: usize,
     pub(super) in_flight: usize,
-}
-
-/// What places a message among the others.
-#[derive(Clone, Copy)]
-pub(super) struct At {
-    pub(super) sent: Millis,
-    pub(super) sequence: u64,
-    /// What [`Ages::arrives`] said.
-    pub(super) is_late: bool,
 }
 
 impl Ages {

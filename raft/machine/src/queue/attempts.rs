@@ -14,18 +14,17 @@
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
+use raft_types::planted::{Bug, planted};
 
-use super::dedup;
-use super::message::MessageState;
 use super::receive::MAX_VISIBILITY;
-use super::{ApplyContext, Queue};
+use super::{ApplyContext, Queue, dedup};
+use crate::base::idempotency;
+use crate::base::message::MessageState;
+use crate::base::row::LoadError;
+use crate::base::window::{Key, Limits, Remember, Window};
 use crate::command::queue::{Outcome, QueueAnswer, Receipt, Receive, Received};
-use crate::machine::base::idempotency;
-use crate::machine::base::window::{Key, Limits, Remember, Window};
-use crate::machine::row::LoadError;
-use crate::machine::tables;
-use crate::planted::{Bug, planted};
-use crate::types::Millis;
+use crate::tables;
 
 /// How many attempts are remembered; the oldest go first. An entry is 100 to 300 bytes, so this is
 /// 20 MiB when full, and at 1,000 receives a second with an id still those of the last minute.

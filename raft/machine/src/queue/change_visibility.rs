@@ -6,14 +6,15 @@
 //! FIFO queue wants the latest delivery's handle while its timeout runs. So does every queue
 //! before its level is set.
 
-use super::message::MessageState;
+use raft_types::Millis;
+use raft_types::planted::{Bug, planted};
+
 use super::receive::MAX_VISIBILITY;
 use super::{ApplyContext, Queue};
+use crate::base::message::MessageState;
 use crate::command::queue::{
     ChangeVisibility, Outcome, Outcomes, QueueAnswer, Receipt, VisibilityEntry,
 };
-use crate::planted::{Bug, planted};
-use crate::types::Millis;
 
 impl Queue {
     pub(super) fn change_visibility(

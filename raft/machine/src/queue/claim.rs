@@ -1,9 +1,9 @@
 //! Claim: deduplication across the partitions of a FIFO queue. See [`Claim`].
 
 use super::{ApplyContext, Queue};
+use crate::base::dedup::{self, Original};
+use crate::base::message_id::MessageId;
 use crate::command::queue::{Claim, Claimed, Holder, QueueAnswer, SentEntry};
-use crate::machine::base::dedup::{self, Original};
-use crate::machine::base::message_id::MessageId;
 
 impl Queue {
     /// A claim lives in the window of deduplication ids, so it expires and is purged with them. It

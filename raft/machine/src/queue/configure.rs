@@ -1,10 +1,11 @@
 //! Configure: adopts the settings that the catalog holds for the queue.
 
+use raft_types::Millis;
+
 use super::backlog::Backlog;
 use super::{ApplyContext, Queue};
+use crate::Wake;
 use crate::command::queue::{Configure, Outcomes, QueueAnswer};
-use crate::machine::Wake;
-use crate::types::Millis;
 
 /// What the machine must know of a queue's attributes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,11 +2,11 @@
 //! to its tenants, a line for each message group of a FIFO queue.
 
 use super::fair::Ready;
-use super::message::MessageState;
 use super::message_groups::MessageGroups;
-use super::turns::Turn;
+use crate::base::message::MessageState;
+use crate::base::payload::Payload;
+use crate::base::turn::Turn;
 use crate::level::Level;
-use crate::machine::base::payload::Payload;
 
 /// What is ready, in order.
 pub(super) enum DeliveryOrder {

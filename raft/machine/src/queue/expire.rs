@@ -14,13 +14,13 @@
 //! as on SQS. What was on its way elsewhere then, or comes from there, is not.
 
 use prost::Message as _;
+use raft_types::Millis;
 
 use super::ages::StateCounts;
-use super::message::{Message, MessageState};
 use super::{ApplyContext, Queue};
+use crate::base::message::{Message, MessageState};
 use crate::command::Batch;
 use crate::command::queue::{Outcomes, QueueAnswer, QueueCommand, QueueOp};
-use crate::types::Millis;
 
 /// Messages that one batch drops at most because of their age.
 pub const EXPIRED_MAX: usize = 4_096;
@@ -140,13 +140,13 @@ mod tests {
     use prost::Message as _;
 
     use super::*;
+    use crate::StateMachine;
     use crate::command::Batch;
     use crate::command::queue::{
         Accept, ChangeVisibility, Expire, Incoming, Outcome, Purge, QueueCommand, QueueOp, Receipt,
         VisibilityEntry,
     };
-    use crate::machine::kind::StateMachine;
-    use crate::machine::queue::testing::{apply, configure, queue, receive, send};
+    use crate::queue::testing::{apply, configure, queue, receive, send};
 
     const RETENTION: u64 = 60_000;
     const MESSAGES: usize = 2 * EXPIRED_MAX + 100;

@@ -16,9 +16,9 @@
 use std::collections::{BTreeSet, btree_set};
 use std::iter::Copied;
 
-use super::message::MessageState;
 use super::tenants::{Tenants, Usage};
-use crate::machine::base::payload::Payload;
+use crate::base::message::MessageState;
+use crate::base::payload::Payload;
 
 /// What is ready on a standard queue.
 #[derive(Default)]

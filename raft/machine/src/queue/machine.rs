@@ -4,16 +4,18 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
 
-use super::{Garbage, Queue, Stored};
+use super::Queue;
+use crate::base::garbage::Garbage;
+use crate::base::payload::Stored;
 use crate::command::Batch;
 use crate::command::queue::{QueueCommand, QueueOp};
 use crate::level::Level;
-use crate::machine::kind::StateMachine;
-use crate::machine::{
-    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, Wake, WindowStats,
+use crate::{
+    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine, Wake,
+    WindowStats,
 };
-use crate::types::Millis;
 
 impl StateMachine for Queue {
     fn kind(&self) -> MachineKind {
@@ -123,9 +125,9 @@ impl StateMachine for Queue {
 mod tests {
     use super::super::testing::{apply, queue, receive, send};
     use super::*;
+    use crate::base::skip::STEP;
     use crate::command::queue::{Delete, QueueOp};
-    use crate::machine::base::skip::STEP;
-    use crate::types::GroupId;
+    use raft_types::GroupId;
 
     #[test]
     fn a_recovery_reuses_no_receipt_and_no_outbox_number() {

@@ -1,15 +1,16 @@
 //! FIFO order and lock, as recorded on AWS. A group gives its messages in order up to the first one
 //! that is in flight or delayed: what comes after that is out of reach. Groups take turns
-//! (`turns.rs`), and a receive takes as many as it may from one before it goes to the next.
+//! (`base/turn.rs`), and a receive takes as many as it may from one before it goes to the next.
 //!
 //! Before the queue's level is set, a group gives nothing while any of its messages is in flight.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use super::message::MessageState;
-use super::turns::Turn;
-use crate::planted::{Bug, planted};
+use raft_types::planted::{Bug, planted};
+
+use crate::base::message::MessageState;
+use crate::base::turn::Turn;
 
 /// All message groups that have messages.
 #[derive(Default)]

@@ -21,28 +21,26 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
 
-use crate::command::Batch;
-use crate::command::need;
+use crate::base::clock::Clock;
+use crate::base::dedup::{self, Deduplication};
+use crate::base::garbage::Garbage;
+use crate::base::idempotency;
+use crate::base::inbox::Inbox;
+use crate::base::window::Window;
 use crate::command::queue::{
     Delivered, Fence, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receipt,
 };
+use crate::command::{Batch, need};
 use crate::level::Level;
-use crate::machine::MachineKind;
-use crate::machine::Reply;
-use crate::machine::Wake;
-use crate::machine::base::clock::Clock;
-use crate::machine::base::idempotency;
-use crate::machine::base::inbox::Inbox;
-use crate::machine::base::window::Window;
-use crate::types::Millis;
+use crate::{MachineKind, Reply, Wake};
 
 mod accept;
 mod ages;
 mod attempts;
 mod backlog;
 mod change_visibility;
-mod chunk;
 mod claim;
 mod configure;
 mod delete;
@@ -51,10 +49,8 @@ mod due;
 mod expire;
 mod fair;
 mod fence;
-mod garbage;
 mod machine;
 mod memory;
-mod message;
 mod message_groups;
 mod moves;
 mod outbox;
@@ -64,7 +60,6 @@ mod portions;
 mod purge;
 mod receive;
 mod recent;
-mod record;
 mod redelay;
 mod remembered;
 mod rows;
@@ -76,27 +71,20 @@ mod tenants;
 #[cfg(test)]
 mod testing;
 mod timers;
-mod turns;
 mod unanswered;
 mod unread;
 mod view;
 
-pub use crate::machine::base::payload::Stored;
-pub use chunk::ChunkWriter;
-pub use chunk::{Bits, Chunk};
 pub use due::DUE_MAX;
 pub use expire::EXPIRED_MAX;
-pub use garbage::Garbage;
 pub use moves::Progress;
 pub use outbox::OutboxEntry;
 pub use receive::LEAVING_MAX;
-pub use record::MessageRow;
 pub use share::share;
 pub use stats::{QueueStats, Totals};
 pub use unread::Unread;
 pub use view::MessageCounts;
 
-use crate::machine::base::dedup::{self, Deduplication};
 use attempts::Attempts;
 use backlog::Backlog;
 use configure::Settings;
@@ -145,7 +133,7 @@ struct ApplyContext {
 
 impl Queue {
     /// An empty partition: standard, until it is configured.
-    pub(super) fn new() -> Queue {
+    pub(crate) fn new() -> Queue {
         Queue {
             clock: Clock::default(),
             level: Level::ZERO,

@@ -6,14 +6,14 @@
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::GroupId;
 
 use super::delivery_order::DeliveryOrder;
-use super::message::MessageState;
 use super::{Queue, Unread};
+use crate::base::message::MessageState;
+use crate::base::row::{Delta, LoadError, Row, single_key};
 use crate::command::queue::{Move, Outcome, Outcomes, QueueAnswer};
-use crate::machine::row::{Delta, LoadError, Row, single_key};
-use crate::machine::tables;
-use crate::types::GroupId;
+use crate::tables;
 
 /// What the latest move task has got done.
 #[derive(Default)]

@@ -1,18 +1,18 @@
 //! Messages that leave for another partition: dead letters, and what is moved on request. Until a
 //! message has arrived there, it stays here, out of everybody's reach
-//! ([`crate::machine::base::outbox`]).
+//! ([`crate::base::outbox`]).
 
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 use bytes::Bytes;
+use raft_types::GroupId;
 
-use super::message::MessageState;
 use super::{Queue, Unread};
+use crate::base::message::MessageState;
+use crate::base::outbox as base;
+use crate::base::row::{Delta, LoadError, Row};
 use crate::command::queue::{Acknowledge, Outcome, Outcomes, QueueAnswer};
-use crate::machine::base::outbox as base;
-use crate::machine::row::{Delta, LoadError, Row};
-use crate::types::GroupId;
 
 /// One message on its way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,8 +1,9 @@
 //! Whether a partition has messages that nobody wants, and nothing else to do.
 
+use raft_types::Millis;
+
 use super::Queue;
-use crate::machine::ParkedMessages;
-use crate::types::Millis;
+use crate::ParkedMessages;
 
 /// A partition with more messages stays open: to load them would keep the next call waiting.
 const PARKED_MAX: usize = 10_000;

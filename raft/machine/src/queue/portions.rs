@@ -6,8 +6,8 @@
 
 use super::Queue;
 use super::rows::message_row;
-use crate::machine::row::{Delta, numbered_key};
-use crate::machine::tables;
+use crate::base::row::{Delta, numbered_key};
+use crate::tables;
 
 impl Queue {
     /// About as many rows of what changed since the last cut; none if no more is left, or if the

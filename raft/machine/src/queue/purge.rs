@@ -1,10 +1,11 @@
 //! Purge: removes every message, and with them what deduplication knows.
 
+use raft_types::Millis;
+
 use super::backlog::Backlog;
 use super::outbox::Outbox;
 use super::{ApplyContext, Queue};
 use crate::command::queue::{Outcome, Outcomes, Purge, QueueAnswer};
-use crate::types::Millis;
 
 /// SQS allows one purge in this time.
 const INTERVAL: Millis = Millis(60 * 1000);

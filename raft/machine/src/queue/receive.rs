@@ -3,10 +3,11 @@
 //! It is a replicated command, so that a failover neither shows a message early that is in flight
 //! nor forgets a receipt.
 
+use raft_types::planted::{Bug, planted};
+use raft_types::{GroupId, Millis};
+
 use super::{ApplyContext, Queue, share};
 use crate::command::queue::{Outcome, QueueAnswer, Receive, Received};
-use crate::planted::{Bug, planted};
-use crate::types::{GroupId, Millis};
 
 /// SQS's limit of messages in flight, here for each partition.
 pub(super) const MAX_IN_FLIGHT: usize = 120_000;

@@ -9,14 +9,14 @@ use bytes::{Buf, BufMut, Bytes};
 use prost::Message as _;
 
 use super::fence;
+use crate::base::dedup::Original;
+use crate::base::message_id::MessageId;
+use crate::base::row::LoadError;
+use crate::base::window::Remember;
 use crate::command::queue::{
     Delivered, Outcome, Outcomes, QueueAnswer, QueueOp, Receipt, Received, Sent, SentEntry,
 };
-use crate::machine::base::dedup::Original;
-use crate::machine::base::message_id::MessageId;
-use crate::machine::base::window::Remember;
-use crate::machine::row::LoadError;
-use crate::machine::tables;
+use crate::tables;
 
 /// An answer in the window.
 #[derive(Clone)]

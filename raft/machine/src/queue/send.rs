@@ -1,14 +1,15 @@
 //! Send: adds messages at the end, except those whose deduplication id was seen.
 
-use super::message::{Message, MessageState};
+use raft_types::Millis;
+use raft_types::planted::{Bug, POISON, draw, planted};
+
 use super::{ApplyContext, Queue};
+use crate::Wake;
+use crate::base::dedup::{self, Original};
+use crate::base::message::{Message, MessageState};
+use crate::base::message_id::message_id;
+use crate::base::payload::{Payload, PayloadFields};
 use crate::command::queue::{QueueAnswer, Send, SendEntry, Sent, SentEntry};
-use crate::machine::Wake;
-use crate::machine::base::dedup::{self, Original};
-use crate::machine::base::message_id::message_id;
-use crate::machine::base::payload::{Payload, PayloadFields};
-use crate::planted::{Bug, POISON, draw, planted};
-use crate::types::Millis;
 
 impl Queue {
     pub(super) fn send(&mut self, context: ApplyContext, command: Send) -> QueueAnswer {

@@ -1,7 +1,7 @@
 //! SetLevel: from this entry on, the machine behaves by a higher level, on all replicas alike.
 
 use super::Queue;
-use super::turns::Turn;
+use crate::base::turn::Turn;
 use crate::command::queue::{Outcomes, QueueAnswer, SetLevel};
 use crate::level::Level;
 

@@ -1,8 +1,9 @@
 //! Numbers for those who watch over queues, at a cost that does not grow with the backlog.
 
+use raft_types::Millis;
+
 use super::Queue;
 use super::view::MessageCounts;
-use crate::types::Millis;
 
 /// Messages that came and went since this replica was opened. No part of the state: a replica that
 /// starts again, or is given a state, begins at zero.
@@ -51,7 +52,7 @@ impl Queue {
 mod tests {
     use super::*;
     use crate::command::queue::{Delete, QueueOp, Receipt};
-    use crate::machine::queue::testing::{apply, queue, receive, send};
+    use crate::queue::testing::{apply, queue, receive, send};
 
     #[test]
     fn what_came_and_went_is_counted() {

@@ -14,9 +14,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::message::MessageState;
+use raft_types::planted::{Bug, planted};
+
 use super::recent::{DELIVERIES, Recent};
-use crate::planted::{Bug, planted};
+use crate::base::message::MessageState;
 
 /// A noisy tenant has more than one part in so many.
 const SHARE: usize = 10;

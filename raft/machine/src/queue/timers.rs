@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Bound;
 
-use crate::types::Millis;
+use raft_types::Millis;
 
 /// Deadlines of delayed messages and of messages in flight, the earliest first.
 #[derive(Default)]

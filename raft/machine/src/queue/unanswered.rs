@@ -2,10 +2,11 @@
 
 use std::ops::Bound;
 
+use raft_types::Millis;
+
 use super::Queue;
-use super::message::MessageState;
+use crate::base::message::MessageState;
 use crate::command::queue::Receipt;
-use crate::types::Millis;
 
 impl Queue {
     /// The messages in flight that are invisible as their last receive said, and `within` this time

@@ -6,9 +6,9 @@
 use std::io;
 
 use super::Queue;
+use crate::base::payload::{Payload, Stored};
 use crate::command::queue::{Delivered, QueueAnswer, QueueReply, Received};
-use crate::machine::base::payload::{Payload, Stored};
-use crate::machine::{FromFiles, PendingReply, Reply};
+use crate::{FromFiles, PendingReply, Reply};
 
 /// Deliveries, some of them without what was sent.
 pub struct Unread {

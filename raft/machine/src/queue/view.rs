@@ -6,14 +6,15 @@
 
 use std::collections::BTreeSet;
 
+use raft_types::Millis;
+
 use super::Queue;
 use super::delivery_order::DeliveryOrder;
 use super::expire::EXPIRED_MAX;
-use super::message::{Message, MessageState};
 use super::message_groups::MessageGroup;
 use super::receive::MAX_IN_FLIGHT;
-use crate::machine::base::idempotency;
-use crate::types::Millis;
+use crate::base::idempotency;
+use crate::base::message::{Message, MessageState};
 
 /// Messages too old that are looked at to find which groups of a FIFO queue they free: what two
 /// batches leave, and more.

@@ -7,13 +7,14 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use raft_types::Millis;
+
 use super::summary::Summary;
-use crate::machine::base::payload::{Payload, Stored};
-use crate::machine::base::ring::Ring;
-use crate::machine::queue::MessageRow;
-use crate::machine::row::{Delta, LoadError, Row, RowValue, numbered_key};
-use crate::machine::tables;
-use crate::types::Millis;
+use crate::base::message_row::MessageRow;
+use crate::base::payload::{Payload, Stored};
+use crate::base::ring::Ring;
+use crate::base::row::{Delta, LoadError, Row, RowValue, numbered_key};
+use crate::tables;
 
 /// What the newest blocks may have that stay in memory: two seconds of a shard that takes as much
 /// as one on AWS.

@@ -4,9 +4,10 @@
 //! old stays so: a longer retention brings nothing back. A quiet shard may hear of that retention
 //! much later, so the settings say what was too old when it was asked for.
 
+use raft_types::Millis;
+
 use super::Shard;
 use crate::command::shard::Configure;
-use crate::types::Millis;
 
 /// Blocks that are dropped with one batch.
 const EXPIRED_MAX: usize = 64;

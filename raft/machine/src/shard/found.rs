@@ -3,13 +3,13 @@
 use std::io;
 
 use bytes::Bytes;
+use raft_types::Millis;
 
 use super::records::{Damaged, Reader};
 use super::summary::Summary;
+use crate::FromFiles;
+use crate::base::payload::{Packed, Payload, Stored};
 use crate::command::shard::{Records, Span};
-use crate::machine::FromFiles;
-use crate::machine::base::payload::{Packed, Payload, Stored};
-use crate::types::Millis;
 
 /// The record that reaches the wanted bytes must not take an answer beyond this, as in AWS.
 const ANSWER_BYTES_MAX: u64 = 10 << 20;

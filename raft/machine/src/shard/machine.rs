@@ -2,18 +2,18 @@
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
 
 use super::Shard;
+use crate::base::idempotency;
+use crate::base::payload::Stored;
 use crate::command::Batch;
 use crate::command::shard::{ShardCommand, ShardOp};
 use crate::level::Level;
-use crate::machine::base::idempotency;
-use crate::machine::kind::StateMachine;
-use crate::machine::queue::Stored;
-use crate::machine::{
-    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, WindowStats,
+use crate::{
+    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine,
+    WindowStats,
 };
-use crate::types::Millis;
 
 impl StateMachine for Shard {
     fn kind(&self) -> MachineKind {

@@ -15,6 +15,7 @@
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
 
 use super::base::clock::Clock;
 use super::base::idempotency;
@@ -24,7 +25,6 @@ use super::{MachineKind, Reply};
 use crate::command::shard::{Configure, Done, ShardAnswer, ShardCommand, ShardOp, ShardReply};
 use crate::command::{Batch, need};
 use crate::level::Level;
-use crate::types::Millis;
 
 mod blocks;
 mod expire;
@@ -69,7 +69,7 @@ pub struct Shard {
 
 impl Shard {
     /// A shard without records.
-    pub(super) fn new() -> Shard {
+    pub(crate) fn new() -> Shard {
         Shard {
             clock: Clock::default(),
             level: Level::ZERO,

@@ -5,14 +5,14 @@
 //! follow each other under the same keys.
 
 use bytes::{Bytes, BytesMut};
+use raft_types::Millis;
 
 use super::records::{self, Damaged, Reader};
 use super::summary::Summary;
+use crate::base::payload::Payload;
+use crate::base::row::{Delta, LoadError, Row, numbered_key};
 use crate::command::shard::RecordEntry;
-use crate::machine::base::payload::Payload;
-use crate::machine::row::{Delta, LoadError, Row, numbered_key};
-use crate::machine::tables;
-use crate::types::Millis;
+use crate::tables;
 
 /// A block is full once it has so many bytes. Smaller blocks would cost more memory, as each has an
 /// entry there. Larger ones would make short reads slow: a block is read from its file as a whole.

@@ -1,11 +1,12 @@
 //! PutRecords, and Recall: what an earlier attempt at a call has put.
 
+use raft_types::Millis;
+use raft_types::planted::{Bug, planted};
+
 use super::remembered::Remembered;
 use super::{Shard, records};
+use crate::base::idempotency;
 use crate::command::shard::{Placed, PutRecords, RecordEntry, ShardAnswer, ShardRefusal};
-use crate::machine::base::idempotency;
-use crate::planted::{Bug, planted};
-use crate::types::Millis;
 
 impl Shard {
     /// Puts records unless that was done before under the same invocation. Nothing if a partition

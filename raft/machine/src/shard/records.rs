@@ -6,10 +6,10 @@
 use std::ops::Range;
 
 use bytes::{Bytes, BytesMut};
+use raft_types::Millis;
 
 use super::summary::Summary;
 use crate::command::shard::{Record, RecordEntry};
-use crate::types::Millis;
 
 /// What a record has beside its partition key and data.
 pub(super) const HEADER_BYTES: usize = 14;

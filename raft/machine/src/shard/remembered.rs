@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use bytes::{Buf, BufMut, Bytes};
+use raft_types::Millis;
 
+use crate::base::row::LoadError;
+use crate::base::window::Remember;
 use crate::command::shard::Placed;
-use crate::machine::base::window::Remember;
-use crate::machine::row::LoadError;
-use crate::types::Millis;
 
 /// The records of one call.
 #[derive(Clone)]

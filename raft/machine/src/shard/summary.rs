@@ -1,7 +1,8 @@
 //! What is known of records without reading them.
 
+use raft_types::Millis;
+
 use crate::command::shard::Load;
-use crate::types::Millis;
 
 /// Records that follow each other. Rows of sealed blocks have this form.
 #[derive(Clone, Copy, PartialEq, prost::Message)]

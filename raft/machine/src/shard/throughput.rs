@@ -1,7 +1,8 @@
 //! How much a shard takes in a second.
 
+use raft_types::Millis;
+
 use crate::command::shard::Configure;
-use crate::types::Millis;
 
 const SECOND_MS: u64 = 1_000;
 

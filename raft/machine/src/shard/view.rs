@@ -1,12 +1,13 @@
 //! What the leader's node asks a shard.
 
+use raft_types::Millis;
+use raft_types::planted::{Bug, planted};
+
 use super::Shard;
 use super::found::{FoundRecords, Source, Wanted};
+use crate::ParkedMessages;
+use crate::base::skip::STEP;
 use crate::command::shard::{Load, ReadRecords, Span};
-use crate::machine::ParkedMessages;
-use crate::machine::base::skip::STEP;
-use crate::planted::{Bug, planted};
-use crate::types::Millis;
 
 /// A shard with more blocks, about 8 GiB, stays open: to load them would keep the next call
 /// waiting.

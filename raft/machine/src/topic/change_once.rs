@@ -7,9 +7,9 @@ use bytes::Bytes;
 
 use super::remembered::Remembered;
 use super::{ApplyContext, Topic};
+use crate::base::dedup::Original;
+use crate::base::idempotency;
 use crate::command::topic::{Subscription, TopicAnswer};
-use crate::machine::base::dedup::Original;
-use crate::machine::base::idempotency;
 
 impl Topic {
     /// Runs `change`, unless it has succeeded under this invocation. A repetition gets the
@@ -56,7 +56,7 @@ mod tests {
     use super::super::tests::{apply, subscribe};
     use super::*;
     use crate::command::topic::{List, SetSubscription, Subscribe, TopicOp, Unsubscribe};
-    use crate::machine::{Machine, MachineKind};
+    use crate::{Machine, MachineKind};
 
     const FIRST: &[u8] = &[1; 16];
 

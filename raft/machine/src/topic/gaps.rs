@@ -3,8 +3,8 @@
 //! Places are consecutive, while sequences jump after a recovery. Places are local to a replica:
 //! rows and commands only have sequences.
 
-use crate::machine::base::skip;
-use crate::machine::row::LoadError;
+use crate::base::row::LoadError;
+use crate::base::skip;
 
 /// The jumps, oldest first. Without any, a place equals its sequence.
 #[derive(Default)]

@@ -2,13 +2,14 @@
 
 use std::ops::Range;
 
+use raft_types::Millis;
+
 use super::gaps::Gaps;
-use crate::machine::base::payload::{Payload, Stored};
-use crate::machine::base::ring::{NUMBERS_END, Ring};
-use crate::machine::queue::MessageRow;
-use crate::machine::row::{Delta, LoadError, Row, RowValue, numbered_key};
-use crate::machine::tables;
-use crate::types::Millis;
+use crate::base::message_row::MessageRow;
+use crate::base::payload::{Payload, Stored};
+use crate::base::ring::{NUMBERS_END, Ring};
+use crate::base::row::{Delta, LoadError, Row, RowValue, numbered_key};
+use crate::tables;
 
 /// AWS repeats deliveries to its own services for 23 days.
 const AGE_MAX: Millis = Millis(23 * 24 * 60 * 60 * 1000);

@@ -4,17 +4,17 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
 
 use super::Topic;
+use crate::base::payload::Stored;
 use crate::command::Batch;
 use crate::command::topic::{TopicCommand, TopicOp};
 use crate::level::Level;
-use crate::machine::kind::StateMachine;
-use crate::machine::queue::Stored;
-use crate::machine::{
-    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, Wake, WindowStats,
+use crate::{
+    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine, Wake,
+    WindowStats,
 };
-use crate::types::Millis;
 
 impl StateMachine for Topic {
     fn kind(&self) -> MachineKind {

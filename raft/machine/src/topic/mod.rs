@@ -17,6 +17,7 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
 
 use super::base::clock::Clock;
 use super::base::dedup::Deduplication;
@@ -27,7 +28,6 @@ use super::{MachineKind, Reply, Wake};
 use crate::command::topic::{Configure, Done, TopicAnswer, TopicCommand, TopicOp, TopicReply};
 use crate::command::{Batch, need};
 use crate::level::Level;
-use crate::types::Millis;
 
 mod advance;
 mod change_once;
@@ -81,7 +81,7 @@ struct ApplyContext {
 
 impl Topic {
     /// A topic without messages or subscribers.
-    pub(super) fn new() -> Topic {
+    pub(crate) fn new() -> Topic {
         Topic {
             clock: Clock::default(),
             level: Level::ZERO,

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 use prost::Message as _;
 
+use crate::base::ring::NUMBERS_END;
+use crate::base::row::{Delta, LoadError, Row, numbered_key};
 use crate::command::topic::Behind;
-use crate::machine::base::ring::NUMBERS_END;
-use crate::machine::row::{Delta, LoadError, Row, numbered_key};
-use crate::machine::tables;
+use crate::tables;
 
 /// A place for all subscribers, and one for each that is behind it.
 #[derive(Default)]

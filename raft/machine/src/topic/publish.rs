@@ -1,14 +1,15 @@
 //! Publish: adds messages at the end, except those whose deduplication id was seen.
 
+use raft_types::planted::{Bug, planted};
+
 use super::remembered::Remembered;
 use super::{ApplyContext, Topic};
+use crate::base::dedup::{self, Original};
+use crate::base::idempotency;
+use crate::base::message_id::message_id;
+use crate::base::payload::{Payload, PayloadFields};
 use crate::command::queue::{Sent, SentEntry};
 use crate::command::topic::{Publish, PublishEntry, TopicAnswer};
-use crate::machine::base::dedup::{self, Original};
-use crate::machine::base::idempotency;
-use crate::machine::base::message_id::message_id;
-use crate::machine::base::payload::{Payload, PayloadFields};
-use crate::planted::{Bug, planted};
 
 impl Topic {
     /// Publishes unless that was done before under the same invocation.

@@ -7,8 +7,8 @@
 
 use super::Topic;
 use super::subscribe::NUMBER_MAX;
+use crate::Skip;
 use crate::command::topic::Subscription;
-use crate::machine::Skip;
 
 /// What one recovery adds to subscription numbers. All recoveries together take half of them.
 const SUBSCRIPTIONS_STEP: u64 = 1 << 18;
@@ -63,8 +63,8 @@ mod tests {
 
     use super::super::tests::{behind, end_round, publish, subscribe};
     use super::*;
-    use crate::machine::base::skip::STEP;
-    use crate::machine::{Machine, MachineKind};
+    use crate::base::skip::STEP;
+    use crate::{Machine, MachineKind};
 
     /// Applies the next delta to `saved`, and checks that these rows load as the same topic.
     fn checkpoint(topic: &mut Machine, saved: &mut BTreeMap<Bytes, Bytes>) -> Machine {

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 
-use crate::machine::base::dedup::Original;
-use crate::machine::base::window::Remember;
-use crate::machine::row::LoadError;
+use crate::base::dedup::Original;
+use crate::base::row::LoadError;
+use crate::base::window::Remember;
 
 /// The messages of one call. For a call that made or changed a subscription: its id and number.
 #[derive(Clone)]

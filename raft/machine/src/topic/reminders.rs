@@ -3,11 +3,12 @@
 //! Each repeated `Subscribe` sends another request or email to an address that has not agreed to
 //! get any. Without a limit, a caller could use the cluster to flood it.
 
+use raft_types::Millis;
+
 use super::Topic;
 use super::subscribe::refused;
 use crate::command::topic::{Subscription, TopicAnswer, TopicRefusal};
 use crate::level::Level;
-use crate::types::Millis;
 
 /// Reminders that are allowed from the start.
 const AT_FIRST: u64 = 10;
@@ -37,7 +38,7 @@ mod tests {
     use super::super::tests::apply;
     use super::*;
     use crate::command::topic::{Confirm, Subscribe, TopicOp};
-    use crate::machine::{Machine, MachineKind};
+    use crate::{Machine, MachineKind};
 
     /// How many of 20 calls of `Subscribe` succeed.
     fn accepted(topic: &mut Machine, now_ms: u64) -> usize {

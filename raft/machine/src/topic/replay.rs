@@ -3,10 +3,11 @@
 //! Queues take each message of a subscription once, by its sequence. A replay therefore is a new
 //! subscription to them: it gets a number of its own, and keeps its id.
 
+use raft_types::Millis;
+
 use super::Topic;
 use super::subscribe::{NUMBER_MAX, refused};
 use crate::command::topic::{List, Listed, Replay, Subscription, TopicAnswer, TopicRefusal};
-use crate::types::Millis;
 
 impl Topic {
     /// Begins a replay.

@@ -46,7 +46,7 @@ mod tests {
     use super::super::tests::{apply, end_round, publish, reloaded, subscribe};
     use super::*;
     use crate::command::topic::{Advance, TopicOp};
-    use crate::machine::{Machine, MachineKind};
+    use crate::{Machine, MachineKind};
 
     /// Reports a growth, and returns the spreads of the only subscription after a restart.
     fn grow(topic: &mut Machine, last_partition: u64) -> Vec<(u64, u64)> {

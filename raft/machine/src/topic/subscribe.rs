@@ -2,17 +2,17 @@
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
+use raft_types::planted::{Bug, planted};
 
 use super::{ApplyContext, Topic};
+use crate::base::arn_partition;
+use crate::base::message_id::message_id;
 use crate::command::topic::{
     Confirm, Done, SUBSCRIPTION_BYTES_MAX, SetSubscription, Subscribe, Subscription, TopicAnswer,
     TopicRefusal, Unsubscribe,
 };
 use crate::level::Level;
-use crate::machine::base::arn_partition;
-use crate::machine::base::message_id::message_id;
-use crate::planted::{Bug, planted};
-use crate::types::Millis;
 
 /// Its number is part of a queue's name for it: see
 /// [`origin_of_subscription`](crate::command::queue::origin_of_subscription).
@@ -183,7 +183,7 @@ mod tests {
     use super::super::tests::{apply, subscribe};
     use super::*;
     use crate::command::topic::TopicOp;
-    use crate::machine::{Machine, MachineKind};
+    use crate::{Machine, MachineKind};
 
     #[test]
     fn a_subscription_does_not_grow_beyond_the_bound() {

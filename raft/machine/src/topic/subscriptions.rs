@@ -6,11 +6,11 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
 
+use crate::base::row::{Delta, LoadError, Row, numbered_key};
 use crate::command::topic::{List, Listed, Subscription};
-use crate::machine::row::{Delta, LoadError, Row, numbered_key};
-use crate::machine::tables;
-use crate::types::Millis;
+use crate::tables;
 
 /// AWS deletes subscriptions that nobody has confirmed for 48 hours.
 const PENDING_MAX: Millis = Millis(48 * 60 * 60 * 1000);

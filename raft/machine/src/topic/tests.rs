@@ -4,7 +4,7 @@ use crate::command::topic::{
     Advance, Behind, Confirm, List, Publish, PublishEntry, Replay, SetSubscription, Subscribe,
     Subscription, TopicRefusal, Unsubscribe,
 };
-use crate::machine::{FromFiles, Machine};
+use crate::{FromFiles, Machine};
 
 pub(super) fn apply(
     topic: &mut Machine,

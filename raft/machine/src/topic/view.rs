@@ -5,13 +5,13 @@ use std::io;
 use std::sync::Arc;
 
 use bytes::Bytes;
+use raft_types::Millis;
 
 use super::Topic;
+use crate::base::idempotency;
+use crate::base::payload::{Packed, Payload, Stored};
 use crate::command::topic::Subscription;
-use crate::machine::base::idempotency;
-use crate::machine::base::payload::{Packed, Payload, Stored};
-use crate::machine::{FromFiles, ParkedMessages};
-use crate::types::Millis;
+use crate::{FromFiles, ParkedMessages};
 
 /// A topic whose archive has more messages stays open: to load them would keep the next call
 /// waiting.

@@ -15,8 +15,8 @@ use raft_machine::command::shard::{
     CloseShard, Configure, Expire, Placed, PutRecords, ReadRecords, Recall, RecordEntry,
     ShardAnswer, ShardCommand, ShardOp, ShardRefusal, ShardReply, Span,
 };
-use raft_machine::machine::shard::Shard;
-use raft_machine::machine::{FromFiles, Machine, MachineKind};
+use raft_machine::shard::Shard;
+use raft_machine::{FromFiles, Machine, MachineKind};
 use raft_types::Millis;
 
 use crate::check::Interpreter;

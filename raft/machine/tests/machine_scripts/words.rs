@@ -1,9 +1,9 @@
 //! The small language of the stories: words, `name=value` pairs and spans of time.
 
 use bytes::Bytes;
+use raft_machine::Machine;
+use raft_machine::Reply;
 use raft_machine::command::Batch;
-use raft_machine::machine::Machine;
-use raft_machine::machine::Reply;
 
 /// One input line: `[at TIME] verb word… name=value…`.
 pub(crate) struct Line<'a> {

@@ -4,9 +4,8 @@ use std::collections::{BTreeMap, VecDeque};
 
 use bytes::Bytes;
 
-use crate::machine::queue::Stored;
 use crate::machine::row::numbered_key;
-use crate::machine::{Delta, RowValue, tables};
+use crate::machine::{Delta, RowValue, Stored, tables};
 use crate::peers::pb;
 
 /// The latest word on a key: a row, or that there is none any more.

@@ -9,8 +9,7 @@ use tokio::time::Instant;
 use super::sender::SnapshotSender;
 use crate::group::replica::State;
 use crate::group::types::SnapshotMeta;
-use crate::machine::Delta;
-use crate::machine::queue::Stored;
+use crate::machine::{Delta, Stored};
 use crate::types::NodeId;
 
 /// All that are under way, or that were a moment ago.

@@ -5,10 +5,8 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use prost::Message as _;
 
-use crate::machine::Row;
-use crate::machine::queue::Bits;
 use crate::machine::row::numbered_key;
-use crate::machine::tables;
+use crate::machine::{Bits, Row, tables};
 
 /// One chunk.
 #[derive(Clone, Debug, Default)]

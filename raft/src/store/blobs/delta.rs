@@ -5,10 +5,8 @@ use bytes::Bytes;
 use super::chunks::Chunks;
 use super::files;
 use super::index::{BlobIndex, Placed};
-use crate::machine::queue::MessageRow;
 use crate::machine::row::{number_in_key, numbered_key};
-use crate::machine::tables;
-use crate::machine::{Delta, Row, RowValue};
+use crate::machine::{Delta, MessageRow, Row, RowValue, tables};
 use crate::planted::{Bug, planted};
 use crate::store::StoreError;
 

@@ -11,9 +11,8 @@ use super::last::Last;
 use super::open_files::{InUse, OpenFiles};
 use super::{BlobOptions, Loaded, files};
 use crate::env::DiskFile;
-use crate::machine::queue::{Chunk, Stored};
 use crate::machine::row::number_in_key;
-use crate::machine::tables;
+use crate::machine::{Chunk, Stored, tables};
 use crate::store::{Checkpoint, StoreError};
 use crate::types::GroupId;
 

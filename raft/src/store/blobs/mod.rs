@@ -21,7 +21,7 @@ use parking_lot::Mutex;
 
 use super::{PutAside, Store, StoreError};
 use crate::env::Disk;
-use crate::machine::queue::Chunk;
+use crate::machine::Chunk;
 use crate::types::GroupId;
 
 mod budget;

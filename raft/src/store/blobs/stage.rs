@@ -6,8 +6,7 @@ use std::collections::BTreeSet;
 use bytes::Bytes;
 
 use super::{BlobStore, Loaded, files};
-use crate::machine::queue::MessageRow;
-use crate::machine::{Delta, LoadError, Machine, MachineKind, Row, RowValue, tables};
+use crate::machine::{Delta, LoadError, Machine, MachineKind, MessageRow, Row, RowValue, tables};
 use crate::store::{Checkpoint, StoreError};
 use crate::types::GroupId;
 

@@ -6,10 +6,8 @@ use super::chunks::Entry;
 use super::files;
 use super::index::{BlobIndex, Placed, read_list};
 use super::last::Last;
-use crate::machine::queue::{Bits, Chunk, ChunkWriter, MessageRow};
 use crate::machine::row::numbered_key;
-use crate::machine::tables;
-use crate::machine::{Delta, Row};
+use crate::machine::{Bits, Chunk, ChunkWriter, Delta, MessageRow, Row, tables};
 use crate::store::StoreError;
 
 /// A chunk is complete with the payload that reaches this: it is put together in memory.

@@ -12,8 +12,7 @@ use bytes::Bytes;
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 
-use crate::machine::queue::Stored;
-use crate::machine::{Delta, Machine, MachineKind};
+use crate::machine::{Delta, Machine, MachineKind, Stored};
 use crate::store::StoreError;
 use crate::types::GroupId;
 

@@ -3,16 +3,15 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use self::jobs::{Answer, Jobs, Task};
+use self::worker::Worker;
 use bytes::Bytes;
 use tokio::sync::oneshot;
 
-use self::jobs::{Answer, Jobs, Task};
-use self::worker::Worker;
 use super::{BlobStore, Budget, PutAside, StoreError};
 use crate::env::{Env, Waker};
 use crate::histogram::{Counted, Histogram};
-use crate::machine::queue::Stored;
-use crate::machine::{Delta, Machine, MachineKind};
+use crate::machine::{Delta, Machine, MachineKind, Stored};
 use crate::types::GroupId;
 
 mod jobs;

@@ -10,8 +10,7 @@ use tokio::time::Instant;
 
 use super::Counters;
 use super::jobs::{Answer, Job, Jobs, Task};
-use crate::machine::Delta;
-use crate::machine::queue::Stored;
+use crate::machine::{Delta, Stored};
 use crate::store::blobs::Begun;
 use crate::store::{BlobStore, StoreError};
 use crate::types::GroupId;

@@ -2,11 +2,12 @@
 
 use std::path::Path;
 
+use raft_env::Env;
+use raft_types::planted::{Bug, planted};
+
 use super::write_durably;
 use crate::error::WalError;
 use crate::format::{HeaderError, IDENTITY_BYTES, decode_identity, encode_identity};
-use raft_env::Env;
-use raft_types::planted::{Bug, planted};
 
 const IDENTITY_NAME: &str = "wal.id";
 

@@ -10,12 +10,13 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use raft_env::{Disk, DiskFile, Env};
+
 use super::error::WalError;
 use super::found::{Found, FreeFile};
 use super::manifest::Manifest;
 use super::segment::Segment;
 use super::spares::{Maker, NEW_SUFFIX, RESERVE_FILES, SPARE_SUFFIX, Spares};
-use raft_env::{Disk, DiskFile, Env};
 
 mod identity;
 mod segments;

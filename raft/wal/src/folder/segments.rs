@@ -2,12 +2,13 @@
 
 use std::path::{Path, PathBuf};
 
+use raft_env::is_no_space;
+
 use super::{Folder, Need, SEGMENT_SUFFIX, remove_file};
 use crate::error::WalError;
 use crate::found::FreeFile;
 use crate::segment::Segment;
 use crate::spares::RESERVE_FILES;
-use raft_env::is_no_space;
 
 /// Files kept for reuse beyond the prepared one; more are removed, so that a burst gives its space
 /// back.

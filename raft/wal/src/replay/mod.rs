@@ -5,16 +5,17 @@ use std::ops::Range;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use raft_types::GroupId;
+use raft_types::planted::{Bug, planted};
+
 use super::error::WalError;
 use super::folder::Folder;
 use super::format::{BATCH_HEADER_BYTES, SEGMENT_HEADER_BYTES};
-use super::group_log::GroupIndexState;
+use super::group_index::GroupIndexState;
 use super::live::Live;
 use super::scan::{Found, Scanner};
 use super::segment::Segment;
 use super::writer::Tail;
-use raft_types::GroupId;
-use raft_types::planted::{Bug, planted};
 
 mod state;
 

@@ -3,17 +3,17 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
+use raft_types::planted::{Bug, planted};
+use raft_types::{GroupId, LogIndex};
 
 use super::End;
 use crate::entries::{Dead, Location};
 use crate::error::WalError;
 use crate::format::{RecordKind, SEGMENT_HEADER_BYTES};
-use crate::group_log::GroupIndexState;
+use crate::group_index::GroupIndexState;
 use crate::live::Live;
 use crate::scan::{Found, Record, Scanner};
 use crate::segment::Segment;
-use raft_types::planted::{Bug, planted};
-use raft_types::{GroupId, LogIndex};
 
 pub(super) struct Replay {
     pub(super) groups: BTreeMap<GroupId, GroupIndexState>,

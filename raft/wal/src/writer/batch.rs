@@ -1,5 +1,7 @@
 //! Puts operations into a batch, and writes it.
 
+use raft_types::GroupId;
+use raft_types::planted::{Bug, planted};
 use tokio::time::Instant;
 
 use super::{Writer, page_cache};
@@ -11,8 +13,6 @@ use crate::format::{
 };
 use crate::shared::{Action, Op};
 use crate::stats::BatchStats;
-use raft_types::GroupId;
-use raft_types::planted::{Bug, planted};
 
 impl Writer {
     /// Encodes the operation. Returns what it weighs in the queue.

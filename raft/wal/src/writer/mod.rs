@@ -8,6 +8,8 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
+use raft_env::Waker;
+
 use super::entries::Location;
 use super::error::WalError;
 use super::folder::Folder;
@@ -16,7 +18,6 @@ use super::live::Live;
 use super::segment::Segment;
 use super::shared::{Op, Shared};
 use super::window::CacheWindow;
-use raft_env::Waker;
 
 mod batch;
 mod end;

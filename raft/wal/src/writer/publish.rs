@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::Writer;
 use crate::entries::Location;
-use crate::group_log::GroupIndex;
+use crate::group_index::GroupIndex;
 use crate::shared::{Action, Op};
 
 impl Writer {

@@ -1,21 +1,21 @@
 //! Gathers a window's rows while a machine is loaded.
 
 use bytes::Bytes;
+use raft_types::Millis;
 
 use super::{Entry, EntryRecord, Limits, Remember, Window};
-use crate::machine::base::index::Key;
-use crate::machine::base::ring::Ring;
-use crate::machine::row::{LoadError, number_in_key};
-use crate::types::Millis;
+use crate::base::index::Key;
+use crate::base::ring::Ring;
+use crate::base::row::{LoadError, number_in_key};
 
 /// Gathers a window's rows while a machine is loaded.
-pub(in crate::machine) struct WindowLoader<T> {
+pub(crate) struct WindowLoader<T> {
     limits: Limits,
     entries: Vec<(u64, Entry<T>)>,
 }
 
 impl<T: Remember> WindowLoader<T> {
-    pub(in crate::machine) fn new(limits: Limits) -> WindowLoader<T> {
+    pub(crate) fn new(limits: Limits) -> WindowLoader<T> {
         WindowLoader {
             limits,
             entries: Vec::new(),
@@ -23,7 +23,7 @@ impl<T: Remember> WindowLoader<T> {
     }
 
     /// Takes one row of the window's table.
-    pub(in crate::machine) fn add(&mut self, key: &[u8], value: Bytes) -> Result<(), LoadError> {
+    pub(crate) fn add(&mut self, key: &[u8], value: Bytes) -> Result<(), LoadError> {
         let record = <EntryRecord as prost::Message>::decode(value)
             .map_err(|error| LoadError::undecodable(self.limits.table, error))?;
         let entry = Entry {
@@ -37,7 +37,7 @@ impl<T: Remember> WindowLoader<T> {
     }
 
     /// The window; `end` is what [`Window::end`] was.
-    pub(in crate::machine) fn finish(self, end: u64) -> Result<Window<T>, LoadError> {
+    pub(crate) fn finish(self, end: u64) -> Result<Window<T>, LoadError> {
         let ring = Ring::load(self.entries, end)?;
         let mut window = Window {
             ring,

@@ -9,24 +9,25 @@
 //! every replica. Only how many went before their time is not part of the state.
 
 use bytes::Bytes;
+use raft_types::Millis;
 
 use super::index::Index;
-pub(in crate::machine) use super::index::Key;
 use super::ring::Ring;
-use crate::machine::row::{LoadError, Row, numbered_key};
-use crate::types::Millis;
+use super::row::{LoadError, Row, numbered_key};
+
+pub(crate) use super::index::Key;
 
 mod load;
 mod rows;
 
-pub(in crate::machine) use load::WindowLoader;
+pub(crate) use load::WindowLoader;
 
 /// About what an entry costs beside what its answer has on the heap: its place in the ring, and
 /// that of its key in the index, each with the room that they leave (`examples/window_memory.rs`).
 const ENTRY_BYTES: u64 = 120;
 
 /// Something that a window remembers.
-pub(in crate::machine) trait Remember: Clone + Send + Sync + 'static {
+pub(crate) trait Remember: Clone + Send + Sync + 'static {
     /// For a row.
     fn to_bytes(&self) -> Bytes;
     /// From a row.
@@ -37,18 +38,18 @@ pub(in crate::machine) trait Remember: Clone + Send + Sync + 'static {
 
 /// How much a window remembers, and where it is saved.
 #[derive(Clone, Copy)]
-pub(in crate::machine) struct Limits {
-    pub(in crate::machine) span: Millis,
-    pub(in crate::machine) entries: usize,
-    pub(in crate::machine) bytes: u64,
+pub(crate) struct Limits {
+    pub(crate) span: Millis,
+    pub(crate) entries: usize,
+    pub(crate) bytes: u64,
     /// How many entries go at a time.
-    pub(in crate::machine) at_once: usize,
-    pub(in crate::machine) table: u8,
+    pub(crate) at_once: usize,
+    pub(crate) table: u8,
 }
 
 impl Limits {
     /// Bounded by time alone.
-    pub(in crate::machine) const fn of_time(span: Millis, table: u8) -> Limits {
+    pub(crate) const fn of_time(span: Millis, table: u8) -> Limits {
         Limits {
             span,
             entries: usize::MAX,
@@ -69,7 +70,7 @@ pub struct WindowStats {
 }
 
 /// Things remembered for a while.
-pub(in crate::machine) struct Window<T> {
+pub(crate) struct Window<T> {
     limits: Limits,
     ring: Ring<Entry<T>>,
     /// The number of each key's newest entry.
@@ -97,7 +98,7 @@ struct EntryRecord {
 }
 
 impl<T: Remember> Window<T> {
-    pub(in crate::machine) fn new(limits: Limits) -> Window<T> {
+    pub(crate) fn new(limits: Limits) -> Window<T> {
         Window {
             limits,
             ring: Ring::new(),
@@ -108,12 +109,12 @@ impl<T: Remember> Window<T> {
     }
 
     /// Other limits from now on, for the same table.
-    pub(in crate::machine) fn limit(&mut self, limits: Limits) {
+    pub(crate) fn limit(&mut self, limits: Limits) {
         self.limits = limits;
     }
 
     /// How full it is.
-    pub(in crate::machine) fn stats(&self) -> WindowStats {
+    pub(crate) fn stats(&self) -> WindowStats {
         WindowStats {
             bytes: self.bytes,
             forgotten_early: self.forgotten_early,
@@ -121,20 +122,20 @@ impl<T: Remember> Window<T> {
     }
 
     /// What is remembered under a key.
-    pub(in crate::machine) fn get(&self, key: &Key) -> Option<&T> {
+    pub(crate) fn get(&self, key: &Key) -> Option<&T> {
         let number = self.numbers.get(key)?;
         self.ring.get(number).map(|entry| &entry.what)
     }
 
     /// The same, but for what is too old at `now` and not forgotten yet.
-    pub(in crate::machine) fn get_at(&self, key: &Key, now: Millis) -> Option<&T> {
+    pub(crate) fn get_at(&self, key: &Key, now: Millis) -> Option<&T> {
         let number = self.numbers.get(key)?;
         let entry = self.ring.get(number)?;
         (entry.at.after(self.limits.span) > now).then_some(&entry.what)
     }
 
     /// Remembers something. `now` is never earlier than in an earlier call.
-    pub(in crate::machine) fn record(&mut self, key: Key, now: Millis, what: T) {
+    pub(crate) fn record(&mut self, key: Key, now: Millis, what: T) {
         if self.ring.len() >= self.limits.entries {
             self.forget_oldest(true);
         }
@@ -149,7 +150,7 @@ impl<T: Remember> Window<T> {
     }
 
     /// Forgets what has become too old, and then the oldest, if the rest is too much.
-    pub(in crate::machine) fn expire(&mut self, now: Millis) {
+    pub(crate) fn expire(&mut self, now: Millis) {
         for _ in 0..self.limits.at_once {
             let is_old = |oldest: &Entry<T>| oldest.at.after(self.limits.span) <= now;
             let is_old = self.ring.front().is_some_and(is_old);
@@ -161,7 +162,7 @@ impl<T: Remember> Window<T> {
     }
 
     /// Forgets everything. It is handed out, as dropping it may take long.
-    pub(in crate::machine) fn clear(&mut self) -> impl Send + Sync + use<T> {
+    pub(crate) fn clear(&mut self) -> impl Send + Sync + use<T> {
         self.bytes = 0;
         (
             self.ring.clear(),
@@ -170,12 +171,12 @@ impl<T: Remember> Window<T> {
     }
 
     /// How many entries there are.
-    pub(in crate::machine) fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.ring.len()
     }
 
     /// The number that the next entry gets; part of the machine's state.
-    pub(in crate::machine) fn end(&self) -> u64 {
+    pub(crate) fn end(&self) -> u64 {
         self.ring.end()
     }
 
@@ -190,7 +191,7 @@ impl<T: Remember> Window<T> {
 
     /// What is remembered under a key is remembered as long as if it were new, unless it was new
     /// less than `interval` ago: its entry has a copy from now on.
-    pub(in crate::machine) fn renew(&mut self, key: &Key, now: Millis, interval: Millis) {
+    pub(crate) fn renew(&mut self, key: &Key, now: Millis, interval: Millis) {
         let number = self.numbers.get(key);
         let entry = number.and_then(|number| self.ring.get(number));
         let entry = entry.filter(|entry| entry.at.after(interval) <= now);

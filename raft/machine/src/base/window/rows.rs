@@ -3,42 +3,39 @@
 use std::ops::Range;
 
 use super::{Entry, Remember, Window};
-use crate::machine::base::ring::Shared;
-use crate::machine::row::{Delta, Later, Row, numbered_key};
+use crate::base::ring::Shared;
+use crate::base::row::{Delta, Later, Row, numbered_key};
 
 impl<T: Remember> Window<T> {
     /// A row for each entry.
-    pub(in crate::machine) fn rows(&self, rows: &mut Vec<Row>) {
+    pub(crate) fn rows(&self, rows: &mut Vec<Row>) {
         rows.extend(self.ring.numbers().map(|number| self.row(number)));
     }
 
     /// The number after the entries that the last cut held.
-    pub(in crate::machine) fn saved_end(&self) -> u64 {
+    pub(crate) fn saved_end(&self) -> u64 {
         self.ring.saved_end()
     }
 
     /// Rows of the entries with numbers in a range.
-    pub(in crate::machine) fn rows_in(
-        &self,
-        numbers: Range<u64>,
-    ) -> impl Iterator<Item = (u64, Row)> {
+    pub(crate) fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
         let there = self.ring.numbers();
         let numbers = numbers.start.max(there.start)..numbers.end.min(there.end);
         numbers.map(|number| (number, self.row(number)))
     }
 
     /// How many entries are new since the last cut.
-    pub(in crate::machine) fn new_entries(&self) -> usize {
+    pub(crate) fn new_entries(&self) -> usize {
         self.ring.new_entries()
     }
 
     /// Adds what changed since the last call.
-    pub(in crate::machine) fn take_delta(&mut self, delta: &mut Delta) {
+    pub(crate) fn take_delta(&mut self, delta: &mut Delta) {
         self.take_some(usize::MAX, delta);
     }
 
     /// The same, with so many new entries at most. The others come with later calls.
-    pub(in crate::machine) fn take_some(&mut self, max: usize, delta: &mut Delta) {
+    pub(crate) fn take_some(&mut self, max: usize, delta: &mut Delta) {
         let changes = self.ring.take_some(max);
         delta.puts.extend(changes.new.map(|number| self.row(number)));
         let table = self.limits.table;
@@ -49,7 +46,7 @@ impl<T: Remember> Window<T> {
 
     /// Takes the entries as a cut of all rows: what changed until now is part of them. They become
     /// rows where that may take long.
-    pub(in crate::machine) fn take_whole(&mut self) -> Later {
+    pub(crate) fn take_whole(&mut self) -> Later {
         let (table, shared) = (self.limits.table, self.ring.take_whole());
         Later::new(move || rows_of(table, &shared))
     }

@@ -1,5 +1,5 @@
 use super::*;
-use crate::machine::tables;
+use crate::tables;
 
 /// An answer of some bytes.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,12 +1,13 @@
 //! AdmitNode: a node without a past gets a number.
 
-use super::{Cluster, RowName};
+use super::Cluster;
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, NodeRecord, RefusalReason};
 use crate::command::cluster::AdmitNode;
-use crate::machine::catalog::{Answer, refusal};
+use crate::scan::RowName;
 
 impl Cluster {
-    pub(in crate::machine::catalog) fn admit_node(&mut self, command: AdmitNode) -> Answer {
+    pub(in crate::catalog) fn admit_node(&mut self, command: AdmitNode) -> Answer {
         let mut node = command.node.unwrap_or_default();
         if node.incarnation.is_empty() {
             return Err(refusal(RefusalReason::NodeIsAnother, node.node_id.to_string()));

@@ -1,12 +1,13 @@
 //! CloseReplicas: a node has closed its replicas of deleted groups, and never opens them again.
 
-use super::{Cluster, RowName};
+use super::Cluster;
+use crate::catalog::Answer;
 use crate::command::catalog::{CatalogAnswer, Done};
 use crate::command::cluster::CloseReplicas;
-use crate::machine::catalog::Answer;
+use crate::scan::RowName;
 
 impl Cluster {
-    pub(in crate::machine::catalog) fn close_replicas(&mut self, command: CloseReplicas) -> Answer {
+    pub(in crate::catalog) fn close_replicas(&mut self, command: CloseReplicas) -> Answer {
         for group in command.groups {
             self.close_replica(group, command.node_id);
         }
@@ -14,7 +15,7 @@ impl Cluster {
     }
 
     /// The same for a node that was taken out of the cluster: it takes part in nothing any more.
-    pub(in crate::machine::catalog) fn close_all_replicas(&mut self, node: u64) {
+    pub(in crate::catalog) fn close_all_replicas(&mut self, node: u64) {
         let groups: Vec<u64> = self.closings.of_node(node).collect();
         for group in groups {
             self.close_replica(group, node);
@@ -27,8 +28,8 @@ impl Cluster {
         }
     }
 
-    /// See [`Catalog::holds_names`](crate::machine::catalog::Catalog::holds_names).
-    pub(in crate::machine::catalog) fn holds_names(&self) -> bool {
+    /// See [`Catalog::holds_names`](crate::catalog::Catalog::holds_names).
+    pub(in crate::catalog) fn holds_names(&self) -> bool {
         self.level.is_set()
     }
 }

@@ -25,19 +25,19 @@ use crate::command::catalog::{GroupRecord, ResourceKey};
 
 /// A deleted group that may still get commands done. As a row of the catalog, too.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub(in crate::machine::catalog) struct Closing {
+pub(in crate::catalog) struct Closing {
     /// The group.
     #[prost(uint64, tag = "1")]
-    pub(in crate::machine::catalog) group_id: u64,
+    pub(in crate::catalog) group_id: u64,
     /// The resource that it was a partition of.
     #[prost(message, optional, tag = "2")]
-    pub(in crate::machine::catalog) resource: Option<ResourceKey>,
+    pub(in crate::catalog) resource: Option<ResourceKey>,
     /// The nodes that have not closed their replicas. In order of number.
     #[prost(uint64, repeated, tag = "3")]
-    pub(in crate::machine::catalog) open: Vec<u64>,
+    pub(in crate::catalog) open: Vec<u64>,
     /// So many of them are no majority, whoever they are.
     #[prost(uint32, tag = "4")]
-    pub(in crate::machine::catalog) harmless: u32,
+    pub(in crate::catalog) harmless: u32,
 }
 
 impl Closing {
@@ -63,7 +63,7 @@ impl Closing {
 
 /// All of them.
 #[derive(Default)]
-pub(in crate::machine::catalog) struct Closings {
+pub(in crate::catalog) struct Closings {
     by_group: BTreeMap<u64, Closing>,
     /// How many groups each name waits for.
     names: BTreeMap<ResourceKey, usize>,
@@ -71,12 +71,12 @@ pub(in crate::machine::catalog) struct Closings {
 
 impl Closings {
     /// Begins to wait for a deleted group, if there is anything to wait for.
-    pub(in crate::machine::catalog) fn begin(&mut self, group: GroupRecord) {
+    pub(in crate::catalog) fn begin(&mut self, group: GroupRecord) {
         self.insert(Closing::of(group));
     }
 
     /// Takes in one that began before.
-    pub(in crate::machine::catalog) fn insert(&mut self, closing: Closing) {
+    pub(in crate::catalog) fn insert(&mut self, closing: Closing) {
         if closing.is_over() {
             return;
         }
@@ -88,7 +88,7 @@ impl Closings {
     }
 
     /// A node has closed its replica. Says whether that is news.
-    pub(in crate::machine::catalog) fn close(&mut self, group: u64, node: u64) -> bool {
+    pub(in crate::catalog) fn close(&mut self, group: u64, node: u64) -> bool {
         let Some(closing) = self.by_group.get_mut(&group) else {
             return false;
         };
@@ -113,23 +113,23 @@ impl Closings {
     }
 
     /// Whether a name still waits for groups.
-    pub(in crate::machine::catalog) fn holds(&self, name: &ResourceKey) -> bool {
+    pub(in crate::catalog) fn holds(&self, name: &ResourceKey) -> bool {
         self.names.contains_key(name)
     }
 
     /// The groups that wait for a node, by number.
-    pub(in crate::machine::catalog) fn of_node(&self, node: u64) -> impl Iterator<Item = u64> {
+    pub(in crate::catalog) fn of_node(&self, node: u64) -> impl Iterator<Item = u64> {
         let closings = self.by_group.values();
         let waiting = closings.filter(move |closing| closing.open.contains(&node));
         waiting.map(|closing| closing.group_id)
     }
 
-    pub(in crate::machine::catalog) fn get(&self, group: u64) -> Option<&Closing> {
+    pub(in crate::catalog) fn get(&self, group: u64) -> Option<&Closing> {
         self.by_group.get(&group)
     }
 
     /// The groups from `first` on, in order.
-    pub(in crate::machine::catalog) fn groups_from(&self, first: u64) -> impl Iterator<Item = u64> {
+    pub(in crate::catalog) fn groups_from(&self, first: u64) -> impl Iterator<Item = u64> {
         self.by_group.range(first..).map(|(group, _)| *group)
     }
 }

@@ -1,13 +1,14 @@
 //! DrainNode: a node is to give away what it has, because it will leave. Nothing new is placed on
 //! it.
 
-use super::{Cluster, RowName};
+use super::Cluster;
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, CatalogRefusal, Done, RefusalReason};
 use crate::command::cluster::{DrainNode, NodeStanding};
-use crate::machine::catalog::{Answer, refusal};
+use crate::scan::RowName;
 
 impl Cluster {
-    pub(in crate::machine::catalog) fn drain_node(&mut self, command: DrainNode) -> Answer {
+    pub(in crate::catalog) fn drain_node(&mut self, command: DrainNode) -> Answer {
         let id = command.node_id;
         if !self.nodes.contains_key(&id) {
             return Err(self.no_such_node(id));
@@ -30,7 +31,7 @@ impl Cluster {
     }
 
     /// Why there is no node of this number.
-    pub(in crate::machine::catalog) fn no_such_node(&self, id: u64) -> CatalogRefusal {
+    pub(in crate::catalog) fn no_such_node(&self, id: u64) -> CatalogRefusal {
         let reason = if self.is_removed(id) {
             RefusalReason::NodeRemoved
         } else {

@@ -10,10 +10,10 @@
 //!   reports that. Nobody counts as born with a group either: who has nothing of it joins.
 
 use super::{Cluster, placement};
+use crate::catalog::Answer;
 use crate::command::catalog::{CatalogAnswer, Done};
 use crate::command::cluster::EnterEpoch;
 use crate::level::Level;
-use crate::machine::catalog::Answer;
 
 /// Numbers of an epoch begin here, times the epoch.
 const NUMBERS: u64 = 1 << 32;
@@ -27,7 +27,7 @@ const GROUPS_STEP: u64 = 1 << 26;
 const EPOCHS_MAX: u64 = 1 << 31;
 
 impl Cluster {
-    pub(in crate::machine::catalog) fn enter_epoch(&mut self, command: EnterEpoch) -> Answer {
+    pub(in crate::catalog) fn enter_epoch(&mut self, command: EnterEpoch) -> Answer {
         if command.epoch > self.epoch && command.epoch < EPOCHS_MAX {
             let (first, epochs) = (NUMBERS * command.epoch, command.epoch - self.epoch);
             self.epoch = command.epoch;

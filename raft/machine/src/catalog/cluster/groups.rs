@@ -1,14 +1,16 @@
 //! Groups come and go with the resources that they are partitions of.
 
+use raft_types::planted::{Bug, planted};
+
+use super::Cluster;
 use super::placement::{self, Places};
-use super::{Cluster, RowName};
 use crate::command::catalog::{GroupRecord, ResourceKey};
-use crate::planted::{Bug, planted};
+use crate::scan::RowName;
 
 impl Cluster {
     /// Makes a group for a partition of a resource. `candidates` are the nodes that are there, if
     /// that is known.
-    pub(in crate::machine::catalog) fn place_group(
+    pub(in crate::catalog) fn place_group(
         &mut self,
         resource: &ResourceKey,
         replicas: u32,
@@ -44,7 +46,7 @@ impl Cluster {
 
     /// Removes the group of a deleted resource. Its name is held as long as the group may still get
     /// commands done (`closings.rs`).
-    pub(in crate::machine::catalog) fn delete_group(&mut self, group_id: u64) {
+    pub(in crate::catalog) fn delete_group(&mut self, group_id: u64) {
         if let Some(group) = self.groups.remove(&group_id) {
             self.loads.remove(&group.replicas);
             self.group_changed(group_id);

@@ -3,12 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use super::changes::{Changes, RowName};
+use raft_types::GroupId;
+
+use super::changes::Changes;
+use crate::Wake;
 use crate::command::catalog::{GroupRecord, NodeRecord};
 use crate::command::cluster::NodeStanding;
 use crate::level::Level;
-use crate::machine::Wake;
-use crate::types::GroupId;
+use crate::scan::RowName;
 
 mod admit_node;
 mod close_replicas;
@@ -81,7 +83,7 @@ impl Cluster {
     }
 
     /// Notes that a group's record is another one now, or none.
-    pub(in crate::machine::catalog) fn group_changed(&mut self, id: u64) {
+    pub(in crate::catalog) fn group_changed(&mut self, id: u64) {
         self.placements += 1;
         self.changes.wakes.insert(Wake::Placement(GroupId(id)));
         self.changes.touch(RowName::Group(id));

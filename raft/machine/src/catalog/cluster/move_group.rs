@@ -4,12 +4,12 @@
 //! its leader, who reports with SettleGroup; until then, who had a replica keeps it.
 
 use super::{Cluster, placement};
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, Done, RefusalReason};
 use crate::command::cluster::MoveGroup;
-use crate::machine::catalog::{Answer, refusal};
 
 impl Cluster {
-    pub(in crate::machine::catalog) fn move_group(&mut self, command: MoveGroup) -> Answer {
+    pub(in crate::catalog) fn move_group(&mut self, command: MoveGroup) -> Answer {
         let id = command.group_id;
         let replicas = command.replicas;
         let wanted = placement::in_order(&replicas);

@@ -16,7 +16,7 @@ use crate::command::catalog::NodeRecord;
 
 /// How much is placed on each node.
 #[derive(Default)]
-pub(in crate::machine::catalog) struct Loads {
+pub(in crate::catalog) struct Loads {
     by_node: BTreeMap<u64, Load>,
 }
 
@@ -27,7 +27,7 @@ struct Load {
 }
 
 /// The nodes that a new group may live on.
-pub(in crate::machine::catalog) struct Places<'a, D> {
+pub(in crate::catalog) struct Places<'a, D> {
     nodes: &'a BTreeMap<u64, NodeRecord>,
     drains: D,
     /// The nodes that are there; all, if nobody said.
@@ -37,7 +37,7 @@ pub(in crate::machine::catalog) struct Places<'a, D> {
 impl<'a, D: Fn(u64) -> bool> Places<'a, D> {
     /// `candidates` are the nodes that answered the catalog's leader. Without any, as in commands
     /// of older versions, all nodes are taken to be there.
-    pub(in crate::machine::catalog) fn new(
+    pub(in crate::catalog) fn new(
         nodes: &'a BTreeMap<u64, NodeRecord>,
         drains: D,
         candidates: &[u64],
@@ -73,7 +73,7 @@ impl Loads {
     /// Nodes for a new group, the one that is to lead first: as many as wanted, or all there are.
     /// Too few replicas would be worse than some on nodes that drain, or on a minority of nodes
     /// that are away.
-    pub(in crate::machine::catalog) fn choose<D: Fn(u64) -> bool>(
+    pub(in crate::catalog) fn choose<D: Fn(u64) -> bool>(
         &self,
         places: &Places<'_, D>,
         wanted: u32,
@@ -114,7 +114,7 @@ impl Loads {
     }
 
     /// Counts a group's replicas.
-    pub(in crate::machine::catalog) fn add(&mut self, replicas: &[u64]) {
+    pub(in crate::catalog) fn add(&mut self, replicas: &[u64]) {
         for (position, node) in replicas.iter().enumerate() {
             let load = self.by_node.entry(*node).or_default();
             load.replicas += 1;
@@ -123,7 +123,7 @@ impl Loads {
     }
 
     /// Counts a group's replicas no more.
-    pub(in crate::machine::catalog) fn remove(&mut self, replicas: &[u64]) {
+    pub(in crate::catalog) fn remove(&mut self, replicas: &[u64]) {
         for (position, node) in replicas.iter().enumerate() {
             let load = self.by_node.entry(*node).or_default();
             load.replicas -= 1;
@@ -137,7 +137,7 @@ impl Loads {
 }
 
 /// Numbers of nodes as a record's sets have them.
-pub(in crate::machine::catalog) fn in_order(nodes: &[u64]) -> Vec<u64> {
+pub(in crate::catalog) fn in_order(nodes: &[u64]) -> Vec<u64> {
     let mut nodes = nodes.to_vec();
     nodes.sort_unstable();
     nodes.dedup();

@@ -1,14 +1,15 @@
 //! RaiseLevel: all nodes know a level, so the cluster may use what needs it.
 
+use raft_types::planted::{Bug, planted};
+
 use super::Cluster;
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, CatalogRefusal, Done, NodeRecord, RefusalReason};
 use crate::command::cluster::RaiseLevel;
 use crate::level::Level;
-use crate::machine::catalog::{Answer, refusal};
-use crate::planted::{Bug, planted};
 
 impl Cluster {
-    pub(in crate::machine::catalog) fn raise_level(&mut self, command: RaiseLevel) -> Answer {
+    pub(in crate::catalog) fn raise_level(&mut self, command: RaiseLevel) -> Answer {
         let to = Level(command.to);
         if to <= self.level {
             return Ok(CatalogAnswer::Done(Done {}));
@@ -36,10 +37,7 @@ impl Cluster {
     }
 
     /// A node that knows less than the cluster's level cannot read what the others write.
-    pub(in crate::machine::catalog) fn check_level(
-        &self,
-        node: &NodeRecord,
-    ) -> Result<(), CatalogRefusal> {
+    pub(in crate::catalog) fn check_level(&self, node: &NodeRecord) -> Result<(), CatalogRefusal> {
         if node.level() >= self.level {
             return Ok(());
         }
@@ -48,7 +46,7 @@ impl Cluster {
     }
 
     /// The highest level that all nodes know, and the nodes that are held.
-    pub(in crate::machine::catalog) fn level_of_nodes(&self) -> (Level, Vec<u64>) {
+    pub(in crate::catalog) fn level_of_nodes(&self) -> (Level, Vec<u64>) {
         let lowest = self.nodes.values().map(NodeRecord::level).min();
         let held = self.nodes.values().filter(|node| node.node_version().held);
         (

@@ -11,12 +11,12 @@
 //! told to begin empty.
 
 use super::{Cluster, placement};
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, Done, RefusalReason};
 use crate::command::cluster::RecoverGroup;
-use crate::machine::catalog::{Answer, refusal};
 
 impl Cluster {
-    pub(in crate::machine::catalog) fn recover_group(&mut self, command: RecoverGroup) -> Answer {
+    pub(in crate::catalog) fn recover_group(&mut self, command: RecoverGroup) -> Answer {
         let (id, survivor) = (command.group_id, command.survivor);
         let Some(group) = self.groups.get_mut(&id) else {
             return Err(refusal(RefusalReason::NoSuchGroup, id.to_string()));

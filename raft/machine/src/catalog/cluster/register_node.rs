@@ -1,11 +1,12 @@
 //! RegisterNode: a node says who and where it is.
 
-use super::{Cluster, RowName, placement};
+use super::{Cluster, placement};
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, Done, NodeRecord, RefusalReason};
-use crate::machine::catalog::{Answer, refusal};
+use crate::scan::RowName;
 
 impl Cluster {
-    pub(in crate::machine::catalog) fn register_node(&mut self, node: NodeRecord) -> Answer {
+    pub(in crate::catalog) fn register_node(&mut self, node: NodeRecord) -> Answer {
         if self.is_removed(node.node_id) {
             return Err(refusal(RefusalReason::NodeRemoved, node.node_id.to_string()));
         }

@@ -1,13 +1,14 @@
 //! RemoveNode: a node that has nothing left is no node of the cluster any more. Its number is never
 //! used again: whoever came under it later would have forgotten what the first one voted.
 
-use super::{Cluster, RowName};
+use super::Cluster;
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, Done, RefusalReason};
 use crate::command::cluster::{NodeStanding, RemoveNode};
-use crate::machine::catalog::{Answer, refusal};
+use crate::scan::RowName;
 
 impl Cluster {
-    pub(in crate::machine::catalog) fn remove_node(&mut self, command: RemoveNode) -> Answer {
+    pub(in crate::catalog) fn remove_node(&mut self, command: RemoveNode) -> Answer {
         let id = command.node_id;
         if self.is_removed(id) {
             return Ok(CatalogAnswer::Done(Done {}));

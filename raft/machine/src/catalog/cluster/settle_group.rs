@@ -2,12 +2,12 @@
 //! replicas: a majority without them has agreed on that.
 
 use super::{Cluster, placement};
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, Done, RefusalReason};
 use crate::command::cluster::SettleGroup;
-use crate::machine::catalog::{Answer, refusal};
 
 impl Cluster {
-    pub(in crate::machine::catalog) fn settle_group(&mut self, command: SettleGroup) -> Answer {
+    pub(in crate::catalog) fn settle_group(&mut self, command: SettleGroup) -> Answer {
         let id = command.group_id;
         let Some(group) = self.groups.get_mut(&id) else {
             return Err(refusal(RefusalReason::NoSuchGroup, id.to_string()));

@@ -4,20 +4,20 @@
 use std::collections::BTreeMap;
 
 use api_policy::{Editor, Permission};
+use raft_types::Millis;
 
 use super::arn;
+use crate::base::arn_partition;
+use crate::catalog::cluster::Cluster;
+use crate::catalog::resources::Resources;
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{AddPermission, CatalogAnswer, Done, RefusalReason};
-use crate::machine::base::arn_partition;
-use crate::machine::catalog::cluster::Cluster;
-use crate::machine::catalog::resources::Resources;
-use crate::machine::catalog::{Answer, refusal};
-use crate::types::Millis;
 
 /// The attribute that the document is.
 pub(super) const POLICY: &str = "Policy";
 
 impl Resources {
-    pub(in crate::machine::catalog) fn add_permission(
+    pub(in crate::catalog) fn add_permission(
         &mut self,
         cluster: &mut Cluster,
         now: Millis,

@@ -2,9 +2,9 @@
 
 use api_arn::STANDARD;
 
+use crate::base::arn_partition;
 use crate::command::catalog::ResourceKey;
 use crate::level::Level;
-use crate::machine::base::arn_partition;
 
 /// The ARN of a queue, as clients see it.
 pub fn of_queue(key: &ResourceKey) -> String {

@@ -1,14 +1,14 @@
 //! CancelMoveTask: has a move task end early.
 
 use super::arn;
+use crate::catalog::cluster::Cluster;
+use crate::catalog::resources::Resources;
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, RefusalReason};
 use crate::command::move_tasks::{CancelMoveTask, MoveStatus};
-use crate::machine::catalog::cluster::Cluster;
-use crate::machine::catalog::resources::Resources;
-use crate::machine::catalog::{Answer, refusal};
 
 impl Resources {
-    pub(in crate::machine::catalog) fn cancel_move_task(
+    pub(in crate::catalog) fn cancel_move_task(
         &mut self,
         cluster: &mut Cluster,
         command: &CancelMoveTask,

@@ -8,23 +8,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 
 use super::redrive;
+use crate::catalog::resources::Attributes;
 use crate::command::catalog::ResourceKey;
 use crate::level::Level;
-use crate::machine::catalog::resources::Attributes;
 
 /// The names of sources by their target.
 #[derive(Default)]
-pub(in crate::machine::catalog) struct DeadLetterSources {
+pub(in crate::catalog) struct DeadLetterSources {
     by_target: BTreeMap<ResourceKey, BTreeSet<String>>,
 }
 
 impl DeadLetterSources {
     /// Notes where a queue with these attributes sends its dead letters, if it does.
-    pub(in crate::machine::catalog) fn add(
-        &mut self,
-        source: &ResourceKey,
-        attributes: &Attributes,
-    ) {
+    pub(in crate::catalog) fn add(&mut self, source: &ResourceKey, attributes: &Attributes) {
         if let Some(target) = target(source, attributes) {
             let sources = self.by_target.entry(target).or_default();
             sources.insert(source.name.clone());
@@ -32,11 +28,7 @@ impl DeadLetterSources {
     }
 
     /// The opposite.
-    pub(in crate::machine::catalog) fn remove(
-        &mut self,
-        source: &ResourceKey,
-        attributes: &Attributes,
-    ) {
+    pub(in crate::catalog) fn remove(&mut self, source: &ResourceKey, attributes: &Attributes) {
         let Some(target) = target(source, attributes) else {
             return;
         };
@@ -49,7 +41,7 @@ impl DeadLetterSources {
     }
 
     /// The sources of a target by name, from the first one after `after`.
-    pub(in crate::machine::catalog) fn of<'a>(
+    pub(in crate::catalog) fn of<'a>(
         &'a self,
         target: &ResourceKey,
         after: Option<&'a str>,

@@ -1,10 +1,10 @@
 //! What only queues have in the catalog: where dead letters go, and who may send them there;
 //! permissions, which are statements of a policy; and move tasks.
 
-use super::RowName;
 use super::resources::{Attributes, Records, Rules};
 use crate::command::catalog::{CatalogRefusal, ResourceKey};
 use crate::level::Level;
+use crate::scan::RowName;
 
 mod add_permission;
 pub mod arn;

@@ -3,46 +3,43 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::cluster::Cluster;
+use crate::catalog::resources::Resources;
 use crate::command::catalog::ResourceKey;
 use crate::command::move_tasks::{MoveStatus, MoveTask};
-use crate::machine::catalog::RowName;
-use crate::machine::catalog::cluster::Cluster;
-use crate::machine::catalog::resources::Resources;
+use crate::scan::RowName;
 
 /// Tasks of a source that are kept.
 const KEPT: usize = 10;
 
 /// Move tasks by number, and their numbers by source.
 #[derive(Default)]
-pub(in crate::machine::catalog) struct MoveTasks {
+pub(in crate::catalog) struct MoveTasks {
     by_number: BTreeMap<u64, MoveTask>,
     by_source: BTreeMap<ResourceKey, BTreeSet<u64>>,
 }
 
 impl MoveTasks {
-    pub(in crate::machine::catalog) fn get(&self, number: u64) -> Option<&MoveTask> {
+    pub(in crate::catalog) fn get(&self, number: u64) -> Option<&MoveTask> {
         self.by_number.get(&number)
     }
 
-    pub(in crate::machine::catalog) fn iter(&self) -> impl Iterator<Item = &MoveTask> {
+    pub(in crate::catalog) fn iter(&self) -> impl Iterator<Item = &MoveTask> {
         self.by_number.values()
     }
 
     /// The numbers from `first` on, in order.
-    pub(in crate::machine::catalog) fn numbers_from(
-        &self,
-        first: u64,
-    ) -> impl Iterator<Item = u64> {
+    pub(in crate::catalog) fn numbers_from(&self, first: u64) -> impl Iterator<Item = u64> {
         self.by_number.range(first..).map(|(number, _)| *number)
     }
 
     /// Those that have not ended, by number.
-    pub(in crate::machine::catalog) fn active(&self) -> impl Iterator<Item = &MoveTask> {
+    pub(in crate::catalog) fn active(&self) -> impl Iterator<Item = &MoveTask> {
         self.iter().filter(|task| task.is_active())
     }
 
     /// A source's tasks, the latest first.
-    pub(in crate::machine::catalog) fn of<'a>(
+    pub(in crate::catalog) fn of<'a>(
         &'a self,
         source: &ResourceKey,
     ) -> impl Iterator<Item = &'a MoveTask> + use<'a> {
@@ -51,7 +48,7 @@ impl MoveTasks {
     }
 
     /// Adds a task. Returns the number of an older one that went for it.
-    pub(in crate::machine::catalog) fn add(&mut self, task: MoveTask) -> Option<u64> {
+    pub(in crate::catalog) fn add(&mut self, task: MoveTask) -> Option<u64> {
         let source = task.source.clone().unwrap_or_default();
         let numbers = self.by_source.entry(source).or_default();
         numbers.insert(task.number);

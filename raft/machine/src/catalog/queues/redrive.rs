@@ -10,11 +10,11 @@
 use serde_json::Value;
 
 use super::arn;
+use crate::base::arn_partition;
+use crate::catalog::refusal;
+use crate::catalog::resources::{Attributes, Records};
 use crate::command::catalog::{CatalogRefusal, RefusalReason, ResourceKey};
 use crate::level::Level;
-use crate::machine::base::arn_partition;
-use crate::machine::catalog::refusal;
-use crate::machine::catalog::resources::{Attributes, Records};
 
 /// The attribute that names the queue for dead letters.
 pub(super) const POLICY: &str = "RedrivePolicy";

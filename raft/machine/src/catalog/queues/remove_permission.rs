@@ -3,16 +3,16 @@
 use std::collections::BTreeMap;
 
 use api_policy::Editor;
+use raft_types::Millis;
 
 use super::add_permission::POLICY;
+use crate::catalog::cluster::Cluster;
+use crate::catalog::resources::Resources;
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, Done, RefusalReason, RemovePermission};
-use crate::machine::catalog::cluster::Cluster;
-use crate::machine::catalog::resources::Resources;
-use crate::machine::catalog::{Answer, refusal};
-use crate::types::Millis;
 
 impl Resources {
-    pub(in crate::machine::catalog) fn remove_permission(
+    pub(in crate::catalog) fn remove_permission(
         &mut self,
         cluster: &mut Cluster,
         now: Millis,

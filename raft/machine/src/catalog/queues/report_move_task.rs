@@ -1,14 +1,14 @@
 //! ReportMoveTask: notes how far a partition has got. Reports may come late, twice, and from a
 //! leader of yesterday: what a partition has moved never gets less, and what has ended stays so.
 
+use crate::catalog::Answer;
+use crate::catalog::cluster::Cluster;
+use crate::catalog::resources::Resources;
 use crate::command::catalog::{CatalogAnswer, Done};
 use crate::command::move_tasks::ReportMoveTask;
-use crate::machine::catalog::Answer;
-use crate::machine::catalog::cluster::Cluster;
-use crate::machine::catalog::resources::Resources;
 
 impl Resources {
-    pub(in crate::machine::catalog) fn report_move_task(
+    pub(in crate::catalog) fn report_move_task(
         &mut self,
         cluster: &mut Cluster,
         command: ReportMoveTask,

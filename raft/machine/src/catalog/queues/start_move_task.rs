@@ -1,17 +1,19 @@
 //! StartMoveTask: begins to move the messages of a queue for dead letters.
 
+use raft_types::{GroupId, Millis};
+
 use super::arn;
 use super::redrive::are_same_type;
+use crate::Wake;
+use crate::catalog::cluster::Cluster;
+use crate::catalog::resources::Resources;
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, RefusalReason, ResourceKey};
 use crate::command::move_tasks::{MovePart, MoveStatus, MoveTask, StartMoveTask};
-use crate::machine::Wake;
-use crate::machine::catalog::cluster::Cluster;
-use crate::machine::catalog::resources::Resources;
-use crate::machine::catalog::{Answer, RowName, refusal};
-use crate::types::{GroupId, Millis};
+use crate::scan::RowName;
 
 impl Resources {
-    pub(in crate::machine::catalog) fn start_move_task(
+    pub(in crate::catalog) fn start_move_task(
         &mut self,
         cluster: &mut Cluster,
         now: Millis,

@@ -4,19 +4,20 @@
 //! has follows from how many there are, so the record says how many there were before: retries of
 //! earlier calls look there.
 
+use raft_types::Millis;
+
 use super::Resources;
 use super::create::MAX_PARTITIONS;
+use crate::catalog::Answer;
+use crate::catalog::cluster::Cluster;
 use crate::command::catalog::{AddPartitions, CatalogAnswer, Growth};
-use crate::machine::catalog::Answer;
-use crate::machine::catalog::cluster::Cluster;
-use crate::types::Millis;
 
 /// For how long a growth is remembered: much longer than any retry takes to come, and than clocks
 /// are apart.
 pub const GROWTH_SPAN: Millis = Millis(60 * 60 * 1000);
 
 impl Resources {
-    pub(in crate::machine::catalog) fn add_partitions(
+    pub(in crate::catalog) fn add_partitions(
         &mut self,
         cluster: &mut Cluster,
         now: Millis,

@@ -1,20 +1,22 @@
 //! CreateResource: a new resource with its groups, or the existing one if the caller's idea of it
 //! agrees.
 
+use raft_types::Millis;
+use raft_types::planted::{Bug, POISON_QUEUE, planted};
+
 use super::set_stream::place_shards;
 use super::{Attributes, Resources, Rules};
+use crate::catalog::cluster::Cluster;
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, CreateResource, RefusalReason, ResourceRecord};
 use crate::level::Level;
-use crate::machine::catalog::cluster::Cluster;
-use crate::machine::catalog::{Answer, RowName, refusal};
-use crate::planted::{Bug, POISON_QUEUE, planted};
-use crate::types::Millis;
+use crate::scan::RowName;
 
 /// More partitions than any resource needs; a bound on what one command can make.
 pub(super) const MAX_PARTITIONS: u32 = 1_024;
 
 impl Resources {
-    pub(in crate::machine::catalog) fn create(
+    pub(in crate::catalog) fn create(
         &mut self,
         cluster: &mut Cluster,
         now: Millis,

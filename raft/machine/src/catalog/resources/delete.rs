@@ -1,15 +1,17 @@
 //! DeleteResource: removes a resource with its groups. Its name stays taken until these can do
 //! nothing any more (`cluster/closings.rs`), and for some types a while longer.
 
+use raft_types::Millis;
+
 use super::Resources;
+use crate::catalog::cluster::Cluster;
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, Done, RefusalReason, ResourceKey};
 use crate::level::Level;
-use crate::machine::catalog::cluster::Cluster;
-use crate::machine::catalog::{Answer, RowName, refusal};
-use crate::types::Millis;
+use crate::scan::RowName;
 
 impl Resources {
-    pub(in crate::machine::catalog) fn delete(
+    pub(in crate::catalog) fn delete(
         &mut self,
         cluster: &mut Cluster,
         now: Millis,

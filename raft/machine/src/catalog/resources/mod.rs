@@ -4,9 +4,10 @@
 use super::cluster::Cluster;
 use super::deliveries::Deliveries;
 use super::queues::Queues;
+use super::refusal;
 use super::signers::Signers;
-use super::{RowName, refusal};
 use crate::command::catalog::{CatalogRefusal, RefusalReason, ResourceKey, ResourceRecord};
+use crate::scan::RowName;
 
 mod add_partitions;
 mod bounds;

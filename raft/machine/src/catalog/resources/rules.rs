@@ -5,16 +5,16 @@ use std::collections::BTreeMap;
 use super::Resources;
 use crate::command::catalog::{CatalogRefusal, ResourceKey, ResourceRecord, ResourceType};
 use crate::level::Level;
-use crate::machine::catalog::RowName;
+use crate::scan::RowName;
 
 /// Values by their names, as `api` has checked them.
-pub(in crate::machine::catalog) type Attributes = BTreeMap<String, String>;
+pub(in crate::catalog) type Attributes = BTreeMap<String, String>;
 
 /// Resources by their keys.
-pub(in crate::machine::catalog) type Records = BTreeMap<ResourceKey, ResourceRecord>;
+pub(in crate::catalog) type Records = BTreeMap<ResourceKey, ResourceRecord>;
 
 /// The rules of a type. By default there are none.
-pub(in crate::machine::catalog) trait Rules {
+pub(in crate::catalog) trait Rules {
     /// Whether a resource, which need not exist yet, may get these attributes. An empty value is as
     /// good as none.
     fn check(

@@ -1,13 +1,14 @@
 //! SetAttributes: changes attributes of a resource.
 
+use raft_types::Millis;
+
 use super::{Attributes, Resources};
+use crate::catalog::cluster::Cluster;
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, RefusalReason, ResourceKey, SetAttributes};
-use crate::machine::catalog::cluster::Cluster;
-use crate::machine::catalog::{Answer, refusal};
-use crate::types::Millis;
 
 impl Resources {
-    pub(in crate::machine::catalog) fn set_attributes(
+    pub(in crate::catalog) fn set_attributes(
         &mut self,
         cluster: &mut Cluster,
         now: Millis,
@@ -25,7 +26,7 @@ impl Resources {
     }
 
     /// Changes attributes of a resource, and what follows from them.
-    pub(in crate::machine::catalog) fn change_attributes(
+    pub(in crate::catalog) fn change_attributes(
         &mut self,
         cluster: &mut Cluster,
         now: Millis,

@@ -3,17 +3,18 @@
 
 use std::collections::BTreeSet;
 
+use raft_types::Millis;
+
 use super::Resources;
 use super::create::MAX_PARTITIONS;
+use crate::catalog::cluster::Cluster;
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{
     CatalogAnswer, RefusalReason, ResourceKey, SetStream, ShardPhase, ShardRecord, StreamRecord,
 };
-use crate::machine::catalog::cluster::Cluster;
-use crate::machine::catalog::{Answer, refusal};
-use crate::types::Millis;
 
 impl Resources {
-    pub(in crate::machine::catalog) fn set_stream(
+    pub(in crate::catalog) fn set_stream(
         &mut self,
         cluster: &mut Cluster,
         now: Millis,

@@ -3,12 +3,12 @@
 //! `modified_ms` stays: it tells of attributes.
 
 use super::Resources;
+use crate::catalog::cluster::Cluster;
+use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, Done, RefusalReason, TagResource};
-use crate::machine::catalog::cluster::Cluster;
-use crate::machine::catalog::{Answer, refusal};
 
 impl Resources {
-    pub(in crate::machine::catalog) fn tag(
+    pub(in crate::catalog) fn tag(
         &mut self,
         cluster: &mut Cluster,
         command: TagResource,

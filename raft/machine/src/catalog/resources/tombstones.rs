@@ -5,22 +5,23 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use raft_types::Millis;
+
 use crate::command::catalog::{ResourceKey, ResourceType};
-use crate::types::Millis;
 
 /// SQS refuses a queue's name for this long after its deletion.
 const SPAN: Millis = Millis(60 * 1000);
 
 /// Deleted names and when they were deleted.
 #[derive(Default)]
-pub(in crate::machine::catalog) struct Tombstones {
+pub(in crate::catalog) struct Tombstones {
     by_key: BTreeMap<ResourceKey, Millis>,
     by_time: BTreeSet<(Millis, ResourceKey)>,
 }
 
 impl Tombstones {
     /// Whether a name may not be used again yet.
-    pub(in crate::machine::catalog) fn contains(&self, key: &ResourceKey) -> bool {
+    pub(in crate::catalog) fn contains(&self, key: &ResourceKey) -> bool {
         key.resource_type() != ResourceType::Stream && self.by_key.contains_key(key)
     }
 
@@ -33,19 +34,19 @@ impl Tombstones {
     }
 
     /// When a name was deleted.
-    pub(in crate::machine::catalog) fn get(&self, key: &ResourceKey) -> Option<Millis> {
+    pub(in crate::catalog) fn get(&self, key: &ResourceKey) -> Option<Millis> {
         self.by_key.get(key).copied()
     }
 
     /// The names from `first` on, in order.
-    pub(in crate::machine::catalog) fn keys_from(
+    pub(in crate::catalog) fn keys_from(
         &self,
         first: ResourceKey,
     ) -> impl Iterator<Item = &ResourceKey> {
         self.by_key.range(first..).map(|(key, _)| key)
     }
 
-    pub(in crate::machine::catalog) fn insert(&mut self, key: ResourceKey, deleted: Millis) {
+    pub(in crate::catalog) fn insert(&mut self, key: ResourceKey, deleted: Millis) {
         if let Some(before) = self.by_key.insert(key.clone(), deleted) {
             self.by_time.remove(&(before, key.clone()));
         }
@@ -53,7 +54,7 @@ impl Tombstones {
     }
 
     /// Frees names whose time has come, and returns them.
-    pub(in crate::machine::catalog) fn expire(&mut self, now: Millis) -> Vec<ResourceKey> {
+    pub(in crate::catalog) fn expire(&mut self, now: Millis) -> Vec<ResourceKey> {
         let mut expired = Vec::new();
         while self
             .by_time

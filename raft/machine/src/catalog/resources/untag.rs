@@ -1,12 +1,12 @@
 //! UntagResource: takes tags from a resource. Those that it does not have are no error.
 
 use super::Resources;
+use crate::catalog::Answer;
+use crate::catalog::cluster::Cluster;
 use crate::command::catalog::{CatalogAnswer, Done, UntagResource};
-use crate::machine::catalog::Answer;
-use crate::machine::catalog::cluster::Cluster;
 
 impl Resources {
-    pub(in crate::machine::catalog) fn untag(
+    pub(in crate::catalog) fn untag(
         &mut self,
         cluster: &mut Cluster,
         command: UntagResource,

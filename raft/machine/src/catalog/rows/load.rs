@@ -1,22 +1,22 @@
 //! Builds a catalog from its rows.
 
 use bytes::Bytes;
+use raft_types::Millis;
 
 use super::{DeletedRecord, FORMAT, MetaRecord};
+use crate::base::clock::Clock;
+use crate::base::idempotency;
+use crate::base::row::LoadError;
+use crate::base::window::WindowLoader;
+use crate::catalog::Catalog;
+use crate::catalog::cluster::in_order;
 use crate::command::catalog::{GroupRecord, NodeRecord, ResourceKey, ResourceRecord, ResourceType};
 use crate::command::cluster::NodeStanding;
 use crate::level::Level;
-use crate::machine::base::clock::Clock;
-use crate::machine::base::idempotency;
-use crate::machine::base::window::WindowLoader;
-use crate::machine::catalog::Catalog;
-use crate::machine::catalog::cluster::in_order;
-use crate::machine::row::LoadError;
-use crate::machine::tables;
-use crate::types::Millis;
+use crate::tables;
 
 impl Catalog {
-    pub(in crate::machine) fn load(
+    pub(crate) fn load(
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
     ) -> Result<Catalog, LoadError> {
         let mut catalog = Catalog::new();

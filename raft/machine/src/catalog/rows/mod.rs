@@ -2,10 +2,11 @@
 
 use bytes::Bytes;
 
-use super::{Catalog, RowName};
+use super::Catalog;
+use crate::base::row::{Delta, Row, named_key, numbered_key, single_key};
 use crate::command::catalog::{ResourceKey, ResourceType};
-use crate::machine::row::{Delta, Row, named_key, numbered_key, single_key};
-use crate::machine::tables;
+use crate::scan::RowName;
+use crate::tables;
 
 mod load;
 mod scan;
@@ -50,7 +51,7 @@ impl Catalog {
         rows
     }
 
-    pub(in crate::machine) fn take_delta(&mut self) -> Delta {
+    pub(crate) fn take_delta(&mut self) -> Delta {
         let mut delta = Delta::default();
         let meta = self.meta();
         if self.saved_meta.as_ref() != Some(&meta) {

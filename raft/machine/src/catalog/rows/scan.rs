@@ -6,18 +6,18 @@
 use std::cmp::Ordering;
 
 use super::{is_queue, table};
+use crate::base::row::{Row, single_key};
+use crate::catalog::Catalog;
 use crate::command::catalog::{ResourceKey, ResourceType};
-use crate::machine::catalog::{Catalog, RowName};
-use crate::machine::row::{Row, single_key};
-use crate::machine::scan::ScanCursor;
-use crate::machine::tables;
+use crate::scan::{RowName, ScanCursor};
+use crate::tables;
 
 impl Catalog {
-    pub(in crate::machine::catalog) fn cursor(&self) -> ScanCursor {
+    pub(in crate::catalog) fn cursor(&self) -> ScanCursor {
         ScanCursor::of(vec![self.invocations.saved_end()])
     }
 
-    pub(in crate::machine::catalog) fn read_rows(
+    pub(in crate::catalog) fn read_rows(
         &self,
         cursor: &mut ScanCursor,
         bytes_max: usize,

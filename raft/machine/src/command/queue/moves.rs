@@ -1,8 +1,7 @@
 //! Messages on their way from one partition to another.
 
 use bytes::Bytes;
-
-use crate::types::GroupId;
+use raft_types::GroupId;
 
 /// Takes in messages that leave another partition, each once: of one partition, entries have
 /// rising numbers, and what is not above the highest number seen is here already. Replies

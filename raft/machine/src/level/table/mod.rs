@@ -15,7 +15,7 @@
 use std::ops::RangeInclusive;
 
 use super::Level;
-use crate::types::MachineKind;
+use crate::MachineKind;
 
 mod items;
 mod peers;

@@ -30,7 +30,7 @@ pub(super) const RECORDS: &[Tags] = &[
     tags("machine::queue::outbox::OutboxRecord", &[1..=4], &[]),
     tags("machine::base::inbox::InboxRecord", &[1..=2], &[]),
     tags("machine::queue::moves::MovesRecord", &[1..=5], &[]),
-    tags("machine::queue::record::MessageRecord", &[1..=15], &[]),
+    tags("machine::base::message_row::MessageRecord", &[1..=15], &[]),
     tags("machine::queue::remembered::RememberedRecord", &[1..=5], &[]),
     tags("machine::queue::rows::MetaRecord", &[1..=14, 40..=43], &[]),
     tags("machine::queue::redelay::Redelay", &[1..=6], &[]),

@@ -3,16 +3,17 @@
 use std::iter::Peekable;
 use std::ops::Range;
 
+use raft_types::Millis;
+
 use super::Backlog;
-use crate::machine::queue::ages::StateCounts;
-use crate::machine::queue::message::{Message, MessageState};
-use crate::types::Millis;
+use crate::base::message::{Message, MessageState};
+use crate::queue::ages::StateCounts;
 
 impl Backlog {
     /// Removes messages that were sent no later than `until`, the oldest first and at most `max`.
     /// What is on its way elsewhere stays: it may be there already, and has to be counted once it
     /// is. Returns how many went.
-    pub(in crate::machine::queue) fn drop_sent(&mut self, until: Millis, max: usize) -> usize {
+    pub(in crate::queue) fn drop_sent(&mut self, until: Millis, max: usize) -> usize {
         let old = self.sent_until(until).take(max);
         let old: Vec<u64> = old.map(|(sequence, _)| sequence).collect();
         let count = old.len();
@@ -22,7 +23,7 @@ impl Backlog {
 
     /// Messages that were sent no later than `until`, the oldest first, but not those on their way
     /// elsewhere. They are the same on each replica.
-    pub(in crate::machine::queue) fn sent_until(
+    pub(in crate::queue) fn sent_until(
         &self,
         until: Millis,
     ) -> impl Iterator<Item = (u64, &Message)> {
@@ -37,7 +38,7 @@ impl Backlog {
     }
 
     /// How many of these are where. Costs little even if they are many.
-    pub(in crate::machine::queue) fn count_sent(&self, until: Millis) -> StateCounts {
+    pub(in crate::queue) fn count_sent(&self, until: Millis) -> StateCounts {
         let messages = |range: Range<u64>| {
             let here = self.iter_from(range.start);
             let here = here.take_while(move |(sequence, _)| *sequence < range.end);
@@ -49,14 +50,14 @@ impl Backlog {
     }
 
     /// When the oldest message was sent that is not on its way elsewhere.
-    pub(in crate::machine::queue) fn oldest(&self) -> Option<Millis> {
+    pub(in crate::queue) fn oldest(&self) -> Option<Millis> {
         let mut all = self.sent_until(Millis(u64::MAX));
         all.next().map(|(_, message)| message.payload().sent())
     }
 
     /// When the oldest message was sent of those sent after `until` that are not on their way
     /// elsewhere.
-    pub(in crate::machine::queue) fn oldest_after(&self, until: Millis) -> Option<Millis> {
+    pub(in crate::queue) fn oldest_after(&self, until: Millis) -> Option<Millis> {
         let in_order = self.in_order(self.ages.ranges_after(until));
         let mut in_order = in_order.map(|(_, message)| message.payload().sent());
         let first = in_order.find(|sent| *sent > until);

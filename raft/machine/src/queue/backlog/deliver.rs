@@ -1,23 +1,20 @@
 //! Hands messages out, in the order of the queue's kind.
 
+use raft_types::Millis;
+
 use super::{Backlog, turns_in};
+use crate::base::message::MessageState;
 use crate::command::queue::Delivered;
-use crate::machine::queue::delivery_order::DeliveryOrder;
-use crate::machine::queue::message::MessageState;
-use crate::types::Millis;
+use crate::queue::delivery_order::DeliveryOrder;
 
 impl Backlog {
     /// The messages that a receive takes now, in order.
-    pub(in crate::machine::queue) fn pick(&self, max: usize) -> Vec<u64> {
+    pub(in crate::queue) fn pick(&self, max: usize) -> Vec<u64> {
         self.pick_beside(&[], max)
     }
 
     /// The same, on a standard queue without those of some message groups.
-    pub(in crate::machine::queue) fn pick_beside(
-        &self,
-        passed_over: &[String],
-        max: usize,
-    ) -> Vec<u64> {
+    pub(in crate::queue) fn pick_beside(&self, passed_over: &[String], max: usize) -> Vec<u64> {
         let with_consumers = self.in_flight.saturating_sub(self.outbox.under_way());
         let turn = turns_in(&self.messages);
         let is_ready = |sequence| turn(sequence).is_some();
@@ -25,7 +22,7 @@ impl Backlog {
     }
 
     /// Hands a message out until a time; if that is now, it stays visible.
-    pub(in crate::machine::queue) fn deliver(
+    pub(in crate::queue) fn deliver(
         &mut self,
         sequence: u64,
         now: Millis,
@@ -44,11 +41,7 @@ impl Backlog {
 
     /// FIFO: whether a receive of enough messages would take this one from its group now, those
     /// before it in the group being `with` it.
-    pub(in crate::machine::queue) fn is_first(
-        &self,
-        sequence: u64,
-        with: impl Fn(u64) -> bool,
-    ) -> bool {
+    pub(in crate::queue) fn is_first(&self, sequence: u64, with: impl Fn(u64) -> bool) -> bool {
         let DeliveryOrder::Fifo(groups) = &self.order else {
             return false;
         };
@@ -60,8 +53,8 @@ impl Backlog {
         })
     }
 
-    /// The tenants of the last deliveries, for a row: [`crate::machine::queue::recent`].
-    pub(in crate::machine::queue) fn recent(&self) -> Vec<String> {
+    /// The tenants of the last deliveries, for a row: [`crate::queue::recent`].
+    pub(in crate::queue) fn recent(&self) -> Vec<String> {
         match &self.order {
             DeliveryOrder::Standard(ready) => ready.recent(),
             DeliveryOrder::Fifo(_) => Vec::new(),
@@ -69,7 +62,7 @@ impl Backlog {
     }
 
     /// Takes back what [`Backlog::recent`] gave.
-    pub(in crate::machine::queue) fn load_recent(&mut self, names: &[String]) {
+    pub(in crate::queue) fn load_recent(&mut self, names: &[String]) {
         if let DeliveryOrder::Standard(ready) = &mut self.order {
             ready.load_recent(names);
         }

@@ -1,14 +1,15 @@
 //! Makes messages visible whose delay or visibility timeout is over.
 
+use raft_types::Millis;
+
 use super::Backlog;
-use crate::machine::queue::message::MessageState;
-use crate::machine::queue::redelay::Redelay;
-use crate::types::Millis;
+use crate::base::message::MessageState;
+use crate::queue::redelay::Redelay;
 
 impl Backlog {
     /// Makes messages ready whose time has come, the earliest first and at most `max`, unless they
     /// are to have another delay that is longer. Returns how many it looked at.
-    pub(in crate::machine::queue) fn advance(
+    pub(in crate::queue) fn advance(
         &mut self,
         now: Millis,
         max: usize,

@@ -1,17 +1,18 @@
 //! The messages of a partition. Everything that moves a message from one place to another goes
 //! through here, so that the line, the timers, the counts and the list of changes always agree.
 
+use raft_types::GroupId;
+use raft_types::planted::{Bug, planted};
+
 use super::ages::Ages;
 use super::delivery_order::DeliveryOrder;
-use super::message::{Message, MessageState};
 use super::outbox::Outbox;
 use super::pages::Pages;
 use super::timers::Timers;
-use super::turns::Turn;
+use crate::base::message::{Message, MessageState};
+use crate::base::payload::{Payload, Stored};
+use crate::base::turn::Turn;
 use crate::level::Level;
-use crate::machine::base::payload::{Payload, Stored};
-use crate::planted::{Bug, planted};
-use crate::types::GroupId;
 
 mod age;
 mod deliver;

@@ -8,10 +8,11 @@
 //! receive comes after that. The limits of messages in flight and the shares of tenants count an
 //! overdue message where it was.
 
+use raft_types::Millis;
+
 use super::Queue;
-use super::message::MessageState;
+use crate::base::message::MessageState;
 use crate::command::queue::Receipt;
-use crate::types::Millis;
 
 /// Delays and timeouts that one batch ends at most.
 pub const DUE_MAX: usize = 4_096;

@@ -5,7 +5,7 @@ use crate::command::queue::{
     ChangeVisibility, Configure, Delete, Expire, Outcome, QueueAnswer, QueueOp, Receive, Send,
     SendEntry, VisibilityEntry,
 };
-use crate::machine::queue::testing::{apply, queue, receive, send};
+use crate::queue::testing::{apply, queue, receive, send};
 
 const DAY: u64 = 24 * 60 * 60 * 1_000;
 const MESSAGES: usize = 2 * DUE_MAX + 100;

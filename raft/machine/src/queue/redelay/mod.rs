@@ -9,9 +9,10 @@
 
 use std::ops::Bound;
 
+use raft_types::Millis;
+
 use super::Queue;
-use super::message::{Message, MessageState};
-use crate::types::Millis;
+use crate::base::message::{Message, MessageState};
 
 /// Timers that one batch, or one change of settings, looks at.
 const PORTION: usize = 4_096;

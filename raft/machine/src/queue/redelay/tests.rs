@@ -1,6 +1,6 @@
 use super::*;
 use crate::command::queue::{Configure, Expire, QueueOp, Send, SendEntry};
-use crate::machine::queue::testing::{apply, queue, receive};
+use crate::queue::testing::{apply, queue, receive};
 
 const MESSAGES: usize = 2 * PORTION + 100;
 const HOUR: u64 = 60 * 60 * 1_000;

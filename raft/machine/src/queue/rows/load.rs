@@ -4,29 +4,30 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
+use raft_types::planted::{Bug, planted};
 
 use super::{FORMAT, MetaRecord, SinceCut};
+use crate::base::chunk::Chunk;
+use crate::base::clock::Clock;
+use crate::base::garbage::Garbage;
+use crate::base::idempotency;
+use crate::base::inbox::Inbox;
+use crate::base::message::Message;
+use crate::base::message_row::MessageRow;
+use crate::base::row::{LoadError, number_in_key};
+use crate::base::turn::Turn;
+use crate::base::window::WindowLoader;
 use crate::level::Level;
-use crate::machine::base::clock::Clock;
-use crate::machine::base::idempotency;
-use crate::machine::base::inbox::Inbox;
-use crate::machine::base::window::WindowLoader;
-use crate::machine::queue::backlog::Backlog;
-use crate::machine::queue::chunk::Chunk;
-use crate::machine::queue::configure::Settings;
-use crate::machine::queue::message::Message;
-use crate::machine::queue::moves::Moves;
-use crate::machine::queue::outbox::Outbox;
-use crate::machine::queue::record::MessageRow;
-use crate::machine::queue::turns::Turn;
-use crate::machine::queue::{Garbage, Queue, Totals, attempts, dedup};
-use crate::machine::row::{LoadError, number_in_key};
-use crate::machine::tables;
-use crate::planted::{Bug, planted};
-use crate::types::Millis;
+use crate::queue::backlog::Backlog;
+use crate::queue::configure::Settings;
+use crate::queue::moves::Moves;
+use crate::queue::outbox::Outbox;
+use crate::queue::{Queue, Totals, attempts, dedup};
+use crate::tables;
 
 impl Queue {
-    pub(in crate::machine) fn load(
+    pub(crate) fn load(
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
         chunks: Vec<Chunk>,
     ) -> Result<Queue, LoadError> {

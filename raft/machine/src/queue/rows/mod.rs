@@ -1,12 +1,12 @@
 //! A queue partition as rows, and back.
 
 use super::Queue;
-use super::message::Message;
-use super::record::MessageRow;
 use super::redelay::Redelay;
-use crate::machine::row::{Delta, Later, Row, RowValue, numbered_key, single_key};
-use crate::machine::scan::ScanCursor;
-use crate::machine::tables;
+use crate::base::message::Message;
+use crate::base::message_row::MessageRow;
+use crate::base::row::{Delta, Later, Row, RowValue, numbered_key, single_key};
+use crate::scan::ScanCursor;
+use crate::tables;
 
 mod load;
 

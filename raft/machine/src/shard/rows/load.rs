@@ -4,28 +4,27 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
 
 use super::{FORMAT, MetaRecord};
+use crate::base::chunk::Chunk;
+use crate::base::clock::Clock;
+use crate::base::message_row::MessageRow;
+use crate::base::payload::Payload;
+use crate::base::ring::NUMBERS_END;
+use crate::base::row::{LoadError, number_in_key};
+use crate::base::window::WindowLoader;
+use crate::base::{idempotency, skip};
 use crate::level::Level;
-use crate::machine::base::clock::Clock;
-use crate::machine::base::idempotency;
-use crate::machine::base::payload::Payload;
-use crate::machine::base::ring::NUMBERS_END;
-use crate::machine::base::skip;
-use crate::machine::base::window::WindowLoader;
-use crate::machine::queue::{Chunk, MessageRow};
-use crate::machine::row::{LoadError, number_in_key};
-use crate::machine::shard::Shard;
-use crate::machine::shard::blocks::{Block, Blocks};
-use crate::machine::shard::found::body;
-use crate::machine::shard::open::{BLOCK_RECORDS, OpenBlock};
-use crate::machine::shard::records;
-use crate::machine::shard::summary::Summary;
-use crate::machine::tables;
-use crate::types::Millis;
+use crate::shard::blocks::{Block, Blocks};
+use crate::shard::found::body;
+use crate::shard::open::{BLOCK_RECORDS, OpenBlock};
+use crate::shard::summary::Summary;
+use crate::shard::{Shard, records};
+use crate::tables;
 
 impl Shard {
-    pub(in crate::machine) fn load(
+    pub(crate) fn load(
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
         chunks: Vec<Chunk>,
     ) -> Result<Shard, LoadError> {

@@ -2,10 +2,10 @@
 
 use super::Shard;
 use super::throughput::Throughput;
+use crate::base::row::{Delta, Row, single_key};
 use crate::command::shard::Configure;
-use crate::machine::row::{Delta, Row, single_key};
-use crate::machine::scan::ScanCursor;
-use crate::machine::tables;
+use crate::scan::ScanCursor;
+use crate::tables;
 
 mod load;
 

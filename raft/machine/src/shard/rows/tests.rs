@@ -3,11 +3,10 @@
 use bytes::Bytes;
 
 use super::*;
-use crate::machine::LoadError;
-use crate::machine::row::numbered_key;
-use crate::machine::shard::summary::Summary;
-use crate::machine::shard::tests::{put, shard};
-use crate::machine::{Machine, MachineKind};
+use crate::base::row::numbered_key;
+use crate::shard::summary::Summary;
+use crate::shard::tests::{put, shard};
+use crate::{LoadError, Machine, MachineKind};
 
 /// The rows of a shard with two sealed blocks and an open one of two pages.
 fn rows() -> Vec<(Bytes, Bytes)> {

@@ -2,11 +2,13 @@
 
 use std::sync::Arc;
 
-use super::*;
-use crate::machine::queue::{ChunkWriter, Stored};
-use crate::machine::{Delta, RowValue};
-use crate::types::DiskFile;
 use raft_env::real::StdDisk;
+use raft_types::DiskFile;
+
+use super::*;
+use crate::base::chunk::ChunkWriter;
+use crate::base::payload::Stored;
+use crate::{Delta, RowValue};
 
 fn file(dir: &tempfile::TempDir) -> Arc<dyn DiskFile> {
     use raft_env::Disk;
@@ -19,7 +21,7 @@ fn store(file: &Arc<dyn DiskFile>, delta: &Delta) -> Vec<(u64, Stored)> {
     let mut chunk = ChunkWriter::default();
     for row in &delta.puts {
         if let RowValue::Message(message) = &row.value {
-            let number = crate::machine::row::number_in_key(&row.key).unwrap();
+            let number = crate::base::row::number_in_key(&row.key).unwrap();
             chunk.add(number, message, file, start).unwrap();
         }
     }

@@ -4,7 +4,7 @@ use crate::command::shard::{
     CloseShard, Expire, Placed, PutRecords, ReadRecords, Recall, RecordEntry, Records,
     ShardRefusal, Span,
 };
-use crate::machine::{FromFiles, Machine, Row};
+use crate::{FromFiles, Machine, Row};
 
 mod blocks;
 mod recovery;

@@ -1,6 +1,6 @@
 use super::*;
-use crate::machine::Skip;
-use crate::machine::base::skip::STEP;
+use crate::Skip;
+use crate::base::skip::STEP;
 
 #[test]
 fn a_reader_beyond_the_survivors_end_gets_all_new_records() {

@@ -1,7 +1,7 @@
 //! Records that are too old.
 
 use super::*;
-use crate::machine::ParkedMessages;
+use crate::ParkedMessages;
 
 const LARGE: usize = 600 << 10;
 

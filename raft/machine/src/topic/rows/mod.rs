@@ -2,21 +2,22 @@
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
 
 use super::Topic;
 use super::log::Log;
 use super::progress::Progress;
 use super::subscriptions::Subscriptions;
+use crate::base::chunk::Chunk;
+use crate::base::clock::Clock;
+use crate::base::message_row::MessageRow;
+use crate::base::row::{Delta, LoadError, Row, number_in_key, single_key};
+use crate::base::window::WindowLoader;
+use crate::base::{dedup, idempotency};
 use crate::command::topic::Configure;
 use crate::level::Level;
-use crate::machine::base::clock::Clock;
-use crate::machine::base::window::WindowLoader;
-use crate::machine::base::{dedup, idempotency};
-use crate::machine::queue::{Chunk, MessageRow};
-use crate::machine::row::{Delta, LoadError, Row, number_in_key, single_key};
-use crate::machine::scan::ScanCursor;
-use crate::machine::tables;
-use crate::types::Millis;
+use crate::scan::ScanCursor;
+use crate::tables;
 
 /// The version of the rows' format. Rises when older code could no longer read them.
 const FORMAT: u32 = 1;
@@ -123,7 +124,7 @@ impl Topic {
         delta
     }
 
-    pub(in crate::machine) fn load(
+    pub(crate) fn load(
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
         chunks: Vec<Chunk>,
     ) -> Result<Topic, LoadError> {

@@ -1,10 +1,10 @@
 //! Damaged rows are refused, as a machine of them could not go on.
 
 use super::*;
+use crate::base::row::numbered_key;
 use crate::command::topic::{Behind, Subscription};
-use crate::machine::row::numbered_key;
-use crate::machine::topic::tests::{behind, end_round, publish, subscribe};
-use crate::machine::{Machine, MachineKind};
+use crate::topic::tests::{behind, end_round, publish, subscribe};
+use crate::{Machine, MachineKind};
 
 /// The rows of a topic with two messages and two subscriptions, of which the second is behind.
 fn rows() -> Vec<(Bytes, Bytes)> {

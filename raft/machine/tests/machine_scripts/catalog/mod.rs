@@ -31,9 +31,9 @@
 
 use bytes::Bytes;
 use prost::Message;
+use raft_machine::catalog::Catalog;
 use raft_machine::command::catalog::{CatalogCommand, CatalogOp, CatalogReply};
-use raft_machine::machine::catalog::Catalog;
-use raft_machine::machine::{Machine, MachineKind};
+use raft_machine::{Machine, MachineKind};
 
 use crate::check::Interpreter;
 use crate::words::{Line, apply, reload};

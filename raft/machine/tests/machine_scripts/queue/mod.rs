@@ -33,8 +33,8 @@ use raft_machine::command::queue::{
     Delivered, Outcome, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receive, Send, SendEntry,
     SentEntry,
 };
-use raft_machine::machine::queue::Queue;
-use raft_machine::machine::{FromFiles, Machine, MachineKind};
+use raft_machine::queue::Queue;
+use raft_machine::{FromFiles, Machine, MachineKind};
 use raft_types::Millis;
 
 use crate::check::Interpreter;

@@ -17,8 +17,7 @@ use tokio::time::Instant;
 use super::progress::{Progress, Word};
 use crate::group::replica::State;
 use crate::group::types::SnapshotMeta;
-use crate::machine::queue::Stored;
-use crate::machine::{Delta, Row, ScanCursor};
+use crate::machine::{Delta, Row, ScanCursor, Stored};
 use crate::planted::{Bug, planted};
 use crate::types::NodeId;
 

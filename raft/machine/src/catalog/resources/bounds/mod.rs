@@ -9,11 +9,11 @@ use prost::Message;
 
 use super::Resources;
 use super::set_attributes::change;
+use crate::catalog::refusal;
 use crate::command::catalog::{
     CatalogOp, CatalogRefusal, Quota, QuotaExceeded, RECORD_BYTES_MAX, RefusalReason, ResourceKey,
     ResourceRecord,
 };
-use crate::machine::catalog::refusal;
 
 /// Estimated memory of a record beside its contents: the struct, its keys and its maps' nodes.
 const RECORD_OVERHEAD_BYTES: u64 = 2_048;
@@ -22,15 +22,15 @@ const PART_OVERHEAD_BYTES: u64 = 100;
 
 /// Sums over all records. They follow from the records, and are in no row.
 #[derive(Default)]
-pub(in crate::machine::catalog) struct Totals {
+pub(in crate::catalog) struct Totals {
     /// By account, region and quota. No entry is zero.
     used: BTreeMap<(String, String, Quota), u64>,
-    pub(in crate::machine::catalog) memory_bytes: u64,
+    pub(in crate::catalog) memory_bytes: u64,
 }
 
 impl Totals {
     /// What the account of `key` uses of a quota in the region of `key`.
-    pub(in crate::machine::catalog) fn used(&self, key: &ResourceKey, quota: Quota) -> u64 {
+    pub(in crate::catalog) fn used(&self, key: &ResourceKey, quota: Quota) -> u64 {
         self.used.get(&place(key, quota)).copied().unwrap_or(0)
     }
 
@@ -47,7 +47,7 @@ impl Totals {
 
 impl Resources {
     /// Rejects an operation that would grow a record beyond its bound, or exceed a quota.
-    pub(in crate::machine::catalog) fn admit(&self, op: &CatalogOp) -> Result<(), CatalogRefusal> {
+    pub(in crate::catalog) fn admit(&self, op: &CatalogOp) -> Result<(), CatalogRefusal> {
         let Some(key) = op.resource() else {
             return Ok(());
         };
@@ -78,7 +78,7 @@ impl Resources {
     }
 
     /// The keys of the records that an operation can change.
-    pub(in crate::machine::catalog) fn touched_by(&mut self, op: &CatalogOp) -> Vec<ResourceKey> {
+    pub(in crate::catalog) fn touched_by(&mut self, op: &CatalogOp) -> Vec<ResourceKey> {
         let companion = op
             .resource()
             .and_then(|key| self.with_rules(key).1.goes_with(key));
@@ -86,11 +86,7 @@ impl Resources {
     }
 
     /// Adds the records of these keys to the totals, or subtracts them.
-    pub(in crate::machine::catalog) fn count(
-        &mut self,
-        keys: &[ResourceKey],
-        by: fn(u64, u64) -> u64,
-    ) {
+    pub(in crate::catalog) fn count(&mut self, keys: &[ResourceKey], by: fn(u64, u64) -> u64) {
         for (key, record) in keys.iter().filter_map(|key| self.records.get_key_value(key)) {
             self.totals.update(key, record, by);
         }

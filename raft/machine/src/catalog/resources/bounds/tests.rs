@@ -7,7 +7,7 @@ use crate::command::catalog::{
     ResourceType, SetAttributes, SetStream, StreamRecord, TagResource,
 };
 use crate::command::cluster::RaiseLevel;
-use crate::machine::{Machine, MachineKind, Reply};
+use crate::{Machine, MachineKind, Reply};
 
 /// Whether the catalog rejects an operation for its record's size. Any other rejection panics.
 fn is_too_large(catalog: &mut Machine, op: CatalogOp) -> bool {

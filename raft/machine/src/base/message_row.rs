@@ -2,15 +2,15 @@
 
 use bytes::Bytes;
 use prost::Message as _;
+use raft_types::Millis;
+use raft_types::planted::{Bug, planted};
 
-use super::message::{History, Message, MessageState};
-use super::turns::Turn;
-use crate::machine::base::message_id::MessageId;
-use crate::machine::base::payload::{Payload, PayloadFields, Stored};
-use crate::machine::row::LoadError;
-use crate::machine::tables;
-use crate::planted::{Bug, planted};
-use crate::types::Millis;
+use super::row::LoadError;
+use super::turn::Turn;
+use crate::base::message::{History, Message, MessageState};
+use crate::base::message_id::MessageId;
+use crate::base::payload::{Payload, PayloadFields, Stored};
+use crate::tables;
 
 /// A message as a row's value, not yet encoded. Shares what was sent with the machine, or knows
 /// where it is.
@@ -50,7 +50,7 @@ struct MessageRecord {
     leaving: bool,
     #[prost(bool, tag = "13")]
     changed: bool,
-    /// See [`super::turns`].
+    /// See [`crate::base::turn`].
     #[prost(uint64, tag = "14")]
     turn: u64,
     /// See [`MessageRow::is_block`].
@@ -103,7 +103,7 @@ impl MessageRecord {
 
 impl MessageRow {
     /// Of a message as it now is.
-    pub(super) fn new(message: &Message) -> MessageRow {
+    pub(crate) fn new(message: &Message) -> MessageRow {
         MessageRow {
             payload: message.payload().clone(),
             history: message.history(),
@@ -112,7 +112,7 @@ impl MessageRow {
     }
 
     /// Of a block of a shard's records.
-    pub(in crate::machine) fn block(payload: Payload) -> MessageRow {
+    pub(crate) fn block(payload: Payload) -> MessageRow {
         MessageRow {
             is_block: true,
             ..MessageRow::unreceived(payload)
@@ -126,18 +126,18 @@ impl MessageRow {
     }
 
     /// Of a message that nobody has received.
-    pub(in crate::machine) fn unreceived(payload: Payload) -> MessageRow {
+    pub(crate) fn unreceived(payload: Payload) -> MessageRow {
         let message = Message::new(payload, MessageState::Ready);
         MessageRow::new(&message)
     }
 
     /// What was sent.
-    pub(in crate::machine) fn into_payload(self) -> Payload {
+    pub(crate) fn into_payload(self) -> Payload {
         self.payload
     }
 
     /// About how many bytes of memory it takes, with what it shares with the machine.
-    pub(in crate::machine) fn memory_bytes(&self) -> usize {
+    pub(crate) fn memory_bytes(&self) -> usize {
         usize::try_from(self.payload.memory_bytes()).unwrap_or(usize::MAX)
     }
 
@@ -208,12 +208,12 @@ impl MessageRow {
         self.payload.approximate_bytes()
     }
 
-    pub(super) fn payload(&self) -> &Payload {
+    pub(crate) fn payload(&self) -> &Payload {
         &self.payload
     }
 
     /// A message whose payload is in a chunk, with what has happened to it.
-    pub(super) fn restore(payload: Payload, history: Option<Bytes>) -> Result<Message, LoadError> {
+    pub(crate) fn restore(payload: Payload, history: Option<Bytes>) -> Result<Message, LoadError> {
         let record = MessageRecord::of(history.unwrap_or_default())?;
         Ok(Message::with_history(payload, record.history()?))
     }
@@ -231,7 +231,7 @@ impl MessageRow {
     }
 
     /// The message that a row's value holds.
-    pub(super) fn decode(value: Bytes) -> Result<Message, LoadError> {
+    pub(crate) fn decode(value: Bytes) -> Result<Message, LoadError> {
         MessageRecord::of(value)?.message()
     }
 }

@@ -1,27 +1,27 @@
 //! A message: what was sent, and what has happened to it since, which is small and copied.
 
-use super::ages::At;
-use super::turns::Turn;
+use raft_types::Millis;
+
+use super::turn::Turn;
+use crate::base::payload::{Packed, Payload, Stored};
 use crate::command::queue::{Delivered, Receipt};
-use crate::machine::base::payload::{Packed, Payload, Stored};
-use crate::types::Millis;
 
 /// Where a message is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum MessageState {
+pub(crate) enum MessageState {
     /// May be handed out, as far as it is concerned.
     Ready,
     /// Not yet visible for the first time.
     Delayed(Millis),
     /// Handed out and invisible to others.
     InFlight(Millis),
-    /// On its way to another partition: [`super::outbox`].
+    /// On its way to another partition: [`crate::queue::outbox`].
     Leaving,
 }
 
 impl MessageState {
     /// When time alone makes it ready.
-    pub(super) fn until(self) -> Option<Millis> {
+    pub(crate) fn until(self) -> Option<Millis> {
         match self {
             MessageState::Ready | MessageState::Leaving => None,
             MessageState::Delayed(until) | MessageState::InFlight(until) => Some(until),
@@ -29,12 +29,12 @@ impl MessageState {
     }
 
     /// Whether it can be handed out at `now`, as far as it is concerned.
-    pub(super) fn is_ready_at(self, now: Millis) -> bool {
+    pub(crate) fn is_ready_at(self, now: Millis) -> bool {
         self == MessageState::Ready || self.until().is_some_and(|until| until <= now)
     }
 
     /// Delayed until then, if that is to come.
-    pub(super) fn delayed(until: Millis, now: Millis) -> MessageState {
+    pub(crate) fn delayed(until: Millis, now: Millis) -> MessageState {
         match until > now {
             true => MessageState::Delayed(until),
             false => MessageState::Ready,
@@ -42,26 +42,26 @@ impl MessageState {
     }
 
     /// Whether a consumer has it at `now`.
-    pub(super) fn is_in_flight_at(self, now: Millis) -> bool {
+    pub(crate) fn is_in_flight_at(self, now: Millis) -> bool {
         matches!(self, MessageState::InFlight(until) if until > now)
     }
 }
 
 /// What has happened to a message.
 #[derive(Clone, Copy)]
-pub(super) struct History {
-    pub(super) state: MessageState,
-    pub(super) first_received: Millis,
-    pub(super) last_received: Millis,
-    pub(super) receive_count: u32,
+pub(crate) struct History {
+    pub(crate) state: MessageState,
+    pub(crate) first_received: Millis,
+    pub(crate) last_received: Millis,
+    pub(crate) receive_count: u32,
     /// Whether its visibility was changed since it was last received.
-    pub(super) changed: bool,
+    pub(crate) changed: bool,
     /// Where it stands since it came back, if it is ready.
-    pub(super) turn: Turn,
+    pub(crate) turn: Turn,
 }
 
 /// A message in the backlog. It holds its [`History`] in a form that is a third smaller.
-pub(super) struct Message {
+pub(crate) struct Message {
     payload: Payload,
     /// When time makes it ready; its [`Turn`] if it is.
     until: u64,
@@ -70,11 +70,11 @@ pub(super) struct Message {
     receive_count: u32,
     kind: StateKind,
     /// Whether its visibility was changed since it was last received.
-    pub(super) changed: bool,
+    pub(crate) changed: bool,
     /// Whether it is already listed as changed since the last cut.
-    pub(super) touched: bool,
-    /// Whether it came after younger ones: see [`super::ages`].
-    pub(super) is_late: bool,
+    pub(crate) touched: bool,
+    /// Whether it came after younger ones: see [`crate::queue::ages`].
+    pub(crate) is_late: bool,
 }
 
 /// A [`MessageState`] without its time.
@@ -86,9 +86,18 @@ enum StateKind {
     Leaving,
 }
 
+/// What places a message among the others.
+#[derive(Clone, Copy)]
+pub(crate) struct At {
+    pub(crate) sent: Millis,
+    pub(crate) sequence: u64,
+    /// What [`Ages::arrives`] said.
+    pub(crate) is_late: bool,
+}
+
 impl Message {
     /// One that was just sent, or has just come from another queue.
-    pub(super) fn new(payload: Payload, state: MessageState) -> Message {
+    pub(crate) fn new(payload: Payload, state: MessageState) -> Message {
         let never = Millis(0);
         let history = History {
             state,
@@ -102,7 +111,7 @@ impl Message {
     }
 
     /// One that may have been received before.
-    pub(super) fn with_history(payload: Payload, history: History) -> Message {
+    pub(crate) fn with_history(payload: Payload, history: History) -> Message {
         let mut message = Message {
             payload,
             until: 0,
@@ -119,12 +128,12 @@ impl Message {
         message
     }
 
-    pub(super) fn payload(&self) -> &Payload {
+    pub(crate) fn payload(&self) -> &Payload {
         &self.payload
     }
 
     /// What places it among the others by age.
-    pub(super) fn at(&self, sequence: u64) -> At {
+    pub(crate) fn at(&self, sequence: u64) -> At {
         At {
             sent: self.payload.sent(),
             sequence,
@@ -132,7 +141,7 @@ impl Message {
         }
     }
 
-    pub(super) fn history(&self) -> History {
+    pub(crate) fn history(&self) -> History {
         History {
             state: self.state(),
             first_received: self.first_received,
@@ -144,7 +153,7 @@ impl Message {
     }
 
     /// Where it stands since it came back, if it is ready.
-    pub(super) fn turn(&self) -> Turn {
+    pub(crate) fn turn(&self) -> Turn {
         match self.kind {
             StateKind::Ready => Turn(self.until),
             StateKind::Delayed | StateKind::InFlight | StateKind::Leaving => Turn::default(),
@@ -152,13 +161,13 @@ impl Message {
     }
 
     /// Gives it another turn, if it is ready.
-    pub(super) fn take_turn(&mut self, turn: Turn) {
+    pub(crate) fn take_turn(&mut self, turn: Turn) {
         if matches!(self.kind, StateKind::Ready) {
             self.until = turn.0;
         }
     }
 
-    pub(super) fn state(&self) -> MessageState {
+    pub(crate) fn state(&self) -> MessageState {
         match self.kind {
             StateKind::Ready => MessageState::Ready,
             StateKind::Delayed => MessageState::Delayed(Millis(self.until)),
@@ -168,7 +177,7 @@ impl Message {
     }
 
     /// Puts it into another place, with the turn that it had when it was sent.
-    pub(super) fn put(&mut self, state: MessageState) {
+    pub(crate) fn put(&mut self, state: MessageState) {
         self.until = state.until().unwrap_or_default().0;
         self.kind = match state {
             MessageState::Ready => StateKind::Ready,
@@ -179,7 +188,7 @@ impl Message {
     }
 
     /// Counts a delivery and returns it.
-    pub(super) fn deliver(&mut self, sequence: u64, now: Millis) -> Delivered {
+    pub(crate) fn deliver(&mut self, sequence: u64, now: Millis) -> Delivered {
         if self.first_received == Millis(0) {
             self.first_received = now;
         }
@@ -190,8 +199,8 @@ impl Message {
     }
 
     /// Its latest delivery, as a reply; without what was sent if that is in a file
-    /// ([`super::unread`]).
-    pub(super) fn delivered(&self, sequence: u64) -> Delivered {
+    /// ([`crate::queue::unread`]).
+    pub(crate) fn delivered(&self, sequence: u64) -> Delivered {
         let delivered = Delivered {
             receipt: Some(Receipt {
                 sequence,
@@ -208,14 +217,14 @@ impl Message {
     }
 
     /// Lets the payload leave memory: it is in a file now.
-    pub(super) fn release(&mut self, stored: Stored) {
+    pub(crate) fn release(&mut self, stored: Stored) {
         self.payload = Payload::OnDisk(stored);
     }
 }
 
 impl Packed {
     /// A delivery with what was sent.
-    pub(super) fn complete(&self, delivered: Delivered) -> Delivered {
+    pub(crate) fn complete(&self, delivered: Delivered) -> Delivered {
         let fields = self.fields();
         let [message_id, body, attributes] = self.shared();
         Delivered {

@@ -6,8 +6,8 @@
 use bytes::{BufMut, Bytes, BytesMut};
 use rustc_hash::FxHashSet;
 
+use super::message_row::MessageRow;
 use super::mix::mix;
-use super::queue;
 
 /// One row of a machine's state as checkpoints and snapshots hold it. Keys sort bytewise and their
 /// first byte is the table, listed in `tables.rs`.
@@ -20,7 +20,7 @@ pub struct Row {
 }
 
 impl Row {
-    pub(super) fn encoded(key: Bytes, value: &impl prost::Message) -> Row {
+    pub(crate) fn encoded(key: Bytes, value: &impl prost::Message) -> Row {
         Row {
             key,
             value: RowValue::Encoded(value.encode_to_vec().into()),
@@ -51,7 +51,7 @@ pub enum RowValue {
     /// Already bytes.
     Encoded(Bytes),
     /// A message, shared with the machine; `queue` encodes it.
-    Message(queue::MessageRow),
+    Message(MessageRow),
 }
 
 impl RowValue {
@@ -167,11 +167,11 @@ impl Delta {
 pub struct Later(Vec<Box<dyn FnOnce() -> Vec<Row> + Send + Sync>>);
 
 impl Later {
-    pub(super) fn new(rows: impl FnOnce() -> Vec<Row> + Send + Sync + 'static) -> Later {
+    pub(crate) fn new(rows: impl FnOnce() -> Vec<Row> + Send + Sync + 'static) -> Later {
         Later(vec![Box::new(rows)])
     }
 
-    pub(super) fn append(&mut self, more: Later) {
+    pub(crate) fn append(&mut self, more: Later) {
         self.0.extend(more.0);
     }
 
@@ -205,12 +205,12 @@ pub enum LoadError {
 
 impl LoadError {
     /// For a value that is no valid protobuf of its table.
-    pub(super) fn undecodable(table: u8, error: prost::DecodeError) -> LoadError {
+    pub(crate) fn undecodable(table: u8, error: prost::DecodeError) -> LoadError {
         LoadError::Damaged(format!("a row of table {table:#04x} cannot be decoded: {error}"))
     }
 
     /// For a table that a later version may have added.
-    pub(super) fn unknown_table(table: Option<&u8>, of: &str) -> LoadError {
+    pub(crate) fn unknown_table(table: Option<&u8>, of: &str) -> LoadError {
         match table {
             Some(table) => LoadError::TooNew(format!(
                 "table {table:#04x} of {of}, which this version does not know"
@@ -220,7 +220,7 @@ impl LoadError {
     }
 
     /// For a format that is not the one which this version reads.
-    pub(super) fn format(of: &str, found: u32, known: u32) -> LoadError {
+    pub(crate) fn format(of: &str, found: u32, known: u32) -> LoadError {
         let what = format!("format {found} of {of}, and this version reads {known}");
         match found > known {
             true => LoadError::TooNew(what),
@@ -232,7 +232,7 @@ impl LoadError {
 }
 
 /// The key of the one row of a table that has only one.
-pub(super) fn single_key(table: u8) -> Bytes {
+pub(crate) fn single_key(table: u8) -> Bytes {
     Bytes::copy_from_slice(&[table])
 }
 
@@ -253,7 +253,7 @@ pub fn number_in_key(key: &[u8]) -> Result<u64, LoadError> {
 }
 
 /// The key of a row that is named by texts, none of which contains a zero byte.
-pub(super) fn named_key(table: u8, parts: &[&str]) -> Bytes {
+pub(crate) fn named_key(table: u8, parts: &[&str]) -> Bytes {
     let mut key =
         BytesMut::with_capacity(1 + parts.iter().map(|part| part.len() + 1).sum::<usize>());
     key.put_u8(table);
@@ -262,7 +262,7 @@ pub(super) fn named_key(table: u8, parts: &[&str]) -> Bytes {
 }
 
 /// Checksum over keys and values in their order.
-pub(super) fn digest(rows: &[Row]) -> u64 {
+pub(crate) fn digest(rows: &[Row]) -> u64 {
     let mut state = rows.len() as u64;
     for row in rows {
         let value = row.value.encode();

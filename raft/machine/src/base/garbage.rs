@@ -6,11 +6,11 @@
 pub struct Garbage(Vec<Box<dyn Send + Sync>>);
 
 impl Garbage {
-    pub(super) fn add(&mut self, thing: impl Send + Sync + 'static) {
+    pub(crate) fn add(&mut self, thing: impl Send + Sync + 'static) {
         self.0.push(Box::new(thing));
     }
 
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 }

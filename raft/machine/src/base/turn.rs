@@ -16,7 +16,7 @@
 /// A place in the line: the lowest comes first. What was never given back has none of its own
 /// ([`Turn::default`]), so that its row is as small as ever, and stands at [`Turn::of_sequence`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Turn(pub(super) u64);
+pub(crate) struct Turn(pub(crate) u64);
 
 /// Turns between two messages that were sent one after the other. If more messages come back
 /// between them, the next ones sent stand before some of these. The sequences of a partition that
@@ -25,17 +25,17 @@ const BETWEEN: u32 = 16;
 
 impl Turn {
     /// That of a message that never came back.
-    pub(super) fn of_sequence(sequence: u64) -> Turn {
+    pub(crate) fn of_sequence(sequence: u64) -> Turn {
         Turn(sequence << BETWEEN)
     }
 
     /// The one behind it.
-    pub(super) fn next(self) -> Turn {
+    pub(crate) fn next(self) -> Turn {
         Turn(self.0 + 1)
     }
 
     /// This one, or if there is none, that of the message's sequence.
-    pub(super) fn or_of(self, sequence: u64) -> Turn {
+    pub(crate) fn or_of(self, sequence: u64) -> Turn {
         match self {
             Turn(0) => Turn::of_sequence(sequence),
             given => given,

@@ -9,13 +9,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use bytes::{Buf, Bytes};
+use raft_types::{DiskFile, Millis};
 
-use super::message::Message;
-use super::record::MessageRow;
-use crate::machine::base::payload::{Payload, Stored};
-use crate::machine::row::LoadError;
-use crate::types::DiskFile;
-use crate::types::Millis;
+use super::row::LoadError;
+use crate::base::message::Message;
+use crate::base::message_row::MessageRow;
+use crate::base::payload::{Payload, Stored};
 
 /// What the list has of a message beside its group's name.
 const ENTRY_BYTES: usize = 8 + 8 + 4 + 4 + 2;
@@ -88,7 +87,7 @@ pub struct Chunk {
 
 impl Chunk {
     /// Its messages by sequence, as far as they are still there.
-    pub(super) fn messages(mut self) -> impl Iterator<Item = Result<(u64, Message), LoadError>> {
+    pub(crate) fn messages(mut self) -> impl Iterator<Item = Result<(u64, Message), LoadError>> {
         std::iter::from_fn(move || {
             loop {
                 if self.list.is_empty() {

@@ -1,0 +1,46 @@
+//! The in-memory state of one group's log.
+
+use std::sync::Arc;
+
+use bytes::Bytes;
+use parking_lot::Mutex;
+use raft_types::{GroupId, LogIndex};
+
+use super::entries::Entries;
+use super::hint::Hints;
+
+/// What memory knows of a group. It runs ahead of the disk by what is queued.
+pub(super) struct GroupIndex {
+    pub(super) id: GroupId,
+    pub(super) state: Mutex<GroupIndexState>,
+}
+
+#[derive(Default)]
+pub(super) struct GroupIndexState {
+    pub(super) entries: Entries,
+    pub(super) vote: Option<Bytes>,
+    /// The last purged index and the caller's description of it.
+    pub(super) purged: Option<(LogIndex, Bytes)>,
+    pub(super) committed: Option<Bytes>,
+    pub(super) hints: Hints,
+    pub(super) is_forgotten: bool,
+}
+
+impl GroupIndexState {
+    /// The index that the next entry must have; none if any will do.
+    pub(super) fn next_index(&self) -> Option<u64> {
+        if !self.entries.is_empty() {
+            return Some(self.entries.end());
+        }
+        self.purged.as_ref().map(|(last, _)| last.0 + 1)
+    }
+}
+
+impl GroupIndex {
+    pub(super) fn new(id: GroupId, state: GroupIndexState) -> Arc<GroupIndex> {
+        Arc::new(GroupIndex {
+            id,
+            state: Mutex::new(state),
+        })
+    }
+}
