@@ -1,5 +1,5 @@
 //! The log's files with any contents and valid checksums. The layout is the one that
-//! `raft/wal/src/format` shows.
+//! `raft/wal/src/format.rs` shows.
 
 use crate::recipe::Recipe;
 

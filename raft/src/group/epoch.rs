@@ -17,17 +17,16 @@
 use std::collections::BTreeSet;
 use std::io;
 
-use openraft::EntryPayload;
-use openraft::RaftLogReader;
 use openraft::async_runtime::WatchReceiver;
 use openraft::entry::RaftEntry;
 use openraft::storage::{RaftLogStorage, RaftLogStorageExt};
+use openraft::{EntryPayload, RaftLogReader};
 use tokio::sync::watch;
 
 use super::log::LogStore;
 use super::open::{cut_contradiction, load};
 use super::types::{Entry, LeaderId, LogId, Membership, Vote, log_id};
-use super::{Group, GroupDeps, initial_members};
+use super::{Group, GroupDeps, members};
 use crate::level::Level;
 use crate::machine::{Machine, MachineKind, Skip};
 use crate::planted::{Bug, planted};
@@ -194,7 +193,7 @@ pub(crate) async fn begin(
 ) -> io::Result<()> {
     if on_disk(deps, id).await?.is_none() && !founders.is_empty() {
         let mut log = LogStore::new(deps.wal.group(id), deps.env.io.clone());
-        initial_members::begin(&mut log, founders).await?;
+        members::begin(&mut log, founders).await?;
     }
     let Some(had) = on_disk(deps, id).await? else {
         return Err(nothing(id, "no log"));

@@ -3,7 +3,7 @@
 //! This is the only folder that knows openraft. Outside it, a group is what [`Group`] offers.
 //!
 //! 1. **It opens** (`open`), from its checkpoint and its log. All first members of a new group
-//!    begin their logs with the same entry, which names them (`initial_members.rs`). A replica that
+//!    begin their logs with the same entry, which names them (`members.rs`). A replica that
 //!    joins later, or lost its checkpoint, first fetches the state from another replica.
 //! 2. **The members elect a leader.** openraft does that. The leader holds a lease while a majority
 //!    keeps answering it (`acks.rs`). During the lease it may read its own state (`leadership.rs`).
@@ -12,7 +12,7 @@
 //! 3. **The leader proposes.** Commands that wait become one log entry (`proposer`). The entry goes
 //!    to the write-ahead log (`log`) and to the followers (`network`), which answer in `rpc.rs`.
 //! 4. **Every replica applies** an entry once a majority has it on disk (`state_machine`). The
-//!    state is in `replica`. The leader then answers the callers. `read_index.rs` says how far a
+//!    state is in `replica`. The leader then answers the callers. `leadership.rs` says how far a
 //!    replica must have applied to read the latest state.
 //! 5. **Checkpoints keep the log short.** `space.rs` decides when to write one, and purges the
 //!    entries that it covers. `state_machine/checkpoint.rs` writes it.
@@ -21,12 +21,18 @@
 //! 7. **The group moves** by changes of its members (`members.rs`). A new replica learns first and
 //!    votes later. The old one leaves at the end.
 //! 8. **The replica closes** ([`Group::shutdown`]). What it acknowledged is on disk. It may also
-//!    stop by itself; `fault.rs` says whether that concerns this group alone or the whole node.
+//!    stop by itself; `mod.rs` says whether that concerns this group alone or the whole node.
 //!
 //! Three things can go wrong on the way. The group may lose its majority for good: then it goes on
 //! in a new epoch (`epoch.rs`). A follower may lose entries that it acknowledged (`reverted.rs`).
 //! The states of two replicas may differ: comparing them shows that (`verify`). A node may
 //! also run short of disk or memory (`room.rs`).
+//!
+//! Why a replica stopped: its group alone is concerned, or the whole node.
+//!
+//! Why a command has no reply.
+//!
+//! Estimates of the memory that an open replica takes.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64};
@@ -34,30 +40,26 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use openraft::RaftMetrics;
+use openraft::async_runtime::WatchReceiver;
+use openraft::errors::Fatal;
 use openraft::type_config::alias::WatchReceiverOf;
 use parking_lot::Mutex;
 use tokio::sync::{Notify, watch};
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use crate::machine::FromFiles;
-use crate::machine::Reply;
-use crate::machine::{Machine, MachineKind};
+use crate::machine::{FromFiles, Machine, MachineKind, Reply};
+use crate::peers::pb;
+use crate::quarantine::{Broken, Cause};
 use crate::support::Pledge;
-use crate::types::{GroupId, NodeId};
+use crate::types::{GroupId, LogIndex, NodeId};
 use crate::wal::GroupLog;
 
 mod acks;
-mod catch_up;
 mod changes;
 pub mod entry;
 pub mod epoch;
-mod fault;
 mod follow;
-mod followers;
-mod footprint;
-mod initial_members;
-mod laggards;
 mod leadership;
 pub mod log;
 mod members;
@@ -68,9 +70,7 @@ mod pace;
 mod park;
 mod progress;
 mod promise;
-mod propose_error;
 mod proposer;
-mod read_index;
 mod replica;
 mod reverted;
 mod room;
@@ -82,25 +82,21 @@ mod space;
 mod state_machine;
 mod stir;
 pub mod types;
-mod unwritten;
 mod updated;
 mod verify;
 mod wakes;
 mod wire;
 
 use acks::Acks;
-pub use fault::Fault;
 pub(crate) use follow::Role;
-pub use followers::Follower;
-pub use initial_members::{InitialMembers, Origin};
 pub use leadership::Leadership;
+pub use members::{InitialMembers, Origin};
 pub(crate) use memory::{Accountant, Memory};
 pub(crate) use open::{Closed, GroupDeps, open};
 pub use open::{OpenError, Timing};
 pub use park::LastEntry;
 pub(crate) use park::last_parked;
-pub use progress::Progress;
-pub use propose_error::{ProposeError, propose_error_to};
+pub use progress::{Follower, Progress};
 pub(crate) use proposer::InFlight;
 pub use proposer::{COMMAND_BYTES_MAX, Load, Proposals};
 pub use replica::Replica;
@@ -118,6 +114,15 @@ use types::TypeConfig;
 pub(crate) use updated::{Unseen, Updated};
 pub use verify::{Pass, Verification};
 pub(crate) use wakes::{Ear, Wakes, Woken};
+
+/// Tasks, channels and openraft's state of a replica that was just opened. 3,000 shards with one
+/// tiny record each took 154 KiB each.
+const OPEN_BYTES: u64 = 160 << 10;
+/// openraft allocates its queues ahead, and each entry makes more of them resident. Measured over
+/// the first 2,000 entries of a replica.
+const ENTRY_BYTES: u64 = 384;
+/// The size of these queues (`examples/replica_memory.rs`).
+const QUEUES_BYTES: u64 = 1_536 << 10;
 
 type RaftHandle = openraft::Raft<TypeConfig, StateMachine>;
 /// What openraft tells of itself.
@@ -257,11 +262,96 @@ impl Group {
             tracing::warn!(group = %self.id, %error, "the replica's task had failed");
         }
     }
+
+    /// Why the replica stopped, if it did, or has to be.
+    pub fn fault(&self) -> Option<Fault> {
+        if let Some(broken) = self.replica.broken() {
+            return Some(Fault::Broken(broken.clone()));
+        }
+        let metrics = self.metrics.borrow_watched();
+        match &metrics.running_state {
+            Err(Fatal::Panicked) => Some(Fault::task_ended("its Raft task has panicked")),
+            Err(fault) => Some(Fault::Storage(fault.to_string())),
+            Ok(()) if self.replica.has_ended() => Some(Fault::task_ended("its task has ended")),
+            Ok(()) => None,
+        }
+    }
+
+    /// About how many bytes of memory this replica takes, with its state. Parking frees them.
+    pub fn memory_bytes(&self) -> u64 {
+        let queues = QUEUES_BYTES.min(self.replica.applied_since_open() * ENTRY_BYTES);
+        OPEN_BYTES + queues + self.replica.read(Machine::memory_bytes)
+    }
+
+    /// At most so many bytes of payloads are in no checkpoint yet.
+    pub(crate) fn unwritten_bytes(&self) -> u64 {
+        let covered = self.log.bytes_before(LogIndex(self.replica.checkpointed()));
+        let in_log = self.log.bytes_since_purge().saturating_sub(covered);
+        let held = self.replica.read(|m| m.message_bytes().min(m.memory_bytes()));
+        in_log.min(held)
+    }
 }
 
 impl Drop for Group {
     /// openraft ends with its last handle, and its connections have one, too.
     fn drop(&mut self) {
         self.repair.close();
+    }
+}
+
+/// Why a replica stopped, or has to be.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Fault {
+    /// It concerns this group alone: its replica is quarantined, and the node goes on.
+    Broken(Broken),
+    /// The log or the store has failed: the node must end.
+    Storage(String),
+}
+
+impl Fault {
+    fn task_ended(reason: &str) -> Fault {
+        Fault::Broken(Broken {
+            cause: Cause::Entry,
+            index: None,
+            reason: reason.to_owned(),
+        })
+    }
+}
+
+/// Why a command has no reply. It may or may not take effect yet: whoever repeats it uses the same
+/// invocation.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum ProposeError {
+    /// This replica does not lead; perhaps that one does.
+    #[error("this node does not lead the group")]
+    NotLeader(Option<NodeId>),
+    /// Too many commands are waiting.
+    #[error("the group has too many commands waiting")]
+    Busy,
+    /// The replica has stopped.
+    #[error("the replica has stopped")]
+    Stopped,
+    /// The replica is out of service until an operator retries, or its files are replaced.
+    #[error("the replica is quarantined")]
+    Quarantined,
+    /// The command exceeds [`COMMAND_BYTES_MAX`](COMMAND_BYTES_MAX). It was not taken.
+    #[error("the command is too large for the log")]
+    TooLarge,
+}
+
+/// The reply to a peer's forwarded command.
+pub fn propose_error_to(error: &ProposeError) -> pb::ProposeError {
+    use pb::propose_error::Reason;
+    let (reason, leader) = match error {
+        ProposeError::NotLeader(leader) => (Reason::NotLeader, leader.map_or(0, |n| n.0)),
+        ProposeError::Busy => (Reason::Busy, 0),
+        ProposeError::Stopped => (Reason::Stopped, 0),
+        ProposeError::Quarantined => (Reason::Quarantined, 0),
+        // Only older nodes forward such a command. This reason keeps them from retrying.
+        ProposeError::TooLarge => (Reason::Unintelligible, 0),
+    };
+    pb::ProposeError {
+        reason: reason.into(),
+        leader,
     }
 }

@@ -13,17 +13,22 @@
 //!
 //! The catalog is never held back: it is small, and deletes whole resources. All of this only
 //! delays messages, so Raft's safety does not depend on the reports being right.
+//!
+//! Whether a full follower is sent what it lacks (`room.rs`).
+//!
+//! Which followers keep up with their leader's log. A connected node says nothing about that: its
+//! replica may be quarantined, or be receiving a snapshot.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
+use std::time::Duration;
 
 use openraft::LogIdOptionExt;
 use openraft::async_runtime::WatchReceiver;
 use parking_lot::Mutex;
+use tokio::time::Instant;
 
-use super::catch_up::CatchUp;
-use super::laggards::Laggards;
 use super::replica::Replica;
 use super::shortages::Shortages;
 use super::{Group, GroupDeps, Metrics, RaftHandle};
@@ -32,6 +37,13 @@ use crate::peers::Peers;
 use crate::support::Support;
 use crate::types::{GroupId, LogIndex, NodeId};
 use crate::wal::{GroupLog, LogSpace};
+
+/// A node that is short of memory takes in this much for each group that can then be parked. It may
+/// do so for many groups at once.
+const BEFORE_PARKING_BYTES_MAX: u64 = 64 << 10;
+/// A follower may lack an entry for this long. It is far more than a sync on a busy disk, or the
+/// delay of thrifty replication.
+const LAG_MAX: Duration = Duration::from_secs(3);
 
 /// Whether a leader may propose a command that adds bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -219,5 +231,182 @@ impl Group {
     /// Whether this node's log takes no entry at all, not even the catalog's.
     pub fn is_log_stalled(&self) -> bool {
         self.deps.wal.space() == LogSpace::Full
+    }
+}
+
+/// What a leader knows when it is about to send something to a full follower. Sizes are in bytes.
+#[derive(Clone, Copy)]
+pub(super) struct CatchUp {
+    /// What the follower has to take in to catch up.
+    pub(super) bytes: u64,
+    pub(super) free_bytes: u64,
+    pub(super) leader_bytes: u64,
+    pub(super) follower_bytes: Option<u64>,
+    /// Whether the group has a majority without full nodes.
+    pub(super) is_spared: bool,
+    /// Whether the group waits to be parked, and the follower is short of memory only.
+    pub(super) frees_memory: bool,
+}
+
+impl CatchUp {
+    /// Whether it must not be sent now.
+    pub(super) fn waits(self) -> bool {
+        // Entries are written twice: to the log, and to a checkpoint. A catch-up that stopped
+        // halfway would leave no room for the checkpoint that frees space.
+        let fits = self.bytes.saturating_mul(2) <= self.free_bytes;
+        // The reply to the first message tells the follower's size.
+        let shrinks = self.follower_bytes.is_none_or(|bytes| self.leader_bytes < bytes);
+        // An empty group can be parked, which frees memory, once all replicas have caught up.
+        let is_empty = self.leader_bytes == 0;
+        let parks = self.frees_memory && self.bytes <= BEFORE_PARKING_BYTES_MAX;
+        !fits || (self.is_spared && !shrinks && !is_empty && !parks)
+    }
+
+    /// The same catch-up with a snapshot in place of entries.
+    fn by_snapshot(self) -> CatchUp {
+        CatchUp {
+            bytes: self.leader_bytes,
+            ..self
+        }
+    }
+
+    /// Whether the entries have to wait, but a snapshot would not.
+    fn needs_snapshot(self) -> bool {
+        // Even an empty snapshot takes some space.
+        self.waits() && self.free_bytes > 0 && !self.by_snapshot().waits()
+    }
+}
+
+/// The followers that were behind at the last check. Only entries count, not heartbeats, so a
+/// follower of a quiet group keeps up.
+#[derive(Default)]
+pub(super) struct Laggards(BTreeMap<NodeId, Awaited>);
+
+/// The end of the leader's log when a follower was found behind.
+struct Awaited {
+    term: u64,
+    end: u64,
+    since: Instant,
+}
+
+impl Laggards {
+    /// Whether a follower keeps up that has `matched` entries of the leader's `end`. Its time runs
+    /// from the first check that finds it behind.
+    fn keeps_up(&mut self, node: NodeId, term: u64, matched: u64, end: u64) -> bool {
+        if matched >= end {
+            self.0.remove(&node);
+            return true;
+        }
+        let since = Instant::now();
+        match self.0.get(&node) {
+            Some(awaited) if awaited.term == term && matched < awaited.end => {
+                since.duration_since(awaited.since) < LAG_MAX
+            }
+            _ => {
+                self.0.insert(node, Awaited { term, end, since });
+                true
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const BEHIND: CatchUp = CatchUp {
+        bytes: 50,
+        free_bytes: 100,
+        leader_bytes: 1_000,
+        follower_bytes: Some(1_000),
+        is_spared: true,
+        frees_memory: false,
+    };
+
+    #[test]
+    fn a_small_state_replaces_entries_that_do_not_fit() {
+        let purged = CatchUp {
+            bytes: 5_000,
+            leader_bytes: 50,
+            ..BEHIND
+        };
+        assert!(purged.needs_snapshot());
+        let fits = CatchUp {
+            bytes: 50,
+            ..purged
+        };
+        let large = CatchUp {
+            leader_bytes: 51,
+            ..purged
+        };
+        let grows = CatchUp {
+            follower_bytes: Some(10),
+            ..purged
+        };
+        let no_space = CatchUp {
+            leader_bytes: 0,
+            free_bytes: 0,
+            ..purged
+        };
+        for other in [fits, large, grows, no_space] {
+            assert!(!other.needs_snapshot());
+        }
+    }
+
+    #[test]
+    fn a_node_without_memory_gets_a_little_so_that_the_group_parks() {
+        let idle = CatchUp {
+            bytes: BEFORE_PARKING_BYTES_MAX,
+            free_bytes: u64::MAX,
+            frees_memory: true,
+            ..BEHIND
+        };
+        assert!(!idle.waits());
+        let far = CatchUp {
+            bytes: idle.bytes + 1,
+            ..idle
+        };
+        assert!(far.waits() && far.needs_snapshot());
+    }
+
+    #[test]
+    fn a_full_follower_gets_what_fits_if_it_is_needed_or_shrinks() {
+        assert!(BEHIND.waits());
+        let needed = CatchUp {
+            is_spared: false,
+            ..BEHIND
+        };
+        let shrinks = CatchUp {
+            leader_bytes: 999,
+            ..BEHIND
+        };
+        let unknown = CatchUp {
+            follower_bytes: None,
+            ..BEHIND
+        };
+        let empty = CatchUp {
+            leader_bytes: 0,
+            follower_bytes: Some(0),
+            ..BEHIND
+        };
+        for sent in [needed, shrinks, unknown, empty] {
+            assert!(!sent.waits());
+            assert!(CatchUp { bytes: 51, ..sent }.waits());
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_follower_keeps_up_unless_it_lacks_the_same_entry_for_long() {
+        let mut laggards = Laggards::default();
+        let [quiet, busy, stuck] = [1, 2, 3].map(NodeId);
+        for round in 0..3 {
+            let end = 10 + round;
+            assert!(laggards.keeps_up(quiet, 1, 10, 10));
+            assert!(laggards.keeps_up(busy, 1, end - 1, end));
+            assert_eq!(laggards.keeps_up(stuck, 1, 9, end), round == 0);
+            tokio::time::advance(LAG_MAX).await;
+        }
+        assert!(laggards.keeps_up(busy, 2, 0, 13), "a new term starts afresh");
+        assert!(laggards.keeps_up(stuck, 1, 12, 12));
     }
 }

@@ -17,7 +17,6 @@ use crate::group::{
     Fetches, Group, GroupDeps, InFlight, Memory, Proposals, Reversions, Shortages, Stirred, Timing,
     Updated, Wakes,
 };
-pub use crate::group::{InitialMembers, Origin};
 use crate::machine::{MachineKind, WindowStats};
 use crate::peers::snapshot::SnapshotOptions;
 use crate::peers::{Peers, Throttle};
@@ -29,9 +28,10 @@ use crate::support::Support;
 use crate::types::{GroupId, NodeId};
 use crate::wal::{Wal, WalError, WalOptions};
 
+pub use crate::group::{InitialMembers, Origin};
+
 mod aside;
 mod closed_replica;
-mod closing;
 mod elections;
 mod heartbeats;
 mod let_go;
@@ -40,15 +40,13 @@ mod maintain;
 mod opening;
 mod parked;
 mod parking;
-mod places;
 mod quarantined;
-mod relief;
 mod updates;
 
 use aside::Aside;
 pub use listener::{Heard, Listener};
+use parked::Parked;
 pub use parked::Wish;
-use places::Parked;
 use quarantined::Quarantined;
 pub use updates::{Look, Updates};
 

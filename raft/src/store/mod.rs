@@ -11,27 +11,30 @@
 //!
 //! [`FileStore`] is for production and simulation, [`MemoryStore`] for tests. [`BlobStore`] puts
 //! payloads into files of their own; [`Checkpointer`] runs it on a worker of its own.
+//!
+//! A checkpoint that was put aside.
+//!
+//! Rows as they travel to other nodes.
 
 use std::collections::BTreeMap;
+use std::io;
+use std::path::PathBuf;
 
 use bytes::Bytes;
 
-use crate::machine::Delta;
+use crate::env::Io;
+use crate::machine::{Delta, Row};
 use crate::types::GroupId;
 
-mod aside;
 mod blobs;
 mod checkpointer;
-mod encode;
 mod error;
 mod files;
 mod memory;
 
-pub use aside::PutAside;
 pub(crate) use blobs::Budget;
 pub use blobs::{BlobOptions, BlobStore, Loaded};
 pub use checkpointer::{CheckpointStats, Checkpointer};
-pub(crate) use encode::encode;
 pub use error::StoreError;
 pub(crate) use files::digest::row_hash;
 pub use files::{FileStore, FileStoreOptions};
@@ -105,4 +108,45 @@ pub trait Store: Send + Sync {
 
     /// What was put aside and is still there. Never waits for the disk.
     fn aside(&self) -> Vec<PutAside>;
+}
+
+/// A checkpoint that is not what was written. It is kept until another state of its group is
+/// durable.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PutAside {
+    /// Whose it is.
+    pub group: GroupId,
+    /// Counts the files of the group.
+    pub generation: u64,
+    /// Where it is now; empty if it is in no file.
+    pub path: PathBuf,
+    /// What is wrong with it; empty if that was found by an earlier life of the node.
+    pub reason: String,
+}
+
+impl PutAside {
+    /// One whose reason is not known any more.
+    fn found(group: GroupId, generation: u64, path: PathBuf) -> PutAside {
+        PutAside {
+            group,
+            generation,
+            path,
+            reason: String::new(),
+        }
+    }
+}
+
+/// Keys and values of rows as they are stored. Payloads may have to be read from their files: that
+/// needs no worker of the store, and does not wait for the checkpoint that it writes.
+///
+/// # Errors
+/// [`StoreError::Unreadable`] if one is damaged, [`StoreError::Failed`] if it cannot be read for
+/// another reason.
+pub(crate) async fn encode(io: &Io, rows: Vec<Row>) -> Result<Vec<(Bytes, Bytes)>, StoreError> {
+    let encode = move || {
+        let encoded = rows.into_iter().map(|row| Ok((row.key, row.value.try_encode()?)));
+        encoded.collect::<io::Result<_>>()
+    };
+    let encoded = io.run(encode).await.map_err(blobs::files::failed)?;
+    encoded.map_err(blobs::files::unreadable)
 }

@@ -17,7 +17,7 @@ use super::entries::Dead;
 use super::error::WalError;
 use super::format::{RECORD_HEADER_BYTES, RecordKind};
 use super::group_index::GroupIndex;
-use super::seal::Seals;
+use super::manifest::Seals;
 use super::segment::Segment;
 use super::spares::Spares;
 use super::stats::Counters;

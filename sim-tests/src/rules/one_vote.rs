@@ -19,7 +19,7 @@ impl Property for OneVote {
                 leads,
             } => (term, candidate, leads),
             // Whoever wins after that has a majority without this node's earlier votes
-            // (raft/src/group/initial_members.rs).
+            // (raft/src/group/members.rs).
             Step::Left => {
                 self.0.remove(&(node, group));
                 return Ok(());

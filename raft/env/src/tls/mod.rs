@@ -14,7 +14,6 @@
 
 mod certificate;
 mod credentials;
-mod files;
 mod net;
 mod reload;
 mod server;
@@ -23,8 +22,7 @@ mod tests;
 mod verify;
 
 pub use certificate::{Certificate, role_name};
-pub use credentials::CredentialsError;
-pub use files::FILES;
+pub use credentials::{CredentialsError, FILES};
 pub use net::{SecureNet, Side};
 pub use server::ServerTls;
 

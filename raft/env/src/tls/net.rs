@@ -12,8 +12,7 @@ use tokio_rustls::rustls::{self};
 use tokio_rustls::{TlsAcceptor, TlsConnector};
 
 use super::certificate::host_of;
-use super::credentials::Credentials;
-use super::files::Files;
+use super::credentials::{Credentials, Files};
 use super::reload::Current;
 use super::{Certificate, CredentialsError, HANDSHAKE};
 use crate::{BoxFuture, Caller, Io, Listener, Net, Stream};

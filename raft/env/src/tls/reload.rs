@@ -8,7 +8,7 @@ use parking_lot::RwLock;
 use raft_types::Millis;
 
 use super::CredentialsError;
-use super::files::Files;
+use super::credentials::Files;
 use crate::Io;
 
 /// How often the files are read. Kubernetes replaces a link to their folder, which tools that watch

@@ -14,7 +14,7 @@ use tokio_rustls::rustls::server::Acceptor;
 use tokio_rustls::rustls::version::{TLS12, TLS13};
 
 use super::CredentialsError;
-use super::files::Files;
+use super::credentials::Files;
 use super::reload::Current;
 use crate::{Io, Stream};
 
@@ -119,8 +119,8 @@ mod tests {
     use tokio_rustls::rustls::pki_types::ServerName;
     use tokio_rustls::rustls::{ClientConfig, RootCertStore, SupportedProtocolVersion};
 
-    use super::super::files::certificates;
     use super::*;
+    use crate::tls::credentials::certificates;
 
     /// A certificate that vouches for itself, and its key.
     fn certificate() -> (String, String) {

@@ -5,8 +5,8 @@ use prost::Message as _;
 use raft_types::Millis;
 use raft_types::planted::{Bug, planted};
 
+use super::message::Turn;
 use super::row::LoadError;
-use super::turn::Turn;
 use crate::base::message::{History, Message, MessageState};
 use crate::base::message_id::MessageId;
 use crate::base::payload::{Payload, PayloadFields, Stored};
@@ -50,7 +50,7 @@ struct MessageRecord {
     leaving: bool,
     #[prost(bool, tag = "13")]
     changed: bool,
-    /// See [`crate::base::turn`].
+    /// See [`crate::base::message`].
     #[prost(uint64, tag = "14")]
     turn: u64,
     /// See [`MessageRow::is_block`].

@@ -19,5 +19,4 @@ pub(crate) mod ring;
 pub mod row;
 pub(crate) mod settings;
 pub(crate) mod skip;
-pub(crate) mod turn;
 pub(crate) mod window;

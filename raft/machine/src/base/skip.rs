@@ -11,7 +11,7 @@ use crate::level::Level;
 /// takes 100,000 messages a second needs 127 days for that many.
 pub(crate) const STEP: u64 = 1 << 40;
 
-/// Later epochs skip nothing, because a queue's sequences must fit in 48 bits (`base/turn.rs`).
+/// Later epochs skip nothing, because a queue's sequences must fit in 48 bits (`base/message.rs`).
 const EPOCHS_MAX: u64 = 250;
 
 /// The recoveries that a machine has yet to skip numbers for: 1 to 250.

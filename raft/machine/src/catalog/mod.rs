@@ -8,23 +8,40 @@
 //! [`resources`] has what all types of resources have in common: attributes, tags, groups. A further
 //! type is a line in [`ResourceType`](crate::command::catalog::ResourceType), and its rules, if it
 //! has any of its own, are a folder beside [`queues`].
+//!
+//! The catalog as a kind of state machine.
+//!
+//! Performs the commands of a batch, each once.
+
+use std::collections::BTreeSet;
+
+use bytes::Bytes;
+use prost::Message as _;
+use raft_types::Millis;
 
 use crate::base::clock::Clock;
 use crate::base::idempotency;
 use crate::base::window::Window;
-use crate::command::catalog::{CatalogAnswer, CatalogRefusal, RefusalReason};
+use crate::command::catalog::{
+    CatalogAnswer, CatalogCommand, CatalogOp, CatalogRefusal, CatalogReply, RefusalReason,
+    ResourceKey,
+};
+use crate::command::{Batch, need};
+use crate::level::Level;
+use crate::scan::RowName;
+use crate::{
+    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine, Wake,
+    WindowStats,
+};
 
 mod changes;
 mod cluster;
 mod deliveries;
 mod look;
-mod machine;
-mod perform;
 mod queues;
 mod remembered;
 mod resources;
 mod rows;
-mod signers;
 
 pub use queues::arn;
 pub use resources::GROWTH_SPAN;
@@ -33,6 +50,9 @@ use cluster::Cluster;
 use remembered::Remembered;
 use resources::Resources;
 use rows::MetaRecord;
+
+/// Estimated memory of a group's record, with its key and its lists of nodes.
+const GROUP_BYTES: u64 = 512;
 
 /// The state of the catalog.
 pub struct Catalog {
@@ -58,6 +78,104 @@ impl Catalog {
             saved_meta: None,
         }
     }
+
+    fn apply_batch(&mut self, batch: &Batch) -> Vec<Reply> {
+        let now = self.clock.advance(batch.now_ms);
+        self.invocations.expire(now);
+        for key in self.resources.deleted_names.expire(now) {
+            self.cluster.changes.touch(RowName::DeletedName(key));
+        }
+        let commands = batch.commands.iter();
+        commands.map(|command| self.reply(now, command)).collect()
+    }
+
+    fn reply(&mut self, now: Millis, command: &Bytes) -> Reply {
+        if !need(MachineKind::Catalog, command).is_met_by(self.cluster.level) {
+            return Reply::Unintelligible;
+        }
+        let Ok(command) = CatalogCommand::decode(command.clone()) else {
+            return Reply::Unintelligible;
+        };
+        let invocation = command.invocation.clone();
+        match command.into_op().filter(is_complete) {
+            Some(op) => Reply::of(CatalogReply {
+                answer: Some(self.once(now, &invocation, op)),
+            }),
+            None => Reply::Unintelligible,
+        }
+    }
+
+    /// Performs an operation unless it was performed before under the same invocation.
+    fn once(&mut self, now: Millis, invocation: &[u8], op: CatalogOp) -> CatalogAnswer {
+        let Some(key) = idempotency::key(invocation) else {
+            return self.within_bounds(now, op);
+        };
+        let kind = remembered::kind(&op);
+        if let Some(first) = self.invocations.get(&key).filter(|first| first.kind == kind) {
+            let answer = first.answer.clone();
+            self.invocations.renew(&key, now, idempotency::RENEWED_AFTER);
+            return answer;
+        }
+        let answer = self.within_bounds(now, op);
+        if is_passing(&answer) {
+            return answer;
+        }
+        self.invocations.record(
+            key,
+            now,
+            Remembered {
+                kind,
+                answer: answer.clone(),
+            },
+        );
+        answer
+    }
+
+    /// Performs an operation unless it exceeds a bound, and keeps the totals in step.
+    fn within_bounds(&mut self, now: Millis, op: CatalogOp) -> CatalogAnswer {
+        if self.cluster.level >= Level::NINE
+            && let Err(refusal) = self.resources.admit(&op)
+        {
+            return CatalogAnswer::Refused(refusal);
+        }
+        let touched = self.resources.touched_by(&op);
+        self.resources.count(&touched, u64::saturating_sub);
+        let answer = self.perform(now, op);
+        self.resources.count(&touched, u64::saturating_add);
+        answer
+    }
+
+    fn perform(&mut self, now: Millis, op: CatalogOp) -> CatalogAnswer {
+        let (cluster, resources) = (&mut self.cluster, &mut self.resources);
+        let answer = match op {
+            CatalogOp::RegisterNode(node) => cluster.register_node(node),
+            CatalogOp::MoveGroup(placed) => cluster.move_group(placed),
+            CatalogOp::SettleGroup(settle) => cluster.settle_group(settle),
+            CatalogOp::DrainNode(drain) => cluster.drain_node(drain),
+            CatalogOp::RemoveNode(remove) => cluster.remove_node(remove),
+            CatalogOp::AdmitNode(admit) => cluster.admit_node(admit),
+            CatalogOp::RaiseLevel(raise) => cluster.raise_level(raise),
+            CatalogOp::RecoverGroup(recover) => cluster.recover_group(recover),
+            CatalogOp::EnterEpoch(enter) => cluster.enter_epoch(enter),
+            CatalogOp::CloseReplicas(close) => cluster.close_replicas(close),
+            CatalogOp::CreateResource(create) => resources.create(cluster, now, create),
+            CatalogOp::DeleteResource(key) => resources.delete(cluster, now, key),
+            CatalogOp::SetAttributes(set) => resources.set_attributes(cluster, now, set),
+            CatalogOp::TagResource(tag) => resources.tag(cluster, tag),
+            CatalogOp::UntagResource(untag) => resources.untag(cluster, untag),
+            CatalogOp::AddPartitions(add) => resources.add_partitions(cluster, now, add),
+            CatalogOp::SetStream(set) => resources.set_stream(cluster, now, set),
+            CatalogOp::AddPermission(add) => resources.add_permission(cluster, now, add),
+            CatalogOp::RemovePermission(remove) => {
+                resources.remove_permission(cluster, now, remove)
+            }
+            CatalogOp::StartMoveTask(start) => resources.start_move_task(cluster, now, start),
+            CatalogOp::CancelMoveTask(cancel) => resources.cancel_move_task(cluster, &cancel),
+            CatalogOp::ReportMoveTask(report) => resources.report_move_task(cluster, report),
+            CatalogOp::OfType(_) => unreachable!("`into_op` gives what is inside"),
+        };
+        answer.unwrap_or_else(CatalogAnswer::Refused)
+    }
 }
 
 fn refusal(reason: RefusalReason, subject: impl Into<String>) -> CatalogRefusal {
@@ -66,4 +184,97 @@ fn refusal(reason: RefusalReason, subject: impl Into<String>) -> CatalogRefusal 
         subject: subject.into(),
         exceeded: None,
     }
+}
+
+impl StateMachine for Catalog {
+    fn kind(&self) -> MachineKind {
+        MachineKind::Catalog
+    }
+
+    fn now(&self) -> Millis {
+        self.clock.now()
+    }
+
+    fn level(&self) -> Level {
+        self.cluster.level
+    }
+
+    fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
+        self.apply_batch(batch)
+    }
+
+    /// The catalog is never throttled. Consumers create their queues when they start, and deletes
+    /// are how a full cluster gets room.
+    fn adds_bytes(&self, _command: &Bytes) -> bool {
+        false
+    }
+
+    fn stored_bytes(&self) -> u64 {
+        0
+    }
+
+    /// The catalog raises its group ids and versions with a command, at every level: see
+    /// `cluster/recover_group.rs`.
+    fn skip_numbers(&mut self, _skip: Skip) {}
+
+    fn cut(&mut self) -> (Delta, Later) {
+        (self.take_delta(), Later::default())
+    }
+
+    fn rows(&self) -> Vec<Row> {
+        self.all_rows()
+    }
+
+    fn scan(&self) -> ScanCursor {
+        self.cursor()
+    }
+
+    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
+        self.read_rows(cursor, bytes_max)
+    }
+
+    /// Its group is never parked.
+    fn parked_messages(&self, _now: Millis) -> Option<ParkedMessages> {
+        None
+    }
+
+    fn remembered(&self) -> WindowStats {
+        self.invocations.stats()
+    }
+
+    fn memory_bytes(&self) -> u64 {
+        let groups = self.cluster.groups.len() as u64 * GROUP_BYTES;
+        self.resources.totals.memory_bytes + groups + self.remembered().bytes
+    }
+
+    fn take_wakes(&mut self) -> BTreeSet<Wake> {
+        std::mem::take(&mut self.cluster.changes.wakes)
+    }
+}
+
+/// Whether the same call may have another answer a moment later: then it is not remembered.
+fn is_passing(answer: &CatalogAnswer) -> bool {
+    let CatalogAnswer::Refused(refusal) = answer else {
+        return false;
+    };
+    matches!(
+        refusal.reason(),
+        RefusalReason::ResourceChanged
+            | RefusalReason::TooManyMoveTasks
+            | RefusalReason::OverQuota
+            | RefusalReason::RecordTooLarge
+            | RefusalReason::NoNodes
+            | RefusalReason::GroupChanged
+            | RefusalReason::NodeHasReplicas
+    )
+}
+
+/// Whether an operation on a resource names it. Rows are named by these texts, with zero bytes
+/// between them.
+fn is_complete(op: &CatalogOp) -> bool {
+    let is_named = |key: &ResourceKey| {
+        let texts = [&key.account, &key.region, &key.name];
+        !texts.iter().any(|text| text.contains('\0'))
+    };
+    op.is_of_cluster() || op.resource().is_some_and(is_named)
 }

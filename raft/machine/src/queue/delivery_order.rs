@@ -3,9 +3,8 @@
 
 use super::fair::Ready;
 use super::message_groups::MessageGroups;
-use crate::base::message::MessageState;
+use crate::base::message::{MessageState, Turn};
 use crate::base::payload::Payload;
-use crate::base::turn::Turn;
 use crate::level::Level;
 
 /// What is ready, in order.

@@ -16,6 +16,12 @@
 //!
 //! Messages that leave for another partition, such as dead letters, concern two groups:
 //! `outbox.rs`.
+//!
+//! About how many bytes of memory a partition takes: what a node that runs out of memory goes by.
+//!
+//! SetLevel: from this entry on, the machine behaves by a higher level, on all replicas alike.
+//!
+//! Configure: adopts the settings that the catalog holds for the queue.
 
 use std::collections::BTreeSet;
 
@@ -28,69 +34,56 @@ use crate::base::dedup::{self, Deduplication};
 use crate::base::garbage::Garbage;
 use crate::base::idempotency;
 use crate::base::inbox::Inbox;
+use crate::base::message::Turn;
 use crate::base::window::Window;
 use crate::command::queue::{
-    Delivered, Fence, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receipt,
+    Configure, Delivered, Fence, Outcomes, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receipt,
+    SetLevel,
 };
 use crate::command::{Batch, need};
 use crate::level::Level;
 use crate::{MachineKind, Reply, Wake};
 
-mod accept;
 mod ages;
 mod attempts;
 mod backlog;
-mod change_visibility;
-mod claim;
-mod configure;
 mod delete;
 mod delivery_order;
 mod due;
 mod expire;
 mod fair;
-mod fence;
 mod machine;
-mod memory;
 mod message_groups;
 mod moves;
 mod outbox;
 mod pages;
 mod parked;
-mod portions;
 mod purge;
 mod receive;
-mod recent;
 mod redelay;
 mod remembered;
 mod rows;
 mod send;
-mod set_level;
-mod share;
-mod stats;
-mod tenants;
 #[cfg(test)]
 mod testing;
-mod timers;
-mod unanswered;
-mod unread;
 mod view;
 
 pub use due::DUE_MAX;
 pub use expire::EXPIRED_MAX;
+pub use message_groups::share;
 pub use moves::Progress;
 pub use outbox::OutboxEntry;
-pub use receive::LEAVING_MAX;
-pub use share::share;
-pub use stats::{QueueStats, Totals};
-pub use unread::Unread;
-pub use view::MessageCounts;
+pub use receive::{LEAVING_MAX, Unread};
+pub use view::{MessageCounts, QueueStats, Totals};
 
 use attempts::Attempts;
 use backlog::Backlog;
-use configure::Settings;
 use moves::Moves;
 use redelay::Redelay;
 use remembered::Remembered;
+
+/// A guess of what an entry of a window costs: its key twice, a time, and a small answer.
+const WINDOW_ENTRY_BYTES: u64 = 150;
 
 /// The state of a queue partition.
 pub struct Queue {
@@ -251,6 +244,80 @@ impl Queue {
             QueueOp::Claim(claim) => self.claim(context, &claim),
             QueueOp::SetLevel(set) => self.set_level(set),
             QueueOp::Expire(_) => self.expire(context),
+        }
+    }
+
+    /// Payloads that are in memory, what each message takes beside its payload, and what is
+    /// remembered of calls. Costs nothing: it is kept with every message that comes or goes.
+    fn bytes_in_memory(&self) -> u64 {
+        let entries = self.invocations.len() + self.deduplication.len() + self.attempts.len();
+        self.backlog.memory_bytes() + entries as u64 * WINDOW_ENTRY_BYTES
+    }
+
+    fn set_level(&mut self, command: SetLevel) -> QueueAnswer {
+        let before = self.level;
+        self.level = before.max(Level(command.to));
+        self.backlog.order.set_level(self.level);
+        if !before.is_set() {
+            // Until now it was in no row, and replicas that were loaded may have another one.
+            self.backlog.last_turn = Turn::of_sequence(self.next_sequence - 1);
+        }
+        QueueAnswer::Outcomes(Outcomes::default())
+    }
+
+    /// What the machine behaves by.
+    pub fn level(&self) -> Level {
+        self.level
+    }
+
+    fn configure(&mut self, context: ApplyContext, command: Configure) -> QueueAnswer {
+        if command.version > self.settings.version {
+            let was_fifo = self.settings.fifo;
+            self.leave_gone();
+            self.settings = Settings {
+                version: command.version,
+                fifo: command.fifo,
+                retention: Millis(command.retention_ms),
+                deduplicate_by_group: command.deduplicate_by_group,
+                partitions: command.partitions,
+            };
+            self.wakes.insert(Wake::Settings);
+            if was_fifo != command.fifo {
+                let empty = Backlog::new(command.fifo, self.level);
+                let backlog = std::mem::replace(&mut self.backlog, empty);
+                self.backlog = backlog.into_kind(command.fifo, self.level);
+            }
+            self.drop_expired(context.now);
+            self.judged_at = context.now;
+            if let Some(delay_ms) = command.delay_ms.filter(|_| command.fifo) {
+                self.redelay(context.now, Millis(delay_ms));
+            }
+        }
+        QueueAnswer::Outcomes(Outcomes::default())
+    }
+}
+
+/// What the machine must know of a queue's attributes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Settings {
+    /// The version of the catalog's record; 0 before the first one was seen.
+    version: u64,
+    fifo: bool,
+    retention: Millis,
+    deduplicate_by_group: bool,
+    /// How many partitions the queue has; 0 if only an older version has said anything.
+    partitions: u32,
+}
+
+impl Default for Settings {
+    /// SQS's own defaults.
+    fn default() -> Settings {
+        Settings {
+            version: 0,
+            fifo: false,
+            retention: Millis(4 * 24 * 60 * 60 * 1000),
+            deduplicate_by_group: false,
+            partitions: 1,
         }
     }
 }

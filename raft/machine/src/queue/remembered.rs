@@ -8,7 +8,7 @@
 use bytes::{Buf, BufMut, Bytes};
 use prost::Message as _;
 
-use super::fence;
+use super::send;
 use crate::base::dedup::Original;
 use crate::base::message_id::MessageId;
 use crate::base::row::LoadError;
@@ -48,7 +48,7 @@ impl Remembered {
             }
             QueueAnswer::Claimed(_) => None,
             refused @ QueueAnswer::Refused(_) => {
-                fence::is_fenced(refused).then_some(Remembered::Fenced)
+                send::is_fenced(refused).then_some(Remembered::Fenced)
             }
         }
     }

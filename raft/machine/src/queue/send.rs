@@ -1,4 +1,16 @@
 //! Send: adds messages at the end, except those whose deduplication id was seen.
+//!
+//! Fence: what became of a send whose place was this partition before the queue grew.
+//!
+//! A queue that has grown has other places for the same calls. A retry of a send that was made
+//! before has to find its first result, and the first try may still be on its way here. The retry
+//! therefore fences it: either it took effect, and is answered as it was; or the window of
+//! invocations keeps the fence in its place, and it never does.
+//!
+//! Claim: deduplication across the partitions of a FIFO queue. See [`Claim`].
+//!
+//! Accept: takes in messages that leave another partition, each once
+//! ([`crate::base::outbox`]).
 
 use raft_types::Millis;
 use raft_types::planted::{Bug, POISON, draw, planted};
@@ -6,10 +18,13 @@ use raft_types::planted::{Bug, POISON, draw, planted};
 use super::{ApplyContext, Queue};
 use crate::Wake;
 use crate::base::dedup::{self, Original};
-use crate::base::message::{Message, MessageState};
-use crate::base::message_id::message_id;
+use crate::base::message::{History, Message, MessageState, Turn};
+use crate::base::message_id::{MessageId, message_id};
 use crate::base::payload::{Payload, PayloadFields};
-use crate::command::queue::{QueueAnswer, Send, SendEntry, Sent, SentEntry};
+use crate::command::queue::{
+    Accept, Claim, Claimed, Holder, Incoming, Outcome, Outcomes, QueueAnswer, Send, SendEntry,
+    Sent, SentEntry,
+};
 
 impl Queue {
     pub(super) fn send(&mut self, context: ApplyContext, command: Send) -> QueueAnswer {
@@ -23,7 +38,7 @@ impl Queue {
     }
 
     /// Adds a message, or finds the one that it repeats. An entry of the same command counts too.
-    pub(super) fn send_once(&mut self, context: ApplyContext, entry: &SendEntry) -> Original {
+    fn send_once(&mut self, context: ApplyContext, entry: &SendEntry) -> Original {
         if !self.settings.fifo || entry.deduplication_id.is_empty() {
             return self.add(context, entry);
         }
@@ -74,4 +89,105 @@ impl Queue {
         }
         Original { id, sequence }
     }
+
+    /// Nothing is known of the send. That this is remembered is what keeps it from taking effect.
+    pub(super) fn fence(&self) -> QueueAnswer {
+        QueueAnswer::Refused(Outcome::Fenced.into())
+    }
+
+    /// A claim lives in the window of deduplication ids, so it expires and is purged with them. It
+    /// has the partition's place where a message has its sequence.
+    pub(super) fn claim(&mut self, context: ApplyContext, command: &Claim) -> QueueAnswer {
+        let (known, now) = (&mut self.deduplication, context.now);
+        let holders = command.entries.iter().map(|entry| {
+            let key = dedup::claim_key(&entry.deduplication_id);
+            let first = known.get_at(&key, now).map(|claim| claim.sequence);
+            let is_repeated = first == Some(entry.place);
+            if first.is_none() || (is_repeated && entry.renews) {
+                let claim = Original {
+                    id: MessageId::default(),
+                    sequence: entry.place,
+                };
+                known.record(key, now, claim);
+            }
+            let message = known.get_at(&dedup::key(&entry.deduplication_id, None), now);
+            Holder {
+                place: first.unwrap_or(entry.place),
+                message: message.map(SentEntry::from),
+                is_repeated,
+            }
+        });
+        QueueAnswer::Claimed(Claimed {
+            holders: holders.collect(),
+        })
+    }
+
+    pub(super) fn accept(&mut self, context: ApplyContext, command: Accept) -> QueueAnswer {
+        for (origin, count) in command.ended_origins() {
+            if self.level.is_set() {
+                self.inbox.end_before(origin, count);
+            }
+        }
+        for message in command.messages {
+            if self.inbox.arrives(command.origin, message.number) {
+                self.take_in(context, &message);
+                self.wakes.insert(Wake::Arrived);
+            }
+        }
+        QueueAnswer::Outcomes(Outcomes {
+            outcomes: vec![Outcome::Done.into()],
+        })
+    }
+
+    /// Deduplication does not concern what has left another queue: it was sent once already.
+    fn take_in(&mut self, context: ApplyContext, message: &Incoming) {
+        if message.published && self.level.is_set() {
+            self.send_once(
+                context,
+                &SendEntry {
+                    body: message.body.clone(),
+                    attributes: message.attributes.clone(),
+                    delay_ms: message.delay_ms,
+                    group: message.group.clone(),
+                    deduplication_id: message.deduplication_id.clone(),
+                },
+            );
+            return;
+        }
+        let sequence = self.next_sequence;
+        self.next_sequence += 1;
+        // SQS: a dead letter's age counts from its first sending on standard queues, from its move
+        // on FIFO queues.
+        let (id, sent) = if message.made_new {
+            (message_id(context.seed, context.now, sequence), context.now)
+        } else {
+            let id = MessageId::try_from(message.message_id.as_ref()).unwrap_or_default();
+            let sent = Millis(message.sent_ms);
+            (id, if self.settings.fifo { context.now } else { sent })
+        };
+        self.spare(sent);
+        let payload = Payload::new(&PayloadFields {
+            id,
+            sent,
+            group: &message.group,
+            deduplication_id: &message.deduplication_id,
+            body: &message.body,
+            attributes: &message.attributes,
+        });
+        let history = History {
+            state: MessageState::Ready,
+            first_received: Millis(message.first_received_ms),
+            last_received: Millis(0),
+            receive_count: 0,
+            changed: false,
+            turn: Turn::default(),
+        };
+        self.backlog
+            .add(sequence, Message::with_history(payload, history));
+    }
+}
+
+/// Whether an answer says that a send never takes effect.
+pub(super) fn is_fenced(answer: &QueueAnswer) -> bool {
+    *answer == QueueAnswer::Refused(Outcome::Fenced.into())
 }

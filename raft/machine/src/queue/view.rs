@@ -3,8 +3,13 @@
 //!
 //! Machines work off timers only when a batch arrives. A reader therefore says what time it is, and
 //! is told what a batch with that time would find.
+//!
+//! Numbers for those who watch over queues, at a cost that does not grow with the backlog.
+//!
+//! Deliveries whose consumers have not said anything yet.
 
 use std::collections::BTreeSet;
+use std::ops::Bound;
 
 use raft_types::Millis;
 
@@ -15,6 +20,7 @@ use super::message_groups::MessageGroup;
 use super::receive::MAX_IN_FLIGHT;
 use crate::base::idempotency;
 use crate::base::message::{Message, MessageState};
+use crate::command::queue::Receipt;
 
 /// Messages too old that are looked at to find which groups of a FIFO queue they free: what two
 /// batches leave, and more.
@@ -129,7 +135,7 @@ impl Queue {
 
     /// The same, with no more than `changes_max` of the timers that have run out since the last
     /// batch.
-    pub(super) fn counts_within(&self, now: Millis, changes_max: usize) -> MessageCounts {
+    fn counts_within(&self, now: Millis, changes_max: usize) -> MessageCounts {
         let now = self.clock.clamp(now);
         let mut total = self.backlog.len() as u64;
         let mut in_flight = self.backlog.in_flight() as u64;
@@ -201,5 +207,147 @@ impl Queue {
             && remaining
                 .next()
                 .is_some_and(|first| first.state().is_ready_at(now))
+    }
+
+    /// What the partition holds at `now`. Of messages whose delay or visibility timeout has ended
+    /// since the last batch, no more than `changes_max` count where they are by now; the rest
+    /// counts where it was, until the next batch puts that right.
+    pub fn stats(&self, now: Millis, changes_max: usize) -> QueueStats {
+        let now = self.clock.clamp(now);
+        QueueStats {
+            counts: self.counts_within(now, changes_max),
+            oldest_sent: self.oldest_at(now),
+            expired: self.expired_places(now).total() as u64,
+            totals: self.totals,
+        }
+    }
+
+    /// The messages in flight that are invisible as their last receive said, and `within` this time
+    /// no longer. A message whose visibility was changed since is none of them.
+    pub fn unanswered(&self, now: Millis, within: Millis) -> Vec<Receipt> {
+        let now = self.clock.clamp(now);
+        let first = Bound::Excluded((now, u64::MAX));
+        let last = Bound::Included((now.after(within), u64::MAX));
+        let timers = self.backlog.timers.within(first, last);
+        let unanswered = timers.filter_map(|(_, sequence)| {
+            let history = self.backlog.get(sequence)?.history();
+            let is_in_flight = matches!(history.state, MessageState::InFlight(_));
+            (is_in_flight && !history.changed).then_some(Receipt {
+                sequence,
+                delivery: history.receive_count,
+            })
+        });
+        unanswered.collect()
+    }
+}
+
+/// Messages that came and went since this replica was opened. No part of the state: a replica that
+/// starts again, or is given a state, begins at zero.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Totals {
+    /// Sent; neither repetitions nor what came from another queue.
+    pub sent: u64,
+    /// Handed out, each time that it was.
+    pub received: u64,
+    /// Deleted by who received them.
+    pub deleted: u64,
+    /// Dropped because of their age.
+    pub expired: u64,
+}
+
+/// What a partition holds.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct QueueStats {
+    /// Messages by place.
+    pub counts: MessageCounts,
+    /// When the oldest message was sent, apart from those that are past their retention or on their
+    /// way to another queue.
+    pub oldest_sent: Option<Millis>,
+    /// Messages past their retention that are still held. They are in no other number.
+    pub expired: u64,
+    /// What came and went.
+    pub totals: Totals,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::command::queue::{ChangeVisibility, Delete, QueueOp, Receipt, VisibilityEntry};
+    use crate::queue::testing::{apply, queue, receive, send};
+
+    #[test]
+    fn what_came_and_went_is_counted() {
+        let mut queue = queue(10_000);
+        assert_eq!(queue.stats(Millis(1_000), 10), QueueStats::default());
+        send(&mut queue, 2_000, 3);
+        send(&mut queue, 3_000, 1);
+        receive(&mut queue, 4_000, 2, 1_000);
+        let receipts = vec![
+            Receipt {
+                sequence: 1,
+                delivery: 1,
+            };
+            2
+        ];
+        apply(&mut queue, 4_500, QueueOp::Delete(Delete { receipts }));
+        let stats = queue.stats(Millis(4_500), 10);
+        let totals = Totals {
+            sent: 4,
+            received: 2,
+            deleted: 1,
+            expired: 0,
+        };
+        assert_eq!(stats.totals, totals);
+        assert_eq!(stats.oldest_sent, Some(Millis(2_000)));
+        assert_eq!(
+            (stats.counts.visible, stats.counts.in_flight, stats.counts.delayed),
+            (2, 1, 0)
+        );
+    }
+
+    #[test]
+    fn what_time_has_brought_counts() {
+        let mut queue = queue(10_000);
+        send(&mut queue, 2_000, 6);
+        send(&mut queue, 8_000, 2);
+        receive(&mut queue, 8_500, 4, 1_000);
+        for now in [8_500, 9_500, 11_999, 12_000, 17_999, 18_000] {
+            let stats = queue.stats(Millis(now), 100);
+            assert_eq!(stats.counts, queue.counts(Millis(now)), "at {now}");
+        }
+        let oldest = |now, max| queue.stats(Millis(now), max).oldest_sent;
+        assert_eq!(oldest(11_999, 100), Some(Millis(2_000)));
+        assert_eq!(oldest(12_000, 100), Some(Millis(8_000)));
+        assert_eq!(oldest(18_000, 100), None);
+        // Three of four are back, and the rest is not looked at. What is too old always counts as
+        // gone.
+        assert_eq!(queue.stats(Millis(9_500), 3).counts.in_flight, 1);
+        let bounded = queue.stats(Millis(12_000), 3);
+        assert_eq!((bounded.counts.visible, bounded.counts.in_flight), (2, 0));
+        assert_eq!((bounded.expired, bounded.oldest_sent), (6, Some(Millis(8_000))));
+    }
+
+    #[test]
+    fn a_changed_timeout_is_an_answer() {
+        let mut queue = queue(100_000);
+        send(&mut queue, 1_000, 5);
+        let mut taken = receive(&mut queue, 2_000, 4, 30_000).into_iter();
+        let mut next = || taken.next().and_then(|message| message.receipt).unwrap();
+        let (deleted, paused, first, second) = (next(), next(), next(), next());
+        let receipts = vec![deleted];
+        apply(&mut queue, 2_000, QueueOp::Delete(Delete { receipts }));
+        let entries = vec![VisibilityEntry {
+            receipt: Some(paused),
+            visibility_ms: 20_000,
+        }];
+        let change = QueueOp::ChangeVisibility(ChangeVisibility { entries });
+        apply(&mut queue, 2_000, change);
+        let unanswered = |now, within| queue.unanswered(Millis(now), Millis(within));
+        assert_eq!(unanswered(2_000, 30_000), [first, second]);
+        assert_eq!(unanswered(2_000, 29_999), []);
+        // They are visible again.
+        assert_eq!(unanswered(32_000, 30_000), []);
+        // Time does not go back.
+        assert_eq!(unanswered(0, 30_000), [first, second]);
     }
 }

@@ -9,7 +9,7 @@ use std::ops::Range;
 
 use raft_types::Millis;
 
-use super::summary::Summary;
+use super::records::Summary;
 use crate::base::message_row::MessageRow;
 use crate::base::payload::{Payload, Stored};
 use crate::base::ring::Ring;

@@ -5,8 +5,7 @@ use std::io;
 use bytes::Bytes;
 use raft_types::Millis;
 
-use super::records::{Damaged, Reader};
-use super::summary::Summary;
+use super::records::{Damaged, Reader, Summary};
 use crate::FromFiles;
 use crate::base::payload::{Packed, Payload, Stored};
 use crate::command::shard::{Records, Span};

@@ -8,34 +8,41 @@
 //!   Where a payload lies is this replica's own business.
 //! - A record that was too old once is never read again, whatever the retention becomes
 //!   (`expire.rs`).
-//! - A call puts its records once, however often it comes (`put.rs`).
+//! - A call puts its records once, however often it comes (`mod.rs`).
 //!
 //! The leader's node reads records from the state (`view.rs`). Which shard a record belongs to, and
 //! what sequence numbers look like, is no business of the machine's.
+//!
+//! A shard as a kind of state machine.
+//!
+//! PutRecords, and Recall: what an earlier attempt at a call has put.
 
 use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
+use raft_types::planted::{Bug, planted};
 
 use super::base::clock::Clock;
 use super::base::idempotency;
 use super::base::settings::split_leading;
 use super::base::window::Window;
 use super::{MachineKind, Reply};
-use crate::command::shard::{Configure, Done, ShardAnswer, ShardCommand, ShardOp, ShardReply};
+use crate::base::payload::Stored;
+use crate::command::shard::{
+    Configure, Done, Placed, PutRecords, RecordEntry, ShardAnswer, ShardCommand, ShardOp,
+    ShardRefusal, ShardReply,
+};
 use crate::command::{Batch, need};
 use crate::level::Level;
+use crate::{Delta, Later, ParkedMessages, Row, ScanCursor, Skip, StateMachine, WindowStats};
 
 mod blocks;
 mod expire;
 mod found;
-mod machine;
 mod open;
-mod put;
 mod records;
 mod remembered;
 mod rows;
-mod summary;
 #[cfg(test)]
 mod tests;
 mod throughput;
@@ -137,5 +144,174 @@ impl Shard {
             }
             ShardOp::Read(_) => return None,
         })
+    }
+
+    /// Puts records unless that was done before under the same invocation. Nothing if a partition
+    /// key is longer than any caller may use.
+    fn put_once(
+        &mut self,
+        now: Millis,
+        invocation: &[u8],
+        command: &PutRecords,
+    ) -> Option<ShardAnswer> {
+        let mut entries = command.entries.iter();
+        if entries.any(|entry| entry.partition_key.len() > records::KEY_BYTES_MAX) {
+            return None;
+        }
+        let first = self.first_answer(now, invocation);
+        if let Some(first) = first.filter(|_| !planted(Bug::RecordsPutAgain)) {
+            return Some(ShardAnswer::Placed(first));
+        }
+        if self.is_closed {
+            return Some(ShardAnswer::Refused(ShardRefusal::Closed.into()));
+        }
+        let placed = self.put(now, command);
+        // A call that found no room may find some when it is repeated.
+        if let Some(key) = idempotency::key(invocation).filter(|_| !placed.numbers.is_empty()) {
+            let remembered = Remembered::from(&placed);
+            self.invocations.record(key, now, remembered);
+        }
+        Some(ShardAnswer::Placed(placed))
+    }
+
+    /// What an earlier attempt at the call has put here.
+    fn recall(&mut self, now: Millis, invocation: &[u8]) -> ShardAnswer {
+        let first = self.first_answer(now, invocation);
+        ShardAnswer::Placed(first.unwrap_or_default())
+    }
+
+    fn first_answer(&mut self, now: Millis, invocation: &[u8]) -> Option<Placed> {
+        let key = idempotency::key(invocation)?;
+        let placed = Placed::from(self.invocations.get(&key)?);
+        self.invocations.renew(&key, now, idempotency::RENEWED_AFTER);
+        Some(placed)
+    }
+
+    fn put(&mut self, now: Millis, command: &PutRecords) -> Placed {
+        let mut throughput = self.throughput.at(now, &self.settings);
+        let entries = command.entries.iter();
+        let taken: Vec<&RecordEntry> = entries
+            .filter(|entry| throughput.take(records::size(entry), &self.settings))
+            .collect();
+        self.throughput = throughput;
+        let first = self.open.summary().end();
+        if !taken.is_empty() {
+            self.last_arrived = now;
+        }
+        let mut rest = &taken[..];
+        while !rest.is_empty() {
+            rest = &rest[self.open.take(now, rest)..];
+            if self.open.is_full() {
+                let (summary, payload) = self.open.seal();
+                self.blocks.push(summary, payload);
+            }
+        }
+        Placed {
+            first,
+            arrived_ms: now.0,
+            numbers: taken.iter().map(|entry| entry.number).collect(),
+        }
+    }
+}
+
+impl StateMachine for Shard {
+    fn kind(&self) -> MachineKind {
+        MachineKind::Shard
+    }
+
+    fn now(&self) -> Millis {
+        self.clock.now()
+    }
+
+    fn level(&self) -> Level {
+        self.level
+    }
+
+    fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
+        self.apply_batch(batch)
+    }
+
+    fn adds_bytes(&self, command: &Bytes) -> bool {
+        let Ok(ShardCommand { invocation, op }) = ShardCommand::decode(command.clone()) else {
+            return false;
+        };
+        let key = idempotency::key(&invocation);
+        op.is_some_and(|op| match op {
+            ShardOp::Put(_) => key.is_none_or(|key| self.invocations.get(&key).is_none()),
+            ShardOp::Recall(_)
+            | ShardOp::Close(_)
+            | ShardOp::Expire(_)
+            | ShardOp::Configure(_)
+            | ShardOp::Read(_)
+            | ShardOp::SetLevel(_) => false,
+        })
+    }
+
+    fn stored_bytes(&self) -> u64 {
+        self.message_bytes()
+    }
+
+    /// Sequence numbers, iterators and consumers' checkpoints contain record indexes. A block has
+    /// consecutive indexes, so the open one is sealed first. A closed shard has missed no record.
+    fn skip_numbers(&mut self, skip: Skip) {
+        if self.is_closed {
+            return;
+        }
+        if self.open.summary().count > 0 {
+            let (summary, payload) = self.open.seal();
+            self.blocks.push(summary, payload);
+        }
+        self.open.skip(skip.numbers());
+    }
+
+    fn cut(&mut self) -> (Delta, Later) {
+        (self.take_changes(), Later::default())
+    }
+
+    /// Of all that a shard has, only remembered calls are many.
+    fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {
+        if self.invocations.new_entries() <= rows_max {
+            return None;
+        }
+        let mut delta = Delta::default();
+        self.invocations.take_some(rows_max, &mut delta);
+        Some(delta)
+    }
+
+    fn rows(&self) -> Vec<Row> {
+        self.all_rows()
+    }
+
+    fn scan(&self) -> ScanCursor {
+        self.cursor()
+    }
+
+    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
+        self.read_rows(cursor, bytes_max)
+    }
+
+    fn remembered(&self) -> WindowStats {
+        self.invocations.stats()
+    }
+
+    fn parked_messages(&self, now: Millis) -> Option<ParkedMessages> {
+        self.kept_records(now)
+    }
+
+    /// Readers are at the end of a shard, not at its front: see [`blocks`]. A front of 0
+    /// says that the node has no room for either.
+    fn release(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
+        if front == 0 {
+            self.blocks.give_up_tail();
+        }
+        self.blocks.release(stored);
+    }
+
+    fn message_bytes(&self) -> u64 {
+        self.bytes()
+    }
+
+    fn memory_bytes(&self) -> u64 {
+        self.blocks.memory_bytes() + self.open.memory_bytes() + self.remembered().bytes
     }
 }

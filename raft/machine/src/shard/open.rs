@@ -7,8 +7,7 @@
 use bytes::{Bytes, BytesMut};
 use raft_types::Millis;
 
-use super::records::{self, Damaged, Reader};
-use super::summary::Summary;
+use super::records::{self, Damaged, Reader, Summary};
 use crate::base::payload::Payload;
 use crate::base::row::{Delta, LoadError, Row, numbered_key};
 use crate::command::shard::RecordEntry;

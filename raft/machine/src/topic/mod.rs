@@ -2,7 +2,7 @@
 //!
 //! Invariants:
 //! - A message stays in the log until every subscriber has it that is to get it, or until it is too
-//!   old (`log.rs`). A topic with an archive keeps it longer, for replays (`replay.rs`).
+//!   old (`log.rs`). A topic with an archive keeps it longer, for replays (`subscribe.rs`).
 //! - All subscribers but a few are equally far. Only those that are behind have a place of their
 //!   own, so that a message costs the same for one subscriber and for ten thousand
 //!   (`progress.rs`).
@@ -10,8 +10,10 @@
 //! - The partitions that a message may go to are fixed when it is published (`spread.rs`).
 //!
 //! The machine delivers nothing. The leader's node reads the log and its subscribers (`view.rs`),
-//! sends messages again until they have arrived, and then says so (`advance.rs`). Who is sent what,
-//! and in which form, is no business of the machine's.
+//! sends messages again until they have arrived, and then says so (`progress.rs`). Who is sent
+//! what, and in which form, is no business of the machine's.
+//!
+//! A topic as a kind of state machine.
 
 use std::collections::BTreeSet;
 
@@ -25,21 +27,16 @@ use super::base::idempotency;
 use super::base::settings::split_leading;
 use super::base::window::Window;
 use super::{MachineKind, Reply, Wake};
+use crate::base::payload::Stored;
 use crate::command::topic::{Configure, Done, TopicAnswer, TopicCommand, TopicOp, TopicReply};
 use crate::command::{Batch, need};
 use crate::level::Level;
+use crate::{Delta, Later, ParkedMessages, Row, ScanCursor, Skip, StateMachine, WindowStats};
 
-mod advance;
-mod change_once;
-mod gaps;
 mod log;
-mod machine;
 mod progress;
 mod publish;
 mod recover;
-mod remembered;
-mod reminders;
-mod replay;
 mod rows;
 mod spread;
 mod subscribe;
@@ -52,7 +49,7 @@ pub use view::{LogMessage, Undelivered};
 
 use log::Log;
 use progress::Progress;
-use remembered::Remembered;
+use publish::Remembered;
 use rows::MetaRecord;
 use subscriptions::Subscriptions;
 
@@ -185,5 +182,99 @@ impl Topic {
         }
         let archive = Millis(self.settings.archive_ms);
         self.log.remove_until(self.progress.least(), now, archive);
+    }
+}
+
+impl StateMachine for Topic {
+    fn kind(&self) -> MachineKind {
+        MachineKind::Topic
+    }
+
+    fn now(&self) -> Millis {
+        self.clock.now()
+    }
+
+    fn level(&self) -> Level {
+        self.level
+    }
+
+    fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
+        self.apply_batch(batch)
+    }
+
+    fn adds_bytes(&self, command: &Bytes) -> bool {
+        let Ok(TopicCommand { invocation, op }) = TopicCommand::decode(command.clone()) else {
+            return false;
+        };
+        op.is_some_and(|op| match op {
+            TopicOp::Publish(_) | TopicOp::Subscribe(_) => !self.knows_invocation(&invocation),
+            TopicOp::Advance(_)
+            | TopicOp::Confirm(_)
+            | TopicOp::SetSubscription(_)
+            | TopicOp::Unsubscribe(_)
+            | TopicOp::List(_)
+            | TopicOp::Configure(_)
+            | TopicOp::CatchUp(_)
+            | TopicOp::SetLevel(_) => false,
+        })
+    }
+
+    fn stored_bytes(&self) -> u64 {
+        self.message_bytes()
+    }
+
+    fn skip_numbers(&mut self, skip: Skip) {
+        self.recover(skip);
+    }
+
+    fn cut(&mut self) -> (Delta, Later) {
+        (self.take_changes(), Later::default())
+    }
+
+    fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {
+        if self.log.new_messages() <= rows_max {
+            return None;
+        }
+        let mut delta = Delta::default();
+        self.log.take_some(rows_max, &mut delta);
+        Some(delta)
+    }
+
+    fn rows(&self) -> Vec<Row> {
+        self.all_rows()
+    }
+
+    fn scan(&self) -> ScanCursor {
+        self.cursor()
+    }
+
+    fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
+        self.read_rows(cursor, bytes_max)
+    }
+
+    fn remembered(&self) -> WindowStats {
+        self.invocations.stats()
+    }
+
+    /// A topic whose subscribers have everything has nothing to do.
+    fn parked_messages(&self, now: Millis) -> Option<ParkedMessages> {
+        self.archived_messages(now)
+    }
+
+    fn take_wakes(&mut self) -> BTreeSet<Wake> {
+        std::mem::take(&mut self.wakes)
+    }
+
+    fn release(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
+        self.log.release(stored, front);
+    }
+
+    fn message_bytes(&self) -> u64 {
+        self.log.bytes()
+    }
+
+    fn memory_bytes(&self) -> u64 {
+        let windows = self.remembered().bytes + self.deduplication.stats().bytes;
+        self.log.memory_bytes() + self.subscriptions.memory_bytes + windows
     }
 }

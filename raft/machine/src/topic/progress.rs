@@ -1,19 +1,26 @@
 //! How far subscribers are.
+//!
+//! Advance and CatchUp: what the leader's node has got delivered.
+//!
+//! Only a round decides who is behind, and rounds exclude each other: one that knows less than the
+//! last one changes nothing. Otherwise a round that left out a subscriber could say of it that it
+//! has everything.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use prost::Message as _;
 
+use super::Topic;
 use crate::base::ring::NUMBERS_END;
 use crate::base::row::{Delta, LoadError, Row, numbered_key};
-use crate::command::topic::Behind;
+use crate::command::topic::{Advance, Behind, Done, TopicAnswer};
 use crate::tables;
 
 /// A place for all subscribers, and one for each that is behind it.
 #[derive(Default)]
 pub(super) struct Progress {
-    /// How many rounds have ended: see [`super::advance`].
+    /// How many rounds have ended: see [`self`].
     pub(super) rounds: u64,
     done: u64,
     behind: BTreeMap<u64, u64>,
@@ -129,4 +136,28 @@ impl Progress {
 
 fn key(subscription: u64) -> Bytes {
     numbered_key(tables::SUBSCRIBERS_BEHIND, subscription)
+}
+
+impl Topic {
+    pub(super) fn advance(&mut self, command: &Advance) -> TopicAnswer {
+        if command.round == self.progress.rounds {
+            self.progress.end_round(command.to.min(self.log.last()));
+            for subscriber in &command.subscribers {
+                // One that has ended since needs nothing any more.
+                let found = self.subscriptions.get(subscriber.subscription);
+                if found.is_some_and(|found| !found.is_pending()) {
+                    self.progress.put(*subscriber);
+                }
+            }
+            for grown in &command.grown {
+                self.spread(*grown);
+            }
+        }
+        TopicAnswer::Done(Done {})
+    }
+
+    pub(super) fn catch_up(&mut self, subscriber: Behind) -> TopicAnswer {
+        self.progress.catch_up(subscriber);
+        TopicAnswer::Done(Done {})
+    }
 }

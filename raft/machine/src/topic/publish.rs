@@ -1,13 +1,19 @@
 //! Publish: adds messages at the end, except those whose deduplication id was seen.
+//!
+//! What the idempotency window keeps of a publish: the messages that it made.
 
+use std::sync::Arc;
+
+use bytes::Bytes;
 use raft_types::planted::{Bug, planted};
 
-use super::remembered::Remembered;
 use super::{ApplyContext, Topic};
 use crate::base::dedup::{self, Original};
 use crate::base::idempotency;
 use crate::base::message_id::message_id;
 use crate::base::payload::{Payload, PayloadFields};
+use crate::base::row::LoadError;
+use crate::base::window::Remember;
 use crate::command::queue::{Sent, SentEntry};
 use crate::command::topic::{Publish, PublishEntry, TopicAnswer};
 
@@ -80,4 +86,26 @@ impl Topic {
 fn answer(published: &[Original]) -> TopicAnswer {
     let entries = published.iter().map(SentEntry::from).collect();
     TopicAnswer::Published(Sent { entries })
+}
+
+/// The messages of one call. For a call that made or changed a subscription: its id and number.
+#[derive(Clone)]
+pub(super) struct Remembered(pub(super) Arc<[Original]>);
+
+/// As a row holds them: one after the other.
+impl Remember for Remembered {
+    fn to_bytes(&self) -> Bytes {
+        let messages = self.0.iter().map(Original::to_bytes);
+        messages.collect::<Vec<Bytes>>().concat().into()
+    }
+
+    fn from_bytes(bytes: &Bytes) -> Result<Remembered, LoadError> {
+        let messages = bytes.chunks(Original::BYTES);
+        let messages = messages.map(|message| Original::from_bytes(&bytes.slice_ref(message)));
+        messages.collect::<Result<_, _>>().map(Remembered)
+    }
+
+    fn heap_bytes(&self) -> u64 {
+        size_of_val(&*self.0) as u64
+    }
 }

@@ -1,22 +1,43 @@
 //! Commands about subscriptions.
+//!
+//! Makes or changes a subscription once for each call.
+//!
+//! A node that was cut off may deliver a call's first attempt long after a retry has succeeded. By
+//! then the caller may have changed or ended the subscription. The late attempt must not undo that.
+//!
+//! Limits how often an endpoint is asked to confirm one subscription.
+//!
+//! Each repeated `Subscribe` sends another request or email to an address that has not agreed to
+//! get any. Without a limit, a caller could use the cluster to flood it.
+//!
+//! Replays: a subscription gets messages of the archive.
+//!
+//! Queues take each message of a subscription once, by its sequence. A replay therefore is a new
+//! subscription to them: it gets a number of its own, and keeps its id.
 
 use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
 use raft_types::planted::{Bug, planted};
 
+use super::publish::Remembered;
 use super::{ApplyContext, Topic};
-use crate::base::arn_partition;
+use crate::base::dedup::Original;
 use crate::base::message_id::message_id;
+use crate::base::{arn_partition, idempotency};
 use crate::command::topic::{
-    Confirm, Done, SUBSCRIPTION_BYTES_MAX, SetSubscription, Subscribe, Subscription, TopicAnswer,
-    TopicRefusal, Unsubscribe,
+    Confirm, Done, List, Listed, Replay, SUBSCRIPTION_BYTES_MAX, SetSubscription, Subscribe,
+    Subscription, TopicAnswer, TopicRefusal, Unsubscribe,
 };
 use crate::level::Level;
 
 /// Its number is part of a queue's name for it: see
 /// [`origin_of_subscription`](crate::command::queue::origin_of_subscription).
 pub(super) const NUMBER_MAX: u64 = (1 << 27) - 1;
+/// Reminders that are allowed from the start.
+const AT_FIRST: u64 = 10;
+/// One more is allowed after each such interval.
+const INTERVAL: Millis = Millis(10 * 60 * 1000);
 
 impl Topic {
     /// Makes a subscription, or finds the one of the same endpoint.
@@ -172,6 +193,94 @@ impl Topic {
         let subscription = self.subscriptions.put(subscription);
         TopicAnswer::Subscription((*subscription).clone())
     }
+
+    /// Runs `change`, unless it has succeeded under this invocation. A repetition gets the
+    /// subscription as it is now. If that is gone, it gets `wanted` with the first answer's id.
+    pub(super) fn change_once(
+        &mut self,
+        context: ApplyContext,
+        invocation: &[u8],
+        wanted: Subscription,
+        change: impl FnOnce(&mut Topic) -> TopicAnswer,
+    ) -> TopicAnswer {
+        let Some(key) = idempotency::key(invocation) else {
+            return change(self);
+        };
+        let first = self
+            .invocations
+            .get(&key)
+            .and_then(|Remembered(made)| made.first());
+        if let Some(Original { id, sequence }) = first {
+            let (id, number) = (Bytes::copy_from_slice(id), *sequence);
+            return TopicAnswer::Subscription(match self.subscriptions.of_id(&id) {
+                Some(found) => (**found).clone(),
+                None => Subscription {
+                    id,
+                    number,
+                    ..wanted
+                },
+            });
+        }
+        let answer = change(self);
+        if let TopicAnswer::Subscription(made) = &answer
+            && let Ok(id) = made.id[..].try_into()
+        {
+            let sequence = made.number;
+            let remembered = Remembered([Original { id, sequence }].into());
+            self.invocations.record(key, context.now, remembered);
+        }
+        answer
+    }
+
+    /// Answers a `Subscribe` with the subscription as it was found, and counts the reminder.
+    fn subscribe_again(&mut self, now: Millis, found: Subscription) -> TopicAnswer {
+        if !found.is_pending() || self.level < Level::NINE {
+            return TopicAnswer::Subscription(found);
+        }
+        let waited_ms = now.0.saturating_sub(found.waits_since_ms);
+        if found.reminders >= AT_FIRST + waited_ms / INTERVAL.0 {
+            return refused(TopicRefusal::TooManyReminders);
+        }
+        self.subscriptions.put(Subscription {
+            reminders: found.reminders + 1,
+            ..found.clone()
+        });
+        TopicAnswer::Subscription(found)
+    }
+
+    /// Begins a replay.
+    pub(super) fn replay(&mut self, subscription: Subscription, replay: Replay) -> TopicAnswer {
+        if self.subscriptions.last >= NUMBER_MAX {
+            return refused(TopicRefusal::TooManySubscriptions);
+        }
+        self.remove(subscription.number);
+        self.subscriptions.last += 1;
+        self.subscriptions.replays += u64::from(subscription.number > 0);
+        let number = self.subscriptions.last;
+        let after = self.log.since(Millis(replay.from_ms)) - 1;
+        if after < self.log.last() {
+            self.progress.begin_behind(number, after);
+        }
+        self.put(Subscription {
+            number,
+            after,
+            replayed_until: self.log.last(),
+            until_ms: replay.until_ms,
+            ..subscription
+        })
+    }
+
+    pub(super) fn list(&self, command: &List) -> Listed {
+        let mut listed = self.subscriptions.list(command);
+        for subscription in &mut listed.subscriptions {
+            let done = self.progress.behind().get(&subscription.number);
+            subscription.is_replaying =
+                done.is_some_and(|done| *done < subscription.replayed_until);
+        }
+        let begin = self.log.begin().filter(|_| self.settings.archive_ms > 0);
+        listed.archive_begin_ms = begin.unwrap_or_default().0;
+        listed
+    }
 }
 
 pub(super) fn refused(why: TopicRefusal) -> TopicAnswer {
@@ -182,7 +291,8 @@ pub(super) fn refused(why: TopicRefusal) -> TopicAnswer {
 mod tests {
     use super::super::tests::{apply, subscribe};
     use super::*;
-    use crate::command::topic::TopicOp;
+    use crate::command::topic::{Confirm, List, SetSubscription, Subscribe, TopicOp, Unsubscribe};
+    use crate::topic::tests::{apply, subscribe};
     use crate::{Machine, MachineKind};
 
     #[test]
@@ -220,5 +330,75 @@ mod tests {
             topic.perform(context, b"", TopicOp::Subscribe(subscribe));
             assert_eq!(topic.subscriptions.get(1).unwrap().principal, kept);
         }
+    }
+
+    const FIRST: &[u8] = &[1; 16];
+
+    fn all(topic: &mut Machine) -> Vec<Subscription> {
+        let list = List {
+            max: 10,
+            ..List::default()
+        };
+        match apply(topic, 1_000, b"", TopicOp::List(list)) {
+            TopicAnswer::Listed(listed) => listed.subscriptions,
+            other => panic!("{other:?}"),
+        }
+    }
+
+    #[test]
+    fn a_late_attempt_brings_no_subscription_back() {
+        let mut topic = Machine::new(MachineKind::Topic);
+        let call = TopicOp::Subscribe(Subscribe::default());
+        let answer = apply(&mut topic, 1_000, FIRST, call.clone());
+        let end = Unsubscribe {
+            id: all(&mut topic)[0].id.clone(),
+            ..Unsubscribe::default()
+        };
+        apply(&mut topic, 1_000, b"", TopicOp::Unsubscribe(end));
+        assert_eq!(apply(&mut topic, 1_000, FIRST, call), answer);
+        assert_eq!(all(&mut topic), []);
+    }
+
+    #[test]
+    fn a_late_attempt_brings_no_attribute_back() {
+        let mut topic = Machine::new(MachineKind::Topic);
+        let id = subscribe(&mut topic, "queue").id;
+        for (invocation, raw) in [(FIRST, "true"), (&[2; 16], "false"), (FIRST, "true")] {
+            let set = SetSubscription {
+                id: id.clone(),
+                changes: [("RawMessageDelivery".into(), raw.into())].into(),
+                ..SetSubscription::default()
+            };
+            apply(&mut topic, 1_000, invocation, TopicOp::SetSubscription(set));
+        }
+        assert_eq!(all(&mut topic)[0].attributes["RawMessageDelivery"], "false");
+    }
+
+    /// How many of 20 calls of `Subscribe` succeed.
+    fn accepted(topic: &mut Machine, now_ms: u64) -> usize {
+        let subscribe = TopicOp::Subscribe(Subscribe {
+            subscription: Some(Subscription {
+                token: "token".into(),
+                ..Subscription::default()
+            }),
+            ..Subscribe::default()
+        });
+        let answers = (0..20).map(|_| apply(topic, now_ms, b"", subscribe.clone()));
+        let too_many = refused(TopicRefusal::TooManyReminders);
+        answers.filter(|answer| *answer != too_many).count()
+    }
+
+    #[test]
+    fn an_endpoint_is_reminded_ten_times_and_then_every_ten_minutes() {
+        let mut topic = Machine::new(MachineKind::Topic);
+        assert_eq!(accepted(&mut topic, 1_000), 11);
+        assert_eq!(accepted(&mut topic, 600_999), 0);
+        assert_eq!(accepted(&mut topic, 601_000), 1);
+        let confirm = Confirm {
+            token: "token".into(),
+            ..Confirm::default()
+        };
+        apply(&mut topic, 601_000, b"", TopicOp::Confirm(confirm));
+        assert_eq!(accepted(&mut topic, 601_000), 20);
     }
 }

@@ -1,30 +1,39 @@
 //! What openraft calls to reach the other replicas of a group.
+//!
+//! The messages that openraft sends to one replica.
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use openraft::errors::{NetworkError, RPCError, Timeout, Unreachable};
-use openraft::network::{RPCOption, RaftNetworkFactory};
-use openraft::raft::{AppendEntriesRequest, StreamAppendError, StreamAppendResult, VoteResponse};
-use openraft::{AnyError, EmptyNode, RPCTypes};
+use futures::StreamExt;
+use openraft::base::{BoxFuture, BoxStream};
+use openraft::errors::{
+    NetworkError, RPCError, ReplicationClosed, StreamingError, Timeout, Unreachable,
+};
+use openraft::network::{Backoff, RPCOption, RaftNetworkFactory, RaftNetworkV2};
+use openraft::raft::{
+    AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, StreamAppendError,
+    StreamAppendResult, TransferLeaderRequest, VoteRequest, VoteResponse,
+};
+use openraft::{AnyError, EmptyNode, OptionalSend, RPCTypes};
 use tokio::sync::watch;
 
 use super::acks::{Acks, Pledged};
-use super::epoch;
 use super::reverted::Repair;
 use super::room::Room;
 use super::stir::Stir;
 use super::types::{LeaderId, TypeConfig, Vote};
-use super::wire;
+use super::{epoch, wire};
 use crate::env::Uptime;
+use crate::group::snapshot;
+use crate::group::state_machine::Rows;
 use crate::peers::pb::frame::Body;
-use crate::peers::{CallError, Peers};
+use crate::peers::{CallError, Peers, pb};
 use crate::types::{GroupId, LogIndex, NodeId};
 use crate::wal::GroupLog;
 
 mod commit_news;
 mod follower_leases;
-mod messages;
 mod thrift;
 
 pub(super) use commit_news::Untold;
@@ -38,6 +47,15 @@ const APPEND_DEADLINE: Duration = Duration::from_secs(3);
 /// An append gets more time for its entries, as if they travelled at this speed. Otherwise a slow
 /// link would be sent a large entry again and again.
 const APPEND_BYTES_PER_MS: u64 = 1 << 10;
+/// Appends that may be under way to one follower of one group.
+const APPENDS_IN_FLIGHT_MAX: usize = 16;
+/// Pauses after a failure, up to the last.
+const BACKOFF: [Duration; 4] = [
+    Duration::from_millis(20),
+    Duration::from_millis(50),
+    Duration::from_millis(100),
+    Duration::from_millis(200),
+];
 
 type RpcError = RPCError<TypeConfig>;
 
@@ -276,4 +294,123 @@ fn network(error: &(impl std::error::Error + 'static)) -> RpcError {
 
 fn unexpected_reply() -> RpcError {
     network(&AnyError::error("the peer's reply does not fit the call"))
+}
+
+impl RaftNetworkV2<TypeConfig> for Connection {
+    type SnapshotData = Rows;
+
+    async fn append_entries(
+        &mut self,
+        request: AppendEntriesRequest<TypeConfig>,
+        option: RPCOption,
+    ) -> Result<AppendEntriesResponse<TypeConfig>, RpcError> {
+        let deadline = if request.entries.is_empty() {
+            option.hard_ttl()
+        } else {
+            APPEND_DEADLINE
+        };
+        Ok(match self.append(&request, deadline, false).await? {
+            Ok(_) => AppendEntriesResponse::Success,
+            Err(StreamAppendError::Conflict(_)) => AppendEntriesResponse::Conflict,
+            Err(StreamAppendError::HigherVote(vote)) => AppendEntriesResponse::HigherVote(vote),
+        })
+    }
+
+    fn stream_append<'s, S>(
+        &'s mut self,
+        input: S,
+        _: RPCOption,
+    ) -> BoxFuture<
+        's,
+        Result<BoxStream<'s, Result<StreamAppendResult<TypeConfig>, RpcError>>, RpcError>,
+    >
+    where
+        S: futures::Stream<Item = AppendEntriesRequest<TypeConfig>>
+            + OptionalSend
+            + Unpin
+            + 'static,
+    {
+        Box::pin(async move {
+            let this: &'s Connection = self;
+            // A new stream may follow an error or a snapshot: earlier answers say nothing about it.
+            this.is_spare.send_replace(false);
+            let input = thrift::paced(input, this.is_spare.subscribe());
+            // `append_in_order` sends at once, so requests leave in order; replies are awaited in
+            // order too.
+            let replies = this
+                .leases
+                .in_time(this.target, input)
+                .map(move |(request, urgency)| this.append_in_order(&request, urgency))
+                .buffered(APPENDS_IN_FLIGHT_MAX)
+                .scan(false, |ended, reply| {
+                    let over = std::mem::replace(ended, !matches!(reply, Ok(Ok(_))));
+                    futures::future::ready((!over).then_some(reply))
+                });
+            let replies: BoxStream<'s, _> = Box::pin(replies);
+            Ok(replies)
+        })
+    }
+
+    async fn vote(
+        &mut self,
+        request: VoteRequest<TypeConfig>,
+        option: RPCOption,
+    ) -> Result<VoteResponse<TypeConfig>, RpcError> {
+        self.ballot(Body::Vote(wire::ballot_to(&request)), &request.vote, option)
+            .await
+    }
+
+    async fn pre_vote(
+        &mut self,
+        request: VoteRequest<TypeConfig>,
+        option: RPCOption,
+    ) -> Result<VoteResponse<TypeConfig>, RpcError> {
+        self.ballot(Body::PreVote(wire::ballot_to(&request)), &request.vote, option)
+            .await
+    }
+
+    async fn full_snapshot(
+        &mut self,
+        vote: Vote,
+        snapshot: openraft::alias::SnapshotOf<TypeConfig, Rows>,
+        cancel: impl Future<Output = ReplicationClosed> + OptionalSend + 'static,
+        _: RPCOption,
+    ) -> Result<SnapshotResponse<TypeConfig>, StreamingError<TypeConfig>> {
+        let Rows::Live(replica) = &snapshot.snapshot else {
+            let reason = AnyError::error("a state that was received is not passed on");
+            return Err(StreamingError::Network(NetworkError::new(&reason)));
+        };
+        if self.room.holds_back_snapshot(self.target) {
+            return Err(StreamingError::Unreachable(held_back()));
+        }
+        tokio::select! {
+            // A cancelled transfer must stop even while the follower still asks.
+            biased;
+            closed = cancel => Err(StreamingError::Closed(closed)),
+            taken = snapshot::offer(&self.peers, self.group, replica, self.target, &vote, snapshot.meta.last_log_id) => taken,
+        }
+    }
+
+    async fn transfer_leader(
+        &mut self,
+        request: TransferLeaderRequest<TypeConfig>,
+        option: RPCOption,
+    ) -> Result<openraft::raft::TransferLeaderResponse<TypeConfig>, RpcError> {
+        let body = Body::Transfer(wire::transfer_to(&request));
+        match self
+            .call(RPCTypes::TransferLeader, body, option.hard_ttl())
+            .await?
+        {
+            Body::TransferReply(pb::TransferReply { accepted: true }) => Ok(Ok(())),
+            Body::TransferReply(_) => {
+                Err(network(&AnyError::error("hand-over of leadership refused")))
+            }
+            _ => Err(unexpected_reply()),
+        }
+    }
+
+    fn backoff(&self) -> Option<Backoff> {
+        let last = BACKOFF[BACKOFF.len() - 1];
+        Some(Backoff::new(BACKOFF.into_iter().chain(std::iter::repeat(last))))
+    }
 }

@@ -1,6 +1,8 @@
 //! Gathers commands into batches. While a batch is on its way through the log, commands that
 //! arrive wait for the next one; an idle group sends the first at once. Only a group with many
 //! callers waits longer (`linger.rs`).
+//!
+//! How many batches all groups of a node have on their way through the log.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
@@ -17,14 +19,10 @@ use crate::env::Env;
 use crate::machine::{PendingReply, Reply};
 
 mod gather;
-mod in_flight;
 mod linger;
-mod write;
 
-pub(crate) use in_flight::InFlight;
-pub use in_flight::Proposals;
+pub(super) use gather::{append, with_lease};
 use linger::Linger;
-pub(super) use write::{append, with_lease};
 
 /// Commands that may wait; beyond them the group is busy.
 const QUEUE_COMMANDS_MAX: usize = 4096;
@@ -199,3 +197,64 @@ type Waiting = Vec<ReplyTo>;
 
 /// Replies that lack what is in files, and who waits for them.
 type Unread = Vec<(ReplyTo, Box<dyn PendingReply>)>;
+
+/// How many batches the groups of a node have in flight, and what has gone through.
+#[derive(Clone, Default)]
+pub(crate) struct InFlight(Arc<OfNode>);
+
+#[derive(Default)]
+struct OfNode {
+    in_flight: AtomicUsize,
+    batches: AtomicU64,
+    commands: AtomicU64,
+    refused: AtomicU64,
+}
+
+/// What the groups of a node propose, all together, since it started.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Proposals {
+    /// Batches that are on their way through the log.
+    pub in_flight: usize,
+    /// Batches so far.
+    pub batches: u64,
+    /// Commands in them.
+    pub commands: u64,
+    /// Commands that were refused because too many waited.
+    pub refused: u64,
+}
+
+impl InFlight {
+    fn count(&self) -> usize {
+        self.0.in_flight.load(Ordering::Relaxed)
+    }
+
+    /// Counts one more, until what is returned is dropped.
+    fn begin(&self, commands: usize) -> Flight {
+        self.0.in_flight.fetch_add(1, Ordering::Relaxed);
+        self.0.batches.fetch_add(1, Ordering::Relaxed);
+        self.0.commands.fetch_add(commands as u64, Ordering::Relaxed);
+        Flight(self.0.clone())
+    }
+
+    fn refuse(&self) {
+        self.0.refused.fetch_add(1, Ordering::Relaxed);
+    }
+
+    /// What there was, for metrics.
+    pub(crate) fn proposals(&self) -> Proposals {
+        Proposals {
+            in_flight: self.count(),
+            batches: self.0.batches.load(Ordering::Relaxed),
+            commands: self.0.commands.load(Ordering::Relaxed),
+            refused: self.0.refused.load(Ordering::Relaxed),
+        }
+    }
+}
+
+struct Flight(Arc<OfNode>);
+
+impl Drop for Flight {
+    fn drop(&mut self) {
+        self.0.in_flight.fetch_sub(1, Ordering::Relaxed);
+    }
+}

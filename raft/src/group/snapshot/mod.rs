@@ -7,17 +7,14 @@
 //! the checkpoint that counts, and take its place in one step.
 
 mod fetch;
-mod fetches;
 mod full;
 mod offer;
-mod progress;
 mod sender;
 mod senders;
 mod serve;
 
-pub(super) use fetch::{Wanted, fetch};
-pub(crate) use fetches::Fetches;
-pub(super) use fetches::Hold;
+pub(crate) use fetch::Fetches;
+pub(super) use fetch::{Hold, Wanted, fetch};
 pub(super) use full::full_state;
 pub(super) use offer::offer;
 pub(super) use senders::SnapshotSenders;

@@ -9,8 +9,7 @@ use openraft::async_runtime::WatchReceiver;
 use tokio::time::Instant;
 use tonic::Status;
 
-use super::progress::{Progress, Word};
-use super::sender::SnapshotSender;
+use super::sender::{Progress, SnapshotSender, Word};
 use crate::group::types::SnapshotMeta;
 use crate::group::{Group, wire};
 use crate::level::Level;
@@ -154,7 +153,7 @@ impl Group {
                 None => rows.push(pb::SnapshotRow { key, value: None }),
             }
         }
-        let there = store::encode(&self.deps.env.io, there).await;
+        let there = store(&self.deps.env.io, there).await;
         let there = there.map_err(|error| {
             if matches!(error, StoreError::Unreadable(_)) {
                 self.replica

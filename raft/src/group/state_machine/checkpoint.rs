@@ -6,10 +6,9 @@ use openraft::RaftSnapshotBuilder;
 use openraft::storage::Snapshot;
 
 use super::{CheckpointBuilder, NodeIdOf, NodeOf, Rows, TermOf, discard};
-use crate::group::changes::{Changes, changes};
+use crate::group::changes::{Changes, Unwritten, changes};
 use crate::group::snapshot::full_state;
 use crate::group::types::{SnapshotMeta, TypeConfig};
-use crate::group::unwritten::Unwritten;
 use crate::group::wire;
 use crate::machine::{Machine, Stored};
 use crate::planted::{Bug, planted};

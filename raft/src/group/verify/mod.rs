@@ -9,20 +9,41 @@
 //!
 //! A mark is a field of a batch without commands. It changes nothing in any machine: versions that
 //! do not know it pass over it. A *pass* is one walk over the whole state.
+//!
+//! The leader's part: one walk over the whole state.
+//!
+//! A replica's part: cutting a slice, and taking its digest.
+
+use std::sync::Arc;
+use std::time::Duration;
 
 use prost::Message;
+use tokio::sync::OwnedSemaphorePermit;
+
+use crate::command::Batch;
+use crate::env::Io;
+use crate::group::proposer::append;
+use crate::group::replica::{Replica, State};
+use crate::group::types::Payload;
+use crate::group::{Group, ProposeError};
+use crate::machine::{Position, Row};
+use crate::store::{self, row_hash};
+use crate::types::GroupId;
+
+use ledger::Own;
 
 pub(super) mod ledger;
-mod pass;
-mod slice;
 
 pub use ledger::Verification;
-pub use pass::Pass;
 
 /// What a slice holds, about; one row at least.
 const SLICE_BYTES: usize = 256 << 10;
 /// Slices of a replica that wait for their digest. A replica that has more to do leaves one out.
 pub(super) const SLICES_MAX: usize = 4;
+/// How long a leader's own digest may take, behind whatever its worker of checkpoints has to do.
+const OWN_TIMEOUT: Duration = Duration::from_secs(60);
+/// Slices of a pass: a state of a terabyte.
+const SLICES_MAX: u64 = 1 << 22;
 
 /// As it stands in a batch, among the fields of [`crate::command::Batch`].
 #[derive(Clone, PartialEq, prost::Message)]
@@ -79,5 +100,154 @@ impl Mark {
     pub(super) fn in_batch(batch: bytes::Bytes) -> Option<Mark> {
         // A batch that cannot be decoded is reported by whoever decodes the rest of it.
         Marked::decode(batch).ok()?.mark
+    }
+}
+
+/// A pass that was made.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Pass {
+    /// Its name, which replicas show, too.
+    pub pass: u64,
+    /// How many slices it had.
+    pub slices: u64,
+}
+
+impl Group {
+    /// Puts the marks of one pass into the log, a slice after the other with this pause in between.
+    /// What other replicas find is in their own [`Group::verification`].
+    ///
+    /// # Errors
+    /// If this replica does not lead, or the state is replaced meanwhile.
+    pub async fn verify(&self, pause: Duration) -> Result<Pass, ProposeError> {
+        let pass = self.deps.env.random.next_u64().max(1);
+        let (mut claim, mut at) = (None, Position::default());
+        for number in 0..SLICES_MAX {
+            let slice = Slice {
+                number,
+                table: at.table,
+                next: at.next,
+                bytes_max: SLICE_BYTES as u64,
+            };
+            let mark = Mark {
+                pass,
+                slice: Some(slice),
+                claim,
+                slices: 0,
+            };
+            self.write_mark(mark).await?;
+            let own = self.replica.ledger().own(pass, number);
+            let own = tokio::time::timeout(OWN_TIMEOUT, own).await;
+            let own = own.ok().flatten().ok_or(ProposeError::Busy)?;
+            claim = Some(own.claim);
+            match own.next {
+                Some(next) => at = next,
+                None => {
+                    let slices = number + 1;
+                    self.write_mark(Mark {
+                        pass,
+                        slice: None,
+                        claim,
+                        slices,
+                    })
+                    .await?;
+                    return Ok(Pass { pass, slices });
+                }
+            }
+            tokio::time::sleep(pause).await;
+        }
+        Err(ProposeError::Busy)
+    }
+
+    /// A batch of no commands, at no time, changes nothing.
+    async fn write_mark(&self, mark: Mark) -> Result<(), ProposeError> {
+        let mut batch = Batch::default().encode_to_vec();
+        // Messages that follow each other are one with the fields of both.
+        batch.extend(Marked { mark: Some(mark) }.encode_to_vec());
+        let payload = Payload::new(batch.into(), Default::default());
+        append(&self.raft, &self.replica, payload).await.map(drop)
+    }
+}
+
+/// A slice that was cut.
+pub(in crate::group) struct Cut {
+    pass: u64,
+    number: u64,
+    rows: Vec<Row>,
+    next: Option<Position>,
+    _slot: OwnedSemaphorePermit,
+}
+
+impl Replica {
+    /// Does what a mark says, under the state's lock, right after the entry that has the mark.
+    pub(in crate::group) fn marked(
+        &self,
+        group: GroupId,
+        mark: &Mark,
+        state: &State,
+    ) -> Option<Cut> {
+        let ledger = self.ledger();
+        ledger.enter(mark.pass);
+        if let Some(claim) = mark.claim {
+            tell(group, ledger.claimed(mark.pass, claim));
+        }
+        if mark.slices > 0 {
+            ledger.end(mark.pass, mark.slices);
+        }
+        let Slice {
+            number,
+            table,
+            next,
+            bytes_max,
+        } = mark.slice?;
+        // One that has too much to do, as after a restart with many marks in its log, leaves the
+        // slice out. It counts as not compared.
+        let slot = self.slices().clone().try_acquire_owned().ok()?;
+        let at = Position { table, next };
+        let (rows, next) = state
+            .machine
+            .slice(at, usize::try_from(bytes_max).unwrap_or(usize::MAX));
+        Some(Cut {
+            pass: mark.pass,
+            number,
+            rows,
+            next,
+            _slot: slot,
+        })
+    }
+}
+
+impl Cut {
+    /// Takes the digest of what was cut.
+    pub(in crate::group) async fn look(self, group: GroupId, replica: Arc<Replica>, io: Io) {
+        let Cut {
+            pass,
+            number,
+            rows,
+            next,
+            _slot,
+        } = self;
+        let count = rows.len() as u64;
+        let encoded = match encode(&io, rows).await {
+            Ok(encoded) => encoded,
+            Err(error) => {
+                // Whoever needs the payload next sees to it.
+                tracing::warn!(%group, %error, "a slice of the state cannot be compared");
+                return;
+            }
+        };
+        let hashes = encoded.iter().map(|(key, value)| row_hash(key, value));
+        let digest = hashes.fold(0, u64::wrapping_add);
+        let claim = Claim {
+            number,
+            rows: count,
+            digest,
+        };
+        tell(group, replica.ledger().found(pass, Own { claim, next }));
+    }
+}
+
+fn tell(group: GroupId, differs: Option<String>) {
+    if let Some(what) = differs {
+        tracing::error!(%group, what, "this replica's state differs from its leader's");
     }
 }

@@ -6,20 +6,30 @@
 //! Each end begins with [`PREFACE`]. Every message after it has its length before it: 32 bits,
 //! big-endian. The caller's first message is `Open`, the other end's is `Opened`, and all others
 //! are `Frames`. An end that has nothing to say sends an empty message each second.
+//!
+//! Reads the messages of a direct stream, and notices when the other end falls silent.
+//!
+//! Writes the messages of a direct stream, and keepalives between them.
 
+use std::io::{self, ErrorKind};
+use std::pin::{Pin, pin};
 use std::time::Duration;
 
-use tokio::io::{ReadHalf, WriteHalf};
+use bytes::{BufMut, Bytes};
+use prost::Message;
+use tokio::io::{
+    AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, ReadHalf, WriteHalf,
+};
+use tokio::sync::mpsc;
+use tokio::time::{Instant, Sleep};
 
 use crate::env::Stream;
+use crate::peers::MESSAGE_BYTES_MAX;
+use crate::peers::link::next_batch;
+use crate::peers::pb::{Frame, Frames};
 
-mod reader;
 #[cfg(test)]
 mod tests;
-mod writer;
-
-pub(super) use reader::Reader;
-pub(super) use writer::Writer;
 
 /// It has the length of HTTP/2's preface and another first byte, so both share a port.
 pub(super) const PREFACE: &[u8; 24] = b"MILLRACE PEER FRAMES 1\r\n";
@@ -29,9 +39,150 @@ const OPENING_BYTES_MAX: usize = 4 << 10;
 const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(1);
 /// An end from which no byte has come for this long is gone.
 const SILENCE_MAX: Duration = Duration::from_secs(3);
+/// What one system call reads at most of short messages. The rest of a longer one is read straight
+/// to where it stays.
+const BUFFER_BYTES: usize = 64 << 10;
+/// The last part of the silence is timed by itself. In a process that was paused, timers end before
+/// tokio has seen what came meanwhile.
+const GRACE: Duration = Duration::from_millis(100);
+const LENGTH_BYTES: usize = size_of::<u32>();
 
 /// Both directions of a connection.
 pub(super) fn split<S: Stream>(stream: S) -> (Reader<ReadHalf<S>>, Writer<WriteHalf<S>>) {
     let (read, write) = tokio::io::split(stream);
     (Reader::new(read), Writer::new(write))
+}
+
+/// The receiving direction. No method is safe to cancel.
+pub(in crate::peers) struct Reader<R> {
+    stream: BufReader<R>,
+    silence: Pin<Box<Sleep>>,
+}
+
+impl<R: AsyncRead + Unpin> Reader<R> {
+    fn new(stream: R) -> Reader<R> {
+        Reader {
+            stream: BufReader::with_capacity(BUFFER_BYTES, stream),
+            silence: Box::pin(tokio::time::sleep(SILENCE_MAX)),
+        }
+    }
+
+    /// The other end's first message. None if that end speaks another protocol, or hangs up.
+    pub(in crate::peers) async fn opening<M: Message + Default>(
+        &mut self,
+    ) -> io::Result<Option<M>> {
+        use ErrorKind::{ConnectionReset, UnexpectedEof};
+        match self.array().await {
+            Ok(preface) if preface == *PREFACE => self.message(OPENING_BYTES_MAX).await.map(Some),
+            Err(error) if !matches!(error.kind(), ConnectionReset | UnexpectedEof) => Err(error),
+            _ => Ok(None),
+        }
+    }
+
+    /// The next frames. There are none in a keepalive.
+    pub(in crate::peers) async fn frames(&mut self) -> io::Result<Frames> {
+        self.message(MESSAGE_BYTES_MAX).await
+    }
+
+    async fn message<M: Message + Default>(&mut self, bytes_max: usize) -> io::Result<M> {
+        let length = u32::from_be_bytes(self.array().await?) as usize;
+        if length > bytes_max {
+            let what = format!("a message has {length} bytes, and may have {bytes_max}");
+            return Err(io::Error::new(ErrorKind::InvalidData, what));
+        }
+        // Entries and commands are slices of it, so it has no spare capacity.
+        let mut bytes = Vec::with_capacity(length);
+        self.fill((&mut bytes).limit(length)).await?;
+        Ok(M::decode(Bytes::from(bytes))?)
+    }
+
+    async fn array<const N: usize>(&mut self) -> io::Result<[u8; N]> {
+        let mut bytes = [0; N];
+        self.fill(&mut bytes[..]).await?;
+        Ok(bytes)
+    }
+
+    /// Each byte is a sign of life, so a long message may take its time on a slow network.
+    async fn fill(&mut self, mut room: impl BufMut) -> io::Result<()> {
+        while room.has_remaining_mut() {
+            if self.stream.buffer().is_empty() {
+                self.silence.as_mut().reset(Instant::now() + SILENCE_MAX - GRACE);
+            }
+            let silent = async {
+                self.silence.as_mut().await;
+                // Boxed, because it is rare.
+                Box::pin(tokio::time::sleep(GRACE)).await;
+            };
+            let read = tokio::select! {
+                // Bytes that have come count, however late it is.
+                biased;
+                read = self.stream.read_buf(&mut room) => read?,
+                () = silent => return Err(ErrorKind::TimedOut.into()),
+            };
+            if read == 0 {
+                return Err(ErrorKind::UnexpectedEof.into());
+            }
+        }
+        Ok(())
+    }
+}
+
+/// The sending direction. No method is safe to cancel.
+pub(in crate::peers) struct Writer<W> {
+    stream: W,
+    /// Empty between messages. A busy stream keeps its capacity.
+    buffer: Vec<u8>,
+}
+
+impl<W: AsyncWrite + Unpin> Writer<W> {
+    fn new(stream: W) -> Writer<W> {
+        let buffer = Vec::new();
+        Writer { stream, buffer }
+    }
+
+    /// Sends this end's first message.
+    pub(in crate::peers) async fn open(&mut self, message: impl Message) -> io::Result<()> {
+        self.buffer.extend_from_slice(PREFACE);
+        self.send(message).await
+    }
+
+    /// Sends the frames of `queue` until it is closed. Calls `left` for each as it leaves.
+    pub(in crate::peers) async fn send_all(
+        &mut self,
+        queue: &mut mpsc::Receiver<Frame>,
+        left: impl Fn(&Frame),
+    ) -> io::Result<()> {
+        let mut keepalive = pin!(tokio::time::sleep(KEEPALIVE_INTERVAL));
+        loop {
+            // It may hold frames, so it has to outlive a keepalive.
+            let mut batch = pin!(next_batch(queue, &left));
+            let frames = loop {
+                keepalive.as_mut().reset(Instant::now() + KEEPALIVE_INTERVAL);
+                tokio::select! {
+                    // Frames are a sign of life, too.
+                    biased;
+                    frames = batch.as_mut() => break frames,
+                    () = keepalive.as_mut() => {
+                        // An idle stream gives back the memory of its longest message.
+                        self.buffer = Vec::new();
+                        self.send(Frames::default()).await?;
+                    }
+                }
+            };
+            let Some(frames) = frames else { return Ok(()) };
+            self.send(frames).await?;
+        }
+    }
+
+    async fn send(&mut self, message: impl Message) -> io::Result<()> {
+        let start = self.buffer.len() + LENGTH_BYTES;
+        self.buffer.resize(start, 0);
+        message.encode(&mut self.buffer)?;
+        drop(message);
+        let length = u32::try_from(self.buffer.len() - start).map_err(io::Error::other)?;
+        self.buffer[start - LENGTH_BYTES..start].copy_from_slice(&length.to_be_bytes());
+        self.stream.write_all(&self.buffer).await?;
+        self.buffer.clear();
+        self.stream.flush().await
+    }
 }

@@ -14,7 +14,6 @@ use crate::level::Level;
 use crate::types::{GroupId, NodeId};
 
 mod callers;
-mod connection;
 mod frames;
 mod incoming;
 

@@ -4,7 +4,7 @@ use bytes::Bytes;
 
 use super::BlobStore;
 use super::index::{BlobIndex, Placed};
-use super::last::Last;
+use super::write::Last;
 use crate::machine::Delta;
 use crate::store::StoreError;
 use crate::types::GroupId;

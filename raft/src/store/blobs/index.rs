@@ -7,8 +7,8 @@ use std::sync::Arc;
 use bytes::Bytes;
 
 use super::chunks::{Chunks, Entry};
-use super::last::Last;
 use super::open_files::{InUse, OpenFiles};
+use super::write::Last;
 use super::{BlobOptions, Loaded, files};
 use crate::env::DiskFile;
 use crate::machine::row::number_in_key;

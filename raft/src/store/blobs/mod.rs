@@ -30,7 +30,6 @@ mod chunks;
 mod delta;
 pub(super) mod files;
 mod index;
-mod last;
 mod open_files;
 mod stage;
 mod write;

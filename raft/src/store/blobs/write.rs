@@ -1,11 +1,14 @@
 //! Writing chunks of payloads to files.
+//!
+//! The file that chunks are added to.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use super::chunks::Entry;
-use super::files;
+use super::files::{self, failed};
 use super::index::{BlobIndex, Placed, read_list};
-use super::last::Last;
+use crate::env::DiskFile;
 use crate::machine::row::numbered_key;
 use crate::machine::{Bits, Chunk, ChunkWriter, Delta, MessageRow, Row, tables};
 use crate::store::StoreError;
@@ -16,6 +19,8 @@ const CHUNK_BYTES_MAX: u64 = 4 << 20;
 const SPARSE_SHARE: u64 = 8;
 /// A file with more payloads than this keeps them.
 const MOVED_MAX: u64 = 16 * 1024;
+/// What is written without waiting for the disk: more would keep the log waiting for it.
+const UNSYNCED_BYTES_MAX: u64 = 2 << 20;
 
 impl BlobIndex {
     /// Writes new messages in chunks, in the order of their sequences.
@@ -152,5 +157,43 @@ impl BlobIndex {
             Some(last) => last.sync(),
             None => Ok(()),
         }
+    }
+}
+
+/// The file that chunks are added to.
+#[derive(Clone)]
+pub(super) struct Last {
+    pub(super) number: u64,
+    pub(super) file: Arc<dyn DiskFile>,
+    pub(super) end: u64,
+    pub(super) unsynced: u64,
+}
+
+impl Last {
+    pub(super) fn append(&mut self, bytes: &[u8]) -> Result<(), StoreError> {
+        let written = self.file.write_all_at(bytes, self.end);
+        written.map_err(failed)?;
+        self.end += bytes.len() as u64;
+        self.unsynced += bytes.len() as u64;
+        if self.unsynced >= UNSYNCED_BYTES_MAX {
+            self.sync()?;
+        }
+        Ok(())
+    }
+
+    /// Frees what a failed write has appended after `end`. Those bytes were the last free ones of
+    /// the disk, and the checkpoint that deletes this file needs some.
+    pub(super) fn truncate(self) -> Result<(), StoreError> {
+        self.file.allocate(self.end).map_err(failed)?;
+        self.file.sync_data().map_err(failed)
+    }
+
+    pub(super) fn sync(&mut self) -> Result<(), StoreError> {
+        if std::mem::take(&mut self.unsynced) > 0 {
+            let synced = self.file.sync_data();
+            // Whatever the reason, nobody knows what is on the disk.
+            synced.map_err(|error| StoreError::Failed(format!("a file of payloads: {error}")))?;
+        }
+        Ok(())
     }
 }

@@ -1,8 +1,7 @@
 //! Files that are not what was written, and files that were replaced.
 
-use super::groups::Groups;
-use super::{FileStore, names};
-use crate::store::{PutAside, StoreError};
+use super::{FileStore, Groups};
+use crate::store::{PutAside, StoreError, files};
 use crate::types::GroupId;
 
 impl FileStore {
@@ -23,8 +22,8 @@ impl FileStore {
             return Ok(());
         };
         let place = &self.place;
-        let from = names::rows(&place.folder, group, generation);
-        let to = names::damaged(&place.folder, group, generation);
+        let from = files::rows(&place.folder, group, generation);
+        let to = files::damaged(&place.folder, group, generation);
         match place.disk.rename(&from, &to) {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => {}
             Err(error) => return Err(place.failed("cannot be put aside", &from, &error)),
@@ -58,7 +57,7 @@ impl FileStore {
             return Ok(());
         };
         for old in entry.generations.drain(..entry.generations.len() - 1) {
-            place.remove(&names::rows(&place.folder, group, old))?;
+            place.remove(&files::rows(&place.folder, group, old))?;
         }
         if entry.aside == 0 || entry.aside > newest {
             return Ok(());
@@ -86,7 +85,7 @@ impl FileStore {
                 place.remove(&put_aside.path)?;
             }
             for generation in &entry.generations {
-                place.remove(&names::rows(&place.folder, group, *generation))?;
+                place.remove(&files::rows(&place.folder, group, *generation))?;
             }
             groups.remove(group);
             if is_unknown { Ok(()) } else { place.sync() }

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use super::Place;
 use super::draft::{Draft, Open};
-use super::flaw::Flaw;
 use super::format::Record;
+use super::read::Flaw;
 use super::records::{Next, Records};
-use super::{Place, names};
-use crate::store::StoreError;
+use crate::store::{StoreError, files};
 use crate::types::GroupId;
 
 /// A file is written anew when it has so many times the bytes of the rows that are left.
@@ -32,7 +32,7 @@ impl Place {
         old: &Open,
         generation: u64,
     ) -> Result<Open, StoreError> {
-        let path = names::rows(&self.folder, group, old.commit.generation);
+        let path = files::rows(&self.folder, group, old.commit.generation);
         let mut draft = Draft::begin(self, group)?;
         let copied = (|| {
             let mut records = Records::open(&path, Arc::clone(old.tail.file()), group)?;

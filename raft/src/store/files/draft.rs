@@ -4,15 +4,14 @@ use std::path::PathBuf;
 
 use bytes::Bytes;
 
-use super::flaw::Flaw;
+use super::Place;
 use super::format::{Commit, FileId, Record};
 use super::index::{Index, Slot};
-use super::read::{Committed, Rows, Source};
+use super::read::{Committed, Flaw, Rows, Source};
 use super::tail::Tail;
-use super::{Place, names};
 use crate::machine::Row;
-use crate::store::StoreError;
 use crate::store::blobs::files::unreadable;
+use crate::store::{StoreError, files};
 use crate::types::GroupId;
 
 /// A file in the making.
@@ -38,7 +37,7 @@ pub(super) struct Open {
 impl Draft {
     pub(super) fn begin(place: &Place, group: GroupId) -> Result<Draft, StoreError> {
         let id = place.random.next_u64();
-        let path = names::part(&place.folder, group, id);
+        let path = files::part(&place.folder, group, id);
         let file = place.disk.open(&path, true);
         let file = file.map_err(|error| {
             StoreError::of_write(&format!("{} cannot be made", path.display()), &error)
@@ -160,7 +159,7 @@ impl Closed {
             Flaw::Refused(error) => error,
             Flaw::Damaged(reason) => StoreError::Failed(format!("what was just written: {reason}")),
         })?;
-        let path = names::rows(&place.folder, draft.group, generation);
+        let path = files::rows(&place.folder, draft.group, generation);
         let renamed = place.disk.rename(&draft.path, &path);
         renamed.map_err(|error| place.failed("cannot be renamed", &path, &error))?;
         Ok(Open {

@@ -15,39 +15,51 @@
 //! Memory: about 40 bytes for each row of the groups that were written or loaded last (`index.rs`,
 //! `warm.rs`), and a hundred for any other group. What follows the last commit of a file was never
 //! acknowledged, and is cut.
+//!
+//! What the store knows of each group.
+//!
+//! The names of checkpoint files. All groups' files are in one folder, so that one listing at the
+//! start says what there is, and no write lists or makes a folder.
+//!
+//! | name                          | what it is                                                             |
+//! |-------------------------------|------------------------------------------------------------------------|
+//! | `<group>-<generation>.rows`   | a checkpoint: whole and durable before it got this name                |
+//! | `<group>-<id>.part`           | a file in the making. Left over from another life, it is nobody's      |
+//! | `<group>-<generation>.damaged`| a checkpoint that was put aside, because it is not what was written    |
 
 use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use self::index::Fingerprints;
 use bytes::Bytes;
 use parking_lot::Mutex;
 
-use self::durable::Begun;
-use self::groups::Groups;
-use self::index::Fingerprints;
 use super::{Checkpoint, PutAside, Store, StoreError};
 use crate::env::{Disk, Random};
 use crate::machine::Delta;
 use crate::types::GroupId;
 
+use draft::Draft;
+use warm::Warm;
+use write::Begun;
+
 mod aside;
 mod compact;
 pub(crate) mod digest;
 mod draft;
-mod durable;
-mod flaw;
 mod format;
-mod groups;
 mod index;
-mod names;
 mod read;
 mod records;
-mod stage;
 mod tail;
 mod warm;
 mod write;
+
+const ROWS: &str = "rows";
+const PART: &str = "part";
+const DAMAGED: &str = "damaged";
 
 /// Sizes.
 #[derive(Clone, Copy, Debug)]
@@ -157,14 +169,14 @@ impl Place {
         }
         let (mut groups, mut aside) = (Groups::default(), BTreeMap::<_, Vec<_>>::new());
         for path in self.disk.list(&self.folder)? {
-            match names::read(&path) {
-                Some(names::Name::Rows(group, generation)) => groups.add(group, generation),
-                Some(names::Name::Damaged(group, generation)) => {
+            match read(&path) {
+                Some(Name::Rows(group, generation)) => groups.add(group, generation),
+                Some(Name::Damaged(group, generation)) => {
                     groups.set_aside(group, generation);
                     let found = PutAside::found(group, generation, path);
                     aside.entry(group).or_default().push(found);
                 }
-                Some(names::Name::Part) => self.disk.remove_file(&path)?,
+                Some(Name::Part) => self.disk.remove_file(&path)?,
                 None => {}
             }
         }
@@ -251,5 +263,98 @@ impl Store for FileStore {
 
     fn aside(&self) -> Vec<PutAside> {
         self.aside.lock().values().flatten().cloned().collect()
+    }
+}
+
+/// One group.
+#[derive(Default)]
+struct Group {
+    /// Its files, in order. The last one counts. One before it is there until that one is proven.
+    generations: Vec<u64>,
+    /// The newest generation that was put aside; 0 if none was.
+    aside: u64,
+    /// A whole state that is put together. In a box, because few groups have one.
+    draft: Option<Box<Draft>>,
+}
+
+/// All groups.
+#[derive(Default)]
+struct Groups {
+    all: BTreeMap<GroupId, Group>,
+    warm: Warm,
+}
+
+impl Group {
+    /// The file that counts.
+    fn newest(&self) -> Option<u64> {
+        self.generations.last().copied()
+    }
+
+    /// A number that no file of the group has.
+    fn next_generation(&self) -> u64 {
+        self.newest().unwrap_or(0).max(self.aside) + 1
+    }
+}
+
+impl Groups {
+    fn of(&mut self, group: GroupId) -> &mut Group {
+        self.all.entry(group).or_default()
+    }
+
+    /// Forgets a group.
+    fn remove(&mut self, group: GroupId) {
+        self.all.remove(&group);
+        drop(self.warm.take(group));
+    }
+
+    /// There is a file of this generation.
+    fn add(&mut self, group: GroupId, generation: u64) {
+        let generations = &mut self.of(group).generations;
+        generations.push(generation);
+        generations.sort_unstable();
+    }
+
+    /// There is one of this generation that was put aside.
+    fn set_aside(&mut self, group: GroupId, generation: u64) {
+        let aside = &mut self.of(group).aside;
+        *aside = generation.max(*aside);
+    }
+
+    fn with_checkpoint(&self) -> Vec<GroupId> {
+        let with = self.all.iter().filter(|(_, group)| group.newest().is_some());
+        with.map(|(group, _)| *group).collect()
+    }
+}
+
+/// What a file is by its name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Name {
+    Rows(GroupId, u64),
+    Part,
+    Damaged(GroupId, u64),
+}
+
+fn rows(folder: &Path, group: GroupId, generation: u64) -> PathBuf {
+    folder.join(format!("{}-{generation}.{ROWS}", group.0))
+}
+
+fn part(folder: &Path, group: GroupId, id: u64) -> PathBuf {
+    folder.join(format!("{}-{id:016x}.{PART}", group.0))
+}
+
+fn damaged(folder: &Path, group: GroupId, generation: u64) -> PathBuf {
+    folder.join(format!("{}-{generation}.{DAMAGED}", group.0))
+}
+
+/// None if it is no file of checkpoints.
+fn read(path: &Path) -> Option<Name> {
+    let (group, rest) = path.file_name()?.to_str()?.split_once('-')?;
+    let (number, ending) = rest.split_once('.')?;
+    let group = GroupId(group.parse().ok()?);
+    match ending {
+        ROWS => Some(Name::Rows(group, number.parse().ok()?)),
+        DAMAGED => Some(Name::Damaged(group, number.parse().ok()?)),
+        PART => Some(Name::Part),
+        _ => None,
     }
 }

@@ -3,8 +3,8 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use super::flaw::Flaw;
 use super::format::{self, FileId, HEAD_BYTES, MARK, RECORD_HEAD_BYTES, Record};
+use super::read::Flaw;
 use crate::env::DiskFile;
 use crate::types::GroupId;
 

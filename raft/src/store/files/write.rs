@@ -1,18 +1,29 @@
 //! Reading and writing a group's checkpoint.
+//!
+//! Putting a whole state together in parts, in a file that has no name yet.
+//!
+//! Makes the writes of several groups durable together.
+//!
+//! All files go to the disk at the same time, and then each is synced. With a journal, the first
+//! sync commits it for all of them. New files get their names after that, and one sync of the
+//! folder serves them all.
+//!
+//! `syncfs` would be a single call. But it also waits for what other programs wrote to the file
+//! system, and before Linux 5.8 it reports no failed write.
+
+use std::collections::BTreeMap;
 
 use bytes::Bytes;
 
-use super::draft::{Draft, Open};
-use super::durable::Begun;
-use super::flaw::Flaw;
+use super::draft::{Closed, Draft, Open};
 use super::format::{Commit, Record};
-use super::groups::Groups;
 use super::index::Slot;
-use super::read::{Rows, Source};
-use super::{FileStore, Place, names};
+use super::read::{Flaw, Rows, Source};
+use super::tail::Tail;
+use super::{FileStore, Groups, Place};
 use crate::machine::{Delta, Row};
 use crate::store::blobs::files::unreadable;
-use crate::store::{Checkpoint, StoreError};
+use crate::store::{Checkpoint, StoreError, files};
 use crate::types::GroupId;
 
 impl FileStore {
@@ -40,7 +51,7 @@ impl FileStore {
         Ok(None)
     }
 
-    /// Hands a write to the operating system. `durable.rs` goes on with it.
+    /// Hands a write to the operating system. `write.rs` goes on with it.
     pub(super) fn begin(
         &self,
         group: GroupId,
@@ -134,6 +145,123 @@ impl FileStore {
         groups.warm.keep(group, open, self.place.options);
         self.remove_replaced_locked(groups, group)
     }
+
+    pub(super) fn add_to_draft(&self, group: GroupId, part: Delta) -> Result<(), StoreError> {
+        let place = &self.place;
+        self.change(|groups| {
+            let entry = groups.of(group);
+            let mut draft = match entry.draft.take() {
+                Some(draft) if !part.clear => draft,
+                None if !part.clear => return Err(StoreError::NotStaged(group)),
+                old => {
+                    if let Some(old) = old {
+                        old.abandon(place)?;
+                    }
+                    Box::new(Draft::begin(place, group)?)
+                }
+            };
+            let added = (|| {
+                for key in &part.deletes {
+                    draft.delete(place, key)?;
+                }
+                draft.put_all(place, part.puts)?;
+                // A lack of space is better known here, where the part can be asked for again, than
+                // when all is there.
+                draft.flush()
+            })();
+            match added {
+                Ok(()) => {
+                    entry.draft = Some(draft);
+                    Ok(())
+                }
+                Err(error) => Err(draft.given_up(place, error)),
+            }
+        })
+    }
+
+    pub(super) fn read_draft(&self, group: GroupId) -> Result<Vec<(Bytes, Bytes)>, StoreError> {
+        let place = &self.place;
+        self.change(|groups| {
+            let draft = &mut groups.of(group).draft;
+            let rows = draft.as_mut().ok_or(StoreError::NotStaged(group))?.rows(place);
+            match rows {
+                Ok(rows) => Ok(rows.into_iter().collect()),
+                Err(Flaw::Refused(error)) => Err(error),
+                Err(Flaw::Damaged(reason)) => {
+                    tracing::warn!(%group, reason, "a snapshot that is being received is damaged");
+                    draft.take().map_or(Ok(()), |draft| draft.abandon(place))?;
+                    Err(StoreError::NotStaged(group))
+                }
+            }
+        })
+    }
+
+    pub(super) fn finish_draft(&self, group: GroupId, header: &Bytes) -> Result<(), StoreError> {
+        self.change(|groups| {
+            let entry = groups.of(group);
+            let draft = entry.draft.take().ok_or(StoreError::NotStaged(group))?;
+            let open = draft.finish(&self.place, entry.next_generation(), header)?;
+            self.replaced(groups, group, open)
+        })
+    }
+
+    /// Makes writes durable, and lets them count. Returns the errors of those that failed.
+    pub(super) fn finish(&self, mut begun: Vec<(GroupId, Begun)>) -> BTreeMap<GroupId, StoreError> {
+        if begun.len() > 1 {
+            begun.iter_mut().for_each(|(_, write)| write.tail().begin_sync());
+        }
+        let synced = self.change(|_| begun.iter_mut().try_for_each(|(_, one)| one.tail().sync()));
+        if let Err(error) = synced {
+            return begun.iter().map(|(group, _)| (*group, error.clone())).collect();
+        }
+        let (mut failed, mut renamed) = (BTreeMap::new(), Vec::new());
+        for (group, write) in begun {
+            let count = |groups: &mut Groups| match write {
+                Begun::Delta(open) => self.keep_or_rewrite(groups, group, open),
+                Begun::Whole(closed) => {
+                    renamed.push((group, closed.rename(&self.place)?));
+                    Ok(())
+                }
+            };
+            let done = StoreError::guard(|| self.change(count));
+            failed.extend(done.err().map(|error| (group, error)));
+        }
+        if renamed.is_empty() {
+            return failed;
+        }
+        let named = self.change(|_| self.place.sync());
+        for (group, open) in renamed {
+            let replace = |()| self.change(|groups| self.replaced(groups, group, open));
+            failed.extend(named.clone().and_then(replace).err().map(|error| (group, error)));
+        }
+        failed
+    }
+
+    /// A delta is durable. Its file is written anew if it is mostly dead.
+    fn keep_or_rewrite(
+        &self,
+        groups: &mut Groups,
+        group: GroupId,
+        open: Open,
+    ) -> Result<(), StoreError> {
+        let place = &self.place;
+        if open.is_mostly_dead(place) {
+            match place.rewrite(group, &open, groups.of(group).next_generation()) {
+                Ok(next) => {
+                    let generation = open.commit.generation;
+                    tracing::debug!(%group, generation, "a checkpoint file was written anew");
+                    return self.replaced(groups, group, next);
+                }
+                // The next delta tries again.
+                Err(StoreError::Full(reason)) => {
+                    tracing::debug!(%group, reason, "a checkpoint file cannot be written anew yet");
+                }
+                Err(error) => return Err(error),
+            }
+        }
+        groups.warm.keep(group, open, place.options);
+        Ok(())
+    }
 }
 
 impl Open {
@@ -155,7 +283,7 @@ impl Open {
 impl Place {
     /// Reads a file of a group, and its rows if they are wanted.
     fn read(&self, group: GroupId, generation: u64, rows: Option<&mut Rows>) -> Result<Open, Flaw> {
-        let path = names::rows(&self.folder, group, generation);
+        let path = files::rows(&self.folder, group, generation);
         let file = self.disk.open(&path, false);
         let source = Source {
             file: file.map_err(|error| Flaw::reading(&error, &path))?,
@@ -177,5 +305,22 @@ impl Place {
             commit: found.commit,
             is_torn: found.is_torn,
         })
+    }
+}
+
+/// A write that the operating system has, with its commit record.
+pub(super) enum Begun {
+    /// Appended to the file that counts.
+    Delta(Open),
+    /// In a new file.
+    Whole(Closed),
+}
+
+impl Begun {
+    fn tail(&mut self) -> &mut Tail {
+        match self {
+            Begun::Delta(open) => &mut open.tail,
+            Begun::Whole(closed) => closed.tail(),
+        }
     }
 }

@@ -37,7 +37,7 @@ impl Model {
     }
 
     /// What a receive takes from a standard queue, one after the other: see `queue/fair.rs` and
-    /// `queue/tenants.rs`.
+    /// `queue/fair.rs`.
     fn fairest(&self, max: usize) -> Vec<u64> {
         let mut left: Vec<&Item> = self.items.iter().filter(|item| !item.is_out).collect();
         let held = self.items.iter().filter(|item| item.received && item.is_out);

@@ -3,12 +3,21 @@
 //!
 //! While it syncs, operations gather for the next batch: that is the whole of group commit.
 //! A failure ends the log; nothing is tried twice.
+//!
+//! Puts operations into a batch, and writes it.
+//!
+//! Notes what became durable, and tells those who waited.
+//!
+//! How the log ends: closed, or with a failure. Nobody waits for ever.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
 use raft_env::Waker;
+use raft_types::GroupId;
+use raft_types::planted::{Bug, planted};
+use tokio::time::Instant;
 
 use super::entries::Location;
 use super::error::WalError;
@@ -18,15 +27,15 @@ use super::live::Live;
 use super::segment::Segment;
 use super::shared::{Op, Shared};
 use super::window::CacheWindow;
+use crate::format::{BATCH_ALIGNMENT, BatchHeader, RecordKind, encode_record};
+use crate::group_index::GroupIndex;
+use crate::shared::Action;
+use crate::stats::BatchStats;
 
-mod batch;
-mod end;
 mod page_cache;
-mod publish;
 mod segments;
 mod zeros;
 
-pub(super) use batch::aligned;
 use page_cache::Uncached;
 use zeros::Zeros;
 
@@ -169,5 +178,212 @@ impl Writer {
             self.uncached.advance(self.live.active(), self.tail.position);
         }
         Ok(has_written)
+    }
+
+    /// Encodes the operation. Returns what it weighs in the queue.
+    pub(crate) fn take(&mut self, op: Op) -> Result<usize, WalError> {
+        let bytes = op.bytes();
+        self.in_flight.push(op);
+        self.place_last()?;
+        Ok(bytes)
+    }
+
+    /// Encodes the operation that was taken last.
+    fn place_last(&mut self) -> Result<(), WalError> {
+        let Some(op) = self.in_flight.pop() else {
+            return Ok(());
+        };
+        let group = op.group.id;
+        let result = match &op.action {
+            Action::Append { first, bodies } => (*first..)
+                .zip(bodies)
+                .try_for_each(|(index, body)| self.place(RecordKind::Entry, group, index, body)),
+            Action::Mark {
+                kind, index, body, ..
+            } => self.place(*kind, group, *index, body),
+            Action::Truncate { end, .. } => self.place(RecordKind::Truncate, group, *end, &[]),
+            Action::Forget { .. } => self.place(RecordKind::Forget, group, 0, &[]),
+            Action::Seal | Action::Close => {
+                self.seal_asked = true;
+                Ok(())
+            }
+        };
+        self.in_flight.push(op);
+        result
+    }
+
+    /// Adds a record to the batch; goes on to the next segment if this one cannot hold it.
+    fn place(
+        &mut self,
+        kind: RecordKind,
+        group: GroupId,
+        index: u64,
+        body: &[u8],
+    ) -> Result<(), WalError> {
+        let needed = RECORD_HEADER_BYTES + body.len();
+        let batch_bytes = |buffer: &Vec<u8>| aligned(buffer.len() + needed) as u64;
+        while self.tail.position + batch_bytes(&self.buffer) > self.live.active().capacity {
+            self.flush()?;
+            self.rotate()?;
+        }
+        let segment = self.live.active();
+        let offset = self.tail.position + self.buffer.len() as u64;
+        self.placed.push(Location {
+            segment: segment.sequence,
+            offset: u32::try_from(offset).expect("segments are smaller than 4 GiB"),
+            body_bytes: body.len() as u32,
+        });
+        encode_record(&mut self.buffer, segment.salt, kind, group.0, index, body);
+        self.records += 1;
+        Ok(())
+    }
+
+    /// Writes the batch and makes it durable.
+    pub(crate) fn flush(&mut self) -> Result<(), WalError> {
+        if self.records == 0 {
+            return Ok(());
+        }
+        let segment = self.live.active();
+        let header = BatchHeader {
+            number: self.tail.next_batch,
+            body_bytes: (self.buffer.len() - BATCH_HEADER_BYTES) as u32,
+            records: self.records,
+        };
+        self.buffer[..BATCH_HEADER_BYTES].copy_from_slice(&header.encode(segment.salt));
+        self.buffer.resize(aligned(self.buffer.len()), 0);
+        let started = Instant::now();
+        let end = self.tail.position + self.buffer.len() as u64;
+        let padded = page_cache::padded_end(segment, end);
+        self.buffer.resize((padded - self.tail.position) as usize, 0);
+        self.zeros.write_after(segment, self.tail.position..end, padded)?;
+        if planted(Bug::VoteUnsynced) && self.in_flight.iter().all(is_vote) {
+            segment.write_unsynced(&self.buffer, self.tail.position)?;
+        } else {
+            segment.write(&self.buffer, self.tail.position)?;
+        }
+        let stats = BatchStats {
+            records: u64::from(self.records),
+            bytes: end - self.tail.position,
+            took: started.elapsed(),
+        };
+        self.shared.counters.count(stats);
+        if let Some(observer) = &self.shared.options.observer {
+            observer(stats);
+        }
+        self.tail.position = end;
+        self.tail.next_batch += 1;
+        self.buffer.truncate(BATCH_HEADER_BYTES);
+        self.records = 0;
+        Ok(())
+    }
+
+    /// Notes what became durable and calls who waited. Returns how many records it was.
+    fn publish(&mut self, op: Op, placed: &[Location]) -> usize {
+        let group = op.group.id;
+        let records = match op.action {
+            Action::Append { first, bodies } => {
+                self.publish_entries(&op.group, first, &placed[..bodies.len()]);
+                bodies.len()
+            }
+            Action::Mark {
+                kind,
+                index,
+                body,
+                dead,
+            } => {
+                self.live.set_mark(group, kind, index, body, placed[0].segment);
+                self.live.remove_entries(&dead);
+                1
+            }
+            Action::Truncate { dead, .. } => {
+                op.group.state.lock().entries.cut_reached();
+                self.live.remove_entries(&dead);
+                1
+            }
+            Action::Forget { dead } => {
+                self.live.remove_entries(&dead);
+                self.live.forget(group);
+                1
+            }
+            Action::Seal => 0,
+            Action::Close => {
+                self.close();
+                0
+            }
+        };
+        let settled = op.group.state.lock().hints.settle();
+        if let Some(hint) = settled {
+            self.live.hint_committed(group, hint);
+        }
+        if let Some(done) = op.done {
+            done(Ok(()));
+        }
+        records
+    }
+
+    fn publish_entries(&mut self, group: &Arc<GroupIndex>, first: u64, placed: &[Location]) {
+        let live = &mut self.live;
+        let mut state = group.state.lock();
+        state
+            .entries
+            .publish(first, placed, |segment| live.add_entry(segment));
+        state.entries.evict_to(self.shared.options.group_cache_bytes);
+        drop(state);
+        let bytes = placed.iter().map(|at| at.body_bytes as usize).sum();
+        let last = (first + placed.len() as u64).saturating_sub(1);
+        self.window.push(group, last, bytes);
+    }
+
+    fn close(&mut self) {
+        self.folder = None;
+        self.refuse(&WalError::Closed);
+    }
+
+    fn fail(&mut self, error: WalError) {
+        tracing::error!(%error, "the write-ahead log has failed and takes nothing more");
+        let reason = error.to_string();
+        self.folder = None;
+        self.refuse(&WalError::Failed(reason.into()));
+    }
+
+    /// Ends the log and tells everybody who still waits, in order.
+    fn refuse(&mut self, reason: &WalError) {
+        let queued = self.shared.end(reason.clone());
+        let mut bytes = 0;
+        for op in self
+            .in_flight
+            .drain(..)
+            .chain(self.waiting.drain(..))
+            .chain(queued)
+        {
+            bytes += op.bytes();
+            if let Some(done) = op.done {
+                done(Err(reason.clone()));
+            }
+        }
+        self.shared.release(bytes);
+    }
+}
+
+fn is_vote(op: &Op) -> bool {
+    matches!(
+        op.action,
+        Action::Mark {
+            kind: RecordKind::Vote,
+            ..
+        }
+    )
+}
+
+pub(crate) fn aligned(bytes: usize) -> usize {
+    bytes.next_multiple_of(BATCH_ALIGNMENT)
+}
+
+impl Drop for Writer {
+    /// The last handle is gone, or the thread is dying: nobody may wait for ever.
+    fn drop(&mut self) {
+        if self.folder.is_some() {
+            self.refuse(&WalError::Failed("its writer has stopped".into()));
+        }
     }
 }

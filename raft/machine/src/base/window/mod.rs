@@ -7,6 +7,12 @@
 //!
 //! What goes, and when, follows from the entries and the limits alone, so that it is the same on
 //! every replica. Only how many went before their time is not part of the state.
+//!
+//! Gathers a window's rows while a machine is loaded.
+//!
+//! A window as rows.
+
+use std::ops::Range;
 
 use bytes::Bytes;
 use raft_types::Millis;
@@ -14,13 +20,10 @@ use raft_types::Millis;
 use super::index::Index;
 use super::ring::Ring;
 use super::row::{LoadError, Row, numbered_key};
+use crate::base::ring::Shared;
+use crate::base::row::{Delta, Later, number_in_key};
 
 pub(crate) use super::index::Key;
-
-mod load;
-mod rows;
-
-pub(crate) use load::WindowLoader;
 
 /// About what an entry costs beside what its answer has on the heap: its place in the ring, and
 /// that of its key in the index, each with the room that they leave (`examples/window_memory.rs`).
@@ -199,6 +202,58 @@ impl<T: Remember> Window<T> {
             self.push(Entry { at: now, ..entry });
         }
     }
+
+    /// A row for each entry.
+    pub(crate) fn rows(&self, rows: &mut Vec<Row>) {
+        rows.extend(self.ring.numbers().map(|number| self.row(number)));
+    }
+
+    /// The number after the entries that the last cut held.
+    pub(crate) fn saved_end(&self) -> u64 {
+        self.ring.saved_end()
+    }
+
+    /// Rows of the entries with numbers in a range.
+    pub(crate) fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
+        let there = self.ring.numbers();
+        let numbers = numbers.start.max(there.start)..numbers.end.min(there.end);
+        numbers.map(|number| (number, self.row(number)))
+    }
+
+    /// How many entries are new since the last cut.
+    pub(crate) fn new_entries(&self) -> usize {
+        self.ring.new_entries()
+    }
+
+    /// Adds what changed since the last call.
+    pub(crate) fn take_delta(&mut self, delta: &mut Delta) {
+        self.take_some(usize::MAX, delta);
+    }
+
+    /// The same, with so many new entries at most. The others come with later calls.
+    pub(crate) fn take_some(&mut self, max: usize, delta: &mut Delta) {
+        let changes = self.ring.take_some(max);
+        delta.puts.extend(changes.new.map(|number| self.row(number)));
+        let table = self.limits.table;
+        delta
+            .deletes
+            .extend(changes.gone.map(|number| numbered_key(table, number)));
+    }
+
+    /// Takes the entries as a cut of all rows: what changed until now is part of them. They become
+    /// rows where that may take long.
+    pub(crate) fn take_whole(&mut self) -> Later {
+        let (table, shared) = (self.limits.table, self.ring.take_whole());
+        Later::new(move || rows_of(table, &shared))
+    }
+
+    fn row(&self, number: u64) -> Row {
+        let entry = self
+            .ring
+            .get(number)
+            .expect("the ring named this number as its own");
+        entry.row(self.limits.table, number)
+    }
 }
 
 impl<T: Remember> Entry<T> {
@@ -218,3 +273,53 @@ impl<T: Remember> Entry<T> {
 
 #[cfg(test)]
 mod tests;
+
+/// Gathers a window's rows while a machine is loaded.
+pub(crate) struct WindowLoader<T> {
+    limits: Limits,
+    entries: Vec<(u64, Entry<T>)>,
+}
+
+impl<T: Remember> WindowLoader<T> {
+    pub(crate) fn new(limits: Limits) -> WindowLoader<T> {
+        WindowLoader {
+            limits,
+            entries: Vec::new(),
+        }
+    }
+
+    /// Takes one row of the window's table.
+    pub(crate) fn add(&mut self, key: &[u8], value: Bytes) -> Result<(), LoadError> {
+        let record = <EntryRecord as prost::Message>::decode(value)
+            .map_err(|error| LoadError::undecodable(self.limits.table, error))?;
+        let entry = Entry {
+            key: Key::try_from(record.key.as_ref())
+                .map_err(|_| LoadError::Damaged(format!("a key of {} bytes", record.key.len())))?,
+            at: Millis(record.at_ms),
+            what: T::from_bytes(&record.what)?,
+        };
+        self.entries.push((number_in_key(key)?, entry));
+        Ok(())
+    }
+
+    /// The window; `end` is what [`Window::end`] was.
+    pub(crate) fn finish(self, end: u64) -> Result<Window<T>, LoadError> {
+        let ring = Ring::load(self.entries, end)?;
+        let mut window = Window {
+            ring,
+            ..Window::new(self.limits)
+        };
+        for number in window.ring.numbers() {
+            if let Some(entry) = window.ring.get(number) {
+                window.bytes += entry.bytes();
+                window.numbers.insert(entry.key, number);
+            }
+        }
+        Ok(window)
+    }
+}
+
+fn rows_of<T: Remember>(table: u8, entries: &Shared<Entry<T>>) -> Vec<Row> {
+    let rows = entries.iter().map(|(number, entry)| entry.row(table, number));
+    rows.collect()
+}

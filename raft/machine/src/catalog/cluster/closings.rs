@@ -18,10 +18,16 @@
 //! - The group has other members than the catalog believes: while it moves, every node that may be
 //!   a member counts as open, and the smallest number of members that it may have decides.
 //! - Nodes are lost for good: then they are taken out of the cluster, which counts as their report.
+//!
+//! CloseReplicas: a node has closed its replicas of deleted groups, and never opens them again.
 
 use std::collections::BTreeMap;
 
-use crate::command::catalog::{GroupRecord, ResourceKey};
+use super::Cluster;
+use crate::catalog::Answer;
+use crate::command::catalog::{CatalogAnswer, Done, GroupRecord, ResourceKey};
+use crate::command::cluster::CloseReplicas;
+use crate::scan::RowName;
 
 /// A deleted group that may still get commands done. As a row of the catalog, too.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
@@ -131,5 +137,33 @@ impl Closings {
     /// The groups from `first` on, in order.
     pub(in crate::catalog) fn groups_from(&self, first: u64) -> impl Iterator<Item = u64> {
         self.by_group.range(first..).map(|(group, _)| *group)
+    }
+}
+
+impl Cluster {
+    pub(in crate::catalog) fn close_replicas(&mut self, command: CloseReplicas) -> Answer {
+        for group in command.groups {
+            self.close_replica(group, command.node_id);
+        }
+        Ok(CatalogAnswer::Done(Done {}))
+    }
+
+    /// The same for a node that was taken out of the cluster: it takes part in nothing any more.
+    pub(in crate::catalog) fn close_all_replicas(&mut self, node: u64) {
+        let groups: Vec<u64> = self.closings.of_node(node).collect();
+        for group in groups {
+            self.close_replica(group, node);
+        }
+    }
+
+    fn close_replica(&mut self, group: u64, node: u64) {
+        if self.closings.close(group, node) {
+            self.changes.touch(RowName::Closing(group));
+        }
+    }
+
+    /// See [`Catalog::holds_names`](crate::catalog::Catalog::holds_names).
+    pub(in crate::catalog) fn holds_names(&self) -> bool {
+        self.level.is_set()
     }
 }

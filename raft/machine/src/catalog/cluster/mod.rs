@@ -12,19 +12,11 @@ use crate::command::cluster::NodeStanding;
 use crate::level::Level;
 use crate::scan::RowName;
 
-mod admit_node;
-mod close_replicas;
 mod closings;
-mod drain_node;
-mod enter_epoch;
 mod groups;
-mod move_group;
 mod placement;
-mod raise_level;
 mod recover_group;
 mod register_node;
-mod remove_node;
-mod settle_group;
 
 use closings::Closings;
 use placement::Loads;

@@ -9,11 +9,32 @@
 //! A group that was never used has no replica on any node. After the catalog was recovered nobody
 //! may found it, because a forgotten move could have left its data elsewhere. Such a group can be
 //! told to begin empty.
+//!
+//! EnterEpoch: the catalog goes on after it lost its majority for good. It may have forgotten its
+//! last changes.
+//!
+//! - Numbers that it forgot must not be given again: a node may have replicas of a forgotten group
+//!   on its disk, and partitions know the versions of forgotten settings. Numbers of a new epoch
+//!   begin above all of the old one. Groups with a lower number that it does not know count as
+//!   deleted, so that their replicas go.
+//! - Groups may have moved since. So none counts as settled: any node may have a replica, and keeps
+//!   it until the group's leader has brought its members to those that the record wants, and
+//!   reports that. Nobody counts as born with a group either: who has nothing of it joins.
 
 use super::{Cluster, placement};
 use crate::catalog::{Answer, refusal};
 use crate::command::catalog::{CatalogAnswer, Done, RefusalReason};
-use crate::command::cluster::RecoverGroup;
+use crate::command::cluster::{EnterEpoch, RecoverGroup};
+use crate::level::Level;
+
+/// Numbers of an epoch begin here, times the epoch.
+const NUMBERS: u64 = 1 << 32;
+/// What an epoch adds to group ids from level 9 on. A topic's id must fit in 35 bits
+/// ([`origin_of_subscription`](crate::command::queue::origin_of_subscription)), which [`NUMBERS`]
+/// exceeds in the eighth epoch. This step leaves room for more than 400.
+const GROUPS_STEP: u64 = 1 << 26;
+/// There are no more: numbers must not run out.
+const EPOCHS_MAX: u64 = 1 << 31;
 
 impl Cluster {
     pub(in crate::catalog) fn recover_group(&mut self, command: RecoverGroup) -> Answer {
@@ -45,5 +66,35 @@ impl Cluster {
         self.group_changed(id);
         self.next_version();
         Ok(CatalogAnswer::Done(Done {}))
+    }
+
+    pub(in crate::catalog) fn enter_epoch(&mut self, command: EnterEpoch) -> Answer {
+        if command.epoch > self.epoch && command.epoch < EPOCHS_MAX {
+            let (first, epochs) = (NUMBERS * command.epoch, command.epoch - self.epoch);
+            self.epoch = command.epoch;
+            self.next_group = match self.level >= Level::NINE {
+                true => self.next_group.max(NUMBERS - GROUPS_STEP) + epochs * GROUPS_STEP,
+                false => self.next_group.max(first),
+            };
+            self.changes.version = self.changes.version.max(first);
+            self.unsettle_all();
+            self.next_version();
+        }
+        Ok(CatalogAnswer::Done(Done {}))
+    }
+
+    fn unsettle_all(&mut self) {
+        let nodes: Vec<u64> = self.nodes.keys().copied().collect();
+        let groups: Vec<u64> = self.groups.keys().copied().collect();
+        for id in groups {
+            if let Some(group) = self.groups.get_mut(&id) {
+                group.joined.extend(group.founders.iter().chain(&group.members));
+                group.joined = placement::in_order(&group.joined);
+                group.members.extend(&nodes);
+                group.members = placement::in_order(&group.members);
+                group.version += 1;
+                self.group_changed(id);
+            }
+        }
     }
 }

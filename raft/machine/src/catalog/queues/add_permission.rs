@@ -1,5 +1,7 @@
 //! AddPermission: a statement more in a queue's policy. The catalog edits the document itself: of
 //! two permissions that are added at once neither replaces the other's policy.
+//!
+//! RemovePermission: a statement less in a queue's policy. With the last one the policy goes.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +13,9 @@ use crate::base::arn_partition;
 use crate::catalog::cluster::Cluster;
 use crate::catalog::resources::Resources;
 use crate::catalog::{Answer, refusal};
-use crate::command::catalog::{AddPermission, CatalogAnswer, Done, RefusalReason};
+use crate::command::catalog::{
+    AddPermission, CatalogAnswer, Done, RefusalReason, RemovePermission,
+};
 
 /// The attribute that the document is.
 pub(super) const POLICY: &str = "Policy";
@@ -50,6 +54,31 @@ impl Resources {
             return Err(refusal(RefusalReason::PolicyTooLong, text.len().to_string()));
         }
         self.change_attributes(cluster, now, &key, BTreeMap::from([(POLICY.to_owned(), text)]));
+        Ok(CatalogAnswer::Done(Done {}))
+    }
+
+    pub(in crate::catalog) fn remove_permission(
+        &mut self,
+        cluster: &mut Cluster,
+        now: Millis,
+        command: RemovePermission,
+    ) -> Answer {
+        let key = command.key.unwrap_or_default();
+        let present = self.existing(&key)?.attributes.get(POLICY);
+        let Some(present) = present else {
+            return Err(refusal(RefusalReason::NoPolicy, command.label));
+        };
+        let policy = Editor::parse(present);
+        let Some(mut policy) = policy.filter(|policy| policy.has(&command.label)) else {
+            return Err(refusal(RefusalReason::NoSuchLabel, command.label));
+        };
+        policy.remove(&command.label);
+        // An empty value removes the attribute.
+        let json = match policy.statement_count() {
+            0 => String::new(),
+            _ => policy.into_json(),
+        };
+        self.change_attributes(cluster, now, &key, BTreeMap::from([(POLICY.to_owned(), json)]));
         Ok(CatalogAnswer::Done(Done {}))
     }
 }

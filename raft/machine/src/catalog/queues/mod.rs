@@ -8,13 +8,9 @@ use crate::scan::RowName;
 
 mod add_permission;
 pub mod arn;
-mod cancel_move_task;
 mod dead_letters;
 mod move_tasks;
 mod redrive;
-mod remove_permission;
-mod report_move_task;
-mod start_move_task;
 
 use dead_letters::DeadLetterSources;
 use move_tasks::MoveTasks;

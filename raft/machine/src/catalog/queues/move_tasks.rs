@@ -1,12 +1,27 @@
 //! Which move tasks there are, by source. A source's ended tasks are kept for those who ask what
 //! became of them: the last ten, as many as SQS tells of.
+//!
+//! StartMoveTask: begins to move the messages of a queue for dead letters.
+//!
+//! CancelMoveTask: has a move task end early.
+//!
+//! ReportMoveTask: notes how far a partition has got. Reports may come late, twice, and from a
+//! leader of yesterday: what a partition has moved never gets less, and what has ended stays so.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use raft_types::{GroupId, Millis};
+
+use super::arn;
+use super::redrive::are_same_type;
+use crate::Wake;
 use crate::catalog::cluster::Cluster;
 use crate::catalog::resources::Resources;
-use crate::command::catalog::ResourceKey;
-use crate::command::move_tasks::{MoveStatus, MoveTask};
+use crate::catalog::{Answer, refusal};
+use crate::command::catalog::{CatalogAnswer, Done, RefusalReason, ResourceKey};
+use crate::command::move_tasks::{
+    CancelMoveTask, MovePart, MoveStatus, MoveTask, ReportMoveTask, StartMoveTask,
+};
 use crate::scan::RowName;
 
 /// Tasks of a source that are kept.
@@ -75,7 +90,7 @@ impl MoveTasks {
 
 impl Resources {
     /// Changes a task, and ends it once all its partitions have ended their parts.
-    pub(super) fn change_move_task(
+    fn change_move_task(
         &mut self,
         cluster: &mut Cluster,
         number: u64,
@@ -95,5 +110,129 @@ impl Resources {
         }
         cluster.changes.touch(RowName::MoveTask(number));
         cluster.next_version();
+    }
+
+    pub(in crate::catalog) fn start_move_task(
+        &mut self,
+        cluster: &mut Cluster,
+        now: Millis,
+        command: StartMoveTask,
+    ) -> Answer {
+        let source = command.source.clone().unwrap_or_default();
+        let groups = self.existing(&source)?.partitions.clone();
+        if let Some(reason) = self.move_objection(&source, &command) {
+            let subject = command.destination.as_ref().unwrap_or(&source);
+            return Err(refusal(reason, arn::of_queue_at(cluster.level, subject)));
+        }
+        let woken = groups.iter().map(|group| Wake::MoveTask(GroupId(*group)));
+        cluster.changes.wakes.extend(woken);
+        let parts = groups.into_iter().map(|group| MovePart {
+            group,
+            ..MovePart::default()
+        });
+        let task = MoveTask {
+            number: cluster.next_version(),
+            id: command.id,
+            source: Some(source),
+            destination: command.destination,
+            rate_max: command.rate_max,
+            started_ms: now.0,
+            status: MoveStatus::Running.into(),
+            parts: parts.collect(),
+            failure: String::new(),
+        };
+        cluster.changes.touch(RowName::MoveTask(task.number));
+        if let Some(gone) = self.queues.move_tasks.add(task.clone()) {
+            cluster.changes.touch(RowName::MoveTask(gone));
+        }
+        Ok(CatalogAnswer::MoveTask(Box::new(task)))
+    }
+
+    fn move_objection(
+        &self,
+        source: &ResourceKey,
+        command: &StartMoveTask,
+    ) -> Option<RefusalReason> {
+        if self.queues.dead_letter_sources.of(source, None).next().is_none() {
+            return Some(RefusalReason::NotForDeadLetters);
+        }
+        if let Some(destination) = &command.destination {
+            if destination == source {
+                return Some(RefusalReason::MoveToItself);
+            }
+            if !self.records.contains_key(destination) {
+                return Some(RefusalReason::NoMoveDestination);
+            }
+            if !are_same_type(destination, source) {
+                return Some(RefusalReason::MoveDestinationOfOtherType);
+            }
+        }
+        if self.queues.move_tasks.of(source).any(MoveTask::is_active) {
+            return Some(RefusalReason::MoveTaskRuns);
+        }
+        let of_account = |task: &&MoveTask| {
+            let source_of = task.source.as_ref();
+            source_of.is_some_and(|other| other.account == source.account)
+        };
+        let active = self.queues.move_tasks.active().filter(of_account).count();
+        (active >= command.tasks_max as usize).then_some(RefusalReason::TooManyMoveTasks)
+    }
+
+    pub(in crate::catalog) fn cancel_move_task(
+        &mut self,
+        cluster: &mut Cluster,
+        command: &CancelMoveTask,
+    ) -> Answer {
+        let source = command.source.clone().unwrap_or_default();
+        self.existing(&source)?;
+        let task = self
+            .queues
+            .move_tasks
+            .of(&source)
+            .find(|task| task.id == command.id);
+        let Some(task) = task else {
+            return Err(refusal(
+                RefusalReason::NoSuchMoveTask,
+                arn::of_queue_at(cluster.level, &source),
+            ));
+        };
+        if task.status() != MoveStatus::Running {
+            return Err(refusal(
+                RefusalReason::MoveTaskRunsNot,
+                arn::of_queue_at(cluster.level, &source),
+            ));
+        }
+        let mut task = task.clone();
+        self.change_move_task(cluster, task.number, |task| {
+            task.set_status(MoveStatus::Cancelling)
+        });
+        task.set_status(MoveStatus::Cancelling);
+        Ok(CatalogAnswer::MoveTask(Box::new(task)))
+    }
+
+    pub(in crate::catalog) fn report_move_task(
+        &mut self,
+        cluster: &mut Cluster,
+        command: ReportMoveTask,
+    ) -> Answer {
+        let report = command.part.unwrap_or_default();
+        let concerned = self.queues.move_tasks.get(command.number).filter(|task| {
+            let mut parts = task.parts.iter();
+            task.is_active() && parts.any(|part| part.group == report.group && !part.ended)
+        });
+        if concerned.is_some() {
+            self.change_move_task(cluster, command.number, |task| {
+                if task.failure.is_empty() {
+                    task.failure = command.failure;
+                }
+                let parts = task.parts.iter_mut();
+                for part in parts.filter(|part| part.group == report.group) {
+                    part.to_move = report.to_move.or(part.to_move);
+                    part.moved = part.moved.max(report.moved);
+                    part.ended = report.ended;
+                }
+            });
+        }
+        Ok(CatalogAnswer::Done(Done {}))
     }
 }

@@ -5,25 +5,20 @@ use super::cluster::Cluster;
 use super::deliveries::Deliveries;
 use super::queues::Queues;
 use super::refusal;
-use super::signers::Signers;
 use crate::command::catalog::{CatalogRefusal, RefusalReason, ResourceKey, ResourceRecord};
 use crate::scan::RowName;
+use bounds::Totals;
+use rules::Signers;
+use tombstones::Tombstones;
 
-mod add_partitions;
 mod bounds;
 mod create;
-mod delete;
 mod rules;
 mod set_attributes;
-mod set_stream;
-mod tag;
 mod tombstones;
-mod untag;
 
-pub use add_partitions::GROWTH_SPAN;
-use bounds::Totals;
 pub(super) use rules::{Attributes, Records, Rules};
-use tombstones::Tombstones;
+pub use set_attributes::GROWTH_SPAN;
 
 /// All resources.
 #[derive(Default)]

@@ -1,4 +1,6 @@
 //! What a type of resource has of its own.
+//!
+//! Keys with which nodes sign: a record in the catalog, which every node has, and nothing more.
 
 use std::collections::BTreeMap;
 
@@ -83,3 +85,13 @@ impl Resources {
 
 /// For types without rules of their own.
 impl Rules for () {}
+
+/// The rules for signers.
+#[derive(Default)]
+pub(super) struct Signers;
+
+impl Rules for Signers {
+    fn has_groups(&self) -> bool {
+        false
+    }
+}

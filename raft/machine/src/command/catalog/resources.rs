@@ -1,4 +1,8 @@
 //! Commands that make resources, and change their attributes and partitions.
+//!
+//! Commands about the policy of a queue.
+//!
+//! Commands about the tags of a resource.
 
 use std::collections::BTreeMap;
 
@@ -73,4 +77,63 @@ pub struct AddPartitions {
     /// As in [`CreateResource`].
     #[prost(uint64, repeated, tag = "5")]
     pub candidates: Vec<u64>,
+}
+
+/// Adds a statement to a queue's policy. Replies `Done` or a refusal.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct AddPermission {
+    /// The queue.
+    #[prost(message, optional, tag = "1")]
+    pub key: Option<ResourceKey>,
+    /// What the statement is called; no other one of the policy may be called so.
+    #[prost(string, tag = "2")]
+    pub label: String,
+    /// Who may, 12 digits each.
+    #[prost(string, repeated, tag = "3")]
+    pub accounts: Vec<String>,
+    /// What they may do: names of operations, or `*`.
+    #[prost(string, repeated, tag = "4")]
+    pub actions: Vec<String>,
+    /// How many statements the policy may have then.
+    #[prost(uint32, tag = "5")]
+    pub statements_max: u32,
+    /// How long it may be then.
+    #[prost(uint32, tag = "6")]
+    pub policy_bytes_max: u32,
+}
+
+/// Removes a statement of a queue's policy. Replies `Done` or a refusal.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct RemovePermission {
+    /// The queue.
+    #[prost(message, optional, tag = "1")]
+    pub key: Option<ResourceKey>,
+    /// What the statement is called.
+    #[prost(string, tag = "2")]
+    pub label: String,
+}
+
+/// Gives tags, or new values to tags that are there. Replies `Done` or a refusal.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct TagResource {
+    /// The resource.
+    #[prost(message, optional, tag = "1")]
+    pub key: Option<ResourceKey>,
+    /// Tags by key.
+    #[prost(btree_map = "string, string", tag = "2")]
+    pub tags: BTreeMap<String, String>,
+    /// How many tags the resource may have then.
+    #[prost(uint32, tag = "3")]
+    pub tags_max: u32,
+}
+
+/// Takes tags away. Replies `Done`, whether there were such tags or not, or a refusal.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct UntagResource {
+    /// The resource.
+    #[prost(message, optional, tag = "1")]
+    pub key: Option<ResourceKey>,
+    /// The tags' keys.
+    #[prost(string, repeated, tag = "2")]
+    pub tag_keys: Vec<String>,
 }

@@ -1,22 +1,23 @@
 //! Commands and replies of a queue partition.
+//!
+//! What a queue partition answers.
+//!
+//! Commands about a partition as a whole.
 
 use bytes::Bytes;
 
-mod claim;
 mod moves;
 mod receive;
-mod received;
-mod reply;
 mod send;
-mod upkeep;
 
-pub use claim::{Claim, ClaimEntry, Claimed, Holder};
 pub use moves::{Accept, Acknowledge, Incoming, Move, Moved, origin_of_subscription};
-pub use receive::{Delivered, Receive, Received};
-pub use received::{ChangeVisibility, Delete, Receipt, VisibilityEntry};
-pub use reply::{Outcome, Outcomes, QueueAnswer, QueueReply};
-pub use send::{Attributes, Fence, MessageAttribute, Send, SendEntry, Sent, SentEntry};
-pub use upkeep::{Configure, Expire, Purge};
+pub use receive::{
+    ChangeVisibility, Delete, Delivered, Receipt, Receive, Received, VisibilityEntry,
+};
+pub use send::{
+    Attributes, Claim, ClaimEntry, Claimed, Fence, Holder, MessageAttribute, Send, SendEntry, Sent,
+    SentEntry,
+};
 
 pub use super::set_level::SetLevel;
 
@@ -77,4 +78,110 @@ pub enum QueueOp {
     /// gets no other command.
     #[prost(message, tag = "50")]
     Expire(Expire),
+}
+
+/// What a command answered.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct QueueReply {
+    /// The answer.
+    #[prost(oneof = "QueueAnswer", tags = "1, 2, 3, 4, 5")]
+    pub answer: Option<QueueAnswer>,
+}
+
+/// The kinds of answers.
+#[derive(Clone, PartialEq, prost::Oneof)]
+pub enum QueueAnswer {
+    /// To [`Send`](Send).
+    #[prost(message, tag = "1")]
+    Sent(Sent),
+    /// To [`Receive`](Receive).
+    #[prost(message, tag = "2")]
+    Received(Received),
+    /// To all others.
+    #[prost(message, tag = "3")]
+    Outcomes(Outcomes),
+    /// The whole command was refused: one of [`Outcome`], as a number.
+    #[prost(enumeration = "Outcome", tag = "4")]
+    Refused(i32),
+    /// To [`Claim`](Claim).
+    #[prost(message, tag = "5")]
+    Claimed(Claimed),
+}
+
+/// To commands about received messages.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Outcomes {
+    /// One for each receipt of the command, in order.
+    #[prost(enumeration = "Outcome", repeated, tag = "1")]
+    pub outcomes: Vec<i32>,
+}
+
+/// What became of one part of a command. Node code turns these into SQS errors.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
+#[repr(i32)]
+pub enum Outcome {
+    /// Never sent by this version.
+    Unspecified = 0,
+    /// Done, or already done before.
+    Done = 1,
+    /// FIFO: the receipt's visibility timeout has passed, or the message was handed out again.
+    ReceiptExpired = 2,
+    /// The message is no longer there.
+    NoSuchMessage = 3,
+    /// The message is not in flight.
+    NotInFlight = 4,
+    /// The message would be invisible for more than 12 hours since it was received.
+    BeyondTwelveHours = 5,
+    /// A purge was made less than 60 seconds ago.
+    PurgeInProgress = 6,
+    /// Too many messages are in flight.
+    TooManyInFlight = 7,
+    /// A receive with this attempt id was made before, and what it gave out is not as it was.
+    AttemptNotRetryable = 8,
+    /// The send never takes effect here: see [`Fence`](Fence).
+    Fenced = 9,
+    /// To a waiting receive: the queue has more partitions than the asker knows. It is no answer of
+    /// the machine's.
+    QueueGrew = 10,
+}
+
+/// Drops messages past their retention, a bounded number of them. Proposed by the group's leader
+/// while there are any. Replies [`Outcomes`](Outcomes) with no outcome.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct Expire {}
+
+/// Removes every message, also those in flight and delayed. Replies [`Outcomes`](Outcomes)
+/// with one outcome.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Purge {
+    /// Also a moment after another one: the queue's first partition has said that it may be.
+    #[prost(bool, tag = "1")]
+    pub forced: bool,
+}
+
+/// The settings that the machine itself needs. Replies [`Outcomes`](Outcomes) with no
+/// outcome.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Configure {
+    /// The version of the queue's record in the catalog. An older one than the machine's is
+    /// ignored.
+    #[prost(uint64, tag = "1")]
+    pub version: u64,
+    /// Whether the queue is FIFO. Never changes.
+    #[prost(bool, tag = "2")]
+    pub fifo: bool,
+    /// Age at which messages are dropped.
+    #[prost(uint64, tag = "3")]
+    pub retention_ms: u64,
+    /// Whether deduplication ids count within their message group only
+    /// (`DeduplicationScope=messageGroup`).
+    #[prost(bool, tag = "4")]
+    pub deduplicate_by_group: bool,
+    /// FIFO: the delay of all messages, those that are there already included. Absent in entries of
+    /// older versions.
+    #[prost(uint64, optional, tag = "5")]
+    pub delay_ms: Option<u64>,
+    /// How many partitions the queue has, for receives that wait. 0 in entries of older versions.
+    #[prost(uint32, tag = "6")]
+    pub partitions: u32,
 }

@@ -1,8 +1,8 @@
 //! Takes visible messages.
+//!
+//! What consumers do with received messages.
 
 use bytes::Bytes;
-
-use super::received::Receipt;
 
 /// Takes visible messages. Replies [`Received`].
 #[derive(Clone, PartialEq, prost::Message)]
@@ -19,7 +19,7 @@ pub struct Receive {
     #[prost(uint32, tag = "3")]
     pub receives_max: u32,
     /// The dead-letter queue's partitions, of which the message group chooses
-    /// ([`crate::queue::share`]); one, if the group is of no importance. Without one,
+    /// ([`crate::queue::message_groups`]); one, if the group is of no importance. Without one,
     /// nothing leaves. (Unpacked, one is encoded as it was when there could be only one.)
     #[prost(uint64, repeated, packed = "false", tag = "4")]
     pub dead_letters: Vec<u64>,
@@ -75,4 +75,42 @@ pub struct Delivered {
     /// Deduplication id, or empty.
     #[prost(string, tag = "9")]
     pub deduplication_id: String,
+}
+
+/// Which delivery of which message a receipt handle stands for.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct Receipt {
+    /// The message's sequence within the partition.
+    #[prost(uint64, tag = "1")]
+    pub sequence: u64,
+    /// The number of the delivery: the message's receive count when it was handed out.
+    #[prost(uint32, tag = "2")]
+    pub delivery: u32,
+}
+
+/// Removes messages. Replies [`Outcomes`](super::Outcomes), one for each receipt.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Delete {
+    /// The receipts.
+    #[prost(message, repeated, tag = "1")]
+    pub receipts: Vec<Receipt>,
+}
+
+/// Moves the end of invisibility. Replies [`Outcomes`](super::Outcomes), one for each entry.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct ChangeVisibility {
+    /// The changes.
+    #[prost(message, repeated, tag = "1")]
+    pub entries: Vec<VisibilityEntry>,
+}
+
+/// One change of visibility.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct VisibilityEntry {
+    /// The delivery.
+    #[prost(message, optional, tag = "1")]
+    pub receipt: Option<Receipt>,
+    /// Invisible for this long from now; 0 makes the message visible at once.
+    #[prost(uint64, tag = "2")]
+    pub visibility_ms: u64,
 }

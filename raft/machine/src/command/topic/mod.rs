@@ -1,21 +1,24 @@
 //! Commands and replies of a topic: what is published, who has subscribed, and what has reached
 //! whom.
+//!
+//! Adds messages.
+//!
+//! How far delivery has got.
+//!
+//! What a topic answers.
+
+use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use prost::Message as _;
 
 use super::set_level::SetLevel;
+use crate::command::queue::Sent;
 
-mod advance;
 mod delivery;
-mod publish;
-mod reply;
 mod subscriptions;
 
-pub use advance::{Advance, Behind, Grown};
 pub use delivery::{DeliveryFields, DeliveryKind};
-pub use publish::{MessageFields, Publish, PublishEntry};
-pub use reply::{Done, TopicAnswer, TopicRefusal, TopicReply};
 pub use subscriptions::{
     Confirm, List, Listed, Replay, SUBSCRIPTION_BYTES_MAX, SetSubscription, Spread, Subscribe,
     Subscription, Unsubscribe,
@@ -98,4 +101,144 @@ pub struct Configure {
     /// How long messages are kept for replays; 0 if they are not.
     #[prost(uint64, tag = "3")]
     pub archive_ms: u64,
+}
+
+/// Adds messages for all subscribers, in order. Replies
+/// [`Published`](TopicAnswer::Published), with an entry for each.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Publish {
+    /// The messages.
+    #[prost(message, repeated, tag = "1")]
+    pub entries: Vec<PublishEntry>,
+}
+
+/// One message to add.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct PublishEntry {
+    /// The message, UTF-8.
+    #[prost(bytes = "bytes", tag = "1")]
+    pub body: Bytes,
+    /// The rest of it, an encoded [`MessageFields`]. The machine does not look inside.
+    #[prost(bytes = "bytes", tag = "2")]
+    pub fields: Bytes,
+    /// Message group; empty for none.
+    #[prost(string, tag = "3")]
+    pub group: String,
+    /// Deduplication id (explicit or content based); empty on standard topics.
+    #[prost(string, tag = "4")]
+    pub deduplication_id: String,
+}
+
+/// What a message has beside its body, as the node encodes it into [`PublishEntry::fields`].
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct MessageFields {
+    /// Message attributes in the form that a queue's messages have them: an encoded
+    /// [`Attributes`](crate::command::queue::Attributes).
+    #[prost(bytes = "bytes", tag = "1")]
+    pub attributes: Bytes,
+    /// The subject, or empty.
+    #[prost(string, tag = "2")]
+    pub subject: String,
+    /// Bodies for subscribers of single protocols, by protocol.
+    #[prost(btree_map = "string, string", tag = "3")]
+    pub bodies: BTreeMap<String, String>,
+}
+
+/// Ends a round, in which messages up to a sequence went to all subscribers that were not behind.
+/// Does nothing if another round has ended since this one began. Replies [`Done`](Done).
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Advance {
+    /// The number of the round: how many had ended when it began.
+    #[prost(uint64, tag = "1")]
+    pub round: u64,
+    /// The sequence of the last message that is done.
+    #[prost(uint64, tag = "2")]
+    pub to: u64,
+    /// Subscribers that have become behind in this round, and those that were and are no more: they
+    /// are as far as `to`.
+    #[prost(message, repeated, tag = "3")]
+    pub subscribers: Vec<Behind>,
+    /// Subscriptions whose queues have more partitions than they use. From level 9 on.
+    #[prost(message, repeated, tag = "4")]
+    pub grown: Vec<Grown>,
+}
+
+/// Starts a new [`Spread`](Spread) for the messages that are published from now on.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct Grown {
+    /// The subscription's number.
+    #[prost(uint64, tag = "1")]
+    pub subscription: u64,
+    /// The group of its queue's last partition.
+    #[prost(uint64, tag = "2")]
+    pub last_partition: u64,
+}
+
+/// How far one subscriber is that is behind the others. As an operation, it says that this one has
+/// got so far by itself; it does nothing for one that is not behind. Replies
+/// [`Done`](Done).
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct Behind {
+    /// The subscription's number.
+    #[prost(uint64, tag = "1")]
+    pub subscription: u64,
+    /// The sequence of the last message that is done for it.
+    #[prost(uint64, tag = "2")]
+    pub done: u64,
+}
+
+/// What a command answered.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct TopicReply {
+    /// The answer.
+    #[prost(oneof = "TopicAnswer", tags = "1, 2, 3, 4, 5")]
+    pub answer: Option<TopicAnswer>,
+}
+
+/// The kinds of answers.
+#[derive(Clone, PartialEq, prost::Oneof)]
+#[expect(
+    clippy::large_enum_variant,
+    reason = "an answer is moved once and never stored"
+)]
+pub enum TopicAnswer {
+    /// Done; no more to say.
+    #[prost(message, tag = "1")]
+    Done(Done),
+    /// The messages that were added.
+    #[prost(message, tag = "2")]
+    Published(Sent),
+    /// The subscription as it now is.
+    #[prost(message, tag = "3")]
+    Subscription(Subscription),
+    /// Subscriptions.
+    #[prost(message, tag = "4")]
+    Listed(Listed),
+    /// Refused.
+    #[prost(enumeration = "TopicRefusal", tag = "5")]
+    Refused(i32),
+}
+
+/// Nothing more to say.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct Done {}
+
+/// Reasons for a refusal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
+#[repr(i32)]
+pub enum TopicRefusal {
+    /// Never sent by this version.
+    Unspecified = 0,
+    /// There is no such subscription.
+    NoSuchSubscription = 1,
+    /// The endpoint has subscribed with other attributes.
+    SubscriptionDiffers = 2,
+    /// No subscription waits for this token.
+    NoSuchToken = 3,
+    /// The topic has as many subscriptions as its quota allows, or has had as many as it can count.
+    TooManySubscriptions = 4,
+    /// The subscription would exceed [`SUBSCRIPTION_BYTES_MAX`](SUBSCRIPTION_BYTES_MAX).
+    SubscriptionTooLarge = 8,
+    /// The endpoint was asked to confirm too often. From level 9 on.
+    TooManyReminders = 10,
 }

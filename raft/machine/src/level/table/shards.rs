@@ -28,6 +28,6 @@ pub(super) const SHARDS: &[Tags] = &[
     tags("command::shard::Placed", &[1..=3], &[]),
     tags("command::shard::ShardRefusal", &[0..=3], &[]),
     tags("machine::shard::rows::MetaRecord", &[1..=11], &[]),
-    tags("machine::shard::summary::Summary", &[1..=5], &[]),
+    tags("machine::shard::records::Summary", &[1..=5], &[]),
     tags("machine::shard::throughput::Throughput", &[1..=3], &[]),
 ];

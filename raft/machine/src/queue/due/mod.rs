@@ -7,6 +7,11 @@
 //! [`Expire`](crate::command::queue::Expire) as long as there is more than a batch works off, and a
 //! receive comes after that. The limits of messages in flight and the shares of tenants count an
 //! overdue message where it was.
+//!
+//! When invisible messages become ready by themselves.
+
+use std::collections::BTreeSet;
+use std::ops::Bound;
 
 use raft_types::Millis;
 
@@ -19,7 +24,7 @@ pub const DUE_MAX: usize = 4_096;
 /// With more than this a batch may leave some, if time goes on until it is applied.
 const DUE_MUCH: usize = DUE_MAX / 2;
 /// With more than this a batch has work to do that should not become more.
-pub(super) const DUE_MANY: usize = 1_024;
+const DUE_MANY: usize = 1_024;
 
 impl Queue {
     /// Makes messages ready whose time has come, as far as one batch may.
@@ -82,3 +87,60 @@ impl Queue {
 
 #[cfg(test)]
 mod tests;
+
+/// Deadlines of delayed messages and of messages in flight, the earliest first.
+#[derive(Default)]
+pub(super) struct Timers {
+    deadlines: BTreeSet<(Millis, u64)>,
+}
+
+impl Timers {
+    pub(super) fn set(&mut self, deadline: Millis, sequence: u64) {
+        self.deadlines.insert((deadline, sequence));
+    }
+
+    pub(super) fn unset(&mut self, deadline: Millis, sequence: u64) {
+        self.deadlines.remove(&(deadline, sequence));
+    }
+
+    /// Some message whose time has come.
+    pub(super) fn first_due(&self, now: Millis) -> Option<u64> {
+        let (deadline, sequence) = self.deadlines.first()?;
+        (*deadline <= now).then_some(*sequence)
+    }
+
+    /// All messages whose time has come.
+    pub(super) fn due(&self, now: Millis) -> impl Iterator<Item = u64> {
+        self.deadlines
+            .range(..=(now, u64::MAX))
+            .map(|(_, sequence)| *sequence)
+    }
+
+    /// Timers from a bound to another, the earliest first.
+    pub(super) fn within(
+        &self,
+        first: Bound<(Millis, u64)>,
+        last: Bound<(Millis, u64)>,
+    ) -> impl Iterator<Item = (Millis, u64)> {
+        self.deadlines.range((first, last)).copied()
+    }
+
+    /// When the timer after the first `count` runs out. None if there are no more than these.
+    fn more_than(&self, count: usize) -> Option<Millis> {
+        let more = (self.deadlines.len() > count).then(|| self.deadlines.iter().nth(count));
+        more.flatten().map(|(deadline, _)| *deadline)
+    }
+
+    /// The last deadline.
+    pub(super) fn last(&self) -> Option<Millis> {
+        self.deadlines.last().map(|(deadline, _)| *deadline)
+    }
+
+    /// The first deadline that is still to come.
+    pub(super) fn next_after(&self, now: Millis) -> Option<Millis> {
+        self.deadlines
+            .range((now.after(Millis(1)), 0)..)
+            .next()
+            .map(|(deadline, _)| *deadline)
+    }
+}

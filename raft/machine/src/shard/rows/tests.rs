@@ -4,7 +4,7 @@ use bytes::Bytes;
 
 use super::*;
 use crate::base::row::numbered_key;
-use crate::shard::summary::Summary;
+use crate::shard::records::Summary;
 use crate::shard::tests::{put, shard};
 use crate::{LoadError, Machine, MachineKind};
 

@@ -2,7 +2,7 @@
 //! however often the SDK repeats it (`node/README.md`: every call has an idempotency key); so are,
 //! on a FIFO topic, several calls with one deduplication id within five minutes (SNS: message
 //! deduplication for FIFO topics); and queues know what they have got from a topic
-//! (`raft/machine/src/queue/accept.rs`).
+//! (`raft/machine/src/queue/send.rs`).
 
 use std::collections::BTreeMap;
 use std::time::Duration;

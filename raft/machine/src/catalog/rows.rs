@@ -1,0 +1,340 @@
+//! The catalog as rows, and back.
+//!
+//! Builds a catalog from its rows.
+//!
+//! Reads the catalog's rows in parts of bounded size.
+//!
+//! Rows with names are read as they are, whether the last cut held them or not. That is enough,
+//! because a delta mentions each such row that came or went.
+
+use std::cmp::Ordering;
+
+use bytes::Bytes;
+use raft_types::Millis;
+
+use super::Catalog;
+use crate::base::clock::Clock;
+use crate::base::idempotency;
+use crate::base::row::{Delta, LoadError, Row, named_key, numbered_key, single_key};
+use crate::base::window::WindowLoader;
+use crate::catalog::cluster::in_order;
+use crate::command::catalog::{GroupRecord, NodeRecord, ResourceKey, ResourceRecord, ResourceType};
+use crate::command::cluster::NodeStanding;
+use crate::level::Level;
+use crate::scan::{RowName, ScanCursor};
+use crate::tables;
+
+/// The version of the rows' format. Rises when older code could no longer read them.
+const FORMAT: u32 = 1;
+
+/// Counters.
+#[derive(Clone, PartialEq, prost::Message)]
+pub(super) struct MetaRecord {
+    #[prost(uint32, tag = "1")]
+    format: u32,
+    #[prost(uint64, tag = "2")]
+    now_ms: u64,
+    #[prost(uint64, tag = "3")]
+    version: u64,
+    #[prost(uint64, tag = "4")]
+    next_group: u64,
+    #[prost(uint64, tag = "5")]
+    invocations_end: u64,
+    #[prost(uint32, tag = "40")]
+    level: u32,
+    #[prost(uint64, tag = "50")]
+    epoch: u64,
+}
+
+/// A name that was freed a moment ago.
+#[derive(Clone, PartialEq, prost::Message)]
+struct DeletedRecord {
+    #[prost(message, optional, tag = "1")]
+    key: Option<ResourceKey>,
+    #[prost(uint64, tag = "2")]
+    deleted_ms: u64,
+}
+
+impl Catalog {
+    pub(super) fn all_rows(&self) -> Vec<Row> {
+        let mut rows = vec![Row::encoded(single_key(tables::META), &self.meta())];
+        self.invocations.rows(&mut rows);
+        let names = self.names_from(&RowName::FIRST);
+        rows.extend(names.filter_map(|name| self.row(&name).ok()));
+        rows
+    }
+
+    pub(crate) fn take_delta(&mut self) -> Delta {
+        let mut delta = Delta::default();
+        let meta = self.meta();
+        if self.saved_meta.as_ref() != Some(&meta) {
+            delta.puts.push(Row::encoded(single_key(tables::META), &meta));
+            self.saved_meta = Some(meta);
+        }
+        self.invocations.take_delta(&mut delta);
+        for name in self.cluster.changes.take_touched() {
+            match self.row(&name) {
+                Ok(row) => delta.puts.push(row),
+                Err(key) => delta.deletes.push(key),
+            }
+        }
+        delta
+    }
+
+    /// A row, or only its key if there is no such row.
+    fn row(&self, name: &RowName) -> Result<Row, Bytes> {
+        fn encoded(key: &Bytes, value: Option<&impl prost::Message>) -> Option<Row> {
+            value.map(|value| Row::encoded(key.clone(), value))
+        }
+        let (cluster, resources) = (&self.cluster, &self.resources);
+        let key = key(name);
+        let row = match name {
+            RowName::Node(id) => encoded(&key, cluster.nodes.get(id)),
+            RowName::NodeStanding(id) => encoded(&key, cluster.standings.get(id)),
+            RowName::Resource(resource) => encoded(&key, resources.records.get(resource)),
+            RowName::Group(id) => encoded(&key, cluster.groups.get(id)),
+            RowName::MoveTask(number) => encoded(&key, resources.queues.move_tasks.get(*number)),
+            RowName::Closing(group) => encoded(&key, cluster.closings.get(*group)),
+            RowName::DeletedName(resource) => {
+                let deleted = resources.deleted_names.get(resource);
+                let record = deleted.map(|deleted| DeletedRecord {
+                    key: Some(resource.clone()),
+                    deleted_ms: deleted.0,
+                });
+                encoded(&key, record.as_ref())
+            }
+        };
+        row.ok_or(key)
+    }
+
+    fn meta(&self) -> MetaRecord {
+        MetaRecord {
+            format: FORMAT,
+            now_ms: self.clock.now().0,
+            version: self.cluster.changes.version,
+            next_group: self.cluster.next_group,
+            invocations_end: self.invocations.end(),
+            level: self.cluster.level.0,
+            epoch: self.cluster.epoch,
+        }
+    }
+
+    pub(crate) fn load(
+        rows: impl IntoIterator<Item = (Bytes, Bytes)>,
+    ) -> Result<Catalog, LoadError> {
+        let mut catalog = Catalog::new();
+        let mut meta: Option<MetaRecord> = None;
+        let mut invocations = WindowLoader::new(idempotency::CATALOG);
+        for (key, value) in rows {
+            match key.first() {
+                Some(&tables::META) => meta = Some(decode_meta(value)?),
+                Some(&tables::INVOCATIONS) => invocations.add(&key, value)?,
+                _ => catalog.load_row(&key, value)?,
+            }
+        }
+        let meta = meta.ok_or_else(|| LoadError::Damaged("the meta row is missing".into()))?;
+        catalog.clock = Clock::at(Millis(meta.now_ms));
+        catalog.cluster.level = Level(meta.level);
+        catalog.cluster.changes.version = meta.version;
+        catalog.cluster.next_group = meta.next_group;
+        catalog.cluster.epoch = meta.epoch;
+        catalog.invocations = invocations.finish(meta.invocations_end)?;
+        catalog.saved_meta = Some(meta);
+        Ok(catalog)
+    }
+
+    fn load_row(&mut self, key: &[u8], value: Bytes) -> Result<(), LoadError> {
+        let (cluster, resources) = (&mut self.cluster, &mut self.resources);
+        match key.first() {
+            Some(&tables::NODES) => {
+                let node: NodeRecord = decode(tables::NODES, value)?;
+                cluster.nodes.insert(node.node_id, node);
+            }
+            Some(&tables::NODE_STANDINGS) => {
+                let standing: NodeStanding = decode(tables::NODE_STANDINGS, value)?;
+                cluster.standings.insert(standing.node_id, standing);
+            }
+            Some(table @ (&tables::QUEUES | &tables::RESOURCES)) => {
+                let resource: ResourceRecord = decode(*table, value)?;
+                is_known(resource.key.as_ref())?;
+                resources.load(resource);
+            }
+            Some(&tables::GROUPS) => {
+                let mut group: GroupRecord = decode(tables::GROUPS, value)?;
+                is_known(group.resource.as_ref())?;
+                if group.founders.is_empty() {
+                    // From before groups could move.
+                    group.founders = group.replicas.clone();
+                    group.members = in_order(&group.replicas);
+                }
+                cluster.loads.add(&group.replicas);
+                cluster.groups.insert(group.group_id, group);
+            }
+            Some(&tables::DELETED_NAMES) => {
+                let deleted: DeletedRecord = decode(tables::DELETED_NAMES, value)?;
+                let key = deleted.key.unwrap_or_default();
+                resources.deleted_names.insert(key, Millis(deleted.deleted_ms));
+            }
+            Some(&tables::MOVE_TASKS) => {
+                resources
+                    .queues
+                    .move_tasks
+                    .add(decode(tables::MOVE_TASKS, value)?);
+            }
+            Some(&tables::CLOSINGS) => {
+                cluster.closings.insert(decode(tables::CLOSINGS, value)?);
+            }
+            table => return Err(LoadError::unknown_table(table, "the catalog")),
+        }
+        Ok(())
+    }
+
+    pub(in crate::catalog) fn cursor(&self) -> ScanCursor {
+        ScanCursor::of(vec![self.invocations.saved_end()])
+    }
+
+    pub(in crate::catalog) fn read_rows(
+        &self,
+        cursor: &mut ScanCursor,
+        bytes_max: usize,
+    ) -> Vec<Row> {
+        let mut rows =
+            cursor.take_whole(|| vec![Row::encoded(single_key(tables::META), &self.meta())]);
+        if !rows.is_empty() {
+            cursor.named = Some(RowName::FIRST);
+        }
+        if let Some(first) = cursor.named.take() {
+            let mut bytes = 0;
+            for name in self.names_from(&first) {
+                // A slice cannot end at a name: its position is a number, and all versions that
+                // run side by side must cut the same slices.
+                if bytes >= bytes_max && !cursor.is_slice {
+                    cursor.named = Some(name);
+                    return rows;
+                }
+                let row = self.row(&name).ok();
+                bytes += row.as_ref().map_or(0, Row::approximate_bytes);
+                rows.extend(row);
+            }
+        }
+        let mut bytes = rows.iter().map(Row::approximate_bytes).sum();
+        if bytes < bytes_max && !cursor.is_done() {
+            let numbered = self.invocations.rows_in(cursor.next..cursor.ends[0]);
+            cursor.take_numbered(numbered, &mut rows, &mut bytes, bytes_max);
+        }
+        rows
+    }
+
+    /// The names of all rows from `first` on, in the order of their tables.
+    fn names_from(&self, first: &RowName) -> impl Iterator<Item = RowName> + use<'_> {
+        let (cluster, resources) = (&self.cluster, &self.resources);
+        let (number, key) = match first {
+            RowName::Resource(key) | RowName::DeletedName(key) => (0, key.clone()),
+            RowName::Node(number)
+            | RowName::NodeStanding(number)
+            | RowName::Group(number)
+            | RowName::MoveTask(number)
+            | RowName::Closing(number) => (*number, ResourceKey::default()),
+        };
+        let numbers = |of| start(of, first, number, 0);
+        let keys = |of, least| start(of, first, key.clone(), least);
+        let any = ResourceKey::default;
+        let records = |from| resources.records.range(from..).map(|(key, _)| key);
+
+        let nodes = numbers(tables::NODES).flat_map(|from| cluster.nodes.range(from..));
+        let queues = keys(tables::QUEUES, any()).flat_map(records);
+        let queues = queues.take_while(|key| is_queue(key));
+        let groups = numbers(tables::GROUPS).flat_map(|from| cluster.groups.range(from..));
+        let deleted = keys(tables::DELETED_NAMES, any());
+        let deleted = deleted.flat_map(|from| resources.deleted_names.keys_from(from));
+        let tasks = numbers(tables::MOVE_TASKS);
+        let tasks = tasks.flat_map(|from| resources.queues.move_tasks.numbers_from(from));
+        let standings = numbers(tables::NODE_STANDINGS);
+        let standings = standings.flat_map(|from| cluster.standings.range(from..));
+        let closings = numbers(tables::CLOSINGS);
+        let closings = closings.flat_map(|from| cluster.closings.groups_from(from));
+        // Queues are the first type, and topics the second.
+        let others =
+            keys(tables::RESOURCES, any().with_type(ResourceType::Topic)).flat_map(records);
+
+        (nodes.map(|(id, _)| RowName::Node(*id)))
+            .chain(queues.cloned().map(RowName::Resource))
+            .chain(groups.map(|(id, _)| RowName::Group(*id)))
+            .chain(deleted.cloned().map(RowName::DeletedName))
+            .chain(tasks.map(RowName::MoveTask))
+            .chain(standings.map(|(id, _)| RowName::NodeStanding(*id)))
+            .chain(closings.map(RowName::Closing))
+            .chain(others.cloned().map(RowName::Resource))
+    }
+}
+
+fn table(name: &RowName) -> u8 {
+    match name {
+        RowName::Node(_) => tables::NODES,
+        RowName::NodeStanding(_) => tables::NODE_STANDINGS,
+        RowName::Resource(key) if is_queue(key) => tables::QUEUES,
+        RowName::Resource(_) => tables::RESOURCES,
+        RowName::Group(_) => tables::GROUPS,
+        RowName::DeletedName(_) => tables::DELETED_NAMES,
+        RowName::MoveTask(_) => tables::MOVE_TASKS,
+        RowName::Closing(_) => tables::CLOSINGS,
+    }
+}
+
+fn key(name: &RowName) -> Bytes {
+    match name {
+        RowName::Resource(key) | RowName::DeletedName(key) => named(table(name), key),
+        RowName::Node(number)
+        | RowName::NodeStanding(number)
+        | RowName::Group(number)
+        | RowName::MoveTask(number)
+        | RowName::Closing(number) => numbered_key(table(name), *number),
+    }
+}
+
+/// The key of a row that a resource names. Before there were others than queues, no type was in it.
+fn named(table: u8, key: &ResourceKey) -> Bytes {
+    let resource_type = key.resource_type.to_string();
+    let parts = [&key.account, &key.region, &key.name, &resource_type].map(String::as_str);
+    named_key(table, if is_queue(key) { &parts[..3] } else { &parts })
+}
+
+fn is_queue(key: &ResourceKey) -> bool {
+    key.resource_type == i32::from(ResourceType::Queue)
+}
+
+/// A resource of a type that this version does not know must not be taken for a queue.
+fn is_known(key: Option<&ResourceKey>) -> Result<(), LoadError> {
+    let number = key.map_or(0, |key| key.resource_type);
+    let known = ResourceType::try_from(number).map(drop);
+    known.map_err(|_| {
+        LoadError::TooNew(format!(
+            "resources of type {number}, which this version does not know"
+        ))
+    })
+}
+
+/// It is the first of all rows, so that a state of another format is recognized before anything
+/// else is read.
+fn decode_meta(value: Bytes) -> Result<MetaRecord, LoadError> {
+    let meta: MetaRecord = decode(tables::META, value)?;
+    match meta.format {
+        FORMAT => Ok(meta),
+        found => Err(LoadError::format("the catalog", found, FORMAT)),
+    }
+}
+
+fn decode<T: prost::Message + Default>(table: u8, value: Bytes) -> Result<T, LoadError> {
+    T::decode(value).map_err(|error| LoadError::undecodable(table, error))
+}
+
+/// Where reading begins in the table `of`: nowhere if it stands before that of `first`, at `own` in
+/// that table, and at `least` in later ones.
+fn start<K>(of: u8, first: &RowName, own: K, least: K) -> std::option::IntoIter<K> {
+    let start = match of.cmp(&table(first)) {
+        Ordering::Less => None,
+        Ordering::Equal => Some(own),
+        Ordering::Greater => Some(least),
+    };
+    start.into_iter()
+}

@@ -1,0 +1,292 @@
+//! Commands and replies of a shard: one part of a stream, an ordered log of records.
+//!
+//! Putting records.
+//!
+//! Reading records.
+//!
+//! What a shard answers.
+
+use bytes::Bytes;
+use prost::Message as _;
+
+use super::set_level::SetLevel;
+
+/// One command to a shard.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct ShardCommand {
+    /// The idempotency key of the API call, 16 bytes, or empty; as for queues.
+    #[prost(bytes = "bytes", tag = "1")]
+    pub invocation: Bytes,
+    /// What to do.
+    #[prost(oneof = "ShardOp", tags = "2, 3, 4, 5, 6, 7, 40")]
+    pub op: Option<ShardOp>,
+}
+
+impl ShardCommand {
+    /// The tag of [`ShardOp::Configure`].
+    pub(crate) const CONFIGURE: u32 = 6;
+
+    /// A node's own command, as it is proposed.
+    pub fn own(op: ShardOp) -> Bytes {
+        let command = ShardCommand {
+            invocation: Bytes::new(),
+            op: Some(op),
+        };
+        command.encode_to_vec().into()
+    }
+}
+
+/// The operations of a shard.
+#[derive(Clone, PartialEq, prost::Oneof)]
+pub enum ShardOp {
+    /// Adds records at the end.
+    #[prost(message, tag = "2")]
+    Put(PutRecords),
+    /// Asks what a call with the same invocation has put here. For a call that may be a repetition,
+    /// and whose records belong to other shards by now. Replies `Placed`, with nothing in it if
+    /// there was none.
+    #[prost(message, tag = "3")]
+    Recall(Recall),
+    /// Takes no more records, for ever. Replies `Span`.
+    #[prost(message, tag = "4")]
+    Close(CloseShard),
+    /// Drops records that are too old. Any command does; this one is for shards that get none.
+    /// Replies `Done`.
+    #[prost(message, tag = "5")]
+    Expire(Expire),
+    /// Adopts the stream's settings. Proposed by the group's leader whenever the catalog's are
+    /// newer. Replies `Done`.
+    #[prost(message, tag = "6")]
+    Configure(Configure),
+    /// Reads records. Never in the log: the leader answers it from its state. Replies `Records`.
+    #[prost(message, tag = "7")]
+    Read(ReadRecords),
+    /// Raises the shard's level. Proposed by the group's leader whenever the cluster's is higher.
+    #[prost(message, tag = "40")]
+    SetLevel(SetLevel),
+}
+
+/// See [`ShardOp::Recall`].
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct Recall {}
+
+/// See [`ShardOp::Close`].
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct CloseShard {}
+
+/// See [`ShardOp::Expire`].
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct Expire {}
+
+/// The settings that a shard's machine has to know.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct Configure {
+    /// The version of the catalog's record.
+    #[prost(uint64, tag = "1")]
+    pub version: u64,
+    /// How long records are kept.
+    #[prost(uint64, tag = "2")]
+    pub retention_ms: u64,
+    /// How many records the shard takes in a second; 0 for any number.
+    #[prost(uint32, tag = "3")]
+    pub records_per_second: u32,
+    /// How many bytes of data and partition keys it takes in a second; 0 for any number.
+    #[prost(uint64, tag = "4")]
+    pub bytes_per_second: u64,
+    /// Records that arrived before this time were too old when the retention last grew. In
+    /// milliseconds since the Unix epoch.
+    #[prost(uint64, tag = "5")]
+    pub kept_since_ms: u64,
+}
+
+/// Adds records. Replies `Placed`, or `Refused` if the shard is closed. Those for which the second
+/// has no more room are left out, each by itself.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct PutRecords {
+    /// In their order.
+    #[prost(message, repeated, tag = "1")]
+    pub entries: Vec<RecordEntry>,
+}
+
+/// A record to be put.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct RecordEntry {
+    /// Its place in the call, which may have records for other shards, too.
+    #[prost(uint32, tag = "1")]
+    pub number: u32,
+    /// Its partition key, at most 256 characters.
+    #[prost(string, tag = "2")]
+    pub partition_key: String,
+    /// Its data, at most 10 MiB.
+    #[prost(bytes = "bytes", tag = "3")]
+    pub data: Bytes,
+}
+
+/// A record of a shard.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Record {
+    /// How many records the shard had before.
+    #[prost(uint64, tag = "1")]
+    pub index: u64,
+    /// When it was put.
+    #[prost(uint64, tag = "2")]
+    pub arrived_ms: u64,
+    /// Its partition key.
+    #[prost(string, tag = "3")]
+    pub partition_key: String,
+    /// Its data.
+    #[prost(bytes = "bytes", tag = "4")]
+    pub data: Bytes,
+}
+
+/// Reads records in their order. Only the shard's leader answers, while it has a lease.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct ReadRecords {
+    /// The index of the first one.
+    #[prost(uint64, tag = "1")]
+    pub from: u64,
+    /// Records that arrived earlier are passed over.
+    #[prost(uint64, tag = "2")]
+    pub since_ms: u64,
+    /// How many at most. With 0, only the span is asked for, and what has come since `since_ms`.
+    #[prost(uint32, tag = "3")]
+    pub records_max: u32,
+    /// No more follow the record with which data and partition keys reach this.
+    #[prost(uint64, tag = "4")]
+    pub bytes_max: u64,
+    /// The subscription that this is for, if it is for one.
+    #[prost(message, optional, tag = "5")]
+    pub subscription: Option<Subscription>,
+    /// Whether this counts towards what a shard gives to those without a subscription together.
+    #[prost(bool, tag = "6")]
+    pub is_limited: bool,
+}
+
+/// A consumer's subscription to a shard. A later one takes the place of an earlier one.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct Subscription {
+    /// Tells the consumers of a shard apart.
+    #[prost(uint64, tag = "1")]
+    pub consumer: u64,
+    /// When it began.
+    #[prost(uint64, tag = "2")]
+    pub began_ms: u64,
+    /// A random number.
+    #[prost(uint64, tag = "3")]
+    pub id: u64,
+    /// Whether it is over.
+    #[prost(bool, tag = "4")]
+    pub has_ended: bool,
+}
+
+/// What was read.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Records {
+    /// The records.
+    #[prost(message, repeated, tag = "1")]
+    pub records: Vec<Record>,
+    /// The index after the last one that was looked at: where to go on.
+    #[prost(uint64, tag = "2")]
+    pub next: u64,
+    /// What the shard has.
+    #[prost(message, optional, tag = "3")]
+    pub span: Option<Span>,
+    /// When the record at `next` arrived; 0 if there is none yet.
+    #[prost(uint64, tag = "4")]
+    pub next_arrived_ms: u64,
+    /// What has come to the shard lately, if only that was asked for.
+    #[prost(message, optional, tag = "5")]
+    pub load: Option<Load>,
+}
+
+/// Records that came within some time.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct Load {
+    /// How many.
+    #[prost(uint64, tag = "1")]
+    pub records: u64,
+    /// The bytes of their data and partition keys.
+    #[prost(uint64, tag = "2")]
+    pub bytes: u64,
+}
+
+/// What a shard has.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct Span {
+    /// The index of the oldest record that is kept, or `end` if there is none.
+    #[prost(uint64, tag = "1")]
+    pub first: u64,
+    /// The index of the next record.
+    #[prost(uint64, tag = "2")]
+    pub end: u64,
+    /// When the last record arrived; 0 if there never was one.
+    #[prost(uint64, tag = "3")]
+    pub last_arrived_ms: u64,
+    /// Whether it takes no more records.
+    #[prost(bool, tag = "4")]
+    pub is_closed: bool,
+    /// The shard's time when this was read.
+    #[prost(uint64, tag = "5")]
+    pub now_ms: u64,
+}
+
+/// What a command answered.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct ShardReply {
+    /// The answer.
+    #[prost(oneof = "ShardAnswer", tags = "1, 2, 3, 4, 5")]
+    pub answer: Option<ShardAnswer>,
+}
+
+/// The kinds of answers.
+#[derive(Clone, PartialEq, prost::Oneof)]
+pub enum ShardAnswer {
+    /// Done; no more to say.
+    #[prost(message, tag = "1")]
+    Done(Done),
+    /// Where records were put.
+    #[prost(message, tag = "2")]
+    Placed(Placed),
+    /// Refused.
+    #[prost(enumeration = "ShardRefusal", tag = "3")]
+    Refused(i32),
+    /// What the shard has.
+    #[prost(message, tag = "4")]
+    Span(Span),
+    /// What was read.
+    #[prost(message, tag = "5")]
+    Records(Records),
+}
+
+/// Nothing more to say.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct Done {}
+
+/// Records that were put with one command. Their indexes follow each other.
+#[derive(Clone, PartialEq, Eq, prost::Message)]
+pub struct Placed {
+    /// The index of the first one.
+    #[prost(uint64, tag = "1")]
+    pub first: u64,
+    /// When they arrived.
+    #[prost(uint64, tag = "2")]
+    pub arrived_ms: u64,
+    /// Their places in the call, in order. Records of the call that are missing were refused for
+    /// want of throughput.
+    #[prost(uint32, repeated, tag = "3")]
+    pub numbers: Vec<u32>,
+}
+
+/// Why a shard refused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
+#[repr(i32)]
+pub enum ShardRefusal {
+    /// Never sent by this version.
+    Unspecified = 0,
+    /// It is closed: its records belong to its children.
+    Closed = 1,
+    /// It has given as much as it may, to those who read without a subscription.
+    Throttled = 2,
+    /// Another subscription of the same consumer counts, or was made a moment ago.
+    Subscribed = 3,
+}

@@ -1,0 +1,443 @@
+//! The messages of a partition. Everything that moves a message from one place to another goes
+//! through here, so that the line, the timers, the counts and the list of changes always agree.
+//!
+//! Messages by their age: the oldest first.
+//!
+//! Hands messages out, in the order of the queue's kind.
+//!
+//! Makes messages visible whose delay or visibility timeout is over.
+
+use std::iter::Peekable;
+use std::ops::Range;
+
+use raft_types::planted::{Bug, planted};
+use raft_types::{GroupId, Millis};
+
+use super::ages::Ages;
+use super::delivery_order::DeliveryOrder;
+use super::due::Timers;
+use super::outbox::Outbox;
+use super::pages::Pages;
+use crate::base::message::{Message, MessageState, Turn};
+use crate::base::payload::{Payload, Stored};
+use crate::command::queue::Delivered;
+use crate::level::Level;
+use crate::queue::ages::StateCounts;
+use crate::queue::redelay::Redelay;
+
+/// Messages and where they are.
+pub(super) struct Backlog {
+    messages: Pages<Message>,
+    pub(super) order: DeliveryOrder,
+    pub(super) timers: Timers,
+    in_flight: usize,
+    delayed: usize,
+    bytes: u64,
+    memory_bytes: u64,
+    ages: Ages,
+    /// That of the message that came or came back last: others stand behind it.
+    pub(super) last_turn: Turn,
+    pub(super) outbox: Outbox,
+    pub(super) changes: Changes,
+}
+
+/// What changed since the last cut. A message that came and went in between is not mentioned.
+#[derive(Default)]
+pub(super) struct Changes {
+    /// Messages from this sequence on are not in the last cut.
+    pub(super) saved_end: u64,
+    /// Messages of the last cut that changed since; each once, some of them gone by now.
+    pub(super) touched: Vec<u64>,
+    /// Messages of the last cut that are gone.
+    pub(super) gone: Vec<u64>,
+}
+
+impl Backlog {
+    pub(super) fn new(fifo: bool, level: Level) -> Backlog {
+        Backlog {
+            messages: Pages::new(),
+            order: DeliveryOrder::new(fifo, level),
+            timers: Timers::default(),
+            in_flight: 0,
+            delayed: 0,
+            bytes: 0,
+            memory_bytes: 0,
+            ages: Ages::default(),
+            last_turn: Turn::default(),
+            outbox: Outbox::default(),
+            changes: Changes::default(),
+        }
+    }
+
+    pub(super) fn get(&self, sequence: u64) -> Option<&Message> {
+        self.messages.get(sequence)
+    }
+
+    /// All messages by sequence.
+    pub(super) fn iter(&self) -> impl Iterator<Item = (u64, &Message)> {
+        self.messages.iter()
+    }
+
+    /// Messages from a sequence on.
+    pub(super) fn iter_from(&self, sequence: u64) -> impl Iterator<Item = (u64, &Message)> {
+        self.messages.iter_from(sequence)
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.messages.len()
+    }
+
+    pub(super) fn in_flight(&self) -> usize {
+        self.in_flight
+    }
+
+    pub(super) fn delayed(&self) -> usize {
+        self.delayed
+    }
+
+    /// Messages that are neither in flight nor delayed.
+    pub(super) fn ready(&self) -> usize {
+        self.len() - self.in_flight - self.delayed
+    }
+
+    pub(super) fn bytes(&self) -> u64 {
+        self.bytes
+    }
+
+    pub(super) fn memory_bytes(&self) -> u64 {
+        self.memory_bytes
+    }
+
+    /// Adds a message with a higher sequence than all before.
+    pub(super) fn add(&mut self, sequence: u64, mut message: Message) {
+        let (payload, state) = (message.payload().clone(), message.state());
+        message.is_late = self.ages.arrives(payload.sent());
+        self.last_turn = self.last_turn.max(Turn::of_sequence(sequence));
+        self.ages.put(message.at(sequence), state);
+        self.bytes += payload.approximate_bytes();
+        self.memory_bytes += payload.memory_bytes();
+        self.messages.insert(sequence, message);
+        self.count(state, 1);
+        if let Some(until) = state.until() {
+            self.timers.set(until, sequence);
+        }
+        if state != MessageState::Leaving {
+            let turn = turns_in(&self.messages);
+            self.order.arrived(&payload, sequence, state, turn);
+        }
+    }
+
+    /// Removes a message.
+    pub(super) fn remove(&mut self, sequence: u64) {
+        let Some(message) = self.messages.remove(sequence) else {
+            return;
+        };
+        let (payload, state) = (message.payload(), message.state());
+        self.ages.take(message.at(sequence), state);
+        self.bytes -= payload.approximate_bytes();
+        self.memory_bytes -= payload.memory_bytes();
+        self.count(state, -1);
+        if let Some(until) = state.until() {
+            self.timers.unset(until, sequence);
+        }
+        if state == MessageState::Leaving {
+            self.outbox.end(sequence);
+        } else {
+            let turn = turns_in(&self.messages);
+            self.order.left(payload, sequence, state, turn);
+        }
+        if sequence < self.changes.saved_end && !planted(Bug::DeleteNotSaved) {
+            self.changes.gone.push(sequence);
+        }
+    }
+
+    /// Puts a message into another place.
+    pub(super) fn put(&mut self, sequence: u64, state: MessageState) {
+        let Some(message) = self.messages.get_mut(sequence) else {
+            return;
+        };
+        let from = message.state();
+        message.put(state);
+        let comes_back = state == MessageState::Ready
+            && matches!(from, MessageState::InFlight(_) | MessageState::Ready);
+        if comes_back && self.order.takes_turns() {
+            self.last_turn = self.last_turn.next();
+            message.take_turn(self.last_turn);
+        }
+        if !message.touched && sequence < self.changes.saved_end {
+            message.touched = true;
+            self.changes.touched.push(sequence);
+        }
+        let payload = message.payload().clone();
+        self.ages.moved(message.at(sequence), from, state);
+        self.count(from, -1);
+        self.count(state, 1);
+        if let Some(until) = from.until() {
+            self.timers.unset(until, sequence);
+        }
+        if let Some(until) = state.until() {
+            self.timers.set(until, sequence);
+        }
+        let turn = turns_in(&self.messages);
+        match (from, state) {
+            (MessageState::Leaving, _) => {
+                self.outbox.end(sequence);
+                self.order.arrived(&payload, sequence, state, turn);
+            }
+            (_, MessageState::Leaving) => self.order.left(&payload, sequence, from, turn),
+            _ => self.order.moved(&payload, sequence, from, state, turn),
+        }
+    }
+
+    /// Lets a message's payload leave memory, if it `may`; one that has left it already is
+    /// elsewhere now.
+    pub(super) fn release(&mut self, sequence: u64, stored: Stored, may: bool) {
+        if let Some(message) = self.messages.get_mut(sequence)
+            && (may || matches!(message.payload(), Payload::OnDisk(_)))
+        {
+            self.memory_bytes -= message.payload().memory_bytes();
+            message.release(stored);
+            self.memory_bytes += message.payload().memory_bytes();
+        }
+    }
+
+    /// The same because a consumer of the message says so.
+    pub(super) fn change(&mut self, sequence: u64, state: MessageState) {
+        if let Some(message) = self.messages.get_mut(sequence) {
+            message.changed = true;
+        }
+        self.put(sequence, state);
+    }
+
+    /// Lets a message leave for another partition, on behalf of a move task or, with 0, as a dead
+    /// payload.
+    pub(super) fn depart(&mut self, sequence: u64, target: GroupId, task: u64) {
+        self.put(sequence, MessageState::Leaving);
+        self.outbox.begin(sequence, target, task);
+    }
+
+    /// So many of the messages of the last cut that changed since, without those that are gone.
+    pub(super) fn take_touched(&mut self, max: usize) -> Vec<(u64, &Message)> {
+        let kept = self.changes.touched.len().saturating_sub(max);
+        let touched = self.changes.touched.split_off(kept);
+        for sequence in &touched {
+            if let Some(message) = self.messages.get_mut(*sequence) {
+                message.touched = false;
+            }
+        }
+        touched
+            .into_iter()
+            .filter_map(|s| Some((s, self.messages.get(s)?)))
+            .collect()
+    }
+
+    /// The same messages in the other kind of line. A queue is of one kind for good, and a leader
+    /// proposes its settings before anything else (`Prelude`): in practice there are none.
+    pub(super) fn into_kind(self, fifo: bool, level: Level) -> Backlog {
+        let mut other = Backlog::new(fifo, level);
+        for (sequence, message) in self.messages.into_values() {
+            other.add(sequence, message);
+        }
+        other.last_turn = self.last_turn;
+        other.outbox = self.outbox;
+        other.changes = self.changes;
+        other
+    }
+
+    fn count(&mut self, state: MessageState, difference: isize) {
+        let count = match state {
+            MessageState::Ready => return,
+            MessageState::Delayed(_) => &mut self.delayed,
+            MessageState::InFlight(_) | MessageState::Leaving => &mut self.in_flight,
+        };
+        *count = count
+            .checked_add_signed(difference)
+            .expect("each message is counted once");
+    }
+
+    /// Removes messages that were sent no later than `until`, the oldest first and at most `max`.
+    /// What is on its way elsewhere stays: it may be there already, and has to be counted once it
+    /// is. Returns how many went.
+    pub(in crate::queue) fn drop_sent(&mut self, until: Millis, max: usize) -> usize {
+        let old = self.sent_until(until).take(max);
+        let old: Vec<u64> = old.map(|(sequence, _)| sequence).collect();
+        let count = old.len();
+        old.into_iter().for_each(|sequence| self.remove(sequence));
+        count
+    }
+
+    /// Messages that were sent no later than `until`, the oldest first, but not those on their way
+    /// elsewhere. They are the same on each replica.
+    pub(in crate::queue) fn sent_until(
+        &self,
+        until: Millis,
+    ) -> impl Iterator<Item = (u64, &Message)> {
+        let in_order = self.in_order(self.ages.ranges()).peekable();
+        let late = self.ages.late();
+        let late = late.filter_map(|(_, sequence)| Some((sequence, self.get(sequence)?)));
+        let by_age = ByAge {
+            in_order,
+            late: late.peekable(),
+        };
+        by_age.take_while(move |(_, message)| message.payload().sent() <= until)
+    }
+
+    /// How many of these are where. Costs little even if they are many.
+    pub(in crate::queue) fn count_sent(&self, until: Millis) -> StateCounts {
+        let messages = |range: Range<u64>| {
+            let here = self.iter_from(range.start);
+            let here = here.take_while(move |(sequence, _)| *sequence < range.end);
+            here.map(|(sequence, message)| (message.at(sequence), message.state()))
+                .filter(|(_, state)| *state != MessageState::Leaving)
+        };
+        let late = |sequence| self.get(sequence).map(Message::state);
+        self.ages.count(until, messages, late)
+    }
+
+    /// When the oldest message was sent that is not on its way elsewhere.
+    pub(in crate::queue) fn oldest(&self) -> Option<Millis> {
+        let mut all = self.sent_until(Millis(u64::MAX));
+        all.next().map(|(_, message)| message.payload().sent())
+    }
+
+    /// When the oldest message was sent of those sent after `until` that are not on their way
+    /// elsewhere.
+    pub(in crate::queue) fn oldest_after(&self, until: Millis) -> Option<Millis> {
+        let in_order = self.in_order(self.ages.ranges_after(until));
+        let mut in_order = in_order.map(|(_, message)| message.payload().sent());
+        let first = in_order.find(|sent| *sent > until);
+        let late = self.ages.late_after(until).next().map(|(sent, _)| sent);
+        first.into_iter().chain(late).min()
+    }
+
+    /// Messages with sequences in these ranges that are neither late nor on their way elsewhere.
+    fn in_order(
+        &self,
+        ranges: impl Iterator<Item = Range<u64>>,
+    ) -> impl Iterator<Item = (u64, &Message)> {
+        let messages = ranges.flat_map(|range| {
+            let here = self.iter_from(range.start);
+            here.take_while(move |(sequence, _)| *sequence < range.end)
+        });
+        messages.filter(|(_, message)| !message.is_late && message.state() != MessageState::Leaving)
+    }
+
+    /// The messages that a receive takes now, in order.
+    pub(in crate::queue) fn pick(&self, max: usize) -> Vec<u64> {
+        self.pick_beside(&[], max)
+    }
+
+    /// The same, on a standard queue without those of some message groups.
+    pub(in crate::queue) fn pick_beside(&self, passed_over: &[String], max: usize) -> Vec<u64> {
+        let with_consumers = self.in_flight.saturating_sub(self.outbox.under_way());
+        let turn = turns_in(&self.messages);
+        let is_ready = |sequence| turn(sequence).is_some();
+        self.order.pick(passed_over, max, with_consumers, is_ready)
+    }
+
+    /// Hands a message out until a time; if that is now, it stays visible.
+    pub(in crate::queue) fn deliver(
+        &mut self,
+        sequence: u64,
+        now: Millis,
+        until: Millis,
+    ) -> Option<Delivered> {
+        let message = self.messages.get_mut(sequence)?;
+        let delivered = message.deliver(sequence, now);
+        if until > now {
+            self.order.delivered(message.payload());
+            self.put(sequence, MessageState::InFlight(until));
+        } else {
+            self.put(sequence, MessageState::Ready);
+        }
+        Some(delivered)
+    }
+
+    /// FIFO: whether a receive of enough messages would take this one from its group now, those
+    /// before it in the group being `with` it.
+    pub(in crate::queue) fn is_first(&self, sequence: u64, with: impl Fn(u64) -> bool) -> bool {
+        let DeliveryOrder::Fifo(groups) = &self.order else {
+            return false;
+        };
+        let message = self.messages.get(sequence);
+        let group = message.and_then(|message| groups.get(message.payload().group()));
+        group.is_some_and(|group| {
+            let mut before = group.members().take_while(|member| *member < sequence);
+            groups.is_open(group) && before.all(with)
+        })
+    }
+
+    /// The tenants of the last deliveries, for a row: [`crate::queue::fair`].
+    pub(in crate::queue) fn recent(&self) -> Vec<String> {
+        match &self.order {
+            DeliveryOrder::Standard(ready) => ready.recent(),
+            DeliveryOrder::Fifo(_) => Vec::new(),
+        }
+    }
+
+    /// Takes back what [`Backlog::recent`] gave.
+    pub(in crate::queue) fn load_recent(&mut self, names: &[String]) {
+        if let DeliveryOrder::Standard(ready) = &mut self.order {
+            ready.load_recent(names);
+        }
+    }
+
+    /// Makes messages ready whose time has come, the earliest first and at most `max`, unless they
+    /// are to have another delay that is longer. Returns how many it looked at.
+    pub(in crate::queue) fn advance(
+        &mut self,
+        now: Millis,
+        max: usize,
+        redelay: Option<&Redelay>,
+    ) -> u64 {
+        let mut count = 0;
+        while count < max
+            && let Some(sequence) = self.timers.first_due(now)
+        {
+            let state = redelay.map_or(MessageState::Ready, |redelay| {
+                self.after_due(sequence, now, redelay)
+            });
+            self.put(sequence, state);
+            count += 1;
+        }
+        count as u64
+    }
+
+    fn after_due(&self, sequence: u64, now: Millis, redelay: &Redelay) -> MessageState {
+        let message = self.get(sequence);
+        let state = message.and_then(|message| redelay.state(sequence, message, now));
+        state.unwrap_or(MessageState::Ready)
+    }
+}
+
+/// Tells the turn of each ready message.
+fn turns_in(messages: &Pages<Message>) -> impl Fn(u64) -> Option<Turn> {
+    |sequence| {
+        let message = messages.get(sequence)?;
+        (message.state() == MessageState::Ready).then(|| message.turn())
+    }
+}
+
+/// Two parts of the messages, each the oldest first, as one. What was sent at the same time goes by
+/// sequence.
+struct ByAge<A: Iterator, B: Iterator> {
+    in_order: Peekable<A>,
+    late: Peekable<B>,
+}
+
+impl<'a, A, B> Iterator for ByAge<A, B>
+where
+    A: Iterator<Item = (u64, &'a Message)>,
+    B: Iterator<Item = (u64, &'a Message)>,
+{
+    type Item = (u64, &'a Message);
+
+    fn next(&mut self) -> Option<(u64, &'a Message)> {
+        let age = |(sequence, message): &(u64, &Message)| (message.payload().sent(), *sequence);
+        let late = self.late.peek().map(age);
+        match self.in_order.peek().map(age) {
+            Some(first) if late.is_none_or(|late| first < late) => self.in_order.next(),
+            _ => self.late.next(),
+        }
+    }
+}

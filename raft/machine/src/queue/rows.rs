@@ -1,0 +1,408 @@
+//! A queue partition as rows, and back.
+//!
+//! A queue partition from its rows.
+//!
+//! A cut in portions: entries are applied between them, and the last portion makes the cut.
+//!
+//! A portion has rows as they are when it is taken. What changes afterwards has changed since the
+//! portion, and is in a later one. So all portions together, of each row the latest, are the
+//! changes up to the last one.
+
+use std::collections::BTreeSet;
+
+use bytes::Bytes;
+use prost::Message as _;
+use raft_types::Millis;
+use raft_types::planted::{Bug, planted};
+
+use super::Queue;
+use super::redelay::Redelay;
+use crate::base::chunk::Chunk;
+use crate::base::clock::Clock;
+use crate::base::garbage::Garbage;
+use crate::base::idempotency;
+use crate::base::inbox::Inbox;
+use crate::base::message::{Message, Turn};
+use crate::base::message_row::MessageRow;
+use crate::base::row::{
+    Delta, Later, LoadError, Row, RowValue, number_in_key, numbered_key, single_key,
+};
+use crate::base::window::WindowLoader;
+use crate::level::Level;
+use crate::queue::backlog::Backlog;
+use crate::queue::moves::Moves;
+use crate::queue::outbox::Outbox;
+use crate::queue::{Settings, Totals, attempts, dedup};
+use crate::scan::ScanCursor;
+use crate::tables;
+
+/// The version of the rows' format. Rises when older code could no longer read them.
+const FORMAT: u32 = 1;
+
+/// What changed since the last cut, as far as the parts do not know it themselves.
+#[derive(Default)]
+pub(super) struct SinceCut {
+    /// All messages went at once.
+    pub(super) clear: bool,
+    /// The meta row of the last cut.
+    meta: Option<MetaRecord>,
+}
+
+/// Settings and counters.
+#[derive(Clone, PartialEq, prost::Message)]
+struct MetaRecord {
+    #[prost(uint32, tag = "1")]
+    format: u32,
+    #[prost(uint64, tag = "2")]
+    now_ms: u64,
+    #[prost(uint64, tag = "3")]
+    next_sequence: u64,
+    #[prost(uint64, optional, tag = "4")]
+    last_purge_ms: Option<u64>,
+    #[prost(uint64, tag = "5")]
+    version: u64,
+    #[prost(bool, tag = "6")]
+    fifo: bool,
+    #[prost(uint64, tag = "7")]
+    retention_ms: u64,
+    #[prost(bool, tag = "8")]
+    deduplicate_by_group: bool,
+    #[prost(uint64, tag = "9")]
+    invocations_end: u64,
+    #[prost(uint64, tag = "10")]
+    deduplication_end: u64,
+    #[prost(uint64, tag = "11")]
+    outbox: u64,
+    #[prost(uint64, tag = "12")]
+    attempts_end: u64,
+    /// Standard queues: the tenants of the last deliveries, the oldest first; empty for a message
+    /// without a group.
+    #[prost(string, repeated, tag = "13")]
+    recent: Vec<String>,
+    #[prost(uint32, tag = "14")]
+    partitions: u32,
+    #[prost(uint32, tag = "40")]
+    level: u32,
+    #[prost(uint64, optional, tag = "41")]
+    gone_until_ms: Option<u64>,
+    #[prost(message, optional, tag = "42")]
+    redelay: Option<Redelay>,
+    #[prost(uint64, tag = "43")]
+    last_turn: u64,
+}
+
+impl Queue {
+    pub(super) fn all_rows(&self) -> Vec<Row> {
+        let mut rows = vec![Row::encoded(single_key(tables::META), &self.meta())];
+        self.invocations.rows(&mut rows);
+        self.deduplication.rows(&mut rows);
+        rows.extend(self.backlog.iter().map(message_row));
+        self.backlog.outbox.rows(&mut rows);
+        self.inbox.rows(&mut rows);
+        self.moves.rows(&mut rows);
+        self.attempts.rows(&mut rows);
+        rows
+    }
+
+    /// In the order of [`Queue::next_part`]; messages come last, so that they arrive in the order
+    /// of their sequences.
+    pub(super) fn cursor(&self) -> ScanCursor {
+        ScanCursor::of(vec![
+            self.invocations.saved_end(),
+            self.deduplication.saved_end(),
+            self.attempts.saved_end(),
+            self.backlog.outbox.saved_end(),
+            self.backlog.changes.saved_end,
+        ])
+    }
+
+    pub(super) fn read_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
+        let mut rows = cursor.take_whole(|| {
+            let mut rows = vec![Row::encoded(single_key(tables::META), &self.meta())];
+            self.inbox.rows(&mut rows);
+            self.moves.rows(&mut rows);
+            rows
+        });
+        let mut bytes = rows.iter().map(Row::approximate_bytes).sum();
+        while bytes < bytes_max && !cursor.is_done() {
+            let range = cursor.next..cursor.ends[cursor.table - 1];
+            let (rows, bytes) = (&mut rows, &mut bytes);
+            match cursor.table {
+                1 => cursor.take_numbered(self.invocations.rows_in(range), rows, bytes, bytes_max),
+                2 => {
+                    cursor.take_numbered(self.deduplication.rows_in(range), rows, bytes, bytes_max)
+                }
+                3 => cursor.take_numbered(self.attempts.rows_in(range), rows, bytes, bytes_max),
+                4 => {
+                    cursor.take_numbered(self.backlog.outbox.rows_in(range), rows, bytes, bytes_max)
+                }
+                _ => {
+                    let messages = self.backlog.iter_from(range.start);
+                    let messages = messages.take_while(|(sequence, _)| *sequence < range.end);
+                    let messages = messages
+                        .map(|(sequence, message)| (sequence, message_row((sequence, message))));
+                    cursor.take_numbered(messages, rows, bytes, bytes_max);
+                }
+            }
+        }
+        rows
+    }
+
+    /// What changed since the last cut, and rows that belong to it and are made later. There are
+    /// some after a purge: all that is left has to be written, and what is remembered of calls may
+    /// be much.
+    pub(super) fn cut_rest(&mut self) -> (Delta, Later) {
+        match std::mem::take(&mut self.since_cut.clear) {
+            true => self.cut_whole(),
+            false => (self.cut_changes(), Later::default()),
+        }
+    }
+
+    fn cut_changes(&mut self) -> Delta {
+        let mut delta = Delta::default();
+        let meta = self.meta();
+        if self.since_cut.meta.as_ref() != Some(&meta) {
+            delta.puts.push(Row::encoded(single_key(tables::META), &meta));
+            self.since_cut.meta = Some(meta);
+        }
+        self.invocations.take_delta(&mut delta);
+        self.deduplication.take_delta(&mut delta);
+        self.take_messages(&mut delta);
+        self.backlog.outbox.take_delta(&mut delta);
+        self.inbox.take_delta(&mut delta);
+        self.moves.take_delta(&mut delta);
+        self.attempts.take_delta(&mut delta);
+        delta
+    }
+
+    /// Everything, as after a purge: all messages came since.
+    fn cut_whole(&mut self) -> (Delta, Later) {
+        let mut later = self.invocations.take_whole();
+        later.append(self.deduplication.take_whole());
+        later.append(self.attempts.take_whole());
+        // What is left to say has changed since the purge, but for some rows of other queues and
+        // tasks.
+        let changes = self.cut_changes();
+        let of_messages = |row: &Row| {
+            let table = row.key.first();
+            table == Some(&tables::MESSAGES) || table == Some(&tables::OUTBOX)
+        };
+        let mut puts: Vec<Row> = changes.puts.into_iter().filter(of_messages).collect();
+        puts.push(Row::encoded(single_key(tables::META), &self.meta()));
+        self.inbox.rows(&mut puts);
+        self.moves.rows(&mut puts);
+        let delta = Delta {
+            clear: true,
+            puts,
+            deletes: Vec::new(),
+        };
+        (delta, later)
+    }
+
+    fn take_messages(&mut self, delta: &mut Delta) {
+        let gone = std::mem::take(&mut self.backlog.changes.gone);
+        let gone = gone
+            .into_iter()
+            .map(|sequence| numbered_key(tables::MESSAGES, sequence));
+        delta.deletes.extend(gone);
+        let touched = self.backlog.take_touched(usize::MAX).into_iter();
+        delta.puts.extend(touched.map(message_row));
+        self.take_new(usize::MAX, delta);
+    }
+
+    fn meta(&self) -> MetaRecord {
+        MetaRecord {
+            format: FORMAT,
+            now_ms: self.clock.now().0,
+            next_sequence: self.next_sequence,
+            last_purge_ms: self.last_purge.map(|time| time.0),
+            version: self.settings.version,
+            fifo: self.settings.fifo,
+            retention_ms: self.settings.retention.0,
+            deduplicate_by_group: self.settings.deduplicate_by_group,
+            invocations_end: self.invocations.end(),
+            deduplication_end: self.deduplication.end(),
+            outbox: self.backlog.outbox.count(),
+            attempts_end: self.attempts.end(),
+            recent: self.backlog.recent(),
+            partitions: self.settings.partitions,
+            level: self.level.0,
+            gone_until_ms: self.gone_until.map(|time| time.0),
+            redelay: self.redelay,
+            last_turn: match self.level.is_set() {
+                true => self.backlog.last_turn.0,
+                false => 0,
+            },
+        }
+    }
+
+    pub(crate) fn load(
+        rows: impl IntoIterator<Item = (Bytes, Bytes)>,
+        chunks: Vec<Chunk>,
+    ) -> Result<Queue, LoadError> {
+        let mut meta = None;
+        let mut invocations = WindowLoader::new(idempotency::limits(u64::MAX));
+        let mut deduplication = WindowLoader::new(dedup::LIMITS);
+        let mut attempts = WindowLoader::new(attempts::LIMITS);
+        let mut messages = Vec::new();
+        let mut outbox = Vec::new();
+        let mut inbox = Inbox::default();
+        let mut moves = Moves::default();
+        for (key, value) in rows {
+            match key.first() {
+                Some(&tables::INVOCATIONS) if planted(Bug::WindowForgotten) => {}
+                Some(&tables::META) => meta = Some(decode_meta(value)?),
+                Some(&tables::INVOCATIONS) => invocations.add(&key, value)?,
+                Some(&tables::DEDUPLICATION) => deduplication.add(&key, value)?,
+                Some(&tables::MESSAGES) => messages.push(decode_message(&key, value)?),
+                Some(&tables::OUTBOX) => outbox.push((key, value)),
+                Some(&tables::INBOX) => inbox.load(&key, value)?,
+                Some(&tables::MOVES) => moves = Moves::load(value)?,
+                Some(&tables::ATTEMPTS) => attempts.add(&key, value)?,
+                table => return Err(LoadError::unknown_table(table, "a queue")),
+            }
+        }
+        let meta = meta.ok_or_else(|| LoadError::Damaged("the meta row is missing".into()))?;
+        for chunk in chunks {
+            for message in chunk.messages() {
+                messages.push(message?);
+            }
+        }
+        Ok(Queue {
+            clock: Clock::at(Millis(meta.now_ms)),
+            level: Level(meta.level),
+            settings: Settings {
+                version: meta.version,
+                fifo: meta.fifo,
+                retention: Millis(meta.retention_ms),
+                deduplicate_by_group: meta.deduplicate_by_group,
+                partitions: meta.partitions,
+            },
+            next_sequence: meta.next_sequence,
+            last_purge: meta.last_purge_ms.map(Millis),
+            gone_until: meta.gone_until_ms.map(Millis),
+            judged_at: Millis::default(),
+            redelay: meta.redelay,
+            backlog: load_backlog(&meta, messages, outbox)?,
+            deduplication: deduplication.finish(meta.deduplication_end)?,
+            attempts: attempts.finish(meta.attempts_end)?,
+            invocations: invocations.finish(meta.invocations_end)?,
+            inbox,
+            moves,
+            totals: Totals::default(),
+            timers_handled: 0,
+            garbage: Garbage::default(),
+            wakes: BTreeSet::new(),
+            since_cut: SinceCut {
+                clear: false,
+                meta: Some(meta),
+            },
+        })
+    }
+
+    /// About as many rows of what changed since the last cut; none if no more is left, or if the
+    /// whole state is to be cut. Then the cut itself is due.
+    pub(super) fn cut_portion(&mut self, rows_max: usize) -> Option<Delta> {
+        if self.since_cut.clear || self.changed_rows() <= rows_max {
+            return None;
+        }
+        let mut delta = Delta::default();
+        let room = |delta: &Delta| rows_max.saturating_sub(delta.puts.len() + delta.deletes.len());
+        self.invocations.take_some(room(&delta), &mut delta);
+        self.deduplication.take_some(room(&delta), &mut delta);
+        self.attempts.take_some(room(&delta), &mut delta);
+        let changes = &mut self.backlog.changes;
+        let kept = changes.gone.len().saturating_sub(room(&delta));
+        let gone = changes.gone.split_off(kept).into_iter();
+        let gone = gone.map(|sequence| numbered_key(tables::MESSAGES, sequence));
+        delta.deletes.extend(gone);
+        let touched = self.backlog.take_touched(room(&delta)).into_iter();
+        delta.puts.extend(touched.map(message_row));
+        self.take_new(room(&delta), &mut delta);
+        Some(delta)
+    }
+
+    /// Messages that came since the last cut, the oldest first.
+    fn take_new(&mut self, max: usize, delta: &mut Delta) {
+        let begin = self.backlog.changes.saved_end;
+        let mut end = self.next_sequence;
+        let mut left = max;
+        for (sequence, message) in self.backlog.iter_from(begin) {
+            if left == 0 {
+                end = sequence;
+                break;
+            }
+            delta.puts.push(message_row((sequence, message)));
+            left -= 1;
+        }
+        self.backlog.changes.saved_end = end;
+    }
+
+    fn changed_rows(&self) -> usize {
+        let changes = &self.backlog.changes;
+        let new = self.next_sequence.saturating_sub(changes.saved_end);
+        let of_windows = [
+            self.invocations.new_entries(),
+            self.deduplication.new_entries(),
+            self.attempts.new_entries(),
+        ];
+        let of_messages = changes.touched.len() + changes.gone.len();
+        of_windows.iter().sum::<usize>() + of_messages + usize::try_from(new).unwrap_or(usize::MAX)
+    }
+}
+
+pub(super) fn message_row((sequence, message): (u64, &Message)) -> Row {
+    Row {
+        key: numbered_key(tables::MESSAGES, sequence),
+        value: RowValue::Message(MessageRow::new(message)),
+    }
+}
+
+/// It is the first of all rows, so that a state of another format is recognized before anything
+/// else is read.
+fn decode_meta(value: Bytes) -> Result<MetaRecord, LoadError> {
+    let meta =
+        MetaRecord::decode(value).map_err(|error| LoadError::undecodable(tables::META, error))?;
+    match meta.format {
+        FORMAT => Ok(meta),
+        found => Err(LoadError::format("a queue", found, FORMAT)),
+    }
+}
+
+fn decode_message(key: &[u8], value: Bytes) -> Result<(u64, Message), LoadError> {
+    Ok((number_in_key(key)?, MessageRow::decode(value)?))
+}
+
+fn load_backlog(
+    meta: &MetaRecord,
+    mut messages: Vec<(u64, Message)>,
+    outbox: Vec<(Bytes, Bytes)>,
+) -> Result<Backlog, LoadError> {
+    messages.sort_by_key(|(sequence, _)| *sequence);
+    if messages
+        .last()
+        .is_some_and(|(sequence, _)| *sequence >= meta.next_sequence)
+    {
+        return Err(LoadError::Damaged(
+            "a message with a sequence still to come".into(),
+        ));
+    }
+    let sequences = messages.iter().map(|(sequence, _)| *sequence);
+    if let Some((twice, _)) = sequences.clone().zip(sequences.skip(1)).find(|(a, b)| a == b) {
+        return Err(LoadError::Damaged(format!("message {twice} is there twice")));
+    }
+    let mut backlog = Backlog::new(meta.fifo, Level(meta.level));
+    for (sequence, message) in messages {
+        backlog.add(sequence, message);
+    }
+    if Level(meta.level).is_set() {
+        backlog.last_turn = Turn(meta.last_turn);
+    }
+    backlog.load_recent(&meta.recent);
+    backlog.changes.saved_end = meta.next_sequence;
+    backlog.outbox = Outbox::after(meta.outbox);
+    for (key, value) in outbox {
+        backlog.outbox.load(&key, value)?;
+    }
+    Ok(backlog)
+}
