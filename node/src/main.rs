@@ -12,7 +12,7 @@ use node_core::config::Limits;
 use node_core::config::mistakes::Mistakes;
 use raft::env::Env;
 use raft::env::real::{LinuxHost, Watchdog};
-use raft::level::Level;
+use raft::feature_level::Level;
 use tokio::runtime::{Builder, Runtime, RuntimeFlavor};
 use tokio_util::sync::CancellationToken;
 

@@ -55,12 +55,12 @@ async fn main() {
             MachineKind::Queue,
             &[ME],
             None,
-            Origin::Founded(initial),
+            Origin::Bootstrap(initial),
         );
         open.push(group.await.expect("a group"));
     }
     for group in &open {
-        while !group.leads_with_all() {
+        while !group.is_ready_leader() {
             tokio::time::sleep(std::time::Duration::from_millis(5)).await;
         }
     }

@@ -7,13 +7,13 @@
 pub mod cadence;
 pub mod group;
 pub mod groups;
+mod node_liveness;
 pub mod peers;
 pub mod quarantine;
 pub mod store;
-mod support;
 
 pub use raft_env::{self as env, histogram, probe};
-pub use raft_machine::{self as machine, command, level};
+pub use raft_machine::{self as machine, command, feature_level};
 pub use raft_types::planted;
 pub use raft_wal as wal;
 

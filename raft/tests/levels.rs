@@ -1,5 +1,5 @@
 //! Every operation, field, kind of row and message of peers has a level: this reads the sources and
-//! compares their tags with `level/table`.
+//! compares their tags with `feature_level/table`.
 
 #![allow(clippy::unwrap_used)]
 
@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use raft::level::{Level, table};
+use raft::feature_level::{Level, table};
 
 /// The sources that declare what logs and states contain, each with its module's path.
 const SOURCES: [(&str, &str); 3] = [
@@ -153,7 +153,7 @@ fn every_tag_has_a_level() {
         let known = known.get(name).unwrap_or(&none_too);
         for tag in found.difference(known) {
             faults.push(format!(
-                "{name} has a tag {tag} without a level: give it one in level/table"
+                "{name} has a tag {tag} without a level: give it one in feature_level/table"
             ));
         }
         for tag in known.difference(found) {

@@ -9,10 +9,10 @@ use openraft::storage::{RaftLogStorage, RaftLogStorageExt};
 use openraft::testing::log::{StoreBuilder, Suite};
 use openraft::{EntryPayload, RaftLogReader, StorageError};
 use raft::env::Env;
+use raft::feature_level::Level;
 use raft::group::entry::{Entry, LogId, Vote};
 use raft::group::log::LogStore;
 use raft::group::types::{Payload, TypeConfig};
-use raft::level::Level;
 use raft::types::{GroupId, NodeId};
 use raft::wal::{Wal, WalOptions};
 

@@ -1,5 +1,5 @@
-//! Why leases are measured by a table of ours (`src/group/acks.rs`): openraft takes a late answer
-//! to one request for an answer to later ones that ask for no more.
+//! Why leases are measured by a table of ours (`src/group/leader_lease.rs`): openraft takes a late
+//! answer to one request for an answer to later ones that ask for no more.
 //!
 //! A leader has two followers. The first answers an append at once; the second one's answer is held
 //! up. So the entry is committed, and the leader tells both in an empty append, which nobody
@@ -25,10 +25,10 @@ use openraft::raft::{
 };
 use openraft::{AnyError, EmptyNode, Instant, OptionalSend, Raft, ServerState, TokioInstant};
 use raft::env::Env;
+use raft::feature_level::Level;
 use raft::group::entry::Vote;
 use raft::group::log::LogStore;
 use raft::group::types::{Payload, TypeConfig};
-use raft::level::Level;
 use raft::types::{GroupId, NodeId};
 use raft::wal::{Wal, WalOptions};
 use tokio::sync::watch;

@@ -80,7 +80,7 @@ pub async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
         members: BTreeSet::from([ME]),
         first: true,
     };
-    let origin = Origin::Founded(initial);
+    let origin = Origin::Bootstrap(initial);
     let opened = groups.open(GroupId(id), MachineKind::Queue, &[ME], None, origin);
     let group = opened.await.unwrap();
     let leads = async {
@@ -93,7 +93,7 @@ pub async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
         }
     };
     tokio::time::timeout(PATIENCE, leads).await.unwrap();
-    let to = raft::level::Level::LATEST.0;
+    let to = raft::feature_level::Level::LATEST.0;
     propose(&group, QueueOp::SetLevel(SetLevel { to })).await;
     let configure = Configure {
         version: 1,

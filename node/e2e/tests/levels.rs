@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use aws_sdk_sqs::types::QueueAttributeName;
 use harness::{Balancer, Cluster, Load, Release, client, client_within, poll};
-use raft::level::Level;
+use raft::feature_level::Level;
 use serde_json::Value;
 
 use crate::failover::{

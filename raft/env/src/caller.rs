@@ -8,9 +8,9 @@ use super::tls::Certificate;
 #[derive(Clone, Debug)]
 pub enum Caller {
     /// TLS is not required here, so every client has all permissions.
-    Anyone,
+    Unrestricted,
     /// The caller has no certificate, and must learn nothing.
-    Stranger,
+    Unauthenticated,
     /// The caller has a certificate of this cluster.
     Certified(Arc<Certificate>),
 }
@@ -19,8 +19,8 @@ impl Caller {
     /// Whether the caller may do what nodes do.
     pub fn is_node(&self) -> bool {
         match self {
-            Caller::Anyone => true,
-            Caller::Stranger => false,
+            Caller::Unrestricted => true,
+            Caller::Unauthenticated => false,
             Caller::Certified(certificate) => certificate.roles().node,
         }
     }
@@ -28,8 +28,8 @@ impl Caller {
     /// Whether the caller may do what operators do.
     pub fn is_operator(&self) -> bool {
         match self {
-            Caller::Anyone => true,
-            Caller::Stranger => false,
+            Caller::Unrestricted => true,
+            Caller::Unauthenticated => false,
             Caller::Certified(certificate) => certificate.roles().operator,
         }
     }
@@ -37,8 +37,8 @@ impl Caller {
     /// Whether the caller may be the node that is reached at `address` (`host:port`).
     pub fn is_at(&self, address: &str) -> bool {
         match self {
-            Caller::Anyone => true,
-            Caller::Stranger => false,
+            Caller::Unrestricted => true,
+            Caller::Unauthenticated => false,
             Caller::Certified(certificate) => certificate.is_for(address),
         }
     }

@@ -16,7 +16,7 @@ pub struct Histogram<const FIRST: u64, const BUCKETS: usize> {
 
 /// What a histogram has counted so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Counted {
+pub struct HistogramSnapshot {
     /// The greatest value of a bucket, and how many values it has; the last bucket's bound is
     /// `u64::MAX`.
     pub buckets: Vec<(u64, u64)>,
@@ -24,7 +24,7 @@ pub struct Counted {
     pub sum: u64,
 }
 
-impl Counted {
+impl HistogramSnapshot {
     /// How many values there are.
     pub fn count(&self) -> u64 {
         self.buckets.iter().map(|(_, count)| count).sum()
@@ -55,13 +55,13 @@ impl<const FIRST: u64, const BUCKETS: usize> Histogram<FIRST, BUCKETS> {
     }
 
     /// What has been counted. Values that are counted meanwhile may be in only a part of it.
-    pub fn counted(&self) -> Counted {
+    pub fn counted(&self) -> HistogramSnapshot {
         let bounds = (0..BUCKETS).map(|bucket| match bucket {
             last if last + 1 == BUCKETS => u64::MAX,
             bucket => FIRST << bucket,
         });
         let counts = self.buckets.iter().map(|bucket| bucket.load(Ordering::Relaxed));
-        Counted {
+        HistogramSnapshot {
             buckets: bounds.zip(counts).collect(),
             sum: self.sum.load(Ordering::Relaxed),
         }

@@ -4,7 +4,7 @@
 use std::path::Path;
 use std::time::Duration;
 
-use crate::histogram::Counted;
+use crate::histogram::HistogramSnapshot;
 
 /// The operating system. What it does not tell is none.
 pub trait Host: Send + Sync {
@@ -18,16 +18,16 @@ pub trait Host: Send + Sync {
     /// Bytes on disk that belong to a folder and all that is in it. Blocks.
     fn occupied(&self, folder: &Path) -> Option<u64>;
     /// How the threads of the process's runtime stood still, if somebody watches them.
-    fn standstills(&self) -> Option<StandstillStats> {
+    fn standstills(&self) -> Option<StallStats> {
         None
     }
 }
 
 /// What was seen of runtime threads that stood still.
 #[derive(Clone, Debug, Default)]
-pub struct StandstillStats {
+pub struct StallStats {
     /// Nanoseconds that each standstill lasted, of those that are over.
-    pub lasted_ns: Counted,
+    pub lasted_ns: HistogramSnapshot,
     /// The longest, one that is not over included.
     pub longest: Duration,
     /// Threads that stand still now.

@@ -14,7 +14,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use raft_types::Millis;
-use raft_types::level::Level;
+use raft_types::feature_level::Level;
 use tokio::io::{AsyncRead, AsyncWrite};
 
 use crate::probe::Probe;
@@ -31,10 +31,10 @@ pub mod real;
 pub mod tls;
 
 pub use self::io::{Blocking, Io, Job, READS_MAX, ReadStats};
-pub use acceptor::{Accepted, Acceptor, Crowd};
+pub use acceptor::{Accepted, Acceptor, EvictionSignal};
 pub use backoff::Backoff;
 pub use caller::Caller;
-pub use host::{Host, NoHost, ProcessUsage, Space, StandstillStats};
+pub use host::{Host, NoHost, ProcessUsage, Space, StallStats};
 pub use raft_types::DiskFile;
 pub use rate_limiter::RateLimiter;
 
@@ -150,7 +150,7 @@ pub trait Net: Send + Sync {
         &'a self,
         stream: Box<dyn Stream>,
     ) -> BoxFuture<'a, std::io::Result<(Box<dyn Stream>, Caller)>> {
-        Box::pin(std::future::ready(Ok((stream, Caller::Anyone))))
+        Box::pin(std::future::ready(Ok((stream, Caller::Unrestricted))))
     }
 
     /// When the certificate expires that this node shows to others, if it has one.

@@ -20,7 +20,7 @@ pub struct EntryMark {
 
 /// What a replica has when it opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Kept {
+pub struct RecoveredState {
     /// How many entries its state has.
     pub applied: u64,
     /// Index after the last entry of its log, or after the last one that was purged.
@@ -53,7 +53,7 @@ pub trait Probe: Send + Sync {
     fn left(&self, group: GroupId);
 
     /// A replica opened, with what its node has kept.
-    fn opened(&self, group: GroupId, kept: Kept);
+    fn opened(&self, group: GroupId, kept: RecoveredState);
 
     /// An entry was applied. `digest` computes a checksum of the state after it, and takes as long
     /// as the state is large.

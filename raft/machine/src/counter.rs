@@ -9,12 +9,12 @@ use super::base::idempotency;
 use super::base::row::{LoadError, single_key};
 use super::base::window::{Limits, Remember, Window, WindowLoader};
 use super::{
-    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine,
+    DeferredRows, Delta, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine,
     WindowStats, tables,
 };
 use crate::command::counter::{CounterCommand, CounterOp, CounterReply};
-use crate::command::{Batch, need};
-use crate::level::Level;
+use crate::command::{Batch, required_level};
+use crate::feature_level::Level;
 
 const ANSWERS: Limits = Limits::of_time(idempotency::SPAN, tables::INVOCATIONS);
 
@@ -76,7 +76,7 @@ impl Counter {
     }
 
     fn reply(&mut self, now: Millis, command: &Bytes) -> Reply {
-        if !need(MachineKind::Counter, command).is_met_by(self.level) {
+        if !required_level(MachineKind::Counter, command).is_met_by(self.level) {
             return Reply::Unintelligible;
         }
         let Ok(CounterCommand { invocation, op }) = CounterCommand::decode(command.clone()) else {
@@ -144,11 +144,11 @@ impl StateMachine for Counter {
     /// A counter issues no numbers: its value is data.
     fn skip_numbers(&mut self, _skip: Skip) {}
 
-    fn cut(&mut self) -> (Delta, Later) {
+    fn cut(&mut self) -> (Delta, DeferredRows) {
         let mut delta = Delta::default();
         delta.puts.push(self.state());
         self.answers.take_delta(&mut delta);
-        (delta, Later::default())
+        (delta, DeferredRows::default())
     }
 
     fn rows(&self) -> Vec<Row> {

@@ -1,7 +1,7 @@
 //! What every kind of state machine does, and which kinds there are.
 //!
 //! A further kind is a file or folder beside this one that implements [`StateMachine`], a number in
-//! [`MachineKind`], a line in [`KINDS`], and one in `level/table/mod.rs` with its operations.
+//! [`MachineKind`], a line in [`KINDS`], and one in `feature_level/table/mod.rs` with its operations.
 
 use bytes::Bytes;
 

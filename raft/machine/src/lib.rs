@@ -13,17 +13,17 @@ use bytes::Bytes;
 use raft_types::Millis;
 
 use command::Batch;
+use feature_level::Level;
 use kind::Kind;
-use level::Level;
 
 mod base;
 pub mod catalog;
 pub mod command;
 #[cfg(feature = "counter")]
 mod counter;
+pub mod feature_level;
 pub mod items;
 mod kind;
-pub mod level;
 mod parked;
 pub mod queue;
 mod reply;
@@ -38,7 +38,7 @@ pub use base::garbage::Garbage;
 pub use base::message_row::MessageRow;
 pub use base::payload::Stored;
 pub use base::row;
-pub use base::row::{Delta, Later, LoadError, Row, RowValue};
+pub use base::row::{DeferredRows, Delta, LoadError, Row, RowValue};
 pub use base::skip::Skip;
 pub use base::window::WindowStats;
 pub use kind::MachineKind;
@@ -134,7 +134,7 @@ impl Machine {
 
     /// The same as [`Machine::take_delta`] without rows that can be made later, as what is
     /// remembered of calls after a purge. They are as the state is now.
-    pub fn cut(&mut self) -> (Delta, Later) {
+    pub fn cut(&mut self) -> (Delta, DeferredRows) {
         self.0.cut()
     }
 
@@ -239,7 +239,7 @@ trait StateMachine: Any + Send + Sync {
     fn now(&self) -> Millis;
     fn level(&self) -> Level;
     fn apply(&mut self, batch: &Batch) -> Vec<Reply>;
-    fn cut(&mut self) -> (Delta, Later);
+    fn cut(&mut self) -> (Delta, DeferredRows);
     fn rows(&self) -> Vec<Row>;
     fn scan(&self) -> ScanCursor;
     fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row>;

@@ -15,15 +15,15 @@ use super::replica::Replica;
 use super::state_machine::cut;
 use super::types::SnapshotMeta;
 use crate::env::Io;
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::machine::Delta;
 
 /// Rows that are taken under the state's lock at a time: about a millisecond.
 const PORTION_ROWS: usize = 4096;
 /// Changes of more bytes than this are not kept. While the disk is nearly full, a group's
-/// checkpoint is due with each 4 MiB of its log (`space.rs`): this is room for more attempts than
-/// can fail before admission stops clients. Most of it are payloads that the machine has in memory
-/// anyway, until a checkpoint has them.
+/// checkpoint is due with each 4 MiB of its log (`log_compaction.rs`): this is room for more
+/// attempts than can fail before admission stops clients. Most of it are payloads that the machine
+/// has in memory anyway, until a checkpoint has them.
 const KEPT_BYTES_MAX: usize = 64 << 20;
 
 /// What a checkpoint is to write.

@@ -12,7 +12,7 @@ use openraft::{EmptyNode, EntryPayload, Membership, RaftTypeConfig};
 use prost::Message;
 
 use super::types::{Payload, TypeConfig};
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::machine::ParkedMessages;
 use crate::types::NodeId;
 

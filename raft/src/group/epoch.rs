@@ -27,7 +27,7 @@ use super::log::LogStore;
 use super::open::{cut_contradiction, load};
 use super::types::{Entry, LeaderId, LogId, Membership, Vote, log_id};
 use super::{Group, GroupDeps, members};
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::machine::{Machine, MachineKind, Skip};
 use crate::planted::{Bug, planted};
 use crate::types::{GroupId, NodeId};
@@ -112,7 +112,7 @@ impl Group {
             return Ok(());
         };
         // Nearly always so. The rest waits for the state's lock.
-        if of_term(self.promised().leader_id.term) == theirs {
+        if of_term(self.current_vote().leader_id.term) == theirs {
             return Ok(());
         }
         let Some(own) = self.epoch().filter(|own| *own != theirs) else {

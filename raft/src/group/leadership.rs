@@ -2,11 +2,11 @@
 //!
 //! How far a reader must have applied to see all that was acknowledged before it asked.
 //!
-//! The leader finds out in one of two ways. By its lease (`acks.rs`): a command is acknowledged by
-//! the leader that applied it, and as long as the lease holds, nobody else has acknowledged
-//! anything that this leader has not applied. Or by a round of heartbeats that begins after the
-//! question (Ongaro's thesis, 6.4), which a majority has to answer. A follower counts without a
-//! message if its node has just proved that it supports this leader
+//! The leader finds out in one of two ways. By its lease (`leader_lease.rs`): a command is
+//! acknowledged by the leader that applied it, and as long as the lease holds, nobody else has
+//! acknowledged anything that this leader has not applied. Or by a round of heartbeats that begins
+//! after the question (Ongaro's thesis, 6.4), which a majority has to answer. A follower counts
+//! without a message if its node has just proved that it supports this leader
 //! (`network/follower_leases.rs`). All nodes ask the catalog's leader every second, and each round
 //! goes to all nodes: with the lease, a question costs no further message.
 
@@ -51,10 +51,10 @@ impl Group {
 
     /// Whether this node leads. None for a moment after the first entry of a new leader was
     /// applied, until openraft has said who that is.
-    pub fn leads_by_now(&self) -> Option<bool> {
+    pub fn is_leader_now(&self) -> Option<bool> {
         let applied_term = self.replica.view(|s| s.applied.map(|id| *id.leader_id));
         // What is read first is not newer than what follows from it.
-        let vote = self.promised();
+        let vote = self.current_vote();
         let known = (vote.leader_id.term, vote.committed);
         let leads = self.leadership().leads;
         let is_known = applied_term.is_none_or(|term| known >= (term, true));
@@ -62,7 +62,7 @@ impl Group {
     }
 
     /// What this replica has voted for.
-    pub(super) fn promised(&self) -> types::Vote {
+    pub(super) fn current_vote(&self) -> types::Vote {
         let metrics = self.raft.server_metrics();
         metrics.borrow_watched().vote
     }
@@ -83,12 +83,12 @@ impl Group {
 
     /// Whether this node leads, as far as it knows, and has applied an entry of its own term and
     /// thereby all that its predecessors had acknowledged.
-    pub fn leads_with_all(&self) -> bool {
-        self.leads_as_known().is_some_and(|term| self.has_all_of(term))
+    pub fn is_ready_leader(&self) -> bool {
+        self.elected_term().is_some_and(|term| self.has_all_of(term))
     }
 
     /// The term in which this node was elected, unless it has heard of a later one.
-    pub(super) fn leads_as_known(&self) -> Option<u64> {
+    pub(super) fn elected_term(&self) -> Option<u64> {
         let metrics = self.metrics.borrow_watched();
         let vote = metrics.vote;
         // A replica that led before it was opened still has the vote of that term.
@@ -100,7 +100,7 @@ impl Group {
     /// Whether a majority has confirmed within the lease that this node leads. `None` if it is not
     /// the leader, is the only voter, or has stopped its heartbeats to park the group.
     pub fn is_confirmed(&self) -> Option<bool> {
-        let term = self.leads_as_known()?;
+        let term = self.elected_term()?;
         if self.is_parking.load(Ordering::Acquire) {
             return None;
         }
@@ -117,11 +117,11 @@ impl Group {
         applied_term == Some(term) && !self.replica.has_ended()
     }
 
-    /// Whether this node [leads with all](Group::leads_with_all), and a majority confirmed it
+    /// Whether this node [leads with all](Group::is_ready_leader), and a majority confirmed it
     /// recently enough that no other leader can have been elected. What it reads is not stale if
     /// this is true before (then the state is recent) and after (then nobody else was leading).
     pub fn leads_with_lease(&self) -> bool {
-        let Some(term) = self.leads_as_known() else {
+        let Some(term) = self.elected_term() else {
             return false;
         };
         if !self.has_all_of(term) {
@@ -141,8 +141,8 @@ impl Group {
         let metrics = self.metrics.borrow_watched();
         let voters = metrics.membership_config.membership().get_joint_config();
         // What a vote that is being given leads to is not known yet.
-        let support = (!self.pledge.is_voting()).then_some(&self.deps.support);
-        let renewed = |node, epoch| support?.renewed(node, epoch);
+        let liveness = (!self.grant.is_voting()).then_some(&self.deps.liveness);
+        let renewed = |node, epoch| liveness?.renewed(node, epoch);
         let since = self.acks.followed_since(term, self.me, voters, now, renewed)?;
         Some(now.saturating_sub(since))
     }
@@ -173,7 +173,7 @@ impl Group {
             *asked = Some(now);
         }
         let asked = self.raft.trigger().transfer_leader(to).await;
-        self.stir.note();
+        self.dirty_flag.note();
         asked.map_err(|_| ProposeError::Stopped)
     }
 
@@ -183,12 +183,12 @@ impl Group {
     /// # Errors
     /// If the replica has stopped.
     pub async fn campaign(&self) -> Result<(), ProposeError> {
-        let Some(_ballot) = self.pledge.begin_ballot(&self.deps.support, None) else {
+        let Some(_ballot) = self.grant.begin_ballot(&self.deps.liveness, None) else {
             return Ok(());
         };
         self.has_had_election.store(true, Ordering::Release);
         let asked = self.raft.trigger().elect(true).await;
-        self.stir.note();
+        self.dirty_flag.note();
         asked.map_err(|_| ProposeError::Stopped)
     }
 
@@ -204,7 +204,7 @@ impl Group {
         if !self.has_had_election.swap(true, Ordering::AcqRel) {
             self.campaign().await?;
         }
-        self.until_led(patience).await
+        self.wait_for_leader(patience).await
     }
 
     /// Returns once this replica can serve, or follows a leader that was elected after it was
@@ -212,7 +212,7 @@ impl Group {
     ///
     /// # Errors
     /// [`ProposeError::NotLeader`] if there is none after `patience`.
-    pub async fn until_led(&self, patience: Duration) -> Result<(), ProposeError> {
+    pub async fn wait_for_leader(&self, patience: Duration) -> Result<(), ProposeError> {
         let led = async {
             let mut applied = self.replica.applied();
             loop {
@@ -225,7 +225,7 @@ impl Group {
                 let follows = !seen.leads && seen.leader.is_some() && is_known;
                 // Before a majority has its first entry, a leader has no lease, and must wait for
                 // one with each command.
-                if follows || self.leads_with_all() || self.replica.has_ended() {
+                if follows || self.is_ready_leader() || self.replica.has_ended() {
                     return;
                 }
                 tokio::select! {

@@ -75,7 +75,7 @@ impl LogStore {
 
     /// Lets go of all entries. What is left says that they were purged, up to the last one, and
     /// what was voted.
-    pub(crate) async fn let_go(&mut self) -> io::Result<()> {
+    pub(crate) async fn discard_log(&mut self) -> io::Result<()> {
         match self.get_log_state().await?.last_log_id {
             Some(last) => RaftLogStorage::purge(self, last).await,
             None => Ok(()),
@@ -215,7 +215,7 @@ impl RaftLogStorage<TypeConfig> for LogStore {
             callback.io_completed(Ok(()));
             return Ok(());
         };
-        self.log.room().await;
+        self.log.wait_for_capacity().await;
         if let Some(probe) = &self.probe {
             probe.appended(self.log.id(), &marks);
         }

@@ -108,7 +108,7 @@ impl Group {
 /// yet.
 pub enum Origin {
     /// The group began with it, too.
-    Founded(InitialMembers),
+    Bootstrap(InitialMembers),
     /// The group moves here. This node may have had a replica before, and have forgotten it
     /// together with its votes and with entries that it helped to make durable. So it begins with a
     /// state that the group's leader has confirmed to be the latest, and takes part in nothing

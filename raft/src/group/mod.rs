@@ -6,16 +6,17 @@
 //!    begin their logs with the same entry, which names them (`members.rs`). A replica that
 //!    joins later, or lost its checkpoint, first fetches the state from another replica.
 //! 2. **The members elect a leader.** openraft does that. The leader holds a lease while a majority
-//!    keeps answering it (`acks.rs`). During the lease it may read its own state (`leadership.rs`).
-//!    After a restart, a replica keeps what it promised its last leader (`promise.rs`). While the
-//!    group is quiet, heartbeats between nodes stand for its own (`follow.rs`).
+//!    keeps answering it (`leader_lease.rs`). During the lease it may read its own state
+//!    (`leadership.rs`). After a restart, a replica keeps what it promised its last leader
+//!    (`restart_lease.rs`). While the group is quiet, heartbeats between nodes stand for its own
+//!    (`quiescence.rs`).
 //! 3. **The leader proposes.** Commands that wait become one log entry (`proposer`). The entry goes
 //!    to the write-ahead log (`log`) and to the followers (`network`), which answer in `rpc.rs`.
 //! 4. **Every replica applies** an entry once a majority has it on disk (`state_machine`). The
 //!    state is in `replica`. The leader then answers the callers. `leadership.rs` says how far a
 //!    replica must have applied to read the latest state.
-//! 5. **Checkpoints keep the log short.** `space.rs` decides when to write one, and purges the
-//!    entries that it covers. `state_machine/checkpoint.rs` writes it.
+//! 5. **Checkpoints keep the log short.** `log_compaction.rs` decides when to write one, and purges
+//!    the entries that it covers. `state_machine/checkpoint.rs` writes it.
 //! 6. **A follower that needs purged entries gets a snapshot** (`snapshot`): the leader's live
 //!    state, in chunks.
 //! 7. **The group moves** by changes of its members (`members.rs`). A new replica learns first and
@@ -24,9 +25,9 @@
 //!    stop by itself; `mod.rs` says whether that concerns this group alone or the whole node.
 //!
 //! Three things can go wrong on the way. The group may lose its majority for good: then it goes on
-//! in a new epoch (`epoch.rs`). A follower may lose entries that it acknowledged (`reverted.rs`).
-//! The states of two replicas may differ: comparing them shows that (`verify`). A node may
-//! also run short of disk or memory (`room.rs`).
+//! in a new epoch (`epoch.rs`). A follower may lose entries that it acknowledged
+//! (`log_reversion.rs`). The states of two replicas may differ: comparing them shows that
+//! (`verify`). A node may also run short of disk or memory (`backpressure.rs`).
 //!
 //! Why a replica stopped: its group alone is concerned, or the whole node.
 //!
@@ -49,49 +50,55 @@ use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use crate::machine::{FromFiles, Machine, MachineKind, Reply};
+use crate::node_liveness::LeaseGrant;
 use crate::peers::pb;
 use crate::quarantine::{Broken, Cause};
-use crate::support::Pledge;
 use crate::types::{GroupId, LogIndex, NodeId};
 use crate::wal::GroupLog;
 
-mod acks;
+mod backpressure;
 mod changes;
+mod clock_skew;
+mod dirty;
 pub mod entry;
 pub mod epoch;
-mod follow;
+mod idempotency_budget;
+mod leader_lease;
 mod leadership;
 pub mod log;
+mod log_compaction;
+mod log_reversion;
 mod members;
-mod memory;
 mod network;
 mod open;
-mod pace;
 mod park;
 mod progress;
-mod promise;
 mod proposer;
+mod quiescence;
 mod replica;
-mod reverted;
-mod room;
+mod restart_lease;
 mod rpc;
 pub mod runtime;
 mod shortages;
 mod snapshot;
-mod space;
 mod state_machine;
-mod stir;
 pub mod types;
 mod updated;
 mod verify;
 mod wakes;
 mod wire;
 
-use acks::Acks;
-pub(crate) use follow::Role;
+use backpressure::Backpressure;
+pub use backpressure::Growth;
+use dirty::DirtyFlag;
+pub(crate) use dirty::DirtyGroups;
+pub(crate) use idempotency_budget::{BudgetTracker, IdempotencyBudget};
+use leader_lease::LeaderLease;
 pub use leadership::Leadership;
+pub(crate) use log_compaction::Pressure;
+use log_reversion::Repair;
+pub(crate) use log_reversion::Reversions;
 pub use members::{InitialMembers, Origin};
-pub(crate) use memory::{Accountant, Memory};
 pub(crate) use open::{Closed, GroupDeps, open};
 pub use open::{OpenError, Timing};
 pub use park::LastEntry;
@@ -99,21 +106,15 @@ pub(crate) use park::last_parked;
 pub use progress::{Follower, Progress};
 pub(crate) use proposer::InFlight;
 pub use proposer::{COMMAND_BYTES_MAX, Load, Proposals};
+pub(crate) use quiescence::Role;
 pub use replica::Replica;
-use reverted::Repair;
-pub(crate) use reverted::Reversions;
-pub use room::Growth;
-use room::Room;
 pub use shortages::{Shortage, Shortages};
 pub(crate) use snapshot::Fetches;
-pub(crate) use space::Pressure;
 use state_machine::StateMachine;
-use stir::Stir;
-pub(crate) use stir::Stirred;
 use types::TypeConfig;
 pub(crate) use updated::{Unseen, Updated};
 pub use verify::{Pass, Verification};
-pub(crate) use wakes::{Ear, Wakes, Woken};
+pub(crate) use wakes::{WakeListener, Wakes, Woken};
 
 /// Tasks, channels and openraft's state of a replica that was just opened. 3,000 shards with one
 /// tiny record each took 154 KiB each.
@@ -137,12 +138,12 @@ pub struct Group {
     kind: MachineKind,
     me: NodeId,
     lease: Duration,
-    acks: Arc<Acks>,
+    acks: Arc<LeaderLease>,
     repair: Arc<Repair>,
-    room: Arc<Room>,
+    backpressure: Arc<Backpressure>,
     /// Until when, by uptime, it keeps what it promised before it was opened.
-    promised_until: Option<Duration>,
-    pledge: Arc<Pledge>,
+    restart_lease_until: Option<Duration>,
+    grant: Arc<LeaseGrant>,
     /// When it heard of a leader or elected one, or was opened, in milliseconds of uptime.
     heard_ms: AtomicU64,
     /// Whether a leader was heard since it was opened.
@@ -158,12 +159,12 @@ pub struct Group {
     /// The last term in which this node set out to give its leadership away.
     given_up: Arc<AtomicU64>,
     /// Since when followers have lacked the commit index of the last entry.
-    untold: network::Untold,
+    unsent_commit: network::UnsentCommit,
     /// When a client used the group here, in milliseconds of uptime.
     used_ms: AtomicU64,
     /// When it last asked somebody to take it.
     handed_over: Mutex<Option<Instant>>,
-    stir: Arc<Stir>,
+    dirty_flag: Arc<DirtyFlag>,
     raft: RaftHandle,
     /// Borrowed from here: to ask for a receiver each time costs more than to read it.
     metrics: Metrics,
@@ -240,12 +241,15 @@ impl Group {
 
     /// How the comparison of this replica's state with its leader's stands.
     pub fn verification(&self) -> Verification {
-        self.replica.ledger().shown()
+        self.replica.ledger().status()
     }
 
     /// The same, once it is like this.
-    pub async fn verification_once(&self, is_so: impl Fn(&Verification) -> bool) -> Verification {
-        self.replica.ledger().shown_once(is_so).await
+    pub async fn wait_for_verification(
+        &self,
+        is_so: impl Fn(&Verification) -> bool,
+    ) -> Verification {
+        self.replica.ledger().wait_for_status(is_so).await
     }
 
     /// Drops the state in memory of a replica that has been shut down. Who still reads finds an

@@ -30,7 +30,7 @@ impl Group {
     /// The same. If only the checkpoint is missing, it is asked for.
     pub(crate) async fn rest(&self) -> Option<LastEntry> {
         self.last_if_applied()?;
-        self.room.note_parking();
+        self.backpressure.note_parking();
         if self.at_rest().is_none() {
             // One that has stopped is found by whoever looks after faults.
             let _ = self.checkpoint().await;
@@ -85,9 +85,9 @@ impl Group {
     pub(crate) fn set_heartbeats(&self, are_sent: bool) {
         self.is_parking.store(!are_sent, Ordering::Release);
         if !are_sent {
-            self.acks.forget_pledges(None);
+            self.acks.forget_grants(None);
         }
-        self.stir.note();
+        self.dirty_flag.note();
     }
 
     /// Closes the replica and leaves a log that says so, unless it has gone on since `last`.

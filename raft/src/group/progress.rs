@@ -117,8 +117,8 @@ impl Group {
     /// How long ago this node sent the last heartbeat that a follower's node has answered, if it
     /// counts for the group.
     fn heard_by_node(&self, term: u64, node: NodeId) -> Option<Duration> {
-        let pledged = self.acks.pledged(term, node)?;
-        let sent = self.deps.support.renewed(node, pledged.epoch)?;
+        let granted = self.acks.granted(term, node)?;
+        let sent = self.deps.liveness.renewed(node, granted.epoch)?;
         Some(self.deps.env.uptime.uptime().saturating_sub(sent))
     }
 

@@ -14,7 +14,7 @@ use tokio::sync::{Semaphore, watch};
 use tokio::time::Instant;
 
 use super::changes::Unwritten;
-use super::pace::Pace;
+use super::clock_skew::SkewedClock;
 use super::snapshot::SnapshotSenders;
 use super::types::{LogId, SnapshotMeta, StoredMembership};
 use super::updated::Flag;
@@ -45,7 +45,7 @@ pub struct Replica {
     has_ended: AtomicBool,
     broken: OnceLock<Broken>,
     updated: OnceLock<Arc<Flag>>,
-    pace: Pace,
+    pace: SkewedClock,
     senders: SnapshotSenders,
     ledger: Ledger,
     slices: Arc<Semaphore>,
@@ -92,7 +92,7 @@ impl Replica {
             has_ended: AtomicBool::new(false),
             broken: OnceLock::new(),
             updated: OnceLock::new(),
-            pace: Pace::default(),
+            pace: SkewedClock::default(),
             senders: SnapshotSenders::default(),
             ledger: Ledger::default(),
             slices: Arc::new(Semaphore::new(SLICES_MAX)),
@@ -143,7 +143,7 @@ impl Replica {
         &self.slices
     }
 
-    pub(super) fn pace(&self) -> &Pace {
+    pub(super) fn pace(&self) -> &SkewedClock {
         &self.pace
     }
 

@@ -30,7 +30,7 @@ impl ReplicaService for Group {
                 )),
             };
             if !is_question {
-                self.stir.note();
+                self.dirty_flag.note();
             }
             answer.unwrap_or_else(|error| {
                 Body::Failure(pb::Failure {
@@ -62,7 +62,7 @@ impl Group {
     async fn append(&self, append: pb::Append) -> io::Result<Body> {
         self.check_epoch(append.vote.as_ref().map(|vote| vote.term))?;
         let bytes: usize = append.entries.iter().map(|entry| entry.len()).sum();
-        if bytes > 0 && !self.room.log_takes(bytes) {
+        if bytes > 0 && !self.backpressure.log_takes(bytes) {
             return Err(io::ErrorKind::StorageFull.into());
         }
         let deferrable = append.deferrable;
@@ -91,7 +91,7 @@ impl Group {
             _ => 0,
         };
         Ok(Body::AppendReply(pb::AppendReply {
-            bytes_if_full: self.room.bytes_if_full(),
+            bytes_if_full: self.backpressure.bytes_if_full(),
             ..wire::append_reply_to(&result, epoch, deferrable)
         }))
     }
@@ -121,7 +121,7 @@ impl Group {
     }
 
     fn refusal(&self) -> Body {
-        let refused = VoteResponse::new(self.promised(), None, false);
+        let refused = VoteResponse::new(self.current_vote(), None, false);
         Body::BallotReply(wire::ballot_reply_to(&refused))
     }
 
@@ -129,7 +129,7 @@ impl Group {
         self.check_epoch(transfer.from.as_ref().map(|vote| vote.term))?;
         let given_up = transfer.from.as_ref().map(|vote| vote.term);
         let request = wire::transfer_from(transfer)?;
-        let Some(_ballot) = self.pledge.begin_ballot(&self.deps.support, given_up) else {
+        let Some(_ballot) = self.grant.begin_ballot(&self.deps.liveness, given_up) else {
             // It has come late: there is another leader.
             return Ok(Body::TransferReply(pb::TransferReply { accepted: false }));
         };

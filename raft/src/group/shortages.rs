@@ -1,5 +1,5 @@
-//! Which nodes are short of disk or memory, as far as this node knows. `room.rs` says what that
-//! means for a group.
+//! Which nodes are short of disk or memory, as far as this node knows. `backpressure.rs` says what
+//! that means for a group.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -10,7 +10,7 @@ use openraft::vote::RaftLeaderIdExt;
 use prost::Message;
 
 use crate::command::Batch;
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::machine::Reply;
 use crate::types::NodeId;
 

@@ -14,10 +14,10 @@ const WOKEN_MAX: usize = 10_000;
 
 /// The workers that listen.
 #[derive(Clone, Default)]
-pub(crate) struct Wakes(Arc<Mutex<Vec<Weak<Ear>>>>);
+pub(crate) struct Wakes(Arc<Mutex<Vec<Weak<WakeListener>>>>);
 
 /// What one worker has yet to hear.
-pub(crate) struct Ear {
+pub(crate) struct WakeListener {
     hears: fn(Wake) -> bool,
     woken: Mutex<Woken>,
     changed: Notify,
@@ -32,37 +32,37 @@ pub(crate) enum Woken {
 
 impl Wakes {
     /// Hears from now on the wakes that `hears` picks, until the ear is dropped.
-    pub(crate) fn listen(&self, hears: fn(Wake) -> bool) -> Arc<Ear> {
-        let ear = Arc::new(Ear {
+    pub(crate) fn listen(&self, hears: fn(Wake) -> bool) -> Arc<WakeListener> {
+        let listener = Arc::new(WakeListener {
             hears,
             woken: Mutex::new(Woken::These(BTreeSet::new())),
             changed: Notify::new(),
         });
-        self.0.lock().push(Arc::downgrade(&ear));
-        ear
+        self.0.lock().push(Arc::downgrade(&listener));
+        listener
     }
 
     /// Passes on what an entry of `own` is a reason for.
     pub(crate) fn tell(&self, own: GroupId, wakes: &BTreeSet<Wake>) {
-        self.each(|ear| {
-            let heard = wakes.iter().filter(|wake| (ear.hears)(**wake));
-            heard.for_each(|wake| ear.wake(wake.group(own)));
+        self.each(|listener| {
+            let heard = wakes.iter().filter(|wake| (listener.hears)(**wake));
+            heard.for_each(|wake| listener.wake(wake.group(own)));
         });
     }
 
     /// Entries were skipped that may have been a reason to look at any group.
     pub(super) fn tell_all(&self) {
-        self.each(Ear::wake_all);
+        self.each(WakeListener::wake_all);
     }
 
-    fn each(&self, tell: impl Fn(&Ear)) {
+    fn each(&self, tell: impl Fn(&WakeListener)) {
         self.0
             .lock()
-            .retain(|ear| ear.upgrade().inspect(|ear| tell(ear)).is_some());
+            .retain(|listener| listener.upgrade().inspect(|listener| tell(listener)).is_some());
     }
 }
 
-impl Ear {
+impl WakeListener {
     fn wake(&self, group: GroupId) {
         if let Woken::These(groups) = &mut *self.woken.lock() {
             groups.insert(group);
@@ -127,13 +127,13 @@ mod tests {
     #[test]
     fn a_worker_that_hears_of_too_many_groups_looks_at_all() {
         let wakes = Wakes::default();
-        let ear = wakes.listen(|_| true);
+        let listener = wakes.listen(|_| true);
         let many = 0..WOKEN_MAX as u64;
         many.clone().for_each(|group| tell(&wakes, group, Wake::Outbox));
-        assert_eq!(ear.next().now_or_never(), these(many));
+        assert_eq!(listener.next().now_or_never(), these(many));
         (0..=WOKEN_MAX as u64 + 1).for_each(|group| tell(&wakes, group, Wake::Outbox));
-        assert_eq!(ear.next().now_or_never(), Some(Woken::All));
-        assert_eq!(ear.next().now_or_never(), None);
+        assert_eq!(listener.next().now_or_never(), Some(Woken::All));
+        assert_eq!(listener.next().now_or_never(), None);
     }
 
     #[test]

@@ -8,7 +8,7 @@ use openraft::raft::{StreamAppendError, TransferLeaderRequest};
 
 use super::entry::{decode_entry, encode_entry};
 use super::types::{LeaderId, LogId, TypeConfig, Vote};
-use crate::level::{Level, LevelError};
+use crate::feature_level::{Level, LevelError};
 use crate::peers::pb;
 use crate::types::NodeId;
 

@@ -26,9 +26,9 @@ const RETURN_STEPS: u64 = 8 * STEPS;
 
 /// The replicas without a leader.
 #[derive(Default)]
-pub(super) struct Elections(BTreeMap<GroupId, Stranded>);
+pub(super) struct Elections(BTreeMap<GroupId, Leaderless>);
 
-struct Stranded {
+struct Leaderless {
     /// The step at which it campaigns next.
     due: u64,
     /// How often it has campaigned.
@@ -47,8 +47,8 @@ impl Elections {
                 true => RETURN_STEPS,
                 false => 0,
             };
-            let due = now + patience + TURN_STEPS * group.place_in_line() as u64;
-            Stranded { due, tries: 0 }
+            let due = now + patience + TURN_STEPS * group.campaign_rank() as u64;
+            Leaderless { due, tries: 0 }
         });
     }
 }
@@ -62,7 +62,7 @@ impl Groups {
             if of.due > now && of.tries == 0 {
                 return true;
             }
-            let Some(group) = self.get(*id).filter(|group| group.lacks_leader()) else {
+            let Some(group) = self.get(*id).filter(|group| group.is_leaderless()) else {
                 return false;
             };
             if of.due <= now {
@@ -87,13 +87,13 @@ impl Groups {
             }
             if !group.reaches_majority() {
                 let due = now + STEPS;
-                elections.0.insert(group.id(), Stranded { due, tries });
+                elections.0.insert(group.id(), Leaderless { due, tries });
                 continue;
             }
             under_way += 1;
-            let due = now + lease + TURN_STEPS * group.place_in_line() as u64;
+            let due = now + lease + TURN_STEPS * group.campaign_rank() as u64;
             let tries = tries + 1;
-            elections.0.insert(group.id(), Stranded { due, tries });
+            elections.0.insert(group.id(), Leaderless { due, tries });
             campaign(group);
         }
     }

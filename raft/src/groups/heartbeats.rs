@@ -1,4 +1,4 @@
-//! The heartbeats of this node, and what they stand for: see `support/mod.rs`.
+//! The heartbeats of this node, and what they stand for: see `node_liveness/mod.rs`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Weak};
@@ -11,8 +11,8 @@ use super::Groups;
 use super::elections::Elections;
 use crate::cadence::Cadence;
 use crate::group::{Group, Role};
+use crate::node_liveness::Received;
 use crate::peers::pb::{self, frame::Body};
-use crate::support::Received;
 use crate::types::{GroupId, NodeId};
 
 /// Looks at replicas without a leader from one heartbeat to the next.
@@ -31,7 +31,7 @@ const ALL_BEATS: u64 = 32;
 #[derive(Default)]
 struct Seen {
     /// What the quiet replicas depend on beside themselves.
-    ties: Vec<Tie>,
+    link_states: Vec<LinkState>,
     /// When all of them are looked at again, in steps.
     next_all: u64,
     /// The groups that this node leads, and the terms.
@@ -41,10 +41,10 @@ struct Seen {
     elections: Elections,
 }
 
-/// How this node and another one stand: whether they are connected, and [`Support::epochs`].
+/// How this node and another one stand: whether they are connected, and [`NodeLiveness::epochs`].
 ///
-/// [`Support::epochs`]: crate::support::Support::epochs
-type Tie = (NodeId, bool, [Option<u64>; 2]);
+/// [`NodeLiveness::epochs`]: crate::node_liveness::NodeLiveness::epochs
+type LinkState = (NodeId, bool, [Option<u64>; 2]);
 
 /// An answered heartbeat, and when it was sent.
 type Answer = (NodeId, Duration, pb::NodeHeartbeatReply);
@@ -83,7 +83,7 @@ pub(super) async fn send(groups: Weak<Groups>, cadence: Cadence) {
         }
         if now >= next_forget {
             next_forget = now + STEPS * FORGET_BEATS;
-            groups.deps.support.forget();
+            groups.deps.liveness.forget();
         }
         groups.hold_elections(&mut seen.elections, now);
     }
@@ -98,17 +98,17 @@ impl Groups {
     /// Looks at the replicas at which something has happened, or at all of them if something has
     /// happened between nodes. Leaders send heartbeats of their own where they are needed.
     fn look(&self, seen: &mut Seen, now: u64) {
-        let mut replicas: BTreeSet<GroupId> = self.deps.stirred.take().into_iter().collect();
-        let ties = self.ties();
-        if ties != seen.ties || now >= seen.next_all {
-            (seen.ties, seen.next_all) = (ties, now + ALL_BEATS * STEPS);
+        let mut replicas: BTreeSet<GroupId> = self.deps.dirty_groups.take().into_iter().collect();
+        let link_states = self.link_states();
+        if link_states != seen.link_states || now >= seen.next_all {
+            (seen.link_states, seen.next_all) = (link_states, now + ALL_BEATS * STEPS);
             replicas.extend(self.open.read().keys());
             replicas.extend(seen.led.keys());
         }
         for id in replicas {
             let group = self.get(id);
-            let role = group.as_ref().map(|group| group.tend());
-            if let (Some(group), Some(Role::Stranded)) = (&group, role) {
+            let role = group.as_ref().map(|group| group.tick());
+            if let (Some(group), Some(Role::Leaderless)) = (&group, role) {
                 seen.elections.add(group, now);
             }
             let (before, term) = match role {
@@ -120,17 +120,17 @@ impl Groups {
         }
     }
 
-    fn ties(&self) -> Vec<Tie> {
-        let (peers, support) = (&self.deps.peers, &self.deps.support);
+    fn link_states(&self) -> Vec<LinkState> {
+        let (peers, liveness) = (&self.deps.peers, &self.deps.liveness);
         let nodes = peers.known().into_iter();
         nodes
-            .map(|node| (node, peers.is_connected(node), support.epochs(node)))
+            .map(|node| (node, peers.is_connected(node), liveness.epochs(node)))
             .collect()
     }
 
     /// Whether a node has stopped answering heartbeats. Its connections may still look alive.
     pub fn is_silent(&self, node: NodeId) -> bool {
-        self.deps.support.is_silent(node)
+        self.deps.liveness.is_silent(node)
     }
 
     /// The groups whose leader, if it is here, may have lost its majority: those at which something
@@ -138,11 +138,11 @@ impl Groups {
     pub fn in_doubt(&self) -> Vec<Arc<Group>> {
         let lease = Duration::from_millis(self.deps.timing.election_max_ms);
         let has_fallen_silent = |silence: &Duration| (lease / 2..lease * 4).contains(silence);
-        if self.deps.support.silences().iter().any(has_fallen_silent) {
+        if self.deps.liveness.silences().iter().any(has_fallen_silent) {
             return self.list();
         }
-        let stirred: BTreeSet<GroupId> = self.deps.stirred.list().into_iter().collect();
-        stirred.into_iter().filter_map(|id| self.get(id)).collect()
+        let dirty_groups: BTreeSet<GroupId> = self.deps.dirty_groups.list().into_iter().collect();
+        dirty_groups.into_iter().filter_map(|id| self.get(id)).collect()
     }
 
     /// One heartbeat for each node that can be reached, and its answer.
@@ -150,7 +150,7 @@ impl Groups {
         &self,
         ended: &mut BTreeMap<GroupId, u64>,
     ) -> Vec<impl Future<Output = Option<Answer>> + Send + use<>> {
-        let support = &self.deps.support;
+        let liveness = &self.deps.liveness;
         let told: Vec<(GroupId, u64)> = ended
             .iter()
             .map(|(id, term)| (*id, *term))
@@ -158,7 +158,7 @@ impl Groups {
             .collect();
         let heartbeat = pb::NodeHeartbeat {
             node: self.me().0,
-            run: support.run(),
+            run: liveness.run(),
             groups: told.iter().map(|(id, _)| id.0).collect(),
             terms: told.iter().map(|(_, term)| *term).collect(),
         };
@@ -187,7 +187,7 @@ impl Groups {
             return;
         };
         let epoch = reply.epoch;
-        self.deps.support.answered(node, Received { epoch, sent });
+        self.deps.liveness.answered(node, Received { epoch, sent });
         let terms = reply.terms.into_iter().zip(reply.applied);
         for (id, (term, applied)) in reply.groups.into_iter().map(GroupId).zip(terms) {
             let leads = self
@@ -201,18 +201,18 @@ impl Groups {
 
     /// Another node lives.
     pub fn answer_heartbeat(&self, heartbeat: pb::NodeHeartbeat) -> pb::NodeHeartbeatReply {
-        let (support, leader) = (&self.deps.support, NodeId(heartbeat.node));
-        let epoch = support.hear(leader, heartbeat.run);
+        let (liveness, leader) = (&self.deps.liveness, NodeId(heartbeat.node));
+        let epoch = liveness.hear(leader, heartbeat.run);
         let ended = heartbeat.groups.into_iter().zip(heartbeat.terms);
         for (id, term) in ended {
-            support.release(leader, GroupId(id), term);
-            self.deps.stirred.add(GroupId(id));
+            liveness.release(leader, GroupId(id), term);
+            self.deps.dirty_groups.add(GroupId(id));
         }
         let mut reply = pb::NodeHeartbeatReply {
             epoch,
             ..Default::default()
         };
-        for (id, term) in support.next_pledged(leader, NAMED_MAX) {
+        for (id, term) in liveness.next_granted(leader, NAMED_MAX) {
             let applied = self.get(id).map_or(0, |group| group.progress().applied);
             reply.groups.push(id.0);
             reply.terms.push(term);

@@ -7,7 +7,7 @@ use std::time::Duration;
 use tokio::time::{Interval, MissedTickBehavior};
 
 use super::Groups;
-use crate::group::{Ear, Woken};
+use crate::group::{WakeListener, Woken};
 use crate::machine::Wake;
 use crate::types::GroupId;
 
@@ -18,12 +18,12 @@ pub(super) const ALL_INTERVAL: Duration = Duration::from_secs(30);
 /// Hears the wakes of one worker.
 pub struct Listener {
     groups: Arc<Groups>,
-    ear: Arc<Ear>,
+    listener: Arc<WakeListener>,
     all: Interval,
 }
 
 /// Why a worker is to look at groups.
-pub enum Heard {
+pub enum WakeReason {
     /// These groups were woken.
     These(BTreeSet<GroupId>),
     /// Any group may have been woken.
@@ -39,7 +39,7 @@ impl Groups {
         all.set_missed_tick_behavior(MissedTickBehavior::Delay);
         Listener {
             groups: self.clone(),
-            ear: self.deps.wakes.listen(hears),
+            listener: self.deps.wakes.listen(hears),
             all,
         }
     }
@@ -50,22 +50,22 @@ impl Listener {
     /// one. At first these are all open groups. Loses nothing if it is dropped.
     pub async fn next(&mut self) -> BTreeSet<GroupId> {
         match self.hear().await {
-            Heard::These(groups) => groups,
-            Heard::Any | Heard::Routine => {
+            WakeReason::These(groups) => groups,
+            WakeReason::Any | WakeReason::Routine => {
                 self.groups.list().iter().map(|group| group.id()).collect()
             }
         }
     }
 
     /// The same, of closed groups, too.
-    pub async fn hear(&mut self) -> Heard {
+    pub async fn hear(&mut self) -> WakeReason {
         tokio::select! {
             // Busy groups must not put off the look at others.
             biased;
-            _ = self.all.tick() => Heard::Routine,
-            woken = self.ear.next() => match woken {
-                Woken::These(groups) => Heard::These(groups),
-                Woken::All => Heard::Any,
+            _ = self.all.tick() => WakeReason::Routine,
+            woken = self.listener.next() => match woken {
+                Woken::These(groups) => WakeReason::These(groups),
+                Woken::All => WakeReason::Any,
             },
         }
     }

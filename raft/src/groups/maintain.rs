@@ -12,8 +12,8 @@ use tokio::task::JoinHandle;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use super::{GroupFault, Groups, Look};
-use crate::group::{Accountant, Group, GroupDeps, Pressure};
+use super::{GroupFault, Groups, UpdateBatch};
+use crate::group::{BudgetTracker, Group, GroupDeps, Pressure};
 use crate::machine::Machine;
 use crate::types::GroupId;
 use crate::wal::LogSpace;
@@ -29,8 +29,6 @@ const GROUPS_AT_ONCE: usize = 256;
 
 /// How often at most the log says that calls were forgotten.
 const FORGOTTEN_PAUSE: Duration = Duration::from_secs(60);
-/// Replicas that are looked at before other tasks have their turn.
-const GROUPS_AT_ONCE: usize = 256;
 
 impl Groups {
     /// Keeps the log small, until `stop`: see [`Groups::limit_log`]. Quarantines replicas that are
@@ -43,7 +41,7 @@ impl Groups {
     pub async fn maintain(&self, stop: CancellationToken) -> Result<(), GroupFault> {
         let mut interval = self.cadence().every(MAINTENANCE_INTERVAL);
         let mut sweeping: Option<JoinHandle<()>> = None;
-        let mut remembering = Remembering::default();
+        let mut monitor = IdempotencyMonitor::default();
         let mut updates = self.updates();
         while stop.run_until_cancelled(interval.tick()).await.is_some() {
             let pressed = self.pressed_groups();
@@ -56,16 +54,16 @@ impl Groups {
                 // A group that is ahead can only keep its pace once the time is known.
                 updates.include_all();
             }
-            self.tend_faults_of(&look.open).await?;
+            self.handle_faults_of(&look.open).await?;
             // A log that has ended is noticed by whoever waits for `Wal::until_failed`.
-            let _ = self.deps.wal.tend();
+            let _ = self.deps.wal.tick();
             self.limit_log_of(&look.open, &pressed).await;
             for group in &look.open {
                 if !group.is_within_limits(self.checkpoint_bytes) {
                     updates.include(group.id());
                 }
             }
-            remembering.look(self, &look).await;
+            monitor.look(self, &look).await;
             if sweeping.as_ref().is_none_or(JoinHandle::is_finished) {
                 sweeping = Some(tokio::spawn(sweep(self.deps.clone())));
             }
@@ -99,10 +97,10 @@ impl Groups {
         let in_use = wal.used_bytes();
         let is_short = wal.space() != LogSpace::Ample;
         let pressure = match is_short || in_use > 2 * wal.budget_bytes() {
-            true => Pressure::Dire,
+            true => Pressure::Critical,
             false => Pressure::Some,
         };
-        self.make_way(pressed).await;
+        self.evict_quarantined_logs(pressed).await;
         for some in groups.chunks(GROUPS_AT_ONCE) {
             // One may have been closed since it was listed.
             for group in some.iter().filter(|group| self.is_open(group)) {
@@ -117,12 +115,12 @@ impl Groups {
 
     /// Moves logs of quarantined replicas out of the way of the others: those that the log is
     /// pressed for, or all of them while the disk still has room for their files.
-    async fn make_way(&self, pressed: &BTreeSet<GroupId>) {
+    async fn evict_quarantined_logs(&self, pressed: &BTreeSet<GroupId>) {
         let wal = &self.deps.wal;
         let all = self.pressed.load(Ordering::Relaxed);
         let in_the_way = self.quarantined().into_iter().map(|quarantine| quarantine.group);
         for id in in_the_way.filter(|id| all || pressed.contains(id)) {
-            match self.aside.put(wal, id).await {
+            match self.evicted_logs.put(wal, id).await {
                 Ok(true) => continue,
                 Ok(false) => {}
                 // The disk may be full. Then it is tried again.
@@ -131,7 +129,7 @@ impl Groups {
                 }
             }
             if wal.space() != LogSpace::Ample
-                && let Err(error) = self.let_go(id).await
+                && let Err(error) = self.discard_log(id).await
             {
                 tracing::debug!(group = %id, %error, "the log of a quarantined replica is kept");
             }
@@ -158,15 +156,15 @@ impl Groups {
 
 /// Looks after what the groups remember of answered calls, and says when they had to forget some.
 #[derive(Default)]
-struct Remembering {
-    accountant: Accountant,
+struct IdempotencyMonitor {
+    tracker: BudgetTracker,
     unsaid: u64,
     said: Option<Instant>,
 }
 
-impl Remembering {
-    async fn look(&mut self, groups: &Groups, look: &Look) {
-        self.accountant.close(&look.closed);
+impl IdempotencyMonitor {
+    async fn look(&mut self, groups: &Groups, look: &UpdateBatch) {
+        self.tracker.close(&look.closed);
         let mut windows = Vec::new();
         for some in look.open.chunks(GROUPS_AT_ONCE) {
             windows.extend(some.iter().map(|group| {
@@ -180,7 +178,7 @@ impl Remembering {
             tokio::task::yield_now().await;
         }
         let windows = windows.into_iter();
-        self.unsaid += self.accountant.account(&groups.deps.memory, windows);
+        self.unsaid += self.tracker.account(&groups.deps.memory, windows);
         let is_due = self.said.is_none_or(|said| said.elapsed() >= FORGOTTEN_PAUSE);
         if self.unsaid > 0 && is_due {
             tracing::warn!(

@@ -14,41 +14,41 @@ use crate::cadence::Cadence;
 use crate::env::Env;
 use crate::group::epoch::{self, OnDisk};
 use crate::group::{
-    Fetches, Group, GroupDeps, InFlight, Memory, Proposals, Reversions, Shortages, Stirred, Timing,
-    Updated, Wakes,
+    DirtyGroups, Fetches, Group, GroupDeps, IdempotencyBudget, InFlight, Proposals, Reversions,
+    Shortages, Timing, Updated, Wakes,
 };
 use crate::machine::{MachineKind, WindowStats};
+use crate::node_liveness::NodeLiveness;
 use crate::peers::snapshot::SnapshotOptions;
 use crate::peers::{Peers, Throttle};
 use crate::quarantine::Ledger;
 use crate::store::{
-    BlobOptions, BlobStore, CheckpointStats, Checkpointer, PutAside, Store, StoreError,
+    BlobOptions, BlobStore, CheckpointStats, Checkpointer, DamagedCheckpoint, Store, StoreError,
 };
-use crate::support::Support;
 use crate::types::{GroupId, NodeId};
 use crate::wal::{Wal, WalError, WalOptions};
 
 pub use crate::group::{InitialMembers, Origin};
 
-mod aside;
 mod closed_replica;
+mod discard_log;
 mod elections;
+mod evicted_log;
 mod heartbeats;
-mod let_go;
+mod lifecycle;
 mod listener;
 mod maintain;
-mod opening;
 mod parked;
 mod parking;
 mod quarantined;
 mod updates;
 
-use aside::Aside;
-pub use listener::{Heard, Listener};
+use evicted_log::EvictedLogs;
+pub use listener::{Listener, WakeReason};
 use parked::Parked;
-pub use parked::Wish;
+pub use parked::ReplicaRequest;
 use quarantined::Quarantined;
-pub use updates::{Look, Updates};
+pub use updates::{UpdateBatch, Updates};
 
 /// Why the data folder cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -101,7 +101,7 @@ pub struct Groups {
     parked: Parked,
     quarantined: Quarantined,
     /// Logs of quarantined replicas that are in files.
-    aside: Aside,
+    evicted_logs: EvictedLogs,
     /// Whether the disk needs what the log can give.
     pressed: AtomicBool,
     /// How often groups were looked at.
@@ -132,12 +132,13 @@ impl Groups {
         } = options;
         let wal = Wal::open(&env, &data_dir.join("wal"), wal)?;
         let (ledger, known) = Ledger::open(env.disk.clone(), &data_dir.join("quarantine"))?;
-        let aside = Aside::open(env.disk.clone(), env.io.clone(), &data_dir.join("quarantine"))
-            .map_err(StartError::Quarantine)?;
+        let evicted_logs =
+            EvictedLogs::open(env.disk.clone(), env.io.clone(), &data_dir.join("quarantine"))
+                .map_err(StartError::Quarantine)?;
         let (disk, folder) = (env.disk.clone(), data_dir.join("letters"));
         let store = BlobStore::open(open_store()?, disk, &folder, blobs)?;
         let checkpointer = Checkpointer::start(&env, store);
-        let support = Support::new(&env, Duration::from_millis(timing.election_max_ms));
+        let liveness = NodeLiveness::new(&env, Duration::from_millis(timing.election_max_ms));
         let deps = GroupDeps {
             env,
             wal,
@@ -147,13 +148,13 @@ impl Groups {
             cadence: Cadence::new(Duration::from_millis(timing.heartbeat_ms)),
             front: blobs.front,
             in_flight: InFlight::default(),
-            memory: Memory::default(),
+            memory: IdempotencyBudget::default(),
             reversions: Reversions::default(),
             wakes: Wakes::default(),
             fetches: Fetches::default(),
             shortages: Shortages::default(),
-            support,
-            stirred: Stirred::default(),
+            liveness,
+            dirty_groups: DirtyGroups::default(),
             updated: Updated::default(),
             snapshots,
             throttle: Arc::new(Throttle::new(snapshots.bytes_per_second)),
@@ -164,7 +165,7 @@ impl Groups {
             open: RwLock::default(),
             parked: Parked::default(),
             quarantined: Quarantined::new(ledger, known),
-            aside,
+            evicted_logs,
             pressed: AtomicBool::new(false),
             looks: AtomicU32::new(0),
             ended: AtomicBool::new(false),
@@ -216,7 +217,7 @@ impl Groups {
         let mut groups: BTreeSet<GroupId> =
             self.deps.checkpointer.groups().await?.into_iter().collect();
         groups.extend(self.deps.wal.groups());
-        groups.extend(self.aside.groups());
+        groups.extend(self.evicted_logs.groups());
         Ok(groups)
     }
 
@@ -236,7 +237,7 @@ impl Groups {
     }
 
     /// Damaged checkpoints that were put aside and have not been replaced yet.
-    pub fn put_aside(&self) -> Vec<PutAside> {
+    pub fn put_aside(&self) -> Vec<DamagedCheckpoint> {
         self.deps.checkpointer.aside()
     }
 
@@ -267,11 +268,11 @@ impl Groups {
     /// If the log cannot be read.
     pub async fn log_on_disk(&self, id: GroupId) -> io::Result<Option<OnDisk>> {
         let had = async {
-            self.aside.take(&self.deps.wal, id).await?;
+            self.evicted_logs.take(&self.deps.wal, id).await?;
             epoch::on_disk(&self.deps, id).await
         };
         let had = had.await;
-        self.aside.opened(id).await;
+        self.evicted_logs.opened(id).await;
         had
     }
 

@@ -10,7 +10,8 @@
 //! the first is too old, or becomes visible.
 //!
 //! Whoever needs the replica calls [`Groups::wake`]. Frames of other replicas do so, too. Replicas
-//! are opened and closed in one place, which follows the catalog; [`Wish`] is what it is asked for.
+//! are opened and closed in one place, which follows the catalog; [`ReplicaRequest`] is what it is
+//! asked for.
 //!
 //! What a node keeps of its parked replicas: see `parked.rs`.
 
@@ -30,7 +31,7 @@ use crate::types::{GroupId, Millis};
 
 /// What is to be done with a replica, by whoever opens and closes them.
 #[derive(Debug)]
-pub enum Wish {
+pub enum ReplicaRequest {
     /// Somebody needs a parked group.
     Wake(GroupId),
     /// A group has nothing to do, on all its nodes.
@@ -46,7 +47,7 @@ pub enum Wish {
 
 impl Groups {
     /// What is wished from now on. One task follows all wishes; others get nothing.
-    pub fn wishes(&self) -> Option<mpsc::UnboundedReceiver<Wish>> {
+    pub fn replica_requests(&self) -> Option<mpsc::UnboundedReceiver<ReplicaRequest>> {
         self.parked.unheard.lock().take()
     }
 
@@ -153,15 +154,15 @@ impl Groups {
         let place = self.parked.place(id);
         if place.is_some_and(|place| !place.is_wanted.swap(true, Ordering::AcqRel)) {
             // Without a follower, the node ends.
-            let _ = self.parked.wishes.send(Wish::Wake(id));
+            let _ = self.parked.replica_requests.send(ReplicaRequest::Wake(id));
         }
     }
 
     /// Wishes that a group be parked here whose log ends with this entry. Says whether it is.
-    pub(super) async fn wish_to_park(&self, id: GroupId, last: LastEntry) -> bool {
+    pub(super) async fn request_park(&self, id: GroupId, last: LastEntry) -> bool {
         let (done, parked) = oneshot::channel();
-        let wish = Wish::Park { id, last, done };
-        self.parked.wishes.send(wish).is_ok() && parked.await.unwrap_or(false)
+        let wish = ReplicaRequest::Park { id, last, done };
+        self.parked.replica_requests.send(wish).is_ok() && parked.await.unwrap_or(false)
     }
 
     /// Parks a replica, unless its log has gone on since `last`. For who follows the wishes.
@@ -195,9 +196,9 @@ impl Groups {
 /// The parked replicas of a node.
 pub(super) struct Parked {
     pub(super) places: RwLock<Places>,
-    pub(super) wishes: mpsc::UnboundedSender<Wish>,
+    pub(super) replica_requests: mpsc::UnboundedSender<ReplicaRequest>,
     /// Until somebody follows them.
-    pub(super) unheard: Mutex<Option<mpsc::UnboundedReceiver<Wish>>>,
+    pub(super) unheard: Mutex<Option<mpsc::UnboundedReceiver<ReplicaRequest>>>,
 }
 
 #[derive(Default)]
@@ -220,10 +221,10 @@ pub(super) struct Place {
 
 impl Default for Parked {
     fn default() -> Parked {
-        let (wishes, unheard) = mpsc::unbounded_channel();
+        let (replica_requests, unheard) = mpsc::unbounded_channel();
         Parked {
             places: RwLock::default(),
-            wishes,
+            replica_requests,
             unheard: Mutex::new(Some(unheard)),
         }
     }

@@ -11,8 +11,8 @@ use std::time::Duration;
 use futures::future::join_all;
 
 use super::Groups;
+use crate::feature_level::Level;
 use crate::group::{Group, LastEntry};
-use crate::level::Level;
 use crate::peers::pb::{self, frame::Body};
 use crate::types::{GroupId, NodeId};
 
@@ -44,7 +44,7 @@ impl Groups {
         let is_used = !leads || group.at_rest() != Some(last);
         if !is_used {
             join_all(others.iter().map(|node| self.ask_to_park(id, *node, last, true))).await;
-            if self.wish_to_park(id, last).await {
+            if self.request_park(id, last).await {
                 return true;
             }
         }
@@ -87,7 +87,7 @@ impl Groups {
         let last = LastEntry { index, term };
         let agrees = match self.get(id) {
             None => self.last_parked(id) == Some(last),
-            Some(_) if close => self.wish_to_park(id, last).await,
+            Some(_) if close => self.request_park(id, last).await,
             Some(group) => group.rest().await == Some(last),
         };
         pb::ParkReply { agrees }

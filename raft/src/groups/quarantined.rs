@@ -84,8 +84,8 @@ impl Groups {
     }
 
     /// The file that a quarantined replica's log is in, if it had to make way for the others.
-    pub fn log_aside(&self, group: GroupId) -> Option<PathBuf> {
-        self.aside.file_of(group)
+    pub fn evicted_log_path(&self, group: GroupId) -> Option<PathBuf> {
+        self.evicted_logs.file_of(group)
     }
 
     /// Ends a quarantine: the replica may be opened again. If it still cannot go on, it is
@@ -133,12 +133,12 @@ impl Groups {
     ///
     /// # Errors
     /// See [`Groups::maintain`].
-    pub async fn tend_faults(&self) -> Result<(), GroupFault> {
-        self.tend_faults_of(&self.list()).await
+    pub async fn handle_faults(&self) -> Result<(), GroupFault> {
+        self.handle_faults_of(&self.list()).await
     }
 
     /// The same for some replicas.
-    pub(super) async fn tend_faults_of(&self, groups: &[Arc<Group>]) -> Result<(), GroupFault> {
+    pub(super) async fn handle_faults_of(&self, groups: &[Arc<Group>]) -> Result<(), GroupFault> {
         let faults = groups.iter().filter_map(|group| {
             let fault = group.fault().filter(|_| self.is_open(group))?;
             Some((group.id(), fault))

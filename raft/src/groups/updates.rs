@@ -19,7 +19,7 @@ pub struct Updates {
 
 /// What was updated between two looks, in the order of the groups.
 #[derive(Default)]
-pub struct Look {
+pub struct UpdateBatch {
     /// Open replicas that were updated or included. Others may be among them.
     pub open: Vec<Arc<Group>>,
     /// Updated or included groups whose replica is closed, parked or quarantined.
@@ -39,7 +39,7 @@ impl Groups {
 impl Updates {
     /// What was updated since the last call. The first look has all open replicas, and so has one
     /// every 30 seconds.
-    pub fn look(&mut self, groups: &Groups) -> Look {
+    pub fn look(&mut self, groups: &Groups) -> UpdateBatch {
         groups.deps.updated.distribute();
         let mut ids: BTreeSet<GroupId> = std::mem::take(&mut self.unseen.lock());
         let (now, open) = (Instant::now(), groups.open.read());
@@ -47,7 +47,7 @@ impl Updates {
             self.next_all = now + ALL_INTERVAL;
             ids.extend(open.keys());
         }
-        let mut look = Look::default();
+        let mut look = UpdateBatch::default();
         for id in ids {
             match open.get(&id) {
                 Some(group) => look.open.push(group.clone()),
@@ -56,7 +56,7 @@ impl Updates {
         }
         drop(open);
         // Its first entry is applied, but the new leader is not named yet.
-        let unsettled = look.open.iter().filter(|group| group.leads_by_now().is_none());
+        let unsettled = look.open.iter().filter(|group| group.is_leader_now().is_none());
         unsettled.for_each(|group| self.include(group.id()));
         look
     }

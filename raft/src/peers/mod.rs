@@ -15,17 +15,17 @@ use std::time::Duration;
 use parking_lot::{Mutex, RwLock};
 
 use crate::env::Env;
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::types::NodeId;
 
+mod address_book;
 mod channel;
 mod direct;
-mod level;
+mod feature_level;
 mod link;
 pub mod server;
 pub mod snapshot;
 mod throttle;
-mod whereabouts;
 
 /// The generated messages of `peer.proto`.
 #[allow(missing_docs, clippy::all, unreachable_pub)]
@@ -33,11 +33,11 @@ pub mod pb {
     tonic::include_proto!("millrace.peer.v1");
 }
 
+use address_book::PeerAddresses;
 pub use channel::connect;
 use link::Ends;
 pub use link::{CallError, Link, Unanswered};
 pub use throttle::Throttle;
-use whereabouts::Whereabouts;
 
 /// Largest message between peers: a batch of commands or a chunk of a snapshot, with room to spare.
 pub(crate) const MESSAGE_BYTES_MAX: usize = 64 << 20;
@@ -59,7 +59,7 @@ struct State {
     cluster: String,
     own_address: String,
     /// Shared with the links.
-    addresses: BTreeMap<NodeId, Arc<Mutex<Whereabouts>>>,
+    addresses: BTreeMap<NodeId, Arc<Mutex<PeerAddresses>>>,
     links: BTreeMap<(NodeId, Lane), Arc<Link>>,
 }
 
@@ -117,15 +117,15 @@ impl Peers {
     /// Says where a node is, as the catalog has it. That takes effect at the next connection, and
     /// only if it is another address than this said before.
     pub fn set_address(&self, node: NodeId, address: &str) {
-        self.whereabouts(node).lock().record(address);
+        self.addresses(node).lock().record(address);
     }
 
     /// A node says itself where it is, now. That counts more than what was known before.
     pub fn told_address(&self, node: NodeId, address: &str) {
-        self.whereabouts(node).lock().say(address);
+        self.addresses(node).lock().say(address);
     }
 
-    fn whereabouts(&self, node: NodeId) -> Arc<Mutex<Whereabouts>> {
+    fn addresses(&self, node: NodeId) -> Arc<Mutex<PeerAddresses>> {
         self.state.write().addresses.entry(node).or_default().clone()
     }
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use parking_lot::Mutex;
 
-use super::{Checkpoint, PutAside, Store, StoreError};
+use super::{Checkpoint, DamagedCheckpoint, Store, StoreError};
 use crate::machine::Delta;
 use crate::types::GroupId;
 
@@ -17,7 +17,7 @@ type Rows = BTreeMap<Bytes, Bytes>;
 pub struct MemoryStore {
     groups: Mutex<BTreeMap<GroupId, (Bytes, Rows)>>,
     staged: Mutex<BTreeMap<GroupId, Rows>>,
-    aside: Mutex<BTreeMap<GroupId, Vec<PutAside>>>,
+    aside: Mutex<BTreeMap<GroupId, Vec<DamagedCheckpoint>>>,
 }
 
 impl Store for MemoryStore {
@@ -87,9 +87,9 @@ impl Store for MemoryStore {
 
     fn put_aside(&self, group: GroupId, reason: &str) -> Result<(), StoreError> {
         if self.groups.lock().remove(&group).is_some() {
-            let put_aside = PutAside {
+            let put_aside = DamagedCheckpoint {
                 reason: reason.to_owned(),
-                ..PutAside::found(group, 0, Default::default())
+                ..DamagedCheckpoint::found(group, 0, Default::default())
             };
             self.aside.lock().entry(group).or_default().push(put_aside);
         }
@@ -100,7 +100,7 @@ impl Store for MemoryStore {
         Ok(())
     }
 
-    fn aside(&self) -> Vec<PutAside> {
+    fn aside(&self) -> Vec<DamagedCheckpoint> {
         self.aside.lock().values().flatten().cloned().collect()
     }
 }

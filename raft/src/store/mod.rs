@@ -107,13 +107,13 @@ pub trait Store: Send + Sync {
     fn proven(&self, group: GroupId) -> Result<(), StoreError>;
 
     /// What was put aside and is still there. Never waits for the disk.
-    fn aside(&self) -> Vec<PutAside>;
+    fn aside(&self) -> Vec<DamagedCheckpoint>;
 }
 
 /// A checkpoint that is not what was written. It is kept until another state of its group is
 /// durable.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PutAside {
+pub struct DamagedCheckpoint {
     /// Whose it is.
     pub group: GroupId,
     /// Counts the files of the group.
@@ -124,10 +124,10 @@ pub struct PutAside {
     pub reason: String,
 }
 
-impl PutAside {
+impl DamagedCheckpoint {
     /// One whose reason is not known any more.
-    fn found(group: GroupId, generation: u64, path: PathBuf) -> PutAside {
-        PutAside {
+    fn found(group: GroupId, generation: u64, path: PathBuf) -> DamagedCheckpoint {
+        DamagedCheckpoint {
             group,
             generation,
             path,

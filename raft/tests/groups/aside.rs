@@ -35,7 +35,7 @@ async fn broken(groups: &Arc<Groups>) -> u64 {
     let poisoned = send_body(&group, POISON).await;
     assert!(poisoned.is_err(), "{poisoned:?}");
     drop(group);
-    groups.tend_faults().await.unwrap();
+    groups.handle_faults().await.unwrap();
     let quarantine = groups.quarantine_of(BROKEN).unwrap();
     assert_eq!(quarantine.broken.cause, Cause::Entry);
     // With the poisoned one.

@@ -27,7 +27,7 @@ async fn open(node: &Node, first: bool, ids: std::ops::Range<u64>) -> Vec<Arc<Gr
             members: BTreeSet::from(NODES),
             first,
         };
-        let founded = Origin::Founded(initial);
+        let founded = Origin::Bootstrap(initial);
         let opened = node
             .groups
             .open(GroupId(id), MachineKind::Queue, &NODES, None, founded);

@@ -18,7 +18,7 @@ async fn leads(group: &Group) {
         let mut applied = group.replica().applied();
         loop {
             let seen = group.leadership();
-            if seen.leads && group.leads_with_all() {
+            if seen.leads && group.is_ready_leader() {
                 return;
             }
             tokio::select! {
@@ -120,7 +120,7 @@ async fn one_replica_goes_on_and_those_of_the_old_epoch_are_fenced() {
     caught_up(&second, &old, 6).await;
     send(&third, 100).await;
     assert_eq!((third.epoch(), messages(&third)), (Some(1), 9));
-    assert!(third.leads_with_all(), "an old leader has made it follow");
+    assert!(third.is_ready_leader(), "an old leader has made it follow");
 
     // One is told that the group goes on without it: it forgets what it has, and joins.
     drop((first, second, old));
@@ -135,7 +135,7 @@ async fn one_replica_goes_on_and_those_of_the_old_epoch_are_fenced() {
     let epoch = tokio::time::timeout(PATIENCE, second.superseded()).await;
     assert_eq!(epoch.unwrap(), 1);
     assert_eq!(messages(&second), 6);
-    assert!(third.leads_with_all());
+    assert!(third.is_ready_leader());
     for node in [&one, &two, &three] {
         node.groups.check().unwrap();
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use raft::command::queue::{QueueOp, SetLevel};
 use raft::env::Env;
-use raft::level::Level;
+use raft::feature_level::Level;
 use raft::machine::Machine;
 use raft::quarantine::Cause;
 use raft::store::MemoryStore;
@@ -53,7 +53,7 @@ async fn a_replica_stops_before_an_entry_that_its_node_does_not_know() {
         }
     };
     tokio::time::timeout(PATIENCE, stops).await.unwrap();
-    three.groups.tend_faults().await.unwrap();
+    three.groups.handle_faults().await.unwrap();
     let broken = three.groups.quarantine_of(GROUP).unwrap().broken;
     assert_eq!((broken.cause, broken.index), (Cause::Level, Some(caught_up_to)));
     let expected = format!(

@@ -26,13 +26,13 @@ async fn a_follower_that_comes_back_at_another_address_is_reached_there() {
         drop(third);
         let groups = Arc::downgrade(&three.groups);
         stop(three).await;
-        let let_go = async {
+        let discard_log = async {
             while groups.strong_count() > 0 {
                 tokio::time::sleep(TICK).await;
             }
         };
         // The log stays in use as long as anybody serves the groups of the former life.
-        tokio::time::timeout(PATIENCE, let_go).await.unwrap();
+        tokio::time::timeout(PATIENCE, discard_log).await.unwrap();
         three = start(NODES[2], dirs[2].path(), stores[2].clone()).await;
         introduce(&[&one, &two, &three]);
         third = open(&three).await.unwrap();

@@ -26,7 +26,7 @@ mod reads;
 mod simulated;
 mod space;
 mod store;
-mod thrift;
+mod thrifty;
 mod updates;
 mod verify;
 mod wakes;

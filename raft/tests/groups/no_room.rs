@@ -94,7 +94,7 @@ impl Three {
 
 /// A group of the third node alone.
 async fn open_other(groups: &Arc<Groups>) -> Arc<Group> {
-    let origin = Origin::Founded(InitialMembers {
+    let origin = Origin::Bootstrap(InitialMembers {
         members: BTreeSet::from([NODES[2]]),
         first: true,
     });
@@ -114,17 +114,17 @@ async fn open_other(groups: &Arc<Groups>) -> Arc<Group> {
 
 /// Sends to the other group until the quarantined replica's log is gone, and then as much again.
 async fn makes_way(third: &Node, log: &GroupLog, other: &Group) {
-    let let_go = async {
+    let discard_log = async {
         // A node that is slow to say how far it has got is asked again at the next look. What the
         // other group lets go is space, too, until it is used again.
         while !log.range().is_empty() {
             send(other, 1_000).await;
-            third.groups.wal().tend().unwrap();
+            third.groups.wal().tick().unwrap();
             third.groups.limit_log().await;
             tokio::time::sleep(TICK).await;
         }
     };
-    tokio::time::timeout(PATIENCE, let_go)
+    tokio::time::timeout(PATIENCE, discard_log)
         .await
         .expect("the log is kept");
     for _ in 0..SENDS {
@@ -173,7 +173,7 @@ async fn a_disk_without_space_costs_a_quarantined_replica_its_log_once_others_we
         assert!(machine.message_bytes() == 0, "a reader panics");
     });
     drop(replica);
-    third.groups.tend_faults().await.unwrap();
+    third.groups.handle_faults().await.unwrap();
     let quarantine = third.groups.quarantine_of(GROUP).unwrap();
     assert_eq!(quarantine.broken.cause, Cause::Entry);
     let (log, other) = (third.groups.wal().group(GROUP), open_other(&third.groups).await);
@@ -185,13 +185,13 @@ async fn a_disk_without_space_costs_a_quarantined_replica_its_log_once_others_we
     let mut sent = 0;
     while third.groups.wal().space() == LogSpace::Ample {
         send(&other, 1_000).await;
-        third.groups.wal().tend().unwrap();
+        third.groups.wal().tick().unwrap();
         sent += 1;
         assert!(sent < SENDS, "the log finds space");
         tokio::time::sleep(TICK).await;
     }
     third.groups.limit_log().await;
-    assert_eq!(third.groups.log_aside(GROUP), None);
+    assert_eq!(third.groups.evicted_log_path(GROUP), None);
     assert_eq!(log.range(), had);
 
     // The others go on. It makes way, and nothing else of the node waits for space.

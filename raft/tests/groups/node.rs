@@ -75,7 +75,7 @@ pub(crate) async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
     };
     let id = GroupId(id);
     let group = groups
-        .open(id, MachineKind::Queue, &[ME], None, Origin::Founded(initial))
+        .open(id, MachineKind::Queue, &[ME], None, Origin::Bootstrap(initial))
         .await
         .unwrap();
     let leads = async {

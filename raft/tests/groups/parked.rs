@@ -5,8 +5,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use raft::command::queue::{QueueOp, Send, SendEntry, SetLevel};
 use raft::env::{Clock, Env};
+use raft::feature_level::Level;
 use raft::group::LastEntry;
-use raft::level::Level;
 use raft::store::MemoryStore;
 use raft::types::Millis;
 

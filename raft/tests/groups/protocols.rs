@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use raft::env::Env;
-use raft::level::Level;
+use raft::feature_level::Level;
 use raft::peers::Peers;
 use raft::peers::pb::{self, frame::Body};
 use raft::store::MemoryStore;

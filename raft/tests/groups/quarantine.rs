@@ -29,7 +29,7 @@ async fn open_other(node: &Node) -> Arc<Group> {
         members: BTreeSet::from(NODES),
         first: node.peers.me() == NODES[0],
     };
-    let origin = Origin::Founded(initial);
+    let origin = Origin::Bootstrap(initial);
     let opened = node.groups.open(OTHER, MachineKind::Queue, &NODES, None, origin);
     opened.await.unwrap()
 }
@@ -74,7 +74,7 @@ async fn tend_until(nodes: &[&Node], enough: impl Fn() -> bool) {
             let replicas = nodes.iter().flat_map(|node| node.groups.list());
             let mut applied: Vec<_> = replicas.map(|group| group.replica().applied()).collect();
             for node in nodes {
-                node.groups.tend_faults().await.unwrap();
+                node.groups.handle_faults().await.unwrap();
             }
             if enough() {
                 return;
@@ -170,7 +170,7 @@ async fn a_poisoned_entry_stops_one_group_everywhere_and_nothing_else() {
     plant(None);
     for node in [&one, &two, &three] {
         // The third one may have broken since.
-        node.groups.tend_faults().await.unwrap();
+        node.groups.handle_faults().await.unwrap();
         node.groups.retry(GROUP, false);
     }
     let (healed, second, third) = tokio::join!(open(&one), open(&two), open(&three));
@@ -201,7 +201,7 @@ async fn a_replica_whose_files_cannot_be_read_gets_anothers_state_and_deletes_no
         .replica()
         .fail(&std::io::Error::other("a block cannot be read"));
     drop(third);
-    three.groups.tend_faults().await.unwrap();
+    three.groups.handle_faults().await.unwrap();
     let quarantine = three.groups.quarantine_of(GROUP).unwrap();
     assert_eq!(quarantine.broken.cause, Cause::Files);
     assert!(three.groups.get(GROUP).is_none());

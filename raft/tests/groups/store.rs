@@ -4,7 +4,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
 use bytes::Bytes;
 use raft::machine::Delta;
-use raft::store::{Checkpoint, MemoryStore, PutAside, Store, StoreError};
+use raft::store::{Checkpoint, DamagedCheckpoint, MemoryStore, Store, StoreError};
 use raft::types::GroupId;
 
 #[derive(Default)]
@@ -72,7 +72,7 @@ impl Store for Scripted {
         self.memory.proven(group)
     }
 
-    fn aside(&self) -> Vec<PutAside> {
+    fn aside(&self) -> Vec<DamagedCheckpoint> {
         self.memory.aside()
     }
 }

@@ -16,7 +16,7 @@ const BODY: usize = 10_000;
 
 /// Waits until a replica has compared as many slices as a pass had. Returns what differs.
 async fn compared(group: &Group, pass: Pass) -> Option<String> {
-    let compared = group.verification_once(|seen| {
+    let compared = group.wait_for_verification(|seen| {
         seen.pass == pass.pass && seen.equal + seen.unequal == pass.slices
     });
     let compared = tokio::time::timeout(PATIENCE, compared).await;

@@ -77,10 +77,10 @@ async fn a_node_hears_that_it_leads() {
     tokio::time::timeout(PATIENCE, applied).await.unwrap().unwrap();
     let mut listener = nodes[1].groups.listen(|wake| wake == Wake::NewLeader);
     assert_eq!(next(&mut listener).await, [GROUP], "all groups at first");
-    assert_eq!(second.leads_by_now(), Some(false));
+    assert_eq!(second.is_leader_now(), Some(false));
 
     first.hand_over(NODES[1]).await.unwrap();
     assert_eq!(next(&mut listener).await, [GROUP]);
-    until("it does not know who leads", || second.leads_by_now().is_some()).await;
-    assert_eq!(second.leads_by_now(), Some(true));
+    until("it does not know who leads", || second.is_leader_now().is_some()).await;
+    assert_eq!(second.is_leader_now(), Some(true));
 }

@@ -6,7 +6,7 @@ use raft::command::items::{
     RemoveItem, WriteItems,
 };
 use raft::command::{Batch, set_level};
-use raft::level::Level;
+use raft::feature_level::Level;
 use raft::machine::Reply;
 
 use crate::random::Random;

@@ -6,7 +6,7 @@ use raft::command::shard::{
     CloseShard, Configure, Expire, PutRecords, Recall, RecordEntry, ShardCommand, ShardOp,
 };
 use raft::command::{Batch, set_level};
-use raft::level::Level;
+use raft::feature_level::Level;
 
 use crate::random::Random;
 

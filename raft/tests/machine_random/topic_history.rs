@@ -8,7 +8,7 @@ use raft::command::topic::{
     Unsubscribe,
 };
 use raft::command::{Batch, set_level};
-use raft::level::Level;
+use raft::feature_level::Level;
 use raft::machine::Reply;
 
 use crate::random::Random;

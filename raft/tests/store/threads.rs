@@ -11,7 +11,8 @@ use bytes::Bytes;
 use raft::env::Env;
 use raft::machine::{Delta, Machine, MachineKind};
 use raft::store::{
-    BlobOptions, BlobStore, Checkpoint, Checkpointer, MemoryStore, PutAside, Store, StoreError,
+    BlobOptions, BlobStore, Checkpoint, Checkpointer, DamagedCheckpoint, MemoryStore, Store,
+    StoreError,
 };
 use raft::types::GroupId;
 
@@ -100,7 +101,7 @@ impl Store for Blocking {
         self.memory.proven(group)
     }
 
-    fn aside(&self) -> Vec<PutAside> {
+    fn aside(&self) -> Vec<DamagedCheckpoint> {
         self.memory.aside()
     }
 }

@@ -38,7 +38,7 @@ impl Filling {
 
     fn work(&self) {
         self.process.hand.work();
-        self.process.wal.tend().unwrap();
+        self.process.wal.tick().unwrap();
         self.process.hand.work();
     }
 
@@ -204,7 +204,7 @@ fn a_log_opens_on_a_full_disk() {
     )
     .unwrap();
     for _ in 0..3 {
-        process.wal.tend().unwrap();
+        process.wal.tick().unwrap();
         process.hand.work();
     }
     assert_ne!(process.wal.space(), LogSpace::Full);

@@ -8,9 +8,9 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use bytes::Bytes;
 use futures::FutureExt;
 use openraft::EntryPayload;
+use raft::feature_level::Level;
 use raft::group::entry::{Entry, LogId, encode_entry, encode_log_id};
 use raft::group::types::{Payload, log_id};
-use raft::level::Level;
 use raft::types::{GroupId, LogIndex};
 use raft::wal::{Done, Wal};
 

@@ -5,7 +5,7 @@
 use std::fmt;
 
 mod disk_file;
-pub mod level;
+pub mod feature_level;
 pub mod planted;
 
 pub use disk_file::DiskFile;

@@ -25,7 +25,7 @@ impl Location {
 }
 
 /// How many entries of a segment are no longer needed.
-pub(super) type Dead = Vec<(u64, u64)>;
+pub(super) type DeadEntries = Vec<(u64, u64)>;
 
 /// The entries `first..end()`, without holes.
 #[derive(Default)]
@@ -147,14 +147,14 @@ impl Entries {
     }
 
     /// Drops the entries from `end` on. Every call is answered by one of [`Entries::cut_reached`].
-    pub(super) fn truncate(&mut self, end: u64) -> Dead {
+    pub(super) fn truncate(&mut self, end: u64) -> DeadEntries {
         self.cuts.push_back(end);
         self.truncate_recovered(end)
     }
 
     /// Drops the entries from `end` on, all of which are on disk.
-    pub(super) fn truncate_recovered(&mut self, end: u64) -> Dead {
-        let mut dead = Dead::new();
+    pub(super) fn truncate_recovered(&mut self, end: u64) -> DeadEntries {
+        let mut dead = DeadEntries::new();
         while self.end() > end {
             let Some(location) = self.locations.pop_back() else {
                 break;
@@ -173,8 +173,8 @@ impl Entries {
     }
 
     /// Drops the entries before `first`.
-    pub(super) fn purge(&mut self, first: u64) -> Dead {
-        let mut dead = Dead::new();
+    pub(super) fn purge(&mut self, first: u64) -> DeadEntries {
+        let mut dead = DeadEntries::new();
         while self.first < first {
             let Some(location) = self.locations.pop_front() else {
                 self.first = first;
@@ -189,7 +189,7 @@ impl Entries {
         dead
     }
 
-    fn bury(&mut self, location: Location, dead: &mut Dead) {
+    fn bury(&mut self, location: Location, dead: &mut DeadEntries) {
         self.live_bytes -= u64::from(location.body_bytes);
         if location.is_pending() {
             return;

@@ -6,8 +6,8 @@ use bytes::Bytes;
 use parking_lot::Mutex;
 use raft_types::{GroupId, LogIndex};
 
+use super::commit_hint::Hints;
 use super::entries::Entries;
-use super::hint::Hints;
 
 /// What memory knows of a group. It runs ahead of the disk by what is queued.
 pub(super) struct GroupIndex {

@@ -33,8 +33,8 @@ impl GroupLog {
     }
 
     /// Waits while more is queued than the node may hold in memory. Call it before appending.
-    pub async fn room(&self) {
-        self.shared.room().await;
+    pub async fn wait_for_capacity(&self) {
+        self.shared.wait_for_capacity().await;
     }
 
     /// Adds entries from index `first` on; they can be read at once.

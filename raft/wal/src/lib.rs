@@ -10,15 +10,15 @@
 //! - Space comes back when groups purge: [`Wal::pressure`] names those that hold the oldest
 //!   segments.
 //! - A disk without space is no failure: [`Wal::space`] says so, and writing waits.
-//! - [`Wal::tend`] notes how far an idle log is durable.
+//! - [`Wal::tick`] notes how far an idle log is durable.
 //! - A failed write or sync ends the log for good: [`Wal::until_failed`].
 //!
 //! It does not know what an entry means, does not decide when to purge, and never retries.
 //!
 //! A write's way: `group_log.rs` (memory, queue) → `writer` (batch, write, sync, callbacks) →
 //! `segment.rs` (one file), `folder` (all of them); the bytes are described in `format`. The
-//! way back: `scan.rs` and `replay`, with `found.rs` for the files. `live.rs` knows which
-//! segments are needed.
+//! way back: `scan.rs` and `replay`, with `discovery.rs` for the files. `live_segments.rs` knows
+//! which segments are needed.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -27,30 +27,30 @@ use raft_env::{Env, Waker};
 use raft_types::GroupId;
 use tokio::sync::oneshot;
 
+mod cache_window;
+mod capacity;
+mod commit_hint;
+mod directory;
+mod discovery;
 mod entries;
 mod error;
-mod folder;
 mod format;
-mod found;
 mod group_index;
 mod group_log;
-mod hint;
-mod live;
+mod live_segments;
 mod manifest;
 mod options;
 mod replay;
-mod room;
 mod scan;
 mod segment;
 mod shared;
 mod space;
 mod spares;
 mod stats;
-mod window;
 mod writer;
 
+use directory::Directory;
 pub use error::WalError;
-use folder::Folder;
 use format::SEGMENT_HEADER_BYTES;
 use group_index::{GroupIndex, GroupIndexState};
 pub use group_log::GroupLog;
@@ -68,7 +68,7 @@ pub struct Wal {
     shared: Arc<Shared>,
     waker: Waker,
     /// Of the worker that makes spares.
-    maker: Waker,
+    allocator: Waker,
 }
 
 impl Wal {
@@ -79,7 +79,7 @@ impl Wal {
             .segment_bytes
             .next_multiple_of(SEGMENT_HEADER_BYTES)
             .clamp(*allowed.start(), *allowed.end());
-        let (mut folder, segments) = Folder::open(env, path, options.segment_bytes)?;
+        let (mut folder, segments) = Directory::open(env, path, options.segment_bytes)?;
         let recovered = replay::replay(&mut folder, segments)?;
         let groups = recovered.groups.into_iter();
         let groups = groups.map(|(id, state)| (id, GroupIndex::new(id, state)));
@@ -92,21 +92,21 @@ impl Wal {
             folder.spares().clone(),
         ));
         shared.seals.sealed(folder.sealed());
-        let mut maker = folder.maker();
-        let maker = env.workers.run("wal-spares", Box::new(move || maker.step()));
-        maker.wake();
+        let mut allocator = folder.allocator();
+        let allocator = env.workers.run("wal-spares", Box::new(move || allocator.step()));
+        allocator.wake();
         let mut writer = Writer::new(
             shared.clone(),
             folder,
             recovered.live,
             recovered.tail,
-            maker.clone(),
+            allocator.clone(),
         );
         let waker = env.workers.run("wal", Box::new(move || writer.step()));
         Ok(Wal {
             shared,
             waker,
-            maker,
+            allocator,
         })
     }
 
@@ -175,12 +175,12 @@ impl Wal {
     ///
     /// # Errors
     /// If the log has ended.
-    pub fn tend(&self) -> Result<(), WalError> {
+    pub fn tick(&self) -> Result<(), WalError> {
         if self.shared.seals.are_due() {
             self.shared.push(self.for_no_group(Action::Seal, None))?;
             self.waker.wake();
         }
-        self.maker.wake();
+        self.allocator.wake();
         if self.space() != LogSpace::Ample || self.shared.spares.failure().is_some() {
             self.waker.wake();
         }

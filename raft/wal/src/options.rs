@@ -17,7 +17,8 @@ pub struct WalOptions {
     pub group_cache_bytes: usize,
     /// Recent entries kept in memory for all groups.
     pub node_cache_bytes: usize,
-    /// With more than this queued, [`GroupLog::room`](super::GroupLog::room) waits.
+    /// With more than this queued,
+    /// [`GroupLog::wait_for_capacity`](super::GroupLog::wait_for_capacity) waits.
     pub queue_bytes_max: usize,
     /// Told of each batch, for metrics.
     pub observer: Option<BatchObserver>,

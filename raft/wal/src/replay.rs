@@ -11,15 +11,15 @@ use bytes::Bytes;
 use raft_types::planted::{Bug, planted};
 use raft_types::{GroupId, LogIndex};
 
+use super::directory::Directory;
 use super::error::WalError;
-use super::folder::Folder;
 use super::format::{BATCH_HEADER_BYTES, SEGMENT_HEADER_BYTES};
 use super::group_index::GroupIndexState;
-use super::live::Live;
+use super::live_segments::Live;
 use super::scan::{Found, Scanner};
 use super::segment::Segment;
 use super::writer::Tail;
-use crate::entries::{Dead, Location};
+use crate::entries::{DeadEntries, Location};
 use crate::format::RecordKind;
 use crate::scan::Record;
 
@@ -33,7 +33,7 @@ pub(super) struct Recovered {
 
 /// Reads all segments and leaves the last one ready to be written.
 pub(super) fn replay(
-    folder: &mut Folder,
+    folder: &mut Directory,
     mut segments: Vec<Segment>,
 ) -> Result<Recovered, WalError> {
     if let [only] = segments.as_slice()
@@ -100,7 +100,7 @@ fn is_empty(segment: &Segment) -> Result<bool, WalError> {
 }
 
 /// A batch that was sealed was durable, so that a log that ends before it has no torn tail.
-fn refuse_lost_batches(folder: &Folder, end: &End) -> Result<(), WalError> {
+fn refuse_lost_batches(folder: &Directory, end: &End) -> Result<(), WalError> {
     let sealed = folder.sealed();
     if end.next_batch > sealed || planted(Bug::RotAsTornTail) {
         return Ok(());
@@ -118,7 +118,7 @@ fn refuse_lost_batches(folder: &Folder, end: &End) -> Result<(), WalError> {
 /// an earlier life has cleaned its pages. Every batch but the last was synced before the next one
 /// was written, so that the last one and the headers are all that can be missing on the disk.
 fn clean_tail(
-    folder: &Folder,
+    folder: &Directory,
     active: &Segment,
     next: Option<&Segment>,
     end: &End,
@@ -285,7 +285,7 @@ impl Replay {
         self.live.set_mark(group, kind, index, body, segment.sequence);
     }
 
-    fn bury(&mut self, dead: Dead) {
+    fn bury(&mut self, dead: DeadEntries) {
         self.live.remove_entries(&dead);
     }
 }

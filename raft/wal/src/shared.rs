@@ -13,7 +13,7 @@ use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
 use super::WalOptions;
-use super::entries::Dead;
+use super::entries::DeadEntries;
 use super::error::WalError;
 use super::format::{RECORD_HEADER_BYTES, RecordKind};
 use super::group_index::GroupIndex;
@@ -40,12 +40,12 @@ pub(super) enum Action {
         kind: RecordKind,
         index: u64,
         body: Bytes,
-        dead: Dead,
+        dead: DeadEntries,
     },
     /// Entries from an index on are gone.
-    Truncate { end: u64, dead: Dead },
+    Truncate { end: u64, dead: DeadEntries },
     /// The group is gone.
-    Forget { dead: Dead },
+    Forget { dead: DeadEntries },
     /// Everything before it is to be noted as durable; the group is not looked at.
     Seal,
     /// The end of the log in good order; the group is not looked at.
@@ -174,7 +174,7 @@ impl Shared {
     }
 
     /// Waits until the queue is short enough to take more.
-    pub(super) async fn room(&self) {
+    pub(super) async fn wait_for_capacity(&self) {
         loop {
             let mut changed = std::pin::pin!(self.has_room.notified());
             changed.as_mut().enable();

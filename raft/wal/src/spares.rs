@@ -11,7 +11,7 @@
 //! The last [`RESERVE_FILES`] are for emergencies: the writer takes them when it must go on to
 //! another segment and the disk has no space for one. That gives receives, deletes and purges the
 //! room they need to free some. A disk without space is no failure here: the worker tries again at
-//! the next [`super::Wal::tend`]. Any other error ends the log, once the writer sees it.
+//! the next [`super::Wal::tick`]. Any other error ends the log, once the writer sees it.
 
 use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
@@ -21,8 +21,8 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use parking_lot::Mutex;
 use raft_env::{Disk, is_no_space};
 
+use super::discovery::FreeFile;
 use super::error::WalError;
-use super::found::FreeFile;
 
 /// Files that only an emergency may use.
 pub(super) const RESERVE_FILES: usize = 2;
@@ -97,7 +97,7 @@ impl Spares {
 }
 
 /// Makes spares, one at each step.
-pub(super) struct Maker {
+pub(super) struct SpareAllocator {
     spares: Arc<Spares>,
     disk: Arc<dyn Disk>,
     folder: PathBuf,
@@ -106,15 +106,15 @@ pub(super) struct Maker {
     next_name: u64,
 }
 
-impl Maker {
+impl SpareAllocator {
     pub(super) fn new(
         spares: Arc<Spares>,
         disk: Arc<dyn Disk>,
         folder: PathBuf,
         segment_bytes: u64,
         next_name: u64,
-    ) -> Maker {
-        Maker {
+    ) -> SpareAllocator {
+        SpareAllocator {
             spares,
             disk,
             folder,

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use raft_env::histogram::{Counted, Histogram};
+use raft_env::histogram::{Histogram, HistogramSnapshot};
 
 /// One write and its sync.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,11 +41,11 @@ pub struct WalStats {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WalBatches {
     /// Nanoseconds of a write and its fdatasync.
-    pub sync_ns: Counted,
+    pub sync_ns: HistogramSnapshot,
     /// Records of a batch.
-    pub records: Counted,
+    pub records: HistogramSnapshot,
     /// Bytes of a batch.
-    pub bytes: Counted,
+    pub bytes: HistogramSnapshot,
 }
 
 /// From 10 us to 5 s: from a disk with a cache that keeps its word to one that is about to fail.

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use raft::level::Level;
+use raft::feature_level::Level;
 
 use super::{Fault, Ongoing};
 use crate::rng::Rng;

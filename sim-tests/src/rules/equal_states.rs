@@ -83,7 +83,7 @@ impl EqualStates {
 
 #[cfg(test)]
 mod tests {
-    use raft::probe::{EntryMark, Kept};
+    use raft::probe::{EntryMark, RecoveredState};
     use raft::types::LogIndex;
 
     use super::*;
@@ -102,7 +102,7 @@ mod tests {
 
     fn opened(applied: u64) -> Step {
         let (end, term) = (applied, 1);
-        Step::Opened(Kept { applied, end, term })
+        Step::Opened(RecoveredState { applied, end, term })
     }
 
     #[test]

@@ -57,7 +57,7 @@ mod tests {
         let mut property = Kept::default();
         let mut see = |step: &Step| property.see(NodeId(1), GroupId(1), step).is_ok();
         assert!(before.iter().all(&mut see));
-        see(&Step::Opened(probe::Kept { applied, end, term }))
+        see(&Step::Opened(probe::RecoveredState { applied, end, term }))
     }
 
     #[test]
@@ -76,7 +76,7 @@ mod tests {
 
     #[test]
     fn what_was_found_stays() {
-        let found = probe::Kept {
+        let found = probe::RecoveredState {
             applied: 0,
             end: 9,
             term: 3,

@@ -1,6 +1,6 @@
 //! What rules of replicas look at.
 
-use raft::probe::{EntryMark, Kept};
+use raft::probe::{EntryMark, RecoveredState};
 use raft::types::{GroupId, LogIndex, NodeId};
 
 /// A step of a replica, as the probe is told of it.
@@ -20,7 +20,7 @@ pub enum Step {
     /// See [`raft::probe::Probe::truncated`].
     Truncated(Option<LogIndex>),
     /// See [`raft::probe::Probe::opened`].
-    Opened(Kept),
+    Opened(RecoveredState),
     /// See [`raft::probe::Probe::forgotten`].
     Forgotten,
     /// See [`raft::probe::Probe::left`].

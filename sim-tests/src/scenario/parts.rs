@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use raft::level::Level;
+use raft::feature_level::Level;
 
 use super::Scenario;
 use crate::faults::FAULTS;

@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering};
 use std::time::Duration;
 
 use parking_lot::Mutex;
-use raft::level::Level;
+use raft::feature_level::Level;
 use raft::types::{GroupId, NodeId};
 use tokio_util::sync::CancellationToken;
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use raft::level::Level;
+use raft::feature_level::Level;
 use turmoil::Sim;
 
 use crate::history::Timeline;

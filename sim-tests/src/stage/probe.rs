@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use raft::probe::{EntryMark, Kept, Probe};
+use raft::probe::{EntryMark, Probe, RecoveredState};
 use raft::types::{GroupId, LogIndex, NodeId};
 
 use super::Watch;
@@ -53,7 +53,7 @@ impl Probe for NodeWatch {
         self.watch.see(self.node, group, &Step::Left);
     }
 
-    fn opened(&self, group: GroupId, kept: Kept) {
+    fn opened(&self, group: GroupId, kept: RecoveredState) {
         self.watch.see(self.node, group, &Step::Opened(kept));
     }
 

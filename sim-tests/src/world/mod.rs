@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use raft::env::{Clock, Env, Io, Random, Uptime};
-use raft::level::Level;
+use raft::feature_level::Level;
 use raft::probe::Probe;
 use raft::types::Millis;
 use tokio::time::Instant;

@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use raft::env::real::Standstill;
+use raft::env::real::Stall;
 
 /// Short ones are told of this often at most.
 const PAUSE: Duration = Duration::from_secs(10);
@@ -18,7 +18,7 @@ pub struct Reporter {
 
 impl Reporter {
     /// Takes notice of a thread that stands still, or goes on again.
-    pub fn tell(&mut self, still: &Standstill) {
+    pub fn tell(&mut self, still: &Stall) {
         if !self.is_due(still.lasted, Instant::now()) {
             self.left_out += u64::from(!still.over);
             return;

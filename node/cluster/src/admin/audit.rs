@@ -24,7 +24,7 @@ impl Audited {
         call: impl FnOnce(Request<I>) -> F,
     ) -> Reply<O> {
         let caller = match caller_of(&request) {
-            Caller::Anyone | Caller::Stranger => "anonymous",
+            Caller::Unrestricted | Caller::Unauthenticated => "anonymous",
             caller if caller.is_operator() => "operator",
             _ => "node",
         };

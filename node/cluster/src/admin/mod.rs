@@ -110,9 +110,9 @@ async fn ready(
         StatusCode::SERVICE_UNAVAILABLE
     };
     let text = match caller {
-        Caller::Stranger if readiness.is_ready() => "ready\n".to_owned(),
-        Caller::Stranger => "not ready\n".to_owned(),
-        Caller::Anyone | Caller::Certified(_) => readiness.text(),
+        Caller::Unauthenticated if readiness.is_ready() => "ready\n".to_owned(),
+        Caller::Unauthenticated => "not ready\n".to_owned(),
+        Caller::Unrestricted | Caller::Certified(_) => readiness.text(),
     };
     (code, text)
 }

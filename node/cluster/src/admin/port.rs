@@ -60,7 +60,7 @@ impl Port {
     }
 
     fn may_see(&self, caller: &Caller, path: &str) -> bool {
-        !matches!(caller, Caller::Stranger)
+        !matches!(caller, Caller::Unauthenticated)
             || path.starts_with(HEALTH)
             || self.open_metrics && path.starts_with(METRICS)
     }

@@ -1,4 +1,4 @@
-//! Levels in a running cluster: see `raft/types/src/level.rs` for what they are.
+//! Levels in a running cluster: see `raft/types/src/feature_level.rs` for what they are.
 //!
 //! A node registers with the level that it knows. The catalog's leader raises the cluster's level
 //! as soon as every node knows a higher one and none is held. The leader of each group
@@ -21,9 +21,9 @@ use parking_lot::Mutex;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, CatalogRefusal, NodeRecord};
 use raft::command::cluster::RaiseLevel;
 use raft::command::set_level;
+use raft::feature_level::{Level, NodeVersion};
 use raft::group::Group;
 use raft::groups::{Groups, Updates};
-use raft::level::{Level, NodeVersion};
 use raft::machine::{Machine, MachineKind};
 use raft::peers::Peers;
 use raft::planted::{Bug, planted};
@@ -146,7 +146,7 @@ async fn step(internal: &InternalClient) {
 
 fn due(catalog: &CatalogView) -> Option<Level> {
     // No lease is needed: the log decides. A cluster of one node has none.
-    if !catalog.group().leads_with_all() {
+    if !catalog.group().is_ready_leader() {
         return None;
     }
     if planted(Bug::LevelTooEarly) {

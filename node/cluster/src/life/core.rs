@@ -16,8 +16,8 @@ use node_core::service::Registry;
 use parking_lot::{Mutex, RwLock};
 use raft::command::catalog::NodeRecord;
 use raft::env::{Acceptor, Env, Listener};
+use raft::feature_level::Level;
 use raft::groups::{Groups, GroupsOptions};
-use raft::level::Level;
 use raft::peers::Peers;
 use raft::store::{FileStore, FileStoreOptions, Store, StoreError};
 

@@ -78,7 +78,7 @@ impl Core {
             retries.mark_unchanged();
             let origin = match founders.first() {
                 _ if noted > 0 => Origin::Joins,
-                Some(first) => Origin::Founded(InitialMembers {
+                Some(first) => Origin::Bootstrap(InitialMembers {
                     members: founders.iter().copied().collect(),
                     first: *first == peers.me(),
                 }),

@@ -233,7 +233,7 @@ async fn follow_catalog(catalog: &CatalogView, identity: &Mutex<Identity>) -> an
 /// noted.
 async fn reason(groups: &Groups, error: anyhow::Error) -> anyhow::Error {
     // Faults of the log or the store are told by who has met them.
-    let _ = groups.tend_faults().await;
+    let _ = groups.handle_faults().await;
     match groups.quarantine_of(GroupId::CATALOG) {
         Some(quarantine) => GroupFault {
             group: quarantine.group,

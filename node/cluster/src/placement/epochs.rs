@@ -42,7 +42,7 @@ impl Placement {
 /// Another node without a replica has nothing to take part with. After a recovery, other replicas
 /// than the survivor's stay as they are until it leads.
 pub(super) fn still_takes_part(record: &GroupRecord, me: NodeId, is_on_disk: bool) -> bool {
-    let has_part = is_on_disk || record.was_born_on(me.0);
+    let has_part = is_on_disk || record.is_initial_member(me.0);
     let may_vote = record.epoch == 0 || record.is_settled() || record.survivor == me.0;
     has_part && may_vote && record.members.contains(&me.0)
 }

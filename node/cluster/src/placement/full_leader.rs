@@ -1,5 +1,5 @@
 //! A full node gives the groups that it leads to nodes with room. As a follower it may then fall
-//! behind, while the others go on (`raft/src/group/room.rs`).
+//! behind, while the others go on (`raft/src/group/backpressure.rs`).
 
 use std::sync::Arc;
 use std::time::Duration;

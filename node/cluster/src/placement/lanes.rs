@@ -37,7 +37,7 @@ pub(super) enum Lane {
 
 impl Lane {
     fn of(record: &GroupRecord, me: NodeId, is_kept: bool) -> Lane {
-        if is_kept || record.was_born_on(me.0) {
+        if is_kept || record.is_initial_member(me.0) {
             Lane::Here
         } else {
             Lane::Joins
@@ -192,8 +192,8 @@ async fn open_one(
     record: GroupRecord,
 ) -> Result<(), OpenError> {
     epochs::enter(groups, &record).await?;
-    let origin = if record.was_born_on(groups.me().0) {
-        Origin::Founded(InitialMembers {
+    let origin = if record.is_initial_member(groups.me().0) {
+        Origin::Bootstrap(InitialMembers {
             members: record.founders.iter().copied().map(NodeId).collect(),
             // Who is given the first command is to lead.
             first: false,

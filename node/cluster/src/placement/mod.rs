@@ -14,7 +14,7 @@ use node_core::routing::catalog::CatalogView;
 use node_core::routing::internal_client::InternalClient;
 use node_core::routing::long_polls::Polls;
 use raft::group::OpenError;
-use raft::groups::{Groups, Heard};
+use raft::groups::{Groups, WakeReason};
 use raft::machine::Wake;
 use raft::peers::Peers;
 use raft::types::{GroupId, NodeId};
@@ -96,7 +96,7 @@ pub(crate) async fn follow(
     let hears = |wake| matches!(wake, Wake::Placement(_) | Wake::MoveTask(_));
     let mut listener = groups.listen(hears);
     let mut wishes = groups
-        .wishes()
+        .replica_requests()
         .context("another task opens and closes replicas")?;
     let mut current = std::pin::pin!(catalog.catch_up(Duration::MAX));
     let mut retries = groups.retries();
@@ -134,9 +134,9 @@ pub(crate) async fn follow(
                 placement.change(&waiting).await;
             }
             heard = listener.hear() => match heard {
-                Heard::These(these) => placement.change(&these).await,
-                Heard::Any => placement.sweep = Sweep::of_all(),
-                Heard::Routine => placement.sweep.go_on(),
+                WakeReason::These(these) => placement.change(&these).await,
+                WakeReason::Any => placement.sweep = Sweep::of_all(),
+                WakeReason::Routine => placement.sweep.go_on(),
             },
             changed = applied.changed() => if changed.is_err() { return Ok(()) },
             () = std::future::ready(()), if placement.sweep.page().is_some() => {}

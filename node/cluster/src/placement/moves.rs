@@ -129,7 +129,7 @@ impl Moves {
             let Some(group) = self.groups.get(*id) else {
                 return false;
             };
-            match group.leads_by_now() {
+            match group.is_leader_now() {
                 Some(true) => {}
                 leads => return leads.is_none(),
             }

@@ -2,7 +2,7 @@
 //! `raft/src/groups/parked.rs`.
 
 use raft::command::catalog::{GroupRecord, ResourceType, ShardPhase};
-use raft::groups::Wish;
+use raft::groups::ReplicaRequest;
 use raft::machine::catalog::Catalog;
 use raft::types::GroupId;
 
@@ -31,7 +31,7 @@ impl Placement {
     pub(super) fn stays_parked(&self, catalog: &Catalog, record: &GroupRecord) -> bool {
         let id = GroupId(record.group_id);
         let is_new = || {
-            let is_founder = record.was_born_on(self.groups.me().0);
+            let is_founder = record.is_initial_member(self.groups.me().0);
             let is_used = self.left.contains(&id) || self.used.contains(&id);
             is_founder && !is_used && self.groups.quarantine_of(id).is_none()
         };
@@ -39,15 +39,15 @@ impl Placement {
     }
 
     /// Does what somebody wishes of a replica.
-    pub(super) async fn grant(&mut self, wish: Wish) -> anyhow::Result<()> {
+    pub(super) async fn grant(&mut self, wish: ReplicaRequest) -> anyhow::Result<()> {
         match wish {
-            Wish::Wake(id) => {
+            ReplicaRequest::Wake(id) => {
                 if !self.is_under_way(id) && self.groups.get(id).is_none() {
                     self.placed.entry(Lane::Wanted).or_default().push_back(id);
                     self.open_some();
                 }
             }
-            Wish::Park { id, last, done } => {
+            ReplicaRequest::Park { id, last, done } => {
                 let is_parked = !self.is_under_way(id) && self.groups.park_here(id, last).await?;
                 self.left.insert(id);
                 if is_parked {

@@ -3,8 +3,8 @@
 //! (`largest.rs`). Above a hard watermark, nothing may.
 //!
 //! A leader throttles the commands that add bytes unless a majority of the group has room
-//! (`raft/src/group/room.rs`). The client gets the service's throttling error, which SDKs retry.
-//! Each kind of state machine says which of its commands add bytes.
+//! (`raft/src/group/backpressure.rs`). The client gets the service's throttling error, which SDKs
+//! retry. Each kind of state machine says which of its commands add bytes.
 //!
 //! All other commands go on: receives, deletes, purges, all operations of the catalog. They are
 //! what makes room. Dead letters and moved messages wait where they are, hidden from receives,
@@ -91,7 +91,7 @@ impl Admission {
         }
         // A retry is recognised only once its first attempt is applied. That matters most for a
         // shard: its reply tells the client that records were not put, and gets a new call.
-        let is_settled = group.leads_with_all()
+        let is_settled = group.is_ready_leader()
             && !(group.kind() == MachineKind::Shard && group.has_unanswered());
         if !group.replica().read(|machine| machine.adds_bytes(command)) {
             return Ok(());

@@ -8,7 +8,7 @@ use prometheus_client::encoding::text::encode;
 use prometheus_client::encoding::{DescriptorEncoder, MetricEncoder, NoLabelSet};
 use prometheus_client::metrics::MetricType;
 use prometheus_client::registry::{Registry, Unit as OpenMetricsUnit};
-use raft::histogram::Counted;
+use raft::histogram::HistogramSnapshot;
 
 use super::declare::{Counter, Declaration, Gauge, Histogram, Kind, Metric, Unit};
 
@@ -111,7 +111,7 @@ impl Page {
         &mut self,
         metric: &'static Metric<Histogram, N>,
         labels: [Label; N],
-        counted: &Counted,
+        counted: &HistogramSnapshot,
     ) {
         let shown = |value: u64| match metric.declaration.unit {
             Unit::Seconds => value as f64 / 1e9,
@@ -253,7 +253,7 @@ mod tests {
             ["0".into(), "r".into(), "a\"b\\c\n".into()],
             5_u64,
         );
-        let counted = Counted {
+        let counted = HistogramSnapshot {
             buckets: vec![(1_000_000, 2), (2_000_000, 0), (u64::MAX, 1)],
             sum: 3_500_000_000,
         };

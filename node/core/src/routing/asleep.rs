@@ -81,7 +81,7 @@ impl Local {
                 None => self.wake(id, command, left).await?,
                 // Somebody has opened it, and leads.
                 Some(group) => {
-                    group.until_led(WAKE_MAX).await?;
+                    group.wait_for_leader(WAKE_MAX).await?;
                     self.execute(id, command, left).await?
                 }
             };

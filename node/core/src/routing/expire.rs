@@ -17,7 +17,7 @@ const TICK_TIMEOUT: Duration = Duration::from_secs(5);
 pub(crate) async fn tick(group: &Group) -> bool {
     let brought = || {
         let replica = group.replica();
-        replica.read(|machine| machine.as_queue().map_or(0, Queue::brought_by_time))
+        replica.read(|machine| machine.as_queue().map_or(0, Queue::timed_events))
     };
     let before = brought();
     let command = QueueCommand {

@@ -5,7 +5,7 @@ use std::path::Path;
 use std::process::ExitStatus;
 use std::time::Duration;
 
-use raft::level::Level;
+use raft::feature_level::Level;
 use rustix::process::Signal;
 use serde_json::Value;
 

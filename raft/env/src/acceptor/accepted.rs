@@ -10,7 +10,7 @@ use futures::FutureExt;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::sync::OwnedSemaphorePermit;
 
-use super::Crowd;
+use super::EvictionSignal;
 use crate::tls::ServerTls;
 use crate::{BoxFuture, Caller, Net, Stream};
 
@@ -18,15 +18,15 @@ use crate::{BoxFuture, Caller, Net, Stream};
 pub struct Accepted {
     stream: Box<dyn Stream>,
     caller: Caller,
-    crowd: Crowd,
-    greeting: Option<Greeting>,
+    crowd: EvictionSignal,
+    preface: Option<Preface>,
     /// A byte that was read and is to be read again.
     first: Option<u8>,
     _place: OwnedSemaphorePermit,
 }
 
 /// What a client has yet to send before its connection counts as used.
-struct Greeting {
+struct Preface {
     bytes: usize,
     overdue: BoxFuture<'static, ()>,
 }
@@ -34,21 +34,21 @@ struct Greeting {
 impl Accepted {
     pub(super) fn new(
         stream: Box<dyn Stream>,
-        crowd: Crowd,
+        crowd: EvictionSignal,
         place: OwnedSemaphorePermit,
     ) -> Accepted {
         Accepted {
             stream,
-            caller: Caller::Stranger,
+            caller: Caller::Unauthenticated,
             crowd,
-            greeting: None,
+            preface: None,
             first: None,
             _place: place,
         }
     }
 
     /// Tells when the connection's place is needed.
-    pub fn crowd(&self) -> Crowd {
+    pub fn eviction_signal(&self) -> EvictionSignal {
         self.crowd.clone()
     }
 
@@ -79,7 +79,7 @@ impl Accepted {
     /// # Errors
     /// If the handshake fails.
     pub async fn identified(self, net: &dyn Net, limit: Duration) -> io::Result<Accepted> {
-        self.shaken(limit, |stream, _| net.identify(stream)).await
+        self.with_handshake(limit, |stream, _| net.identify(stream)).await
     }
 
     /// The same connection over TLS, by the certificate for clients. The handshake ends as that of
@@ -90,13 +90,13 @@ impl Accepted {
     pub async fn encrypted(self, tls: &ServerTls, limit: Duration) -> io::Result<Accepted> {
         let handshake = |stream, first| async move {
             let stream = tls.accept(stream, first).await?;
-            Ok((stream, Caller::Anyone))
+            Ok((stream, Caller::Unrestricted))
         };
-        self.shaken(limit, handshake).await
+        self.with_handshake(limit, handshake).await
     }
 
     /// The connection with what a handshake made of its stream and first byte.
-    async fn shaken<F>(
+    async fn with_handshake<F>(
         self,
         limit: Duration,
         handshake: impl FnOnce(Box<dyn Stream>, Option<u8>) -> F,
@@ -104,12 +104,12 @@ impl Accepted {
     where
         F: Future<Output = io::Result<(Box<dyn Stream>, Caller)>>,
     {
-        let crowd = self.crowd();
+        let crowd = self.eviction_signal();
         let (stream, caller) = tokio::select! {
             // Whoever is known already may stay.
             biased;
-            shaken = handshake(self.stream, self.first) => shaken?,
-            _ = tokio::time::timeout(limit, crowd.wants_room()) => {
+            with_handshake = handshake(self.stream, self.first) => with_handshake?,
+            _ = tokio::time::timeout(limit, crowd.evicted()) => {
                 return Err(ErrorKind::TimedOut.into());
             }
         };
@@ -117,7 +117,7 @@ impl Accepted {
             stream,
             caller,
             crowd,
-            greeting: self.greeting,
+            preface: self.preface,
             first: None,
             _place: self._place,
         })
@@ -126,13 +126,13 @@ impl Accepted {
     /// Reading fails if the client has not sent so many bytes in time, or before its place is
     /// needed.
     #[must_use]
-    pub fn greeted(mut self, bytes: usize, limit: Duration) -> Accepted {
-        let crowd = self.crowd();
+    pub fn expect_preface(mut self, bytes: usize, limit: Duration) -> Accepted {
+        let crowd = self.eviction_signal();
         let overdue = async move {
             // An error is the end of the time.
-            let _ = tokio::time::timeout(limit, crowd.wants_room()).await;
+            let _ = tokio::time::timeout(limit, crowd.evicted()).await;
         };
-        self.greeting = Some(Greeting {
+        self.preface = Some(Preface {
             bytes,
             overdue: overdue.boxed(),
         });
@@ -155,14 +155,14 @@ impl AsyncRead for Accepted {
         }
         let before = buf.filled().len();
         let read = Pin::new(&mut self.stream).poll_read(cx, buf);
-        if let Some(greeting) = &mut self.greeting {
+        if let Some(preface) = &mut self.preface {
             if read.is_pending() {
-                ready!(greeting.overdue.poll_unpin(cx));
+                ready!(preface.overdue.poll_unpin(cx));
                 return Poll::Ready(Err(ErrorKind::TimedOut.into()));
             }
-            greeting.bytes = greeting.bytes.saturating_sub(buf.filled().len() - before);
-            if greeting.bytes == 0 {
-                self.greeting = None;
+            preface.bytes = preface.bytes.saturating_sub(buf.filled().len() - before);
+            if preface.bytes == 0 {
+                self.preface = None;
             }
         }
         read

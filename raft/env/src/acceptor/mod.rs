@@ -1,8 +1,8 @@
 //! How connections come in, on every port: a failed accept ends nothing, and there is a bound.
 //!
 //! A connection that does nothing is worth less than one that wants to come in. So each listens to
-//! the [`Crowd`] while it is idle, and the one that has been idle for longest leaves when there is
-//! no room.
+//! the [`EvictionSignal`] while it is idle, and the one that has been idle for longest leaves when
+//! there is no room.
 
 use std::io::{self, ErrorKind};
 use std::sync::Arc;
@@ -25,16 +25,16 @@ const FAILURES_PER_LINE: usize = 200;
 pub struct Acceptor {
     listener: Box<dyn Listener>,
     places: Arc<Semaphore>,
-    crowd: Crowd,
+    crowd: EvictionSignal,
 }
 
 /// Tells idle connections of a port that another one needs their place.
 #[derive(Clone, Default)]
-pub struct Crowd(Arc<Notify>);
+pub struct EvictionSignal(Arc<Notify>);
 
-impl Crowd {
+impl EvictionSignal {
     /// Ends when the caller's connection is to leave. Who has waited for longest is told first.
-    pub async fn wants_room(&self) {
+    pub async fn evicted(&self) {
         self.0.notified().await;
     }
 
@@ -49,7 +49,7 @@ impl Acceptor {
         Acceptor {
             listener,
             places: Arc::new(Semaphore::new(max)),
-            crowd: Crowd::default(),
+            crowd: EvictionSignal::default(),
         }
     }
 

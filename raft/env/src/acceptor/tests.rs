@@ -58,11 +58,11 @@ async fn the_one_that_was_idle_for_longest_leaves() {
     let (clients, streams): (Vec<_>, Vec<_>) = (0..3).map(|_| connection()).unzip();
     let acceptor = acceptor(2, streams);
     let (first, second) = (acceptor.accept().await, acceptor.accept().await);
-    let (crowd_of_first, crowd_of_second) = (first.crowd(), second.crowd());
+    let (crowd_of_first, crowd_of_second) = (first.eviction_signal(), second.eviction_signal());
     // The second one fell silent first.
-    let mut second_leaves = Box::pin(crowd_of_second.wants_room());
+    let mut second_leaves = Box::pin(crowd_of_second.evicted());
     assert!(futures::poll!(&mut second_leaves).is_pending());
-    let mut first_leaves = Box::pin(crowd_of_first.wants_room());
+    let mut first_leaves = Box::pin(crowd_of_first.evicted());
     assert!(futures::poll!(&mut first_leaves).is_pending());
     let mut third = Box::pin(acceptor.accept());
     assert!(futures::poll!(&mut third).is_pending());
@@ -78,8 +78,8 @@ async fn who_does_not_greet_is_cut_off() {
     let ((mut polite, one), (mut silent, other)) = (connection(), connection());
     let acceptor = acceptor(2, [one, other]);
     let limit = Duration::from_secs(10);
-    let mut greeted = acceptor.accept().await.greeted(2, limit);
-    let mut waiting = acceptor.accept().await.greeted(2, limit);
+    let mut greeted = acceptor.accept().await.expect_preface(2, limit);
+    let mut waiting = acceptor.accept().await.expect_preface(2, limit);
     polite.write_all(b"hi").await.unwrap();
     silent.write_all(b"h").await.unwrap();
     let mut heard = [0; 2];

@@ -13,7 +13,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use tokio::sync::{Semaphore, oneshot};
 use tokio::time::Instant;
 
-use crate::histogram::{Counted, Histogram};
+use crate::histogram::{Histogram, HistogramSnapshot};
 
 /// Reads that the pool has at a time, under way or queued.
 pub const READS_MAX: usize = 64;
@@ -50,7 +50,7 @@ type ReadTimes = Histogram<10_000, 21>;
 #[derive(Clone, Debug, Default)]
 pub struct ReadStats {
     /// Nanoseconds that each read took, without its time in the queue.
-    pub read_ns: Counted,
+    pub read_ns: HistogramSnapshot,
     /// Callers whose read is not done.
     pub waiting: usize,
 }

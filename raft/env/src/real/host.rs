@@ -9,7 +9,7 @@ use std::time::Duration;
 use rustix::process::{Resource, getrlimit};
 
 use super::Watchdog;
-use crate::{Host, ProcessUsage, Space, StandstillStats};
+use crate::{Host, ProcessUsage, Space, StallStats};
 
 /// Blocks that `st_blocks` counts, whatever the file system's own are.
 const BLOCK_BYTES: u64 = 512;
@@ -73,7 +73,7 @@ impl Host for LinuxHost {
         Some(bytes)
     }
 
-    fn standstills(&self) -> Option<StandstillStats> {
+    fn standstills(&self) -> Option<StallStats> {
         self.watchdog.as_ref().map(|watchdog| watchdog.stats())
     }
 }

@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use raft_types::Millis;
-use raft_types::level::Level;
+use raft_types::feature_level::Level;
 
 use super::{Clock, Env, Io, Random, Uptime};
 
@@ -16,7 +16,7 @@ mod disk;
 mod host;
 mod net;
 mod readers;
-mod shifted;
+mod test_clock;
 mod watchdog;
 mod workers;
 
@@ -24,7 +24,7 @@ pub use disk::StdDisk;
 pub use host::LinuxHost;
 pub(crate) use net::TokioNet;
 pub(crate) use readers::ThreadReaders;
-pub use watchdog::{STANDSTILL, Standstill, Watchdog};
+pub use watchdog::{STALL_MIN, Stall, Watchdog};
 pub(crate) use workers::ThreadWorkers;
 
 impl Env {

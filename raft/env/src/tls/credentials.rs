@@ -36,7 +36,7 @@ pub enum CredentialsError {
     Unreadable(String),
     /// The key is another one's, or the certificate is not the authority's, or it has expired.
     #[error("the authority, the certificate and its key do not fit together: {0}")]
-    Unfit(#[from] Error),
+    Invalid(#[from] Error),
     /// It says nothing about Millrace.
     #[error(
         "the certificate gives no role; it needs the DNS name node.CLUSTER.millrace or \

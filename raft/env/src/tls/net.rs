@@ -126,8 +126,8 @@ impl Net for SecureNet {
             let mut stream = BufReader::with_capacity(READ_BYTES, stream);
             if stream.fill_buf().await?.first() != Some(&HANDSHAKE) {
                 let caller = match self.talks_plainly() {
-                    true => Caller::Anyone,
-                    false => Caller::Stranger,
+                    true => Caller::Unrestricted,
+                    false => Caller::Unauthenticated,
                 };
                 return Ok((Box::new(stream) as Box<dyn Stream>, caller));
             }
@@ -136,7 +136,7 @@ impl Net for SecureNet {
             let shown = stream.get_ref().1.peer_certificates();
             let certificate = shown.and_then(|shown| Certificate::read(shown.first()?).ok());
             // The handshake fails without a certificate of this cluster.
-            let caller = certificate.map_or(Caller::Stranger, |certificate| {
+            let caller = certificate.map_or(Caller::Unauthenticated, |certificate| {
                 Caller::Certified(Arc::new(certificate))
             });
             Ok((Box::new(stream) as Box<dyn Stream>, caller))

@@ -125,9 +125,12 @@ async fn who_knows_no_tls_is_a_stranger_unless_all_are_welcome() {
     let (strict, _strict) = secure(&authority, &names, node(false));
     let (open, _open) = secure(&authority, &names, node(true));
     let caller = meet(&TokioNet, &strict).await.unwrap();
-    assert!(matches!(caller, Caller::Stranger));
+    assert!(matches!(caller, Caller::Unauthenticated));
     assert!(!caller.is_node() && !caller.is_operator() && !caller.is_at(HOST));
-    assert!(matches!(meet(&TokioNet, &open).await.unwrap(), Caller::Anyone));
+    assert!(matches!(
+        meet(&TokioNet, &open).await.unwrap(),
+        Caller::Unrestricted
+    ));
     assert!(matches!(
         meet(&open, &strict).await.unwrap(),
         Caller::Certified(_)

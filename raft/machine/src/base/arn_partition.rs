@@ -2,7 +2,7 @@
 
 use api_arn::{STANDARD, partition_of};
 
-use crate::level::Level;
+use crate::feature_level::Level;
 
 /// The partition of a region. Below level 9, every region is in the standard partition.
 pub(crate) fn of_region(level: Level, region: &str) -> &'static str {

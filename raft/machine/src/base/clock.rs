@@ -2,7 +2,7 @@
 //!
 //! A new leader's wall clock may be behind its predecessor's. Time then stands still until it has
 //! caught up, so that sequence order is also order of sending. What leaders do if it is very far
-//! behind: `group/pace.rs`.
+//! behind: `group/clock_skew.rs`.
 
 use raft_types::Millis;
 

@@ -13,7 +13,7 @@ use super::row::LoadError;
 use crate::base::idempotency;
 use crate::base::window::{Key, Limits, Remember, Window};
 use crate::command::queue::SentEntry;
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::tables;
 
 /// SQS's deduplication interval.

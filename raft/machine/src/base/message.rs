@@ -261,12 +261,12 @@ pub(crate) struct Turn(pub(crate) u64);
 /// Turns between two messages that were sent one after the other. If more messages come back
 /// between them, the next ones sent stand before some of these. The sequences of a partition that
 /// takes 10,000 messages a second fit for 800 years.
-const BETWEEN: u32 = 16;
+const TURNS_PER_SEQUENCE: u32 = 16;
 
 impl Turn {
     /// That of a message that never came back.
     pub(crate) fn of_sequence(sequence: u64) -> Turn {
-        Turn(sequence << BETWEEN)
+        Turn(sequence << TURNS_PER_SEQUENCE)
     }
 
     /// The one behind it.

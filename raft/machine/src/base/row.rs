@@ -164,14 +164,14 @@ impl Delta {
 /// Rows that belong to a [`Delta`] and are made where that may take long: not under the state's
 /// lock.
 #[derive(Default)]
-pub struct Later(Vec<Box<dyn FnOnce() -> Vec<Row> + Send + Sync>>);
+pub struct DeferredRows(Vec<Box<dyn FnOnce() -> Vec<Row> + Send + Sync>>);
 
-impl Later {
-    pub(crate) fn new(rows: impl FnOnce() -> Vec<Row> + Send + Sync + 'static) -> Later {
-        Later(vec![Box::new(rows)])
+impl DeferredRows {
+    pub(crate) fn new(rows: impl FnOnce() -> Vec<Row> + Send + Sync + 'static) -> DeferredRows {
+        DeferredRows(vec![Box::new(rows)])
     }
 
-    pub(crate) fn append(&mut self, more: Later) {
+    pub(crate) fn append(&mut self, more: DeferredRows) {
         self.0.extend(more.0);
     }
 

@@ -6,7 +6,7 @@
 use bytes::Bytes;
 
 use crate::MachineKind;
-use crate::command::{Need, need, operation_tag};
+use crate::command::{RequiredLevel, operation_tag, required_level};
 
 /// Splits a batch's commands into those that come before the expiry, and the others. The first part
 /// is empty, or ends with the settings.
@@ -16,8 +16,8 @@ pub(crate) fn split_leading(
     configure_tag: u32,
 ) -> (&[Bytes], &[Bytes]) {
     for (place, command) in commands.iter().enumerate() {
-        match need(kind, command) {
-            Need::Raise(_) => {}
+        match required_level(kind, command) {
+            RequiredLevel::Raise(_) => {}
             _ if operation_tag(command) == Some(configure_tag) => {
                 return commands.split_at(place + 1);
             }

@@ -5,7 +5,7 @@
 //! duplicate, and a reader would pass over a new record. So each recovery raises every such counter
 //! by more than the survivor can have missed.
 
-use crate::level::Level;
+use crate::feature_level::Level;
 
 /// What one recovery adds to a sequence, an index or a version: about 1.1 trillion. A group that
 /// takes 100,000 messages a second needs 127 days for that many.

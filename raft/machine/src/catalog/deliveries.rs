@@ -5,14 +5,14 @@
 use super::refusal;
 use super::resources::{Attributes, Records, Rules};
 use crate::command::catalog::{CatalogRefusal, RefusalReason, ResourceKey};
-use crate::level::Level;
+use crate::feature_level::Level;
 
 /// The rules for resources that deliver, and for their deliveries.
 #[derive(Default)]
 pub(super) struct Deliveries;
 
 impl Rules for Deliveries {
-    fn goes_with(&self, key: &ResourceKey) -> Option<ResourceKey> {
+    fn dependent(&self, key: &ResourceKey) -> Option<ResourceKey> {
         let deliveries = key.resource_type().deliveries()?;
         Some(key.with_type(deliveries))
     }
@@ -44,7 +44,7 @@ mod tests {
         ResourceType,
     };
     use crate::command::cluster::{CloseReplicas, RaiseLevel};
-    use crate::level::{Level, NodeVersion};
+    use crate::feature_level::{Level, NodeVersion};
     use crate::{Machine, MachineKind, Reply};
 
     fn apply(catalog: &mut Machine, op: CatalogOp) -> CatalogAnswer {

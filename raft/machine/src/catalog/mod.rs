@@ -26,28 +26,28 @@ use crate::command::catalog::{
     CatalogAnswer, CatalogCommand, CatalogOp, CatalogRefusal, CatalogReply, RefusalReason,
     ResourceKey,
 };
-use crate::command::{Batch, need};
-use crate::level::Level;
+use crate::command::{Batch, required_level};
+use crate::feature_level::Level;
 use crate::scan::RowName;
 use crate::{
-    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine, Wake,
-    WindowStats,
+    DeferredRows, Delta, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine,
+    Wake, WindowStats,
 };
 
+mod cached_reply;
 mod changes;
 mod cluster;
 mod deliveries;
-mod look;
 mod queues;
-mod remembered;
 mod resources;
 mod rows;
+mod view;
 
 pub use queues::arn;
 pub use resources::GROWTH_SPAN;
 
+use cached_reply::CachedReply;
 use cluster::Cluster;
-use remembered::Remembered;
 use resources::Resources;
 use rows::MetaRecord;
 
@@ -59,7 +59,7 @@ pub struct Catalog {
     clock: Clock,
     cluster: Cluster,
     resources: Resources,
-    invocations: Window<Remembered>,
+    invocations: Window<CachedReply>,
     /// The meta row of the last cut.
     saved_meta: Option<MetaRecord>,
 }
@@ -90,7 +90,7 @@ impl Catalog {
     }
 
     fn reply(&mut self, now: Millis, command: &Bytes) -> Reply {
-        if !need(MachineKind::Catalog, command).is_met_by(self.cluster.level) {
+        if !required_level(MachineKind::Catalog, command).is_met_by(self.cluster.level) {
             return Reply::Unintelligible;
         }
         let Ok(command) = CatalogCommand::decode(command.clone()) else {
@@ -110,20 +110,20 @@ impl Catalog {
         let Some(key) = idempotency::key(invocation) else {
             return self.within_bounds(now, op);
         };
-        let kind = remembered::kind(&op);
+        let kind = cached_reply::kind(&op);
         if let Some(first) = self.invocations.get(&key).filter(|first| first.kind == kind) {
             let answer = first.answer.clone();
             self.invocations.renew(&key, now, idempotency::RENEWED_AFTER);
             return answer;
         }
         let answer = self.within_bounds(now, op);
-        if is_passing(&answer) {
+        if is_transient(&answer) {
             return answer;
         }
         self.invocations.record(
             key,
             now,
-            Remembered {
+            CachedReply {
                 kind,
                 answer: answer.clone(),
             },
@@ -214,11 +214,11 @@ impl StateMachine for Catalog {
     }
 
     /// The catalog raises its group ids and versions with a command, at every level: see
-    /// `cluster/recover_group.rs`.
+    /// `cluster/recovery.rs`.
     fn skip_numbers(&mut self, _skip: Skip) {}
 
-    fn cut(&mut self) -> (Delta, Later) {
-        (self.take_delta(), Later::default())
+    fn cut(&mut self) -> (Delta, DeferredRows) {
+        (self.take_delta(), DeferredRows::default())
     }
 
     fn rows(&self) -> Vec<Row> {
@@ -253,7 +253,7 @@ impl StateMachine for Catalog {
 }
 
 /// Whether the same call may have another answer a moment later: then it is not remembered.
-fn is_passing(answer: &CatalogAnswer) -> bool {
+fn is_transient(answer: &CatalogAnswer) -> bool {
     let CatalogAnswer::Refused(refusal) = answer else {
         return false;
     };

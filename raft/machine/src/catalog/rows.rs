@@ -20,7 +20,7 @@ use crate::base::window::WindowLoader;
 use crate::catalog::cluster::in_order;
 use crate::command::catalog::{GroupRecord, NodeRecord, ResourceKey, ResourceRecord, ResourceType};
 use crate::command::cluster::NodeStanding;
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::scan::{RowName, ScanCursor};
 use crate::tables;
 

@@ -1,7 +1,7 @@
 //! Commands to the catalog about its nodes and about where groups live.
 
 use super::catalog::NodeRecord;
-use crate::level::{Level, NodeVersion};
+use crate::feature_level::{Level, NodeVersion};
 
 impl NodeRecord {
     /// The node's release and level.

@@ -12,14 +12,14 @@ pub mod cluster;
 pub mod counter;
 pub mod items;
 pub mod move_tasks;
-mod need;
 pub mod queue;
+mod required_level;
 mod set_level;
 pub mod shard;
 pub mod topic;
 
-pub(crate) use need::operation_tag;
-pub use need::{Need, need, without_newer};
+pub(crate) use required_level::operation_tag;
+pub use required_level::{RequiredLevel, required_level, without_newer};
 pub use set_level::set_level;
 
 /// The payload of one normal log entry: commands that were gathered while the previous append was

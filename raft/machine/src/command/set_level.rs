@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use prost::Message as _;
 
-use crate::level::Level;
+use crate::feature_level::Level;
 
 /// Raises the level that the machine behaves by; a lower one than it has is ignored.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]

@@ -4,7 +4,7 @@
 //! Invariants:
 //! - No two items have the same key, or the same alias.
 //! - A write replaces the version that it names, or changes nothing.
-//! - A write of several items that was done is answered so again (`write.rs`).
+//! - A write of several items that was done is answered so again (`ops.rs`).
 //!
 //! Items as a kind of state machine.
 
@@ -22,17 +22,19 @@ use super::{MachineKind, Reply};
 use crate::command::items::{
     Conflict, Done, Item, ItemsAnswer, ItemsCommand, ItemsOp, ItemsReply, PutItem,
 };
-use crate::command::{Batch, need};
-use crate::level::Level;
-use crate::{Delta, Later, ParkedMessages, Row, ScanCursor, Skip, StateMachine, WindowStats};
+use crate::command::{Batch, required_level};
+use crate::feature_level::Level;
+use crate::{
+    DeferredRows, Delta, ParkedMessages, Row, ScanCursor, Skip, StateMachine, WindowStats,
+};
 
+mod ops;
 mod rows;
 #[cfg(test)]
 mod tests;
-mod write;
 
+use ops::Parameters;
 use rows::MetaRecord;
-use write::Parameters;
 
 /// About what an item costs beside its value.
 const ITEM_BYTES: u64 = 256;
@@ -94,7 +96,7 @@ impl Items {
     }
 
     fn reply(&mut self, command: &Bytes) -> Reply {
-        if !need(MachineKind::Items, command).is_met_by(self.level) {
+        if !required_level(MachineKind::Items, command).is_met_by(self.level) {
             return Reply::Unintelligible;
         }
         let command = ItemsCommand::decode(command.clone()).ok();
@@ -273,8 +275,8 @@ impl StateMachine for Items {
         self.last += skip.numbers();
     }
 
-    fn cut(&mut self) -> (Delta, Later) {
-        (self.take_changes(), Later::default())
+    fn cut(&mut self) -> (Delta, DeferredRows) {
+        (self.take_changes(), DeferredRows::default())
     }
 
     fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {

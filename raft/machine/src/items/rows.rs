@@ -12,7 +12,7 @@ use crate::base::index::Index;
 use crate::base::row::{Delta, LoadError, Row, numbered_key, single_key};
 use crate::base::window::WindowLoader;
 use crate::command::items::Item;
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::scan::ScanCursor;
 use crate::tables;
 

@@ -9,8 +9,8 @@
 //! a timeout that has passed changes nothing, as long as the messages are still what their groups
 //! would give out next.
 //!
-//! Retries of one call are another matter: they have one invocation id, and `remembered.rs` answers
-//! them.
+//! Retries of one call are another matter: they have one invocation id, and `cached_reply.rs`
+//! answers them.
 
 use bytes::Bytes;
 use prost::Message as _;

@@ -15,13 +15,13 @@ use raft_types::{GroupId, Millis};
 
 use super::ages::Ages;
 use super::delivery_order::DeliveryOrder;
-use super::due::Timers;
 use super::outbox::Outbox;
 use super::pages::Pages;
+use super::timers::Timers;
 use crate::base::message::{Message, MessageState, Turn};
 use crate::base::payload::{Payload, Stored};
 use crate::command::queue::Delivered;
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::queue::ages::StateCounts;
 use crate::queue::redelay::Redelay;
 
@@ -324,11 +324,11 @@ impl Backlog {
 
     /// The messages that a receive takes now, in order.
     pub(in crate::queue) fn pick(&self, max: usize) -> Vec<u64> {
-        self.pick_beside(&[], max)
+        self.pick_except(&[], max)
     }
 
     /// The same, on a standard queue without those of some message groups.
-    pub(in crate::queue) fn pick_beside(&self, passed_over: &[String], max: usize) -> Vec<u64> {
+    pub(in crate::queue) fn pick_except(&self, passed_over: &[String], max: usize) -> Vec<u64> {
         let with_consumers = self.in_flight.saturating_sub(self.outbox.under_way());
         let turn = turns_in(&self.messages);
         let is_ready = |sequence| turn(sequence).is_some();

@@ -5,7 +5,7 @@ use super::fair::Ready;
 use super::message_groups::MessageGroups;
 use crate::base::message::{MessageState, Turn};
 use crate::base::payload::Payload;
-use crate::level::Level;
+use crate::feature_level::Level;
 
 /// What is ready, in order.
 pub(super) enum DeliveryOrder {

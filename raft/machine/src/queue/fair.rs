@@ -111,7 +111,7 @@ impl Ready {
     }
 
     /// Whether a message is ready whose tenant is none of these.
-    pub(super) fn has_beside(&self, passed_over: &[String]) -> bool {
+    pub(super) fn has_except(&self, passed_over: &[String]) -> bool {
         let tenants = self.tenants.as_ref();
         !self.alone.is_empty()
             || tenants.is_some_and(|tenants| tenants.by_age(passed_over).next().is_some())

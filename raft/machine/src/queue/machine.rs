@@ -11,10 +11,10 @@ use crate::base::garbage::Garbage;
 use crate::base::payload::Stored;
 use crate::command::Batch;
 use crate::command::queue::{QueueCommand, QueueOp};
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::{
-    Delta, Later, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine, Wake,
-    WindowStats,
+    DeferredRows, Delta, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip, StateMachine,
+    Wake, WindowStats,
 };
 
 impl StateMachine for Queue {
@@ -71,7 +71,7 @@ impl StateMachine for Queue {
         self.backlog.outbox.skip(skip.numbers());
     }
 
-    fn cut(&mut self) -> (Delta, Later) {
+    fn cut(&mut self) -> (Delta, DeferredRows) {
         self.cut_rest()
     }
 

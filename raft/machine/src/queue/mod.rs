@@ -11,8 +11,8 @@
 //! - On FIFO queues no message is handed out while an earlier one of its group is in flight, and
 //!   groups take turns: `message_groups.rs`.
 //! - Nothing happens by itself: what time has brought is worked off when a batch arrives, a bounded
-//!   number of messages at a time (`due.rs`, `expire.rs`). The read-only accessors therefore take
-//!   the reader's time into account.
+//!   number of messages at a time (`due.rs`, `retention.rs`). The read-only accessors therefore
+//!   take the reader's time into account.
 //!
 //! Messages that leave for another partition, such as dead letters, concern two groups:
 //! `outbox.rs`.
@@ -40,17 +40,15 @@ use crate::command::queue::{
     Configure, Delivered, Fence, Outcomes, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receipt,
     SetLevel,
 };
-use crate::command::{Batch, need};
-use crate::level::Level;
+use crate::command::{Batch, required_level};
+use crate::feature_level::Level;
 use crate::{MachineKind, Reply, Wake};
 
 mod ages;
 mod attempts;
 mod backlog;
-mod delete;
+mod cached_reply;
 mod delivery_order;
-mod due;
-mod expire;
 mod fair;
 mod machine;
 mod message_groups;
@@ -59,28 +57,30 @@ mod outbox;
 mod pages;
 mod parked;
 mod purge;
+mod receipts;
 mod receive;
 mod redelay;
-mod remembered;
+mod retention;
 mod rows;
 mod send;
 #[cfg(test)]
 mod testing;
+mod timers;
 mod view;
 
-pub use due::DUE_MAX;
-pub use expire::EXPIRED_MAX;
 pub use message_groups::share;
 pub use moves::Progress;
 pub use outbox::OutboxEntry;
 pub use receive::{LEAVING_MAX, Unread};
+pub use retention::EXPIRED_MAX;
+pub use timers::DUE_MAX;
 pub use view::{MessageCounts, QueueStats, Totals};
 
 use attempts::Attempts;
 use backlog::Backlog;
+use cached_reply::CachedReply;
 use moves::Moves;
 use redelay::Redelay;
-use remembered::Remembered;
 
 /// A guess of what an entry of a window costs: its key twice, a time, and a small answer.
 const WINDOW_ENTRY_BYTES: u64 = 150;
@@ -88,12 +88,12 @@ const WINDOW_ENTRY_BYTES: u64 = 150;
 /// The state of a queue partition.
 pub struct Queue {
     clock: Clock,
-    /// What the machine behaves by: see `level.rs`.
+    /// What the machine behaves by: see `feature_level`.
     level: Level,
     settings: Settings,
     next_sequence: u64,
     last_purge: Option<Millis>,
-    /// Messages that were sent until then were too old by earlier settings: `expire.rs`.
+    /// Messages that were sent until then were too old by earlier settings: `retention.rs`.
     gone_until: Option<Millis>,
     /// When the present settings last decided what is too old. No part of the state: a batch says
     /// so before it uses it.
@@ -103,7 +103,7 @@ pub struct Queue {
     backlog: Backlog,
     deduplication: Deduplication,
     attempts: Attempts,
-    invocations: Window<Remembered>,
+    invocations: Window<CachedReply>,
     inbox: Inbox,
     moves: Moves,
     since_cut: rows::SinceCut,
@@ -176,7 +176,7 @@ impl Queue {
     }
 
     fn reply(&mut self, context: ApplyContext, command: &Bytes) -> Reply {
-        if !need(MachineKind::Queue, command).is_met_by(self.level) {
+        if !required_level(MachineKind::Queue, command).is_met_by(self.level) {
             return Reply::Unintelligible;
         }
         match QueueCommand::decode(command.clone()) {
@@ -216,7 +216,7 @@ impl Queue {
             QueueOp::Delete(_) | QueueOp::Configure(_) | QueueOp::SetLevel(_)
         );
         let answer = self.perform(context, op);
-        if worth_remembering && let Some(remembered) = Remembered::of(&answer) {
+        if worth_remembering && let Some(remembered) = CachedReply::of(&answer) {
             self.invocations.record(key, context.now, remembered);
         }
         answer

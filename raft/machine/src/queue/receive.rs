@@ -47,7 +47,7 @@ impl Queue {
             return QueueAnswer::Received(Received::default());
         }
         self.send_off_dead_letters(&command, max);
-        let mut picked = self.backlog.pick_beside(&command.passed_over, max);
+        let mut picked = self.backlog.pick_except(&command.passed_over, max);
         picked.retain(|sequence| self.may_be_given(*sequence, &command));
         if room == 0 && !picked.is_empty() {
             return QueueAnswer::Refused(Outcome::TooManyInFlight.into());
@@ -225,7 +225,7 @@ mod tests {
         apply(&mut queue, 2_000, QueueOp::Send(Send { entries }));
         let mut receive = |now_ms, passed_over: &[&str]| {
             let passed_over: Vec<String> = passed_over.iter().map(|g| (*g).to_owned()).collect();
-            let expected = queue.has_visible_beside(&passed_over, Millis(now_ms));
+            let expected = queue.has_visible_except(&passed_over, Millis(now_ms));
             let receive = QueueOp::Receive(Receive {
                 max: 10,
                 visibility_ms: 1_000,

@@ -25,10 +25,10 @@ use crate::base::inbox::Inbox;
 use crate::base::message::{Message, Turn};
 use crate::base::message_row::MessageRow;
 use crate::base::row::{
-    Delta, Later, LoadError, Row, RowValue, number_in_key, numbered_key, single_key,
+    DeferredRows, Delta, LoadError, Row, RowValue, number_in_key, numbered_key, single_key,
 };
 use crate::base::window::WindowLoader;
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::queue::backlog::Backlog;
 use crate::queue::moves::Moves;
 use crate::queue::outbox::Outbox;
@@ -151,10 +151,10 @@ impl Queue {
     /// What changed since the last cut, and rows that belong to it and are made later. There are
     /// some after a purge: all that is left has to be written, and what is remembered of calls may
     /// be much.
-    pub(super) fn cut_rest(&mut self) -> (Delta, Later) {
+    pub(super) fn cut_rest(&mut self) -> (Delta, DeferredRows) {
         match std::mem::take(&mut self.since_cut.clear) {
             true => self.cut_whole(),
-            false => (self.cut_changes(), Later::default()),
+            false => (self.cut_changes(), DeferredRows::default()),
         }
     }
 
@@ -176,7 +176,7 @@ impl Queue {
     }
 
     /// Everything, as after a purge: all messages came since.
-    fn cut_whole(&mut self) -> (Delta, Later) {
+    fn cut_whole(&mut self) -> (Delta, DeferredRows) {
         let mut later = self.invocations.take_whole();
         later.append(self.deduplication.take_whole());
         later.append(self.attempts.take_whole());

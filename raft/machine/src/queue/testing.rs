@@ -9,7 +9,7 @@ use crate::command::queue::{
     Configure, Delivered, QueueAnswer, QueueCommand, QueueOp, QueueReply, Receive, Send, SendEntry,
     SetLevel,
 };
-use crate::level::Level;
+use crate::feature_level::Level;
 
 /// A queue of the latest level at 1 s, with this retention.
 pub(super) fn queue(retention_ms: u64) -> Queue {

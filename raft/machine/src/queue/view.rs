@@ -15,9 +15,9 @@ use raft_types::Millis;
 
 use super::Queue;
 use super::delivery_order::DeliveryOrder;
-use super::expire::EXPIRED_MAX;
 use super::message_groups::MessageGroup;
 use super::receive::MAX_IN_FLIGHT;
+use super::retention::EXPIRED_MAX;
 use crate::base::idempotency;
 use crate::base::message::{Message, MessageState};
 use crate::command::queue::Receipt;
@@ -51,13 +51,13 @@ impl Queue {
 
     /// The same for a standard queue's messages that are in none of these message groups. What is
     /// too old counts until it is dropped.
-    pub fn has_visible_beside(&self, passed_over: &[String], now: Millis) -> bool {
+    pub fn has_visible_except(&self, passed_over: &[String], now: Millis) -> bool {
         let DeliveryOrder::Standard(ready) = &self.backlog.order else {
             return self.has_visible(now);
         };
         let is_taken = |group: &str| !passed_over.iter().any(|passed| passed == group);
         let mut due = self.due(self.clock.clamp(now));
-        ready.has_beside(passed_over) || due.any(|(_, message)| is_taken(message.payload().group()))
+        ready.has_except(passed_over) || due.any(|(_, message)| is_taken(message.payload().group()))
     }
 
     /// How many partitions the queue has, as far as this one knows.

@@ -2,12 +2,12 @@
 //!
 //! Invariants:
 //! - Memory and rows grow with blocks, not with records. The newest records are an open block
-//!   (`open.rs`). Once it is full it is sealed: its records are one payload from then on, which
-//!   goes to a file (`blocks.rs`).
+//!   (`open_block.rs`). Once it is full it is sealed: its records are one payload from then on,
+//!   which goes to a file (`blocks.rs`).
 //! - Where one block ends and the next begins follows from what was applied, and so does every row.
 //!   Where a payload lies is this replica's own business.
 //! - A record that was too old once is never read again, whatever the retention becomes
-//!   (`expire.rs`).
+//!   (`retention.rs`).
 //! - A call puts its records once, however often it comes (`mod.rs`).
 //!
 //! The leader's node reads records from the state (`view.rs`). Which shard a record belongs to, and
@@ -32,27 +32,29 @@ use crate::command::shard::{
     Configure, Done, Placed, PutRecords, RecordEntry, ShardAnswer, ShardCommand, ShardOp,
     ShardRefusal, ShardReply,
 };
-use crate::command::{Batch, need};
-use crate::level::Level;
-use crate::{Delta, Later, ParkedMessages, Row, ScanCursor, Skip, StateMachine, WindowStats};
+use crate::command::{Batch, required_level};
+use crate::feature_level::Level;
+use crate::{
+    DeferredRows, Delta, ParkedMessages, Row, ScanCursor, Skip, StateMachine, WindowStats,
+};
 
 mod blocks;
-mod expire;
-mod found;
-mod open;
+mod cached_reply;
+mod open_block;
+mod read;
 mod records;
-mod remembered;
+mod retention;
 mod rows;
 #[cfg(test)]
 mod tests;
 mod throughput;
 mod view;
 
-pub use found::FoundRecords;
+pub use read::FoundRecords;
 
 use blocks::Blocks;
-use open::OpenBlock;
-use remembered::Remembered;
+use cached_reply::CachedReply;
+use open_block::OpenBlock;
 use rows::MetaRecord;
 use throughput::Throughput;
 
@@ -69,7 +71,7 @@ pub struct Shard {
     /// Records that arrived earlier are gone, or hidden until their block goes. Only rises.
     kept_since: Millis,
     throughput: Throughput,
-    invocations: Window<Remembered>,
+    invocations: Window<CachedReply>,
     /// The meta row of the last cut.
     saved_meta: Option<MetaRecord>,
 }
@@ -110,7 +112,7 @@ impl Shard {
     }
 
     fn reply(&mut self, now: Millis, command: &Bytes) -> Reply {
-        if !need(MachineKind::Shard, command).is_met_by(self.level) {
+        if !required_level(MachineKind::Shard, command).is_met_by(self.level) {
             return Reply::Unintelligible;
         }
         let command = ShardCommand::decode(command.clone()).ok();
@@ -168,7 +170,7 @@ impl Shard {
         let placed = self.put(now, command);
         // A call that found no room may find some when it is repeated.
         if let Some(key) = idempotency::key(invocation).filter(|_| !placed.numbers.is_empty()) {
-            let remembered = Remembered::from(&placed);
+            let remembered = CachedReply::from(&placed);
             self.invocations.record(key, now, remembered);
         }
         Some(ShardAnswer::Placed(placed))
@@ -264,8 +266,8 @@ impl StateMachine for Shard {
         self.open.skip(skip.numbers());
     }
 
-    fn cut(&mut self) -> (Delta, Later) {
-        (self.take_changes(), Later::default())
+    fn cut(&mut self) -> (Delta, DeferredRows) {
+        (self.take_changes(), DeferredRows::default())
     }
 
     /// Of all that a shard has, only remembered calls are many.

@@ -4,7 +4,7 @@ use raft_types::Millis;
 use raft_types::planted::{Bug, planted};
 
 use super::Shard;
-use super::found::{FoundRecords, Source, Wanted};
+use super::read::{FoundRecords, Source, Wanted};
 use crate::ParkedMessages;
 use crate::base::skip::STEP;
 use crate::command::shard::{Load, ReadRecords, Span};

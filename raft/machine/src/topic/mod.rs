@@ -29,9 +29,11 @@ use super::base::window::Window;
 use super::{MachineKind, Reply, Wake};
 use crate::base::payload::Stored;
 use crate::command::topic::{Configure, Done, TopicAnswer, TopicCommand, TopicOp, TopicReply};
-use crate::command::{Batch, need};
-use crate::level::Level;
-use crate::{Delta, Later, ParkedMessages, Row, ScanCursor, Skip, StateMachine, WindowStats};
+use crate::command::{Batch, required_level};
+use crate::feature_level::Level;
+use crate::{
+    DeferredRows, Delta, ParkedMessages, Row, ScanCursor, Skip, StateMachine, WindowStats,
+};
 
 mod log;
 mod progress;
@@ -49,7 +51,7 @@ pub use view::{LogMessage, Undelivered};
 
 use log::Log;
 use progress::Progress;
-use publish::Remembered;
+use publish::CachedReply;
 use rows::MetaRecord;
 use subscriptions::Subscriptions;
 
@@ -62,7 +64,7 @@ pub struct Topic {
     subscriptions: Subscriptions,
     progress: Progress,
     deduplication: Deduplication,
-    invocations: Window<Remembered>,
+    invocations: Window<CachedReply>,
     /// The meta row of the last cut.
     saved_meta: Option<MetaRecord>,
     /// Until `take_wakes`.
@@ -121,7 +123,7 @@ impl Topic {
     }
 
     fn reply(&mut self, context: ApplyContext, command: &Bytes) -> Reply {
-        if !need(MachineKind::Topic, command).is_met_by(self.level) {
+        if !required_level(MachineKind::Topic, command).is_met_by(self.level) {
             return Reply::Unintelligible;
         }
         match TopicCommand::decode(command.clone()) {
@@ -227,8 +229,8 @@ impl StateMachine for Topic {
         self.recover(skip);
     }
 
-    fn cut(&mut self) -> (Delta, Later) {
-        (self.take_changes(), Later::default())
+    fn cut(&mut self) -> (Delta, DeferredRows) {
+        (self.take_changes(), DeferredRows::default())
     }
 
     fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {

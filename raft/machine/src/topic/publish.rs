@@ -28,7 +28,7 @@ impl Topic {
         let Some(key) = idempotency::key(invocation) else {
             return answer(&self.publish(context, command));
         };
-        if let Some(Remembered(first)) = self.invocations.get(&key).cloned()
+        if let Some(CachedReply(first)) = self.invocations.get(&key).cloned()
             && !planted(Bug::PublishForgotten)
         {
             let interval = idempotency::RENEWED_AFTER;
@@ -37,7 +37,7 @@ impl Topic {
         }
         let published = self.publish(context, command);
         let answer = answer(&published);
-        let remembered = Remembered(published.into());
+        let remembered = CachedReply(published.into());
         self.invocations.record(key, context.now, remembered);
         answer
     }
@@ -90,19 +90,19 @@ fn answer(published: &[Original]) -> TopicAnswer {
 
 /// The messages of one call. For a call that made or changed a subscription: its id and number.
 #[derive(Clone)]
-pub(super) struct Remembered(pub(super) Arc<[Original]>);
+pub(super) struct CachedReply(pub(super) Arc<[Original]>);
 
 /// As a row holds them: one after the other.
-impl Remember for Remembered {
+impl Remember for CachedReply {
     fn to_bytes(&self) -> Bytes {
         let messages = self.0.iter().map(Original::to_bytes);
         messages.collect::<Vec<Bytes>>().concat().into()
     }
 
-    fn from_bytes(bytes: &Bytes) -> Result<Remembered, LoadError> {
+    fn from_bytes(bytes: &Bytes) -> Result<CachedReply, LoadError> {
         let messages = bytes.chunks(Original::BYTES);
         let messages = messages.map(|message| Original::from_bytes(&bytes.slice_ref(message)));
-        messages.collect::<Result<_, _>>().map(Remembered)
+        messages.collect::<Result<_, _>>().map(CachedReply)
     }
 
     fn heap_bytes(&self) -> u64 {

@@ -6,7 +6,7 @@
 
 use super::Topic;
 use crate::command::topic::{Grown, Spread};
-use crate::level::Level;
+use crate::feature_level::Level;
 
 /// Spreads of one subscription. Further growth goes unused until old messages leave the log.
 const SPREADS_MAX: usize = 16;

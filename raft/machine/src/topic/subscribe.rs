@@ -20,7 +20,7 @@ use prost::Message as _;
 use raft_types::Millis;
 use raft_types::planted::{Bug, planted};
 
-use super::publish::Remembered;
+use super::publish::CachedReply;
 use super::{ApplyContext, Topic};
 use crate::base::dedup::Original;
 use crate::base::message_id::message_id;
@@ -29,15 +29,15 @@ use crate::command::topic::{
     Confirm, Done, List, Listed, Replay, SUBSCRIPTION_BYTES_MAX, SetSubscription, Subscribe,
     Subscription, TopicAnswer, TopicRefusal, Unsubscribe,
 };
-use crate::level::Level;
+use crate::feature_level::Level;
 
 /// Its number is part of a queue's name for it: see
 /// [`origin_of_subscription`](crate::command::queue::origin_of_subscription).
 pub(super) const NUMBER_MAX: u64 = (1 << 27) - 1;
 /// Reminders that are allowed from the start.
-const AT_FIRST: u64 = 10;
+const FREE_REMINDERS: u64 = 10;
 /// One more is allowed after each such interval.
-const INTERVAL: Millis = Millis(10 * 60 * 1000);
+const REMINDER_INTERVAL: Millis = Millis(10 * 60 * 1000);
 
 impl Topic {
     /// Makes a subscription, or finds the one of the same endpoint.
@@ -209,7 +209,7 @@ impl Topic {
         let first = self
             .invocations
             .get(&key)
-            .and_then(|Remembered(made)| made.first());
+            .and_then(|CachedReply(made)| made.first());
         if let Some(Original { id, sequence }) = first {
             let (id, number) = (Bytes::copy_from_slice(id), *sequence);
             return TopicAnswer::Subscription(match self.subscriptions.of_id(&id) {
@@ -226,7 +226,7 @@ impl Topic {
             && let Ok(id) = made.id[..].try_into()
         {
             let sequence = made.number;
-            let remembered = Remembered([Original { id, sequence }].into());
+            let remembered = CachedReply([Original { id, sequence }].into());
             self.invocations.record(key, context.now, remembered);
         }
         answer
@@ -238,7 +238,7 @@ impl Topic {
             return TopicAnswer::Subscription(found);
         }
         let waited_ms = now.0.saturating_sub(found.waits_since_ms);
-        if found.reminders >= AT_FIRST + waited_ms / INTERVAL.0 {
+        if found.reminders >= FREE_REMINDERS + waited_ms / REMINDER_INTERVAL.0 {
             return refused(TopicRefusal::TooManyReminders);
         }
         self.subscriptions.put(Subscription {
@@ -289,7 +289,6 @@ pub(super) fn refused(why: TopicRefusal) -> TopicAnswer {
 
 #[cfg(test)]
 mod tests {
-    use super::super::tests::{apply, subscribe};
     use super::*;
     use crate::command::topic::{Confirm, List, SetSubscription, Subscribe, TopicOp, Unsubscribe};
     use crate::topic::tests::{apply, subscribe};

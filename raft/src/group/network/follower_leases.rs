@@ -2,8 +2,8 @@
 //!
 //! openraft's leader accepts a write only while it has a lease: a majority must have answered it
 //! recently. A quiet group sends no heartbeats, so that lease runs out. The leader's node has proof
-//! of its own that followers still support it (`support/mod.rs`). With that proof, the heartbeat
-//! that openraft wants before the next write is answered locally and costs no round trip.
+//! of its own that followers still support it (`node_liveness/mod.rs`). With that proof, the
+//! heartbeat that openraft wants before the next write is answered locally and costs no round trip.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -13,18 +13,18 @@ use openraft::raft::AppendEntriesRequest;
 
 use crate::env::Uptime;
 use crate::group::GroupDeps;
-use crate::group::acks::Acks;
+use crate::group::leader_lease::LeaderLease;
 use crate::group::types::TypeConfig;
-use crate::support::{Pledge, Support};
+use crate::node_liveness::{LeaseGrant, NodeLiveness};
 use crate::types::{GroupId, NodeId};
 
 /// The followers that support this leader, by the heartbeats of their nodes.
 pub(in crate::group) struct FollowerLeases {
     group: GroupId,
-    pub(super) acks: Arc<Acks>,
-    support: Arc<Support>,
+    pub(super) acks: Arc<LeaderLease>,
+    liveness: Arc<NodeLiveness>,
     /// What this node's own replica has pledged.
-    pub(in crate::group) pledge: Arc<Pledge>,
+    pub(in crate::group) grant: Arc<LeaseGrant>,
     /// See [`crate::group::Group::hand_over`].
     pub(in crate::group) given_up: Arc<AtomicU64>,
     uptime: Arc<dyn Uptime>,
@@ -46,14 +46,14 @@ impl FollowerLeases {
     pub(in crate::group) fn new(
         group: GroupId,
         deps: &GroupDeps,
-        acks: Arc<Acks>,
+        acks: Arc<LeaderLease>,
         lease: Duration,
     ) -> FollowerLeases {
         FollowerLeases {
             group,
             acks,
-            support: deps.support.clone(),
-            pledge: deps.support.pledge(group),
+            liveness: deps.liveness.clone(),
+            grant: deps.liveness.grant(group),
             given_up: Arc::default(),
             uptime: deps.env.uptime.clone(),
             lease,
@@ -67,20 +67,20 @@ impl FollowerLeases {
     ) -> Urgency {
         let term = request.vote.leader_id.term;
         let has_given_up = self.given_up.load(Ordering::Acquire) >= term;
-        if !request.entries.is_empty() || has_given_up || self.pledge.is_voting() {
+        if !request.entries.is_empty() || has_given_up || self.grant.is_voting() {
             return Urgency::Urgent;
         }
-        let Some(pledged) = self.acks.pledged(term, follower) else {
+        let Some(granted) = self.acks.granted(term, follower) else {
             return Urgency::Urgent;
         };
-        let renewed = self.support.renewed(follower, pledged.epoch);
+        let renewed = self.liveness.renewed(follower, granted.epoch);
         // openraft dates a local answer to the present, and counts a whole lease from there.
         let is_fresh = |sent| self.uptime.uptime().saturating_sub(sent) < self.lease / 2;
         if !renewed.is_some_and(is_fresh) {
             return Urgency::Urgent;
         }
         let last = request.prev_log_id.max(request.leader_commit);
-        if last.is_none_or(|last| last.index < pledged.committed) {
+        if last.is_none_or(|last| last.index < granted.committed) {
             return Urgency::Redundant;
         }
         // Clients wait for other nodes to apply the catalog's changes.
@@ -94,10 +94,10 @@ impl FollowerLeases {
 #[cfg(test)]
 pub(super) mod tests {
     use super::*;
-    use crate::group::acks::Pledged;
+    use crate::group::leader_lease::Granted;
     use crate::group::types::{LogId, Vote};
-    use crate::support::Received;
-    use crate::support::tests::{Held, support};
+    use crate::node_liveness::Received;
+    use crate::node_liveness::tests::{Held, liveness};
 
     pub(in super::super) const TERM: u64 = 3;
     const EPOCH: u64 = 8;
@@ -106,18 +106,18 @@ pub(super) mod tests {
 
     /// A leader whose follower has pledged the group, and knows that five entries are committed.
     pub(in super::super) fn leases(group: GroupId) -> (FollowerLeases, Arc<Held>) {
-        let (support, time) = support();
-        let acks = Arc::<Acks>::default();
+        let (liveness, time) = liveness();
+        let acks = Arc::<LeaderLease>::default();
         acks.record(TERM, FOLLOWER, Duration::ZERO);
         let (epoch, committed) = (EPOCH, 5);
-        acks.record_pledge(TERM, FOLLOWER, Pledged { epoch, committed });
+        acks.record_grant(TERM, FOLLOWER, Granted { epoch, committed });
         let sent = Duration::ZERO;
-        support.answered(FOLLOWER, Received { epoch, sent });
+        liveness.answered(FOLLOWER, Received { epoch, sent });
         let leases = FollowerLeases {
             group,
             acks,
-            pledge: support.pledge(group),
-            support,
+            grant: liveness.grant(group),
+            liveness,
             given_up: Arc::default(),
             uptime: time.clone(),
             lease: Duration::from_millis(600),
@@ -171,11 +171,11 @@ pub(super) mod tests {
         let (other_epoch, time) = leases(QUEUE);
         time.pass(1);
         let (epoch, sent) = (EPOCH + 1, time.uptime());
-        other_epoch.support.answered(FOLLOWER, Received { epoch, sent });
+        other_epoch.liveness.answered(FOLLOWER, Received { epoch, sent });
         assert_eq!(urgency(&other_epoch), Urgency::Urgent, "it was free in between");
 
         let (voting, _) = leases(QUEUE);
-        let ballot = voting.pledge.begin_ballot(&voting.support, None);
+        let ballot = voting.grant.begin_ballot(&voting.liveness, None);
         assert_eq!(urgency(&voting), Urgency::Urgent, "this node elects somebody");
         drop(ballot);
         assert_eq!(urgency(&voting), Urgency::Redundant);

@@ -18,10 +18,10 @@ use openraft::raft::{
 use openraft::{AnyError, EmptyNode, OptionalSend, RPCTypes};
 use tokio::sync::watch;
 
-use super::acks::{Acks, Pledged};
-use super::reverted::Repair;
-use super::room::Room;
-use super::stir::Stir;
+use super::backpressure::Backpressure;
+use super::dirty::DirtyFlag;
+use super::leader_lease::{Granted, LeaderLease};
+use super::log_reversion::Repair;
 use super::types::{LeaderId, TypeConfig, Vote};
 use super::{epoch, wire};
 use crate::env::Uptime;
@@ -32,14 +32,14 @@ use crate::peers::{CallError, Peers, pb};
 use crate::types::{GroupId, LogIndex, NodeId};
 use crate::wal::GroupLog;
 
-mod commit_news;
+mod commit_notify;
 mod follower_leases;
-mod thrift;
+mod thrifty_replication;
 
-pub(super) use commit_news::Untold;
+pub(super) use commit_notify::UnsentCommit;
 pub(super) use follower_leases::FollowerLeases;
 use follower_leases::Urgency;
-pub(super) use thrift::Thrift;
+pub(super) use thrifty_replication::ThriftyReplication;
 
 /// A follower that has not answered an append for this long is asked again. It is far longer than
 /// an fdatasync on a busy disk; a broken connection is noticed sooner by the connection.
@@ -63,14 +63,14 @@ type RpcError = RPCError<TypeConfig>;
 pub(super) struct Network {
     pub(super) group: GroupId,
     pub(super) peers: Arc<Peers>,
-    pub(super) acks: Arc<Acks>,
+    pub(super) acks: Arc<LeaderLease>,
     pub(super) leases: Arc<FollowerLeases>,
     pub(super) repair: Arc<Repair>,
-    pub(super) room: Arc<Room>,
+    pub(super) backpressure: Arc<Backpressure>,
     pub(super) uptime: Arc<dyn Uptime>,
-    pub(super) stir: Arc<Stir>,
+    pub(super) dirty_flag: Arc<DirtyFlag>,
     pub(super) log: GroupLog,
-    pub(super) thrift: Thrift,
+    pub(super) thrifty: ThriftyReplication,
     /// See [`super::Group::superseded`].
     pub(super) superseded: watch::Sender<u64>,
 }
@@ -86,12 +86,12 @@ impl RaftNetworkFactory<TypeConfig> for Network {
             acks: self.acks.clone(),
             leases: self.leases.clone(),
             repair: self.repair.clone(),
-            room: self.room.clone(),
+            backpressure: self.backpressure.clone(),
             uptime: self.uptime.clone(),
-            stir: self.stir.clone(),
+            dirty_flag: self.dirty_flag.clone(),
             log: self.log.clone(),
             // Clients wait for all nodes to apply the catalog's changes.
-            thrift: (self.group != GroupId::CATALOG).then(|| self.thrift.clone()),
+            thrifty: (self.group != GroupId::CATALOG).then(|| self.thrifty.clone()),
             is_spare: watch::Sender::new(false),
             is_for_heartbeats: false,
             superseded: self.superseded.clone(),
@@ -111,14 +111,14 @@ pub(super) struct Connection {
     group: GroupId,
     target: NodeId,
     peers: Arc<Peers>,
-    acks: Arc<Acks>,
+    acks: Arc<LeaderLease>,
     leases: Arc<FollowerLeases>,
     repair: Arc<Repair>,
-    room: Arc<Room>,
+    backpressure: Arc<Backpressure>,
     uptime: Arc<dyn Uptime>,
-    stir: Arc<Stir>,
+    dirty_flag: Arc<DirtyFlag>,
     log: GroupLog,
-    thrift: Option<Thrift>,
+    thrifty: Option<ThriftyReplication>,
     /// Whether a majority had its last entries before it.
     is_spare: watch::Sender<bool>,
     /// Heartbeats take the control link. They may overtake entries: they name only an entry that
@@ -178,16 +178,16 @@ impl Connection {
         let append = wire::append_to(request, deferrable);
         let bytes: usize = append.entries.iter().map(|entry| entry.len()).sum();
         let deadline = deadline + Duration::from_millis(bytes as u64 / APPEND_BYTES_PER_MS);
-        let room = self.room.clone();
+        let backpressure = self.backpressure.clone();
         let first = request.entries.first().map(|entry| LogIndex(entry.log_id.index));
-        let is_sent = first.is_none_or(|first| !room.holds_back_entries(target, first));
+        let is_sent = first.is_none_or(|first| !backpressure.holds_back_entries(target, first));
         let call =
             is_sent.then(|| self.call(RPCTypes::AppendEntries, Body::Append(append), deadline));
         async move {
             let Body::AppendReply(reply) = call.ok_or_else(held_back)?.await? else {
                 return Err(unexpected_reply());
             };
-            room.note_reply(target, reply.bytes_if_full);
+            backpressure.note_reply(target, reply.bytes_if_full);
             let epoch = reply.epoch;
             let reply = wire::append_reply_from(reply).map_err(|e| network(&e))?;
             if let Err(StreamAppendError::HigherVote(vote)) = &reply {
@@ -198,7 +198,7 @@ impl Connection {
                 acks.record(term, target, sent);
             }
             if epoch != 0 {
-                acks.record_pledge(term, target, Pledged { epoch, committed });
+                acks.record_grant(term, target, Granted { epoch, committed });
             }
             Ok(reply)
         }
@@ -219,7 +219,7 @@ impl Connection {
             let Some(reply) = reply else {
                 return Ok(Ok(previous));
             };
-            self.stir.note();
+            self.dirty_flag.note();
             let reply = reply.await?;
             match &reply {
                 Ok(Some(last)) => {
@@ -243,8 +243,8 @@ impl Connection {
 
     /// The follower has appended entries up to `index`. Notes whether their commit needed that.
     fn note_appended(&self, leader: LeaderId, index: u64) {
-        let Some(thrift) = &self.thrift else { return };
-        let is_spare = thrift.spares(self.target, |node| match node == leader.voted_for {
+        let Some(thrifty) = &self.thrifty else { return };
+        let is_spare = thrifty.spares(self.target, |node| match node == leader.voted_for {
             true => self.log.is_durable(LogIndex(index)),
             false => self.acks.has(leader.term, node, index),
         });
@@ -334,7 +334,7 @@ impl RaftNetworkV2<TypeConfig> for Connection {
             let this: &'s Connection = self;
             // A new stream may follow an error or a snapshot: earlier answers say nothing about it.
             this.is_spare.send_replace(false);
-            let input = thrift::paced(input, this.is_spare.subscribe());
+            let input = thrifty_replication::paced(input, this.is_spare.subscribe());
             // `append_in_order` sends at once, so requests leave in order; replies are awaited in
             // order too.
             let replies = this
@@ -380,7 +380,7 @@ impl RaftNetworkV2<TypeConfig> for Connection {
             let reason = AnyError::error("a state that was received is not passed on");
             return Err(StreamingError::Network(NetworkError::new(&reason)));
         };
-        if self.room.holds_back_snapshot(self.target) {
+        if self.backpressure.holds_back_snapshot(self.target) {
             return Err(StreamingError::Unreachable(held_back()));
         }
         tokio::select! {

@@ -10,29 +10,29 @@ use std::time::Duration;
 use openraft::RaftLogReader;
 use openraft::storage::RaftLogStorage;
 
+use super::idempotency_budget::IdempotencyBudget;
 use super::log::LogStore;
+use super::log_reversion::Reversions;
 use super::members::{self, InitialMembers, Origin};
-use super::memory::Memory;
 use super::proposer::InFlight;
 use super::replica::Replica;
-use super::reverted::Reversions;
 use super::shortages::Shortages;
 use super::snapshot::Fetches;
 use super::types::LogId;
 use super::updated::Updated;
 use super::wakes::Wakes;
-use super::{Group, Prelude, Stirred, epoch};
+use super::{DirtyGroups, Group, Prelude, epoch};
 use crate::cadence::Cadence;
 use crate::env::Env;
 use crate::group::snapshot::{Wanted, fetch};
 use crate::group::wire;
 use crate::machine::MachineKind;
+use crate::node_liveness::NodeLiveness;
 use crate::peers::snapshot::SnapshotOptions;
 use crate::peers::{Peers, Throttle};
-use crate::probe::Kept;
+use crate::probe::RecoveredState;
 use crate::quarantine::{Broken, Cause, Quarantine};
 use crate::store::{Checkpointer, StoreError};
-use crate::support::Support;
 use crate::types::{GroupId, LogIndex, NodeId};
 use crate::wal::Wal;
 
@@ -103,17 +103,17 @@ pub(crate) struct GroupDeps {
     /// Who listens to the wakes of all groups.
     pub(crate) wakes: Wakes,
     /// What all groups remember of answered calls.
-    pub(crate) memory: Memory,
+    pub(crate) memory: IdempotencyBudget,
     /// The states that this node is taking in.
     pub(crate) fetches: Fetches,
     /// Which replicas something has happened at.
-    pub(crate) stirred: Stirred,
+    pub(crate) dirty_groups: DirtyGroups,
     /// Which replicas workers have to look at.
     pub(crate) updated: Updated,
     /// Which nodes are short of room.
     pub(crate) shortages: Shortages,
     /// What nodes pledge each other.
-    pub(crate) support: Arc<Support>,
+    pub(crate) liveness: Arc<NodeLiveness>,
     /// How states travel.
     pub(crate) snapshots: SnapshotOptions,
     /// What it may send of states.
@@ -124,7 +124,7 @@ pub(crate) struct GroupDeps {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Closed {
     /// In any way; what is on disk tells all.
-    Somehow,
+    Unknown,
     /// It was parked, at that uptime.
     Parked(Duration),
     /// Its checkpoint cannot be read. It is not looked at, and stays until another replica's state
@@ -178,14 +178,14 @@ pub(crate) async fn open(
     // What openraft tells of itself comes a moment later.
     let opened_in = (last.is_some() || vote.is_some()).then_some(own);
     let new_group: Option<&InitialMembers> = match origin {
-        Origin::Founded(initial) if is_new => Some(initial),
+        Origin::Bootstrap(initial) if is_new => Some(initial),
         _ => None,
     };
     let replica = Arc::new(replica.unwrap_or_else(|| Replica::empty(kind)));
     if let Some(probe) = &deps.env.probe {
         let last = log.get_log_state().await?.last_log_id;
         let end = last.map_or(0, |last| last.index + 1);
-        let kept = Kept {
+        let kept = RecoveredState {
             applied: *replica.applied().borrow(),
             end,
             term,
@@ -233,7 +233,7 @@ impl Opening<'_> {
         let (deps, id) = (self.deps, self.id);
         let mut replica = match self.closed {
             Closed::Unreadable => None,
-            Closed::Somehow | Closed::Parked(_) => load(deps, id, self.kind).await?,
+            Closed::Unknown | Closed::Parked(_) => load(deps, id, self.kind).await?,
         };
         if let Some((LogIndex(purged), _)) = log.wal().purged()
             && replica.as_ref().is_none_or(|r| *r.applied().borrow() <= purged)

@@ -10,15 +10,15 @@ use tokio::sync::{Notify, watch};
 use tokio_util::sync::CancellationToken;
 
 use super::{Closed, OpenError, Opening, Timing};
-use crate::group::acks::Acks;
+use crate::group::backpressure::Backpressure;
+use crate::group::dirty::DirtyFlag;
+use crate::group::leader_lease::LeaderLease;
 use crate::group::log::LogStore;
-use crate::group::network::{FollowerLeases, Network, Thrift, Untold};
+use crate::group::log_reversion::Repair;
+use crate::group::network::{FollowerLeases, Network, ThriftyReplication, UnsentCommit};
 use crate::group::proposer::Proposer;
 use crate::group::replica::Replica;
-use crate::group::reverted::Repair;
-use crate::group::room::Room;
 use crate::group::state_machine::{Installed, StateMachine};
-use crate::group::stir::Stir;
 use crate::group::types::Vote;
 use crate::group::{Group, Prelude, RaftHandle};
 use crate::planted::{Bug, planted};
@@ -36,34 +36,34 @@ impl Opening<'_> {
     ) -> Result<Group, OpenError> {
         let deps = self.deps;
         let wal = log.wal().clone();
-        let acks = Arc::<Acks>::default();
+        let acks = Arc::<LeaderLease>::default();
         let repair = Arc::new(Repair::new(deps.reversions.clone()));
         let superseded = watch::Sender::new(0);
         let lease = Duration::from_millis(deps.timing.election_max_ms);
         let leases = Arc::new(FollowerLeases::new(self.id, deps, acks.clone(), lease));
-        let stir = Stir::new(self.id, deps.stirred.clone());
+        let dirty_flag = DirtyFlag::new(self.id, deps.dirty_groups.clone());
         replica.report_updates(deps.updated.flag(self.id));
-        let thrift = Thrift::default();
-        let room = Room::new(deps, &replica, &wal);
+        let thrifty = ThriftyReplication::default();
+        let backpressure = Backpressure::new(deps, &replica, &wal);
         let network = Network {
             group: self.id,
             peers: deps.peers.clone(),
             acks: acks.clone(),
             leases: leases.clone(),
             repair: repair.clone(),
-            room: room.clone(),
+            backpressure: backpressure.clone(),
             uptime: deps.env.uptime.clone(),
-            stir: stir.clone(),
+            dirty_flag: dirty_flag.clone(),
             log: wal.clone(),
-            thrift: thrift.clone(),
+            thrifty: thrifty.clone(),
             superseded: superseded.clone(),
         };
         let raft = self.start_raft(log, &replica, network).await?;
         repair.open(&raft);
-        room.open(&raft);
-        let proposer = Proposer::start(raft.clone(), &room, deps, prelude, thrift);
+        backpressure.open(&raft);
+        let proposer = Proposer::start(raft.clone(), &backpressure, deps, prelude, thrifty);
         let now = deps.env.uptime.uptime();
-        let promised_until = self.promised_until(vote, now, lease);
+        let restart_lease_until = self.restart_lease_until(vote, now, lease);
         Ok(Group {
             id: self.id,
             kind: self.kind,
@@ -71,9 +71,9 @@ impl Opening<'_> {
             lease,
             acks,
             repair,
-            room,
-            promised_until,
-            pledge: leases.pledge.clone(),
+            backpressure,
+            restart_lease_until,
+            grant: leases.grant.clone(),
             heard_ms: AtomicU64::new(now.as_millis() as u64),
             has_heard: AtomicBool::new(false),
             first_heard: Notify::new(),
@@ -81,10 +81,10 @@ impl Opening<'_> {
             is_parking: AtomicBool::new(false),
             opened_term: vote.map_or(0, |vote| vote.leader_id.term),
             given_up: leases.given_up.clone(),
-            untold: Untold::default(),
+            unsent_commit: UnsentCommit::default(),
             used_ms: AtomicU64::new(now.as_millis() as u64),
             handed_over: Mutex::default(),
-            stir,
+            dirty_flag,
             metrics: raft.metrics(),
             raft,
             replica,
@@ -98,7 +98,7 @@ impl Opening<'_> {
     }
 
     /// Until when it keeps to its last leader, if it followed one, perhaps just before it ended.
-    fn promised_until(
+    fn restart_lease_until(
         &self,
         vote: Option<Vote>,
         now: Duration,
@@ -108,7 +108,7 @@ impl Opening<'_> {
         vote.filter(|vote| vote.committed && vote.leader_id.voted_for != me)?;
         let followed_until = match self.closed {
             Closed::Parked(since) => since,
-            Closed::Somehow | Closed::Unreadable => now,
+            Closed::Unknown | Closed::Unreadable => now,
         };
         Some(followed_until + lease).filter(|until| now < *until)
     }
@@ -145,7 +145,7 @@ impl Opening<'_> {
 
 fn config(id: GroupId, timing: Timing) -> Result<openraft::Config, String> {
     // A leader gives up waiting for the answer to a heartbeat after this time, and may lose its
-    // lease by that on a busy machine. It sends them more often (`follow.rs`).
+    // lease by that on a busy machine. It sends them more often (`quiescence.rs`).
     let heartbeat_interval =
         (2 * timing.heartbeat_ms).min(timing.election_min_ms.saturating_sub(1));
     openraft::Config {
@@ -155,7 +155,7 @@ fn config(id: GroupId, timing: Timing) -> Result<openraft::Config, String> {
         election_timeout_max: timing.election_max_ms,
         // Ours decides when: `Groups` looks at the log's size.
         snapshot_policy: SnapshotPolicy::Never,
-        // So is the purging (`space.rs`): openraft's own would step back behind ours.
+        // So is the purging (`log_compaction.rs`): openraft's own would step back behind ours.
         max_in_snapshot_log_to_keep: u64::MAX,
         // A follower gets a snapshot only when the log it needs is gone.
         replication_lag_threshold: u64::MAX / 4,

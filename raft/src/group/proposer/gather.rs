@@ -10,15 +10,16 @@ use bytes::Bytes;
 use futures::stream::{FuturesUnordered, StreamExt};
 use openraft::async_runtime::WatchReceiver;
 use openraft::errors::{ClientWriteError, Fatal, ForwardReason, RaftError};
-use openraft::{Instant, RaftMetrics};
+use openraft::{Instant as _, RaftMetrics};
 use tokio::sync::mpsc;
+use tokio::time::Instant;
 
 use super::{Gatherer, Proposal, Unread, Waiting};
-use crate::command::{Batch, need};
+use crate::command::{Batch, required_level};
+use crate::feature_level::Level;
 use crate::group::replica::Replica;
 use crate::group::types::{Payload, Replies, StoredMembership, TypeConfig};
 use crate::group::{ProposeError, RaftHandle};
-use crate::level::Level;
 use crate::machine::Reply;
 use crate::planted::{Bug, planted};
 use crate::types::Millis;
@@ -34,7 +35,7 @@ const NODE_IN_FLIGHT_MAX: usize = 2;
 /// Below this size, most of a batch's cost is fixed: messages, syncs and task switches.
 const SMALL_BATCH_BYTES: usize = 256 << 10;
 /// If small batches follow each other within this time, only a majority gets each of them at once
-/// (`network/thrift.rs`), even with a single caller.
+/// (`network/thrifty_replication.rs`), even with a single caller.
 const BUSY_GAP_MAX: Duration = Duration::from_millis(5);
 /// Replies of a group that may wait for the disk; beyond them no further batch begins.
 const UNREAD_MAX: usize = 4096;
@@ -70,7 +71,7 @@ impl Gatherer {
                 first = self.first(&mut proposals, is_crowded),
                     if self.may_begin(in_flight.len(), unread, is_crowded) => {
                     let Some(first) = first else { break };
-                    let has_room = self.room.log_takes(first.command.len());
+                    let has_room = self.backpressure.log_takes(first.command.len());
                     let Some(now) = self.env.clock.stamp().filter(|_| has_room) else {
                         // Another node may know the time and have room, and lead.
                         first.reply_to.send(Err(ProposeError::NotLeader(None)));
@@ -83,7 +84,7 @@ impl Gatherer {
                         is_crowded = is_small && waiting.len() > 1;
                         let is_thrifty = is_crowded || (is_small && begun < busy_until);
                         busy_until = begun + BUSY_GAP_MAX;
-                        self.thrift.set(is_thrifty.then(|| self.members()));
+                        self.thrifty.set(is_thrifty.then(|| self.members()));
                         in_flight.push(self.write(batch, level, waiting));
                     }
                 }
@@ -145,7 +146,7 @@ impl Gatherer {
         let remember_bytes = self.memory.share(remembered);
         for command in prelude {
             // What this node may not propose, a later leader will.
-            if let Some(then) = need(kind, &command).then(level, self.env.level) {
+            if let Some(then) = required_level(kind, &command).then(level, self.env.level) {
                 level = then;
                 commands.push(command);
             }
@@ -153,7 +154,7 @@ impl Gatherer {
         let mut bytes = 0;
         let mut next = Some(first);
         while let Some(Proposal { command, reply_to }) = next {
-            match need(kind, &command).then(level, self.env.level) {
+            match required_level(kind, &command).then(level, self.env.level) {
                 Some(then) => {
                     level = then;
                     bytes += command.len();
@@ -187,7 +188,7 @@ impl Gatherer {
     /// Answers what can be answered at once, and gives back the rest.
     pub(super) async fn write(&self, batch: Batch, level: Level, waiting: Waiting) -> Unread {
         let flight = self.of_node.begin(waiting.len());
-        let begun = tokio::time::Instant::now();
+        let begun = Instant::now();
         let appended = append(&self.raft, &self.replica, Payload::formed(batch, level)).await;
         drop(flight);
         let callers = self.meter.unanswered.load(Ordering::Relaxed);

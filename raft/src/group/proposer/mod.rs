@@ -10,10 +10,10 @@ use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use bytes::Bytes;
 use tokio::sync::{mpsc, oneshot};
 
-use super::memory::Memory;
-use super::network::Thrift;
+use super::backpressure::Backpressure;
+use super::idempotency_budget::IdempotencyBudget;
+use super::network::ThriftyReplication;
 use super::replica::Replica;
-use super::room::Room;
 use super::{GroupDeps, Prelude, ProposeError, RaftHandle};
 use crate::env::Env;
 use crate::machine::{PendingReply, Reply};
@@ -74,23 +74,23 @@ struct Proposal {
 impl Proposer {
     pub(super) fn start(
         raft: RaftHandle,
-        room: &Arc<Room>,
+        backpressure: &Arc<Backpressure>,
         deps: &GroupDeps,
         prelude: Option<Arc<Prelude>>,
-        thrift: Thrift,
+        thrifty: ThriftyReplication,
     ) -> Proposer {
         let (queue, proposals) = mpsc::channel(QUEUE_COMMANDS_MAX);
         let meter = Arc::<Meter>::default();
         let gatherer = Gatherer {
             raft,
-            replica: room.replica.clone(),
-            room: room.clone(),
+            replica: backpressure.replica.clone(),
+            backpressure: backpressure.clone(),
             env: deps.env.clone(),
             prelude,
             meter: meter.clone(),
             of_node: deps.in_flight.clone(),
             memory: deps.memory.clone(),
-            thrift,
+            thrifty,
         };
         tokio::spawn(gatherer.run(proposals));
         Proposer {
@@ -150,13 +150,13 @@ impl Proposer {
 struct Gatherer {
     raft: RaftHandle,
     replica: Arc<Replica>,
-    room: Arc<Room>,
+    backpressure: Arc<Backpressure>,
     env: Env,
     prelude: Option<Arc<Prelude>>,
     meter: Arc<Meter>,
     of_node: InFlight,
-    memory: Memory,
-    thrift: Thrift,
+    memory: IdempotencyBudget,
+    thrifty: ThriftyReplication,
 }
 
 /// Who waits for the reply to a command. The command counts as unanswered until this is dropped.
@@ -229,11 +229,11 @@ impl InFlight {
     }
 
     /// Counts one more, until what is returned is dropped.
-    fn begin(&self, commands: usize) -> Flight {
+    fn begin(&self, commands: usize) -> InFlightGuard {
         self.0.in_flight.fetch_add(1, Ordering::Relaxed);
         self.0.batches.fetch_add(1, Ordering::Relaxed);
         self.0.commands.fetch_add(commands as u64, Ordering::Relaxed);
-        Flight(self.0.clone())
+        InFlightGuard(self.0.clone())
     }
 
     fn refuse(&self) {
@@ -251,9 +251,9 @@ impl InFlight {
     }
 }
 
-struct Flight(Arc<OfNode>);
+struct InFlightGuard(Arc<OfNode>);
 
-impl Drop for Flight {
+impl Drop for InFlightGuard {
     fn drop(&mut self) {
         self.0.in_flight.fetch_sub(1, Ordering::Relaxed);
     }

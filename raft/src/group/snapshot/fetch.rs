@@ -24,13 +24,13 @@ use crate::types::{GroupId, NodeId};
 
 /// A node that cannot be reached, or does not answer, is tried again for so long: once, at least,
 /// if it lets the time for an answer pass.
-const PATIENCE: Duration = Duration::from_secs(20);
+const RETRY_TIMEOUT: Duration = Duration::from_secs(20);
 const RETRY_PAUSE: Duration = Duration::from_millis(200);
 /// States of queues that leaders offered, and that are taken in at a time. Each may hold some rows
 /// in memory.
 const SLOTS: usize = 8;
 /// What was taken in is kept for so long.
-const KEPT: Duration = Duration::from_secs(120);
+const RESUME_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// How far one has got.
 pub(crate) struct Fetch {
@@ -91,7 +91,7 @@ pub(crate) async fn fetch(
                 continue;
             }
             Err(status) => {
-                if is_first || !is_passing(&status) || moved.elapsed() > PATIENCE {
+                if is_first || !is_transient(&status) || moved.elapsed() > RETRY_TIMEOUT {
                     return Err(status);
                 }
                 connection = None;
@@ -136,7 +136,7 @@ async fn read(
 }
 
 /// Whether it may be over in a moment.
-fn is_passing(status: &Status) -> bool {
+fn is_transient(status: &Status) -> bool {
     matches!(
         status.code(),
         Code::Unavailable
@@ -294,7 +294,7 @@ impl Fetches {
             .collect();
         for (group, fetch) in all {
             if let Ok(mut fetch) = fetch.try_lock()
-                && fetch.is_left(KEPT)
+                && fetch.is_left(RESUME_TIMEOUT)
             {
                 *fetch = Fetch::begin(None);
                 checkpointer.unstage(group).await?;

@@ -7,10 +7,10 @@
 use std::io;
 
 use crate::env::Io;
+use crate::feature_level::Level;
 use crate::group::replica::Replica;
 use crate::group::state_machine::cut;
 use crate::group::types::SnapshotMeta;
-use crate::level::Level;
 use crate::machine::{Delta, Machine};
 
 /// About how many bytes of rows are gathered under the state's lock at a time: a few thousand small

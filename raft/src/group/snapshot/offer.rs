@@ -12,11 +12,11 @@ use tokio::time::Instant;
 use tonic::Status;
 
 use super::fetch::{Fetched, Wanted, fetch};
+use crate::feature_level::{Level, LevelError};
 use crate::group::replica::Replica;
 use crate::group::state_machine::Rows;
 use crate::group::types::{LogId, TypeConfig, Vote};
 use crate::group::{Group, wire};
-use crate::level::{Level, LevelError};
 use crate::machine::Machine;
 use crate::peers::snapshot::Connection;
 use crate::peers::{Peers, pb};
@@ -106,7 +106,7 @@ impl Group {
         self.check_epoch(term).map_err(other)?;
         let vote =
             wire::vote_from(offer.vote).map_err(|e| Status::invalid_argument(e.to_string()))?;
-        let mine = self.promised();
+        let mine = self.current_vote();
         let has_it = *self.replica.applied().borrow() > offer.applied;
         if has_it || mine > vote {
             let vote = Some(wire::vote_to(&mine));

@@ -86,7 +86,7 @@ impl SnapshotSenders {
     /// Looks after them: `followers` says to before which index the logs of followers reach. What
     /// has come so far that the log's `covered` part is not needed any more is over, and so is what
     /// nobody wants.
-    pub(crate) fn tend(&self, followers: &BTreeMap<NodeId, u64>, covered: u64) {
+    pub(crate) fn tick(&self, followers: &BTreeMap<NodeId, u64>, covered: u64) {
         retain(&mut self.open.lock(), |sender| {
             let next = followers.get(&sender.to).copied().filter(|_| sender.has_all());
             if let Some(next) = next {

@@ -9,10 +9,10 @@ use openraft::async_runtime::WatchReceiver;
 use tokio::time::Instant;
 use tonic::Status;
 
-use super::sender::{Progress, SnapshotSender, Word};
+use super::sender::{Progress, RowUpdate, SnapshotSender};
+use crate::feature_level::Level;
 use crate::group::types::SnapshotMeta;
 use crate::group::{Group, wire};
-use crate::level::Level;
 use crate::machine::{Machine, Row};
 use crate::peers::pb;
 use crate::store::{self, StoreError};
@@ -145,7 +145,7 @@ impl Group {
         }
     }
 
-    async fn encode(&self, words: Vec<Word>) -> Result<Vec<pb::SnapshotRow>, Status> {
+    async fn encode(&self, words: Vec<RowUpdate>) -> Result<Vec<pb::SnapshotRow>, Status> {
         let (mut rows, mut there) = (Vec::new(), Vec::new());
         for (key, value) in words {
             match value {
@@ -153,7 +153,7 @@ impl Group {
                 None => rows.push(pb::SnapshotRow { key, value: None }),
             }
         }
-        let there = store(&self.deps.env.io, there).await;
+        let there = store::encode(&self.deps.env.io, there).await;
         let there = there.map_err(|error| {
             if matches!(error, StoreError::Unreadable(_)) {
                 self.replica
@@ -170,7 +170,7 @@ impl Group {
     }
 
     /// Looks after the senders of this replica's state.
-    pub(crate) fn tend_senders(&self) {
+    pub(crate) fn tick_senders(&self) {
         let senders = self.replica.senders();
         if senders.is_empty() {
             return;
@@ -180,7 +180,7 @@ impl Group {
         let followers = replication.iter().flatten();
         let followers =
             followers.map(|(node, matched)| (*node, matched.as_ref().map_or(0, |id| id.index + 1)));
-        senders.tend(&followers.collect(), self.replica.checkpointed());
+        senders.tick(&followers.collect(), self.replica.checkpointed());
     }
 }
 

@@ -25,8 +25,8 @@ use super::wire;
 use crate::command::Batch;
 use crate::command::without_newer;
 use crate::env::Io;
-use crate::level::{Level, LevelError};
-use crate::machine::{Delta, Later, Machine, MachineKind, Wake};
+use crate::feature_level::{Level, LevelError};
+use crate::machine::{DeferredRows, Delta, Machine, MachineKind, Wake};
 use crate::probe::Probe;
 use crate::quarantine::Cause;
 use crate::store::{Checkpointer, StoreError};
@@ -249,7 +249,7 @@ pub(super) fn discard(io: &Io, large: impl Send + 'static) {
 }
 
 /// What changed since the last cut, which senders of the state have to follow.
-pub(super) fn cut(replica: &Replica, state: &mut State) -> (SnapshotMeta, Delta, Later) {
+pub(super) fn cut(replica: &Replica, state: &mut State) -> (SnapshotMeta, Delta, DeferredRows) {
     let (meta, (delta, later)) = (state.meta(), state.machine.cut());
     replica.senders().cut(&meta, &delta);
     (meta, delta, later)

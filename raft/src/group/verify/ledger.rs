@@ -42,7 +42,7 @@ pub(in crate::group) struct Ledger {
 
 #[derive(Default)]
 struct Inner {
-    shown: Verification,
+    status: Verification,
     own: BTreeMap<u64, Own>,
     claims: BTreeMap<u64, Claim>,
 }
@@ -57,20 +57,20 @@ pub(super) struct Own {
 
 impl Ledger {
     /// How it stands.
-    pub(in crate::group) fn shown(&self) -> Verification {
-        self.inner.lock().shown.clone()
+    pub(in crate::group) fn status(&self) -> Verification {
+        self.inner.lock().status.clone()
     }
 
     /// How it stands once it is like this.
-    pub(in crate::group) async fn shown_once(
+    pub(in crate::group) async fn wait_for_status(
         &self,
         is_so: impl Fn(&Verification) -> bool,
     ) -> Verification {
         loop {
             let changed = self.changed.notified();
-            let shown = self.shown();
-            if is_so(&shown) {
-                return shown;
+            let status = self.status();
+            if is_so(&status) {
+                return status;
             }
             changed.await;
         }
@@ -79,11 +79,11 @@ impl Ledger {
     /// A mark of this pass was applied.
     pub(super) fn enter(&self, pass: u64) {
         let mut inner = self.inner.lock();
-        if inner.shown.pass != pass {
-            let divergence = inner.shown.divergence.take();
+        if inner.status.pass != pass {
+            let divergence = inner.status.divergence.take();
             *inner = Inner::default();
-            inner.shown.pass = pass;
-            inner.shown.divergence = divergence;
+            inner.status.pass = pass;
+            inner.status.divergence = divergence;
             drop(inner);
             self.changed.notify_waiters();
         }
@@ -106,18 +106,18 @@ impl Ledger {
     /// The pass is over. What still waits for a digest is compared when that comes.
     pub(super) fn end(&self, pass: u64, slices: u64) {
         // Nothing is found by that.
-        let _ = self.note(pass, |inner| inner.shown.slices = slices);
+        let _ = self.note(pass, |inner| inner.status.slices = slices);
     }
 
     /// Returns what differs, if it is found by this.
     fn note(&self, pass: u64, note: impl FnOnce(&mut Inner)) -> Option<String> {
         let mut inner = self.inner.lock();
-        let known = inner.shown.divergence.is_some();
-        if inner.shown.pass == pass {
+        let known = inner.status.divergence.is_some();
+        if inner.status.pass == pass {
             note(&mut inner);
             inner.compare();
         }
-        let found = inner.shown.divergence.clone().filter(|_| !known);
+        let found = inner.status.divergence.clone().filter(|_| !known);
         drop(inner);
         self.changed.notify_waiters();
         found
@@ -129,7 +129,7 @@ impl Ledger {
             let changed = self.changed.notified();
             {
                 let inner = self.inner.lock();
-                if inner.shown.pass != pass {
+                if inner.status.pass != pass {
                     return None;
                 }
                 if let Some(own) = inner.own.get(&number) {
@@ -150,20 +150,20 @@ impl Inner {
             };
             let (claim, found) = (self.claims[&number], own.claim);
             if claim == found {
-                self.shown.equal += 1;
+                self.status.equal += 1;
             } else {
-                self.shown.unequal += 1;
+                self.status.unequal += 1;
                 let text = format!(
                     "slice {number} of pass {:016x}: {} rows with digest {:016x} here, {} with {:016x} at the leader",
-                    self.shown.pass, found.rows, found.digest, claim.rows, claim.digest
+                    self.status.pass, found.rows, found.digest, claim.rows, claim.digest
                 );
-                self.shown.divergence.get_or_insert(text);
+                self.status.divergence.get_or_insert(text);
             }
             self.claims.remove(&number);
             self.own.remove(&number);
         }
-        if self.shown.is_equal() {
-            self.shown.divergence = None;
+        if self.status.is_equal() {
+            self.status.divergence = None;
         }
         while self.claims.len() > WAITING_MAX {
             self.claims.pop_first();

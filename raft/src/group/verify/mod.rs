@@ -27,7 +27,7 @@ use crate::group::replica::{Replica, State};
 use crate::group::types::Payload;
 use crate::group::{Group, ProposeError};
 use crate::machine::{Position, Row};
-use crate::store::{self, row_hash};
+use crate::store::{encode, row_hash};
 use crate::types::GroupId;
 
 use ledger::Own;
@@ -43,7 +43,7 @@ pub(super) const SLICES_MAX: usize = 4;
 /// How long a leader's own digest may take, behind whatever its worker of checkpoints has to do.
 const OWN_TIMEOUT: Duration = Duration::from_secs(60);
 /// Slices of a pass: a state of a terabyte.
-const SLICES_MAX: u64 = 1 << 22;
+const PASS_SLICES_MAX: u64 = 1 << 22;
 
 /// As it stands in a batch, among the fields of [`crate::command::Batch`].
 #[derive(Clone, PartialEq, prost::Message)]
@@ -121,7 +121,7 @@ impl Group {
     pub async fn verify(&self, pause: Duration) -> Result<Pass, ProposeError> {
         let pass = self.deps.env.random.next_u64().max(1);
         let (mut claim, mut at) = (None, Position::default());
-        for number in 0..SLICES_MAX {
+        for number in 0..PASS_SLICES_MAX {
             let slice = Slice {
                 number,
                 table: at.table,

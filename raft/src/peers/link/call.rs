@@ -7,8 +7,8 @@ use std::time::Duration;
 use tokio::sync::{mpsc, oneshot};
 
 use super::{Link, QUEUE_BYTES_MAX, Shared, weight};
-use crate::level::Level;
-use crate::peers::level;
+use crate::feature_level::Level;
+use crate::peers::feature_level;
 use crate::peers::pb::frame::Body;
 use crate::peers::pb::{self, Frame};
 use crate::types::{GroupId, NodeId};
@@ -76,7 +76,7 @@ impl Link {
         let shared = self.shared.clone();
         async move {
             let (call, reply) = started.inspect_err(|error| shared.unanswered.count(error))?;
-            let _given_up = GivenUp {
+            let _given_up = CancelOnDrop {
                 call,
                 shared: shared.clone(),
                 cancel,
@@ -103,7 +103,7 @@ impl Link {
             return Err(CallError::Unreachable(self.node));
         }
         let known = Level(self.shared.level.load(Ordering::Relaxed));
-        if level::needed(&body) > known {
+        if feature_level::needed(&body) > known {
             let reason = format!("it knows levels up to {known}, and not this call");
             return Err(CallError::Failed(self.node, reason));
         }
@@ -156,13 +156,13 @@ impl Counters {
 }
 
 /// A call that may end without its reply, because its caller is dropped or its time is up.
-struct GivenUp {
+struct CancelOnDrop {
     call: u64,
     shared: Arc<Shared>,
     cancel: Option<mpsc::Sender<Frame>>,
 }
 
-impl Drop for GivenUp {
+impl Drop for CancelOnDrop {
     fn drop(&mut self) {
         let unanswered = self.shared.pending.lock().remove(&self.call).is_some();
         if let Some(queue) = self.cancel.take().filter(|_| unanswered) {

@@ -11,13 +11,14 @@ use rustc_hash::FxHashMap;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::timeout;
 
+use super::address_book::PeerAddresses;
+use super::feature_level;
 use super::pb::Frame;
 use super::pb::frame::Body;
-use super::whereabouts::Whereabouts;
 use crate::env::{Backoff, Env};
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::peers::pb::{self, Frames};
-use crate::peers::{CONNECT_TIMEOUT, direct, level};
+use crate::peers::{CONNECT_TIMEOUT, direct};
 use crate::types::NodeId;
 
 mod batch;
@@ -58,7 +59,7 @@ pub struct Link {
 }
 
 struct Shared {
-    address: Arc<Mutex<Whereabouts>>,
+    address: Arc<Mutex<PeerAddresses>>,
     next_call: AtomicU64,
     connected: AtomicBool,
     /// The highest level that the node knows, as it said when the stream was opened.
@@ -70,7 +71,7 @@ struct Shared {
 }
 
 impl Shared {
-    fn new(address: Arc<Mutex<Whereabouts>>) -> Shared {
+    fn new(address: Arc<Mutex<PeerAddresses>>) -> Shared {
         Shared {
             address,
             next_call: AtomicU64::new(1),
@@ -84,7 +85,7 @@ impl Shared {
 
     /// The other node has accepted a stream. Calls may use it, unless that node is too old.
     fn opened(&self, ends: &Ends, known: Level) -> Result<(), tonic::Status> {
-        level::check(ends.node, known, Level(ends.required.load(Ordering::Relaxed)))?;
+        feature_level::check(ends.node, known, Level(ends.required.load(Ordering::Relaxed)))?;
         self.level.store(known.0, Ordering::Relaxed);
         self.connected.store(true, Ordering::Relaxed);
         Ok(())
@@ -102,7 +103,7 @@ impl Shared {
 }
 
 impl Link {
-    pub(super) fn start(env: Env, ends: Ends, address: Arc<Mutex<Whereabouts>>) -> Arc<Link> {
+    pub(super) fn start(env: Env, ends: Ends, address: Arc<Mutex<PeerAddresses>>) -> Arc<Link> {
         let node = ends.node;
         let (queue, frames) = mpsc::channel(QUEUE_FRAMES_MAX);
         let shared = Arc::new(Shared::new(address));

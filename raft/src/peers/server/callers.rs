@@ -14,7 +14,7 @@ use crate::types::NodeId;
 /// Who has sent a request. A service of [`serve`](super::serve) asks before it answers.
 pub fn caller_of<T>(request: &Request<T>) -> Caller {
     let caller = request.extensions().get().cloned();
-    caller.unwrap_or(Caller::Stranger)
+    caller.unwrap_or(Caller::Unauthenticated)
 }
 
 /// The caller, if it is a node.

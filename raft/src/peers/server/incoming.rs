@@ -56,10 +56,10 @@ impl Service {
     async fn sort(self, accepted: Accepted) -> io::Result<Option<Accepted>> {
         let env = self.peers.env();
         let accepted = accepted.identified(&*env.net, HANDSHAKE_TIMEOUT).await?;
-        if matches!(accepted.caller(), Caller::Stranger) {
+        if matches!(accepted.caller(), Caller::Unauthenticated) {
             return Ok(None);
         }
-        let mut accepted = accepted.greeted(direct::PREFACE.len(), PREFACE_TIMEOUT);
+        let mut accepted = accepted.expect_preface(direct::PREFACE.len(), PREFACE_TIMEOUT);
         if accepted.first_byte().await? != Some(direct::PREFACE[0]) {
             return Ok(Some(accepted));
         }

@@ -8,9 +8,9 @@ use tonic::{Request, Response, Status};
 use super::channel::{HTTP_FRAME_BYTES_MAX, WINDOW_BYTES};
 use super::pb::frame::Body;
 use super::pb::peers_server::PeersServer;
-use super::{MESSAGE_BYTES_MAX, Peers, level, pb};
+use super::{MESSAGE_BYTES_MAX, Peers, feature_level, pb};
 use crate::env::{BoxFuture, Caller, Listener};
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::types::{GroupId, NodeId};
 
 mod callers;
@@ -117,9 +117,9 @@ impl Service {
     fn admit(&self, certified: &Caller, open: &pb::Open) -> Result<NodeId, Status> {
         check_node(certified)?;
         self.check_cluster(&open.cluster)?;
-        self.check_meant(open.to)?;
+        self.check_recipient(open.to)?;
         let caller = NodeId(open.node);
-        level::check(caller, Level(open.level), self.peers.required_level())?;
+        feature_level::check(caller, Level(open.level), self.peers.required_level())?;
         check_address(certified, &open.address)?;
         check_number(&self.peers, certified, caller)?;
         // A node that joins knows only the addresses of its seeds. If the leader is not a seed, the
@@ -142,7 +142,7 @@ impl Service {
 
     /// Where a node was, another one may be now: what it says must not count as the word of the
     /// first.
-    fn check_meant(&self, node: u64) -> Result<(), Status> {
+    fn check_recipient(&self, node: u64) -> Result<(), Status> {
         let me = self.peers.me();
         if node != me.0 {
             return Err(Status::permission_denied(format!(
@@ -173,7 +173,7 @@ impl pb::peers_server::Peers for Service {
         let leader = offer.vote.as_ref().map_or(0, |vote| vote.node);
         check_number(&self.peers, &caller, NodeId(leader))?;
         self.check_cluster(&offer.cluster)?;
-        self.check_meant(offer.to)?;
+        self.check_recipient(offer.to)?;
         let group = self.inbound.group(GroupId(offer.group));
         group.take_offer(offer).await.map(Response::new)
     }
@@ -186,7 +186,7 @@ impl pb::peers_server::Peers for Service {
         let request = request.into_inner();
         check_number(&self.peers, &caller, NodeId(request.from))?;
         self.check_cluster(&request.cluster)?;
-        self.check_meant(request.to)?;
+        self.check_recipient(request.to)?;
         let group = self.inbound.group(GroupId(request.group));
         group.read_snapshot(request).await.map(Response::new)
     }

@@ -4,7 +4,7 @@ use bytes::Bytes;
 
 use super::BlobStore;
 use super::index::{BlobIndex, Placed};
-use super::write::Last;
+use super::write::ActiveFile;
 use crate::machine::Delta;
 use crate::store::StoreError;
 use crate::types::GroupId;
@@ -79,7 +79,7 @@ impl BlobStore {
         if let Err(StoreError::Full(_)) = &written {
             index.remove_from(first_new)?;
             self.take_back(group)?;
-            last.map_or(Ok(()), Last::truncate)?;
+            last.map_or(Ok(()), ActiveFile::truncate)?;
         }
         Ok(Begun {
             group,
@@ -111,7 +111,7 @@ impl BlobStore {
         if self.has_aside(group) {
             return Ok(());
         }
-        index.remove_strangers(&others)?;
+        index.remove_orphans(&others)?;
         if is_base {
             self.indexes.lock().insert(group, index);
         }

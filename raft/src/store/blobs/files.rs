@@ -128,7 +128,7 @@ pub(super) fn remove_all(files: &OpenFiles, folder: &Path) -> Result<(), StoreEr
 }
 
 /// Removes the files of all groups but these.
-pub(super) fn remove_strangers(
+pub(super) fn remove_orphans(
     files: &OpenFiles,
     all: &Path,
     known: &[GroupId],

@@ -8,7 +8,7 @@ use bytes::Bytes;
 
 use super::chunks::{Chunks, Entry};
 use super::open_files::{InUse, OpenFiles};
-use super::write::Last;
+use super::write::ActiveFile;
 use super::{BlobOptions, Loaded, files};
 use crate::env::DiskFile;
 use crate::machine::row::number_in_key;
@@ -28,7 +28,7 @@ pub(super) struct BlobIndex {
     /// Sequences below have been written, here or as rows.
     pub(super) end: u64,
     pub(super) next_file: u64,
-    pub(super) last: Option<Last>,
+    pub(super) last: Option<ActiveFile>,
     /// Handles of its files. They hold no descriptors of their own.
     pub(super) open: BTreeMap<u64, Arc<dyn DiskFile>>,
     /// Whether payloads are blocks of a shard's records.
@@ -126,7 +126,7 @@ impl BlobIndex {
         let used = self.chunks.files();
         self.last.take_if(|last| !used.contains_key(&last.number));
         self.open.retain(|number, _| used.contains_key(number));
-        self.remove_strangers(others)
+        self.remove_orphans(others)
     }
 
     /// Removes the files that were made here, from a number on: of a write that was given up, so
@@ -139,7 +139,7 @@ impl BlobIndex {
     }
 
     /// Removes the files that are neither open here nor one of the `others`.
-    pub(super) fn remove_strangers(&self, others: &BTreeSet<u64>) -> Result<(), StoreError> {
+    pub(super) fn remove_orphans(&self, others: &BTreeSet<u64>) -> Result<(), StoreError> {
         let numbers = files::numbers(&*self.files.disk, &self.folder)?.into_iter();
         for number in
             numbers.filter(|number| !self.open.contains_key(number) && !others.contains(number))

@@ -19,7 +19,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use parking_lot::Mutex;
 
-use super::{PutAside, Store, StoreError};
+use super::{DamagedCheckpoint, Store, StoreError};
 use crate::env::Disk;
 use crate::machine::Chunk;
 use crate::types::GroupId;
@@ -104,7 +104,7 @@ impl BlobStore {
         let mut known = rows.groups()?;
         known.extend(rows.aside().iter().map(|aside| aside.group));
         let files = OpenFiles::new(disk, OPEN_FILES_MAX);
-        files::remove_strangers(&files, folder, &known)?;
+        files::remove_orphans(&files, folder, &known)?;
         Ok(BlobStore {
             rows,
             files,
@@ -148,7 +148,7 @@ impl BlobStore {
         let others = self.files_of_staged(group);
         let indexes = self.indexes.lock();
         let index = indexes.get(&group);
-        index.map_or(Ok(()), |index| index.remove_strangers(&others))
+        index.map_or(Ok(()), |index| index.remove_orphans(&others))
     }
 
     /// See [`Store::put_aside`]. Its payloads stay where they are.
@@ -161,7 +161,7 @@ impl BlobStore {
     }
 
     /// See [`Store::aside`].
-    pub fn aside(&self) -> Vec<PutAside> {
+    pub fn aside(&self) -> Vec<DamagedCheckpoint> {
         self.rows.aside()
     }
 

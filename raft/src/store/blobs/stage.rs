@@ -19,7 +19,7 @@ impl BlobStore {
         let known = self.staged.lock().remove(&group);
         let mut index = match known {
             _ if part.clear => {
-                self.remove_strangers(group)?;
+                self.remove_orphans(group)?;
                 self.new_index(group)?
             }
             Some(index) => index,
@@ -77,18 +77,18 @@ impl BlobStore {
     pub fn unstage(&self, group: GroupId) -> Result<(), StoreError> {
         self.staged.lock().remove(&group);
         self.rows.unstage(group)?;
-        self.remove_strangers(group)
+        self.remove_orphans(group)
     }
 
     /// Removes the files of a state that is not put together any more.
-    fn remove_strangers(&self, group: GroupId) -> Result<(), StoreError> {
+    fn remove_orphans(&self, group: GroupId) -> Result<(), StoreError> {
         if self.has_aside(group) {
             // It is not known which files a checkpoint has that was put aside, or was not loaded.
             return Ok(());
         }
         let indexes = self.indexes.lock();
         match indexes.get(&group) {
-            Some(index) => index.remove_strangers(&BTreeSet::new()),
+            Some(index) => index.remove_orphans(&BTreeSet::new()),
             None if self.rows.groups()?.contains(&group) => Ok(()),
             None => files::remove_all(&self.files, &files::folder(&self.folder, group)),
         }

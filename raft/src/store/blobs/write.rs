@@ -124,7 +124,7 @@ impl BlobIndex {
     }
 
     /// The file that the next chunk goes to.
-    fn take_last(&mut self) -> Result<Last, StoreError> {
+    fn take_last(&mut self) -> Result<ActiveFile, StoreError> {
         if self
             .last
             .as_ref()
@@ -144,7 +144,7 @@ impl BlobIndex {
             }
         };
         self.open.insert(number, file.clone());
-        Ok(Last {
+        Ok(ActiveFile {
             number,
             file,
             end: files::START,
@@ -162,14 +162,14 @@ impl BlobIndex {
 
 /// The file that chunks are added to.
 #[derive(Clone)]
-pub(super) struct Last {
+pub(super) struct ActiveFile {
     pub(super) number: u64,
     pub(super) file: Arc<dyn DiskFile>,
     pub(super) end: u64,
     pub(super) unsynced: u64,
 }
 
-impl Last {
+impl ActiveFile {
     pub(super) fn append(&mut self, bytes: &[u8]) -> Result<(), StoreError> {
         let written = self.file.write_all_at(bytes, self.end);
         written.map_err(failed)?;

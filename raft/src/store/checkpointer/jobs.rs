@@ -31,7 +31,7 @@ pub(super) enum Task {
     Commit(Bytes, MachineKind, Answer<Machine>),
     Unstage(Answer<()>),
     Forget(Answer<()>),
-    PutAside(String, Answer<()>),
+    DamagedCheckpoint(String, Answer<()>),
     Groups(Answer<Vec<GroupId>>),
 }
 
@@ -73,7 +73,7 @@ impl Jobs {
             Task::Load(..) if is_first => &self.load_slots,
             _ => &self.slots,
         };
-        let _outside = Outside::enter(self, group);
+        let _outside = SlotWaiter::enter(self, group);
         let slot = slots.clone().acquire_owned().await;
         let slot = slot.map_err(|_| StoreError::Stopped)?;
         self.queue.lock().push_back(Job { group, task, slot });
@@ -100,16 +100,16 @@ impl Jobs {
 }
 
 /// A caller that waits for a slot, as long as this lives.
-struct Outside<'a>(&'a Jobs, GroupId);
+struct SlotWaiter<'a>(&'a Jobs, GroupId);
 
-impl Outside<'_> {
-    fn enter(jobs: &Jobs, group: GroupId) -> Outside<'_> {
+impl SlotWaiter<'_> {
+    fn enter(jobs: &Jobs, group: GroupId) -> SlotWaiter<'_> {
         *jobs.outside.lock().entry(group).or_default() += 1;
-        Outside(jobs, group)
+        SlotWaiter(jobs, group)
     }
 }
 
-impl Drop for Outside<'_> {
+impl Drop for SlotWaiter<'_> {
     fn drop(&mut self) {
         let mut outside = self.0.outside.lock();
         if let Entry::Occupied(mut callers) = outside.entry(self.1) {

@@ -10,9 +10,9 @@ use bytes::Bytes;
 use tokio::sync::{OwnedSemaphorePermit, oneshot};
 use tokio::time::Instant;
 
-use super::{BlobStore, Budget, PutAside, StoreError};
+use super::{BlobStore, Budget, DamagedCheckpoint, StoreError};
 use crate::env::{Env, Waker};
-use crate::histogram::{Counted, Histogram};
+use crate::histogram::{Histogram, HistogramSnapshot};
 use crate::machine::{Delta, Machine, MachineKind, Stored};
 use crate::store::blobs::Begun;
 use crate::types::GroupId;
@@ -38,7 +38,7 @@ pub struct Checkpointer {
 #[derive(Clone, Debug, Default)]
 pub struct CheckpointStats {
     /// Nanoseconds that each checkpoint took which was written.
-    pub written_ns: Counted,
+    pub written_ns: HistogramSnapshot,
     /// Checkpoints that could not be written.
     pub failed: u64,
     /// Whole states of other nodes among those written.
@@ -138,11 +138,12 @@ impl Checkpointer {
 
     /// See [`BlobStore::put_aside`].
     pub async fn put_aside(&self, group: GroupId, reason: String) -> Result<(), StoreError> {
-        self.ask(group, |answer| Task::PutAside(reason, answer)).await
+        self.ask(group, |answer| Task::DamagedCheckpoint(reason, answer))
+            .await
     }
 
     /// What was put aside and is still there.
-    pub fn aside(&self) -> Vec<PutAside> {
+    pub fn aside(&self) -> Vec<DamagedCheckpoint> {
         self.store.aside()
     }
 
@@ -225,7 +226,9 @@ impl Worker {
             }
             Task::Unstage(answer) => reply(answer, || store.unstage(group)),
             Task::Forget(answer) => reply(answer, || store.forget(group)),
-            Task::PutAside(reason, answer) => reply(answer, || store.put_aside(group, &reason)),
+            Task::DamagedCheckpoint(reason, answer) => {
+                reply(answer, || store.put_aside(group, &reason))
+            }
             Task::Groups(answer) => reply(answer, || store.groups()),
         }
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::Place;
 use super::draft::{Draft, Open};
 use super::format::Record;
-use super::read::Flaw;
+use super::read::ReadError;
 use super::records::{Next, Records};
 use crate::store::{StoreError, files};
 use crate::types::GroupId;
@@ -46,7 +46,7 @@ impl Place {
                     Next::Record(..) => {}
                     Next::Nothing { position } => {
                         let reason = format!("{} at byte {position}", path.display());
-                        return Err(Flaw::Damaged(reason));
+                        return Err(ReadError::Damaged(reason));
                     }
                 }
             }
@@ -54,10 +54,10 @@ impl Place {
         })();
         match copied {
             Ok(()) => draft.finish(self, generation, &old.commit.header),
-            Err(Flaw::Refused(error)) => Err(draft.given_up(self, error)),
+            Err(ReadError::Refused(error)) => Err(draft.given_up(self, error)),
             // What was written a moment ago is not there. The disk is not to be trusted with what
             // follows.
-            Err(Flaw::Damaged(reason)) => Err(StoreError::Failed(reason)),
+            Err(ReadError::Damaged(reason)) => Err(StoreError::Failed(reason)),
         }
     }
 }

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use super::Place;
 use super::format::{Commit, FileId, Record};
 use super::index::{Index, Slot};
-use super::read::{Committed, Flaw, Rows, Source};
+use super::read::{Committed, ReadError, Rows, Source};
 use super::tail::Tail;
 use crate::machine::Row;
 use crate::store::blobs::files::unreadable;
@@ -77,7 +77,7 @@ impl Draft {
     }
 
     /// The rows so far.
-    pub(super) fn rows(&mut self, place: &Place) -> Result<Rows, Flaw> {
+    pub(super) fn rows(&mut self, place: &Place) -> Result<Rows, ReadError> {
         self.tail.flush()?;
         let end = self.tail.end();
         self.source(place).read_draft(end)
@@ -155,9 +155,11 @@ impl Closed {
     pub(super) fn rename(self, place: &Place) -> Result<Open, StoreError> {
         let Closed(draft, generation) = self;
         let read = draft.source(place).read(None);
-        let found = read.map_err(|flaw| match flaw {
-            Flaw::Refused(error) => error,
-            Flaw::Damaged(reason) => StoreError::Failed(format!("what was just written: {reason}")),
+        let found = read.map_err(|error| match error {
+            ReadError::Refused(error) => error,
+            ReadError::Damaged(reason) => {
+                StoreError::Failed(format!("what was just written: {reason}"))
+            }
         })?;
         let path = files::rows(&place.folder, draft.group, generation);
         let renamed = place.disk.rename(&draft.path, &path);

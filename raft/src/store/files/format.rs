@@ -72,7 +72,7 @@ pub(super) struct Commit<'a> {
 
 /// Why bytes are no head, or no record.
 #[derive(Debug)]
-pub(super) enum Unfit {
+pub(super) enum FormatError {
     /// They are not what was written.
     Damaged,
     /// Another version of this program has written them. Says what was found and what is known.
@@ -92,18 +92,18 @@ pub(super) fn head(file: FileId) -> [u8; HEAD_BYTES] {
     head
 }
 
-pub(super) fn read_head(head: &[u8; HEAD_BYTES]) -> Result<FileId, Unfit> {
+pub(super) fn read_head(head: &[u8; HEAD_BYTES]) -> Result<FileId, FormatError> {
     if head[..8] != MAGIC || u32_at(head, 28) != crc32c::crc32c(&head[..28]) {
-        return Err(Unfit::Damaged);
+        return Err(FormatError::Damaged);
     }
     let found = u32_at(head, 8);
     if found > VERSION {
-        return Err(Unfit::TooNew(format!(
+        return Err(FormatError::TooNew(format!(
             "file format {found}, and this build reads {VERSION_MIN} to {VERSION}"
         )));
     }
     if found < VERSION_MIN {
-        return Err(Unfit::TooOld(format!(
+        return Err(FormatError::TooOld(format!(
             "file format {found}, and this build reads {VERSION_MIN} to {VERSION}"
         )));
     }
@@ -167,18 +167,18 @@ pub(super) fn record_bytes(head: &[u8; RECORD_HEAD_BYTES]) -> Option<usize> {
 }
 
 /// The record in bytes that stand at `position` of a file.
-pub(super) fn read(bytes: &[u8], file: FileId, position: u64) -> Result<Record<'_>, Unfit> {
+pub(super) fn read(bytes: &[u8], file: FileId, position: u64) -> Result<Record<'_>, FormatError> {
     let (head, body) = bytes
         .split_first_chunk::<RECORD_HEAD_BYTES>()
-        .ok_or(Unfit::Damaged)?;
+        .ok_or(FormatError::Damaged)?;
     if u32_at(head, 0) != checksum(file, position, &bytes[4..]) {
-        return Err(Unfit::Damaged);
+        return Err(FormatError::Damaged);
     }
     match head[8] {
         PUT => {
-            let (length, rest) = body.split_first_chunk().ok_or(Unfit::Damaged)?;
+            let (length, rest) = body.split_first_chunk().ok_or(FormatError::Damaged)?;
             let key = rest.split_at_checked(u32::from_le_bytes(*length) as usize);
-            let (key, value) = key.ok_or(Unfit::Damaged)?;
+            let (key, value) = key.ok_or(FormatError::Damaged)?;
             Ok(Record::Put { key, value })
         }
         DELETE => Ok(Record::Delete { key: body }),
@@ -193,7 +193,7 @@ pub(super) fn read(bytes: &[u8], file: FileId, position: u64) -> Result<Record<'
             }))
         }
         // The checksum is right: it was written so.
-        kind => Err(Unfit::TooNew(format!(
+        kind => Err(FormatError::TooNew(format!(
             "a record of kind {kind}, and this build knows {PUT} to {COMMIT}"
         ))),
     }

@@ -13,8 +13,8 @@
 //! while reading is neither.
 //!
 //! Memory: about 40 bytes for each row of the groups that were written or loaded last (`index.rs`,
-//! `warm.rs`), and a hundred for any other group. What follows the last commit of a file was never
-//! acknowledged, and is cut.
+//! `index_cache.rs`), and a hundred for any other group. What follows the last commit of a file was
+//! never acknowledged, and is cut.
 //!
 //! What the store knows of each group.
 //!
@@ -36,25 +36,25 @@ use self::index::Fingerprints;
 use bytes::Bytes;
 use parking_lot::Mutex;
 
-use super::{Checkpoint, PutAside, Store, StoreError};
+use super::{Checkpoint, DamagedCheckpoint, Store, StoreError};
 use crate::env::{Disk, Random};
 use crate::machine::Delta;
 use crate::types::GroupId;
 
 use draft::Draft;
-use warm::Warm;
+use index_cache::IndexCache;
 use write::Begun;
 
-mod aside;
 mod compact;
+mod damaged;
 pub(crate) mod digest;
 mod draft;
 mod format;
 mod index;
+mod index_cache;
 mod read;
 mod records;
 mod tail;
-mod warm;
 mod write;
 
 const ROWS: &str = "rows";
@@ -90,7 +90,7 @@ pub struct FileStore {
     /// Writes that are not durable yet.
     begun: Mutex<Vec<(GroupId, Begun)>>,
     /// What was put aside, by group. A lock of its own: it is read while checkpoints are written.
-    aside: Mutex<BTreeMap<GroupId, Vec<PutAside>>>,
+    aside: Mutex<BTreeMap<GroupId, Vec<DamagedCheckpoint>>>,
 }
 
 /// Where files are, and what it takes to make them.
@@ -162,7 +162,7 @@ impl FileStore {
 impl Place {
     /// What is in the folder.
     #[allow(clippy::type_complexity)]
-    fn open(&self) -> io::Result<(Groups, BTreeMap<GroupId, Vec<PutAside>>)> {
+    fn open(&self) -> io::Result<(Groups, BTreeMap<GroupId, Vec<DamagedCheckpoint>>)> {
         self.disk.create_dir_all(&self.folder)?;
         if let Some(parent) = self.folder.parent() {
             self.disk.sync_dir(parent)?;
@@ -173,7 +173,7 @@ impl Place {
                 Some(Name::Rows(group, generation)) => groups.add(group, generation),
                 Some(Name::Damaged(group, generation)) => {
                     groups.set_aside(group, generation);
-                    let found = PutAside::found(group, generation, path);
+                    let found = DamagedCheckpoint::found(group, generation, path);
                     aside.entry(group).or_default().push(found);
                 }
                 Some(Name::Part) => self.disk.remove_file(&path)?,
@@ -261,7 +261,7 @@ impl Store for FileStore {
         self.remove_replaced(group)
     }
 
-    fn aside(&self) -> Vec<PutAside> {
+    fn aside(&self) -> Vec<DamagedCheckpoint> {
         self.aside.lock().values().flatten().cloned().collect()
     }
 }
@@ -281,7 +281,7 @@ struct Group {
 #[derive(Default)]
 struct Groups {
     all: BTreeMap<GroupId, Group>,
-    warm: Warm,
+    warm: IndexCache,
 }
 
 impl Group {

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 
-use super::format::{Commit, Record, Unfit};
+use super::format::{Commit, FormatError, Record};
 use super::index::{Fingerprints, Index, Slot};
 use super::records::{Next, Records};
 use super::tail::Tail;
@@ -55,7 +55,7 @@ struct Pending {
 
 impl Source<'_> {
     /// Reads what is committed: the index and, if `rows` is given, the rows themselves.
-    pub(super) fn read(self, mut rows: Option<&mut Rows>) -> Result<Found, Flaw> {
+    pub(super) fn read(self, mut rows: Option<&mut Rows>) -> Result<Found, ReadError> {
         let mut records = Records::open(self.path, self.file.clone(), self.group)?;
         let mut index = Index::default();
         let mut pending = Pending::default();
@@ -100,7 +100,7 @@ impl Source<'_> {
     }
 
     /// Reads all rows of a file that nothing is committed in yet.
-    pub(super) fn read_draft(self, end: u64) -> Result<Rows, Flaw> {
+    pub(super) fn read_draft(self, end: u64) -> Result<Rows, ReadError> {
         let mut records = Records::open(self.path, self.file.clone(), self.group)?;
         let mut rows = Rows::new();
         while records.position() < end {
@@ -117,12 +117,12 @@ impl Source<'_> {
         Ok(rows)
     }
 
-    fn check(&self, commit: &Commit<'_>, index: &Index, last: u64) -> Result<(), Flaw> {
+    fn check(&self, commit: &Commit<'_>, index: &Index, last: u64) -> Result<(), ReadError> {
         let found = (index.rows(), index.digest(), last + 1);
         let said = (commit.rows, commit.digest, commit.number);
         match found == said {
             true => Ok(()),
-            false => Err(Flaw::Damaged(format!(
+            false => Err(ReadError::Damaged(format!(
                 "{}: commit {} says {} rows with digest {:016x}, and there are {} with {:016x} after commit {last}",
                 self.path.display(),
                 commit.number,
@@ -134,8 +134,8 @@ impl Source<'_> {
         }
     }
 
-    fn damaged(&self, position: u64, what: &str) -> Flaw {
-        Flaw::Damaged(format!("{} at byte {position}: {what}", self.path.display()))
+    fn damaged(&self, position: u64, what: &str) -> ReadError {
+        ReadError::Damaged(format!("{} at byte {position}: {what}", self.path.display()))
     }
 }
 
@@ -182,39 +182,43 @@ impl Pending {
 
 /// What is wrong with a file.
 #[derive(Debug)]
-pub(super) enum Flaw {
+pub(super) enum ReadError {
     /// It is not what was written. It is put aside.
     Damaged(String),
     /// It is left as it is, and the caller hears why.
     Refused(StoreError),
 }
 
-impl Flaw {
+impl ReadError {
     /// A file, or a part of one, that is there in another version or not as it should be.
-    pub(super) fn of(unfit: Unfit, path: &Path, position: u64) -> Flaw {
+    pub(super) fn of(error: FormatError, path: &Path, position: u64) -> ReadError {
         let at = format!("{} at byte {position}", path.display());
-        match unfit {
-            Unfit::Damaged => Flaw::Damaged(format!("{at}: the checksum is wrong")),
-            Unfit::TooNew(what) => Flaw::Refused(StoreError::TooNew(format!("{at} has {what}"))),
-            Unfit::TooOld(what) => Flaw::Refused(StoreError::TooOld(format!("{at} has {what}"))),
+        match error {
+            FormatError::Damaged => ReadError::Damaged(format!("{at}: the checksum is wrong")),
+            FormatError::TooNew(what) => {
+                ReadError::Refused(StoreError::TooNew(format!("{at} has {what}")))
+            }
+            FormatError::TooOld(what) => {
+                ReadError::Refused(StoreError::TooOld(format!("{at} has {what}")))
+            }
         }
     }
 
     /// A file that cannot be read. A fault of the disk, which may pass, says nothing about what is
     /// on it.
-    pub(super) fn reading(error: &io::Error, path: &Path) -> Flaw {
+    pub(super) fn reading(error: &io::Error, path: &Path) -> ReadError {
         let reason = format!("{}: {error}", path.display());
         match error.kind() {
             io::ErrorKind::NotFound | io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof => {
-                Flaw::Damaged(reason)
+                ReadError::Damaged(reason)
             }
-            _ => Flaw::Refused(StoreError::Reading(reason)),
+            _ => ReadError::Refused(StoreError::Reading(reason)),
         }
     }
 }
 
-impl From<StoreError> for Flaw {
-    fn from(error: StoreError) -> Flaw {
-        Flaw::Refused(error)
+impl From<StoreError> for ReadError {
+    fn from(error: StoreError) -> ReadError {
+        ReadError::Refused(error)
     }
 }

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use super::format::{self, FileId, HEAD_BYTES, MARK, RECORD_HEAD_BYTES, Record};
-use super::read::Flaw;
+use super::read::ReadError;
 use crate::env::DiskFile;
 use crate::types::GroupId;
 
@@ -38,14 +38,14 @@ impl<'a> Records<'a> {
         path: &'a Path,
         file: Arc<dyn DiskFile>,
         group: GroupId,
-    ) -> Result<Records<'a>, Flaw> {
-        let length = file.len().map_err(|error| Flaw::reading(&error, path))?;
+    ) -> Result<Records<'a>, ReadError> {
+        let length = file.len().map_err(|error| ReadError::reading(&error, path))?;
         let mut head = [0; HEAD_BYTES];
         let read = file.read_exact_at(&mut head, 0);
-        read.map_err(|error| Flaw::reading(&error, path))?;
-        let id = format::read_head(&head).map_err(|unfit| Flaw::of(unfit, path, 0))?;
+        read.map_err(|error| ReadError::reading(&error, path))?;
+        let id = format::read_head(&head).map_err(|error| ReadError::of(error, path, 0))?;
         if id.group != group {
-            return Err(Flaw::Damaged(format!(
+            return Err(ReadError::Damaged(format!(
                 "{} belongs to {}",
                 path.display(),
                 id.group
@@ -75,7 +75,7 @@ impl<'a> Records<'a> {
         self.position
     }
 
-    pub(super) fn next(&mut self) -> Result<Next<'_>, Flaw> {
+    pub(super) fn next(&mut self) -> Result<Next<'_>, ReadError> {
         let position = self.position;
         let Some(length) = self.next_bytes()? else {
             return Ok(Next::Nothing { position });
@@ -84,14 +84,14 @@ impl<'a> Records<'a> {
         let at = (position - self.buffer_at) as usize;
         match format::read(&self.buffer[at..at + length], self.id, position) {
             Ok(record) => Ok(Next::Record(position, record)),
-            Err(format::Unfit::Damaged) => Ok(Next::Nothing { position }),
-            Err(unfit) => Err(Flaw::of(unfit, self.path, position)),
+            Err(format::FormatError::Damaged) => Ok(Next::Nothing { position }),
+            Err(error) => Err(ReadError::of(error, self.path, position)),
         }
     }
 
     /// The number of the last commit behind `position`, if there is one. What is damaged before it
     /// was committed.
-    pub(super) fn last_commit_behind(&mut self, position: u64) -> Result<Option<u64>, Flaw> {
+    pub(super) fn last_commit_behind(&mut self, position: u64) -> Result<Option<u64>, ReadError> {
         /// A mark behind a record's head.
         const LEAST: usize = RECORD_HEAD_BYTES + MARK.len();
         let mut last = None;
@@ -124,7 +124,7 @@ impl<'a> Records<'a> {
 
     /// Has the next record in the buffer, and returns its length; none if the file is too short for
     /// it.
-    fn next_bytes(&mut self) -> Result<Option<usize>, Flaw> {
+    fn next_bytes(&mut self) -> Result<Option<usize>, ReadError> {
         let left = self.length - self.position;
         if left < RECORD_HEAD_BYTES as u64 {
             return Ok(None);
@@ -142,7 +142,7 @@ impl<'a> Records<'a> {
     }
 
     /// Has so many bytes from the present position on in the buffer. They are there.
-    fn fill(&mut self, bytes: usize) -> Result<(), Flaw> {
+    fn fill(&mut self, bytes: usize) -> Result<(), ReadError> {
         let end = self.buffer_at + self.buffer.len() as u64;
         let is_inside = self.buffer_at <= self.position && self.position + bytes as u64 <= end;
         if is_inside {
@@ -153,6 +153,6 @@ impl<'a> Records<'a> {
         self.buffer.resize(wanted, 0);
         self.buffer_at = self.position;
         let read = self.file.read_exact_at(&mut self.buffer, self.position);
-        read.map_err(|error| Flaw::reading(&error, self.path))
+        read.map_err(|error| ReadError::reading(&error, self.path))
     }
 }

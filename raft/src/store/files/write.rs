@@ -18,7 +18,7 @@ use bytes::Bytes;
 use super::draft::{Closed, Draft, Open};
 use super::format::{Commit, Record};
 use super::index::Slot;
-use super::read::{Flaw, Rows, Source};
+use super::read::{ReadError, Rows, Source};
 use super::tail::Tail;
 use super::{FileStore, Groups, Place};
 use crate::machine::{Delta, Row};
@@ -42,8 +42,8 @@ impl FileStore {
                     let rows = rows.into_iter().collect();
                     return Ok(Some(Checkpoint { header, rows }));
                 }
-                Err(Flaw::Refused(error)) => return Err(error),
-                Err(Flaw::Damaged(reason)) => {
+                Err(ReadError::Refused(error)) => return Err(error),
+                Err(ReadError::Damaged(reason)) => {
                     self.aside_locked(&mut state.groups, group, &reason)?
                 }
             }
@@ -51,7 +51,7 @@ impl FileStore {
         Ok(None)
     }
 
-    /// Hands a write to the operating system. `write.rs` goes on with it.
+    /// Hands a write to the operating system. `finish` makes it durable.
     pub(super) fn begin(
         &self,
         group: GroupId,
@@ -125,8 +125,8 @@ impl FileStore {
         };
         match self.place.read(group, generation, None) {
             Ok(open) => Ok(Some(open)),
-            Err(Flaw::Refused(error)) => Err(error),
-            Err(Flaw::Damaged(reason)) => {
+            Err(ReadError::Refused(error)) => Err(error),
+            Err(ReadError::Damaged(reason)) => {
                 self.aside_locked(groups, group, &reason)?;
                 Ok(None)
             }
@@ -186,8 +186,8 @@ impl FileStore {
             let rows = draft.as_mut().ok_or(StoreError::NotStaged(group))?.rows(place);
             match rows {
                 Ok(rows) => Ok(rows.into_iter().collect()),
-                Err(Flaw::Refused(error)) => Err(error),
-                Err(Flaw::Damaged(reason)) => {
+                Err(ReadError::Refused(error)) => Err(error),
+                Err(ReadError::Damaged(reason)) => {
                     tracing::warn!(%group, reason, "a snapshot that is being received is damaged");
                     draft.take().map_or(Ok(()), |draft| draft.abandon(place))?;
                     Err(StoreError::NotStaged(group))
@@ -282,11 +282,16 @@ impl Open {
 
 impl Place {
     /// Reads a file of a group, and its rows if they are wanted.
-    fn read(&self, group: GroupId, generation: u64, rows: Option<&mut Rows>) -> Result<Open, Flaw> {
+    fn read(
+        &self,
+        group: GroupId,
+        generation: u64,
+        rows: Option<&mut Rows>,
+    ) -> Result<Open, ReadError> {
         let path = files::rows(&self.folder, group, generation);
         let file = self.disk.open(&path, false);
         let source = Source {
-            file: file.map_err(|error| Flaw::reading(&error, &path))?,
+            file: file.map_err(|error| ReadError::reading(&error, &path))?,
             path: &path,
             group,
             fingerprints: &self.fingerprints,
@@ -294,7 +299,10 @@ impl Place {
         let found = source.read(rows)?;
         if found.commit.generation != generation {
             let said = found.commit.generation;
-            return Err(Flaw::Damaged(format!("{} is generation {said}", path.display())));
+            return Err(ReadError::Damaged(format!(
+                "{} is generation {said}",
+                path.display()
+            )));
         }
         if found.is_torn {
             tracing::info!(%group, generation, "a write to a checkpoint was cut short and does not count");

@@ -151,7 +151,13 @@ pub(crate) async fn open(node: &Node) -> Result<Arc<Group>, OpenError> {
         let _ = tokio::time::timeout(Duration::from_millis(500), connected).await;
     }
     node.groups
-        .open(GROUP, MachineKind::Queue, &NODES, None, Origin::Founded(initial))
+        .open(
+            GROUP,
+            MachineKind::Queue,
+            &NODES,
+            None,
+            Origin::Bootstrap(initial),
+        )
         .await
 }
 

@@ -15,7 +15,7 @@ async fn a_leader_that_waits_to_be_parked_does_not_seem_to_lack_a_majority() {
     introduce(&[&one, &two, &three]);
     let [leader, _second, _third] = open_led([&one, &two, &three]).await;
     configure(&leader).await;
-    let mut wishes = one.groups.wishes().unwrap();
+    let mut replica_requests = one.groups.replica_requests().unwrap();
     let parking = async {
         // The first attempts only have checkpoints written.
         while !one.groups.park(&leader).await {
@@ -23,7 +23,7 @@ async fn a_leader_that_waits_to_be_parked_does_not_seem_to_lack_a_majority() {
         }
     };
     let waiting = async {
-        let _ungranted = wishes.recv().await;
+        let _ungranted = replica_requests.recv().await;
         until("the lease lasts", || !leader.leads_with_lease()).await;
         assert!(leader.leadership().leads);
         assert_eq!(leader.is_confirmed(), None);

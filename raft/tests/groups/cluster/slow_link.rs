@@ -71,7 +71,7 @@ async fn heartbeats_of_a_group_do_not_wait_behind_the_entries_of_another() {
     // This group needs the third node. Its first entry waits behind the large one.
     let members = [NODES[0], NODES[2]];
     let open = async |node: &super::Node| {
-        let origin = Origin::Founded(InitialMembers {
+        let origin = Origin::Bootstrap(InitialMembers {
             members: BTreeSet::from(members),
             first: node.peers.me() == NODES[0],
         });

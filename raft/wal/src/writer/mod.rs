@@ -19,14 +19,14 @@ use raft_types::GroupId;
 use raft_types::planted::{Bug, planted};
 use tokio::time::Instant;
 
+use super::cache_window::CacheWindow;
+use super::directory::Directory;
 use super::entries::Location;
 use super::error::WalError;
-use super::folder::Folder;
 use super::format::{BATCH_HEADER_BYTES, RECORD_HEADER_BYTES};
-use super::live::Live;
+use super::live_segments::Live;
 use super::segment::Segment;
 use super::shared::{Op, Shared};
-use super::window::CacheWindow;
 use crate::format::{BATCH_ALIGNMENT, BatchHeader, RecordKind, encode_record};
 use crate::group_index::GroupIndex;
 use crate::shared::Action;
@@ -55,7 +55,7 @@ pub(super) struct Tail {
 pub(super) struct Writer {
     shared: Arc<Shared>,
     /// None once the log is closed, which lets go of the folder's lock.
-    folder: Option<Folder>,
+    folder: Option<Directory>,
     pub(super) live: Live,
     pub(super) tail: Tail,
     /// Taken from the queue, not written.
@@ -71,7 +71,7 @@ pub(super) struct Writer {
     placed: Vec<Location>,
     window: CacheWindow,
     /// Of the worker that makes spares.
-    maker: Waker,
+    allocator: Waker,
     zeros: Zeros,
     uncached: Uncached,
 }
@@ -79,10 +79,10 @@ pub(super) struct Writer {
 impl Writer {
     pub(super) fn new(
         shared: Arc<Shared>,
-        folder: Folder,
+        folder: Directory,
         live: Live,
         tail: Tail,
-        maker: Waker,
+        allocator: Waker,
     ) -> Writer {
         let window = CacheWindow::new(shared.options.node_cache_bytes);
         let writer = Writer {
@@ -97,7 +97,7 @@ impl Writer {
             seal_asked: false,
             placed: Vec::new(),
             window,
-            maker,
+            allocator,
             zeros: Zeros::default(),
             uncached: Uncached::default(),
         };
@@ -114,7 +114,7 @@ impl Writer {
             }
             match self.write_and_tidy() {
                 Ok(true) => {}
-                // Without space, all waits. `Wal::tend` has it tried again.
+                // Without space, all waits. `Wal::tick` has it tried again.
                 Ok(false) => return,
                 Err(error) => self.fail(error),
             }

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
 use super::Writer;
+use crate::directory::Need;
 use crate::error::WalError;
-use crate::folder::Need;
 use crate::format::SEGMENT_HEADER_BYTES;
 
 impl Writer {
@@ -36,7 +36,7 @@ impl Writer {
         self.shared.segments.write().insert(next.sequence, next.clone());
         self.live.advance(next);
         self.tail.position = SEGMENT_HEADER_BYTES;
-        self.maker.wake();
+        self.allocator.wake();
         self.report_segments();
         Ok(())
     }

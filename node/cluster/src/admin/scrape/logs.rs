@@ -71,14 +71,14 @@ fn proposals(proposals: &Proposals, page: &mut Page) {
 
 #[cfg(test)]
 mod tests {
-    use raft::histogram::Counted;
+    use raft::histogram::HistogramSnapshot;
 
     use super::*;
     use crate::metrics::METRICS;
 
     #[test]
     fn numbers_keep_their_units() {
-        let counted = |greatest, count, sum| Counted {
+        let counted = |greatest, count, sum| HistogramSnapshot {
             buckets: vec![(greatest, count), (u64::MAX, 0)],
             sum,
         };

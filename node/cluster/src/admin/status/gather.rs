@@ -8,7 +8,7 @@ use bytes::Bytes;
 use http::Response;
 use node_core::http_client;
 use raft::env::Env;
-use raft::level::NodeVersion;
+use raft::feature_level::NodeVersion;
 
 use super::unserved::unserved;
 use super::{Member, NodeStatus, Page, Replica};

@@ -202,7 +202,8 @@ fn expected(
             let records = c
                 .groups_from(first)
                 .take_while(|group| group.group_id < range.end);
-            let here = records.filter(|group| group.was_born_on(me) && group.members.contains(&me));
+            let here =
+                records.filter(|group| group.is_initial_member(me) && group.members.contains(&me));
             groups.extend(here.map(|group| group.group_id));
         });
     }
@@ -222,7 +223,7 @@ fn quarantined(groups: &Groups, catalog: Option<&Arc<CatalogView>>) -> Vec<Quara
         since_ms: quarantine.since.0,
         version: quarantine.version,
         log_file: groups
-            .log_aside(quarantine.group)
+            .evicted_log_path(quarantine.group)
             .map(|file| file.display().to_string()),
     };
     groups.quarantined().into_iter().map(replica).collect()

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use raft::command::catalog::NodeRecord;
-use raft::level::Level;
+use raft::feature_level::Level;
 use raft::types::NodeId;
 use serde::{Deserialize, Serialize};
 

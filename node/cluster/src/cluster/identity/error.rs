@@ -3,7 +3,7 @@
 use std::io;
 use std::path::PathBuf;
 
-use raft::level::LevelError;
+use raft::feature_level::LevelError;
 use raft::types::NodeId;
 
 /// Why the file cannot be used.

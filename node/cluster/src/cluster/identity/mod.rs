@@ -6,7 +6,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use raft::env::Env;
-use raft::level::{Level, LevelError};
+use raft::feature_level::{Level, LevelError};
 use raft::types::NodeId;
 
 use contents::{Contents, FORMAT};

@@ -292,7 +292,7 @@ pub(crate) fn tell(groups: &Groups, stalls: &Stalls, asked: &pb::Sizes) -> pb::S
     // One more than fits shows that another page follows.
     let (after, count) = (GroupId(asked.after), GROUPS_MAX + 1);
     let open = groups.list_from(GroupId(asked.after.saturating_add(1)), usize::MAX);
-    let led = open.into_iter().filter(|group| group.leads_with_all());
+    let led = open.into_iter().filter(|group| group.is_ready_leader());
     let led = led.take(count).map(|group| (group.id(), Here::Led(group)));
     let parked = if asked.only_led { 0 } else { count };
     let parked = groups.parked_after(after, parked).into_iter();

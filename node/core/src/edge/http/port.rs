@@ -50,7 +50,7 @@ impl Opening {
         let Some(tls) = tls else {
             return Some((accepted, Scheme::Http));
         };
-        let crowd = accepted.crowd();
+        let crowd = accepted.eviction_signal();
         let first = tokio::select! {
             // A client that has spoken may stay.
             biased;
@@ -58,7 +58,7 @@ impl Opening {
             () = stop.drain.cancelled() => return None,
             // A node at fault ends without a drain.
             () = stop.end.cancelled() => return None,
-            _ = tokio::time::timeout(IDLE_TIMEOUT, crowd.wants_room()) => return None,
+            _ = tokio::time::timeout(IDLE_TIMEOUT, crowd.evicted()) => return None,
         };
         if first != HANDSHAKE {
             return Some((accepted, Scheme::Http));

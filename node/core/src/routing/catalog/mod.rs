@@ -222,7 +222,7 @@ impl CatalogView {
 }
 
 /// Has the catalog enter an epoch before anything else is done in it: see
-/// `raft/machine/src/catalog/cluster/recover_group.rs`.
+/// `raft/machine/src/catalog/cluster/recovery.rs`.
 pub fn enters(epoch: u64) -> Option<Arc<Prelude>> {
     let enter = move |machine: &Machine| match machine.as_catalog() {
         Some(catalog) if catalog.epoch() < epoch => {

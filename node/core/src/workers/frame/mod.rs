@@ -224,7 +224,7 @@ fn need<W: Worker>(worker: &W, guard: &Guard, id: GroupId) -> Need {
     if let Some(pause) = guard.pause(id) {
         return Need::Look(pause);
     }
-    match group.leads_by_now() {
+    match group.is_leader_now() {
         Some(true) => {
             let need = guard.catch_now(id, || worker.look(&group));
             need.unwrap_or(Need::Look(Duration::ZERO))

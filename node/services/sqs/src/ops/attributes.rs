@@ -10,7 +10,7 @@ use futures::future::join_all;
 use node_core::routing::catalog::Partition;
 use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason, SetAttributes};
 use raft::command::queue::QueueOp;
-use raft::level::Level;
+use raft::feature_level::Level;
 use raft::machine::catalog::Catalog;
 use raft::peers::pb::CountsReply;
 

@@ -19,7 +19,7 @@ use node_core::workers::frame::{Guard, Sweep};
 use raft::command::catalog::{AddPartitions, CatalogOp};
 use raft::command::queue::QueueOp;
 use raft::group::Load;
-use raft::groups::{Groups, Look, Updates};
+use raft::groups::{Groups, UpdateBatch, Updates};
 use raft::types::{GroupId, Millis};
 
 use crate::view::{Queue, QueueView, QueueViewExt};
@@ -71,7 +71,7 @@ impl Sweep for PartitionScaling {
 impl PartitionScaling {
     /// The partitions that have been saturated for so long that their queues are to grow.
     fn look(&self, updates: &mut Updates, seen: &mut BTreeMap<GroupId, Seen>) -> Vec<GroupId> {
-        let Look { open, closed } = updates.look(&self.groups);
+        let UpdateBatch { open, closed } = updates.look(&self.groups);
         let (led, followed): (Vec<_>, Vec<_>) =
             open.into_iter().partition(|group| group.leadership().leads);
         for id in followed.iter().map(|group| group.id()).chain(closed) {

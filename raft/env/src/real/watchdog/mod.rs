@@ -22,11 +22,11 @@ use parking_lot::Mutex;
 use rustc_hash::{FxHashMap, FxHashSet};
 use tokio::runtime::{Builder, TaskMeta};
 
-use crate::StandstillStats;
+use crate::StallStats;
 use crate::histogram::Histogram;
 
 /// A step of a task that lasts this long is told of.
-pub const STANDSTILL: Duration = Duration::from_millis(50);
+pub const STALL_MIN: Duration = Duration::from_millis(50);
 /// How often the counters are looked at, and how exact times are. Each look wakes a thread, also
 /// on a node that has nothing to do.
 const LOOK: Duration = Duration::from_millis(25);
@@ -34,7 +34,7 @@ const LOOK: Duration = Duration::from_millis(25);
 /// Watches the threads of one runtime.
 #[derive(Default)]
 pub struct Watchdog {
-    threads: Mutex<Vec<Arc<Beat>>>,
+    threads: Mutex<Vec<Arc<Pulse>>>,
     /// Where tasks were spawned, by the address of that place in the program.
     places: Mutex<FxHashMap<usize, &'static Location<'static>>>,
     /// From 50 ms to 51 s.
@@ -44,7 +44,7 @@ pub struct Watchdog {
 }
 
 /// The pulse of one thread.
-struct Beat {
+struct Pulse {
     thread: String,
     /// Rises at the beginning and at the end of each step: odd within one.
     count: AtomicU64,
@@ -54,7 +54,7 @@ struct Beat {
 
 thread_local! {
     /// Of this thread, which belongs to one runtime for ever.
-    static BEAT: OnceCell<Arc<Beat>> = const { OnceCell::new() };
+    static BEAT: OnceCell<Arc<Pulse>> = const { OnceCell::new() };
     /// Places that the watchdog knows already.
     static KNOWN: RefCell<FxHashSet<usize>> = RefCell::default();
 }
@@ -76,10 +76,7 @@ impl Watchdog {
     ///
     /// # Errors
     /// If the operating system has no thread.
-    pub fn start(
-        self: &Arc<Self>,
-        tell: impl FnMut(Standstill) + Send + 'static,
-    ) -> io::Result<()> {
+    pub fn start(self: &Arc<Self>, tell: impl FnMut(Stall) + Send + 'static) -> io::Result<()> {
         let watchdog = Arc::downgrade(self);
         let look = move || {
             let (mut watcher, mut before) = (Watcher::new(tell), Instant::now());
@@ -98,8 +95,8 @@ impl Watchdog {
     }
 
     /// What was seen so far.
-    pub fn stats(&self) -> StandstillStats {
-        StandstillStats {
+    pub fn stats(&self) -> StallStats {
+        StallStats {
             lasted_ns: self.lasted_ns.counted(),
             longest: Duration::from_nanos(self.longest_ns.load(Ordering::Relaxed)),
             now: self.now.load(Ordering::Relaxed),
@@ -122,9 +119,9 @@ impl Watchdog {
         });
     }
 
-    fn register(&self) -> Arc<Beat> {
+    fn register(&self) -> Arc<Pulse> {
         let thread = std::thread::current();
-        let beat = Arc::new(Beat {
+        let beat = Arc::new(Pulse {
             thread: thread.name().unwrap_or_default().to_owned(),
             count: AtomicU64::new(0),
             place: AtomicUsize::new(0),
@@ -139,7 +136,7 @@ fn ends() {
 }
 
 /// Only the beat's own thread writes it.
-fn step(beat: &Beat) {
+fn step(beat: &Pulse) {
     let count = beat.count.load(Ordering::Relaxed);
     beat.count.store(count + 1, Ordering::Release);
 }
@@ -153,7 +150,7 @@ mod tests;
 
 /// A thread that stands still, or did.
 #[derive(Clone, Debug)]
-pub struct Standstill {
+pub struct Stall {
     /// The thread's name.
     pub thread: String,
     /// Where the task was spawned whose step it is.
@@ -171,14 +168,14 @@ struct Watcher<T> {
 
 /// One thread as it was found last.
 struct Seen {
-    beat: Arc<Beat>,
+    beat: Arc<Pulse>,
     count: u64,
     still: Duration,
     /// How long it had stood still when that was told of last; zero if it was not.
     told: Duration,
 }
 
-impl<T: FnMut(Standstill)> Watcher<T> {
+impl<T: FnMut(Stall)> Watcher<T> {
     fn new(tell: T) -> Watcher<T> {
         Watcher {
             tell,
@@ -199,7 +196,7 @@ impl<T: FnMut(Standstill)> Watcher<T> {
                 continue;
             }
             seen.still += since;
-            if seen.still < STANDSTILL {
+            if seen.still < STALL_MIN {
                 continue;
             }
             now += 1;
@@ -238,7 +235,7 @@ impl<T: FnMut(Standstill)> Watcher<T> {
 
 impl Seen {
     /// The step that it was in has ended.
-    fn ended(&mut self, watchdog: &Watchdog, tell: &mut impl FnMut(Standstill)) {
+    fn ended(&mut self, watchdog: &Watchdog, tell: &mut impl FnMut(Stall)) {
         if !self.told.is_zero() {
             watchdog.lasted_ns.count_time(self.still);
             tell(self.standstill(watchdog, true));
@@ -246,10 +243,10 @@ impl Seen {
         (self.still, self.told) = (Duration::ZERO, Duration::ZERO);
     }
 
-    fn standstill(&self, watchdog: &Watchdog, over: bool) -> Standstill {
+    fn standstill(&self, watchdog: &Watchdog, over: bool) -> Stall {
         // By the time it is over, the thread has another task.
         let place = (!over).then(|| self.beat.place.load(Ordering::Relaxed));
-        Standstill {
+        Stall {
             thread: self.beat.thread.clone(),
             spawned_at: place.and_then(|place| watchdog.places.lock().get(&place).copied()),
             lasted: self.still,

@@ -8,7 +8,7 @@ use super::*;
 const PATIENCE: Duration = Duration::from_secs(30);
 
 /// A runtime of one thread, watched.
-fn runtime() -> (tokio::runtime::Runtime, Arc<Watchdog>, Receiver<Standstill>) {
+fn runtime() -> (tokio::runtime::Runtime, Arc<Watchdog>, Receiver<Stall>) {
     let mut builder = Builder::new_multi_thread();
     let watchdog = Watchdog::install(builder.worker_threads(1).thread_name("only one"));
     let (tell, told) = channel();
@@ -30,17 +30,17 @@ fn a_thread_is_told_of_while_it_stands_still_and_when_it_goes_on() {
     let (runtime, watchdog, told) = runtime();
     let (release, line) = block(&runtime);
     let still = told.recv_timeout(PATIENCE).unwrap();
-    assert!(!still.over && still.lasted >= STANDSTILL, "{still:?}");
+    assert!(!still.over && still.lasted >= STALL_MIN, "{still:?}");
     assert_eq!(still.thread, "only one");
     let place = still.spawned_at.unwrap();
     assert!(place.file().ends_with("watchdog/tests.rs"), "{place}");
     assert_eq!(place.line(), line);
     // The next one to be told of is the same: nothing else has happened yet.
     let later = told.recv_timeout(PATIENCE).unwrap();
-    assert!(!later.over && later.lasted >= 10 * STANDSTILL, "{later:?}");
+    assert!(!later.over && later.lasted >= 10 * STALL_MIN, "{later:?}");
     assert_eq!(watchdog.stats().now, 1);
     assert_eq!(watchdog.stats().lasted_ns.count(), 0);
-    assert!(watchdog.stats().longest >= 10 * STANDSTILL);
+    assert!(watchdog.stats().longest >= 10 * STALL_MIN);
 
     release.send(()).unwrap();
     let over = told.recv_timeout(PATIENCE).unwrap();
@@ -54,7 +54,7 @@ fn one_long_step_is_told_of_and_many_short_ones_are_not() {
     let beat = watchdog.register();
     let told = std::cell::RefCell::new(Vec::new());
     let mut watcher =
-        Watcher::new(|still: Standstill| told.borrow_mut().push((still.lasted, still.over)));
+        Watcher::new(|still: Stall| told.borrow_mut().push((still.lasted, still.over)));
     let mut look = |steps: usize| {
         (0..steps).for_each(|_| step(&beat));
         watcher.look(&watchdog, LOOK);

@@ -21,7 +21,7 @@ use super::index::Index;
 use super::ring::Ring;
 use super::row::{LoadError, Row, numbered_key};
 use crate::base::ring::Shared;
-use crate::base::row::{Delta, Later, number_in_key};
+use crate::base::row::{DeferredRows, Delta, number_in_key};
 
 pub(crate) use super::index::Key;
 
@@ -242,9 +242,9 @@ impl<T: Remember> Window<T> {
 
     /// Takes the entries as a cut of all rows: what changed until now is part of them. They become
     /// rows where that may take long.
-    pub(crate) fn take_whole(&mut self) -> Later {
+    pub(crate) fn take_whole(&mut self) -> DeferredRows {
         let (table, shared) = (self.limits.table, self.ring.take_whole());
-        Later::new(move || rows_of(table, &shared))
+        DeferredRows::new(move || rows_of(table, &shared))
     }
 
     fn row(&self, number: u64) -> Row {

@@ -33,7 +33,7 @@ impl Cluster {
         }
         self.next_group = self.next_group.max(group_id + 1);
         let drains = |node| self.drains(node);
-        let places = Places::new(&self.nodes, drains, self.heeded(candidates));
+        let places = Places::new(&self.nodes, drains, self.effective_candidates(candidates));
         let replicas = self.loads.choose(&places, replicas);
         self.loads.add(&replicas);
         let group = GroupRecord {
@@ -50,7 +50,7 @@ impl Cluster {
     }
 
     /// The candidates that count. Groups that are placed before the level is set ignore them.
-    fn heeded<'a>(&self, candidates: &'a [u64]) -> &'a [u64] {
+    fn effective_candidates<'a>(&self, candidates: &'a [u64]) -> &'a [u64] {
         if self.level.is_set() { candidates } else { &[] }
     }
 
@@ -79,7 +79,7 @@ impl Cluster {
             return Err(refusal(RefusalReason::NoSuchGroup, id.to_string()));
         };
         // Who has a replica of an earlier epoch keeps it until the survivor leads: see
-        // `recover_group.rs`.
+        // `recovery.rs`.
         let is_recovering = group.epoch > 0
             && !group.is_settled()
             && group.replicas == [group.survivor]
@@ -132,7 +132,7 @@ impl Cluster {
             group.members = placement::in_order(&group.replicas);
             if group.epoch > 0 {
                 // The survivor has a replica now. If it loses that one, it joins: it must not begin
-                // the group empty a second time (`recover_group.rs`).
+                // the group empty a second time (`recovery.rs`).
                 group.joined.push(group.survivor);
                 group.joined = placement::in_order(&group.joined);
             }

@@ -9,14 +9,14 @@ use super::changes::Changes;
 use crate::Wake;
 use crate::command::catalog::{GroupRecord, NodeRecord};
 use crate::command::cluster::NodeStanding;
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::scan::RowName;
 
 mod closings;
 mod groups;
+mod nodes;
 mod placement;
-mod recover_group;
-mod register_node;
+mod recovery;
 
 use closings::Closings;
 use placement::Loads;
@@ -24,7 +24,7 @@ pub(super) use placement::in_order;
 
 /// Nodes and groups.
 pub(super) struct Cluster {
-    /// What the cluster behaves by: see `level.rs`.
+    /// What the cluster behaves by: see `feature_level`.
     pub(super) level: Level,
     pub(super) next_group: u64,
     /// How often the catalog had to go on without its majority.

@@ -4,7 +4,7 @@ use api_arn::STANDARD;
 
 use crate::base::arn_partition;
 use crate::command::catalog::ResourceKey;
-use crate::level::Level;
+use crate::feature_level::Level;
 
 /// The ARN of a queue, as clients see it.
 pub fn of_queue(key: &ResourceKey) -> String {

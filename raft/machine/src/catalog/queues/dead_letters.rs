@@ -10,7 +10,7 @@ use std::ops::Bound;
 use super::redrive;
 use crate::catalog::resources::Attributes;
 use crate::command::catalog::ResourceKey;
-use crate::level::Level;
+use crate::feature_level::Level;
 
 /// The names of sources by their target.
 #[derive(Default)]

@@ -3,13 +3,13 @@
 
 use super::resources::{Attributes, Records, Rules};
 use crate::command::catalog::{CatalogRefusal, ResourceKey};
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::scan::RowName;
 
-mod add_permission;
 pub mod arn;
 mod dead_letters;
 mod move_tasks;
+mod permissions;
 mod redrive;
 
 use dead_letters::DeadLetterSources;
@@ -43,7 +43,7 @@ impl Rules for Queues {
         !redrive::is_fifo(key)
     }
 
-    fn name_rests(&self) -> bool {
+    fn has_name_cooldown(&self) -> bool {
         true
     }
 

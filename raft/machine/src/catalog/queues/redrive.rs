@@ -14,7 +14,7 @@ use crate::base::arn_partition;
 use crate::catalog::refusal;
 use crate::catalog::resources::{Attributes, Records};
 use crate::command::catalog::{CatalogRefusal, RefusalReason, ResourceKey};
-use crate::level::Level;
+use crate::feature_level::Level;
 
 /// The attribute that names the queue for dead letters.
 pub(super) const POLICY: &str = "RedrivePolicy";

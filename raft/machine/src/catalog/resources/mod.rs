@@ -12,13 +12,13 @@ use rules::Signers;
 use tombstones::Tombstones;
 
 mod bounds;
-mod create;
+mod lifecycle;
 mod rules;
-mod set_attributes;
 mod tombstones;
+mod update;
 
 pub(super) use rules::{Attributes, Records, Rules};
-pub use set_attributes::GROWTH_SPAN;
+pub use update::GROWTH_SPAN;
 
 /// All resources.
 #[derive(Default)]

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use super::Resources;
 use crate::command::catalog::{CatalogRefusal, ResourceKey, ResourceRecord, ResourceType};
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::scan::RowName;
 
 /// Values by their names, as `api` has checked them.
@@ -45,7 +45,7 @@ pub(in crate::catalog) trait Rules {
     }
 
     /// Whether its name stays taken for a while after it was deleted.
-    fn name_rests(&self) -> bool {
+    fn has_name_cooldown(&self) -> bool {
         false
     }
 
@@ -53,7 +53,7 @@ pub(in crate::catalog) trait Rules {
     fn changed(&mut self, _key: &ResourceKey, _before: &Attributes, _after: &Attributes) {}
 
     /// Another resource, which is deleted with this one if it exists.
-    fn goes_with(&self, _key: &ResourceKey) -> Option<ResourceKey> {
+    fn dependent(&self, _key: &ResourceKey) -> Option<ResourceKey> {
         None
     }
 

@@ -30,7 +30,7 @@ pub struct NodeRecord {
     #[prost(string, tag = "6")]
     pub zone: String,
     /// The version of Millrace it runs, with its level: see
-    /// [`NodeVersion`](crate::level::NodeVersion).
+    /// [`NodeVersion`](crate::feature_level::NodeVersion).
     #[prost(string, tag = "7")]
     pub version: String,
 }
@@ -227,7 +227,7 @@ impl GroupRecord {
     }
 
     /// Whether `node` had its replica from the beginning.
-    pub fn was_born_on(&self, node: u64) -> bool {
+    pub fn is_initial_member(&self, node: u64) -> bool {
         self.epoch == 0 && self.founders.contains(&node) && !self.joined.contains(&node)
     }
 }

@@ -59,9 +59,9 @@ fn messages_get_a_longer_delay_in_portions_and_none_is_early() {
     // The old delay ends before anybody proposes one.
     assert_eq!(receive(&mut queue, 6_000, 10, 1_000).len(), 0);
     while queue.has_many_due(Millis(6_000)) {
-        let before = queue.brought_by_time();
+        let before = queue.timed_events();
         tick(&mut queue, 6_000);
-        assert!(queue.brought_by_time() > before, "it seems that nothing was done");
+        assert!(queue.timed_events() > before, "it seems that nothing was done");
         assert_eq!(queue.backlog.ready(), 0);
     }
     assert_eq!(with_deadline(&queue, 61_000), MESSAGES);

@@ -9,6 +9,8 @@ use prost::Message as _;
 use raft_types::Millis;
 
 use super::Shard;
+use super::open_block::{BLOCK_RECORDS, OpenBlock};
+use super::read::body;
 use super::records::Summary;
 use super::throughput::Throughput;
 use crate::base::chunk::Chunk;
@@ -20,11 +22,9 @@ use crate::base::row::{Delta, LoadError, Row, number_in_key, single_key};
 use crate::base::window::WindowLoader;
 use crate::base::{idempotency, skip};
 use crate::command::shard::Configure;
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::scan::ScanCursor;
 use crate::shard::blocks::{Block, Blocks};
-use crate::shard::found::body;
-use crate::shard::open::{BLOCK_RECORDS, OpenBlock};
 use crate::shard::records;
 use crate::tables;
 

@@ -15,7 +15,7 @@ use crate::base::row::{Delta, LoadError, Row, number_in_key, single_key};
 use crate::base::window::WindowLoader;
 use crate::base::{dedup, idempotency};
 use crate::command::topic::Configure;
-use crate::level::Level;
+use crate::feature_level::Level;
 use crate::scan::ScanCursor;
 use crate::tables;
 

@@ -185,7 +185,7 @@ impl SnapshotSender {
 
     /// The next rows of what is read, if there are any, under the state's lock. `is_cut` says that
     /// the state is what it was at the last cut, and that this is durable.
-    pub(crate) fn read(&self, state: &State, is_cut: bool) -> Vec<Word> {
+    pub(crate) fn read(&self, state: &State, is_cut: bool) -> Vec<RowUpdate> {
         let mut core = self.core.lock();
         let bytes_max = core.bytes_max;
         let rows = state.machine.next_rows(&mut core.deps, bytes_max);
@@ -243,7 +243,7 @@ fn next_after(meta: &SnapshotMeta) -> u64 {
 mod tests;
 
 /// The latest word on a key: a row, or that there is none any more.
-pub(crate) type Word = (Bytes, Option<RowValue>);
+pub(crate) type RowUpdate = (Bytes, Option<RowValue>);
 
 /// What was given to the receiver, and what comes next.
 #[derive(Default)]
@@ -251,7 +251,7 @@ pub(crate) struct Progress {
     /// The last chunk, which may be asked for again.
     pub(crate) last: Option<pb::SnapshotChunk>,
     /// Goes into the next chunks. It leaves when the chunk is made: whoever makes it may go away.
-    pub(crate) drawn: VecDeque<Word>,
+    pub(crate) drawn: VecDeque<RowUpdate>,
     /// Of the cuts since the beginning, each key once.
     changed: BTreeMap<Bytes, Option<RowValue>>,
 }
@@ -284,7 +284,7 @@ impl Progress {
     }
 
     /// The first of what was drawn, of about so many bytes.
-    pub(crate) fn first(&self, bytes_max: usize) -> Vec<Word> {
+    pub(crate) fn first(&self, bytes_max: usize) -> Vec<RowUpdate> {
         let mut bytes = 0;
         let first = self.drawn.iter().take_while(|word| {
             let fits = bytes < bytes_max;
@@ -295,7 +295,7 @@ impl Progress {
     }
 }
 
-fn approximate_bytes((key, value): &Word) -> usize {
+fn approximate_bytes((key, value): &RowUpdate) -> usize {
     let value = value.as_ref().map_or(0, RowValue::approximate_bytes);
     key.len().saturating_add(value)
 }

@@ -86,7 +86,7 @@ impl Life {
     }
 
     /// What comes next, if anything does: words, or the end.
-    fn next(&self, sender: &SnapshotSender, progress: &mut Progress) -> Option<Vec<Word>> {
+    fn next(&self, sender: &SnapshotSender, progress: &mut Progress) -> Option<Vec<RowUpdate>> {
         // The second time it is known that nothing is left.
         for _ in 0..2 {
             let read = |s: &State| sender.read(s, self.replica.is_checkpointed(s));
@@ -107,7 +107,7 @@ impl Life {
     }
 }
 
-fn apply_words(rows: &mut BTreeMap<Bytes, Bytes>, words: Vec<Word>) {
+fn apply_words(rows: &mut BTreeMap<Bytes, Bytes>, words: Vec<RowUpdate>) {
     for (key, value) in words {
         match value {
             Some(value) => drop(rows.insert(key, value.encode())),
@@ -229,19 +229,19 @@ fn the_log_keeps_what_follows_a_state_until_its_receiver_has_come_far_enough() {
     }
     let senders = life.senders();
     let covered = life.replica.checkpointed();
-    let tend =
-        |to: u64, other: u64| senders.tend(&BTreeMap::from([(TO, to), (OTHER, other)]), covered);
+    let tick =
+        |to: u64, other: u64| senders.tick(&BTreeMap::from([(TO, to), (OTHER, other)]), covered);
     // Who is told of the older state now is told of what both have.
     assert_eq!(senders.oldest().unwrap().last_log_id, Some(log_id(1, sent - 1)));
-    tend(0, 0);
+    tick(0, 0);
     assert_eq!(senders.needs(), Some(sent));
-    tend(sent + 7, 0);
+    tick(sent + 7, 0);
     assert_eq!(senders.needs(), Some(sent + 7));
     // Who has gone on from it is no reason to tell anybody of it.
     let oldest = || senders.oldest().and_then(|meta| meta.last_log_id).unwrap();
     assert_eq!(oldest(), log_id(1, sent + 19));
     assert!(oldest().index + 1 >= senders.needs().unwrap());
-    tend(covered, 0);
+    tick(covered, 0);
     assert_eq!(senders.needs(), Some(sent + 20));
     // The disk has the last word.
     assert!(senders.log_begins(sent + 21));
@@ -255,7 +255,7 @@ async fn nobody_waits_for_who_went_away() {
     for _ in 0..4 {
         tokio::time::advance(IDLE_MAX / 2).await;
         used.touch();
-        life.senders().tend(&BTreeMap::new(), 0);
+        life.senders().tick(&BTreeMap::new(), 0);
     }
     assert!(idle.has_failed() && !used.has_failed());
 }

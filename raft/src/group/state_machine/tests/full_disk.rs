@@ -57,7 +57,7 @@ impl Store for Filled {
         self.0.proven(group)
     }
 
-    fn aside(&self) -> Vec<PutAside> {
+    fn aside(&self) -> Vec<DamagedCheckpoint> {
         self.0.aside()
     }
 }

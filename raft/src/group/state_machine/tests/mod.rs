@@ -11,7 +11,7 @@ use crate::command::queue::{
     Configure, Delete, Purge, QueueCommand, QueueOp, Receipt, Receive, Send, SendEntry,
 };
 use crate::env::Env;
-use crate::store::{BlobOptions, BlobStore, Checkpoint, MemoryStore, PutAside, Store};
+use crate::store::{BlobOptions, BlobStore, Checkpoint, DamagedCheckpoint, MemoryStore, Store};
 
 mod full_disk;
 

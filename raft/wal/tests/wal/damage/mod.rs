@@ -106,8 +106,8 @@ fn the_last_batch_of_an_idle_log_is_no_torn_tail() {
     let (wal, ends) = write_batches(dir.path());
     let manifest = dir.path().join("wal.manifest");
     let unsealed = std::fs::read(&manifest).unwrap();
-    wal.tend().unwrap();
-    wal.tend().unwrap();
+    wal.tick().unwrap();
+    wal.tick().unwrap();
     while std::fs::read(&manifest).unwrap() == unsealed {
         std::thread::yield_now();
     }

@@ -98,10 +98,10 @@ where
         })
     });
     let server = server();
-    let crowd = accepted.crowd();
+    let crowd = accepted.eviction_signal();
     let mut connection = pin!(server.serve_connection(TokioIo::new(accepted), service));
     // A timer that is moved costs less than a new one after each request.
-    let (mut overdue, mut crowded) = (pin!(sleep(IDLE_TIMEOUT)), pin!(crowd.wants_room()));
+    let (mut overdue, mut crowded) = (pin!(sleep(IDLE_TIMEOUT)), pin!(crowd.evicted()));
     let (mut is_idle, mut is_ending) = (true, false);
     let (mut end, mut drain) = (pin!(stop.end.cancelled()), pin!(stop.drain.cancelled()));
     let mut stalled = pin!(unwritten.stalled());
@@ -119,7 +119,7 @@ where
                 is_idle = !is_idle;
                 if is_idle {
                     overdue.as_mut().reset(Instant::now() + IDLE_TIMEOUT);
-                    crowded.set(crowd.wants_room());
+                    crowded.set(crowd.evicted());
                 }
             }
             _ = select(crowded.as_mut(), overdue.as_mut()), if is_idle => {
@@ -129,7 +129,7 @@ where
                 is_ending = true;
                 connection.as_mut().graceful_shutdown();
                 overdue.as_mut().reset(Instant::now() + GOODBYE_TIMEOUT);
-                crowded.set(crowd.wants_room());
+                crowded.set(crowd.evicted());
             }
             () = drain.as_mut(), if !is_ending => {
                 is_ending = true;

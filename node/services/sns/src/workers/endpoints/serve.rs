@@ -100,7 +100,7 @@ async fn reserve(budget: &Budget) -> (u32, Held) {
 
 /// Whether there is a message for a subscription that is not busy.
 fn has_visible(group: &Group, busy: &[String]) -> bool {
-    read(group, |queue, now| queue.has_visible_beside(busy, now)).unwrap_or_default()
+    read(group, |queue, now| queue.has_visible_except(busy, now)).unwrap_or_default()
 }
 
 /// What is done already.

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use prost::Message;
 
 use super::Resources;
-use super::set_attributes::change;
+use super::update::change;
 use crate::catalog::refusal;
 use crate::command::catalog::{
     CatalogOp, CatalogRefusal, Quota, QuotaExceeded, RECORD_BYTES_MAX, RefusalReason, ResourceKey,
@@ -81,7 +81,7 @@ impl Resources {
     pub(in crate::catalog) fn touched_by(&mut self, op: &CatalogOp) -> Vec<ResourceKey> {
         let companion = op
             .resource()
-            .and_then(|key| self.with_rules(key).1.goes_with(key));
+            .and_then(|key| self.with_rules(key).1.dependent(key));
         op.resource().cloned().into_iter().chain(companion).collect()
     }
 

@@ -1,0 +1,87 @@
+//! What the idempotency window keeps of the catalog's answers: all of it. Such calls are rare.
+
+use bytes::Bytes;
+use prost::Message as _;
+
+use crate::base::row::LoadError;
+use crate::base::window::Remember;
+use crate::command::catalog::{CatalogAnswer, CatalogOp, CatalogReply};
+use crate::tables;
+
+/// An answer in the window.
+#[derive(Clone)]
+pub(super) struct CachedReply {
+    /// The kind of operation that it answers, as [`kind`] has it.
+    pub(super) kind: u32,
+    pub(super) answer: CatalogAnswer,
+}
+
+/// The kinds of operations. The numbers are on disk.
+pub(super) fn kind(op: &CatalogOp) -> u32 {
+    match op {
+        CatalogOp::RegisterNode(_) => 1,
+        CatalogOp::CreateResource(_) => 2,
+        CatalogOp::DeleteResource(_) => 3,
+        CatalogOp::SetAttributes(_) => 4,
+        CatalogOp::TagResource(_) => 5,
+        CatalogOp::UntagResource(_) => 6,
+        CatalogOp::AddPermission(_) => 7,
+        CatalogOp::RemovePermission(_) => 8,
+        CatalogOp::StartMoveTask(_) => 9,
+        CatalogOp::CancelMoveTask(_) => 10,
+        CatalogOp::ReportMoveTask(_) => 11,
+        CatalogOp::AddPartitions(_) => 12,
+        CatalogOp::MoveGroup(_) => 13,
+        CatalogOp::SettleGroup(_) => 14,
+        CatalogOp::DrainNode(_) => 15,
+        CatalogOp::RemoveNode(_) => 16,
+        CatalogOp::AdmitNode(_) => 17,
+        CatalogOp::RaiseLevel(_) => 18,
+        CatalogOp::RecoverGroup(_) => 20,
+        CatalogOp::CloseReplicas(_) => 23,
+        CatalogOp::EnterEpoch(_) => 24,
+        CatalogOp::OfType(_) => 30,
+        CatalogOp::SetStream(_) => 31,
+    }
+}
+
+/// As a row holds it.
+#[derive(Clone, PartialEq, prost::Message)]
+struct CachedReplyRecord {
+    #[prost(uint32, tag = "1")]
+    kind: u32,
+    #[prost(message, optional, tag = "2")]
+    reply: Option<CatalogReply>,
+}
+
+impl Remember for CachedReply {
+    fn to_bytes(&self) -> Bytes {
+        let reply = CatalogReply {
+            answer: Some(self.answer.clone()),
+        };
+        CachedReplyRecord {
+            kind: self.kind,
+            reply: Some(reply),
+        }
+        .encode_to_vec()
+        .into()
+    }
+
+    fn heap_bytes(&self) -> u64 {
+        2 * self.answer.encoded_len() as u64
+    }
+
+    fn from_bytes(bytes: &Bytes) -> Result<CachedReply, LoadError> {
+        let record = CachedReplyRecord::decode(bytes.clone())
+            .map_err(|error| LoadError::undecodable(tables::INVOCATIONS, error))?;
+        let answer = record.reply.and_then(|reply| reply.answer);
+        // No version writes none: it is one that was added since.
+        let unknown =
+            || LoadError::TooNew("a remembered answer that this version does not know".into());
+        let answer = answer.ok_or_else(unknown)?;
+        Ok(CachedReply {
+            kind: record.kind,
+            answer,
+        })
+    }
+}

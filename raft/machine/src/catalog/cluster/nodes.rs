@@ -1,0 +1,199 @@
+//! RegisterNode: a node says who and where it is.
+//!
+//! AdmitNode: a node without a past gets a number.
+//!
+//! DrainNode: a node is to give away what it has, because it will leave. Nothing new is placed on
+//! it.
+//!
+//! RemoveNode: a node that has nothing left is no node of the cluster any more. Its number is never
+//! used again: whoever came under it later would have forgotten what the first one voted.
+//!
+//! RaiseLevel: all nodes know a level, so the cluster may use what needs it.
+
+use raft_types::planted::{Bug, planted};
+
+use super::{Cluster, placement};
+use crate::catalog::{Answer, refusal};
+use crate::command::catalog::{CatalogAnswer, CatalogRefusal, Done, NodeRecord, RefusalReason};
+use crate::command::cluster::{AdmitNode, DrainNode, NodeStanding, RaiseLevel, RemoveNode};
+use crate::feature_level::Level;
+use crate::scan::RowName;
+
+impl Cluster {
+    pub(in crate::catalog) fn register_node(&mut self, node: NodeRecord) -> Answer {
+        if self.is_removed(node.node_id) {
+            return Err(refusal(RefusalReason::NodeRemoved, node.node_id.to_string()));
+        }
+        self.check_level(&node)?;
+        let known = self.nodes.get(&node.node_id);
+        // Another data folder has forgotten what this node voted: it must not vote under its
+        // number.
+        if known.is_some_and(|known| known.incarnation != node.incarnation) {
+            return Err(refusal(RefusalReason::NodeIsAnother, node.node_id.to_string()));
+        }
+        let is_new = known.is_none();
+        if known != Some(&node) {
+            self.changes.touch(RowName::Node(node.node_id));
+            if is_new {
+                self.may_have_replicas(node.node_id);
+            }
+            self.nodes.insert(node.node_id, node);
+            self.next_version();
+        }
+        Ok(CatalogAnswer::Done(Done {}))
+    }
+
+    /// A catalog that went on without its majority may have forgotten a node, and what was placed
+    /// there: see `recovery.rs`.
+    fn may_have_replicas(&mut self, node: u64) {
+        if self.epoch == 0 {
+            return;
+        }
+        let unsettled = self.groups.values().filter(|group| !group.is_settled());
+        let unsettled: Vec<u64> = unsettled.map(|group| group.group_id).collect();
+        for id in unsettled {
+            if let Some(group) = self.groups.get_mut(&id) {
+                group.joined.push(node);
+                group.joined = placement::in_order(&group.joined);
+                group.members.push(node);
+                group.members = placement::in_order(&group.members);
+                self.group_changed(id);
+            }
+        }
+    }
+
+    pub(in crate::catalog) fn admit_node(&mut self, command: AdmitNode) -> Answer {
+        let mut node = command.node.unwrap_or_default();
+        if node.incarnation.is_empty() {
+            return Err(refusal(RefusalReason::NodeIsAnother, node.node_id.to_string()));
+        }
+        self.check_level(&node)?;
+        let same = |known: &&NodeRecord| known.incarnation == node.incarnation;
+        if let Some(known) = self.nodes.values().find(same) {
+            return Ok(CatalogAnswer::Node(known.clone()));
+        }
+        if node.node_id == 0 || self.is_spent(node.node_id) {
+            let nodes = self.nodes.last_key_value().map_or(0, |(id, _)| *id);
+            let gone = self.standings.last_key_value().map_or(0, |(id, _)| *id);
+            node.node_id = nodes.max(gone).max(command.above).saturating_add(1);
+        }
+        if self.is_spent(node.node_id) {
+            // Somebody has the largest number there is.
+            return Err(refusal(RefusalReason::NodeIsAnother, node.node_id.to_string()));
+        }
+        self.changes.touch(RowName::Node(node.node_id));
+        self.nodes.insert(node.node_id, node.clone());
+        self.next_version();
+        Ok(CatalogAnswer::Node(node))
+    }
+
+    /// Whether a number is, or was, some node's.
+    fn is_spent(&self, id: u64) -> bool {
+        self.nodes.contains_key(&id) || self.is_removed(id)
+    }
+
+    pub(in crate::catalog) fn drain_node(&mut self, command: DrainNode) -> Answer {
+        let id = command.node_id;
+        if !self.nodes.contains_key(&id) {
+            return Err(self.no_such_node(id));
+        }
+        if self.drains(id) != command.drain {
+            if command.drain {
+                let standing = NodeStanding {
+                    node_id: id,
+                    draining: true,
+                    removed: false,
+                };
+                self.standings.insert(id, standing);
+            } else {
+                self.standings.remove(&id);
+            }
+            self.changes.touch(RowName::NodeStanding(id));
+            self.next_version();
+        }
+        Ok(CatalogAnswer::Done(Done {}))
+    }
+
+    /// Why there is no node of this number.
+    fn no_such_node(&self, id: u64) -> CatalogRefusal {
+        let reason = if self.is_removed(id) {
+            RefusalReason::NodeRemoved
+        } else {
+            RefusalReason::NoSuchNode
+        };
+        refusal(reason, id.to_string())
+    }
+
+    pub(in crate::catalog) fn remove_node(&mut self, command: RemoveNode) -> Answer {
+        let id = command.node_id;
+        if self.is_removed(id) {
+            return Ok(CatalogAnswer::Done(Done {}));
+        }
+        if !self.nodes.contains_key(&id) {
+            return Err(self.no_such_node(id));
+        }
+        let replicas = self.groups.values().filter(|group| group.members.contains(&id));
+        let replicas = replicas.count();
+        if replicas > 0 {
+            return Err(refusal(RefusalReason::NodeHasReplicas, replicas.to_string()));
+        }
+        self.nodes.remove(&id);
+        self.close_all_replicas(id);
+        let standing = NodeStanding {
+            node_id: id,
+            draining: false,
+            removed: true,
+        };
+        self.standings.insert(id, standing);
+        self.changes.touch(RowName::Node(id));
+        self.changes.touch(RowName::NodeStanding(id));
+        self.next_version();
+        Ok(CatalogAnswer::Done(Done {}))
+    }
+
+    pub(in crate::catalog) fn raise_level(&mut self, command: RaiseLevel) -> Answer {
+        let to = Level(command.to);
+        if to <= self.level {
+            return Ok(CatalogAnswer::Done(Done {}));
+        }
+        if !planted(Bug::LevelTooEarly) {
+            self.check_all_know(to)?;
+        }
+        self.level = to;
+        self.next_version();
+        Ok(CatalogAnswer::Done(Done {}))
+    }
+
+    fn check_all_know(&self, to: Level) -> Result<(), CatalogRefusal> {
+        let mut nodes = self.nodes.values();
+        if let Some(node) = nodes.clone().find(|node| node.level() < to) {
+            return Err(refusal(RefusalReason::NodeBelowLevel, node.node_id.to_string()));
+        }
+        if let Some(node) = nodes.find(|node| node.node_version().held) {
+            return Err(refusal(RefusalReason::LevelHeld, node.node_id.to_string()));
+        }
+        if self.nodes.is_empty() {
+            return Err(refusal(RefusalReason::NoNodes, ""));
+        }
+        Ok(())
+    }
+
+    /// A node that knows less than the cluster's level cannot read what the others write.
+    fn check_level(&self, node: &NodeRecord) -> Result<(), CatalogRefusal> {
+        if node.level() >= self.level {
+            return Ok(());
+        }
+        let Level(level) = self.level;
+        Err(refusal(RefusalReason::NodeBelowLevel, level.to_string()))
+    }
+
+    /// The highest level that all nodes know, and the nodes that are held.
+    pub(in crate::catalog) fn level_of_nodes(&self) -> (Level, Vec<u64>) {
+        let lowest = self.nodes.values().map(NodeRecord::level).min();
+        let held = self.nodes.values().filter(|node| node.node_version().held);
+        (
+            lowest.unwrap_or(Level::ZERO),
+            held.map(|node| node.node_id).collect(),
+        )
+    }
+}

@@ -1,0 +1,100 @@
+//! RecoverGroup: a group that lost its majority for good goes on with one replica, in a new epoch.
+//!
+//! An operator's decision, never the planner's: what only the lost replicas had is lost. The record
+//! says which replica goes on; its node carries that out (`raft/src/group/epoch.rs`). All others
+//! are closed. They stay on disk until the survivor leads and reports that (SettleGroup): should it
+//! fail before, another one can be chosen. Then they are forgotten, and come back only as ones that
+//! join. The planner adds replicas as to any group that has too few.
+//!
+//! A group that was never used has no replica on any node. After the catalog was recovered nobody
+//! may found it, because a forgotten move could have left its data elsewhere. Such a group can be
+//! told to begin empty.
+//!
+//! EnterEpoch: the catalog goes on after it lost its majority for good. It may have forgotten its
+//! last changes.
+//!
+//! - Numbers that it forgot must not be given again: a node may have replicas of a forgotten group
+//!   on its disk, and partitions know the versions of forgotten settings. Numbers of a new epoch
+//!   begin above all of the old one. Groups with a lower number that it does not know count as
+//!   deleted, so that their replicas go.
+//! - Groups may have moved since. So none counts as settled: any node may have a replica, and keeps
+//!   it until the group's leader has brought its members to those that the record wants, and
+//!   reports that. Nobody counts as born with a group either: who has nothing of it joins.
+
+use super::{Cluster, placement};
+use crate::catalog::{Answer, refusal};
+use crate::command::catalog::{CatalogAnswer, Done, RefusalReason};
+use crate::command::cluster::{EnterEpoch, RecoverGroup};
+use crate::feature_level::Level;
+
+/// Numbers of an epoch begin here, times the epoch.
+const NUMBERS: u64 = 1 << 32;
+/// What an epoch adds to group ids from level 9 on. A topic's id must fit in 35 bits
+/// ([`origin_of_subscription`](crate::command::queue::origin_of_subscription)), which [`NUMBERS`]
+/// exceeds in the eighth epoch. This step leaves room for more than 400.
+const GROUPS_STEP: u64 = 1 << 26;
+/// There are no more: numbers must not run out.
+const EPOCHS_MAX: u64 = 1 << 31;
+
+impl Cluster {
+    pub(in crate::catalog) fn recover_group(&mut self, command: RecoverGroup) -> Answer {
+        let (id, survivor) = (command.group_id, command.survivor);
+        let Some(group) = self.groups.get_mut(&id) else {
+            return Err(refusal(RefusalReason::NoSuchGroup, id.to_string()));
+        };
+        // A replica may have begun an epoch of which the catalog knows nothing any more.
+        if group.version != command.version || command.epoch <= group.epoch {
+            return Err(refusal(RefusalReason::GroupChanged, id.to_string()));
+        }
+        if !group.members.contains(&survivor) || !self.nodes.contains_key(&survivor) {
+            return Err(refusal(RefusalReason::BadPlacement, id.to_string()));
+        }
+        group.joined.extend(group.members.iter().chain(&group.founders));
+        group.joined = placement::in_order(&group.joined);
+        if command.begins_empty {
+            // Only who founds a group may begin it with nothing. That ends with SettleGroup.
+            group.founders = vec![survivor];
+            group.joined.retain(|node| *node != survivor);
+        }
+        self.loads.remove(&group.replicas);
+        group.replicas = vec![survivor];
+        self.loads.add(&group.replicas);
+        group.version += 1;
+        group.epoch = command.epoch;
+        group.survivor = survivor;
+        group.members_min = 0;
+        self.group_changed(id);
+        self.next_version();
+        Ok(CatalogAnswer::Done(Done {}))
+    }
+
+    pub(in crate::catalog) fn enter_epoch(&mut self, command: EnterEpoch) -> Answer {
+        if command.epoch > self.epoch && command.epoch < EPOCHS_MAX {
+            let (first, epochs) = (NUMBERS * command.epoch, command.epoch - self.epoch);
+            self.epoch = command.epoch;
+            self.next_group = match self.level >= Level::NINE {
+                true => self.next_group.max(NUMBERS - GROUPS_STEP) + epochs * GROUPS_STEP,
+                false => self.next_group.max(first),
+            };
+            self.changes.version = self.changes.version.max(first);
+            self.unsettle_all();
+            self.next_version();
+        }
+        Ok(CatalogAnswer::Done(Done {}))
+    }
+
+    fn unsettle_all(&mut self) {
+        let nodes: Vec<u64> = self.nodes.keys().copied().collect();
+        let groups: Vec<u64> = self.groups.keys().copied().collect();
+        for id in groups {
+            if let Some(group) = self.groups.get_mut(&id) {
+                group.joined.extend(group.founders.iter().chain(&group.members));
+                group.joined = placement::in_order(&group.joined);
+                group.members.extend(&nodes);
+                group.members = placement::in_order(&group.members);
+                group.version += 1;
+                self.group_changed(id);
+            }
+        }
+    }
+}

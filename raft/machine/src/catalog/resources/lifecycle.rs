@@ -1,0 +1,140 @@
+//! CreateResource: a new resource with its groups, or the existing one if the caller's idea of it
+//! agrees.
+//!
+//! DeleteResource: removes a resource with its groups. Its name stays taken until these can do
+//! nothing any more (`cluster/closings.rs`), and for some types a while longer.
+
+use raft_types::Millis;
+use raft_types::planted::{Bug, POISON_QUEUE, planted};
+
+use super::update::place_shards;
+use super::{Attributes, Resources, Rules};
+use crate::catalog::cluster::Cluster;
+use crate::catalog::{Answer, refusal};
+use crate::command::catalog::{
+    CatalogAnswer, CreateResource, Done, RefusalReason, ResourceKey, ResourceRecord,
+};
+use crate::feature_level::Level;
+use crate::scan::RowName;
+
+/// More partitions than any resource needs; a bound on what one command can make.
+pub(super) const MAX_PARTITIONS: u32 = 1_024;
+
+impl Resources {
+    pub(in crate::catalog) fn create(
+        &mut self,
+        cluster: &mut Cluster,
+        now: Millis,
+        command: CreateResource,
+    ) -> Answer {
+        let key = command.key.clone().unwrap_or_default();
+        assert!(
+            !planted(Bug::PoisonPanics) || key.name != POISON_QUEUE,
+            "a poisoned queue was created"
+        );
+        let is_resting = self.deleted_names.contains(&key);
+        let earliest_birth = self.deleted_names.earliest_birth(&key);
+        let (records, rules) = self.with_rules(&key);
+        if let Some(existing) = records.get(&key) {
+            return agree(cluster.level, existing, &command, rules);
+        }
+        if is_resting || cluster.closings.holds(&key) {
+            return Err(refusal(RefusalReason::DeletedRecently, &key.name));
+        }
+        if cluster.nodes.is_empty() {
+            return Err(refusal(RefusalReason::NoNodes, &key.name));
+        }
+        rules.check(cluster.level, records, &key, &command.complete)?;
+        let partitions = match rules.has_groups() {
+            true => command.partitions.clamp(1, MAX_PARTITIONS),
+            false => 0,
+        };
+        let (replicas, candidates) = (command.replicas, &command.candidates);
+        let mut stream = command.stream;
+        if let Some(stream) = &mut stream {
+            stream.shards.truncate(MAX_PARTITIONS as usize);
+            for shard in &mut stream.shards {
+                shard.born_seconds = shard.born_seconds.max(earliest_birth);
+            }
+        }
+        let partitions = match &mut stream {
+            Some(stream) => place_shards(cluster, &key, stream, &[], replicas, candidates),
+            None => (0..partitions)
+                .map(|_| cluster.place_group(&key, replicas, candidates))
+                .collect(),
+        };
+        let record = ResourceRecord {
+            key: Some(key.clone()),
+            attributes: command.complete,
+            tags: command.tags,
+            created_ms: now.0,
+            modified_ms: now.0,
+            version: cluster.next_version(),
+            partitions,
+            growths: Vec::new(),
+            stream,
+            has_own_numbers: cluster.level >= Level::NINE,
+        };
+        cluster.changes.touch(RowName::Resource(key.clone()));
+        rules.changed(&key, &Attributes::new(), &record.attributes);
+        records.insert(key, record.clone());
+        Ok(CatalogAnswer::Resource(record))
+    }
+
+    pub(in crate::catalog) fn delete(
+        &mut self,
+        cluster: &mut Cluster,
+        now: Millis,
+        key: ResourceKey,
+    ) -> Answer {
+        let (_, rules) = self.with_rules(&key);
+        let companion = rules.dependent(&key);
+        let answer = self.delete_one(cluster, now, key)?;
+        if let Some(companion) = companion.filter(|key| self.records.contains_key(key)) {
+            self.delete_one(cluster, now, companion)?;
+        }
+        Ok(answer)
+    }
+
+    fn delete_one(&mut self, cluster: &mut Cluster, now: Millis, key: ResourceKey) -> Answer {
+        let (records, rules) = self.with_rules(&key);
+        let Some(resource) = records.remove(&key) else {
+            return Err(refusal(RefusalReason::NoSuchResource, &key.name));
+        };
+        rules.changed(&key, &resource.attributes, &Default::default());
+        for row in rules.deleted(&key) {
+            cluster.changes.touch(row);
+        }
+        let has_name_cooldown = rules.has_name_cooldown();
+        for group in resource.partitions {
+            cluster.delete_group(group);
+        }
+        cluster.changes.touch(RowName::Resource(key.clone()));
+        let born = resource.stream.iter().flat_map(|stream| &stream.shards);
+        let born = born.map(|shard| Millis(shard.born_seconds.saturating_mul(1_000)));
+        let youngest = born.max().filter(|_| cluster.level >= Level::NINE);
+        if has_name_cooldown || youngest.is_some() {
+            cluster.changes.touch(RowName::DeletedName(key.clone()));
+            self.deleted_names.insert(key, youngest.unwrap_or(now));
+        }
+        cluster.next_version();
+        Ok(CatalogAnswer::Done(Done {}))
+    }
+}
+
+/// The existing resource, if it has the attributes that the caller gave (SQS compares only those).
+fn agree(
+    level: Level,
+    existing: &ResourceRecord,
+    command: &CreateResource,
+    rules: &dyn Rules,
+) -> Answer {
+    let same = |name: &str, value: &str| {
+        let stored = existing.attributes.get(name).map_or("", String::as_str);
+        rules.are_same(level, name, stored, value)
+    };
+    match command.given.iter().find(|(name, value)| !same(name, value)) {
+        Some((name, _)) => Err(refusal(RefusalReason::ResourceDiffers, name)),
+        None => Ok(CatalogAnswer::Resource(existing.clone())),
+    }
+}

@@ -1,0 +1,220 @@
+//! SetAttributes: changes attributes of a resource.
+//!
+//! AddPartitions: a resource grows.
+//!
+//! What was sent stays where it is; what is sent from now on has more places. Which place a call
+//! has follows from how many there are, so the record says how many there were before: retries of
+//! earlier calls look there.
+//!
+//! SetStream: a stream has other shards or consumers. What they are to be is worked out by whoever
+//! asks; here only groups come and go with their shards.
+//!
+//! TagResource: gives a resource tags. All of them or none: beyond the limit nothing changes.
+//!
+//! `modified_ms` stays: it tells of attributes.
+//!
+//! UntagResource: takes tags from a resource. Those that it does not have are no error.
+
+use std::collections::BTreeSet;
+
+use raft_types::Millis;
+
+use super::lifecycle::MAX_PARTITIONS;
+use super::{Attributes, Resources};
+use crate::catalog::cluster::Cluster;
+use crate::catalog::{Answer, refusal};
+use crate::command::catalog::{
+    AddPartitions, CatalogAnswer, Done, Growth, RefusalReason, ResourceKey, SetAttributes,
+    SetStream, ShardPhase, ShardRecord, StreamRecord, TagResource, UntagResource,
+};
+
+/// For how long a growth is remembered: much longer than any retry takes to come, and than clocks
+/// are apart.
+pub const GROWTH_SPAN: Millis = Millis(60 * 60 * 1000);
+
+impl Resources {
+    pub(in crate::catalog) fn set_attributes(
+        &mut self,
+        cluster: &mut Cluster,
+        now: Millis,
+        command: SetAttributes,
+    ) -> Answer {
+        let key = command.key.unwrap_or_default();
+        let version = self.existing(&key)?.version;
+        if command.version != 0 && command.version != version {
+            return Err(refusal(RefusalReason::ResourceChanged, &key.name));
+        }
+        let (records, rules) = self.with_rules(&key);
+        rules.check(cluster.level, records, &key, &command.changes)?;
+        self.change_attributes(cluster, now, &key, command.changes);
+        Ok(CatalogAnswer::Resource(self.existing(&key)?.clone()))
+    }
+
+    /// Changes attributes of a resource, and what follows from them.
+    pub(in crate::catalog) fn change_attributes(
+        &mut self,
+        cluster: &mut Cluster,
+        now: Millis,
+        key: &ResourceKey,
+        changes: Attributes,
+    ) {
+        let (records, rules) = self.with_rules(key);
+        let Some(resource) = records.get_mut(key) else {
+            return;
+        };
+        let before = resource.attributes.clone();
+        if change(&mut resource.attributes, changes) {
+            rules.changed(key, &before, &resource.attributes);
+            resource.modified_ms = now.0;
+            self.changed(cluster, key.clone());
+        }
+    }
+
+    pub(in crate::catalog) fn add_partitions(
+        &mut self,
+        cluster: &mut Cluster,
+        now: Millis,
+        command: AddPartitions,
+    ) -> Answer {
+        let key = command.key.unwrap_or_default();
+        let may_grow = self.with_rules(&key).1.may_grow(&key);
+        let resource = self.existing(&key)?;
+        let had = resource.partitions.len() as u32;
+        let wanted = command.wanted.min(MAX_PARTITIONS);
+        // Another number than expected: somebody was faster.
+        if had == command.seen && may_grow && wanted > had {
+            resource
+                .growths
+                .retain(|growth| Millis(growth.at_ms).after(GROWTH_SPAN) > now);
+            resource.growths.push(Growth {
+                partitions: had,
+                at_ms: now.0,
+            });
+            let new = (had..wanted)
+                .map(|_| cluster.place_group(&key, command.replicas, &command.candidates));
+            resource.partitions.extend(new);
+            self.changed(cluster, key.clone());
+        }
+        Ok(CatalogAnswer::Resource(self.existing(&key)?.clone()))
+    }
+
+    pub(in crate::catalog) fn set_stream(
+        &mut self,
+        cluster: &mut Cluster,
+        now: Millis,
+        command: SetStream,
+    ) -> Answer {
+        let key = command.key.unwrap_or_default();
+        let resource = self.existing(&key)?;
+        if resource.version != command.version {
+            return Err(refusal(RefusalReason::ResourceChanged, &key.name));
+        }
+        if let Some(mut stream) = command.stream {
+            if stream.shards.len() > MAX_PARTITIONS as usize {
+                return Err(refusal(RefusalReason::BadPlacement, &key.name));
+            }
+            let before = std::mem::take(&mut resource.partitions);
+            let shards = resource.stream.take().unwrap_or_default().shards;
+            let (replicas, candidates) = (command.replicas, &command.candidates);
+            resource.partitions =
+                place_shards(cluster, &key, &mut stream, &before, replicas, candidates);
+            wake_leaders(cluster, &shards, &stream.shards);
+            let kept: BTreeSet<u64> = resource.partitions.iter().copied().collect();
+            resource.stream = Some(stream);
+            for group in before.into_iter().filter(|group| !kept.contains(group)) {
+                cluster.delete_group(group);
+            }
+            self.changed(cluster, key.clone());
+        }
+        self.change_attributes(cluster, now, &key, command.changes);
+        Ok(CatalogAnswer::Resource(self.existing(&key)?.clone()))
+    }
+
+    pub(in crate::catalog) fn tag(
+        &mut self,
+        cluster: &mut Cluster,
+        command: TagResource,
+    ) -> Answer {
+        let key = command.key.unwrap_or_default();
+        let resource = self.existing(&key)?;
+        let mut tags = resource.tags.clone();
+        tags.extend(command.tags);
+        if tags.len() > command.tags_max as usize {
+            return Err(refusal(RefusalReason::TooManyTags, &key.name));
+        }
+        if tags != resource.tags {
+            resource.tags = tags;
+            self.changed(cluster, key);
+        }
+        Ok(CatalogAnswer::Done(Done {}))
+    }
+
+    pub(in crate::catalog) fn untag(
+        &mut self,
+        cluster: &mut Cluster,
+        command: UntagResource,
+    ) -> Answer {
+        let key = command.key.unwrap_or_default();
+        let resource = self.existing(&key)?;
+        let before = resource.tags.len();
+        for tag in &command.tag_keys {
+            resource.tags.remove(tag);
+        }
+        if resource.tags.len() != before {
+            self.changed(cluster, key);
+        }
+        Ok(CatalogAnswer::Done(Done {}))
+    }
+}
+
+/// Sets attributes, removes those whose new value is empty, and tells whether that changed
+/// anything.
+pub(super) fn change(attributes: &mut Attributes, changes: Attributes) -> bool {
+    let mut changed = false;
+    for (name, value) in changes {
+        changed |= if value.is_empty() {
+            attributes.remove(&name).is_some()
+        } else {
+            attributes.insert(name, value.clone()).as_ref() != Some(&value)
+        };
+    }
+    changed
+}
+
+/// Gives each shard a group that does not have one of `known`. Returns the groups of all. A shard
+/// that is closed from the beginning never has records, and needs no group: it only stands between
+/// others.
+pub(super) fn place_shards(
+    cluster: &mut Cluster,
+    key: &ResourceKey,
+    stream: &mut StreamRecord,
+    known: &[u64],
+    replicas: u32,
+    candidates: &[u64],
+) -> Vec<u64> {
+    let shards = stream.shards.iter_mut().filter_map(|shard| {
+        if !known.contains(&shard.group) {
+            shard.group = match shard.phase() {
+                ShardPhase::Closed => 0,
+                _ => cluster.place_group(key, replicas, candidates),
+            };
+        }
+        (shard.group != 0).then_some(shard.group)
+    });
+    shards.collect()
+}
+
+/// The leader of a shard that is to close has to hear of it.
+fn wake_leaders(cluster: &mut Cluster, before: &[ShardRecord], after: &[ShardRecord]) {
+    let phase = |group| {
+        before
+            .iter()
+            .find(|shard| shard.group == group)
+            .map(|shard| shard.phase)
+    };
+    for shard in after {
+        if phase(shard.group).is_some_and(|phase| phase != shard.phase) {
+            cluster.group_changed(shard.group);
+        }
+    }
+}

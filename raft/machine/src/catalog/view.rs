@@ -1,0 +1,198 @@
+//! What can be seen of the catalog.
+
+use std::ops::Bound;
+
+use raft_types::{GroupId, NodeId};
+
+use super::Catalog;
+use crate::command::catalog::{
+    GroupRecord, NodeRecord, Quota, ResourceKey, ResourceRecord, ResourceType,
+};
+use crate::command::move_tasks::MoveTask;
+use crate::feature_level::{Level, table};
+
+impl Catalog {
+    /// The cluster's level.
+    pub fn level(&self) -> Level {
+        self.cluster.level
+    }
+
+    /// Rises with every change of what the accessors show.
+    pub fn version(&self) -> u64 {
+        self.cluster.changes.version
+    }
+
+    /// A node.
+    pub fn node(&self, id: NodeId) -> Option<&NodeRecord> {
+        self.cluster.nodes.get(&id.0)
+    }
+
+    /// All nodes, by number.
+    pub fn nodes(&self) -> impl Iterator<Item = &NodeRecord> {
+        self.cluster.nodes.values()
+    }
+
+    /// Whether a node gives away what it has.
+    pub fn drains(&self, id: u64) -> bool {
+        self.cluster.drains(id)
+    }
+
+    /// Whether a node was taken out of the cluster.
+    pub fn is_removed(&self, id: u64) -> bool {
+        self.cluster.is_removed(id)
+    }
+
+    /// How many nodes were taken out of the cluster.
+    pub fn removed(&self) -> usize {
+        self.cluster
+            .standings
+            .values()
+            .filter(|standing| standing.removed)
+            .count()
+    }
+
+    /// Another number whenever groups may live elsewhere than before. Says nothing across restarts.
+    pub fn placements(&self) -> u64 {
+        self.cluster.placements
+    }
+
+    /// A resource.
+    pub fn resource(&self, key: &ResourceKey) -> Option<&ResourceRecord> {
+        self.resources.records.get(key)
+    }
+
+    /// What the account of `key` uses of a quota, in the region of `key`.
+    pub fn used(&self, key: &ResourceKey, quota: Quota) -> u64 {
+        self.resources.totals.used(key, quota)
+    }
+
+    /// The resources of the type, account and region of `first` whose names start with its name, by
+    /// name, from the first one after `after`.
+    pub fn resources<'a>(
+        &'a self,
+        first: &'a ResourceKey,
+        after: Option<&'a str>,
+    ) -> impl Iterator<Item = &'a ResourceRecord> {
+        let start = match after.filter(|after| *after >= first.name.as_str()) {
+            Some(after) => Bound::Excluded(ResourceKey {
+                name: after.to_owned(),
+                ..first.clone()
+            }),
+            None => Bound::Included(first.clone()),
+        };
+        let from = self.resources.records.range((start, Bound::Unbounded));
+        let wanted = move |key: &ResourceKey| {
+            (key.resource_type, &key.account, &key.region)
+                == (first.resource_type, &first.account, &first.region)
+                && key.name.starts_with(&first.name)
+        };
+        from.take_while(move |(key, _)| wanted(key))
+            .map(|(_, resource)| resource)
+    }
+
+    /// The names of the queues whose dead letters go to a queue, all of its account and region,
+    /// from the first one after `after`.
+    pub fn dead_letter_sources<'a>(
+        &'a self,
+        target: &ResourceKey,
+        after: Option<&'a str>,
+    ) -> impl Iterator<Item = &'a str> {
+        self.resources.queues.dead_letter_sources.of(target, after)
+    }
+
+    /// All resources of a type, by account, region and name.
+    pub fn all(&self, resource_type: ResourceType) -> impl Iterator<Item = &ResourceRecord> {
+        let number = i32::from(resource_type);
+        let first = ResourceKey {
+            resource_type: number,
+            ..ResourceKey::default()
+        };
+        let from = self.resources.records.range(first..);
+        from.take_while(move |(key, _)| key.resource_type == number)
+            .map(|(_, resource)| resource)
+    }
+
+    /// Whether the cluster's level allows resources of a type. While a node runs an older version,
+    /// it may not.
+    pub fn may_have(&self, resource_type: ResourceType) -> bool {
+        let needed = u32::try_from(i32::from(resource_type)).ok();
+        let needed = needed.and_then(|number| table::RESOURCE_TYPES.level_of(number));
+        needed.is_some_and(|needed| needed <= self.cluster.level)
+    }
+
+    /// A group.
+    pub fn group(&self, id: GroupId) -> Option<&GroupRecord> {
+        self.cluster.groups.get(&id.0)
+    }
+
+    /// Whether there was a group of that number, and is no more: numbers are never reused.
+    pub fn was_deleted(&self, id: GroupId) -> bool {
+        id.0 < self.cluster.next_group
+            && id != GroupId::CATALOG
+            && !self.cluster.groups.contains_key(&id.0)
+    }
+
+    /// All groups, by number.
+    pub fn groups(&self) -> impl Iterator<Item = &GroupRecord> {
+        self.cluster.groups.values()
+    }
+
+    /// The groups from a number on, in order.
+    pub fn groups_from(&self, first: GroupId) -> impl Iterator<Item = &GroupRecord> {
+        self.cluster.groups.range(first.0..).map(|(_, record)| record)
+    }
+
+    /// Whether a name is held until the groups of its former resource can do nothing any more. As
+    /// long as it is not, a node that has not heard from the catalog for long must not go by what
+    /// it knows.
+    pub fn holds_names(&self) -> bool {
+        self.cluster.holds_names()
+    }
+
+    /// Whether a name belongs to a resource that was deleted, and cannot have another one yet.
+    pub fn keeps_name(&self, key: &ResourceKey) -> bool {
+        self.resources.deleted_names.contains(key) || self.cluster.closings.holds(key)
+    }
+
+    /// Deleted groups that `node` has not reported to have closed, by number.
+    pub fn to_close(&self, node: u64) -> impl Iterator<Item = u64> {
+        self.cluster.closings.of_node(node)
+    }
+
+    /// How often the catalog had to go on without its majority.
+    pub fn epoch(&self) -> u64 {
+        self.cluster.epoch
+    }
+
+    /// The highest level that all nodes know, and the nodes that are held.
+    pub fn level_of_nodes(&self) -> (Level, Vec<u64>) {
+        self.cluster.level_of_nodes()
+    }
+
+    /// A move task.
+    pub fn move_task(&self, number: u64) -> Option<&MoveTask> {
+        self.resources.queues.move_tasks.get(number)
+    }
+
+    /// The move tasks that have not ended, by number.
+    pub fn active_move_tasks(&self) -> impl Iterator<Item = &MoveTask> {
+        self.resources.queues.move_tasks.active()
+    }
+
+    /// The move task that has something left to do in a partition. A queue has one active task at
+    /// most.
+    pub fn move_task_in(&self, partition: GroupId) -> Option<u64> {
+        let queue = self.group(partition)?.resource.as_ref()?;
+        let task = self.move_tasks_of(queue).find(|task| task.is_active())?;
+        let mut left = task.parts.iter().filter(|part| !part.ended);
+        left.any(|part| part.group == partition.0).then_some(task.number)
+    }
+
+    /// The last ten move tasks of a queue, the latest first.
+    pub fn move_tasks_of<'a>(
+        &'a self,
+        source: &ResourceKey,
+    ) -> impl Iterator<Item = &'a MoveTask> + use<'a> {
+        self.resources.queues.move_tasks.of(source)
+    }
+}

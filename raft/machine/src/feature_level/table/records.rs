@@ -1,0 +1,39 @@
+//! What entries, states and their rows are made of.
+
+use super::{Tags, tags};
+
+pub(super) const RECORDS: &[Tags] = &[
+    tags("machine::kind::MachineKind", &[1..=5, 100..=100], &[]),
+    tags(
+        "machine::tables",
+        &[1..=2, 16..=23, 32..=37, 48..=49, 56..=56, 64..=65, 127..=127],
+        &[],
+    ),
+    tags("group::entry::EntryRecord", &[1..=3, 7..=7], &[]),
+    tags("group::entry::PayloadRecord", &[4..=6], &[]),
+    tags("group::entry::MembershipRecord", &[1..=2], &[]),
+    tags("group::entry::VotersRecord", &[1..=1], &[]),
+    tags("group::entry::LogIdRecord", &[1..=4], &[]),
+    tags("machine::parked::ParkedMessages", &[1..=8], &[]),
+    tags("group::entry::VoteRecord", &[1..=3], &[]),
+    tags("group::wire::StateHeader", &[1..=6], &[]),
+    tags("group::wire::Config", &[1..=1], &[]),
+    tags("machine::catalog::cached_reply::CachedReplyRecord", &[1..=2], &[]),
+    tags(
+        "machine::catalog::rows::MetaRecord",
+        &[1..=5, 40..=40, 50..=50],
+        &[],
+    ),
+    tags("machine::catalog::cluster::closings::Closing", &[1..=4], &[]),
+    tags("machine::catalog::rows::DeletedRecord", &[1..=2], &[]),
+    tags("machine::queue::attempts::AttemptRecord", &[1..=1], &[]),
+    tags("machine::queue::outbox::OutboxRecord", &[1..=4], &[]),
+    tags("machine::base::inbox::InboxRecord", &[1..=2], &[]),
+    tags("machine::queue::moves::MovesRecord", &[1..=5], &[]),
+    tags("machine::base::message_row::MessageRecord", &[1..=15], &[]),
+    tags("machine::queue::cached_reply::CachedReplyRecord", &[1..=5], &[]),
+    tags("machine::queue::rows::MetaRecord", &[1..=14, 40..=43], &[]),
+    tags("machine::queue::redelay::Redelay", &[1..=6], &[]),
+    tags("machine::base::window::EntryRecord", &[1..=3], &[]),
+    tags("machine::counter::StateRecord", &[1..=4], &[]),
+];

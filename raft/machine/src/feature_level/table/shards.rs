@@ -1,0 +1,33 @@
+//! What shards and their commands are made of, and what the catalog has of streams.
+
+use super::{SET_LEVEL, Tags, tags};
+use crate::feature_level::Level;
+
+/// The operations of a shard.
+pub(super) const SHARD_OPS: Tags =
+    tags("command::shard::ShardOp", &[2..=7, SET_LEVEL..=SET_LEVEL], &[]);
+
+/// The messages and rows of streams.
+pub(super) const SHARDS: &[Tags] = &[
+    tags("command::catalog::StreamRecord", &[1..=5], &[]),
+    tags("command::catalog::ShardRecord", &[1..=10], &[]),
+    tags("command::catalog::ShardPhase", &[0..=3], &[]),
+    tags("command::catalog::ConsumerRecord", &[1..=4], &[]),
+    tags("command::catalog::SetStream", &[1..=6], &[(7, Level::NINE)]),
+    tags("command::shard::ShardCommand", &[1..=1], &[]),
+    tags("command::shard::Configure", &[1..=5], &[]),
+    tags("command::shard::PutRecords", &[1..=1], &[]),
+    tags("command::shard::RecordEntry", &[1..=3], &[]),
+    tags("command::shard::Record", &[1..=4], &[]),
+    tags("command::shard::ReadRecords", &[1..=6], &[]),
+    tags("command::shard::Subscription", &[1..=4], &[]),
+    tags("command::shard::Records", &[1..=5], &[]),
+    tags("command::shard::Load", &[1..=2], &[]),
+    tags("command::shard::Span", &[1..=5], &[]),
+    tags("command::shard::ShardAnswer", &[1..=5], &[]),
+    tags("command::shard::Placed", &[1..=3], &[]),
+    tags("command::shard::ShardRefusal", &[0..=3], &[]),
+    tags("machine::shard::rows::MetaRecord", &[1..=11], &[]),
+    tags("machine::shard::records::Summary", &[1..=5], &[]),
+    tags("machine::shard::throughput::Throughput", &[1..=3], &[]),
+];

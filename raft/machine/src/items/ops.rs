@@ -1,0 +1,180 @@
+//! WriteItems: writes several items, all of them or none.
+//!
+//! Reads of items. They change nothing, so that a leader may answer them without its log.
+
+use bytes::Bytes;
+use prost::Message as _;
+use raft_types::planted::{Bug, planted};
+
+use super::{Items, conflict, key, optional_key, reply};
+use crate::Reply;
+use crate::base::idempotency;
+use crate::base::row::LoadError;
+use crate::base::window::Remember;
+use crate::command::items::{
+    Done, Found, Full, Item, ItemWrite, ItemsAnswer, ItemsCommand, ItemsOp, ListItems, ReadItems,
+    WriteItems,
+};
+use crate::feature_level::Level;
+
+/// Items that are read at a time.
+const READ_MAX: u32 = 1_000;
+/// Values that are listed at a time have about so many bytes. One item is listed in any case.
+const LIST_BYTES: usize = 1 << 20;
+
+impl Items {
+    /// Writes unless that was done before. A node repeats a write whose reply a failover has lost.
+    /// After a conflict it would read the items again, and change them a second time.
+    pub(super) fn write_once(&mut self, write: WriteItems) -> Option<ItemsAnswer> {
+        let invocation = idempotency::key(&write.invocation);
+        let parameters = Parameters(if self.level >= Level::NINE {
+            write.parameters
+        } else {
+            0
+        });
+        if let Some(first) = invocation.and_then(|key| self.invocations.get(&key)) {
+            return Some(match first.0 == 0 || *first == parameters {
+                true => ItemsAnswer::Done(Done {}),
+                false => ItemsAnswer::Mismatch(Done {}),
+            });
+        }
+        let answer = self.write(write)?;
+        if let (Some(key), ItemsAnswer::Done(_)) = (invocation, &answer) {
+            self.invocations.record(key, self.clock.now(), parameters);
+        }
+        Some(answer)
+    }
+
+    /// Nothing if a key is none, or is there twice.
+    fn write(&mut self, write: WriteItems) -> Option<ItemsAnswer> {
+        let keys: Option<Vec<_>> = write.writes.iter().map(|write| key(&write.key)).collect();
+        let mut keys = keys?;
+        keys.sort_unstable();
+        if keys.windows(2).any(|pair| pair[0] == pair[1]) {
+            return None;
+        }
+        for write in &write.writes {
+            let item = self.get(&key(&write.key)?);
+            let is_another = item.map_or(0, |item| item.version) != write.version;
+            if is_another && !planted(Bug::VersionUnchecked) {
+                return Some(conflict(item));
+            }
+        }
+        if !self.has_room(&write) {
+            return Some(ItemsAnswer::Full(Full {}));
+        }
+        for write in write.writes.into_iter().filter(|write| !write.stays) {
+            self.write_one(write)?;
+        }
+        Some(ItemsAnswer::Done(Done {}))
+    }
+
+    /// Who removes something, or makes it smaller, needs no room.
+    fn has_room(&self, write: &WriteItems) -> bool {
+        let (mut items, mut bytes) = (self.by_number.len() as u64, self.value_bytes);
+        let (items_before, bytes_before) = (items, bytes);
+        for write in write.writes.iter().filter(|write| !write.stays) {
+            let before = key(&write.key).and_then(|key| self.get(&key));
+            items = items + u64::from(write.value.is_some()) - u64::from(before.is_some());
+            bytes += write.value.as_ref().map_or(0, |value| value.len() as u64);
+            bytes -= before.map_or(0, |item| item.value.len() as u64);
+        }
+        (items <= items_before || items <= u64::from(write.items_max))
+            && (bytes <= bytes_before || bytes <= write.bytes_max)
+    }
+
+    fn write_one(&mut self, write: ItemWrite) -> Option<()> {
+        let own = self.keys.get(&key(&write.key)?);
+        match write.value {
+            Some(value) => {
+                self.replace(own, write.key, Default::default(), value)?;
+            }
+            None => {
+                if let Some(number) = own {
+                    self.take(number);
+                }
+            }
+        }
+        Some(())
+    }
+
+    /// What the machine replies to a command, if that only reads.
+    pub fn look(&self, command: &Bytes) -> Option<Reply> {
+        let command = ItemsCommand::decode(command.clone()).ok()?;
+        self.found(&command.op?).map(reply)
+    }
+
+    /// Nothing if the operation does not read, or a key is none.
+    pub(super) fn found(&self, op: &ItemsOp) -> Option<ItemsAnswer> {
+        let found = match op {
+            ItemsOp::Read(read) => Found {
+                items: self.read(read)?,
+                ..Found::default()
+            },
+            ItemsOp::List(list) => self.list(list)?,
+            _ => return None,
+        };
+        Some(ItemsAnswer::Found(found))
+    }
+
+    fn read(&self, read: &ReadItems) -> Option<Vec<Item>> {
+        if let Some(key) = optional_key(&read.key)? {
+            return Some(self.get(&key).cloned().into_iter().collect());
+        }
+        let behind = self.by_number.range(read.after.saturating_add(1)..);
+        let behind = behind.take(read.max.min(READ_MAX) as usize);
+        Some(behind.map(|(_, item)| item.clone()).collect())
+    }
+
+    /// Looks at all items: only bounded groups are listed so.
+    fn list(&self, list: &ListItems) -> Option<Found> {
+        let (first, last) = (key(&list.first)?, key(&list.last)?);
+        let asked = self.by_number.values();
+        let asked = asked.filter(|item| item.key[..] >= first[..] && item.key[..] <= last[..]);
+        let mut asked: Vec<&Item> = asked.collect();
+        asked.sort_unstable_by(|left, right| left.key.cmp(&right.key));
+        let mut bytes = 0;
+        let fitting = asked.iter().take(list.max.min(READ_MAX) as usize);
+        let fitting = fitting.take_while(|item| {
+            let fits = bytes < LIST_BYTES;
+            bytes += item.value.len();
+            fits
+        });
+        let items: Vec<Item> = fitting.map(|item| (*item).clone()).collect();
+        Some(Found {
+            more: items.len() < asked.len(),
+            items,
+            count: self.by_number.len() as u64,
+            bytes: self.value_bytes,
+        })
+    }
+}
+
+/// The digest of a remembered write's parameters; 0 if it is unknown.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct Parameters(u64);
+
+impl Remember for Parameters {
+    fn to_bytes(&self) -> Bytes {
+        match self.0 {
+            0 => Bytes::new(),
+            digest => Bytes::copy_from_slice(&digest.to_le_bytes()),
+        }
+    }
+
+    fn from_bytes(bytes: &Bytes) -> Result<Parameters, LoadError> {
+        if bytes.is_empty() {
+            return Ok(Parameters(0));
+        }
+        let digest = bytes[..].try_into().map(u64::from_le_bytes).ok();
+        let damaged = || LoadError::Damaged("a remembered write has no valid digest".into());
+        digest
+            .filter(|digest| *digest != 0)
+            .map(Parameters)
+            .ok_or_else(damaged)
+    }
+
+    fn heap_bytes(&self) -> u64 {
+        0
+    }
+}

@@ -1,9 +1,0 @@
-//! Feature levels: `table` gives the level that each operation, field, row and message needs.
-//!
-//! [`raft_types::level`] explains the mechanism.
-
-pub mod table;
-mod version;
-
-pub use raft_types::level::{Level, LevelError};
-pub use version::NodeVersion;

@@ -1,0 +1,416 @@
+//! What a group does while nodes are short of room (`shortages.rs`). A full node costs it no more
+//! than a dead one.
+//!
+//! - The group grows while a majority of its voters keeps up and has room for it.
+//! - Its leader then holds entries and snapshots back from a full follower, which falls behind.
+//!   Heartbeats go on, so the follower knows where to forward requests.
+//! - A full follower is sent what makes its replica smaller. Otherwise it would never see the
+//!   deletes that give it room. If only a snapshot fits, the leader purges its log.
+//! - A follower that is short of memory is sent the rest of an unused group, which can then park.
+//! - Without such a majority the group does not grow. Full followers then get its entries again,
+//!   because deletes need them.
+//! - A leader cannot fall behind, so a full one gives up its leadership.
+//!
+//! The catalog is never held back: it is small, and deletes whole resources. All of this only
+//! delays messages, so Raft's safety does not depend on the reports being right.
+//!
+//! Whether a full follower is sent what it lacks (`backpressure.rs`).
+//!
+//! Which followers keep up with their leader's log. A connected node says nothing about that: its
+//! replica may be quarantined, or be receiving a snapshot.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+
+use openraft::LogIdOptionExt;
+use openraft::async_runtime::WatchReceiver;
+use parking_lot::Mutex;
+use tokio::time::Instant;
+
+use super::replica::Replica;
+use super::shortages::Shortages;
+use super::{Group, GroupDeps, Metrics, RaftHandle};
+use crate::machine::Machine;
+use crate::node_liveness::NodeLiveness;
+use crate::peers::Peers;
+use crate::types::{GroupId, LogIndex, NodeId};
+use crate::wal::{GroupLog, LogSpace};
+
+/// A node that is short of memory takes in this much for each group that can then be parked. It may
+/// do so for many groups at once.
+const BEFORE_PARKING_BYTES_MAX: u64 = 64 << 10;
+/// A follower may lack an entry for this long. It is far more than a sync on a busy disk, or the
+/// delay of thrifty replication.
+const LAG_MAX: Duration = Duration::from_secs(3);
+
+/// Whether a leader may propose a command that adds bytes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Growth {
+    /// It may.
+    Allowed,
+    /// This node is full, but a majority has room. One of those nodes is about to lead.
+    UnderAnotherLeader,
+    /// No majority has room.
+    Throttled,
+}
+
+/// One group's view of the shortages.
+pub(super) struct Backpressure {
+    group: GroupId,
+    shortages: Shortages,
+    peers: Arc<Peers>,
+    liveness: Arc<NodeLiveness>,
+    pub(super) replica: Arc<Replica>,
+    log: GroupLog,
+    /// Set once openraft has started.
+    metrics: OnceLock<Metrics>,
+    /// The size of each full follower's replica, from its last reply.
+    follower_bytes: Mutex<BTreeMap<NodeId, u64>>,
+    laggards: Mutex<Laggards>,
+    /// A full follower needs a snapshot, which openraft sends only in place of purged entries.
+    wants_purge: AtomicBool,
+    /// The end of the log at the last attempt to park the group.
+    parking_end: AtomicU64,
+}
+
+impl Backpressure {
+    pub(super) fn new(
+        deps: &GroupDeps,
+        replica: &Arc<Replica>,
+        log: &GroupLog,
+    ) -> Arc<Backpressure> {
+        Arc::new(Backpressure {
+            group: log.id(),
+            shortages: deps.shortages.clone(),
+            peers: deps.peers.clone(),
+            liveness: deps.liveness.clone(),
+            replica: replica.clone(),
+            log: log.clone(),
+            metrics: OnceLock::new(),
+            follower_bytes: Mutex::default(),
+            laggards: Mutex::default(),
+            wants_purge: AtomicBool::new(false),
+            parking_end: AtomicU64::new(0),
+        })
+    }
+
+    pub(super) fn open(&self, raft: &RaftHandle) {
+        self.metrics.get_or_init(|| raft.metrics());
+    }
+
+    /// Whether this node's log takes entries of `bytes` for this group.
+    pub(super) fn log_takes(&self, bytes: usize) -> bool {
+        self.group == GroupId::CATALOG || self.log.has_space_for(bytes as u64)
+    }
+
+    /// The size of this replica in bytes, if its node is full. Replies to the leader carry it.
+    pub(super) fn bytes_if_full(&self) -> Option<u64> {
+        let is_full = self.shortages.is_full(self.peers.me());
+        is_full.then(|| self.replica.read(Machine::stored_bytes))
+    }
+
+    /// Records what [`Backpressure::bytes_if_full`] gave on a follower.
+    pub(super) fn note_reply(&self, follower: NodeId, bytes: Option<u64>) {
+        let mut known = self.follower_bytes.lock();
+        match bytes {
+            Some(bytes) => known.insert(follower, bytes),
+            None => known.remove(&follower),
+        };
+    }
+
+    /// Whether a follower must not be sent the entries from `first` on now.
+    pub(super) fn holds_back_entries(&self, follower: NodeId, first: LogIndex) -> bool {
+        let Some(mut catch_up) = self.catch_up(follower) else {
+            return false;
+        };
+        let all = self.log.bytes_since_purge();
+        catch_up.bytes = all.saturating_sub(self.log.bytes_before(first));
+        if catch_up.needs_snapshot() {
+            self.wants_purge.store(true, Ordering::Relaxed);
+            self.replica.note_update();
+        }
+        catch_up.waits()
+    }
+
+    /// Whether a follower must not be sent a snapshot now.
+    pub(super) fn holds_back_snapshot(&self, follower: NodeId) -> bool {
+        self.catch_up(follower).is_some_and(CatchUp::waits)
+    }
+
+    /// Whether a full follower has needed a snapshot since the last call.
+    pub(super) fn take_purge_request(&self) -> bool {
+        self.wants_purge.swap(false, Ordering::Relaxed)
+    }
+
+    /// Notes that the group is unused, and is to be parked unless its log grows.
+    pub(super) fn note_parking(&self) {
+        self.parking_end.store(self.log.range().end, Ordering::Relaxed);
+    }
+
+    /// A follower's catch-up by snapshot, or `None` if nothing is held back from it.
+    fn catch_up(&self, follower: NodeId) -> Option<CatchUp> {
+        let free_bytes = self.shortages.free_bytes_if_full(follower);
+        let free_bytes = free_bytes.filter(|_| self.group != GroupId::CATALOG)?;
+        let leader_bytes = self.replica.read(Machine::stored_bytes);
+        let follower_bytes = self.follower_bytes.lock().get(&follower).copied();
+        let is_parking = self.parking_end.load(Ordering::Relaxed) == self.log.range().end;
+        Some(CatchUp {
+            bytes: leader_bytes,
+            free_bytes,
+            leader_bytes,
+            follower_bytes,
+            is_spared: self.spares_full_nodes(),
+            frees_memory: is_parking && self.shortages.lacks_only_memory(follower),
+        })
+    }
+
+    fn spares_full_nodes(&self) -> bool {
+        self.has_majority(|node| !self.shortages.is_full(node))
+    }
+
+    /// Whether the voters that keep up and have room are a majority, in both halves of a joint
+    /// configuration.
+    fn has_majority(&self, has_room: impl Fn(NodeId) -> bool) -> bool {
+        let Some(metrics) = self.metrics.get() else {
+            return false;
+        };
+        let (members, replication, term, end) = {
+            let metrics = metrics.borrow_watched();
+            let end = metrics.last_log_index.map_or(0, |index| index + 1);
+            let members = metrics.membership_config.clone();
+            (members, metrics.replication.clone(), metrics.current_term, end)
+        };
+        let keeps_up = |node: NodeId| match replication.as_ref().and_then(|all| all.get(&node)) {
+            Some(matched) if node != self.peers.me() => {
+                self.laggards
+                    .lock()
+                    .keeps_up(node, term, matched.next_index(), end)
+            }
+            _ => true,
+        };
+        let counts = |node: &&NodeId| {
+            let is_reachable = self.peers.is_connected(**node) && !self.liveness.is_silent(**node);
+            has_room(**node) && is_reachable && keeps_up(**node)
+        };
+        let is_majority =
+            |voters: &BTreeSet<NodeId>| voters.iter().filter(counts).count() > voters.len() / 2;
+        let sets = members.membership().get_joint_config();
+        !sets.is_empty() && sets.iter().all(is_majority)
+    }
+}
+
+impl Group {
+    /// Whether this leader may propose commands that [add bytes](Machine::adds_bytes).
+    pub fn growth(&self) -> Growth {
+        let shortages = &self.deps.shortages;
+        let stops = |node| shortages.stops(node, self.id);
+        if !shortages.are_any() || !self.raft.voter_ids().any(stops) {
+            Growth::Allowed
+        } else if !self.backpressure.has_majority(|node| !stops(node)) {
+            Growth::Throttled
+        } else if shortages.is_full(self.me) {
+            Growth::UnderAnotherLeader
+        } else {
+            Growth::Allowed
+        }
+    }
+
+    /// Whether a node is too full to be given the leadership.
+    pub fn is_full_on(&self, node: NodeId) -> bool {
+        self.deps.shortages.is_full(node)
+    }
+
+    /// Whether this node is full, and the group would get further if `other` led it.
+    pub fn has_more_room_on(&self, other: NodeId) -> bool {
+        let free_bytes = |node| self.deps.shortages.free_bytes_if_full(node);
+        match (free_bytes(self.me), free_bytes(other)) {
+            (None, _) => false,
+            (Some(own), None) => own == 0 || self.backpressure.spares_full_nodes(),
+            (Some(own), Some(others)) => own == 0 && others > 0,
+        }
+    }
+
+    /// Whether this node's log takes no entry at all, not even the catalog's.
+    pub fn is_log_stalled(&self) -> bool {
+        self.deps.wal.space() == LogSpace::Full
+    }
+}
+
+/// What a leader knows when it is about to send something to a full follower. Sizes are in bytes.
+#[derive(Clone, Copy)]
+pub(super) struct CatchUp {
+    /// What the follower has to take in to catch up.
+    pub(super) bytes: u64,
+    pub(super) free_bytes: u64,
+    pub(super) leader_bytes: u64,
+    pub(super) follower_bytes: Option<u64>,
+    /// Whether the group has a majority without full nodes.
+    pub(super) is_spared: bool,
+    /// Whether the group waits to be parked, and the follower is short of memory only.
+    pub(super) frees_memory: bool,
+}
+
+impl CatchUp {
+    /// Whether it must not be sent now.
+    pub(super) fn waits(self) -> bool {
+        // Entries are written twice: to the log, and to a checkpoint. A catch-up that stopped
+        // halfway would leave no room for the checkpoint that frees space.
+        let fits = self.bytes.saturating_mul(2) <= self.free_bytes;
+        // The reply to the first message tells the follower's size.
+        let shrinks = self.follower_bytes.is_none_or(|bytes| self.leader_bytes < bytes);
+        // An empty group can be parked, which frees memory, once all replicas have caught up.
+        let is_empty = self.leader_bytes == 0;
+        let parks = self.frees_memory && self.bytes <= BEFORE_PARKING_BYTES_MAX;
+        !fits || (self.is_spared && !shrinks && !is_empty && !parks)
+    }
+
+    /// The same catch-up with a snapshot in place of entries.
+    fn by_snapshot(self) -> CatchUp {
+        CatchUp {
+            bytes: self.leader_bytes,
+            ..self
+        }
+    }
+
+    /// Whether the entries have to wait, but a snapshot would not.
+    fn needs_snapshot(self) -> bool {
+        // Even an empty snapshot takes some space.
+        self.waits() && self.free_bytes > 0 && !self.by_snapshot().waits()
+    }
+}
+
+/// The followers that were behind at the last check. Only entries count, not heartbeats, so a
+/// follower of a quiet group keeps up.
+#[derive(Default)]
+pub(super) struct Laggards(BTreeMap<NodeId, Awaited>);
+
+/// The end of the leader's log when a follower was found behind.
+struct Awaited {
+    term: u64,
+    end: u64,
+    since: Instant,
+}
+
+impl Laggards {
+    /// Whether a follower keeps up that has `matched` entries of the leader's `end`. Its time runs
+    /// from the first check that finds it behind.
+    fn keeps_up(&mut self, node: NodeId, term: u64, matched: u64, end: u64) -> bool {
+        if matched >= end {
+            self.0.remove(&node);
+            return true;
+        }
+        let since = Instant::now();
+        match self.0.get(&node) {
+            Some(awaited) if awaited.term == term && matched < awaited.end => {
+                since.duration_since(awaited.since) < LAG_MAX
+            }
+            _ => {
+                self.0.insert(node, Awaited { term, end, since });
+                true
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const BEHIND: CatchUp = CatchUp {
+        bytes: 50,
+        free_bytes: 100,
+        leader_bytes: 1_000,
+        follower_bytes: Some(1_000),
+        is_spared: true,
+        frees_memory: false,
+    };
+
+    #[test]
+    fn a_small_state_replaces_entries_that_do_not_fit() {
+        let purged = CatchUp {
+            bytes: 5_000,
+            leader_bytes: 50,
+            ..BEHIND
+        };
+        assert!(purged.needs_snapshot());
+        let fits = CatchUp {
+            bytes: 50,
+            ..purged
+        };
+        let large = CatchUp {
+            leader_bytes: 51,
+            ..purged
+        };
+        let grows = CatchUp {
+            follower_bytes: Some(10),
+            ..purged
+        };
+        let no_space = CatchUp {
+            leader_bytes: 0,
+            free_bytes: 0,
+            ..purged
+        };
+        for other in [fits, large, grows, no_space] {
+            assert!(!other.needs_snapshot());
+        }
+    }
+
+    #[test]
+    fn a_node_without_memory_gets_a_little_so_that_the_group_parks() {
+        let idle = CatchUp {
+            bytes: BEFORE_PARKING_BYTES_MAX,
+            free_bytes: u64::MAX,
+            frees_memory: true,
+            ..BEHIND
+        };
+        assert!(!idle.waits());
+        let far = CatchUp {
+            bytes: idle.bytes + 1,
+            ..idle
+        };
+        assert!(far.waits() && far.needs_snapshot());
+    }
+
+    #[test]
+    fn a_full_follower_gets_what_fits_if_it_is_needed_or_shrinks() {
+        assert!(BEHIND.waits());
+        let needed = CatchUp {
+            is_spared: false,
+            ..BEHIND
+        };
+        let shrinks = CatchUp {
+            leader_bytes: 999,
+            ..BEHIND
+        };
+        let unknown = CatchUp {
+            follower_bytes: None,
+            ..BEHIND
+        };
+        let empty = CatchUp {
+            leader_bytes: 0,
+            follower_bytes: Some(0),
+            ..BEHIND
+        };
+        for sent in [needed, shrinks, unknown, empty] {
+            assert!(!sent.waits());
+            assert!(CatchUp { bytes: 51, ..sent }.waits());
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_follower_keeps_up_unless_it_lacks_the_same_entry_for_long() {
+        let mut laggards = Laggards::default();
+        let [quiet, busy, stuck] = [1, 2, 3].map(NodeId);
+        for round in 0..3 {
+            let end = 10 + round;
+            assert!(laggards.keeps_up(quiet, 1, 10, 10));
+            assert!(laggards.keeps_up(busy, 1, end - 1, end));
+            assert_eq!(laggards.keeps_up(stuck, 1, 9, end), round == 0);
+            tokio::time::advance(LAG_MAX).await;
+        }
+        assert!(laggards.keeps_up(busy, 2, 0, 13), "a new term starts afresh");
+        assert!(laggards.keeps_up(stuck, 1, 12, 12));
+    }
+}

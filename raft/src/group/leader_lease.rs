@@ -1,0 +1,297 @@
+//! When the followers last acknowledged this leader, by what it sent them.
+//!
+//! A follower that answers an append follows the leader from then on for at least one lease: it
+//! elects nobody else meanwhile. When it took the append in is not known here, but that it was not
+//! before it left. So the lease counts from the moment at which the answered request was sent.
+//!
+//! openraft keeps such times, too, but goes by what a follower's log has: a late answer counts for
+//! requests that were sent later and ask for no more, answered or not (`tests/openraft_lease.rs`).
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use parking_lot::Mutex;
+
+use crate::types::NodeId;
+
+/// What the followers of one group have acknowledged. Times are of [`crate::env::Uptime`].
+#[derive(Default)]
+pub(super) struct LeaderLease(Mutex<Acknowledged>);
+
+#[derive(Default)]
+struct Acknowledged {
+    term: u64,
+    /// When the latest request was sent that a follower has answered.
+    sent: BTreeMap<NodeId, Duration>,
+    matched: BTreeMap<NodeId, Matched>,
+    granted: BTreeMap<NodeId, Granted>,
+}
+
+/// A follower has pledged the group to this leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Granted {
+    /// In which epoch of its node.
+    pub(super) epoch: u64,
+    /// How many entries it has that it knows to be committed.
+    pub(super) committed: u64,
+}
+
+/// The last entry that a follower said it has.
+#[derive(Clone, Copy, Default)]
+struct Matched {
+    index: u64,
+    /// It lacks that one after all.
+    is_lost: bool,
+}
+
+/// A follower lacks what it had said to have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Lost {
+    /// The last entry that it had said to have.
+    pub(super) had: u64,
+    /// Whether that was not known.
+    pub(super) is_news: bool,
+}
+
+impl LeaderLease {
+    /// A follower accepts a leader of that term, in answer to what was sent then.
+    pub(super) fn record(&self, term: u64, follower: NodeId, sent: Duration) {
+        let mut known = self.0.lock();
+        if term > known.term {
+            *known = Acknowledged {
+                term,
+                ..Acknowledged::default()
+            };
+        }
+        if term == known.term {
+            let latest = known.sent.entry(follower).or_default();
+            *latest = sent.max(*latest);
+        }
+    }
+
+    /// A follower has pledged the group.
+    pub(super) fn record_grant(&self, term: u64, follower: NodeId, granted: Granted) {
+        let mut known = self.0.lock();
+        if term == known.term {
+            known.granted.insert(follower, granted);
+        }
+    }
+
+    /// What a follower pledged last, in whatever epoch.
+    pub(super) fn granted(&self, term: u64, follower: NodeId) -> Option<Granted> {
+        let known = self.0.lock();
+        let granted = known.granted.get(&follower).copied();
+        granted.filter(|_| known.term == term)
+    }
+
+    /// Drops the pledge of one follower, or of all.
+    pub(super) fn forget_grants(&self, of: Option<NodeId>) {
+        let mut known = self.0.lock();
+        known
+            .granted
+            .retain(|follower, _| of.is_some_and(|of| of != *follower));
+    }
+
+    /// Drops the pledges of followers that know of fewer committed entries. The others keep up the
+    /// lease.
+    pub(super) fn forget_grants_before(&self, committed: u64) {
+        self.0
+            .lock()
+            .granted
+            .retain(|_, granted| granted.committed >= committed);
+    }
+
+    /// A follower has everything up to an entry.
+    pub(super) fn matches(&self, term: u64, follower: NodeId, index: u64) {
+        let mut known = self.0.lock();
+        if term == known.term {
+            let last = known.matched.entry(follower).or_default();
+            if last.is_lost || index > last.index {
+                let is_lost = false;
+                *last = Matched { index, is_lost };
+            }
+        }
+    }
+
+    /// Whether a follower has said that it has an entry, and not that it lacks one since.
+    pub(super) fn has(&self, term: u64, follower: NodeId, index: u64) -> bool {
+        let known = self.0.lock();
+        let matched = known.matched.get(&follower);
+        term == known.term && matched.is_some_and(|last| !last.is_lost && index <= last.index)
+    }
+
+    /// A follower lacks an entry. Says so if it had said to have it.
+    pub(super) fn lacks(&self, term: u64, follower: NodeId, index: u64) -> Option<Lost> {
+        let mut known = self.0.lock();
+        if term != known.term {
+            return None;
+        }
+        let last = known.matched.get_mut(&follower)?;
+        let (had, is_news) = (last.index, !last.is_lost);
+        last.is_lost |= index <= had;
+        (index <= had).then_some(Lost { had, is_news })
+    }
+
+    /// The latest time for which a majority of each set of voters follows `me` as the leader of a
+    /// term; `me` itself does so now. None if there is no such time. `renewed` gives the same
+    /// for the heartbeats of this node that a follower's node has answered in an epoch.
+    pub(super) fn followed_since(
+        &self,
+        term: u64,
+        me: NodeId,
+        voters: &[BTreeSet<NodeId>],
+        now: Duration,
+        renewed: impl Fn(NodeId, u64) -> Option<Duration>,
+    ) -> Option<Duration> {
+        let known = self.0.lock();
+        let of = |node: &NodeId| {
+            if *node == me {
+                return Some(now);
+            }
+            let granted = known.granted.get(node);
+            let renewed = granted.and_then(|granted| renewed(*node, granted.epoch));
+            let sent = known.sent.get(node).copied().max(renewed);
+            sent.filter(|_| known.term == term)
+        };
+        let of_majority = |set: &BTreeSet<NodeId>| {
+            let mut times: Vec<Duration> = set.iter().filter_map(of).collect();
+            times.sort_unstable_by(|a, b| b.cmp(a));
+            times.get(set.len() / 2).copied()
+        };
+        let of_all: Option<Vec<_>> = voters.iter().map(of_majority).collect();
+        of_all?.into_iter().min()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const ME: NodeId = NodeId(1);
+    const NOW: Duration = Duration::from_secs(100);
+
+    fn set(nodes: &[u64]) -> BTreeSet<NodeId> {
+        nodes.iter().copied().map(NodeId).collect()
+    }
+
+    fn at(seconds: u64) -> Duration {
+        Duration::from_secs(seconds)
+    }
+
+    fn unpledged(_: NodeId, _: u64) -> Option<Duration> {
+        None
+    }
+
+    #[test]
+    fn a_follower_that_lacks_the_commit_index_loses_only_its_own_pledge() {
+        let acks = LeaderLease::default();
+        for (node, committed) in [(2, 4), (3, 5)] {
+            acks.record(3, NodeId(node), at(10));
+            acks.record_grant(
+                3,
+                NodeId(node),
+                Granted {
+                    epoch: 8,
+                    committed,
+                },
+            );
+        }
+        acks.forget_grants_before(5);
+        assert_eq!(
+            [2, 3].map(|node| acks.granted(3, NodeId(node)).is_some()),
+            [false, true]
+        );
+    }
+
+    #[test]
+    fn a_pledge_counts_for_as_long_as_its_epoch_is_renewed() {
+        let acks = LeaderLease::default();
+        let of_epoch = |epoch| move |_, granted| (granted == epoch).then_some(at(70));
+        let since = |epoch| acks.followed_since(3, ME, &[set(&[1, 2, 3])], NOW, of_epoch(epoch));
+        acks.record(3, NodeId(2), at(10));
+        let granted = |epoch| Granted {
+            epoch,
+            committed: 5,
+        };
+        acks.record_grant(3, NodeId(2), granted(8));
+        assert_eq!((since(8), since(9)), (Some(at(70)), Some(at(10))));
+        acks.record_grant(2, NodeId(2), granted(9));
+        assert_eq!(acks.granted(3, NodeId(2)), Some(granted(8)));
+        acks.forget_grants(Some(NodeId(3)));
+        assert_eq!(since(8), Some(at(70)));
+        acks.forget_grants(Some(NodeId(2)));
+        assert_eq!(since(8), Some(at(10)));
+        // A pledge to the leader of another term is none to this one.
+        acks.record_grant(3, NodeId(2), granted(8));
+        acks.record(4, NodeId(2), at(20));
+        assert_eq!(acks.granted(3, NodeId(2)), None);
+        assert_eq!(acks.granted(4, NodeId(2)), None);
+    }
+
+    #[test]
+    fn it_is_a_majority_that_counts() {
+        let acks = LeaderLease::default();
+        let since = |nodes: &[u64]| acks.followed_since(3, ME, &[set(nodes)], NOW, unpledged);
+        assert_eq!(since(&[1]), Some(NOW));
+        assert_eq!(since(&[1, 2, 3]), None);
+        acks.record(3, NodeId(2), at(10));
+        assert_eq!(since(&[1, 2, 3]), Some(at(10)));
+        assert_eq!(since(&[1, 2, 3, 4]), None);
+        acks.record(3, NodeId(3), at(20));
+        assert_eq!(since(&[1, 2, 3]), Some(at(20)));
+        assert_eq!(since(&[1, 2, 3, 4, 5]), Some(at(10)));
+        assert_eq!(since(&[1, 2]), Some(at(10)));
+        // Who leads without a vote needs a majority of the others.
+        assert_eq!(since(&[2, 3, 4]), Some(at(10)));
+    }
+
+    #[test]
+    fn a_change_of_members_needs_both_majorities() {
+        let acks = LeaderLease::default();
+        acks.record(3, NodeId(2), at(30));
+        acks.record(3, NodeId(4), at(20));
+        acks.record(3, NodeId(5), at(10));
+        let joint = [set(&[1, 2, 3]), set(&[1, 4, 5])];
+        assert_eq!(acks.followed_since(3, ME, &joint, NOW, unpledged), Some(at(20)));
+        let joint = [set(&[1, 2, 3]), set(&[1, 6, 7])];
+        assert_eq!(acks.followed_since(3, ME, &joint, NOW, unpledged), None);
+    }
+
+    #[test]
+    fn a_follower_that_lost_what_it_had_is_news_once() {
+        let acks = LeaderLease::default();
+        acks.record(3, NodeId(2), at(1));
+        assert_eq!(acks.lacks(3, NodeId(2), 7), None);
+        acks.matches(3, NodeId(2), 9);
+        acks.matches(3, NodeId(2), 8);
+        // It lacks what it never said to have.
+        assert_eq!(acks.lacks(3, NodeId(2), 10), None);
+        assert_eq!(acks.lacks(2, NodeId(2), 9), None);
+        assert_eq!(acks.lacks(3, NodeId(3), 9), None);
+        let lost = |had, is_news| Some(Lost { had, is_news });
+        assert_eq!(acks.lacks(3, NodeId(2), 9), lost(9, true));
+        // openraft looks for what it still has.
+        assert_eq!(acks.lacks(3, NodeId(2), 9), lost(9, false));
+        assert_eq!(acks.lacks(3, NodeId(2), 4), lost(9, false));
+        acks.matches(3, NodeId(2), 3);
+        assert_eq!(acks.lacks(3, NodeId(2), 4), None);
+        assert_eq!(acks.lacks(3, NodeId(2), 2), lost(3, true));
+        // In another term everything begins anew.
+        acks.matches(3, NodeId(2), 9);
+        acks.record(4, NodeId(2), at(2));
+        assert_eq!(acks.lacks(4, NodeId(2), 9), None);
+    }
+
+    #[test]
+    fn answers_count_by_when_their_request_left_and_for_their_term() {
+        let acks = LeaderLease::default();
+        let since = |term| acks.followed_since(term, ME, &[set(&[1, 2])], NOW, unpledged);
+        acks.record(3, NodeId(2), at(10));
+        // Late answers to earlier requests, and to those of an earlier term.
+        acks.record(3, NodeId(2), at(5));
+        acks.record(2, NodeId(2), at(50));
+        assert_eq!((since(2), since(3), since(4)), (None, Some(at(10)), None));
+        acks.record(4, NodeId(2), at(60));
+        assert_eq!((since(3), since(4)), (None, Some(at(60))));
+    }
+}

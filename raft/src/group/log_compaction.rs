@@ -1,0 +1,156 @@
+//! Keeps a group's part of the log small: checkpoints, and letting go of what they cover.
+//!
+//! openraft would purge after a checkpoint, too, but always keep a number of entries, whatever
+//! their size and however many groups there are. That is switched off; here the disk has the last
+//! word: the log's segments fall free from the oldest on, so that one group that lets nothing go
+//! would keep those of all others.
+
+use openraft::LogIdOptionExt;
+use openraft::async_runtime::WatchReceiver;
+
+use super::{Group, ProposeError};
+use crate::types::{LogIndex, MachineKind};
+
+/// Entries that a checkpoint covers stay for followers that are a little behind, but not more
+/// bytes of them than this.
+const KEPT_BYTES_MAX: u64 = 8 << 20;
+
+/// While the disk is nearly full, a group whose log has so much without a checkpoint gets one.
+/// Payloads of fewer bytes would stay with the rows, and be written more than once.
+const DISK_BYTES_MAX: u64 = 4 << 20;
+
+/// A shard gets a checkpoint after this much of its log, at the latest. Its records all go to files
+/// in the end, while most messages of a queue are deleted first. To wait would only take memory.
+const SHARD_BYTES_MAX: u64 = 32 << 20;
+
+/// How much the log needs the space of a group's oldest entries.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Pressure {
+    None,
+    /// The disk is nearly full.
+    Disk,
+    /// The log has more than it should.
+    Some,
+    /// It has twice as much.
+    Critical,
+}
+
+impl Group {
+    /// Writes a checkpoint if there is something new to write, none is being written, and none had
+    /// too little space a moment ago.
+    ///
+    /// # Errors
+    /// If the replica has stopped.
+    pub async fn checkpoint(&self) -> Result<(), ProposeError> {
+        let has_news = *self.replica.applied().borrow() > self.replica.checkpointed();
+        if !has_news || self.replica.is_checkpointing() || !self.replica.may_have_space() {
+            return Ok(());
+        }
+        self.replica.note_role(!self.leadership().leads);
+        self.raft
+            .trigger()
+            .snapshot()
+            .await
+            .map_err(|_| ProposeError::Stopped)
+    }
+
+    /// Frees the memory of entries that are applied here and, on a leader, that all followers have.
+    /// The machine has its own copy of their messages.
+    pub(super) fn trim_cache(&self) {
+        let end = {
+            let metrics = self.metrics.borrow_watched();
+            let matched = metrics.replication.iter().flatten().map(|(_, last)| *last);
+            matched.fold(metrics.last_applied, Ord::min).next_index()
+        };
+        self.log.uncache_before(LogIndex(end));
+    }
+
+    /// Lets go of the entries that a durable checkpoint covers, except for the last `keep_bytes` of
+    /// them. A leader keeps what goes on from a state that it sent, too, unless the need is
+    /// `is_critical`, and openraft waits until no follower is being sent what shall go.
+    async fn purge_checkpointed(
+        &self,
+        keep_bytes: u64,
+        is_critical: bool,
+    ) -> Result<(), ProposeError> {
+        let covered = LogIndex(self.replica.checkpointed());
+        let mut first = self.log.first_within(covered, keep_bytes);
+        let senders = self.replica.senders();
+        if !is_critical
+            && self.leadership().leads
+            && let Some(needed) = senders.needs()
+        {
+            first = first.min(LogIndex(needed));
+        }
+        if first.0 <= self.log.range().start {
+            return Ok(());
+        }
+        if senders.log_begins(first.0) {
+            tracing::warn!(group = %self.id, "the log cannot keep the entries that follow a snapshot on its way to another node");
+        }
+        // A replica starts with a state that is ahead of its checkpoint, and openraft takes that
+        // state for a snapshot. Only what is durable counts here.
+        let last = first.0 - 1;
+        self.raft
+            .trigger()
+            .purge_log(last)
+            .await
+            .map_err(|_| ProposeError::Stopped)
+    }
+
+    /// Whether [`Group::limit_log`] has nothing to do until the next update, short of pressure.
+    pub(crate) fn is_within_limits(&self, checkpoint_bytes: u64) -> bool {
+        self.log.bytes_since_purge() <= KEPT_BYTES_MAX.min(checkpoint_bytes)
+            && self.replica.senders().is_empty()
+    }
+
+    /// Makes sure that no more than `checkpoint_bytes` of the log are without a checkpoint, and
+    /// that only so much stays of what has one: nothing, if the log needs the space of this group's
+    /// oldest entries.
+    ///
+    /// # Errors
+    /// If the replica has stopped.
+    pub(crate) async fn limit_log(
+        &self,
+        checkpoint_bytes: u64,
+        pressure: Pressure,
+    ) -> Result<(), ProposeError> {
+        self.tick_senders();
+        let pressure = match (self.backpressure.take_purge_request(), pressure) {
+            (true, Pressure::None | Pressure::Disk) => Pressure::Some,
+            _ => pressure,
+        };
+        if pressure == Pressure::Disk {
+            self.purge_checkpointed(0, false).await?;
+            let covered = self.log.bytes_before(LogIndex(self.replica.checkpointed()));
+            if self.log.bytes_since_purge().saturating_sub(covered) > DISK_BYTES_MAX {
+                self.checkpoint().await?;
+            }
+            return Ok(());
+        }
+        if pressure != Pressure::None {
+            self.purge_checkpointed(0, pressure == Pressure::Critical).await?;
+            return self.checkpoint().await;
+        }
+        let mut keep_bytes = KEPT_BYTES_MAX.min(checkpoint_bytes);
+        let mut checkpoint_bytes = checkpoint_bytes;
+        if self.kind == MachineKind::Shard {
+            // A follower that misses the log needs all records of the retention. Early checkpoints
+            // must not make the log shorter.
+            keep_bytes = keep_bytes.max(checkpoint_bytes / 2);
+            checkpoint_bytes = checkpoint_bytes.min(SHARD_BYTES_MAX);
+        }
+        let bytes = self.log.bytes_since_purge();
+        if bytes <= keep_bytes.min(checkpoint_bytes) {
+            return Ok(());
+        }
+        let covered = self.log.bytes_before(LogIndex(self.replica.checkpointed()));
+        if covered > keep_bytes {
+            self.purge_checkpointed(keep_bytes, false).await?;
+        }
+        if bytes.saturating_sub(covered) > checkpoint_bytes {
+            self.checkpoint().await?;
+        }
+        Ok(())
+    }
+}

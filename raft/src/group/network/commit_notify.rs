@@ -1,0 +1,135 @@
+//! When a leader sends a new commit index to its followers.
+//!
+//! A follower applies entries up to the commit index. Clients read the catalog on every node, so
+//! its commit index is sent at once. All other groups are read on their leaders: there, the commit
+//! index waits for the next append with entries. Sent by itself, it would cost each follower one
+//! more append for each batch.
+
+use std::time::Duration;
+
+use futures::{Stream, StreamExt};
+use openraft::OptionalSend;
+use openraft::raft::AppendEntriesRequest;
+use parking_lot::Mutex;
+
+use super::follower_leases::{FollowerLeases, Urgency};
+use crate::group::types::{LogId, TypeConfig};
+use crate::types::NodeId;
+
+/// How long a new commit index waits for entries that go to the same follower. A queue with a
+/// message a second sends no commit index by itself.
+const COMMIT_DELAY_MAX: Duration = Duration::from_secs(2);
+
+/// Since when followers have not known that the last entry is committed.
+#[derive(Default)]
+pub(in crate::group) struct UnsentCommit(Mutex<(u64, Duration)>);
+
+impl UnsentCommit {
+    /// Whether they should have been told by now. `last` is the number of entries.
+    pub(in crate::group) fn is_overdue(&self, last: u64, now: Duration) -> bool {
+        let mut unsent_commit = self.0.lock();
+        if unsent_commit.0 != last {
+            *unsent_commit = (last, now);
+        }
+        now.saturating_sub(unsent_commit.1) >= 2 * COMMIT_DELAY_MAX
+    }
+}
+
+impl FollowerLeases {
+    /// The requests of one stream to a follower, each when it has to be sent. One that only carries
+    /// a new commit index is left out if another one follows in time.
+    pub(super) fn in_time<'s>(
+        &'s self,
+        follower: NodeId,
+        requests: impl Stream<Item = AppendEntriesRequest<TypeConfig>> + OptionalSend + Unpin + 's,
+    ) -> impl Stream<Item = (AppendEntriesRequest<TypeConfig>, Urgency)> + OptionalSend + 's {
+        futures::stream::unfold(requests.fuse(), move |mut requests| async move {
+            let mut request = requests.next().await?;
+            let urgency = loop {
+                let urgency = self.urgency(follower, &request);
+                if urgency != Urgency::Deferrable {
+                    break urgency;
+                }
+                match tokio::time::timeout(COMMIT_DELAY_MAX, requests.next()).await {
+                    Ok(Some(next)) => request = next,
+                    // A heartbeat is alone in its stream. The commit index comes by another one.
+                    Ok(None) if self.has_previous(follower, &request) => break Urgency::Redundant,
+                    Ok(None) | Err(_) => break self.urgency(follower, &request),
+                }
+            };
+            Some(((request, urgency), requests))
+        })
+    }
+
+    /// Whether the follower has said that it has the entry before those of a request.
+    fn has_previous(&self, follower: NodeId, request: &AppendEntriesRequest<TypeConfig>) -> bool {
+        let term = request.vote.leader_id.term;
+        let has = |previous: LogId| self.acks.has(term, follower, previous.index);
+        request.prev_log_id.is_none_or(has)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use futures::stream;
+    use openraft::EntryPayload;
+    use tokio::time::Instant;
+
+    use super::super::follower_leases::tests::{FOLLOWER, QUEUE, TERM, heartbeat, leases};
+    use super::*;
+    use crate::group::types::Entry;
+
+    #[tokio::test(start_paused = true)]
+    async fn a_commit_index_goes_with_the_next_entries_or_by_itself_after_a_while() {
+        let (leases, _) = leases(QUEUE);
+        let mut entries = heartbeat(TERM, 8);
+        entries.entries.push(Entry {
+            log_id: LogId::new_term_index(TERM, 8),
+            payload: EntryPayload::Blank,
+        });
+        let requests = [
+            heartbeat(TERM, 6),
+            heartbeat(TERM, 7),
+            entries,
+            heartbeat(TERM, 9),
+        ];
+        let requests = stream::iter(requests).chain(stream::pending());
+        let mut sent = std::pin::pin!(leases.in_time(FOLLOWER, requests));
+
+        let begun = Instant::now();
+        let (first, urgency) = sent.next().await.unwrap();
+        assert_eq!((first.entries.len(), urgency), (1, Urgency::Urgent));
+        assert_eq!(begun.elapsed(), Duration::ZERO);
+        let (second, urgency) = sent.next().await.unwrap();
+        assert_eq!(second.leader_commit.unwrap().index, 8);
+        assert_eq!(
+            (begun.elapsed(), urgency),
+            (COMMIT_DELAY_MAX, Urgency::Deferrable)
+        );
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_heartbeat_does_not_bring_the_commit_index_to_who_has_the_entries() {
+        let (leases, _) = leases(QUEUE);
+        let urgency = async || {
+            let requests = stream::iter([heartbeat(TERM, 6)]);
+            let sent: Vec<_> = leases.in_time(FOLLOWER, requests).collect().await;
+            sent.into_iter().map(|(_, urgency)| urgency).collect::<Vec<_>>()
+        };
+        assert_eq!(urgency().await, [Urgency::Deferrable], "it may lack them");
+        leases.acks.matches(TERM, FOLLOWER, 5);
+        assert_eq!(urgency().await, [Urgency::Redundant]);
+        leases.acks.lacks(TERM, FOLLOWER, 5);
+        assert_eq!(urgency().await, [Urgency::Deferrable], "it does lack them");
+    }
+
+    #[test]
+    fn followers_are_overdue_for_the_commit_index_of_the_last_entry_only() {
+        let (unsent_commit, at) = (UnsentCommit::default(), Duration::from_secs);
+        assert!(!unsent_commit.is_overdue(7, at(100)));
+        assert!(!unsent_commit.is_overdue(7, at(103)));
+        assert!(!unsent_commit.is_overdue(8, at(104)));
+        assert!(!unsent_commit.is_overdue(8, at(107)));
+        assert!(unsent_commit.is_overdue(8, at(108)));
+    }
+}

@@ -1,0 +1,217 @@
+//! How a replica goes by the heartbeats of nodes instead of its own group's: see
+//! `node_liveness/mod.rs`.
+//!
+//! A follower pledges the group when it answers a heartbeat of its leader. The leader goes on with
+//! heartbeats until every follower that can be reached has pledged the group. A new entry goes out
+//! as ever; that it is committed, followers hear with the next one, or a little later by itself
+//! (`network/commit_notify.rs`). When all of them know, the group is quiet.
+
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+use futures::FutureExt;
+use openraft::async_runtime::WatchReceiver;
+
+use super::Group;
+use super::types::LeaderId;
+use crate::cadence::Cadence;
+use crate::node_liveness::{GrantedTo, Mark};
+use crate::planted::{Bug, planted};
+use crate::types::NodeId;
+
+/// What a replica does with its time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Role {
+    /// It leads in this term, by the heartbeats of its node.
+    Leads(u64),
+    /// It follows a leader, has just heard of one, or has no vote.
+    Follows,
+    /// It could lead, and has not heard from a leader for one lease.
+    Leaderless,
+}
+
+/// What a follower knows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Known {
+    /// It has not pledged the group.
+    Less,
+    /// Who leads, but not that all entries are committed.
+    Leader,
+    /// That as well.
+    All,
+}
+
+/// A heartbeat of a leader has come, after which the replica may pledge the group.
+pub(super) struct Heartbeat {
+    mark: Mark,
+    come: Duration,
+}
+
+impl Group {
+    /// When this node sends heartbeats.
+    pub fn cadence(&self) -> Cadence {
+        self.deps.cadence
+    }
+
+    /// To be called before a message without entries is handled. None if nothing is to be pledged.
+    pub(super) fn heartbeat(&self) -> Option<Heartbeat> {
+        let mark = self.grant.mark()?;
+        let come = self.deps.env.uptime.uptime();
+        Some(Heartbeat { mark, come })
+    }
+
+    /// Pledges the group to a leader whose heartbeat was accepted. Gives the epoch, or 0.
+    pub(super) fn follow(&self, heartbeat: Heartbeat, leader: LeaderId) -> u64 {
+        let Some(epoch) = self.deps.liveness.epoch_for(leader.voted_for) else {
+            return 0;
+        };
+        // A replica does not campaign for one lease after a heartbeat. From now on it will not.
+        let passed = self.deps.env.uptime.uptime().saturating_sub(heartbeat.come);
+        let to = GrantedTo {
+            leader: leader.voted_for,
+            term: leader.term,
+            epoch,
+        };
+        let has_pledged = passed < self.lease && self.grant.make(heartbeat.mark, to);
+        if has_pledged { epoch } else { 0 }
+    }
+
+    /// A leader was heard, or somebody got this replica's vote.
+    pub(super) fn note_leader(&self) {
+        let now = self.deps.env.uptime.uptime().as_millis() as u64;
+        self.heard_ms.store(now, Ordering::Relaxed);
+    }
+
+    /// One look at the replica. A leader sends heartbeats if its followers need them. The next look
+    /// is for it again, unless it is quiet.
+    pub(crate) fn tick(&self) -> Role {
+        self.dirty_flag.clear();
+        self.trim_cache();
+        let (role, is_quiet) = match self.leads_in() {
+            Some(term) => (Role::Leads(term), !self.owes_heartbeat(term)),
+            None if self.is_leaderless() => (Role::Leaderless, false),
+            None => (Role::Follows, self.grant.holds(&self.deps.liveness)),
+        };
+        if is_quiet {
+            return role;
+        }
+        self.dirty_flag.note();
+        if matches!(role, Role::Leads(_)) && !self.is_parking.load(Ordering::Acquire) {
+            // A task with a full queue has enough to do. It is asked again soon.
+            let _ = self.raft.trigger().heartbeat().now_or_never();
+        }
+        role
+    }
+
+    /// Whether the replica needs no message of its group as long as nothing is new.
+    pub fn is_quiet(&self) -> bool {
+        match self.leads_in() {
+            Some(term) => self.followers_know(term) == Known::All,
+            None => self.grant.holds(&self.deps.liveness),
+        }
+    }
+
+    /// The term in which this node leads, if it does and has not given that up.
+    fn leads_in(&self) -> Option<u64> {
+        let term = self.elected_term()?;
+        let has_given_up = self.given_up.load(Ordering::Acquire) == term;
+        (!has_given_up && !self.replica.has_ended()).then_some(term)
+    }
+
+    /// Whether the replica could lead, and neither does so nor has heard of a leader for one lease.
+    pub(crate) fn is_leaderless(&self) -> bool {
+        let follows = self.grant.holds(&self.deps.liveness) || planted(Bug::SilenceUnheard);
+        if follows || self.elected_term().is_some() || self.replica.has_ended() {
+            return false;
+        }
+        let (mut voters, now) = (self.raft.voter_ids(), self.deps.env.uptime.uptime());
+        let heard = Duration::from_millis(self.heard_ms.load(Ordering::Relaxed));
+        let first = voters.next();
+        if first == Some(self.me) && voters.next().is_none() {
+            return true;
+        }
+        now >= heard + self.lease && !self.is_in_restart_lease() && self.may_lead()
+    }
+
+    /// Whether a follower needs a heartbeat of this leader. A new commit index is sent by itself
+    /// (`network/commit_notify.rs`). If that was lost, a heartbeat brings it.
+    fn owes_heartbeat(&self, term: u64) -> bool {
+        let last = self.last_entry().map_or(0, |(index, _)| index + 1);
+        match self.followers_know(term) {
+            Known::All => false,
+            Known::Leader => {
+                let is_overdue = self.unsent_commit.is_overdue(last, self.deps.env.uptime.uptime());
+                if is_overdue {
+                    // A heartbeat is sent at once only to a follower without a pledge.
+                    self.acks.forget_grants_before(last);
+                }
+                is_overdue
+            }
+            Known::Less => true,
+        }
+    }
+
+    /// What all followers that can be reached know.
+    fn followers_know(&self, term: u64) -> Known {
+        let last = self.last_entry().map_or(0, |(index, _)| index + 1);
+        let knows = |node: NodeId| {
+            // Its next pledge will be in another epoch.
+            if node == self.me || !self.deps.peers.is_connected(node) {
+                return Known::All;
+            }
+            let holds = |epoch| self.deps.liveness.renewed(node, epoch).is_some();
+            match self.acks.granted(term, node).filter(|by| holds(by.epoch)) {
+                Some(by) if by.committed >= last => Known::All,
+                Some(_) => Known::Leader,
+                None => Known::Less,
+            }
+        };
+        let metrics = self.metrics.borrow_watched();
+        let members = metrics.membership_config.membership().nodes();
+        let least = members.map(|(node, _)| knows(*node)).min();
+        least.unwrap_or(Known::All)
+    }
+
+    /// A follower's node says what it knows of the group: the term in which it is pledged to this
+    /// node, and how many entries are applied there. Says whether this node leads in that term.
+    pub(crate) fn hear_of_follower(&self, node: NodeId, term: u64, applied: u64) -> bool {
+        let leads = self.leads_in() == Some(term);
+        let granted = self.acks.granted(term, node);
+        if leads && granted.is_some_and(|by| applied < by.committed) {
+            // The replica may have been closed and opened again.
+            self.acks.forget_grants(Some(node));
+            self.dirty_flag.note();
+        }
+        leads
+    }
+
+    /// Whether the node of the last leader is heard again, and may still lead.
+    pub(crate) fn may_hear_its_leader(&self) -> bool {
+        let to = self.grant.to();
+        to.is_some_and(|to| self.deps.liveness.epoch_for(to.leader).is_some())
+    }
+
+    /// How many of the others are to campaign before this one, if they all lose their leader now.
+    /// So they do not all ask each other at the same time.
+    pub(crate) fn campaign_rank(&self) -> usize {
+        let leader = self.leadership().leader;
+        let line: Vec<NodeId> = self
+            .raft
+            .voter_ids()
+            .filter(|node| Some(*node) != leader)
+            .collect();
+        let Some(own) = line.iter().position(|node| *node == self.me) else {
+            return line.len();
+        };
+        let first = usize::try_from(self.id.0).unwrap_or(0) % line.len();
+        (own + line.len() - first) % line.len()
+    }
+
+    /// Whether a majority of the voters is connected to this node.
+    pub(crate) fn reaches_majority(&self) -> bool {
+        let is_connected = |node: &&NodeId| self.deps.peers.is_connected(**node);
+        self.voter_sets()
+            .iter()
+            .all(|voters| voters.iter().filter(is_connected).count() > voters.len() / 2)
+    }
+}

@@ -1,0 +1,40 @@
+//! What a replica has promised its leader outlasts a restart.
+//!
+//! Who answers a leader elects nobody else for one lease; leaders read their own state for as long.
+//! openraft begins with no lease after a restart, so that a follower that comes back at once could
+//! elect another leader while the old one still counts its last answer. Therefore a replica that
+//! followed somebody neither votes nor campaigns for one lease after it was opened. Its leader may
+//! go on and hand over to it meanwhile.
+
+use openraft::raft::VoteRequest;
+
+use super::Group;
+use super::types::TypeConfig;
+use crate::node_liveness::Ballot;
+
+impl Group {
+    /// Begins to vote. None if this replica has promised or pledged to elect nobody now, or leads
+    /// with a lease.
+    pub(super) fn begin_ballot(&self, request: &VoteRequest<TypeConfig>) -> Option<Ballot> {
+        if self.violates_restart_lease(request)
+            || (!request.leadership_transfer && self.leads_with_lease())
+        {
+            return None;
+        }
+        let term = request.vote.leader_id.term;
+        let given_up = request.leadership_transfer.then(|| term.saturating_sub(1));
+        self.grant.begin_ballot(&self.deps.liveness, given_up)
+    }
+
+    /// Whether a vote would break what this replica promised before it was restarted. The leader
+    /// itself may ask for it, through the one to whom it hands over.
+    fn violates_restart_lease(&self, request: &VoteRequest<TypeConfig>) -> bool {
+        !request.leadership_transfer && self.is_in_restart_lease()
+    }
+
+    /// Whether the replica still keeps what it promised before it was opened.
+    pub(super) fn is_in_restart_lease(&self) -> bool {
+        let now = self.deps.env.uptime.uptime();
+        self.restart_lease_until.is_some_and(|until| now < until)
+    }
+}

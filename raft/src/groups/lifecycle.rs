@@ -1,0 +1,167 @@
+//! Opens replicas.
+//!
+//! Closes replicas, and forgets those that this node has no more.
+
+use std::collections::BTreeSet;
+use std::io;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+
+use futures::future::BoxFuture;
+
+use super::{Groups, StartError};
+use crate::group::{Closed, Group, OpenError, Origin, Prelude, open};
+use crate::machine::{MachineKind, Wake};
+use crate::quarantine::{Broken, Cause};
+use crate::types::{GroupId, NodeId};
+
+impl Groups {
+    /// Opens this node's replica of a group. `prelude` is asked before each batch that this node
+    /// proposes as leader: the commands it gives go first. `origin` says how a replica begins that
+    /// has nothing yet.
+    ///
+    /// Not to be called twice at the same time for the same group.
+    ///
+    /// # Errors
+    /// See [`OpenError`]. After [`OpenError::NoState`] the group is not open, and the caller tries
+    /// again when it thinks that one of `replicas` may have come back. After
+    /// [`OpenError::Quarantined`] it tries again when [`Groups::retries`] says so.
+    ///
+    /// The future is boxed so that openraft is compiled here and only here. The compiler makes the
+    /// code of an `async fn` again in each crate that awaits it, with all that it calls.
+    pub fn open<'a>(
+        self: &'a Arc<Self>,
+        id: GroupId,
+        kind: MachineKind,
+        replicas: &'a [NodeId],
+        prelude: Option<Arc<Prelude>>,
+        origin: Origin,
+    ) -> BoxFuture<'a, Result<Arc<Group>, OpenError>> {
+        Box::pin(self.open_replica(id, kind, replicas, prelude, origin))
+    }
+
+    async fn open_replica(
+        self: &Arc<Self>,
+        id: GroupId,
+        kind: MachineKind,
+        replicas: &[NodeId],
+        prelude: Option<Arc<Prelude>>,
+        origin: Origin,
+    ) -> Result<Arc<Group>, OpenError> {
+        if let Some(group) = self.get(id) {
+            return Ok(group);
+        }
+        let quarantine = self.quarantined.get(id);
+        let replace = match &quarantine {
+            Some(quarantine) if quarantine.broken.cause != Cause::Files => {
+                return Err(quarantine.clone().into());
+            }
+            quarantine => quarantine.is_some(),
+        };
+        let closed = match self.parked.since(id) {
+            _ if replace => Closed::Unreadable,
+            Some(since) => Closed::Parked(since),
+            None => Closed::Unknown,
+        };
+        let opened = async {
+            self.evicted_logs
+                .take(&self.deps.wal, id)
+                .await
+                .map_err(unreadable)?;
+            open(&self.deps, id, kind, replicas, prelude, &origin, closed).await
+        };
+        let opened = opened.await.map(Arc::new);
+        if let Ok(group) = &opened {
+            self.open.write().insert(id, group.clone());
+            self.parked.remove(id);
+            self.deps.dirty_groups.add(id);
+            group.replica().note_update();
+            // It may lead already. Who was woken by that did not find it here.
+            self.deps.wakes.tell(id, &BTreeSet::from([Wake::NewLeader]));
+        }
+        self.evicted_logs.opened(id).await;
+        let group = match opened {
+            Ok(group) => group,
+            Err(OpenError::Broken(broken)) => return Err(self.quarantine(id, broken).into()),
+            Err(error) => return Err(error),
+        };
+        if replace {
+            self.quarantined.remove(id);
+            tracing::info!(group = %id, "the files that could not be read are replaced; the replica is open again");
+        }
+        Ok(group)
+    }
+
+    /// Closes a group that was deleted and forgets it.
+    ///
+    /// # Errors
+    /// If the log or the store fails.
+    pub async fn remove(&self, id: GroupId) -> Result<(), StartError> {
+        self.close(id).await;
+        if let Some(probe) = &self.deps.env.probe {
+            probe.forgotten(id);
+        }
+        self.forget(id).await
+    }
+
+    /// Closes a replica whose group has no member here any more, and forgets it. Should the group
+    /// move here again, it is opened with [`Origin::Joins`](super::Origin::Joins).
+    ///
+    /// # Errors
+    /// If the log or the store fails.
+    pub async fn leave(&self, id: GroupId) -> Result<(), StartError> {
+        self.close(id).await;
+        if let Some(probe) = &self.deps.env.probe {
+            probe.left(id);
+        }
+        self.forget(id).await
+    }
+
+    /// Closes this node's replica of a group. What it has stays on disk.
+    pub async fn close(&self, id: GroupId) {
+        self.parked.remove(id);
+        let group = self.open.write().remove(&id);
+        if let Some(group) = group {
+            self.deps.dirty_groups.add(id);
+            group.replica().note_update();
+            group.shutdown().await;
+            if id != GroupId::CATALOG {
+                group.drop_state();
+            }
+        }
+    }
+
+    /// The checkpoint goes first, because the log tells what this node has promised: if this is cut
+    /// short, a replica without its state is left, which asks others for it before it takes part in
+    /// anything.
+    async fn forget(&self, id: GroupId) -> Result<(), StartError> {
+        self.deps.fetches.forget(id).await;
+        self.deps.checkpointer.forget(id).await?;
+        self.deps.wal.forget(id).await?;
+        self.evicted_logs.remove(id).map_err(StartError::Quarantine)?;
+        self.quarantined.remove(id);
+        Ok(())
+    }
+
+    /// Ends all replicas. What they acknowledged is durable already.
+    pub async fn shutdown(&self) {
+        self.ended.store(true, Ordering::Release);
+        self.parked.clear();
+        let groups = std::mem::take(&mut *self.open.write());
+        futures::future::join_all(groups.values().map(|g| g.shutdown())).await;
+    }
+}
+
+/// A file that is not what was written concerns one replica; a disk that cannot be read, the node.
+fn unreadable(error: io::Error) -> OpenError {
+    match error.kind() {
+        io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof | io::ErrorKind::NotFound => {
+            OpenError::Broken(Broken {
+                cause: Cause::Entry,
+                index: None,
+                reason: error.to_string(),
+            })
+        }
+        _ => OpenError::Files(error),
+    }
+}

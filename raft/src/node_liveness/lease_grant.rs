@@ -1,0 +1,106 @@
+//! A replica's pledge: to follow one leader, and to vote for nobody else.
+
+use std::sync::Arc;
+
+use parking_lot::Mutex;
+
+use super::NodeLiveness;
+use crate::types::NodeId;
+
+/// What one replica has pledged.
+#[derive(Default)]
+pub(crate) struct LeaseGrant(Mutex<State>);
+
+#[derive(Default)]
+struct State {
+    to: Option<GrantedTo>,
+    /// Votes that are being asked for.
+    open: usize,
+    /// Votes that were ever asked for.
+    begun: u64,
+}
+
+/// A leader, the term in which it leads, and the epoch in which its node is supported.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct GrantedTo {
+    pub(crate) leader: NodeId,
+    pub(crate) term: u64,
+    pub(crate) epoch: u64,
+}
+
+/// A moment at which no vote was being given.
+#[derive(Clone, Copy)]
+pub(crate) struct Mark(u64);
+
+/// The replica may vote, as long as this lives.
+pub(crate) struct Ballot(Arc<LeaseGrant>);
+
+impl LeaseGrant {
+    /// To whom, whether it still holds or not.
+    pub(crate) fn to(&self) -> Option<GrantedTo> {
+        self.0.lock().to
+    }
+
+    /// Whether the replica keeps to a leader now.
+    pub(crate) fn holds(&self, liveness: &NodeLiveness) -> bool {
+        holds(&self.0.lock(), liveness)
+    }
+
+    /// Whether a vote may just be given.
+    pub(crate) fn is_voting(&self) -> bool {
+        self.0.lock().open > 0
+    }
+
+    /// Begins to vote. None if the pledge forbids it. It does not forbid a candidate whom the
+    /// leader of the term `given_up` has chosen.
+    pub(crate) fn begin_ballot(
+        self: &Arc<Self>,
+        liveness: &NodeLiveness,
+        given_up: Option<u64>,
+    ) -> Option<Ballot> {
+        let mut state = self.0.lock();
+        let is_given_up = state.to.is_some_and(|to| given_up >= Some(to.term));
+        if !is_given_up && holds(&state, liveness) {
+            return None;
+        }
+        state.to = None;
+        state.open += 1;
+        state.begun += 1;
+        Some(Ballot(self.clone()))
+    }
+
+    /// To be called before a leader's message is handled that may lead to a pledge. None while a
+    /// vote may be given.
+    pub(crate) fn mark(&self) -> Option<Mark> {
+        let state = self.0.lock();
+        (state.open == 0).then_some(Mark(state.begun))
+    }
+
+    /// Pledges, unless a vote may have been given since the mark.
+    pub(crate) fn make(&self, mark: Mark, to: GrantedTo) -> bool {
+        let mut state = self.0.lock();
+        let is_free = state.open == 0 && state.begun == mark.0;
+        if is_free {
+            state.to = Some(to);
+        }
+        is_free
+    }
+
+    /// The leader does not lead any more, or says that it never did.
+    pub(crate) fn release(&self, leader: NodeId, term: u64) {
+        let mut state = self.0.lock();
+        state.to = state.to.filter(|to| to.leader != leader || to.term > term);
+    }
+}
+
+fn holds(state: &State, liveness: &NodeLiveness) -> bool {
+    state
+        .to
+        .is_some_and(|to| liveness.epoch_for(to.leader) == Some(to.epoch))
+}
+
+impl Drop for Ballot {
+    fn drop(&mut self) {
+        self.0.0.lock().open -= 1;
+    }
+}

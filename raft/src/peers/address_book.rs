@@ -1,0 +1,85 @@
+//! Where a node is reached. An address may change at any start of a node, so there are two sources:
+//! the catalog's record, and what the node itself said when it last connected or was greeted.
+//!
+//! The latest news is tried first. A connection that fails has the other address tried next: a
+//! record may be from an earlier start, and a node's word from before the latest one. Another node
+//! at an old address does no harm, because every stream names the node that is meant.
+
+/// The addresses of one node.
+#[derive(Clone, Debug, Default)]
+pub(super) struct PeerAddresses {
+    recorded: Option<String>,
+    said: Option<String>,
+    by_record: bool,
+}
+
+impl PeerAddresses {
+    /// The catalog says where the node is. A record that was known already is no news.
+    pub(super) fn record(&mut self, address: &str) {
+        if self.recorded.as_deref() != Some(address) {
+            self.recorded = Some(address.to_owned());
+            self.by_record = true;
+        }
+    }
+
+    /// What the catalog says.
+    pub(super) fn recorded(&self) -> Option<String> {
+        self.recorded.clone()
+    }
+
+    /// The node says itself where it is.
+    pub(super) fn say(&mut self, address: &str) {
+        self.said = Some(address.to_owned());
+        self.by_record = false;
+    }
+
+    /// Nobody took a connection at `address`, or another node did.
+    pub(super) fn failed(&mut self, address: &str) {
+        if self.current() == Some(address) && self.recorded.is_some() && self.said.is_some() {
+            self.by_record = !self.by_record;
+        }
+    }
+
+    /// The address to try next, if any is known.
+    pub(super) fn current(&self) -> Option<&str> {
+        let (first, second) = if self.by_record {
+            (&self.recorded, &self.said)
+        } else {
+            (&self.said, &self.recorded)
+        };
+        first.as_deref().or(second.as_deref())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_latest_news_comes_first_and_an_old_record_is_no_news() {
+        let mut node = PeerAddresses::default();
+        assert_eq!(node.current(), None);
+        node.record("old:1");
+        assert_eq!(node.current(), Some("old:1"));
+        node.say("new:1");
+        node.record("old:1");
+        assert_eq!(node.current(), Some("new:1"), "the catalog was only read again");
+        node.record("newest:1");
+        assert_eq!(node.current(), Some("newest:1"));
+    }
+
+    #[test]
+    fn an_address_that_fails_has_the_other_one_tried() {
+        let mut node = PeerAddresses::default();
+        node.record("record:1");
+        node.failed("record:1");
+        assert_eq!(node.current(), Some("record:1"), "there is no other");
+        node.say("said:1");
+        node.failed("record:1");
+        assert_eq!(node.current(), Some("said:1"), "that was known already");
+        node.failed("said:1");
+        assert_eq!(node.current(), Some("record:1"));
+        node.failed("record:1");
+        assert_eq!(node.current(), Some("said:1"));
+    }
+}

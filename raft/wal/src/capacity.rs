@@ -1,0 +1,93 @@
+//! Whether what is queued can be placed, and what goes first if not all of it can.
+
+use std::io;
+
+use rustc_hash::FxHashSet;
+
+use super::directory::Need;
+use super::error::WalError;
+use super::format::{BATCH_HEADER_BYTES, SEGMENT_HEADER_BYTES};
+use super::shared::{Action, Op};
+use super::writer::{Writer, aligned};
+
+/// What entries leave free at the end of a segment that has no successor.
+const MARGIN_BYTES_MAX: u64 = 64 * 1024;
+
+impl Writer {
+    /// Whether all of an operation can be placed. Entries leave a margin at the end of the last
+    /// segment to what frees space.
+    pub(super) fn has_room_for(&mut self, op: &Op) -> Result<bool, WalError> {
+        let margin = match op.action {
+            Action::Append { .. } => MARGIN_BYTES_MAX.min(self.live.active().capacity / 8),
+            _ => 0,
+        };
+        self.has_room(op.record_bytes(), margin)
+    }
+
+    /// Whether records of so many bytes can be placed, in the next segment if need be.
+    pub(super) fn has_room(&mut self, record_bytes: usize, margin: u64) -> Result<bool, WalError> {
+        if self.fits(record_bytes, margin) {
+            return Ok(true);
+        }
+        // A segment is made only once all before it is written.
+        self.flush()?;
+        // A usual one comes first. If there is no space for more, it takes the purges.
+        self.prepare(Need::Now)?;
+        if !self.fits(record_bytes, margin) {
+            let bytes = capacity_for(record_bytes) + margin;
+            self.enlarge_next(bytes.next_multiple_of(SEGMENT_HEADER_BYTES))?;
+        }
+        Ok(self.fits(record_bytes, margin))
+    }
+
+    /// Whether `record_bytes` fit into the active segment or the prepared one.
+    fn fits(&self, record_bytes: usize, margin: u64) -> bool {
+        let end = self.tail.position + aligned(self.buffer.len() + record_bytes) as u64;
+        let next = self.tail.next.as_ref();
+        end + margin <= self.live.active().capacity
+            || next.is_some_and(|next| capacity_for(record_bytes) <= next.capacity)
+    }
+
+    /// Places what frees space or was promised to others, ahead of the entries that find no room.
+    /// Returns what it weighed in the queue.
+    ///
+    /// Votes and purges may go ahead of entries of their own group: those are acknowledged by
+    /// nobody, and recovery passes over entries that are purged. Nothing goes ahead of a truncation
+    /// of its own group, and neither a truncation nor a forgetting ahead of anything of it.
+    pub(super) fn overtake(&mut self) -> Result<usize, WalError> {
+        let mut bytes = 0;
+        let mut passed = FxHashSet::default();
+        let mut cut = FxHashSet::default();
+        for op in std::mem::take(&mut self.waiting) {
+            let group = op.group.id;
+            let may_go = match &op.action {
+                Action::Mark { .. } => !cut.contains(&group),
+                Action::Truncate { .. } | Action::Forget { .. } => !passed.contains(&group),
+                Action::Append { .. } | Action::Seal => false,
+                Action::Close => {
+                    let full = io::Error::from(io::ErrorKind::StorageFull);
+                    let path = &self.live.active().path;
+                    return Err(WalError::io("go on after", path, full));
+                }
+            };
+            if may_go && self.fits(op.record_bytes(), 0) {
+                if passed.contains(&group) {
+                    op.group.state.lock().hints.overtake();
+                }
+                bytes += self.take(op)?;
+                continue;
+            }
+            passed.insert(group);
+            if matches!(op.action, Action::Truncate { .. } | Action::Forget { .. }) {
+                cut.insert(group);
+            }
+            self.waiting.push_back(op);
+        }
+        Ok(bytes)
+    }
+}
+
+/// The smallest segment capacity that holds `record_bytes`.
+fn capacity_for(record_bytes: usize) -> u64 {
+    SEGMENT_HEADER_BYTES + aligned(BATCH_HEADER_BYTES + record_bytes) as u64
+}
