@@ -1,7 +1,7 @@
-//! The moments at which a node sends heartbeats. Its other periodic work shares them.
+//! Aligns a node's periodic work with its heartbeats.
 //!
-//! On an idle node, waking a thread costs more than the work that it wakes for. Timers that end at
-//! the same moment wake it once. Calls that they make share a message with the heartbeat.
+//! On an idle node, waking a thread costs more than the work itself. Aligned timers wake it once,
+//! and their calls share a message with the heartbeat.
 
 use std::time::Duration;
 

@@ -1,8 +1,8 @@
-//! Agreement and state.
+//! Consensus and storage: one Raft group per partition, its checkpoints, and the transport between
+//! nodes.
 //!
-//! What must survive a node lives here: the write-ahead log, one Raft group per partition, the
-//! state machines that groups replicate, their checkpoints, and the transport between nodes.
-//! Nothing here speaks HTTP or an AWS protocol.
+//! This crate also re-exports the crates below it: the environment, the WAL and the state machines.
+//! It speaks no AWS protocol.
 
 pub mod cadence;
 pub mod group;

@@ -1,4 +1,4 @@
-//! Who is at the other end of a connection that came in.
+//! The identity of an incoming connection.
 
 use std::sync::Arc;
 

@@ -1,8 +1,8 @@
-//! Histograms for hot paths: to count a value is two additions to atomics, without a lock or an
-//! allocation.
+//! Histograms for hot paths. Recording a value is two atomic additions, without locks or
+//! allocations.
 //!
-//! Bucket bounds double, so that a value's bucket follows from its highest bit. Values are whole
-//! numbers in whatever unit the owner says; who shows them converts.
+//! Bucket bounds double, so a value's highest bit gives its bucket. Values are integers in the
+//! owner's unit.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;

@@ -1,5 +1,4 @@
-//! What the operating system knows of this process and of its disk: numbers for metrics, and for a
-//! node that must know whether there is room for more.
+//! Resource usage of the process and its disk, for metrics and admission control.
 
 use std::path::Path;
 use std::time::Duration;

@@ -1,8 +1,8 @@
-//! The seams to the outside world: clock, randomness, disk and network.
+//! The interfaces to the outside world: clock, randomness, disk and network.
 //!
-//! Production hands in the real ones ([`real`]), the simulation hands in turmoil's. Code in this
-//! workspace never calls `SystemTime::now`, a random generator, `std::fs` or `tokio::net` on its
-//! own (timers may use `tokio::time`, which simulation controls).
+//! Production uses [`real`], and the simulation uses turmoil. A node never calls `SystemTime::now`,
+//! a random generator, `std::fs` or `tokio::net` directly. Timers may use `tokio::time`, which the
+//! simulation controls.
 //!
 //! [`Backoff`] and [`RateLimiter`] are here so that every crate paces itself on that clock.
 

@@ -1,9 +1,7 @@
-//! Somebody who is told what replicas do, as they do it.
+//! A hook that observes each step of a replica. Only tests install one.
 //!
-//! Simulation checks with it what no client can see: that a term has one leader, that nobody votes
-//! twice, that logs which agree on an entry agree on all before it, that replicas which applied the
-//! same entries are equal. Nodes do not look at what a probe makes of it, and in production there
-//! is none.
+//! The simulation uses it to check what clients cannot see: one leader per term, one vote per term,
+//! matching logs, and identical states.
 
 use raft_types::{GroupId, LogIndex, NodeId};
 

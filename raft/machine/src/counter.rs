@@ -1,4 +1,4 @@
-//! A counter. It exists in tests only: a small kind of state that shows what a further one takes.
+//! A counter for tests, and the smallest example of a state machine.
 
 use bytes::{Buf, Bytes};
 use prost::Message as _;

@@ -1,7 +1,7 @@
-//! What every kind of state machine does, and which kinds there are.
+//! The table of state machine kinds.
 //!
-//! A further kind is a file or folder beside this one that implements [`StateMachine`], a number in
-//! [`MachineKind`], a line in [`KINDS`], and one in `feature_level/table/mod.rs` with its operations.
+//! A new kind is a module that implements [`StateMachine`], a number in [`MachineKind`], a line in
+//! [`KINDS`], and its operations in `feature_level/table/mod.rs`.
 
 use bytes::Bytes;
 

@@ -1,10 +1,11 @@
-//! The replicated state machines. Pure: no clock, no randomness, no I/O, no `async`, and nothing
-//! that depends on the order of a hash map. Two replicas that applied the same entries are equal,
-//! to the last byte of their rows.
+//! The replicated state machines, their commands, and the feature level of each command.
 //!
-//! A machine takes a [`Batch`] and gives one [`Reply`] for each command. It does not know Raft, the
-//! log, or where it is saved: it hands out its state as [`Row`]s, all of them for a snapshot, or
-//! those that changed for a checkpoint.
+//! Machines are pure: no clock, randomness, I/O or `async`, and no dependence on hash order.
+//! Replicas that applied the same entries have identical rows.
+//!
+//! A machine applies a [`Batch`] and returns one [`Reply`] per command. It knows nothing of Raft or
+//! storage, and exports its state as [`Row`]s. A *cut* takes the rows that changed since the
+//! previous cut, for a checkpoint.
 
 use std::any::Any;
 use std::collections::BTreeSet;

@@ -1,4 +1,4 @@
-//! What is to be known of a parked group without opening it.
+//! A summary of a parked group's messages, available without opening the group.
 
 use raft_types::Millis;
 

@@ -1,4 +1,4 @@
-//! What a machine answers to a command.
+//! A machine's reply to a command.
 
 use std::any::Any;
 use std::fmt::Debug;

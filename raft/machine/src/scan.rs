@@ -1,10 +1,8 @@
-//! Reading a state in parts, while it changes.
+//! Scans a state in parts while it changes.
 //!
-//! A copy of a long backlog's rows takes a second, in which nothing can be applied. So whoever
-//! sends a state to another node reads a part at a time, and then takes the deltas that were cut
-//! since it began: whatever a delta does not mention has not changed since the cut before. That
-//! holds only for what that cut held: a row that came after it and went before the next one is in
-//! no delta. So no more is read than that.
+//! Copying a long backlog at once would block the replica for a second. So a snapshot reads one
+//! part at a time, and then adds the deltas cut since it began. The scan covers only rows of the
+//! last cut: a row that came and went between two cuts appears in no delta.
 
 use crate::Row;
 use crate::command::catalog::ResourceKey;

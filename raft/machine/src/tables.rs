@@ -1,9 +1,6 @@
-//! The tables that rows belong to: the first byte of their keys, for all machines.
+//! The table ids of all machines: the first byte of a row's key, from 0x01 to 0x7f.
 //!
-//! These numbers are on disk and in snapshots. They are never reused: a table that goes leaves its
-//! number unused for ever. What a table's values are is said where they are encoded.
-//!
-//! Numbers are from 0x01 to 0x7f.
+//! They are on disk and in snapshots, so they are never reused.
 
 /// One row: counters, settings and the version of the format. In every machine.
 pub(crate) const META: u8 = 0x01;

@@ -1,7 +1,6 @@
-//! Why workers are woken: what a committed entry left to do that no command does.
+//! Reasons to wake a worker after an entry is applied.
 //!
-//! A machine notes wakes while it applies entries. They are hints for the node, and no part of the
-//! state: one that is lost costs time, and replicas compute the same with or without them.
+//! Wakes are hints, not state. A lost wake only causes a delay.
 
 use raft_types::GroupId;
 

@@ -1,23 +1,18 @@
-//! What a group does while nodes are short of room (`shortages.rs`). A full node costs it no more
-//! than a dead one.
+//! Backpressure from nodes that are short of disk or memory (`shortages.rs`). A full node costs a
+//! group no more than a dead one.
 //!
-//! - The group grows while a majority of its voters keeps up and has room for it.
-//! - Its leader then holds entries and snapshots back from a full follower, which falls behind.
-//!   Heartbeats go on, so the follower knows where to forward requests.
-//! - A full follower is sent what makes its replica smaller. Otherwise it would never see the
-//!   deletes that give it room. If only a snapshot fits, the leader purges its log.
-//! - A follower that is short of memory is sent the rest of an unused group, which can then park.
+//! - The group grows while a majority of its voters keeps up and has room.
+//! - The leader then withholds entries and snapshots from a full follower. Heartbeats continue, so
+//!   the follower knows where to forward requests.
+//! - A full follower still gets a catch-up that shrinks its replica. If only a snapshot fits, the
+//!   leader purges its log.
+//! - A follower that is short of memory gets the rest of an unused group, which can then be parked.
 //! - Without such a majority the group does not grow. Full followers then get its entries again,
 //!   because deletes need them.
 //! - A leader cannot fall behind, so a full one gives up its leadership.
 //!
-//! The catalog is never held back: it is small, and deletes whole resources. All of this only
-//! delays messages, so Raft's safety does not depend on the reports being right.
-//!
-//! Whether a full follower is sent what it lacks (`backpressure.rs`).
-//!
-//! Which followers keep up with their leader's log. A connected node says nothing about that: its
-//! replica may be quarantined, or be receiving a snapshot.
+//! The catalog is never held back: it is small, and it deletes whole resources. All of this only
+//! delays messages, so wrong reports cannot harm Raft's safety.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};

@@ -1,13 +1,10 @@
-//! What a checkpoint has of the changes since the last cut.
+//! Collects the changes for a checkpoint.
 //!
-//! After a burst they are some hundred thousand rows, and gathering them at once would keep entries
-//! from being applied for as long as that takes. So they are taken in portions. The last portion is
-//! the cut: the checkpoint has the state at that moment.
+//! A burst can change several hundred thousand rows. They are taken in portions, with entries
+//! applied in between. The last portion is the cut.
 //!
-//! Changes that are in no checkpoint, because there was no space for the one that had them.
-//!
-//! They are kept and go with the next ones, so that a full disk does not make the next checkpoint
-//! write the whole state. If they are too many to keep, it does.
+//! If the disk is full, the changes are kept for the next attempt. If they are too large, that
+//! attempt writes the whole state.
 
 use std::io;
 

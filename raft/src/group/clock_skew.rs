@@ -1,26 +1,16 @@
-//! The time of a group that is ahead of the clocks.
+//! Keeps time moving in a group whose clock is ahead of the cluster's.
 //!
-//! A machine's time is the latest that any leader stamped, and never goes back. Leaders of versions
-//! before the agreed clock stamped what their own clock showed. One that was 400 days ahead for a
-//! second has put its groups 400 days ahead for good. If later leaders stamped the agreed time,
-//! such a group's time would stand still until the clocks have caught up: no visibility timeout and
-//! no delay would end, nothing would expire, no window would forget.
+//! A machine's time never goes back. If a leader once stamped a time 400 days ahead, the group's
+//! time would stand still for 400 days. No visibility timeout or delay would end, and nothing would
+//! expire.
 //!
-//! So the leader of a group that is ahead by more than [`AHEAD_MS_MAX`] goes on from the group's
-//! own time, at the pace of the clock that is never set. Nothing but the stamps differs: machines
-//! apply them as ever, and replicas stay equal whatever each of them thinks of the pace.
+//! So a group that is more than [`AHEAD_MS_MAX`] ahead advances from its own time, at the rate of
+//! the monotonic clock. Only the stamps differ, so replicas stay identical. Nothing expires early:
+//! between two stamps, time advances by no more than has really passed, or to the cluster's time.
 //!
-//! Why nothing expires by it: between two stamps a group's time goes on by no more than the time
-//! that has really passed, or to the agreed time if that is later, as in every other group. A clock
-//! that jumps cannot move it, because the pace is measured by the uptime. The time is not set back,
-//! which would end what is remembered in the wrong order, and what was sent since keeps its age.
-//!
-//! Each replica keeps the pace, not only the leader, so that time goes on over a change of leaders.
-//! A replica that was restarted begins at the last stamp: time that passed without any stamp while
-//! no replica was up is not counted, and what waits for it takes longer, never shorter.
-//!
-//! A group that is a little ahead waits for the clocks: agreed times of two nodes differ by less
-//! than the bound.
+//! Every replica tracks this, so it survives a change of leader. A restarted replica resumes at the
+//! last stamp, which can only lengthen a wait. A group that is only slightly ahead waits for the
+//! cluster's time.
 
 use std::time::Duration;
 

@@ -1,6 +1,5 @@
-//! Which replicas the node's next look is for: see `groups/heartbeats.rs`. Something has happened
-//! at them. The others are as they were at the last look, so that thousands of quiet replicas cost
-//! nothing.
+//! Dirty flags for the node's heartbeat task (`groups/heartbeats.rs`). It visits only flagged
+//! replicas, so thousands of quiet ones cost nothing.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -1,7 +1,7 @@
-//! The bytes of a log entry, and of the small Raft facts that are stored beside entries.
+//! The encoding of log entries, votes and log ids.
 //!
-//! The write-ahead log and the peer transport carry the same bytes, so that an entry is encoded
-//! once on its way to a follower's disk. Decoding does not copy the payload. Tags are permanent.
+//! The WAL and the peer transport carry the same bytes, so an entry is encoded once. Decoding does
+//! not copy the payload. Tags are permanent.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;

@@ -1,18 +1,16 @@
-//! Epochs: how a group that has lost its majority for good goes on without it.
+//! Epochs let a group continue after it has permanently lost its majority.
 //!
-//! An operator chooses a survivor. Its log gets one more entry, which makes it the only member, in
-//! the first term of a new epoch. From there on the group works as any other: the survivor elects
-//! itself, and other replicas are added by ordinary changes of members. Nobody agreed to that
-//! entry: whatever only the lost replicas knew is lost.
+//! An operator chooses a survivor. Its log gets an entry that makes it the only member, in the
+//! first term of a new epoch. It then elects itself, and other replicas join as usual. Anything
+//! that only the lost replicas knew is lost.
 //!
-//! The epoch is the upper half of the term, so that log, votes, states and messages all carry it,
-//! and nothing else has to be kept. Ordinary elections count in the lower half.
+//! The epoch is the upper half of the Raft term, so logs, votes, states and messages all carry it.
+//! Ordinary elections count in the lower half.
 //!
-//! Replicas of the old epoch may come back. They are members of nothing any more, but do not know
-//! it. A replica takes no message of another epoch than its own, and does not answer with its term
-//! either: in Raft, who hears of a higher term adopts it, and could then win an election over those
-//! that went on. What makes the old ones give up is the catalog, or, for the catalog's own group,
-//! the first message to or from a replica of the new epoch: see [`Group::superseded`].
+//! Old replicas may come back. A replica rejects messages of other epochs and does not reveal its
+//! term. An old replica would otherwise adopt that term and could win an election. The catalog
+//! tells old replicas to stop. In the catalog's own group, the first contact with the new epoch
+//! does: see [`Group::superseded`].
 
 use std::collections::BTreeSet;
 use std::io;

@@ -1,8 +1,7 @@
-//! What the replicas of a node may remember of answered calls, all together.
+//! The memory budget that all idempotency windows of a node share.
 //!
-//! What is forgotten is decided where all replicas see the same: in the log. A leader says with
-//! each batch how much the group may remember, and goes by what its own node has room for.
-//! Followers take the leader's word; with leaders spread over the nodes, each looks after its part.
+//! Replicas must evict identically, so the limit travels in the log. The leader puts it into each
+//! batch, based on its own node's usage. With leaders spread evenly, each node limits its part.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

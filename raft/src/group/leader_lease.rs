@@ -1,11 +1,10 @@
-//! When the followers last acknowledged this leader, by what it sent them.
+//! The leader's lease, computed from the followers' acknowledgements.
 //!
-//! A follower that answers an append follows the leader from then on for at least one lease: it
-//! elects nobody else meanwhile. When it took the append in is not known here, but that it was not
-//! before it left. So the lease counts from the moment at which the answered request was sent.
+//! A follower that answers an append votes for no other node for one lease. It cannot have received
+//! the append before it was sent, so the lease counts from the send time.
 //!
-//! openraft keeps such times, too, but goes by what a follower's log has: a late answer counts for
-//! requests that were sent later and ask for no more, answered or not (`tests/openraft_lease.rs`).
+//! openraft's own lease is unsafe for reads: it credits a late reply to later, unanswered requests
+//! (`tests/openraft_lease.rs`).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

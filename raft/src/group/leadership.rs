@@ -1,14 +1,11 @@
-//! Who leads the group, how certain that is, and how leadership is given away.
+//! Leadership: who leads, the lease, leadership transfer, and the read index.
 //!
-//! How far a reader must have applied to see all that was acknowledged before it asked.
-//!
-//! The leader finds out in one of two ways. By its lease (`leader_lease.rs`): a command is
-//! acknowledged by the leader that applied it, and as long as the lease holds, nobody else has
-//! acknowledged anything that this leader has not applied. Or by a round of heartbeats that begins
-//! after the question (Ongaro's thesis, 6.4), which a majority has to answer. A follower counts
-//! without a message if its node has just proved that it supports this leader
-//! (`network/follower_leases.rs`). All nodes ask the catalog's leader every second, and each round
-//! goes to all nodes: with the lease, a question costs no further message.
+//! The read index is how far a replica must have applied to see every acknowledged write. The
+//! leader confirms it in one of two ways:
+//! - By its lease (`leader_lease.rs`). This costs no message, which matters because every node asks
+//!   the catalog's leader each second.
+//! - By a round of heartbeats that a majority answers (Ongaro's thesis, 6.4). A follower whose node
+//!   has just proved its support needs no message (`network/follower_leases.rs`).
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

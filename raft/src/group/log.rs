@@ -1,11 +1,7 @@
-//! openraft's log storage on top of the node's write-ahead log.
+//! Adapts the node's WAL to openraft's log storage.
 //!
-//! It translates and nothing else: entries to bytes and back, flush callbacks, errors. Order,
-//! durability and space are the business of [`crate::wal`].
-//!
-//! Writes entries and votes for openraft, and lets go of entries.
-//!
-//! Reads entries for openraft.
+//! It only translates entries, callbacks and errors. [`crate::wal`] handles order, durability and
+//! space.
 
 use std::fmt::Debug;
 use std::io;

@@ -1,9 +1,8 @@
-//! Keeps a group's part of the log small: checkpoints, and letting go of what they cover.
+//! Log compaction: triggers checkpoints, and purges the entries that they cover.
 //!
-//! openraft would purge after a checkpoint, too, but always keep a number of entries, whatever
-//! their size and however many groups there are. That is switched off; here the disk has the last
-//! word: the log's segments fall free from the oldest on, so that one group that lets nothing go
-//! would keep those of all others.
+//! openraft's own purging is off, because it keeps a fixed number of entries whatever their size.
+//! Here bytes decide. Segments are freed oldest first, so one group that never purged would pin the
+//! space of all others.
 
 use openraft::LogIdOptionExt;
 use openraft::async_runtime::WatchReceiver;

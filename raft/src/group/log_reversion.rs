@@ -1,9 +1,8 @@
-//! Followers that lost entries which they had acknowledged: their disk lied, or was set back.
+//! Detects followers that lost acknowledged entries, because their disk lied or was restored.
 //!
-//! A leader never goes back behind what a follower has acknowledged, so openraft would ask such a
-//! follower for ever for what it has no more. Here that is noticed, told of, and openraft is
-//! allowed to begin with that follower anew. What the leader has is sent again; that the follower
-//! counted for a majority meanwhile cannot be undone, so an operator has to look at its disk.
+//! openraft would ask such a follower forever for entries that it no longer has. This module
+//! reports the loss and lets replication restart. The follower's earlier acknowledgements cannot be
+//! undone, so an operator has to check its disk.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};

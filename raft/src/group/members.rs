@@ -1,12 +1,9 @@
-//! Who belongs to the group, and changes of that.
+//! A group's initial members, and membership changes.
 //!
-//! How a group comes into being: each of its first members begins its log with the same entry,
-//! which says who they are, before it takes part in anything.
-//!
-//! openraft's `initialize` does the same for one replica, which then is elected and sends the entry
-//! to the others. They would owe their membership to it: a replica that gave it a vote and never
-//! got the entry can neither campaign nor be initialized any more, and if the first one does not
-//! come back, the group has no leader ever.
+//! Every initial member starts its log with the same entry, which lists them all. openraft's
+//! `initialize` writes that entry on one replica only. A replica that voted for it but never got
+//! the entry could then neither campaign nor be initialised. If the first replica were lost, the
+//! group would never have a leader.
 
 use std::collections::BTreeSet;
 use std::io;

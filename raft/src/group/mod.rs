@@ -1,39 +1,24 @@
-//! One replica of one Raft group: its life from the first entry until it closes.
+//! One replica of one Raft group. This is the only module that knows openraft; others use
+//! [`Group`].
 //!
-//! This is the only folder that knows openraft. Outside it, a group is what [`Group`] offers.
+//! 1. **Open** (`open`): load the checkpoint and the log. Initial members start with the same entry
+//!    (`members.rs`). A replica that joins, or lost its checkpoint, first fetches a snapshot.
+//! 2. **Elect**: openraft elects a leader. It holds a lease while a majority answers
+//!    (`leader_lease.rs`, `restart_lease.rs`), and may then read its own state (`leadership.rs`). A
+//!    quiet group sends no heartbeats (`quiescence.rs`).
+//! 3. **Propose**: waiting commands become one entry (`proposer`). It goes to the WAL (`log.rs`)
+//!    and to the followers (`network`), which answer in `rpc.rs`.
+//! 4. **Apply**: once a majority has synced the entry, each replica applies it (`state_machine`) to
+//!    its state (`replica.rs`). The leader answers the callers.
+//! 5. **Compact**: `log_compaction.rs` triggers checkpoints and purges the log.
+//!    `state_machine/checkpoint.rs` writes them.
+//! 6. **Catch up**: a follower that needs purged entries gets a snapshot (`snapshot`).
+//! 7. **Move**: a new replica joins as a learner and then votes; the old one leaves last
+//!    (`members.rs`).
+//! 8. **Close** ([`Group::shutdown`]). A replica may also stop with a [`Fault`].
 //!
-//! 1. **It opens** (`open`), from its checkpoint and its log. All first members of a new group
-//!    begin their logs with the same entry, which names them (`members.rs`). A replica that
-//!    joins later, or lost its checkpoint, first fetches the state from another replica.
-//! 2. **The members elect a leader.** openraft does that. The leader holds a lease while a majority
-//!    keeps answering it (`leader_lease.rs`). During the lease it may read its own state
-//!    (`leadership.rs`). After a restart, a replica keeps what it promised its last leader
-//!    (`restart_lease.rs`). While the group is quiet, heartbeats between nodes stand for its own
-//!    (`quiescence.rs`).
-//! 3. **The leader proposes.** Commands that wait become one log entry (`proposer`). The entry goes
-//!    to the write-ahead log (`log`) and to the followers (`network`), which answer in `rpc.rs`.
-//! 4. **Every replica applies** an entry once a majority has it on disk (`state_machine`). The
-//!    state is in `replica`. The leader then answers the callers. `leadership.rs` says how far a
-//!    replica must have applied to read the latest state.
-//! 5. **Checkpoints keep the log short.** `log_compaction.rs` decides when to write one, and purges
-//!    the entries that it covers. `state_machine/checkpoint.rs` writes it.
-//! 6. **A follower that needs purged entries gets a snapshot** (`snapshot`): the leader's live
-//!    state, in chunks.
-//! 7. **The group moves** by changes of its members (`members.rs`). A new replica learns first and
-//!    votes later. The old one leaves at the end.
-//! 8. **The replica closes** ([`Group::shutdown`]). What it acknowledged is on disk. It may also
-//!    stop by itself; `mod.rs` says whether that concerns this group alone or the whole node.
-//!
-//! Three things can go wrong on the way. The group may lose its majority for good: then it goes on
-//! in a new epoch (`epoch.rs`). A follower may lose entries that it acknowledged
-//! (`log_reversion.rs`). The states of two replicas may differ: comparing them shows that
-//! (`verify`). A node may also run short of disk or memory (`backpressure.rs`).
-//!
-//! Why a replica stopped: its group alone is concerned, or the whole node.
-//!
-//! Why a command has no reply.
-//!
-//! Estimates of the memory that an open replica takes.
+//! Failures have their own modules: a lost majority (`epoch.rs`), lost entries
+//! (`log_reversion.rs`), diverged states (`verify`), and full nodes (`backpressure.rs`).
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64};

@@ -1,4 +1,4 @@
-//! When a replica has nothing to do, and how it is closed then: see `groups/parked.rs`.
+//! Detects an idle replica, and closes it for parking. See `groups/parked.rs`.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

@@ -1,6 +1,4 @@
-//! How far this replica is, and how far it knows the others to be.
-//!
-//! What a leader knows of the other replicas, for those who watch over a cluster.
+//! Replication progress of this replica and, on a leader, of its followers.
 
 use std::time::Duration;
 

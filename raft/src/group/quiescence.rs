@@ -1,10 +1,8 @@
-//! How a replica goes by the heartbeats of nodes instead of its own group's: see
-//! `node_liveness/mod.rs`.
+//! Quiescence: a quiet group relies on its nodes' heartbeats instead of its own (`node_liveness`).
 //!
-//! A follower pledges the group when it answers a heartbeat of its leader. The leader goes on with
-//! heartbeats until every follower that can be reached has pledged the group. A new entry goes out
-//! as ever; that it is committed, followers hear with the next one, or a little later by itself
-//! (`network/commit_notify.rs`). When all of them know, the group is quiet.
+//! A follower grants a lease when it answers its leader's heartbeat. The leader sends heartbeats
+//! until every reachable follower has granted one. Entries are replicated as usual, and the commit
+//! index follows (`network/commit_notify.rs`). Once all followers know it, the group is quiet.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;

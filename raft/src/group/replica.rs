@@ -1,9 +1,6 @@
-//! This node's copy of a group's state, shared between openraft, which writes it, and everybody
-//! who reads it.
+//! This node's copy of a group's state. openraft writes it, and any task may read it.
 //!
-//! How a replica ends: because it is closed, or because its machine or its files failed.
-//!
-//! What a replica knows of its checkpoints: how far they go, and whether one may be tried.
+//! It also tracks the replica's checkpoints, and why it stopped.
 
 use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, OnceLock};

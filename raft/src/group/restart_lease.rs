@@ -1,10 +1,8 @@
-//! What a replica has promised its leader outlasts a restart.
+//! A follower honours its leader's lease across a restart.
 //!
-//! Who answers a leader elects nobody else for one lease; leaders read their own state for as long.
-//! openraft begins with no lease after a restart, so that a follower that comes back at once could
-//! elect another leader while the old one still counts its last answer. Therefore a replica that
-//! followed somebody neither votes nor campaigns for one lease after it was opened. Its leader may
-//! go on and hand over to it meanwhile.
+//! openraft forgets the lease on restart. A follower that came back at once could then elect a new
+//! leader while the old one still serves reads. So a former follower neither votes nor campaigns
+//! for one lease after it opens. Its leader may still transfer leadership to it.
 
 use openraft::raft::VoteRequest;
 

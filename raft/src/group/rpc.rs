@@ -1,4 +1,4 @@
-//! Answers the other replicas.
+//! Handles requests from the other replicas.
 
 use std::io;
 use std::sync::Arc;

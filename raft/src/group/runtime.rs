@@ -1,9 +1,7 @@
-//! The runtime that openraft runs on: tokio, with randomness that can be repeated.
+//! openraft's runtime: tokio, with a random generator that tests can seed.
 //!
-//! openraft draws election timeouts and the first waits of its tickers from its runtime's
-//! generator, which in tokio's own adapter is seeded anew by the operating system for each thread.
-//! A simulated cluster lives on one thread and seeds it with [`seed_thread`]; everybody else gets a
-//! seed from the operating system at first use.
+//! openraft draws its election timeouts from this generator. The simulation seeds it with
+//! [`seed_thread`]. Otherwise the operating system seeds it at first use.
 
 use std::cell::Cell;
 use std::future::Future;

@@ -1,5 +1,4 @@
-//! Which nodes are short of disk or memory, as far as this node knows. `backpressure.rs` says what
-//! that means for a group.
+//! Tracks which nodes are short of disk or memory. `backpressure.rs` acts on it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -1,5 +1,5 @@
-//! Which replicas were updated: their state changed, they began to send it, or they were opened,
-//! closed or broken. Workers pass over the others (`groups/updates.rs`).
+//! Tracks which replicas changed, began a snapshot, or were opened, closed or broken. Workers skip
+//! the others (`groups/updates.rs`).
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -1,4 +1,4 @@
-//! Passes the wakes of all groups of a node on to its workers.
+//! Forwards the wakes of all groups to the node's workers.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Weak};

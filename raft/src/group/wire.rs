@@ -1,4 +1,4 @@
-//! openraft's types as peer messages, and back.
+//! Converts openraft's types to peer messages and back.
 
 use std::io;
 

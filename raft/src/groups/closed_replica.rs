@@ -1,4 +1,4 @@
-//! Messages to a replica that is not open: they open it if it is parked.
+//! Handles messages for a replica that is not open. They wake it if it is parked.
 
 use std::sync::Arc;
 use std::time::Duration;

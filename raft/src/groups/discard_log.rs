@@ -1,20 +1,12 @@
-//! Lets go of a quarantined replica's log when the disk has no room for it.
+//! Discards a quarantined replica's log when the disk has no room to evict it (`evicted_log.rs`).
 //!
-//! The log of a quarantined replica makes way for the others by moving to a file (`evicted_logs`).
-//! A disk without space has no room for that file. Then the log would keep its segments, the
-//! reserve of the write-ahead log would go, and the whole node would stand still for one replica.
-//! So the replica's entries go, if others have them for certain.
+//! Otherwise one replica would pin the WAL's segments and stall the whole node. The entries are
+//! discarded only once another replica has applied an entry that this one never had. A majority
+//! then holds that entry and all before it. If no replica confirms that, everything stays.
 //!
-//! They do once another replica has applied an entry that this one never had. A majority has made
-//! that entry durable without this replica, and everything before it, too. So nothing acknowledged
-//! depends on this replica any more. If all replicas are quarantined, or the entry is one that none
-//! of them can apply, nobody says so, and everything stays. Nor does a node of an older version.
-//!
-//! What is left says that the entries up to the last one are purged, and what the replica voted.
-//! Its checkpoint is behind that, so that the next attempt to open it is that of a replica whose
-//! checkpoint is lost: it takes a state from another replica that covers all it ever acknowledged,
-//! before it votes or counts again. That is Raft's InstallSnapshot. The vote is never forgotten, so
-//! the replica cannot give a second one in a term.
+//! The vote and a purge mark remain, so the replica cannot vote twice in a term. Its checkpoint is
+//! now behind its log. So on reopening it installs a snapshot that covers all it ever acknowledged,
+//! before it votes or counts again.
 
 use std::io;
 use std::time::Duration;

@@ -1,9 +1,7 @@
-//! Has replicas campaign that have no leader. One task does so for all groups of a node: it knows
-//! which of them are in use, and how many elections are under way.
+//! Starts elections for leaderless replicas. One task does this for all groups of a node.
 //!
-//! The number of elections at a time has a bound. Each costs writes and messages. If thousands of
-//! groups lost their leaders at once and all campaigned, a busy node could finish none of these
-//! elections before it is time to begin the next.
+//! It limits the concurrent elections, and prefers groups in use. If thousands of groups campaigned
+//! at once, a busy node would finish no election before its timeout.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

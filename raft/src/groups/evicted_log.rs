@@ -1,18 +1,16 @@
-//! A quarantined replica's log, kept in a file of its own.
+//! Evicts a quarantined replica's log from the WAL to its own file.
 //!
-//! A quarantined replica is not opened, so that nothing of its log is ever purged, and it would
-//! keep all later segments of the node's log from being used again. Once the log needs its
-//! segments, what it has of the replica moves to `quarantine/GROUP.log`: entries, vote and what was
-//! purged. The next attempt to open the replica moves it back first.
+//! A quarantined replica never purges, so it would pin all later segments. When the WAL needs them,
+//! its entries, vote and purge mark move to `quarantine/GROUP.log`. The next attempt to open the
+//! replica moves them back.
 //!
-//! The file is complete and durable before the log forgets the replica, and goes once the log has
-//! everything again. So a crash in between leaves the file, which counts. A disk that has no room
-//! for it is the business of `discard_log.rs`. What the file looks like stands in `evicted_log.rs`.
+//! The file is durable before the WAL forgets the replica, and is removed only once the WAL has
+//! everything again. After a crash in between, the file wins. `discard_log.rs` handles a disk with
+//! no room for it.
 //!
-//! The file of a quarantined replica's log.
-//!
-//! It is a magic, the format version (4 bytes, little-endian), and frames: the length of a protobuf
-//! message (4), its CRC-32C (4), the message. The first is a [`Head`], the others are [`Chunk`]s.
+//! The file has a magic, a format version (4 bytes, little-endian) and frames. A frame is a length
+//! (4), a CRC-32C (4) and a protobuf message. The first message is a [`Head`], and the others are
+//! [`Chunk`]s.
 
 use std::collections::BTreeSet;
 use std::io;

@@ -1,4 +1,4 @@
-//! The heartbeats of this node, and what they stand for: see `node_liveness/mod.rs`.
+//! Sends and answers this node's heartbeats. `node_liveness` explains what they replace.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Weak};

@@ -1,6 +1,4 @@
-//! Opens replicas.
-//!
-//! Closes replicas, and forgets those that this node has no more.
+//! Opens, closes and deletes replicas.
 
 use std::collections::BTreeSet;
 use std::io;

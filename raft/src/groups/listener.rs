@@ -1,4 +1,4 @@
-//! Tells a worker which groups to look at.
+//! Tells a worker which groups need its attention.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -1,7 +1,5 @@
-//! Looks after the updated replicas twice a second: their faults, the log's size, and what they
-//! remember of calls.
-//!
-//! Moves payloads to files early when the node's memory fills.
+//! Maintains updated replicas twice a second: faults, log size and idempotency windows. It also
+//! checkpoints early when memory is short.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

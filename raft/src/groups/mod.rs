@@ -1,4 +1,4 @@
-//! All the groups of a node: the log and the store that they share, and which of them are open.
+//! All replicas of a node, and the WAL and store that they share.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;

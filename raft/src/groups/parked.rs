@@ -1,19 +1,14 @@
-//! Parked groups: their replicas are closed on all nodes, because nobody uses them.
+//! Parked groups are unused, and closed on all their nodes.
 //!
-//! A parked replica has no task, no timer and no state in memory. What is left is its place here.
-//! Its log ends with its checkpoint, and says that it is parked (`group/park.rs`), so that it stays
-//! parked when the node is restarted. A new group is parked from the beginning, and has nothing on
-//! any disk before it is used.
+//! A parked replica has no task, timer or state in memory. Its checkpoint covers its whole log, and
+//! the log marks it as parked (`group/park.rs`), so it stays parked across restarts. A new group
+//! starts parked, and has nothing on disk until its first use.
 //!
-//! A parked queue may have messages that nobody wants, such as dead letters. What others ask
-//! about them is kept with the place ([`ParkedMessages`]), and [`Groups::overdue`] says when
-//! the first is too old, or becomes visible.
+//! A parked queue may still hold messages, such as dead letters. A summary stays in memory
+//! ([`ParkedMessages`]), and [`Groups::overdue`] reports when one expires or becomes visible.
 //!
-//! Whoever needs the replica calls [`Groups::wake`]. Frames of other replicas do so, too. Replicas
-//! are opened and closed in one place, which follows the catalog; [`ReplicaRequest`] is what it is
-//! asked for.
-//!
-//! What a node keeps of its parked replicas: see `parked.rs`.
+//! [`Groups::wake`] reopens a replica, and so does a frame from another replica. One task of the
+//! node opens and closes all replicas, following each [`ReplicaRequest`].
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Bound, RangeInclusive};

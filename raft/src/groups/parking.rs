@@ -1,9 +1,9 @@
-//! Parks groups that nobody uses: their leader asks the others whether they have everything, and
-//! then all close their replicas.
+//! Parks an unused group: its leader checks that the others have everything, and then all close
+//! their replicas.
 //!
-//! Closing a replica is always safe: to Raft it is a node that restarts. So nothing depends on
-//! whether all do it. One that stays open, because it did not hear of it, looks for a leader after
-//! a while. That wakes the others, and the group is parked again later.
+//! Closing is always safe, because Raft sees only a restart. A replica that misses the request
+//! stays open and later starts an election. That wakes the others, and the group is parked again
+//! later.
 
 use std::sync::Arc;
 use std::time::Duration;

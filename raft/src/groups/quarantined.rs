@@ -1,4 +1,4 @@
-//! Which replicas of a node are quarantined, and how they get there and back.
+//! Moves replicas into quarantine and out of it.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;

@@ -1,5 +1,4 @@
-//! Tells a worker which replicas were updated since its last look, so that quiet ones cost it
-//! nothing.
+//! Tells a worker which replicas changed since its last pass, so that quiet ones cost it nothing.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! A replica's pledge: to follow one leader, and to vote for nobody else.
+//! A replica's lease grant: it follows one leader and votes for no other node.
 
 use std::sync::Arc;
 

@@ -1,20 +1,18 @@
-//! One heartbeat from node to node stands for those of all groups that one leads and the other
-//! follows. CockroachDB calls this store liveness.
+//! One heartbeat between two nodes replaces those of all the groups that they share. CockroachDB
+//! calls this store liveness.
 //!
-//! A leader with nothing new to tell sends its followers nothing, and no timer runs for its group.
-//! What heartbeats are for comes from here:
+//! A leader with no news sends nothing, and its group runs no timer. Node heartbeats provide both
+//! guarantees:
 //!
-//! - **Followers know that their leader lives.** A follower that has all entries **pledges** its
-//!   group to the leader ([`LeaseGrant`]). As long as the leader's node is heard, the follower
-//!   neither campaigns nor votes for others. It takes the leader's word for which groups it still
-//!   leads.
-//! - **Leaders have a lease.** A heartbeat that was answered renews the leases of all groups that
-//!   the answering node has pledged.
+//! - **Followers know that their leader is alive.** An up-to-date follower gives it a
+//!   [`LeaseGrant`]. While it hears the leader's node, it neither campaigns nor votes for others.
+//!   The leader reports which groups it no longer leads.
+//! - **Leaders keep their leases.** An answered heartbeat renews every lease that the answering
+//!   node has granted.
 //!
-//! A node supports another one in **epochs**. An epoch ends when the other node was not heard for
-//! one lease. Every pledge is made in an epoch, and ends with it. The next heartbeat that is heard
-//! begins a new one, and its answer says so. So a leader never counts on a follower that was free
-//! to vote in between.
+//! A node supports another in **epochs**. An epoch ends after one lease of silence, and its grants
+//! end with it. The next heartbeat starts a new epoch, and the reply says so. So a leader never
+//! counts on a follower that was free to vote in between.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

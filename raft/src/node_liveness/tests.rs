@@ -1,4 +1,4 @@
-//! Epochs and pledges, by a clock that the tests set.
+//! Epochs and grants, on a manual clock.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 

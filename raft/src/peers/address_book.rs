@@ -1,9 +1,8 @@
-//! Where a node is reached. An address may change at any start of a node, so there are two sources:
-//! the catalog's record, and what the node itself said when it last connected or was greeted.
+//! The addresses of a peer. They may change at any restart, so there are two sources: the catalog,
+//! and the peer's latest handshake.
 //!
-//! The latest news is tried first. A connection that fails has the other address tried next: a
-//! record may be from an earlier start, and a node's word from before the latest one. Another node
-//! at an old address does no harm, because every stream names the node that is meant.
+//! Either may be stale. The newer one is tried first, and the other after a failure. Reaching the
+//! wrong node is harmless, because every stream names its intended recipient.
 
 /// The addresses of one node.
 #[derive(Clone, Debug, Default)]

@@ -1,4 +1,4 @@
-//! tonic over the environment's network, so that the same code runs under simulation.
+//! Connects tonic through the environment's network, so that gRPC also runs in simulation.
 
 use std::io;
 use std::pin::Pin;

@@ -1,6 +1,7 @@
-//! Levels between peers: each end of a stream tells the highest level that it knows. A node that
-//! does not know the cluster's level is not talked to, and one that does not know a call is not
-//! called.
+//! Feature levels between peers. Each end of a stream announces the highest level that it supports.
+//!
+//! A node below the cluster's level is rejected, and a node is never sent a call that it does not
+//! know.
 
 use tonic::Status;
 

@@ -1,11 +1,11 @@
-//! The transport between nodes. For each ordered pair of nodes there are two connections with one
-//! stream each. A stream carries the calls of all groups one way and their replies back, batched.
-//! One is for entries and commands, which may be large. The other is for what must not wait behind
-//! them: heartbeats of nodes and of groups, votes, questions. A cancel follows its command, so that
-//! it cannot arrive first. Both are direct streams (`direct`). Snapshots travel by gRPC. Every call
-//! has a deadline.
+//! The transport between nodes.
 //!
-//! It does not know what a command means, and retries nothing.
+//! Each ordered pair of nodes has two direct streams (`direct`). Each carries batched calls of all
+//! groups one way, and their replies back. The bulk stream carries entries and commands, and
+//! cancels, which must not overtake their commands. The control stream carries what must not wait
+//! behind them: heartbeats, votes and queries. Snapshots use gRPC. Every call has a deadline.
+//!
+//! The transport does not interpret commands, and never retries.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

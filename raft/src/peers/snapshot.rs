@@ -1,5 +1,4 @@
-//! Whole states in chunks. They travel on connections of their own, so that no heartbeat waits
-//! behind one.
+//! The client for snapshot transfers. Each has its own connection, so that it delays no heartbeat.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,7 +1,7 @@
-//! The quarantines of a node, as files: one for each group, named by its number.
+//! Stores each quarantine in a file named after its group.
 //!
-//! A file is the magic, the format version (4 bytes, little-endian), a CRC-32C of the rest (4) and
-//! the rest: one protobuf message. It is written beside its place, synced, and renamed there.
+//! A file has a magic, a format version (4 bytes, little-endian), a CRC-32C (4) and one protobuf
+//! message. It is written under a temporary name, synced and renamed.
 
 use std::collections::BTreeMap;
 use std::io;

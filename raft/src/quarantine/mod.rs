@@ -1,21 +1,17 @@
-//! Quarantine: a replica that cannot go on is taken out of service, and its node goes on.
+//! Quarantine takes one failed replica out of service, while its node keeps running.
 //!
-//! A machine that panics, an entry that cannot be decoded, a checkpoint or a payload that cannot be
-//! read: each concerns one group. Its replica is closed. It neither votes nor acknowledges nor
-//! serves, and nothing of it is deleted: log, checkpoint and payloads stay as they are. Its log
-//! moves to a file when others need the segments. Only if the disk has no space for that, and a
-//! majority has all of the log, is the log let go of (`groups/discard_log.rs`). The other groups of
-//! the node notice nothing. A fault of the log or of the whole store still ends the node.
+//! A panic in a machine, an undecodable entry, or an unreadable checkpoint or payload affects one
+//! group. Its replica closes, and its data is kept. Its log may be evicted to a file, or discarded
+//! on a full disk if a majority has it (`groups/discard_log.rs`). A failure of the WAL or the whole
+//! store still stops the node.
 //!
-//! Each quarantine is a small file in the data folder (`Ledger`), so that a restart does not open
-//! the replica again, vote with it, and find the same fault once more.
+//! Each quarantine is a file in the data directory (`Ledger`), so a restart does not reopen the
+//! replica.
 //!
-//! How it ends depends on the [`Cause`]. With [`Cause::Entry`], an operator retries, for example
-//! after an upgrade that fixed the panic. With [`Cause::Files`], the node asks the other replicas
-//! for their state by itself, and goes on once it has replaced the files that cannot be read. With
-//! [`Cause::Level`], the next start of the node tries again: it may be that of a newer version.
-//!
-//! Runs code of a machine, and turns its panic into an error.
+//! The [`Cause`] decides how it ends:
+//! - [`Cause::Entry`]: an operator retries, for example after an upgrade.
+//! - [`Cause::Files`]: the node fetches a snapshot from another replica by itself.
+//! - [`Cause::Level`]: the next start retries, because it may run a newer version.
 
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -1,4 +1,4 @@
-//! What can go wrong with checkpoints.
+//! Errors of the checkpoint store.
 
 use std::io;
 use std::path::PathBuf;

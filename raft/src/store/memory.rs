@@ -1,5 +1,4 @@
-//! Checkpoints in memory: a model of those on disk, for tests. It outlives the node that uses it,
-//! as a disk would.
+//! An in-memory checkpoint store for tests. Like a disk, it outlives the node that uses it.
 
 use std::collections::BTreeMap;
 

@@ -1,20 +1,14 @@
-//! Checkpoints: durable, rebuildable copies of machines' states.
+//! Checkpoints: durable copies of the machines' states.
 //!
-//! A group's state lives in memory; what it was at some applied index is kept here, so that the
-//! write-ahead log can be purged and a parked or restarted group comes back without its peers. A
-//! checkpoint is a *header* (the applied index and whatever else the group needs; opaque here) and
-//! *rows*, and both change together or not at all.
+//! A group's state lives in memory. A checkpoint saves it at one log index, so that the WAL can be
+//! purged and the group can reopen without its peers. It has an opaque *header* and *rows*, which
+//! change atomically.
 //!
-//! What is damaged here is put aside and rebuilt from peers: it is reported as "no checkpoint",
-//! never as somebody else's state. What another version wrote is refused. Nothing is deleted before
-//! its replacement is durable. The Raft log is never kept here.
+//! A damaged checkpoint is set aside, reported as missing, and rebuilt from peers. Nothing is
+//! deleted before its replacement is durable. The Raft log is never stored here.
 //!
-//! [`FileStore`] is for production and simulation, [`MemoryStore`] for tests. [`BlobStore`] puts
-//! payloads into files of their own; [`Checkpointer`] runs it on a worker of its own.
-//!
-//! A checkpoint that was put aside.
-//!
-//! Rows as they travel to other nodes.
+//! [`FileStore`] is for production and simulation, and [`MemoryStore`] for tests. [`BlobStore`]
+//! adds payload files, and [`Checkpointer`] runs it on a worker.
 
 use std::collections::BTreeMap;
 use std::io;

@@ -1,19 +1,17 @@
-//! Levels: what the replicas of a cluster have agreed to write, so that nodes of two versions can
-//! run side by side.
+//! Feature levels let nodes of two versions run side by side, as in Kafka.
 //!
-//! A level is a number that rises when a release adds an operation, a field, a row or a rule that
-//! the release before would not understand. A binary knows the levels from [`Level::OLDEST`] to
-//! [`Level::LATEST`]. Each state machine has a level of its own, which rises at one index of its
-//! log, on all replicas alike.
+//! The level rises when a release adds an operation, field, row or rule that the previous release
+//! would not understand. A binary supports the levels from [`Level::OLDEST`] to [`Level::LATEST`].
+//! Each state machine has its own level, which rises at the same log index on every replica.
 //!
-//! Three rules keep replicas equal:
-//! - A machine behaves by its level: what needs a higher one is unintelligible to it, as it is to
-//!   older binaries.
-//! - A leader proposes nothing that needs a higher level than its machine has.
-//! - An entry names the level that reading it takes. A replica that knows less stops before the
-//!   entry changes anything; it never skips one.
+//! Three rules keep replicas identical:
+//! - A machine behaves according to its level. It ignores commands of a higher level, as an older
+//!   binary would.
+//! - A leader proposes nothing above its machine's level.
+//! - An entry records the level needed to read it. An older replica stops before that entry and
+//!   never skips it.
 //!
-//! `table` says which operation, field, row and message needs which level.
+//! `raft-machine` has the table of what needs which level.
 
 use std::fmt;
 

@@ -1,8 +1,7 @@
-//! Bugs on purpose, so that simulation can prove that it would find them.
+//! Deliberate bugs, which prove that the simulation would find real ones.
 //!
-//! Each is one `if planted(..)` at the place where the bug could have been made. Without the
-//! feature `planted-bugs`, which only the simulation enables, `planted` is a constant and nothing
-//! is left of them.
+//! Each is one `if planted(..)` at the place where the bug could occur. Only tests enable the
+//! feature `planted-bugs`. Without it `planted` is a constant, and the bugs are compiled out.
 
 /// A bug that can be planted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,4 +1,4 @@
-//! The node-wide bound on entries kept in memory: what was written first, in any group, goes.
+//! Limits the cached entries of all groups together. The oldest write is evicted first.
 
 use std::collections::VecDeque;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! Whether what is queued can be placed, and what goes first if not all of it can.
+//! Decides whether queued operations fit into the log, and which go first when the disk is full.
 
 use std::io;
 

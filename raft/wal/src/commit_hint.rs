@@ -1,8 +1,7 @@
-//! A group's commit hint on its way to the disk.
+//! Delays a group's commit hint until it is safe to write.
 //!
-//! A hint names an entry, and recovery applies everything up to it. So a hint may only become
-//! durable after every operation that was queued before it: the entry itself, and a truncation
-//! that made room for it.
+//! Recovery applies everything up to the hinted entry. So a hint may become durable only after all
+//! operations queued before it: the entry itself, and any truncation that preceded it.
 
 use bytes::Bytes;
 use raft_types::planted::{Bug, planted};

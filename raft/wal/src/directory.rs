@@ -1,12 +1,7 @@
-//! The log's folder and its files: identity, manifest, segments in use, and files waiting for
-//! another life.
+//! The log's directory: its identity file, manifest, active segments and recycled files.
 //!
-//! A file keeps its name for ever; what it holds is said by its header. Files are reused in the
-//! order in which they fell free, so that the sequence numbers found on disk never have a hole.
-//!
-//! The number of a log's folder, which all its files name.
-//!
-//! Files for the next segments, and what becomes of those that are not needed any more.
+//! A segment file keeps its name; its header says which segment it holds. Files are reused in the
+//! order in which they were freed, so the sequence numbers on disk have no gap.
 
 use std::any::Any;
 use std::collections::VecDeque;

@@ -1,4 +1,4 @@
-//! What a folder's files are: segments, in order, and files waiting for another life.
+//! Sorts the files of a directory into segments and recyclable files.
 
 use std::collections::VecDeque;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! One group's entries as memory knows them: where each lies on disk, and the bytes of recent ones.
+//! The in-memory index of one group's entries, with a cache of recent bodies.
 
 use std::collections::VecDeque;
 

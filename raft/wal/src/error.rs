@@ -1,4 +1,4 @@
-//! What can go wrong with the log.
+//! Errors of the write-ahead log.
 
 use std::io;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! How the log looks on disk: every number little-endian.
+//! The on-disk format of the log. All numbers are little-endian.
 //!
 //! ```text
 //! folder    wal.id            identity: magic, format version, the folder's random number, CRC
@@ -8,17 +8,13 @@
 //! record    crc u32, length u32, group u64, index u64, kind u8, then the body
 //! ```
 //!
-//! A *batch* is what one write carried, and it was durable before the next batch was written.
-//! Batches are numbered without gaps over all segments. That is how recovery tells a torn tail
-//! (nothing after the bad batch) from damage (a later batch exists, so that the bad one was
-//! durable once).
+//! A *batch* is the contents of one write. It is durable before the next one is written. Batches
+//! are numbered consecutively across segments. So recovery can tell a torn tail (nothing follows
+//! the bad batch) from corruption (a later batch exists).
 //!
-//! Every CRC starts from the segment's *salt*, made of the folder's number and the segment's
-//! sequence number: what a recycled file held in an earlier life never passes for a record of
-//! this one. A CRC-32C with another start differs for certain, not just probably, when the rest
-//! is equal.
-//!
-//! How batches and their records look on disk.
+//! Every CRC is seeded with the segment's *salt*, derived from the log's id and the segment's
+//! sequence number. CRC-32Cs of equal bytes with different seeds always differ. So the old contents
+//! of a recycled file never pass for valid records.
 
 use super::WalOptions;
 

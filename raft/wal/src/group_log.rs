@@ -1,6 +1,5 @@
-//! One group's part of the log: the handle that its Raft instance writes and reads through.
-//!
-//! Reading entries back: recent ones from memory, older ones from their segment.
+//! The handle through which one Raft group writes and reads its part of the log. Recent entries
+//! come from memory, older ones from their segments.
 
 use std::ops::Range;
 use std::sync::Arc;

@@ -1,24 +1,21 @@
-//! The node's write-ahead log, shared by all its groups.
+//! The write-ahead log (WAL) that all Raft groups of a node share.
 //!
-//! Raft's promises (votes, entries) are kept here before they are given. One log for all groups,
-//! because a disk that syncs once for a hundred groups does a hundred times the work of one that
-//! syncs for each: what is queued while a sync runs shares the next one.
+//! Votes and entries are durable here before they are acknowledged. With one log, one sync serves
+//! all groups: everything queued during a sync shares the next one.
 //!
-//! - [`Wal::open`] takes the folder, replays it, cuts a torn tail and refuses damage.
-//! - [`Wal::group`] gives the handle through which one group appends, votes, truncates, purges and
+//! - [`Wal::open`] locks the directory, replays it, truncates a torn tail and rejects corruption.
+//! - [`Wal::group`] returns the handle through which a group appends, votes, truncates, purges and
 //!   reads.
-//! - Space comes back when groups purge: [`Wal::pressure`] names those that hold the oldest
-//!   segments.
-//! - A disk without space is no failure: [`Wal::space`] says so, and writing waits.
-//! - [`Wal::tick`] notes how far an idle log is durable.
-//! - A failed write or sync ends the log for good: [`Wal::until_failed`].
+//! - [`Wal::pressure`] names the groups that should purge to free the oldest segments.
+//! - [`Wal::space`] reports a full disk. Writes then wait and do not fail.
+//! - [`Wal::tick`] seals an idle log.
+//! - [`Wal::until_failed`] reports a failed write or sync, which ends the log.
 //!
-//! It does not know what an entry means, does not decide when to purge, and never retries.
+//! The log does not interpret entries, decide when to purge, or retry.
 //!
-//! A write's way: `group_log.rs` (memory, queue) → `writer` (batch, write, sync, callbacks) →
-//! `segment.rs` (one file), `folder` (all of them); the bytes are described in `format`. The
-//! way back: `scan.rs` and `replay`, with `discovery.rs` for the files. `live_segments.rs` knows
-//! which segments are needed.
+//! A write goes from `group_log.rs` (cache, queue) through `writer` (batch, sync, callbacks) to
+//! `segment.rs`. `format.rs` defines the bytes. Recovery goes through `discovery.rs`, `scan.rs` and
+//! `replay.rs`. `live_segments.rs` tracks which segments are needed.
 
 use std::path::Path;
 use std::sync::Arc;

@@ -1,9 +1,8 @@
-//! Which segments are still needed, and by what. Owned by the writer, rebuilt by recovery.
+//! Tracks which segments are still needed. The writer owns this state, and recovery rebuilds it.
 //!
-//! A segment is needed by the *entries* in it that no group has purged, truncated or forgotten,
-//! and by the *marks* in it: the latest durable vote, purge and commit hint of a group. Segments
-//! fall free from the oldest on. Marks never hold one back: they are a few bytes and written again
-//! at the end of the log. So only entries pin space, and purging a group frees it.
+//! A segment holds *entries* and *marks*. A mark is a group's latest vote, purge or commit hint.
+//! Segments are freed oldest first. Marks never pin a segment, because they are rewritten at the
+//! end of the log. So only entries pin space, and purging frees it.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;

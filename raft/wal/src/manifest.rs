@@ -1,24 +1,17 @@
-//! How far the log has come, in a file of its own: what the segments cannot say of themselves.
+//! The manifest records how far the log has got, which the segments cannot prove themselves.
 //!
 //! ```text
 //! wal.manifest   two slots of 4,096 bytes, written in turn: magic, format version, CRC,
 //!                the folder's number, count u64, prepared u64, sealed u64
 //! ```
 //!
-//! *Prepared* is the newest segment that was made. Without it, a folder whose newest files are
-//! gone would pass for a shorter log. *Sealed* is a batch that is known to be durable. Without it,
-//! a last batch whose bits have flipped would pass for a torn tail. The slot with the higher count
-//! is valid; a torn write leaves the other one.
+//! *Prepared* is the newest segment. Without it, a log that lost its newest files would look like a
+//! shorter log. *Sealed* is a batch known to be durable. Without it, a corrupt last batch would
+//! look like a torn tail. The slot with the higher count is valid, so a torn write leaves the other
+//! one.
 //!
-//! A folder of an earlier version has no manifest, and gets one. The numbers may be lower than
-//! what is in the folder: an earlier version adds segments without looking at them.
-//!
-//! When the last batch is sealed: once nothing follows it.
-//!
-//! Recovery tells a torn tail from damage by what comes after it, and nothing comes after the last
-//! batch. While the log is busy, the next batch does, milliseconds later. When it is idle, the
-//! manifest is made to say that the batch was durable. What remains is a batch that rots, or is
-//! lost by the disk, before the next one or the seal is written.
+//! In a busy log the next batch proves the previous one durable. Only an idle log needs its last
+//! batch sealed. Corruption goes unnoticed only before either is written.
 
 use std::io;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! Sizes and bounds of the log.
+//! Sizes and limits of the log.
 
 use bytes::Bytes;
 

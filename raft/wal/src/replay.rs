@@ -1,6 +1,4 @@
-//! Recovery: what a folder's segments say, once the tail that no sync covered is cut off.
-//!
-//! Applies the records of the segments, one after the other.
+//! Recovery: replays the records of all segments, and truncates the unsynced tail.
 
 use std::collections::BTreeMap;
 use std::ops::Range;

@@ -1,4 +1,4 @@
-//! Reading one segment batch by batch.
+//! Reads one segment, batch by batch.
 
 use std::ops::Range;
 

@@ -1,4 +1,4 @@
-//! One segment in use: its file, and the ways to write it.
+//! One segment file, and the writes to it.
 
 use std::ops::Range;
 use std::path::PathBuf;

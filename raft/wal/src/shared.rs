@@ -1,5 +1,5 @@
-//! What handles, readers and the writer share: the queue in front of the writer, the groups, the
-//! open segments, and whether the log still works.
+//! State shared by handles, readers and the writer: the write queue, the groups, the open segments,
+//! and any failure.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! How much space the log takes, has left, and gets back when groups purge.
+//! Accounts for the disk space that the log uses, has left, and would regain by purging.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;

@@ -1,17 +1,16 @@
-//! Files for new segments, made ahead of their use by a worker of their own.
+//! A worker preallocates spare files for new segments.
 //!
-//! A spare is as long as a segment, and its space is reserved. Files that segments have left are
-//! used first: they need no zeros (`writer/zeros.rs`).
+//! A spare has a segment's length, and its space is reserved. Recycled files are used first,
+//! because they need no zeros (`writer/zeros.rs`).
 //!
 //! ```text
-//! 00000007.new     in the making; removed at the next opening
+//! 00000007.new     unfinished; removed at the next start
 //! 00000007.spare   whole; renamed to 00000007.wal when it becomes a segment
 //! ```
 //!
-//! The last [`RESERVE_FILES`] are for emergencies: the writer takes them when it must go on to
-//! another segment and the disk has no space for one. That gives receives, deletes and purges the
-//! room they need to free some. A disk without space is no failure here: the worker tries again at
-//! the next [`super::Wal::tick`]. Any other error ends the log, once the writer sees it.
+//! The last [`RESERVE_FILES`] are used only when the disk has no space for another segment. They
+//! let receives, deletes and purges run and free some space. On a full disk the worker retries at
+//! the next [`super::Wal::tick`]. Any other error ends the log.
 
 use std::collections::VecDeque;
 use std::path::{Path, PathBuf};

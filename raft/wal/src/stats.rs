@@ -1,4 +1,4 @@
-//! What the log did, for metrics.
+//! Metrics of the log.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};

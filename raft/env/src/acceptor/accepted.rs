@@ -1,4 +1,4 @@
-//! A connection that came in, and what becomes of it before anybody talks on it.
+//! An accepted connection, with its TLS handshake and its preface timeout.
 
 use std::future::poll_fn;
 use std::io::{self, ErrorKind};

@@ -1,8 +1,7 @@
-//! How connections come in, on every port: a failed accept ends nothing, and there is a bound.
+//! Accepts connections on any port, up to a limit. A failed `accept` is retried.
 //!
-//! A connection that does nothing is worth less than one that wants to come in. So each listens to
-//! the [`EvictionSignal`] while it is idle, and the one that has been idle for longest leaves when
-//! there is no room.
+//! Idle connections wait on the [`EvictionSignal`]. At the limit, the one that has been idle
+//! longest is closed to admit a new one.
 
 use std::io::{self, ErrorKind};
 use std::sync::Arc;

@@ -1,10 +1,8 @@
-//! Reads that block on the disk, off the runtime's threads.
+//! A pool for blocking disk reads, outside the runtime's threads.
 //!
-//! A runtime thread that waits for a disk stops everything that has its turn on it: heartbeats,
-//! elections, requests for other groups. So whatever async code has to read goes through here. At
-//! most [`READS_MAX`] reads are handed to the pool at a time; further callers wait for their turn,
-//! in the order in which they came. A caller that is dropped gives its place back: what it asked
-//! for is not read any more, or, if that has begun, ends by itself.
+//! A blocked runtime thread would delay heartbeats, elections and the requests of other groups. So
+//! async code reads only through this pool. It holds at most [`READS_MAX`] reads; further callers
+//! wait in arrival order. Dropping a caller cancels its read, unless the read has started.
 
 use std::io;
 use std::sync::Arc;

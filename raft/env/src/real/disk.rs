@@ -1,7 +1,7 @@
-//! Files by `std::fs`, with positional reads and writes.
+//! Files through `std::fs`, with positional reads and writes.
 //!
-//! A call that needs a descriptor waits until there is one. So no caller can take a shortage of
-//! descriptors for a failed disk, or for a damaged file.
+//! A call waits while no file descriptor is free. So callers never mistake that shortage for a
+//! failed disk or a corrupt file.
 
 use std::any::Any;
 use std::fs::{File, OpenOptions, TryLockError};

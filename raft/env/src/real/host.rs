@@ -1,4 +1,4 @@
-//! Linux, as `/proc` and `statvfs` show it. Elsewhere most of this is not told.
+//! Reads `/proc` and `statvfs` on Linux. Other systems report little of this.
 
 use std::fs;
 use std::os::unix::fs::MetadataExt;

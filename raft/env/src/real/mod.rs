@@ -1,7 +1,5 @@
-//! The real clock, randomness, disk, network and threads: what production hands to a node.
-//!
-//! Nothing here decides anything; each type is a thin skin over the operating system, so that the
-//! simulation can put another one in its place.
+//! The production clock, randomness, disk, network and threads: thin wrappers over the operating
+//! system.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -1,4 +1,4 @@
-//! TCP by tokio. Names are resolved inside each call, because pods move.
+//! TCP through tokio. Each call resolves its name again, because pods move.
 
 use std::io;
 use std::net::SocketAddr;

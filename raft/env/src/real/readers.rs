@@ -1,4 +1,4 @@
-//! The threads that read. They come as they are needed, and end with the pool.
+//! The threads of the read pool. They start on demand and end with the pool.
 
 use std::collections::VecDeque;
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -1,6 +1,7 @@
-//! A wall clock that a test sets, for tests with real processes: faketime and its like do not reach
-//! a program that reads the clock without the C library, and a container may not set the machine's
-//! clock.
+//! A wall clock with an offset, for tests with real processes.
+//!
+//! Tools such as faketime cannot reach a program that bypasses the C library, and a container may
+//! not set the host's clock.
 
 use std::path::PathBuf;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! Each worker is a thread of its own, because its step blocks on the disk.
+//! Runs each worker on its own thread, because workers block on the disk.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -1,4 +1,4 @@
-//! What a certificate says about its owner.
+//! The cluster, roles and hosts that a certificate names.
 
 use raft_types::Millis;
 use tokio_rustls::rustls::client::verify_server_name;

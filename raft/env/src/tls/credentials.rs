@@ -1,6 +1,5 @@
-//! The files that a process proves itself with, and what TLS makes of them.
-//!
-//! The files of a certificate, by the names that a TLS secret of Kubernetes has.
+//! Reads certificates and keys, and builds TLS configurations from them. The files are named as in
+//! a Kubernetes TLS secret.
 
 use std::io;
 use std::path::{Path, PathBuf};

@@ -1,16 +1,11 @@
-//! TLS: between the nodes of a cluster and with its operators, and for clients of the AWS API.
+//! Mutual TLS between nodes and operators, and server TLS for the AWS API ([`ServerTls`]).
 //!
-//! Nodes and operators show each other certificates, as the rest of this text says. Clients show
-//! none: see [`ServerTls`].
+//! One CA signs a cluster's certificates. A DNS name gives each its role: `node.CLUSTER.millrace`
+//! or `operator.CLUSTER.millrace`. Every certificate tool can write DNS names. A node's certificate
+//! also names the host at which other nodes reach it. These connections use TLS 1.3 only.
 //!
-//! One authority vouches for a cluster. A certificate says by a DNS name what its owner may do:
-//! `node.CLUSTER.millrace` or `operator.CLUSTER.millrace`, where CLUSTER is the cluster's name. DNS
-//! names are what every tool for certificates can write. A node's certificate also has the host at
-//! which others reach the node. Connections use TLS 1.3 only, and both ends show certificates.
-//!
-//! [`SecureNet`] wraps another [`Net`](super::Net), so that neither the transport nor the
-//! simulation knows of TLS. What a caller may do is decided where it is done, by its
-//! [`Caller`](super::Caller).
+//! [`SecureNet`] wraps another [`Net`](super::Net), so the transport and the simulation are unaware
+//! of TLS. Each handler checks the permissions of its [`Caller`](super::Caller).
 
 mod certificate;
 mod credentials;

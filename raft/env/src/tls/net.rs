@@ -1,4 +1,4 @@
-//! A network on which nodes show certificates.
+//! A network with mutual TLS between nodes.
 
 use std::io;
 use std::net::SocketAddr;

@@ -1,4 +1,4 @@
-//! New certificates take effect without a restart.
+//! Reloads certificates without a restart.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! TLS for clients that show no certificate: those of the AWS API.
+//! TLS for clients of the AWS API, which present no certificate.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

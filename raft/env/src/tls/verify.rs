@@ -1,4 +1,4 @@
-//! Whom a node, or an operator's command, takes for a part of its cluster.
+//! Verifies that a peer's certificate belongs to this cluster.
 
 use std::sync::Arc;
 

@@ -1,9 +1,8 @@
-//! A chunk: the payloads of neighbouring messages in a file, and the list of what is where.
+//! A chunk holds the payloads of neighbouring messages in a file, and a list of their positions.
 //!
-//! The store writes and keeps chunks, and gives them back when a machine is loaded; what a payload
-//! looks like is known only here. A chunk's list has, for each message: sequence (8 bytes), time
-//! sent (8), where its record begins and its length (4 each), the length of its group's name (2)
-//! and that name; all little-endian.
+//! The store writes chunks and returns them when a machine loads. Only this module knows their
+//! layout. Each list entry has the sequence (8 bytes), send time (8), record offset (4), record
+//! length (4), length of the group name (2), and that name. All numbers are little-endian.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

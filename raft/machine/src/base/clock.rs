@@ -1,8 +1,7 @@
-//! The machine's idea of time: what leaders stamped into batches, never going back.
+//! A machine's clock: the latest time that a leader stamped on a batch. It never goes back.
 //!
-//! A new leader's wall clock may be behind its predecessor's. Time then stands still until it has
-//! caught up, so that sequence order is also order of sending. What leaders do if it is very far
-//! behind: `group/clock_skew.rs`.
+//! If a new leader's clock is behind, time stands still until it catches up. So sequence order is
+//! also send order. `group/clock_skew.rs` handles large differences.
 
 use raft_types::Millis;
 

@@ -1,8 +1,7 @@
-//! FIFO deduplication: which message a deduplication id of the last five minutes stands for, also
-//! when that message is long deleted.
+//! FIFO deduplication: maps each id of the last five minutes to its message, even a deleted one.
 //!
-//! Bounded by time only: forgetting an id early would break what SQS promises. An entry costs
-//! about 100 bytes, however long the id is.
+//! Only time bounds the window, because forgetting an id early would break SQS's guarantee. An
+//! entry costs about 100 bytes, whatever the id's length.
 
 use bytes::{Buf, BufMut, Bytes};
 use raft_types::Millis;

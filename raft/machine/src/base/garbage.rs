@@ -1,5 +1,4 @@
-//! What was purged. Dropping it takes time for each message: not to be done where entries are
-//! applied.
+//! Purged data. Dropping it is slow, so that happens outside the task that applies entries.
 
 /// What is no part of a state any more and takes long to drop.
 #[derive(Default)]

@@ -1,13 +1,11 @@
-//! Exactly once across retries: what the first try of an API call was answered.
+//! The idempotency window caches replies, so that a retried API call takes effect once.
 //!
-//! AWS SDKs keep one invocation id over all retries of a call. A command that carries one which
-//! the window knows is answered as before and changes nothing but when the answer is forgotten, on
-//! whichever node the retry lands and whoever leads by then. What exactly is remembered is each
-//! machine's own matter.
+//! AWS SDKs keep one invocation id across the retries of a call. A command with a known id gets the
+//! cached reply, on any node and under any leader. Each machine decides what it caches.
 //!
-//! How long, follows from what SDKs do by default when replies are lost. boto3 waits 60 s for a
-//! reply and makes up to five attempts, with pauses of up to 20 s: the last one leaves 255 s after
-//! the first. A retry that arrives renews the answer, so that slower clients are served, too.
+//! The window's length follows from SDK defaults. boto3 waits 60 s for a reply and makes up to five
+//! attempts, with pauses of up to 20 s. Its last attempt starts 255 s after the first. Each retry
+//! renews the entry, which covers slower clients.
 
 use raft_types::Millis;
 

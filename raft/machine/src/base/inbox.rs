@@ -1,10 +1,10 @@
-//! What has come from the outboxes of other groups ([`super::outbox`]), so that each entry counts
-//! once.
+//! Tracks what has arrived from other groups' outboxes ([`super::outbox`]), so that each entry is
+//! accepted once.
 //!
-//! Subscriptions of a topic are origins, too, and a topic may have had any number of them. So a
-//! command says how many subscriptions directly before its own have ended. These are forgotten, and
-//! what still comes from them is refused: it may have been taken in before. There are about as many
-//! rows as subscriptions that live.
+//! Each subscription of a topic is an origin too, and a topic may have had any number of them. So a
+//! command says how many directly preceding subscriptions have ended. The inbox forgets those and
+//! rejects their late messages, which may be duplicates. It keeps about one row per live
+//! subscription.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

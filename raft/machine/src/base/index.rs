@@ -1,11 +1,9 @@
-//! Finds numbered things by a key of 16 bytes that clients may have chosen.
+//! A hash index from 16-byte keys, which clients may choose, to numbers.
 //!
-//! The hash has a key of its own, another one in each process, so that nobody can choose keys that
-//! collide. Nothing iterates over an index, and what it finds does not depend on its order: two
-//! replicas with the same state find the same.
+//! Each process seeds the hash differently, so clients cannot force collisions. Nothing iterates
+//! over an index, so replicas still behave identically.
 //!
-//! A map that doubles moves everything in it. Beyond some thousand keys there are many small maps
-//! instead of one, so that no single look-up waits for millions of others to move.
+//! A large index is split into many small maps. That avoids a long pause when a map resizes.
 
 #![expect(
     clippy::disallowed_types,

@@ -1,19 +1,17 @@
-//! A message: what was sent, and what has happened to it since, which is small and copied.
+//! A message: its shared payload, and its small, mutable delivery state.
 //!
-//! Turns: where the message groups of a FIFO queue stand in line.
-//!
-//! A group stands where its first message does. A message that nobody has received stands where it
-//! was sent. One that comes back, because its timeout has ended or was none, stands behind all that
-//! were there at that moment. So groups take turns while consumers fail or only look, and go by age
-//! while they delete what they receive.
+//! A [`Turn`] is a message's position among the groups of a FIFO queue. A group stands where its
+//! first message does. A new message stands in send order. One that becomes visible again goes
+//! behind all that are there. So groups rotate while consumers fail, and go by age while consumers
+//! delete.
 //!
 //! Recorded on AWS, with groups g1, g2 and g3 sent in this order:
-//! - g1 and g2 were received, and came back after their timeout: g3, g1, g2.
+//! - g1 and g2 were received and timed out: g3, g1, g2.
 //! - The same with a timeout of 0: g3, g1, g2.
-//! - g1 was received, and its first message given back: g2, g1.
+//! - g1 was received, and its first message released: g2, g1.
 //! - g1 was received and deleted, and has later messages, sent before g3: g2, g1, g3.
 //!
-//! No message takes another turn before the queue's level is set.
+//! Turns apply only once the queue's feature level is set.
 
 use raft_types::Millis;
 

@@ -1,4 +1,4 @@
-//! Message ids: they look like random UUIDs and are the same on every replica.
+//! Message ids look like random UUIDs, but are the same on every replica.
 
 use raft_types::Millis;
 

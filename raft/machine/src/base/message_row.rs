@@ -1,4 +1,4 @@
-//! A message as a row's value.
+//! Encodes a message as the value of a row.
 
 use bytes::Bytes;
 use prost::Message as _;

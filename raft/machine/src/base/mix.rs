@@ -1,4 +1,4 @@
-//! Bits that look random, for ids and checksums; nothing secret.
+//! A non-cryptographic bit mixer for ids and checksums.
 
 /// splitmix64's finisher: a bijection in which each input bit changes about half of the output.
 pub(crate) fn mix(mut bits: u64) -> u64 {

@@ -1,5 +1,5 @@
-//! The parts that machines of several kinds are made of. Each knows how it becomes rows, and what
-//! of it changed since the last cut.
+//! Building blocks shared by the state machines. Each converts itself to rows and tracks its
+//! changes since the last cut.
 
 pub(crate) mod arn_partition;
 pub(crate) mod chunk;

@@ -1,11 +1,9 @@
-//! What a group sends to others: each entry to one of any number of groups.
+//! A transactional outbox for entries that one group sends to others.
 //!
-//! Two groups cannot change in one step. What leaves therefore stays here, under a number that
-//! rises with each entry. Whoever leads this group has the target take it in, again and again until
-//! it says so, and only then is it removed here. The target keeps the highest number that it has
-//! taken in from each origin ([`super::inbox`]): what it is sent again is nothing new. Entries for
-//! one target arrive in the order of their numbers. A target that cannot be reached keeps back its
-//! own entries only.
+//! Two groups cannot change atomically. So an entry stays here, under an increasing number, while
+//! the leader retries its delivery. It is removed once the target has acknowledged it. The target
+//! stores the highest number from each origin ([`super::inbox`]) and ignores duplicates. Each
+//! target gets its entries in order. An unreachable target delays only its own entries.
 
 use std::collections::BTreeMap;
 use std::ops::Range;

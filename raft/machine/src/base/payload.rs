@@ -1,13 +1,11 @@
-//! What was sent: id, time, body and the rest of a message that never changes.
+//! The immutable part of a message: id, send time, body and attributes.
 //!
-//! In memory all of it lies in one allocation of its own. A slice of the batch that brought it
-//! would keep the whole batch, and at a backlog of millions each further allocation counts.
-//! Checkpoints and replies share it.
+//! In memory a payload is one allocation, shared with checkpoints and replies. A slice of the
+//! incoming batch would keep the whole batch alive.
 //!
-//! A long backlog would not fit into memory. So a payload that a checkpoint has put into a file may
-//! leave it: what is needed to hand the message out, or not, stays here. Where a payload lies is
-//! this replica's own business, nothing of the state. It is read by whoever needs it, never while
-//! entries are applied.
+//! A long backlog would not fit into memory, so a payload may be evicted once a checkpoint has
+//! written it to a file. Only what delivery decisions need stays. A payload's location is local to
+//! the replica and not part of the state. Applying entries never reads a file.
 
 use std::io;
 use std::ops::Range;

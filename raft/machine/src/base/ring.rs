@@ -1,10 +1,8 @@
-//! Numbered entries that come at one end and go at the other.
+//! A queue of consecutively numbered entries.
 //!
-//! Because they only move at the ends, what changed since the last checkpoint is two ranges of
-//! numbers and needs no bookkeeping for each entry.
-//!
-//! Entries lie in blocks, so that a ring of millions never moves them all at once. Blocks can be
-//! shared with whoever reads them later; one that changes then is copied.
+//! Entries change only at the ends, so the changes since a checkpoint are two ranges of numbers.
+//! Entries are stored in blocks, so a large ring never reallocates at once. Blocks are shared with
+//! readers and copied on write.
 
 use std::collections::VecDeque;
 use std::ops::Range;

@@ -1,7 +1,7 @@
-//! The shape in which machines hand out their state: rows of a key and a value.
+//! Machines export their state as key-value rows.
 //!
-//! Checkpoints, snapshots and comparisons between replicas all work on rows and need not know
-//! what a queue is. Where rows are kept is the business of `store`.
+//! Checkpoints, snapshots and replica verification all work on rows, and know nothing about queues.
+//! `store` decides where rows are kept.
 
 use bytes::{BufMut, Bytes, BytesMut};
 use rustc_hash::FxHashSet;

@@ -1,7 +1,7 @@
-//! New settings take effect before a batch drops what is too old.
+//! Applies new settings before a batch drops expired data.
 //!
 //! A leader puts the catalog's newer settings at the front of its next batch. For a quiet group,
-//! that may be the very batch that would drop its data by the old retention.
+//! that same batch might otherwise drop data under the old retention.
 
 use bytes::Bytes;
 

@@ -1,9 +1,9 @@
-//! The numbers that a machine skips after a recovery (`group/epoch.rs`).
+//! Skips numbers after a recovery (`group/epoch.rs`).
 //!
-//! A survivor may lack the end of its group's log. Other groups and clients still remember the
-//! numbers that those entries issued. A queue would drop a new message with such a number as a
-//! duplicate, and a reader would pass over a new record. So each recovery raises every such counter
-//! by more than the survivor can have missed.
+//! The surviving replica may lack the end of the log, while other groups and clients remember the
+//! numbers that it issued. A queue would drop a new message with such a number as a duplicate, and
+//! a reader would skip a new record. So a recovery raises each such counter by more than the
+//! survivor can have missed.
 
 use crate::feature_level::Level;
 

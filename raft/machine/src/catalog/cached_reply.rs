@@ -1,4 +1,4 @@
-//! What the idempotency window keeps of the catalog's answers: all of it. Such calls are rare.
+//! The catalog's entries in the idempotency window. Its calls are rare, so it caches whole replies.
 
 use bytes::Bytes;
 use prost::Message as _;

@@ -1,4 +1,4 @@
-//! What changed in the catalog since the last cut.
+//! Tracks the catalog's changes since the last cut.
 
 use std::collections::BTreeSet;
 

@@ -1,6 +1,7 @@
-//! Resources that deliver: topics, platform applications, and an account's text messages. Each may
-//! have another one beside it, with what it has to deliver to endpoints that are no queues. That
-//! one comes later and goes with it.
+//! Rules for resources that deliver: topics, platform applications and SMS accounts.
+//!
+//! Each may have a companion resource, which queues its deliveries to endpoints other than SQS. The
+//! companion is created later and deleted with it.
 
 use super::refusal;
 use super::resources::{Attributes, Records, Rules};

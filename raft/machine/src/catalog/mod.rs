@@ -1,17 +1,11 @@
-//! The catalog: which nodes, resources and groups exist, and where each group is to live.
+//! The catalog records which nodes, resources and groups exist, and where each group belongs.
 //!
-//! There is one catalog in a cluster, and every node holds a replica, so that looking up a queue is
-//! a local read. The catalog decides placement and records it; carrying it out (starting replicas,
-//! moving them) is the node's business.
+//! Every node has a replica, so looking up a queue is a local read. The catalog only decides
+//! placement; nodes start and move the replicas.
 //!
-//! It has two parts. [`cluster`] has nodes and groups, and knows resources by their keys only.
-//! [`resources`] has what all types of resources have in common: attributes, tags, groups. A further
-//! type is a line in [`ResourceType`](crate::command::catalog::ResourceType), and its rules, if it
-//! has any of its own, are a folder beside [`queues`].
-//!
-//! The catalog as a kind of state machine.
-//!
-//! Performs the commands of a batch, each once.
+//! [`cluster`] has the nodes and groups. [`resources`] has what all resource types share:
+//! attributes, tags and groups. A new type is a line in
+//! [`ResourceType`](crate::command::catalog::ResourceType), and its own rules go beside [`queues`].
 
 use std::collections::BTreeSet;
 

@@ -1,11 +1,7 @@
-//! The catalog as rows, and back.
+//! Converts the catalog to rows and back.
 //!
-//! Builds a catalog from its rows.
-//!
-//! Reads the catalog's rows in parts of bounded size.
-//!
-//! Rows with names are read as they are, whether the last cut held them or not. That is enough,
-//! because a delta mentions each such row that came or went.
+//! A scan reads named rows as they are now, even if the last cut lacked them. That is safe, because
+//! a delta lists every such row that was added or removed.
 
 use std::cmp::Ordering;
 

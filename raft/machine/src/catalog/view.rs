@@ -1,4 +1,4 @@
-//! What can be seen of the catalog.
+//! Read-only queries on the catalog.
 
 use std::ops::Bound;
 

@@ -1,4 +1,4 @@
-//! Commands to the catalog about its nodes and about where groups live.
+//! Catalog commands about nodes and the placement of groups.
 
 use super::catalog::NodeRecord;
 use crate::feature_level::{Level, NodeVersion};

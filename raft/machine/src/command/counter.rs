@@ -1,5 +1,4 @@
-//! Commands and replies of a counter. It exists in tests only: a small kind of state that shows
-//! what a further one takes.
+//! Commands and replies of the counter, a minimal state machine for tests.
 
 use bytes::Bytes;
 

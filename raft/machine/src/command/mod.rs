@@ -1,8 +1,7 @@
-//! What travels in a Raft log: batches of commands, and the parts of replies.
+//! The contents of a Raft log: batches of commands, and their replies.
 //!
-//! These are the *log types*: protobuf, so that nodes of neighbouring versions understand each
-//! other. Tags are permanent: a field that goes leaves its number unused for ever. Wire types (in
-//! `api`) and state types (in `machine`) are others and change freely.
+//! They are protobuf, so that neighbouring versions understand each other. Tags are permanent and
+//! never reused. Wire types (in `api`) and state types are separate and can change freely.
 
 use bytes::Bytes;
 

@@ -1,8 +1,6 @@
-//! Move tasks: messages of a queue for dead letters that go back where they came from, or
-//! elsewhere.
+//! Move tasks redrive the messages of a dead-letter queue to their sources, or to another queue.
 //!
-//! The catalog holds which tasks there are and what became of them. What they have got done is
-//! counted by the partitions that the messages leave, and reported from there.
+//! The catalog holds the tasks. Each source partition counts its own progress and reports it.
 
 use bytes::Bytes;
 

@@ -1,4 +1,4 @@
-//! The level that a command needs, read from its bytes without decoding it.
+//! Finds the feature level that a command needs, without decoding it.
 
 use bytes::{Buf, Bytes};
 use prost::{DecodeError, Message};

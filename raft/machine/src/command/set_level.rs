@@ -1,4 +1,4 @@
-//! SetLevel: the one operation that every kind of machine but the catalog has.
+//! SetLevel, which every state machine but the catalog accepts.
 
 use bytes::Bytes;
 use prost::Message as _;

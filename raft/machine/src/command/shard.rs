@@ -1,10 +1,4 @@
-//! Commands and replies of a shard: one part of a stream, an ordered log of records.
-//!
-//! Putting records.
-//!
-//! Reading records.
-//!
-//! What a shard answers.
+//! Commands and replies of a shard, an ordered log of records.
 
 use bytes::Bytes;
 use prost::Message as _;

@@ -1,12 +1,9 @@
-//! Items: small things in great numbers, each found by a key of 16 bytes. The machine does not know
-//! what they are.
+//! The item store: many small, opaque values with 16-byte keys.
 //!
 //! Invariants:
-//! - No two items have the same key, or the same alias.
+//! - Keys are unique, and so are aliases.
 //! - A write replaces the version that it names, or changes nothing.
-//! - A write of several items that was done is answered so again (`ops.rs`).
-//!
-//! Items as a kind of state machine.
+//! - A retried multi-item write gets its first reply (`ops.rs`).
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,6 +1,4 @@
-//! WriteItems: writes several items, all of them or none.
-//!
-//! Reads of items. They change nothing, so that a leader may answer them without its log.
+//! Atomic multi-item writes, and reads. A leader may answer reads without the log.
 
 use bytes::Bytes;
 use prost::Message as _;

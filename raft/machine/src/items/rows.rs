@@ -1,4 +1,4 @@
-//! Items as rows, and back.
+//! Converts items to rows and back.
 
 use std::ops::Range;
 

@@ -1,13 +1,11 @@
-//! Messages by age: which is the oldest, and how many are where of those that are too old.
+//! Indexes messages by age, to find the oldest and count the expired ones.
 //!
-//! Sent messages come in the order of their age. What comes from another queue keeps the time at
-//! which it was sent there, and may be older than what came before it: it is *late*. Both parts
-//! are sorted by age, and so is what is made of them together, whichever way messages were parted.
-//! That differs between replicas: one that was loaded has forgotten what was younger and is gone.
+//! Sent messages arrive in age order. A message from another queue keeps its send time, so it may
+//! be older than its predecessors: it is *late*. Replicas may differ in which messages count as
+//! late, but merging both lists gives the same order everywhere.
 //!
-//! Neighbours are counted together in blocks, so that counting the messages of an age costs a look
-//! at each block of them. Messages on their way elsewhere have no place here: age does not end
-//! them.
+//! Messages are counted in blocks, so a count costs one step per block. Messages in the outbox
+//! never expire and are not indexed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

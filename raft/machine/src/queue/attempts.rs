@@ -1,16 +1,12 @@
-//! Receive request attempts: a FIFO consumer that does not know what became of a receive makes it
-//! again under the same id, and gets the same messages with the same receipt handles, hidden for
-//! the whole timeout again.
+//! `ReceiveRequestAttemptId`: a FIFO consumer repeats a receive under the same id. It gets the same
+//! messages and receipt handles, hidden for the full timeout again.
 //!
-//! SQS: "You can use ReceiveRequestAttemptId only for 5 minutes", and only if none of the messages
-//! was deleted or had its visibility changed since; after that it refuses the id. Two things the
-//! reference leaves open. A repetition is no further delivery: receipt handle and receive count are
-//! the same number here, and a bad network is no reason for a message to become a dead letter. And
-//! a timeout that has passed changes nothing, as long as the messages are still what their groups
-//! would give out next.
+//! SQS accepts the id for five minutes, and only if none of the messages was deleted or had its
+//! visibility changed. The reference leaves two points open:
+//! - A repeat does not count as a delivery, so a bad network cannot dead-letter a message.
+//! - An expired timeout does not matter while the messages are still next in their groups.
 //!
-//! Retries of one call are another matter: they have one invocation id, and `cached_reply.rs`
-//! answers them.
+//! SDK retries share an invocation id instead; see `cached_reply.rs`.
 
 use bytes::Bytes;
 use prost::Message as _;

@@ -1,11 +1,5 @@
-//! The messages of a partition. Everything that moves a message from one place to another goes
-//! through here, so that the line, the timers, the counts and the list of changes always agree.
-//!
-//! Messages by their age: the oldest first.
-//!
-//! Hands messages out, in the order of the queue's kind.
-//!
-//! Makes messages visible whose delay or visibility timeout is over.
+//! The messages of a partition. Every state change goes through here, so that the delivery order,
+//! timers, counts and change list always agree.
 
 use std::iter::Peekable;
 use std::ops::Range;

@@ -1,9 +1,8 @@
-//! What the idempotency window keeps of an answer: little, and for a receive only which deliveries
-//! were made.
+//! A queue's entries in the idempotency window. For a receive, only the receipts are cached.
 //!
-//! A receive whose reply was lost must not leave its messages hidden: the retry gets the same
-//! deliveries again, with the same receipts and deadlines, as far as they still are in flight. If
-//! none is, the retry is a receive like any other. A receive that found nothing is not remembered.
+//! A lost reply must not leave messages hidden. So the retry gets the same deliveries, with the
+//! same receipts and deadlines, if they are still in flight. If none is, it is a new receive. An
+//! empty receive is not cached.
 
 use bytes::{Buf, BufMut, Bytes};
 use prost::Message as _;

@@ -1,5 +1,5 @@
-//! The order in which ready messages are handed out: one line for a standard queue, which is fair
-//! to its tenants, a line for each message group of a FIFO queue.
+//! The order in which ready messages are delivered: fair across tenants on a standard queue, by
+//! message group on a FIFO queue.
 
 use super::fair::Ready;
 use super::message_groups::MessageGroups;

@@ -1,33 +1,18 @@
-//! The line of a standard queue: the oldest ready message first, but no tenant at the expense of
-//! others.
+//! Fair queues: a standard queue delivers the oldest message first, but serves quiet tenants before
+//! noisy ones.
 //!
-//! A tenant is a message group; a message without a group is a tenant of its own (SQS: fair
-//! queues). Tenants who take up more than their share of the consumers are noisy:
-//! [`self`]. Messages of quiet tenants go first, in the order of their age; then those of
-//! the noisy tenant with the fewest messages in flight, then with the fewest recent deliveries,
-//! then the oldest. Each message of a receive is chosen as if those before it were in flight
-//! already.
+//! A tenant is a message group. A message without a group is its own tenant. A tenant is noisy
+//! while either holds:
+//! - It has over a tenth of the messages in flight, and at least two. SQS starts at 30, which a
+//!   small cluster may never reach.
+//! - It had over a tenth of the last 100 deliveries. SQS uses processing time here, which a machine
+//!   cannot know.
 //!
-//! Who is noisy is found out when messages are picked, from counters, and only for tenants at the
-//! head of the line: no more than 18 can be noisy at a time. Counters follow from the messages, and
-//! recent deliveries are in the meta row. A queue that has not seen a group has one set of
-//! sequences and nothing else.
+//! A tenant with none of the last 100 deliveries is always quiet, so no tenant starves.
 //!
-//! The tenants of a standard queue, which are its message groups, and who of them is noisy.
-//!
-//! A tenant is noisy while it has
-//! - more than a tenth of all messages in flight, and at least two of its own: these are slow
-//!   tenants. SQS counts from 30 on, which may be more than all consumers of a small cluster hold;
-//! - or more than a tenth of the last 100 deliveries: with few consumers hardly anything is in
-//!   flight when the next receive comes. SQS takes its share of recent processing time here, which
-//!   a machine does not know.
-//!
-//! A tenant that had none of the last 100 deliveries is quiet, whatever it has in flight. So nobody
-//! starves: a tenant that was passed over for so long competes by age, and what comes later is
-//! younger.
-//!
-//! Whose messages a standard queue delivered last. Part of the partition's state: it decides what
-//! is delivered next.
+//! Quiet tenants go first, by age. Noisy ones are ranked by messages in flight, then recent
+//! deliveries, then age. Each message of a receive is chosen as if the earlier ones were already in
+//! flight. At most 18 tenants can be noisy, so only the head of the line is examined.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque, btree_set};
 use std::iter::Copied;

@@ -1,4 +1,4 @@
-//! A queue partition as a kind of state machine.
+//! Implements `StateMachine` for a queue partition.
 
 use std::collections::BTreeSet;
 

@@ -1,10 +1,10 @@
-//! FIFO order and lock, as recorded on AWS. A group gives its messages in order up to the first one
-//! that is in flight or delayed: what comes after that is out of reach. Groups take turns
-//! (`base/message.rs`), and a receive takes as many as it may from one before it goes to the next.
+//! FIFO order and group locks, as recorded on AWS.
 //!
-//! Before the queue's level is set, a group gives nothing while any of its messages is in flight.
+//! A group delivers its messages in order, up to the first that is in flight or delayed. Groups
+//! take turns (`base/message.rs`), and a receive drains one group before the next. Before the
+//! queue's feature level is set, any message in flight locks its whole group.
 //!
-//! Which partition of a FIFO queue a message group belongs to.
+//! [`share`] maps a message group to its partition.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;

@@ -1,27 +1,14 @@
-//! One partition of a queue: messages, who holds them and until when, and for FIFO queues the
-//! order and deduplication that SQS promises.
+//! One partition of a queue: its messages, their visibility, and FIFO order and deduplication.
 //!
 //! Invariants:
-//! - A message is in exactly one place: ready, delayed until a time, or in flight until a time.
-//! - Sequences rise by one with each message, and jump after a recovery. With the clock clamped,
-//!   their order is also the order of sending. A message that becomes ready again takes its old
-//!   place in that order.
-//! - Standard queues hand out messages in that order, but those of quiet tenants before those of
-//!   noisy ones: `fair.rs`.
-//! - On FIFO queues no message is handed out while an earlier one of its group is in flight, and
-//!   groups take turns: `message_groups.rs`.
-//! - Nothing happens by itself: what time has brought is worked off when a batch arrives, a bounded
-//!   number of messages at a time (`due.rs`, `retention.rs`). The read-only accessors therefore
-//!   take the reader's time into account.
-//!
-//! Messages that leave for another partition, such as dead letters, concern two groups:
-//! `outbox.rs`.
-//!
-//! About how many bytes of memory a partition takes: what a node that runs out of memory goes by.
-//!
-//! SetLevel: from this entry on, the machine behaves by a higher level, on all replicas alike.
-//!
-//! Configure: adopts the settings that the catalog holds for the queue.
+//! - A message is in exactly one state: ready, delayed, in flight, or leaving for another partition
+//!   (`outbox.rs`).
+//! - Sequences rise by one per message, and jump after a recovery. Their order is the send order.
+//! - A standard queue delivers in that order, quiet tenants first (`fair.rs`).
+//! - A FIFO queue delivers no message while an earlier one of its group is in flight
+//!   (`message_groups.rs`).
+//! - Time advances only when a batch arrives (`timers`, `retention.rs`). So the read-only accessors
+//!   take the reader's time.
 
 use std::collections::BTreeSet;
 

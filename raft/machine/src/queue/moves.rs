@@ -1,8 +1,7 @@
-//! Move: messages leave for other partitions on behalf of a move task.
+//! Move: sends messages to other partitions for a move task.
 //!
-//! The task itself is in the catalog; here is only what it has got done in this partition, which
-//! counts exactly what has arrived, whoever leads. A task moves what was here when it began: a
-//! message that comes while it runs, perhaps because it was moved and failed again, stays.
+//! The catalog holds the task, and this partition counts its own progress exactly. A task moves
+//! only the messages that were here when it began.
 
 use bytes::Bytes;
 use prost::Message as _;

@@ -1,6 +1,5 @@
-//! Messages that leave for another partition: dead letters, and what is moved on request. Until a
-//! message has arrived there, it stays here, out of everybody's reach
-//! ([`crate::base::outbox`]).
+//! Messages leaving for another partition: dead letters and moved messages. They stay here,
+//! unreachable, until they have arrived ([`crate::base::outbox`]).
 
 use std::collections::BTreeMap;
 use std::ops::Range;

@@ -1,8 +1,7 @@
-//! A map from sequences to messages that wastes little memory.
+//! A compact map from sequences to messages.
 //!
-//! Sequences come in order and go mostly in order. A B-tree filled in order stays half empty; pages
-//! of neighbours do not, and its own entries become few. Pages are small, because one survivor
-//! keeps its whole page.
+//! A B-tree filled in order stays half empty; pages of neighbours do not. Pages are small, because
+//! one remaining message keeps its whole page.
 
 use std::collections::BTreeMap;
 

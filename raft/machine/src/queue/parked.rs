@@ -1,4 +1,4 @@
-//! Whether a partition has messages that nobody wants, and nothing else to do.
+//! Decides whether a partition may be parked, and summarises its messages.
 
 use raft_types::Millis;
 

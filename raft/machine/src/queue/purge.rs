@@ -1,4 +1,4 @@
-//! Purge: removes every message, and with them what deduplication knows.
+//! Purge: removes all messages and deduplication ids.
 
 use raft_types::Millis;
 

@@ -1,12 +1,9 @@
-//! Delete: removes messages that were received.
+//! Delete and ChangeVisibility, and which receipt handles they accept.
 //!
-//! ChangeVisibility: moves the end of a received message's invisibility.
-//!
-//! On a standard queue any handle of the message will do, also after its timeout has passed:
-//! recorded on AWS, whose reference speaks of `MessageNotInflight`. So a consumer that is late
-//! hides its message again, and one that gives up gives back what another one may have by now. A
-//! FIFO queue wants the latest delivery's handle while its timeout runs. So does every queue
-//! before its level is set.
+//! On a standard queue any handle of the message works, even after its timeout. That was recorded
+//! on AWS, although its reference mentions `MessageNotInflight`. So a late consumer can hide or
+//! release a message that another consumer now holds. A FIFO queue needs the latest handle, within
+//! its timeout. So does any queue before its feature level is set.
 
 use raft_types::Millis;
 use raft_types::planted::{Bug, planted};

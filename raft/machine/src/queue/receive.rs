@@ -1,12 +1,7 @@
-//! Receive: hands out visible messages and hides them for a while.
+//! Receive: delivers visible messages and starts their visibility timeout.
 //!
-//! It is a replicated command, so that a failover neither shows a message early that is in flight
-//! nor forgets a receipt.
-//!
-//! Deliveries whose payloads are still in files: applying entries never waits for a disk.
-//!
-//! Only who needs a reply reads them, which is the leader's node, after the machine has done its
-//! part.
+//! It is a replicated command, so a failover neither reveals a message early nor forgets a receipt.
+//! Applying it never waits for the disk: the leader reads evicted payloads afterwards ([`Unread`]).
 
 use std::io;
 

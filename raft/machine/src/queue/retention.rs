@@ -1,17 +1,13 @@
-//! Messages past their retention. They are out of everybody's reach at once, and are dropped in
-//! portions: what one batch does is bounded by its commands, however many messages one instant
-//! makes too old.
+//! Retention. Expired messages become unreachable at once, and each batch drops a bounded number of
+//! them, oldest first.
 //!
-//! What is left is *stale*: still here, and for every command as if it were not. A receive passes
-//! over what it would take and is stale; a stale message that locks or delays its group does so
-//! until it is dropped. Therefore a leader proposes [`Expire`](crate::command::queue::Expire) as
-//! long as there is more than a batch drops, and a receive comes after that.
+//! The remainder is *stale*: every command ignores it, but it still blocks its FIFO group. So the
+//! leader proposes [`Expire`](crate::command::queue::Expire) until one batch can drop the rest, and
+//! only then a receive.
 //!
-//! The oldest go first, and of those sent at the same time the first. This is the same on every
-//! replica.
-//!
-//! A longer retention brings nothing back: what was too old before it came is gone, dropped or not,
-//! as on SQS. What was on its way elsewhere then, or comes from there, is not.
+//! A longer retention does not revive expired messages, as in SQS. Messages that were moving
+//! between queues at that time are exempt. A message that arrives already expired stays until the
+//! next batch.
 
 use prost::Message as _;
 use raft_types::Millis;

@@ -1,12 +1,7 @@
-//! A queue partition as rows, and back.
+//! Converts a queue partition to rows and back.
 //!
-//! A queue partition from its rows.
-//!
-//! A cut in portions: entries are applied between them, and the last portion makes the cut.
-//!
-//! A portion has rows as they are when it is taken. What changes afterwards has changed since the
-//! portion, and is in a later one. So all portions together, of each row the latest, are the
-//! changes up to the last one.
+//! A large cut is taken in portions, with entries applied in between. A row that changes again
+//! appears in a later portion, so the latest version of each row forms the cut.
 
 use std::collections::BTreeSet;
 

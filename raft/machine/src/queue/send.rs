@@ -1,16 +1,11 @@
-//! Send: adds messages at the end, except those whose deduplication id was seen.
+//! Commands that add messages, or decide whether they may be added.
 //!
-//! Fence: what became of a send whose place was this partition before the queue grew.
-//!
-//! A queue that has grown has other places for the same calls. A retry of a send that was made
-//! before has to find its first result, and the first try may still be on its way here. The retry
-//! therefore fences it: either it took effect, and is answered as it was; or the window of
-//! invocations keeps the fence in its place, and it never does.
-//!
-//! Claim: deduplication across the partitions of a FIFO queue. See [`Claim`].
-//!
-//! Accept: takes in messages that leave another partition, each once
-//! ([`crate::base::outbox`]).
+//! - Send appends messages, except duplicates.
+//! - Accept takes messages from another partition's outbox, each once ([`crate::base::outbox`]).
+//! - [`Claim`] deduplicates across the partitions of a FIFO queue.
+//! - Fence settles a send from before the queue gained partitions. Its retry now maps elsewhere,
+//!   while the first attempt may still be on its way here. Fence returns that attempt's reply, or
+//!   ensures that it never takes effect.
 
 use raft_types::Millis;
 use raft_types::planted::{Bug, POISON, draw, planted};

@@ -1,4 +1,4 @@
-//! What tests of a partition's parts have in common.
+//! Helpers for the unit tests of queues.
 
 use bytes::Bytes;
 use prost::Message as _;

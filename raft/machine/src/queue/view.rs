@@ -1,12 +1,8 @@
-//! What a leader may know of a partition without a command: whether a receive is worth proposing,
-//! when to look again, and numbers for metrics.
+//! Read-only queries on a partition: whether a receive is worth proposing, when to check again, and
+//! metrics.
 //!
-//! Machines work off timers only when a batch arrives. A reader therefore says what time it is, and
-//! is told what a batch with that time would find.
-//!
-//! Numbers for those who watch over queues, at a cost that does not grow with the backlog.
-//!
-//! Deliveries whose consumers have not said anything yet.
+//! Timers advance only with a batch. So a reader passes the current time, and learns what a batch
+//! would find then.
 
 use std::collections::BTreeSet;
 use std::ops::Bound;

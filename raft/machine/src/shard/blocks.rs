@@ -1,8 +1,6 @@
-//! Sealed blocks. The machine has a summary of each; its records are one payload, which goes to a
-//! file as a message's does.
+//! Sealed blocks. Each has a summary in memory; its records are one payload, which goes to a file.
 //!
-//! Most readers are at the end of the shard. So the newest blocks stay in memory until others have
-//! come after them, even if a file has them, too.
+//! Most readers are at the tail, so the newest blocks also stay in memory.
 
 use std::collections::BTreeMap;
 use std::ops::Range;

@@ -1,4 +1,4 @@
-//! What the idempotency window keeps of a call: where its records are.
+//! A shard's entries in the idempotency window: the positions of a call's records.
 
 use std::sync::Arc;
 

@@ -1,21 +1,15 @@
-//! A shard: one part of a stream, an ordered log of records that are kept for up to a year.
+//! A shard of a stream: an ordered log of records, kept for up to a year.
 //!
 //! Invariants:
-//! - Memory and rows grow with blocks, not with records. The newest records are an open block
-//!   (`open_block.rs`). Once it is full it is sealed: its records are one payload from then on,
-//!   which goes to a file (`blocks.rs`).
-//! - Where one block ends and the next begins follows from what was applied, and so does every row.
-//!   Where a payload lies is this replica's own business.
-//! - A record that was too old once is never read again, whatever the retention becomes
-//!   (`retention.rs`).
-//! - A call puts its records once, however often it comes (`mod.rs`).
+//! - Memory and rows grow with blocks, not records. A full open block (`open_block.rs`) is sealed
+//!   into one payload (`blocks.rs`).
+//! - Block boundaries and rows depend only on the applied entries. Payload locations are local to
+//!   the replica.
+//! - An expired record is never read again, even if retention grows (`retention.rs`).
+//! - A retried call puts its records once.
 //!
-//! The leader's node reads records from the state (`view.rs`). Which shard a record belongs to, and
-//! what sequence numbers look like, is no business of the machine's.
-//!
-//! A shard as a kind of state machine.
-//!
-//! PutRecords, and Recall: what an earlier attempt at a call has put.
+//! The leader reads records from the state (`view.rs`). Routing records to shards and formatting
+//! sequence numbers happen outside the machine.
 
 use bytes::Bytes;
 use prost::Message as _;

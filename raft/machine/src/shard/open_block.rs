@@ -1,8 +1,7 @@
-//! The open block: the newest records, before there are enough of them for a block.
+//! The open block holds the newest records until it is full.
 //!
-//! Its rows are pages of it. A page takes no more records once it is large enough, so that a
-//! checkpoint writes only what came since the last one, and the page in which that begins. Blocks
-//! follow each other under the same keys.
+//! It is stored as pages, one row each. A full page never changes, so a checkpoint rewrites at most
+//! one page. Successive blocks reuse the same keys.
 
 use bytes::{Bytes, BytesMut};
 use raft_types::Millis;

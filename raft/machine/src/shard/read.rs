@@ -1,4 +1,4 @@
-//! Records that were found, some of which may be in files.
+//! The result of a read. Some of its records may still be in files.
 
 use std::io;
 

@@ -1,9 +1,7 @@
-//! Records as a block has them: one after the other.
+//! The encoding of records within a block, and block summaries.
 //!
-//! Each begins with 14 bytes: when it arrived (8), the length of its data (4), and the length of
-//! its partition key (2), all little-endian. Key and data follow.
-//!
-//! What is known of records without reading them.
+//! Each record has a 14-byte header: arrival time (8), data length (4) and partition key length
+//! (2), all little-endian. The key and the data follow.
 
 use std::ops::Range;
 

@@ -1,8 +1,8 @@
-//! Retention: records that are too old.
+//! Retention of a shard's records.
 //!
-//! They are hidden at once, and dropped with their block once all of that is too old. What was too
-//! old stays so: a longer retention brings nothing back. A quiet shard may hear of that retention
-//! much later, so the settings say what was too old when it was asked for.
+//! Expired records are hidden at once, and dropped when their whole block has expired. A longer
+//! retention does not revive them. A quiet shard may learn of the change late, so the settings
+//! carry the cutoff at the time of the change.
 
 use raft_types::Millis;
 

@@ -1,4 +1,4 @@
-//! How much a shard takes in a second.
+//! A shard's write limit per second.
 
 use raft_types::Millis;
 

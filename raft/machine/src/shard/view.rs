@@ -1,4 +1,4 @@
-//! What the leader's node asks a shard.
+//! Read-only queries on a shard.
 
 use raft_types::Millis;
 use raft_types::planted::{Bug, planted};

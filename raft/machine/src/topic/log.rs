@@ -1,9 +1,7 @@
-//! The messages of a topic that a subscriber may still have to get, by sequence.
+//! A topic's log: the messages that a subscriber may still need.
 //!
-//! Maps between the places of a topic's messages in its ring and their sequences.
-//!
-//! Places are consecutive, while sequences jump after a recovery. Places are local to a replica:
-//! rows and commands only have sequences.
+//! Positions in the ring are consecutive and local to a replica. Sequences jump after a recovery,
+//! and only they appear in rows and commands. [`Gaps`] maps between the two.
 
 use std::ops::Range;
 

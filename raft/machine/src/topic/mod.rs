@@ -1,19 +1,15 @@
-//! A topic: the log of what was published, who has subscribed, and how far each subscriber is.
+//! A topic: its log of messages, its subscriptions, and their delivery progress.
 //!
 //! Invariants:
-//! - A message stays in the log until every subscriber has it that is to get it, or until it is too
-//!   old (`log.rs`). A topic with an archive keeps it longer, for replays (`subscribe.rs`).
-//! - All subscribers but a few are equally far. Only those that are behind have a place of their
-//!   own, so that a message costs the same for one subscriber and for ten thousand
-//!   (`progress.rs`).
-//! - A subscriber gets what is published after its subscription, and before its end.
+//! - A message stays until every subscriber has it, or until it expires (`log.rs`). An archive
+//!   keeps it longer, for replays.
+//! - Only lagging subscribers have their own position, so a message costs the same for one
+//!   subscriber or ten thousand (`progress.rs`).
 //! - The partitions that a message may go to are fixed when it is published (`spread.rs`).
+//! - A subscriber gets what is published between its subscription and its end.
 //!
-//! The machine delivers nothing. The leader's node reads the log and its subscribers (`view.rs`),
-//! sends messages again until they have arrived, and then says so (`progress.rs`). Who is sent
-//! what, and in which form, is no business of the machine's.
-//!
-//! A topic as a kind of state machine.
+//! The machine delivers nothing. The leader reads the log (`view.rs`), retries each delivery until
+//! it succeeds, and records the progress. Filtering and formatting happen outside the machine.
 
 use std::collections::BTreeSet;
 

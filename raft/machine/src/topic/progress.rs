@@ -1,10 +1,7 @@
-//! How far subscribers are.
+//! Delivery progress of subscribers: Advance and CatchUp.
 //!
-//! Advance and CatchUp: what the leader's node has got delivered.
-//!
-//! Only a round decides who is behind, and rounds exclude each other: one that knows less than the
-//! last one changes nothing. Otherwise a round that left out a subscriber could say of it that it
-//! has everything.
+//! Only a round of deliveries decides who is behind, and an outdated round changes nothing.
+//! Otherwise a round that missed a subscriber could mark it as up to date.
 
 use std::collections::{BTreeMap, BTreeSet};
 

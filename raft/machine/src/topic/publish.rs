@@ -1,6 +1,4 @@
-//! Publish: adds messages at the end, except those whose deduplication id was seen.
-//!
-//! What the idempotency window keeps of a publish: the messages that it made.
+//! Publish: appends messages, except duplicates, and caches the reply.
 
 use std::sync::Arc;
 

@@ -1,9 +1,8 @@
-//! What a topic does after a recovery (`base/skip.rs`).
+//! Renumbers subscriptions after a recovery (`base/skip.rs`).
 //!
-//! A queue remembers the last sequence of each subscription, and which subscriptions have ended.
-//! The survivor may have missed such an end. The queue would then reject that subscription's
-//! messages forever. So every subscription gets a new number, as for a replay, and keeps its id. In
-//! return, a message arrives again if the survivor missed the news of its delivery.
+//! A queue remembers which subscriptions have ended. If the survivor missed such an end, the queue
+//! would reject that subscription's messages forever. So each subscription gets a new number and
+//! keeps its id, as for a replay. A message is delivered again if the survivor missed its delivery.
 
 use super::Topic;
 use super::subscribe::NUMBER_MAX;

@@ -1,19 +1,11 @@
 //! Commands about subscriptions.
 //!
-//! Makes or changes a subscription once for each call.
-//!
-//! A node that was cut off may deliver a call's first attempt long after a retry has succeeded. By
-//! then the caller may have changed or ended the subscription. The late attempt must not undo that.
-//!
-//! Limits how often an endpoint is asked to confirm one subscription.
-//!
-//! Each repeated `Subscribe` sends another request or email to an address that has not agreed to
-//! get any. Without a limit, a caller could use the cluster to flood it.
-//!
-//! Replays: a subscription gets messages of the archive.
-//!
-//! Queues take each message of a subscription once, by its sequence. A replay therefore is a new
-//! subscription to them: it gets a number of its own, and keeps its id.
+//! - Each call takes effect once. A partitioned node may deliver a first attempt long after its
+//!   retry, and must not undo later changes.
+//! - Confirmation requests are rate-limited. Otherwise repeated `Subscribe` calls could flood an
+//!   address.
+//! - A replay gets a new subscription number and keeps its id, because queues accept each sequence
+//!   of a subscription once.
 
 use bytes::Bytes;
 use prost::Message as _;

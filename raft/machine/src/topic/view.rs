@@ -1,4 +1,4 @@
-//! What the leader's node reads to deliver messages.
+//! Read-only queries on a topic, for delivery.
 
 use std::collections::BTreeMap;
 use std::io;

@@ -1,9 +1,8 @@
-//! When a leader sends a new commit index to its followers.
+//! Decides when a leader sends a new commit index to its followers.
 //!
-//! A follower applies entries up to the commit index. Clients read the catalog on every node, so
-//! its commit index is sent at once. All other groups are read on their leaders: there, the commit
-//! index waits for the next append with entries. Sent by itself, it would cost each follower one
-//! more append for each batch.
+//! Clients read the catalog on every node, so its commit index is sent at once. Other groups are
+//! read on their leaders, so their index waits for the next append. Sending it alone would cost one
+//! more append per batch.
 
 use std::time::Duration;
 

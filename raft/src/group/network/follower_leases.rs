@@ -1,9 +1,8 @@
-//! Decides whether a heartbeat has to be sent.
+//! Answers redundant heartbeats locally.
 //!
-//! openraft's leader accepts a write only while it has a lease: a majority must have answered it
-//! recently. A quiet group sends no heartbeats, so that lease runs out. The leader's node has proof
-//! of its own that followers still support it (`node_liveness/mod.rs`). With that proof, the
-//! heartbeat that openraft wants before the next write is answered locally and costs no round trip.
+//! openraft accepts a write only if a majority has answered recently, and a quiet group sends no
+//! heartbeats. But the leader's node has its own proof of the followers' support (`node_liveness`).
+//! With it, the heartbeat before the next write needs no round trip.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -1,6 +1,4 @@
-//! What openraft calls to reach the other replicas of a group.
-//!
-//! The messages that openraft sends to one replica.
+//! Implements openraft's network traits on top of the peer links.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,7 +1,5 @@
-//! Opens a replica: from its checkpoint and its log, or, when the checkpoint is lost, from a
-//! peer's state.
-//!
-//! The state that a replica begins with: that of its checkpoint, or another replica's.
+//! Opens a replica from its checkpoint and log, or from a peer's snapshot if the checkpoint is
+//! lost.
 
 use std::io;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! Starts openraft on a replica's log and state, and what works beside it.
+//! Starts openraft and the proposer for a loaded replica.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64};

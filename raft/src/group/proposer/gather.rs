@@ -1,6 +1,4 @@
-//! Gathers the commands that wait into the next batch.
-//!
-//! Writes a batch to the log and answers those who wait for its commands.
+//! Collects waiting commands into a batch, writes it to the log, and answers the callers.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;

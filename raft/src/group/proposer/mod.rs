@@ -1,8 +1,7 @@
-//! Gathers commands into batches. While a batch is on its way through the log, commands that
-//! arrive wait for the next one; an idle group sends the first at once. Only a group with many
-//! callers waits longer (`linger.rs`).
+//! Batches commands into log entries.
 //!
-//! How many batches all groups of a node have on their way through the log.
+//! An idle group proposes a command at once. Commands that arrive while a batch is in flight wait
+//! for the next one. Only a group with many callers waits longer (`linger.rs`).
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};

@@ -1,9 +1,7 @@
-//! Takes in another replica's state, chunk by chunk, and puts it together in the store.
+//! Downloads a snapshot in chunks, and stages it in the store.
 //!
-//! What was taken in is kept for a while when the other node falls silent, or whoever asked for it
-//! goes away: the next one goes on there, if it asks the same node and that one still knows.
-//!
-//! The states that a node is taking in: one of a group at a time, and not too many at once.
+//! A node fetches one snapshot per group, and a limited number in all. An interrupted download is
+//! kept for a while, and resumes if the same sender still has it.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,8 +1,7 @@
-//! The whole state of a replica for a checkpoint, gathered in portions.
+//! Collects a replica's whole state for a checkpoint, in portions.
 //!
-//! The rows of a long backlog take a while to gather, in which nothing could be applied. So the
-//! state is read as a sender reads it (`sender.rs`): what the last cut held, a portion at a
-//! time, with entries applied in between, and then the changes since that cut.
+//! Reading a long backlog at once would block the replica. So this reads it as a snapshot sender
+//! does: the last cut in portions, and then the changes since.
 
 use std::io;
 

@@ -1,10 +1,9 @@
-//! Snapshots: a whole state on its way from one replica to another.
+//! Snapshots transfer a whole state between replicas.
 //!
-//! A leader *offers* its state to a follower that fell behind the purged log (`offer.rs`); a
-//! replica that starts without a usable state asks for one by itself. Either way the receiver
-//! *fetches* it, chunk by chunk (`fetch.rs`), and the other side *serves* the chunks (`serve.rs`)
-//! while it goes on applying entries (`sender.rs`). Chunks are put together in the store, beside
-//! the checkpoint that counts, and take its place in one step.
+//! A leader *offers* one to a follower that needs purged entries (`offer.rs`). A replica without a
+//! usable state asks by itself. The receiver *fetches* chunks (`fetch.rs`), and the other side
+//! *serves* them (`serve.rs`) while it keeps applying entries (`sender`). The chunks are staged
+//! beside the current checkpoint, and replace it atomically.
 
 mod fetch;
 mod full;

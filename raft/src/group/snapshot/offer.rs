@@ -1,5 +1,5 @@
-//! A leader offers its whole state to a follower that fell behind the purged log, which takes it
-//! in.
+//! A leader offers a snapshot to a follower that needs purged entries, and the follower installs
+//! it.
 
 use std::io;
 use std::sync::Arc;

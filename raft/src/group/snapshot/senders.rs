@@ -1,4 +1,4 @@
-//! The senders of one replica's state.
+//! The snapshot transfers that one replica is sending.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! Gives this replica's state to other nodes, chunk by chunk.
+//! Serves this replica's snapshot to other nodes, chunk by chunk.
 
 use std::io;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! Writes a checkpoint, on the store's own thread.
+//! Writes a checkpoint on the store's thread.
 
 use std::io;
 

@@ -1,8 +1,7 @@
-//! What openraft calls to apply entries and to make and install snapshots.
+//! Implements openraft's state machine: applies entries, and builds and installs snapshots.
 //!
-//! A snapshot here is two things: making one writes a checkpoint (what changed since the last one)
-//! to the store, after which the log may be purged; sending one reads the live state, in parts
-//! (`snapshot/sender`).
+//! Building a snapshot writes an incremental checkpoint, after which the log may be purged. Sending
+//! one reads the live state instead (`snapshot/sender`).
 
 use std::io;
 use std::sync::Arc;

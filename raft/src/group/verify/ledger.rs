@@ -1,4 +1,4 @@
-//! What a replica knows of the comparison of its state with its leader's.
+//! A replica's record of how its state compares with the leader's.
 
 use std::collections::BTreeMap;
 

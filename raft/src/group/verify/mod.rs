@@ -1,18 +1,11 @@
-//! Compares the states of a group's replicas, while the group works.
+//! Verifies that a group's replicas have identical states, while the group keeps serving.
 //!
-//! A leader puts *marks* into the log. Each names a slice of the state. Every replica cuts that
-//! slice when it applies the mark, so that all of them cut the same state, and takes the digest of
-//! its rows on the worker of checkpoints. A row is compared as a snapshot would send it: how
-//! payloads are laid out in files does not matter, and payloads in files are read. The next mark
-//! carries what the leader's digest was, and each replica compares it with its own. No replica
-//! asks another one, and applying a mark costs as much as cutting a slice of bounded size.
+//! The leader writes *marks* to the log, each naming a slice of the state. Every replica cuts that
+//! slice when it applies the mark, and computes its digest in the background. The digest covers
+//! rows and payloads, not their layout in files. The next mark carries the leader's digest, and
+//! each replica compares it with its own.
 //!
-//! A mark is a field of a batch without commands. It changes nothing in any machine: versions that
-//! do not know it pass over it. A *pass* is one walk over the whole state.
-//!
-//! The leader's part: one walk over the whole state.
-//!
-//! A replica's part: cutting a slice, and taking its digest.
+//! A mark is a field of an empty batch, and changes no state. A *pass* covers the whole state once.
 
 use std::sync::Arc;
 use std::time::Duration;

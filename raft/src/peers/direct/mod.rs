@@ -1,15 +1,11 @@
-//! A direct stream: protobuf messages on a connection of their own, without HTTP/2.
+//! A direct stream carries protobuf messages on its own connection, without HTTP/2.
 //!
-//! gRPC copies each message once more, and hands it from one task to another on both nodes. A
-//! direct stream has one task on each node.
+//! gRPC would copy each message once more and pass it between tasks. A direct stream has one task
+//! on each node.
 //!
-//! Each end begins with [`PREFACE`]. Every message after it has its length before it: 32 bits,
-//! big-endian. The caller's first message is `Open`, the other end's is `Opened`, and all others
-//! are `Frames`. An end that has nothing to say sends an empty message each second.
-//!
-//! Reads the messages of a direct stream, and notices when the other end falls silent.
-//!
-//! Writes the messages of a direct stream, and keepalives between them.
+//! Each end starts with [`PREFACE`]. Every message has a 32-bit big-endian length prefix. The
+//! caller first sends `Open` and gets `Opened`; all later messages are `Frames`. An idle end sends
+//! an empty keepalive each second, so the reader can detect a dead peer.
 
 use std::io::{self, ErrorKind};
 use std::pin::{Pin, pin};

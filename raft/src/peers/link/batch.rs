@@ -1,8 +1,7 @@
-//! Puts frames that wait together into one message: each message costs a write to the socket here,
-//! and a read there.
+//! Batches queued frames into one message, to save system calls on both nodes.
 //!
-//! A frame is **deferrable** if no caller waits for its reply. It is sent together with the next
-//! frame that is not deferrable, or after [`DEFERRED_MAX`].
+//! A frame is **deferrable** if no caller waits for its reply. It goes with the next urgent frame,
+//! or after [`DEFERRED_MAX`].
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! One call to the other node, and why it may have no reply.
+//! One call to another node, and its errors.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -1,6 +1,4 @@
-//! The link to one other node: a task keeps a stream open and calls travel over it.
-//!
-//! Keeps a stream to the other node open, and exchanges frames on it.
+//! The link to one other node. A task keeps a stream open, reconnects, and exchanges frames on it.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, AtomicUsize, Ordering};

@@ -1,8 +1,7 @@
-//! Who may ask what of a node, and as whom.
+//! Authorises peer calls by certificate.
 //!
-//! A certificate has the hosts of its node, not the node's number, because a cluster may give a
-//! node another number. So a number belongs to the host at which the catalog knows it: whoever uses
-//! the number needs a certificate for that host.
+//! A certificate names hosts, not a node id, because the cluster may assign another id. So a caller
+//! needs a certificate for the host that the catalog records for its id.
 
 use tonic::{Request, Status};
 

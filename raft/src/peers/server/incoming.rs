@@ -1,6 +1,4 @@
-//! Connections that come in on the peer port. The first byte tells a direct stream from gRPC.
-//!
-//! Adapts an accepted connection to tonic, which attaches its caller to each request.
+//! Accepts connections on the peer port. The first byte distinguishes a direct stream from gRPC.
 
 use std::io::{self, ErrorKind, IoSlice};
 use std::pin::Pin;

@@ -1,4 +1,4 @@
-//! The serving side of the transport.
+//! The server side of the transport.
 
 use std::sync::Arc;
 

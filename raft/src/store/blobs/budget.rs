@@ -1,8 +1,8 @@
-//! How much of a node's memory payloads may take.
+//! The memory budget for payloads.
 //!
-//! Payloads are in memory until a checkpoint writes them to a file. Two kinds stay longer, for
-//! speed: the front of a backlog, and small amounts that are not worth a file. Both stay only while
-//! the whole node uses little of its limit. With more, checkpoints come early.
+//! Payloads stay in memory until a checkpoint writes them to a file. Two kinds stay longer, for
+//! speed: the front of a backlog, and amounts too small for a file. Both stay only while the node
+//! uses little memory. Under more pressure, checkpoints come early.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 

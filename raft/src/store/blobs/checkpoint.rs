@@ -1,4 +1,4 @@
-//! Writes a checkpoint: first its payloads, then the rows that name them.
+//! Writes a checkpoint: first its payloads, then the rows that refer to them.
 
 use bytes::Bytes;
 

@@ -1,4 +1,4 @@
-//! Which chunks a group has, and which of their messages are still there.
+//! A group's chunks, and which of their messages are still live.
 
 use std::collections::BTreeMap;
 

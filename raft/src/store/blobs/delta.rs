@@ -1,4 +1,4 @@
-//! A delta of messages becomes payloads in files, and rows that name them.
+//! Splits a delta into payloads for files and rows that refer to them.
 
 use bytes::Bytes;
 

@@ -1,7 +1,7 @@
-//! Files of payloads: `letters/<group>/<number>`. Folder and magic have the first version's name.
+//! Payload files: `letters/<group>/<number>`. The directory and the magic keep a historical name.
 //!
-//! A file begins with 16 bytes: 8 of magic, its format's version, and the CRC-32C of these twelve
-//! (u32 each, little-endian). After that there are only chunks, which rows point into.
+//! A file starts with 16 bytes: the magic (8), the format version (4) and their CRC-32C (4),
+//! little-endian. Chunks follow, and rows point into them.
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! A group's payloads: which chunks and files it has, and how they are found again.
+//! The index of a group's chunks and payload files.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};

@@ -1,16 +1,14 @@
-//! Payloads of a long backlog, in files of their own beside the rows.
+//! Stores the payloads of a long backlog in append-only files, beside the rows.
 //!
-//! A message's payload is written once and read at most once or twice; as a row it would be copied
-//! by the database again and again, and would have to be undone. So what is new and large goes, as
-//! it is, to the end of a file, and the rows only have, for each *chunk* of neighbouring messages,
-//! where it is and which of them are still there.
+//! A payload is written once and read once or twice. As a row, compaction would copy it repeatedly.
+//! So large amounts go to a file, and one row describes each *chunk* of neighbouring messages: its
+//! position, and which are live.
 //!
-//! A file is complete on disk before the rows that name it are; what no row names is nobody's, and
-//! is removed when the group is loaded. The rows remain what counts: this is a layer over any
-//! [`Store`], and a checkpoint is still one atomic step of it.
+//! A file is durable before the rows that refer to it. Unreferenced files are removed when the
+//! group loads. This is a layer over any [`Store`], and a checkpoint is still one atomic write.
 //!
-//! A file goes when none of its messages is left. One of which little is left gives up the rest to
-//! the next file.
+//! A file is removed with its last message. The remainder of a nearly empty file is moved to the
+//! newest one.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};

@@ -1,5 +1,5 @@
-//! Putting a whole state together in parts: payloads go into files as they come, so that a state of
-//! any size takes little memory.
+//! Stages an incoming snapshot. Payloads go to files as they arrive, so any size takes little
+//! memory.
 
 use std::collections::BTreeSet;
 

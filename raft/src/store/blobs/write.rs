@@ -1,6 +1,4 @@
-//! Writing chunks of payloads to files.
-//!
-//! The file that chunks are added to.
+//! Appends chunks of payloads to the active file.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

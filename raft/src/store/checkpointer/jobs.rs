@@ -1,7 +1,7 @@
-//! The jobs that wait for the checkpoint worker, and their order.
+//! The job queue of the checkpoint worker.
 //!
-//! Loads go first, because a client waits for a parked group. They never pass an earlier job of
-//! their own group. After [`LOADS_MAX`] loads in a row, the oldest job has its turn.
+//! Loads go first, because a client is waiting for a parked group. They never overtake a job of
+//! their own group. After [`LOADS_MAX`] loads in a row, the oldest job runs.
 
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, VecDeque};

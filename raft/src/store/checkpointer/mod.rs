@@ -1,6 +1,6 @@
-//! The worker that reads and writes checkpoints, and the handle to it.
+//! The worker that reads and writes checkpoints, and its handle.
 //!
-//! Does the jobs. Writes that follow each other are a *round*: they become durable together.
+//! Consecutive writes form a *round*, and become durable together.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -1,4 +1,4 @@
-//! Writing a file anew that has more dead bytes than live ones.
+//! Compacts a file that has more dead bytes than live ones.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Files that are not what was written, and files that were replaced.
+//! Sets damaged checkpoint files aside, and removes replaced ones.
 
 use super::{FileStore, Groups};
 use crate::store::{DamagedCheckpoint, StoreError, files};

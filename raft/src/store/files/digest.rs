@@ -1,6 +1,5 @@
-//! The digest of a set of rows: the sum of its rows' hashes, so that the order does not matter and
-//! a change costs no more than the rows that it is about. The old row's hash goes out, the new
-//! one's comes in.
+//! The digest of a set of rows is the sum of their hashes. So order does not matter, and an update
+//! is incremental.
 //!
 //! It is on disk, and replicas compare it: it must never change.
 

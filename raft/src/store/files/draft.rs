@@ -1,4 +1,4 @@
-//! A file in the making. It gets its name only when it is whole, durable and read back.
+//! A new checkpoint file. It gets its final name only once it is complete, durable and verified.
 
 use std::path::PathBuf;
 

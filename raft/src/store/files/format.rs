@@ -1,4 +1,4 @@
-//! The bytes of a checkpoint file. All numbers are little-endian.
+//! The format of a checkpoint file. All numbers are little-endian.
 //!
 //! | part   | bytes                                                                                   |
 //! |--------|-----------------------------------------------------------------------------------------|
@@ -8,11 +8,11 @@
 //! | delete | key                                                                                     |
 //! | commit | mark (8), generation (8), number (8), rows (8), digest of the rows (8), header          |
 //!
-//! A record's checksum also covers the file's id and the record's position. A block that belongs to
-//! another file or to another place is noticed. A block of the same place that is older than it
-//! should be is noticed by the next commit record: its count and its digest are of all rows.
+//! A record's checksum also covers the file's id and the record's position, which detects misplaced
+//! blocks. The next commit record detects a stale block, because its count and digest cover all
+//! rows.
 //!
-//! Only what a commit record closes counts. Commits are numbered from 1 in each file.
+//! Only records before a commit record count. Commits are numbered from 1 in each file.
 
 use crate::store::StoreError;
 use crate::types::GroupId;

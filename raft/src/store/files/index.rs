@@ -1,10 +1,8 @@
-//! Which rows a file has, in little memory: for each row a fingerprint of its key, its hash, and
-//! where its record is.
+//! A compact index of a file's rows: a key fingerprint, a hash and a position for each.
 //!
-//! That is 24 bytes a row, and about 40 with the table's free places. Whole keys would take twice
-//! as much. Two keys of one group with the same 64-bit fingerprint are not to be expected: with a
-//! million rows the chance is one in thirty million, and clients cannot look for such keys, because
-//! each process draws the fingerprints' seed.
+//! That is 24 bytes per row, or about 40 with the table's free slots. Whole keys would double it.
+//! With a million rows, the chance of a 64-bit collision is one in thirty million. Each process
+//! draws its own seed, so clients cannot search for one.
 
 use std::hash::{BuildHasher, Hasher, RandomState};
 

@@ -1,6 +1,5 @@
-//! The files whose rows are known. Those that were used last are, up to a number of rows and of
-//! files. Any other group has its file read when it is written next, so that idle groups cost
-//! nothing here.
+//! An LRU cache of file indexes, bounded by rows and files. Any other group's file is read again
+//! before its next write, so idle groups cost no memory.
 
 use std::collections::BTreeMap;
 

@@ -1,31 +1,24 @@
-//! Checkpoints in files of their own, over [`Disk`]: what production and simulation run alike.
+//! Checkpoints in files, on top of [`Disk`]. Production and simulation run the same code.
 //!
-//! A group has one file that counts. A delta is appended to it, closed by a commit record, and
-//! synced once. A whole state goes into a new file, the next *generation*; so does what is left of
-//! a file that has more dead bytes than live ones. The new file gets its name when it is complete,
-//! durable and read back. Only then does the one before it go: nothing is deleted before its
-//! replacement is durable.
+//! Each group has one current file. A delta is appended, closed by a commit record, and synced
+//! once. A whole state, or a compaction, goes into a new *generation*. The old file is deleted only
+//! after the new one is durable and verified.
 //!
-//! Each commit says how many rows there are and their digest. So whoever reads a file notices a
-//! damaged row, and one that is missing or older than it should be, too. A file that is not what
-//! was written is *put aside*: renamed, and kept until another state of the group is durable. A
-//! file of a version that this build cannot read is refused and not touched. A fault of the disk
-//! while reading is neither.
+//! Each commit has the count and digest of all rows, so a reader detects corrupt, missing and stale
+//! rows. A damaged file is *set aside* until the group has another durable state. A file of an
+//! unsupported version is rejected and left untouched. Anything after the last commit was never
+//! acknowledged, and is truncated.
 //!
-//! Memory: about 40 bytes for each row of the groups that were written or loaded last (`index.rs`,
-//! `index_cache.rs`), and a hundred for any other group. What follows the last commit of a file was
-//! never acknowledged, and is cut.
+//! Recently used groups cost about 40 bytes of memory per row (`index.rs`, `index_cache.rs`), and
+//! others about 100 bytes in all.
 //!
-//! What the store knows of each group.
-//!
-//! The names of checkpoint files. All groups' files are in one folder, so that one listing at the
-//! start says what there is, and no write lists or makes a folder.
+//! All files share one directory, so one listing at startup finds them:
 //!
 //! | name                          | what it is                                                             |
 //! |-------------------------------|------------------------------------------------------------------------|
 //! | `<group>-<generation>.rows`   | a checkpoint: whole and durable before it got this name                |
-//! | `<group>-<id>.part`           | a file in the making. Left over from another life, it is nobody's      |
-//! | `<group>-<generation>.damaged`| a checkpoint that was put aside, because it is not what was written    |
+//! | `<group>-<id>.part`           | an unfinished file; removed at startup                                 |
+//! | `<group>-<generation>.damaged`| a damaged checkpoint that was set aside                                |
 
 use std::collections::BTreeMap;
 use std::io;

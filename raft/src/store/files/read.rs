@@ -1,6 +1,4 @@
-//! Reads what a file's last commit holds, and checks it: checksums, number of rows, digest.
-//!
-//! Why a file cannot be read.
+//! Reads a file up to its last commit, and verifies checksums, row count and digest.
 
 use std::collections::BTreeMap;
 use std::io;

@@ -1,4 +1,4 @@
-//! Reads a file's records one after the other, with a buffer of bounded size.
+//! Reads a file's records in order, with a bounded buffer.
 
 use std::path::Path;
 use std::sync::Arc;

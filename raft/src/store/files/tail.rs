@@ -1,4 +1,4 @@
-//! The end of a file, where records are appended.
+//! Appends records to a file, through a buffer.
 
 use std::io;
 use std::sync::Arc;

@@ -1,15 +1,11 @@
-//! Reading and writing a group's checkpoint.
+//! Loads, writes and stages a group's checkpoint.
 //!
-//! Putting a whole state together in parts, in a file that has no name yet.
+//! The writes of several groups become durable together. All files are flushed at once and then
+//! synced, so the first sync commits the file system's journal for all. New files are then renamed,
+//! with one sync of the directory.
 //!
-//! Makes the writes of several groups durable together.
-//!
-//! All files go to the disk at the same time, and then each is synced. With a journal, the first
-//! sync commits it for all of them. New files get their names after that, and one sync of the
-//! folder serves them all.
-//!
-//! `syncfs` would be a single call. But it also waits for what other programs wrote to the file
-//! system, and before Linux 5.8 it reports no failed write.
+//! `syncfs` would be a single call. But it also waits for other programs' writes, and before Linux
+//! 5.8 it reports no errors.
 
 use std::collections::BTreeMap;
 

@@ -1,14 +1,8 @@
-//! The one writer: takes what is queued, writes it with one positional write, syncs once, and
-//! then tells everybody who waited.
+//! The single writer. It takes the queue, writes it as one batch, syncs once, and calls the
+//! callbacks.
 //!
-//! While it syncs, operations gather for the next batch: that is the whole of group commit.
-//! A failure ends the log; nothing is tried twice.
-//!
-//! Puts operations into a batch, and writes it.
-//!
-//! Notes what became durable, and tells those who waited.
-//!
-//! How the log ends: closed, or with a failure. Nobody waits for ever.
+//! Operations that arrive during a sync form the next batch (group commit). A failure ends the log
+//! and fails every waiter; nothing is retried.
 
 use std::collections::VecDeque;
 use std::sync::Arc;

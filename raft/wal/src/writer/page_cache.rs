@@ -1,8 +1,8 @@
 //! Keeps the log out of the page cache.
 //!
-//! Recent entries are in the log's own cache, and older ones are read only by a restart or for a
-//! follower that is far behind. Left alone, the kernel would hold up to the log's whole budget.
-//! Each write would also take pages that are new, and a virtual machine pays dearly for those.
+//! Recent entries are in the log's own cache. Only a restart or a lagging follower reads older
+//! ones. Otherwise the kernel would cache the whole log, and each write would take fresh pages,
+//! which are expensive in a virtual machine.
 
 use crate::segment::Segment;
 

@@ -1,4 +1,4 @@
-//! Goes on from segment to segment, and frees those that nobody needs.
+//! Rotates segments; frees unused ones.
 
 use std::io;
 use std::sync::Arc;

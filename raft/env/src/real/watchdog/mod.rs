@@ -1,15 +1,11 @@
-//! Tells of runtime threads that stand still.
+//! Reports stalled runtime threads.
 //!
-//! A task that blocks, or computes for long, keeps its thread from everything else: sockets,
-//! timers, the heartbeats of other groups. tokio calls a hook before and after each step (poll) of
-//! a task; ours count, and do nothing else. A thread of the operating system looks at the counters
-//! from time to time, so that it tells of a thread while it stands still, also if the runtime has
-//! only that one.
+//! A task that blocks or computes for long delays all sockets, timers and heartbeats on its thread.
+//! tokio calls a hook before and after each poll, and ours only increment a counter. A separate
+//! thread checks the counters, so it reports a stall while it lasts, even on a runtime with one
+//! thread.
 //!
-//! It sees the steps of tasks. It does not see the future that the program's main thread runs
-//! itself.
-//!
-//! What the watchdog's own thread knows of the others.
+//! The watchdog sees spawned tasks, not the future that the main thread runs.
 
 use std::cell::{OnceCell, RefCell};
 use std::io;

@@ -1,16 +1,9 @@
-//! Things that are remembered for a while, by a key of 16 bytes: the answers to API calls,
-//! deduplication ids, and attempts to receive.
+//! A time window of entries with 16-byte keys: cached replies, deduplication ids and receive
+//! attempts.
 //!
-//! A window is bounded by time, by count and by bytes; the oldest go first. The newest entry of a
-//! key counts; an older one of the same key stays until its time has come, but is not found any
-//! more.
-//!
-//! What goes, and when, follows from the entries and the limits alone, so that it is the same on
-//! every replica. Only how many went before their time is not part of the state.
-//!
-//! Gathers a window's rows while a machine is loaded.
-//!
-//! A window as rows.
+//! Time, count and bytes bound a window, and the oldest entries go first. A lookup finds the newest
+//! entry of a key. Eviction depends only on the entries and the limits, so it is the same on every
+//! replica.
 
 use std::ops::Range;
 

@@ -1,25 +1,19 @@
-//! Groups of deleted queues whose replicas may still serve, because their nodes have not heard of
-//! the deletion.
+//! Holds a deleted queue's name until its groups can no longer serve.
 //!
-//! A queue's name stands for another queue only once nobody can get anything done by the groups of
-//! the former one. Each node that had a replica closes it, for ever, and says so
-//! ([`CloseReplicas`]). Once a majority cannot be had any more without one of these nodes, the
-//! group can commit nothing, and no leader of it holds its lease. Until then the name stays taken.
+//! Each node closes its replica permanently and reports that ([`CloseReplicas`]). Once the
+//! remaining nodes cannot form a majority, the group can neither commit nor hold a lease. Only then
+//! is the name free again.
 //!
-//! So a leader needs no word of the catalog to go on: as long as it gets commands committed, its
-//! queue is the only one of that name. The catalog may be away for hours meanwhile. What a client
-//! can see is that messages are still taken for a queue that was deleted where this side of the
-//! cluster could not see it; they go with the queue. SQS takes them for a minute, too.
+//! So a leader needs no contact with the catalog: while it can commit, its queue is the only one of
+//! that name. A partitioned leader may still accept messages for a deleted queue, and they vanish
+//! with it. SQS also accepts them for a minute.
 //!
-//! What would break this, and why it cannot happen:
-//! - A node that closed a replica opens it again: group numbers are never reused, the replica's
-//!   files are forgotten before the node reports, and a node opens nothing new before its catalog
-//!   is up to date.
-//! - The group has other members than the catalog believes: while it moves, every node that may be
-//!   a member counts as open, and the smallest number of members that it may have decides.
-//! - Nodes are lost for good: then they are taken out of the cluster, which counts as their report.
-//!
-//! CloseReplicas: a node has closed its replicas of deleted groups, and never opens them again.
+//! This relies on three things:
+//! - A closed replica never reopens. Group ids are not reused, its files are deleted before the
+//!   report, and a node opens nothing new until its catalog is current.
+//! - The catalog knows the members. During a move every possible member counts as open, and the
+//!   smallest possible membership decides.
+//! - Removing a lost node from the cluster counts as its report.
 
 use std::collections::BTreeMap;
 

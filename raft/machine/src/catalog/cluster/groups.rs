@@ -1,12 +1,7 @@
-//! Groups come and go with the resources that they are partitions of.
+//! Creates and deletes groups with their resources, and moves them: MoveGroup and SettleGroup.
 //!
-//! MoveGroup: a group is to live elsewhere, or another of its nodes is to lead it.
-//!
-//! The record says what is wanted. Carrying it out is an ordinary change of the group's members by
-//! its leader, who reports with SettleGroup; until then, who had a replica keeps it.
-//!
-//! SettleGroup: what MoveGroup wanted is done. Nodes that are no members any more may forget their
-//! replicas: a majority without them has agreed on that.
+//! MoveGroup only records the wanted replicas. The group's leader changes the membership and
+//! reports with SettleGroup. Only then may former members delete their replicas.
 
 use raft_types::planted::{Bug, planted};
 

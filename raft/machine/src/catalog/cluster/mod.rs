@@ -1,5 +1,5 @@
-//! The cluster's part of the catalog: its nodes, its groups, and where each of them lives. It knows
-//! resources by their keys only.
+//! The cluster's part of the catalog: nodes, groups and their placement. It knows resources only by
+//! key.
 
 use std::collections::BTreeMap;
 

@@ -1,14 +1,6 @@
-//! RegisterNode: a node says who and where it is.
+//! Commands about nodes: RegisterNode, AdmitNode, DrainNode, RemoveNode and RaiseLevel.
 //!
-//! AdmitNode: a node without a past gets a number.
-//!
-//! DrainNode: a node is to give away what it has, because it will leave. Nothing new is placed on
-//! it.
-//!
-//! RemoveNode: a node that has nothing left is no node of the cluster any more. Its number is never
-//! used again: whoever came under it later would have forgotten what the first one voted.
-//!
-//! RaiseLevel: all nodes know a level, so the cluster may use what needs it.
+//! A removed node's id is never reused, because its successor would not know how it voted.
 
 use raft_types::planted::{Bug, planted};
 

@@ -1,14 +1,12 @@
-//! Where a new group lives.
+//! Chooses the nodes for a new group.
 //!
-//! A node that does not answer is no place for a new group: with two such members of three it never
-//! has a majority, and the planner cannot move them off either. Yet such a node looks like the best
-//! place, because all that it had was moved away. So the catalog's leader names the nodes that
-//! answer it, the candidates, in the command.
+//! An unreachable node looks ideal, because its replicas were moved away. But with two such members
+//! out of three, a group never gets a majority and cannot be moved. So the catalog's leader lists
+//! the reachable nodes, the candidates, in the command.
 //!
-//! Replicas go to candidates first, then to nodes that do not drain, to as many zones as possible,
-//! to the nodes with the fewest replicas, and to those that lead least. Among the chosen, the
-//! candidate that leads least is to lead: it stands first. Ties go to the lower number, so that
-//! every replica of the catalog chooses alike.
+//! The order of preference is: candidates, nodes that are not draining, distinct zones, fewest
+//! replicas, fewest leaders. The chosen candidate with the fewest leaders comes first and is to
+//! lead. Ties go to the lower node id, so all replicas of the catalog agree.
 
 use std::collections::BTreeMap;
 

@@ -1,25 +1,20 @@
-//! RecoverGroup: a group that lost its majority for good goes on with one replica, in a new epoch.
+//! Recovery after the permanent loss of a majority. Only an operator starts it, because data may be
+//! lost.
 //!
-//! An operator's decision, never the planner's: what only the lost replicas had is lost. The record
-//! says which replica goes on; its node carries that out (`raft/src/group/epoch.rs`). All others
-//! are closed. They stay on disk until the survivor leads and reports that (SettleGroup): should it
-//! fail before, another one can be chosen. Then they are forgotten, and come back only as ones that
-//! join. The planner adds replicas as to any group that has too few.
+//! **RecoverGroup** names the replica that continues in a new epoch, and its node carries that out
+//! (`raft/src/group/epoch.rs`). The other replicas close. They stay on disk until the survivor
+//! reports SettleGroup, so that another one can be chosen if it fails. The planner then adds
+//! replicas as usual.
 //!
-//! A group that was never used has no replica on any node. After the catalog was recovered nobody
-//! may found it, because a forgotten move could have left its data elsewhere. Such a group can be
-//! told to begin empty.
+//! An unused group has no replica anywhere. After a catalog recovery no node may bootstrap it,
+//! because a forgotten move could have left its data elsewhere. An operator can tell it to start
+//! empty.
 //!
-//! EnterEpoch: the catalog goes on after it lost its majority for good. It may have forgotten its
-//! last changes.
-//!
-//! - Numbers that it forgot must not be given again: a node may have replicas of a forgotten group
-//!   on its disk, and partitions know the versions of forgotten settings. Numbers of a new epoch
-//!   begin above all of the old one. Groups with a lower number that it does not know count as
-//!   deleted, so that their replicas go.
-//! - Groups may have moved since. So none counts as settled: any node may have a replica, and keeps
-//!   it until the group's leader has brought its members to those that the record wants, and
-//!   reports that. Nobody counts as born with a group either: who has nothing of it joins.
+//! **EnterEpoch** recovers the catalog itself, which may have lost its last changes:
+//! - Forgotten ids and versions must not be reused, so a new epoch numbers above the old one.
+//!   Unknown groups with lower ids count as deleted.
+//! - Groups may have moved, so none counts as settled. Any node keeps its replica until the leader
+//!   reports the wanted membership. A node without data joins, and never bootstraps.
 
 use super::{Cluster, placement};
 use crate::catalog::{Answer, refusal};

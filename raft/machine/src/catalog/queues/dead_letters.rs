@@ -1,8 +1,6 @@
-//! Which queues send their dead letters to which: what redrive policies say, the other way round,
-//! so that listing a queue's sources needs not read every queue's policy.
+//! Indexes the sources of each dead-letter queue, so that listing them reads no policy.
 //!
-//! A target may be gone or not be there yet: what counts is what policies name. Only sources of the
-//! target's own account and region are kept; there can be no others.
+//! The index follows what policies name, whether the target exists or not.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;

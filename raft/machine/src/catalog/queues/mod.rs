@@ -1,5 +1,4 @@
-//! What only queues have in the catalog: where dead letters go, and who may send them there;
-//! permissions, which are statements of a policy; and move tasks.
+//! Catalog rules for queues: redrive policies, permissions and move tasks.
 
 use super::resources::{Attributes, Records, Rules};
 use crate::command::catalog::{CatalogRefusal, ResourceKey};

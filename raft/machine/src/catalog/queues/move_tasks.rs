@@ -1,12 +1,8 @@
-//! Which move tasks there are, by source. A source's ended tasks are kept for those who ask what
-//! became of them: the last ten, as many as SQS tells of.
+//! Move tasks: StartMoveTask, CancelMoveTask and ReportMoveTask. Each source keeps its last ten
+//! tasks, as in SQS.
 //!
-//! StartMoveTask: begins to move the messages of a queue for dead letters.
-//!
-//! CancelMoveTask: has a move task end early.
-//!
-//! ReportMoveTask: notes how far a partition has got. Reports may come late, twice, and from a
-//! leader of yesterday: what a partition has moved never gets less, and what has ended stays so.
+//! Reports may be late, duplicated, or from a former leader. So progress never decreases, and an
+//! ended task stays ended.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,7 +1,7 @@
-//! AddPermission: a statement more in a queue's policy. The catalog edits the document itself: of
-//! two permissions that are added at once neither replaces the other's policy.
+//! AddPermission and RemovePermission edit a queue's policy.
 //!
-//! RemovePermission: a statement less in a queue's policy. With the last one the policy goes.
+//! The catalog edits the document itself, so concurrent calls do not overwrite each other. Removing
+//! the last statement removes the policy.
 
 use std::collections::BTreeMap;
 

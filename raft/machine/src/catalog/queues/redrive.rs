@@ -1,11 +1,8 @@
-//! Redrive policies: whether a queue may send its dead letters where it wants to.
+//! Checks whether a queue may use the dead-letter queue that its redrive policy names.
 //!
-//! Checked here, not at the edge, because the answer depends on another queue: between a look at
-//! the target and the change it could be deleted, or begin to deny. A policy is checked when it is
-//! set; what becomes of the target afterwards does not take it back.
-//!
-//! The documents are the attributes as `api` has checked them. A redrive policy that cannot be read
-//! names no queue; a redrive allow policy that cannot be read denies none.
+//! The check is here, not at the API, because the target could be deleted or change its allow
+//! policy in between. A policy is checked only when it is set. An unreadable redrive policy names
+//! no queue, and an unreadable allow policy denies none.
 
 use serde_json::Value;
 

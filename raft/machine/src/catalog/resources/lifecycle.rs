@@ -1,8 +1,7 @@
-//! CreateResource: a new resource with its groups, or the existing one if the caller's idea of it
-//! agrees.
+//! CreateResource and DeleteResource, each with the resource's groups.
 //!
-//! DeleteResource: removes a resource with its groups. Its name stays taken until these can do
-//! nothing any more (`cluster/closings.rs`), and for some types a while longer.
+//! Creating an existing resource succeeds if the given attributes match. A deleted name stays taken
+//! until its groups have closed (`cluster/closings.rs`), and longer for some types.
 
 use raft_types::Millis;
 use raft_types::planted::{Bug, POISON_QUEUE, planted};

@@ -1,5 +1,4 @@
-//! What exists for clients: queues, and later topics and streams. What is here is the same for all
-//! types of resources: each has a name, attributes, tags, and groups for its partitions.
+//! What all resource types share: a name, attributes, tags, and a group for each partition.
 
 use super::cluster::Cluster;
 use super::deliveries::Deliveries;

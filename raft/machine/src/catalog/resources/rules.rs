@@ -1,6 +1,4 @@
-//! What a type of resource has of its own.
-//!
-//! Keys with which nodes sign: a record in the catalog, which every node has, and nothing more.
+//! The rules that differ between resource types.
 
 use std::collections::BTreeMap;
 

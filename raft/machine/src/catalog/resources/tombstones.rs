@@ -1,7 +1,7 @@
-//! Names that were freed a moment ago. A queue's name may not be used again yet.
+//! Recently deleted names. A queue's name cannot be reused yet.
 //!
-//! A stream's name may. Its tombstone has the birth time of its youngest shard. Sequence numbers
-//! contain that time in seconds, so the next stream's shards must be born in a later second.
+//! A stream's name can. Its tombstone has the creation time of its newest shard. Sequence numbers
+//! contain that time in seconds, so the next stream's shards must start in a later second.
 
 use std::collections::{BTreeMap, BTreeSet};
 

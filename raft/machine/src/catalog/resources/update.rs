@@ -1,19 +1,10 @@
-//! SetAttributes: changes attributes of a resource.
+//! Changes a resource: SetAttributes, AddPartitions, SetStream, TagResource and UntagResource.
 //!
-//! AddPartitions: a resource grows.
+//! AddPartitions leaves messages where they are. A call's partition depends on the partition count,
+//! so the record keeps earlier counts for retries.
 //!
-//! What was sent stays where it is; what is sent from now on has more places. Which place a call
-//! has follows from how many there are, so the record says how many there were before: retries of
-//! earlier calls look there.
-//!
-//! SetStream: a stream has other shards or consumers. What they are to be is worked out by whoever
-//! asks; here only groups come and go with their shards.
-//!
-//! TagResource: gives a resource tags. All of them or none: beyond the limit nothing changes.
-//!
-//! `modified_ms` stays: it tells of attributes.
-//!
-//! UntagResource: takes tags from a resource. Those that it does not have are no error.
+//! SetStream takes shards that its caller computed, and only creates and deletes their groups.
+//! Tagging is atomic and leaves `modified_ms` unchanged.
 
 use std::collections::BTreeSet;
 

@@ -1,6 +1,4 @@
-//! Commands and replies of the catalog: what exists and where it is placed.
-//!
-//! What the catalog answers.
+//! Commands and replies of the catalog.
 
 use bytes::Bytes;
 

@@ -1,7 +1,7 @@
-//! Operations on resources that are no queues.
+//! Wraps operations on resources other than queues.
 //!
-//! Versions that know queues only would take any resource for a queue. So an operation on another
-//! one travels inside an operation that they do not know.
+//! The wrapper names the resource's type, so that a version which lacks that type never mistakes it
+//! for a queue.
 
 use bytes::Bytes;
 use prost::Message as _;

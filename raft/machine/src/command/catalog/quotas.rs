@@ -1,7 +1,7 @@
-//! Quotas: how much of each kind an account may have in a region.
+//! Quotas for each account and region.
 //!
-//! The limits travel in the commands that could exceed them. So replicas decide alike, whatever
-//! their nodes' flags are, and concurrent calls are counted exactly.
+//! The limits travel in the commands. So replicas agree whatever their nodes' flags are, and
+//! concurrent calls are counted exactly.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! What the catalog holds: nodes, resources and groups.
+//! The catalog's records: nodes, resources and groups.
 
 use std::collections::BTreeMap;
 use std::fmt;

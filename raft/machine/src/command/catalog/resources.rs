@@ -1,8 +1,4 @@
-//! Commands that make resources, and change their attributes and partitions.
-//!
-//! Commands about the policy of a queue.
-//!
-//! Commands about the tags of a resource.
+//! Commands that create resources, and change their attributes, partitions, permissions and tags.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! What a stream has beside attributes and tags: shards and consumers.
+//! The shards and consumers of a stream.
 
 use std::collections::BTreeMap;
 

@@ -1,10 +1,8 @@
-//! Commands and replies of groups that keep items: small things in great numbers that are found by
-//! a key, such as the devices of a platform application.
+//! Commands and replies of an item store: many small values by key, such as a platform
+//! application's devices.
 //!
-//! A write names the version that it replaces, so that a repeated one finds what the first has
-//! written. Only [`WriteItems`] is also remembered: its caller would begin again after a conflict.
-//!
-//! Writes of several items, all of them or none.
+//! A write names the version that it replaces, so a retry finds the first attempt's result. Only
+//! [`WriteItems`] is also cached, because its caller would start over after a conflict.
 
 use bytes::Bytes;
 use prost::Message as _;

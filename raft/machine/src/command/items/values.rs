@@ -1,4 +1,4 @@
-//! What nodes keep in items. Machines do not look inside.
+//! The values that nodes store in items. They are opaque to the machine.
 
 use std::collections::BTreeMap;
 

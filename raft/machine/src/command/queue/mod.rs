@@ -1,8 +1,4 @@
 //! Commands and replies of a queue partition.
-//!
-//! What a queue partition answers.
-//!
-//! Commands about a partition as a whole.
 
 use bytes::Bytes;
 

@@ -1,4 +1,4 @@
-//! Messages on their way from one partition to another.
+//! Commands that move messages between partitions.
 
 use bytes::Bytes;
 use raft_types::GroupId;

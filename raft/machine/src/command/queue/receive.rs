@@ -1,6 +1,4 @@
-//! Takes visible messages.
-//!
-//! What consumers do with received messages.
+//! Commands of consumers: Receive, Delete and ChangeVisibility.
 
 use bytes::Bytes;
 

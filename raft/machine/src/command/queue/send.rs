@@ -1,6 +1,4 @@
-//! Adds messages.
-//!
-//! Deduplication across the partitions of a FIFO queue.
+//! Commands of producers: Send, Fence, and Claim, which deduplicates across partitions.
 
 use bytes::Bytes;
 

@@ -1,4 +1,4 @@
-//! What is delivered to endpoints that are no queues.
+//! Deliveries to endpoints other than SQS.
 
 use bytes::Bytes;
 

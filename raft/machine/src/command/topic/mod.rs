@@ -1,11 +1,4 @@
-//! Commands and replies of a topic: what is published, who has subscribed, and what has reached
-//! whom.
-//!
-//! Adds messages.
-//!
-//! How far delivery has got.
-//!
-//! What a topic answers.
+//! Commands and replies of a topic: publishing, subscriptions and delivery progress.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! What groups of items and their commands are made of.
+//! The tags of item stores.
 
 use super::{SET_LEVEL, Tags, tags};
 use crate::feature_level::Level;

@@ -1,4 +1,4 @@
-//! What nodes send each other.
+//! The tags of peer messages.
 
 use super::{Tags, tags};
 

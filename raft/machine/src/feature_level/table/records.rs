@@ -1,4 +1,4 @@
-//! What entries, states and their rows are made of.
+//! The tags of entries, states and rows.
 
 use super::{Tags, tags};
 

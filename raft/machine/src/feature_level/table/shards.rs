@@ -1,4 +1,4 @@
-//! What shards and their commands are made of, and what the catalog has of streams.
+//! The tags of shards and streams.
 
 use super::{SET_LEVEL, Tags, tags};
 use crate::feature_level::Level;

@@ -1,4 +1,4 @@
-//! What topics and their commands are made of.
+//! The tags of topics.
 
 use super::{SET_LEVEL, Tags, tags};
 use crate::feature_level::Level;

@@ -1,11 +1,8 @@
-//! Another delay for a FIFO queue, which is that of the messages that are delayed already, too
-//! (SQS).
+//! Applies a FIFO queue's new delay to messages that are already delayed, as SQS does.
 //!
-//! These may be all that was sent in a quarter of an hour. So they get it in
-//! portions, in the order of their deadlines: the first one with the settings, one with each batch
-//! that follows, and a leader proposes ticks until all have it. One whose turn has not come when
-//! its old delay ends gets the new one then: nothing becomes visible early. Until then readers, who
-//! only say when to look, go by the old delay.
+//! That may be 15 minutes of traffic, so each batch handles a portion, in deadline order. The
+//! leader proposes ticks until all are done. A message whose old delay ends first gets the new one
+//! then, so nothing becomes visible early.
 
 use std::ops::Bound;
 

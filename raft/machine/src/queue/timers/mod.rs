@@ -1,14 +1,10 @@
-//! What time brings: delays and visibility timeouts that end. They are worked off in portions, the
-//! earliest first, so that what one batch does is bounded, however many end at one instant.
+//! Ends delays and visibility timeouts, earliest first. Each batch ends a bounded number of them.
 //!
-//! A message whose time has come and that was not worked off yet is *overdue*. Its receipt is worth
-//! as much as if it were visible again. But no receive finds it, and it holds its group back: that
-//! keeps the order and the lock of a FIFO group. Therefore a leader proposes
-//! [`Expire`](crate::command::queue::Expire) as long as there is more than a batch works off, and a
-//! receive comes after that. The limits of messages in flight and the shares of tenants count an
-//! overdue message where it was.
-//!
-//! When invisible messages become ready by themselves.
+//! A message whose timer has ended but was not processed yet is *overdue*. Its receipt handle
+//! counts as expired. But no receive finds it, and it still blocks its FIFO group, which preserves
+//! the order. So the leader proposes [`Expire`](crate::command::queue::Expire) until one batch can
+//! handle the rest, and only then a receive. The in-flight limit and tenant shares count an overdue
+//! message in its old state.
 
 use std::collections::BTreeSet;
 use std::ops::Bound;

@@ -1,6 +1,4 @@
-//! A shard as rows, and back (`mod.rs`).
-//!
-//! Makes a shard of its rows, and refuses those that no shard has.
+//! Converts a shard to rows and back, and rejects inconsistent rows.
 
 use std::collections::BTreeMap;
 

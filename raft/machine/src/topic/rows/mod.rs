@@ -1,4 +1,4 @@
-//! A topic as rows, and back.
+//! Converts a topic to rows and back.
 
 use bytes::Bytes;
 use prost::Message as _;

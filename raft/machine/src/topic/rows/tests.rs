@@ -1,4 +1,4 @@
-//! Damaged rows are refused, as a machine of them could not go on.
+//! Corrupt rows are rejected.
 
 use super::*;
 use crate::base::row::numbered_key;

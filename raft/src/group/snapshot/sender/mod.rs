@@ -1,14 +1,11 @@
-//! Whole states on their way to other nodes, while they go on changing.
+//! Sends a state while it keeps changing.
 //!
-//! A sender reads what the last checkpoint's cut held, in parts, each row as it is by then;
-//! entries are applied in between. What changes meanwhile is in the delta of a later cut, so that
-//! the deltas of all cuts since the sender began follow, of each row the latest. Sending them
-//! takes time, in which more changes, but less and less: with a cut that changes little after all
-//! others were sent, the state is complete. It is the one of that cut, and has its header. So
-//! nothing is copied but what changes, nobody waits for a long state, and the log need not be kept
-//! for longer than it takes to send that little.
+//! The sender first reads the rows of the last cut, in parts, with entries applied in between. Then
+//! it sends the deltas of all later cuts. These shrink as it catches up. After a small delta the
+//! snapshot is complete, and equals the state at that cut.
 //!
-//! What a sender has given its receiver, and what it gives next.
+//! So only changes are copied, the replica never blocks, and the log is needed only while the last
+//! delta is sent.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! Checkpoints for which the disk has no space.
+//! Checkpoints on a full disk.
 
 use super::*;
 

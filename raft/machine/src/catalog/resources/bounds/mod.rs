@@ -1,7 +1,7 @@
-//! Bounds on what the catalog holds: the size of each record, and each account's quotas.
+//! Limits the size of each record, and enforces each account's quotas.
 //!
-//! Every operation passes [`Resources::admit`] before it changes anything, whatever the type of
-//! its resource. Only growth is rejected: what is over a bound already can still shrink or go.
+//! Every operation passes [`Resources::admit`] before it changes anything. Only growth is rejected:
+//! a record above a limit can still shrink or be deleted.
 
 use std::collections::BTreeMap;
 
