@@ -62,7 +62,7 @@ pub(super) fn skip_numbers(
 
 /// A message of another epoch.
 #[derive(Debug, thiserror::Error)]
-#[error("this replica of {group} is of epoch {own}, the message is of epoch {theirs}")]
+#[error("the replica of {group} is in epoch {own}, but the message is from epoch {theirs}")]
 struct OtherEpoch {
     group: GroupId,
     own: u64,
@@ -228,7 +228,7 @@ pub(crate) async fn begin(
     }
     // After the entry: a log without it must not seem to be of the new epoch.
     save_first_vote(&mut log, me, epoch).await?;
-    tracing::warn!(group = %id, epoch, from = had.last.0 + 1, "this replica goes on alone in a new epoch");
+    tracing::warn!(group = %id, epoch, from = had.last.0 + 1, "this replica continues as the only member in a new epoch");
     Ok(())
 }
 

@@ -85,7 +85,7 @@ impl Group {
             return Ok(());
         }
         if senders.log_begins(first.0) {
-            tracing::warn!(group = %self.id, "the log cannot keep the entries that follow a snapshot on its way to another node");
+            tracing::warn!(group = %self.id, "the log cannot keep the entries that follow a snapshot in transfer");
         }
         // A replica starts with a state that is ahead of its checkpoint, and openraft takes that
         // state for a snapshot. Only what is durable counts here.

@@ -55,7 +55,7 @@ impl Repair {
         if lost.is_news {
             self.reversions.0.fetch_add(1, Ordering::Relaxed);
             tracing::error!(%group, node = %follower, had = lost.had, lacks,
-                "a follower has lost log entries that it had acknowledged: do not trust its disk");
+                "a follower has lost log entries that it had acknowledged; do not trust its disk");
         }
         let raft = self.raft.lock().clone();
         let Some(raft) = raft else { return };
@@ -64,6 +64,6 @@ impl Repair {
             Ok(Err(error)) => error.to_string(),
             Err(error) => error.to_string(),
         };
-        tracing::warn!(%group, node = %follower, error, "the entries cannot be sent again");
+        tracing::warn!(%group, node = %follower, error, "cannot resend the lost entries");
     }
 }

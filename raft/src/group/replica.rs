@@ -165,7 +165,7 @@ impl Replica {
         self.note_update();
         match changed {
             Ok(Some(changed)) => Ok(changed),
-            Ok(None) => Err(std::io::Error::other("the replica has ended")),
+            Ok(None) => Err(std::io::Error::other("the replica has stopped")),
             Err(panic) => {
                 let reason = format!("the state machine panicked: {panic}");
                 self.break_off(Cause::Entry, index, &reason);
@@ -221,7 +221,7 @@ impl Replica {
             }
             // It says nothing about the files.
             Err(error) => {
-                tracing::error!(%error, "nothing was read from a replica's files");
+                tracing::error!(%error, "cannot start a read of a replica's files");
                 Err(ProposeError::Busy)
             }
         }
@@ -232,10 +232,10 @@ impl Replica {
         let broken = Broken {
             cause: Cause::Files,
             index: None,
-            reason: format!("a payload of a message cannot be read: {error}"),
+            reason: format!("cannot read a message's payload: {error}"),
         };
         if self.broken.set(broken).is_ok() {
-            tracing::error!(%error, "a payload of a message cannot be read");
+            tracing::error!(%error, "cannot read a message's payload");
             self.note_update();
         }
     }
@@ -251,7 +251,7 @@ impl Replica {
             reason: reason.to_owned(),
         };
         if self.broken.set(broken).is_ok() {
-            tracing::error!(index, reason, "a replica's state machine cannot go on");
+            tracing::error!(index, reason, "a replica's state machine has failed");
         }
         let mut state = self.state.write();
         let kind = state.machine.kind();

@@ -24,10 +24,7 @@ impl ReplicaService for Group {
                 Body::PreVote(ballot) => self.pre_vote(ballot).boxed().await,
                 Body::Transfer(transfer) => self.transfer(transfer).boxed().await,
                 Body::ReadIndex(_) => Ok(self.read_index_reply().boxed().await),
-                _ => Err(io::Error::new(
-                    io::ErrorKind::Unsupported,
-                    "this call is unknown here",
-                )),
+                _ => Err(io::Error::new(io::ErrorKind::Unsupported, "unknown call")),
             };
             if !is_question {
                 self.dirty_flag.note();

@@ -105,7 +105,7 @@ impl Payload {
                 length
             }
         };
-        written.expect("a buffer that grows has room");
+        written.expect("a growable buffer has capacity");
     }
 }
 

@@ -21,8 +21,7 @@ use crate::types::{GroupId, LogIndex, NodeId};
 /// How long a node may take to say how far a group has got.
 const ANSWER_MAX: Duration = Duration::from_millis(500);
 /// What the quarantine says from then on.
-const NOTE: &str =
-    "the disk had no space and others have all of its log: a retry takes their state";
+const NOTE: &str = "the disk had no space, so its log was discarded; a retry fetches a snapshot from another replica";
 
 impl Groups {
     /// Lets go of the log of a quarantined replica, unless it is being opened or others may not
@@ -46,8 +45,7 @@ impl Groups {
         });
         let is_gone = gone.await?.unwrap_or(false);
         if is_gone {
-            tracing::warn!(group = %id, bytes, "the disk has no space: the log of a quarantined replica \
-                is let go of, because others have all of it");
+            tracing::warn!(group = %id, bytes, "the disk has no space; discarded a quarantined replica's log, which other replicas hold in full");
             self.quarantined.note(id, NOTE);
         }
         Ok(is_gone)

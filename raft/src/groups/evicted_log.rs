@@ -113,7 +113,7 @@ impl EvictedLogs {
         *self.paused_until.lock() = None;
         self.known.lock().insert(id);
         wal.forget(id).await?;
-        tracing::warn!(group = %id, bytes, "the log of a quarantined replica is in a file of its own now");
+        tracing::warn!(group = %id, bytes, "evicted a quarantined replica's log to its own file");
         Ok(true)
     }
 
@@ -140,7 +140,7 @@ impl EvictedLogs {
             let chunk: Chunk = frames.next().await?;
             let count = chunk.bodies.len() as u64;
             if count == 0 || first + count > head.end {
-                return Err(damaged("it does not have the entries that it says"));
+                return Err(damaged("its entries do not match its header"));
             }
             let (done, durable) = oneshot::channel();
             log.wait_for_capacity().await;
@@ -156,7 +156,7 @@ impl EvictedLogs {
             log.save_committed(committed)?;
         }
         self.remove(id)?;
-        tracing::info!(group = %id, entries = head.end - head.first, "a replica's log is back from its file");
+        tracing::info!(group = %id, entries = head.end - head.first, "restored a replica's evicted log");
         Ok(())
     }
 
@@ -289,7 +289,7 @@ impl Frames {
         };
         let start = frames.read(MAGIC.len() + 4).await?;
         if start != [MAGIC.as_slice(), &VERSION.to_le_bytes()].concat() {
-            return Err(damaged("it is none, or one of another version"));
+            return Err(damaged("it has the wrong magic or format version"));
         }
         let head = frames.next().await?;
         Ok((frames, head))

@@ -85,7 +85,7 @@ impl Groups {
         };
         if replace {
             self.quarantined.remove(id);
-            tracing::info!(group = %id, "the files that could not be read are replaced; the replica is open again");
+            tracing::info!(group = %id, "replaced the unreadable files and reopened the replica");
         }
         Ok(group)
     }

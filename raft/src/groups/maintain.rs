@@ -123,13 +123,13 @@ impl Groups {
                 Ok(false) => {}
                 // The disk may be full. Then it is tried again.
                 Err(error) => {
-                    tracing::debug!(group = %id, %error, "the log of a quarantined replica stays where it is");
+                    tracing::debug!(group = %id, %error, "cannot evict a quarantined replica's log");
                 }
             }
             if wal.space() != LogSpace::Ample
                 && let Err(error) = self.discard_log(id).await
             {
-                tracing::debug!(group = %id, %error, "the log of a quarantined replica is kept");
+                tracing::debug!(group = %id, %error, "cannot discard a quarantined replica's log");
             }
         }
     }
@@ -182,8 +182,7 @@ impl IdempotencyMonitor {
             tracing::warn!(
                 calls = self.unsaid,
                 bytes = groups.remembered().bytes,
-                "answers of calls were forgotten early for want of room: a late retry of one of these \
-                 takes effect again"
+                "the idempotency window is full and dropped replies early; a late retry of those calls takes effect again"
             );
             (self.unsaid, self.said) = (0, Some(Instant::now()));
         }

@@ -60,7 +60,7 @@ pub enum StartError {
     #[error(transparent)]
     Store(#[from] StoreError),
     /// The folder that says which replicas are quarantined.
-    #[error("the quarantines: {0}")]
+    #[error("cannot use the quarantine directory: {0}")]
     Quarantine(#[from] std::io::Error),
 }
 

@@ -28,7 +28,7 @@ impl Quarantined {
             tracing::warn!(%quarantine, "a replica stays closed");
         }
         for (group, quarantine) in again {
-            tracing::info!(%quarantine, "another version runs now: the replica is retried");
+            tracing::info!(%quarantine, "retrying the replica, because the version has changed");
             remove(&ledger, group);
         }
         Quarantined {
@@ -45,7 +45,7 @@ impl Quarantined {
     /// Memory counts even if the disk does not take it: then the next start finds the fault anew.
     fn add(&self, quarantine: Quarantine) {
         if let Err(error) = self.ledger.write(&quarantine) {
-            tracing::error!(group = %quarantine.group, %error, "a quarantine cannot be written");
+            tracing::error!(group = %quarantine.group, %error, "cannot write a quarantine file");
         }
         self.known.write().insert(quarantine.group, quarantine);
     }
@@ -68,7 +68,7 @@ impl Quarantined {
 /// If this fails, the group is closed again at the next start.
 fn remove(ledger: &Ledger, group: GroupId) {
     if let Err(error) = ledger.remove(group) {
-        tracing::error!(%group, %error, "the file of a quarantine that has ended cannot be removed");
+        tracing::error!(%group, %error, "cannot remove the file of an ended quarantine");
     }
 }
 
@@ -100,7 +100,7 @@ impl Groups {
         } else {
             self.quarantined.remove(group);
         }
-        tracing::info!(%group, from_peer, "a quarantined replica is retried");
+        tracing::info!(%group, from_peer, "retrying a quarantined replica");
         self.quarantined.retries.send_modify(|count| *count += 1);
         Some(before)
     }
@@ -124,7 +124,7 @@ impl Groups {
             reason,
         } = &quarantine.broken;
         tracing::error!(%group, cause = cause.name(), index, reason,
-            "a replica is quarantined; its data stays as it is");
+            "a replica is quarantined; its data is kept");
         self.quarantined.add(quarantine.clone());
         quarantine
     }

@@ -154,7 +154,7 @@ fn decode(group: GroupId, bytes: &[u8]) -> io::Result<Quarantine> {
         return Err(damaged("not what was written"));
     }
     if word(8) != VERSION {
-        return Err(damaged("a format of another version"));
+        return Err(damaged("an unsupported format version"));
     }
     let record = Record::decode(body).map_err(|error| damaged(&error.to_string()))?;
     Ok(Quarantine {

@@ -86,7 +86,7 @@ fn text(panic: &(dyn Any + Send)) -> String {
     let text = match (panic.downcast_ref::<&str>(), panic.downcast_ref::<String>()) {
         (Some(text), _) => text,
         (None, Some(text)) => text.as_str(),
-        (None, None) => "a panic without a text",
+        (None, None) => "a panic without a message",
     };
     let end = (0..=TEXT_BYTES_MAX.min(text.len())).rfind(|at| text.is_char_boundary(*at));
     text[..end.unwrap_or(0)].to_owned()
@@ -106,6 +106,6 @@ mod tests {
         let long = guarded(|| panic!("{}", "ü".repeat(TEXT_BYTES_MAX)));
         assert_eq!(long.map_err(|text| text.len()), Err::<(), _>(TEXT_BYTES_MAX));
         let other = guarded(|| std::panic::panic_any(7_u8));
-        assert_eq!(other, Err::<(), _>("a panic without a text".to_owned()));
+        assert_eq!(other, Err::<(), _>("a panic without a message".to_owned()));
     }
 }

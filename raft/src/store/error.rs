@@ -28,10 +28,10 @@ pub enum StoreError {
     )]
     TooOld(String),
     /// A delta came for a group that has no checkpoint. Write its whole state with `clear` set.
-    #[error("group {0} has no checkpoint that a delta could change")]
+    #[error("group {0} has no checkpoint to apply a delta to")]
     NoBase(GroupId),
     /// There is no state that is being put together: it was never begun, or was let go of.
-    #[error("no state of group {0} is being put together")]
+    #[error("group {0} has no staged snapshot")]
     NotStaged(GroupId),
     /// The disk failed. Never tried again; the node has to stop.
     #[error("the checkpoint store has failed: {0}")]

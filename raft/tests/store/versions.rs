@@ -120,7 +120,7 @@ const NEWER: [(MachineKind, Edit, &str); 6] = [
     (
         MachineKind::Catalog,
         |rows| rows.push(unknown_answer()),
-        "a remembered answer",
+        "a cached reply",
     ),
 ];
 

@@ -67,7 +67,7 @@ impl Writer {
                 Action::Close => {
                     let full = io::Error::from(io::ErrorKind::StorageFull);
                     let path = &self.live.active().path;
-                    return Err(WalError::io("go on after", path, full));
+                    return Err(WalError::io("continue after", path, full));
                 }
             };
             if may_go && self.fits(op.record_bytes(), 0) {

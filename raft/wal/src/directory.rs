@@ -399,7 +399,7 @@ fn identify(env: &Env, folder: &Path, is_new: bool) -> Result<u64, WalError> {
     }
     // Segments are made only after the identity is durable.
     if !is_new {
-        return Err(WalError::damaged(&path, 0, "it does not say which log this is"));
+        return Err(WalError::damaged(&path, 0, "it has no valid log id"));
     }
     let log = env.random.next_u64();
     write_durably(&*file, &path, &encode_identity(log), 0)?;

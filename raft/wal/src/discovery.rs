@@ -114,7 +114,7 @@ impl Found {
                 file,
                 is_recycled: false,
             }),
-            Some(_) => return Err(WalError::damaged(&path, 0, "it belongs to another folder")),
+            Some(_) => return Err(WalError::damaged(&path, 0, "it belongs to another log")),
             None => self.free.push_back(FreeFile::new(path, file, bytes)),
         }
         Ok(())

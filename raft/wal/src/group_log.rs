@@ -266,7 +266,9 @@ impl GroupLog {
                             break;
                         }
                         Ok(None) => {
-                            unreachable!("the segment of entry {index} was recycled under it")
+                            unreachable!(
+                                "the segment of entry {index} was recycled during the read"
+                            )
                         }
                         Err(error) => return Err(error),
                     },

@@ -55,7 +55,7 @@ impl Manifest {
                 .map_err(|error| WalError::io("read", &path, error))?;
             match ManifestSlot::decode(&bytes) {
                 Ok(slot) if slot.log != log => {
-                    return Err(WalError::damaged(&path, 0, "it belongs to another folder"));
+                    return Err(WalError::damaged(&path, 0, "it belongs to another log"));
                 }
                 Ok(slot) if newest.is_none_or(|newest| newest.count < slot.count) => {
                     newest = Some(slot)

@@ -77,7 +77,7 @@ impl Acceptor {
                 continue;
             }
             if failures % FAILURES_PER_LINE == 0 {
-                tracing::warn!(%error, "cannot accept connections; trying again");
+                tracing::warn!(%error, "cannot accept connections; retrying");
             }
             failures += 1;
             // An idle connection may hold what is missing.

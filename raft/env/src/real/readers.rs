@@ -46,7 +46,7 @@ impl Blocking for ThreadReaders {
                 }
                 // Those that are there do it.
                 Err(error) => {
-                    tracing::warn!(%error, "no further thread for reading files could be started")
+                    tracing::warn!(%error, "cannot start another thread for reading files")
                 }
             }
         }

@@ -30,7 +30,7 @@ impl Env {
         let Some(file) = std::env::var_os(VARIABLE).map(PathBuf::from) else {
             return self;
         };
-        tracing::warn!(file = %file.display(), "{VARIABLE} is set: this node's clock is moved by a test");
+        tracing::warn!(file = %file.display(), "{VARIABLE} is set: a test is shifting this node's clock");
         let read = Mutex::new((Instant::now(), offset(&file)));
         let real = self.clock;
         Env {

@@ -34,7 +34,7 @@ pub enum CredentialsError {
     #[error("{0}")]
     Unreadable(String),
     /// The key is another one's, or the certificate is not the authority's, or it has expired.
-    #[error("the authority, the certificate and its key do not fit together: {0}")]
+    #[error("the CA, the certificate and its key do not match: {0}")]
     Invalid(#[from] Error),
     /// It says nothing about Millrace.
     #[error(
@@ -46,7 +46,7 @@ pub enum CredentialsError {
     #[error("the certificate gives roles in several clusters")]
     SeveralClusters,
     /// An operator's certificate, for instance.
-    #[error("the certificate is no node's: it lacks the DNS name node.{0}.millrace")]
+    #[error("this is not a node certificate: it lacks the DNS name node.{0}.millrace")]
     NoNode(String),
     /// Other nodes would not accept it.
     #[error("the certificate is not for {0}, the host by which other nodes reach this one")]

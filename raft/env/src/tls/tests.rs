@@ -147,7 +147,7 @@ fn certificates_that_others_would_refuse_are_not_used() {
     certify(folder.path(), &authority, &["elsewhere", "node.a.millrace"]);
     assert!(refusal(node(false)).contains("is not for 127.0.0.1"));
     certify(folder.path(), &authority, &[HOST, "operator.a.millrace"]);
-    assert!(refusal(node(false)).contains("no node's"));
+    assert!(refusal(node(false)).contains("not a node certificate"));
     certify(
         folder.path(),
         &authority,
@@ -172,7 +172,7 @@ async fn new_files_are_used_once_they_fit_together() {
     certify_until(folder.path(), &after, &names, end);
     let new_key = std::fs::read(folder.path().join("tls.key")).unwrap();
     std::fs::write(folder.path().join("tls.key"), key).unwrap();
-    assert!(one.look().unwrap_err().contains("do not fit together"));
+    assert!(one.look().unwrap_err().contains("do not match"));
     assert_eq!(one.certificate_expiry(), expiry);
     std::fs::write(folder.path().join("tls.key"), new_key).unwrap();
     one.look().unwrap();

@@ -137,7 +137,7 @@ fn entry(list: &mut Bytes) -> Result<(u64, Millis, u32, u32, usize), LoadError> 
 }
 
 fn damaged() -> LoadError {
-    LoadError::Damaged("the list of a chunk of payloads is damaged".into())
+    LoadError::Damaged("the list of a payload chunk is damaged".into())
 }
 
 /// A set of small numbers.

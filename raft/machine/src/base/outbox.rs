@@ -132,7 +132,7 @@ impl<E: Outgoing> Outbox<E> {
             E::decode(value).map_err(|error| LoadError::undecodable(tables::OUTBOX, error))?;
         let number = number_in_key(key)?;
         if number > self.count {
-            return Err(LoadError::Damaged("an entry with a number still to come".into()));
+            return Err(LoadError::Damaged("an entry's number exceeds the counter".into()));
         }
         self.entries.insert(number, entry);
         Ok(number)

@@ -94,7 +94,7 @@ impl Payload {
         let length = HEADER + parts.clone().map(<[u8]>::len).sum::<usize>();
         // Written in place: a vector would be copied into the shared slice.
         let mut bytes: Arc<[u8]> = std::iter::repeat_n(0, length).collect();
-        let packed = Arc::get_mut(&mut bytes).expect("nobody else has it yet");
+        let packed = Arc::get_mut(&mut bytes).expect("it is not shared yet");
         packed[ID].copy_from_slice(&id);
         packed[SENT].copy_from_slice(&sent.0.to_le_bytes());
         for (place, length) in LENGTHS.into_iter().zip(lengths) {
@@ -279,7 +279,7 @@ impl Packed {
     }
 
     fn text(&self, range: Range<usize>) -> &str {
-        std::str::from_utf8(&self.bytes[range]).expect("it was packed as a text")
+        std::str::from_utf8(&self.bytes[range]).expect("it was packed as a string")
     }
 
     fn array<const N: usize>(&self, range: Range<usize>) -> [u8; N] {

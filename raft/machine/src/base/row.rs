@@ -193,13 +193,13 @@ impl DeferredRows {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LoadError {
     /// A newer version of this program wrote them. Says what was found and what is known.
-    #[error("the state is of a newer version: {0}")]
+    #[error("the state is from a newer version: {0}")]
     TooNew(String),
     /// They are of a version that this program does not read any more.
-    #[error("the state is of too old a version: {0}")]
+    #[error("the state is from a version that is too old: {0}")]
     TooOld(String),
     /// They are no state of such a machine.
-    #[error("the state makes no sense: {0}")]
+    #[error("the state is corrupt: {0}")]
     Damaged(String),
 }
 

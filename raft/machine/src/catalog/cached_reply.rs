@@ -76,8 +76,7 @@ impl Remember for CachedReply {
             .map_err(|error| LoadError::undecodable(tables::INVOCATIONS, error))?;
         let answer = record.reply.and_then(|reply| reply.answer);
         // No version writes none: it is one that was added since.
-        let unknown =
-            || LoadError::TooNew("a remembered answer that this version does not know".into());
+        let unknown = || LoadError::TooNew("a cached reply that this version does not know".into());
         let answer = answer.ok_or_else(unknown)?;
         Ok(CachedReply {
             kind: record.kind,

@@ -165,7 +165,7 @@ impl Remember for Parameters {
             return Ok(Parameters(0));
         }
         let digest = bytes[..].try_into().map(u64::from_le_bytes).ok();
-        let damaged = || LoadError::Damaged("a remembered write has no valid digest".into());
+        let damaged = || LoadError::Damaged("a cached write has no valid digest".into());
         digest
             .filter(|digest| *digest != 0)
             .map(Parameters)

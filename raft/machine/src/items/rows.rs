@@ -125,7 +125,7 @@ impl Items {
         }
         let meta = meta.ok_or_else(|| LoadError::Damaged("the meta row is missing".into()))?;
         if items.last > meta.last || meta.last == u64::MAX || meta.version == u64::MAX {
-            return Err(LoadError::Damaged("an item's number is too great".into()));
+            return Err(LoadError::Damaged("an item's number is too large".into()));
         }
         items.invocations = invocations.finish(meta.invocations_end)?;
         items.clock = Clock::at(Millis(meta.now_ms));
@@ -145,7 +145,7 @@ impl Items {
             found(&self.keys, &item.key).is_none() && found(&self.aliases, &item.alias).is_none();
         let is_own = *at == key(item.number) && !self.by_number.contains_key(&item.number);
         let added = (is_new && is_own).then(|| self.add(item)).flatten();
-        added.ok_or_else(|| LoadError::Damaged("an item is there twice, or has no key".into()))
+        added.ok_or_else(|| LoadError::Damaged("an item is duplicated or has no key".into()))
     }
 }
 

@@ -186,11 +186,11 @@ impl Remember for CachedReply {
             3 => Ok(CachedReply::Outcomes(record.outcomes.into())),
             4 => Ok(CachedReply::Fenced),
             1 | 2 => Err(LoadError::Damaged(
-                "an answer whose lists differ in length".into(),
+                "a cached reply's lists differ in length".into(),
             )),
-            0 => Err(LoadError::Damaged("an answer of no kind".into())),
+            0 => Err(LoadError::Damaged("a cached reply has no kind".into())),
             kind => Err(LoadError::TooNew(format!(
-                "a remembered answer of kind {kind}, and this version knows 1 to 4"
+                "a cached reply of kind {kind}, and this version knows 1 to 4"
             ))),
         }
     }

@@ -379,12 +379,12 @@ fn load_backlog(
         .is_some_and(|(sequence, _)| *sequence >= meta.next_sequence)
     {
         return Err(LoadError::Damaged(
-            "a message with a sequence still to come".into(),
+            "a message's sequence exceeds the counter".into(),
         ));
     }
     let sequences = messages.iter().map(|(sequence, _)| *sequence);
     if let Some((twice, _)) = sequences.clone().zip(sequences.skip(1)).find(|(a, b)| a == b) {
-        return Err(LoadError::Damaged(format!("message {twice} is there twice")));
+        return Err(LoadError::Damaged(format!("message {twice} is duplicated")));
     }
     let mut backlog = Backlog::new(meta.fifo, Level(meta.level));
     for (sequence, message) in messages {

@@ -185,12 +185,12 @@ impl OpenBlock {
         let mut open = OpenBlock::new(first);
         for (number, bytes) in rows {
             let summary = records::summarize(open.summary.end(), &bytes);
-            let summary = summary.map_err(|Damaged| damaged("a page is no records"))?;
+            let summary = summary.map_err(|Damaged| damaged("a page holds invalid records"))?;
             let follows = number == open.pages.len() as u64
                 && summary.oldest() >= open.summary.newest()
                 && !is_full(&open.summary);
             if summary.count == 0 || !follows {
-                return Err(damaged("pages do not follow each other"));
+                return Err(damaged("pages are not consecutive"));
             }
             open.summary = open.summary.with(summary);
             open.pages.push(Page {

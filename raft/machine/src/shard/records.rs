@@ -98,7 +98,7 @@ pub(super) fn encoded_bytes(records: &Summary) -> u64 {
 pub(super) fn encode(arrived: Millis, entries: &[&RecordEntry], bytes: &mut BytesMut) {
     for entry in entries {
         let data = u32::try_from(entry.data.len()).expect("a record is far smaller than 4 GiB");
-        let key = u16::try_from(entry.partition_key.len()).expect("longer keys are refused");
+        let key = u16::try_from(entry.partition_key.len()).expect("longer keys are rejected");
         bytes.extend_from_slice(&arrived.0.to_le_bytes());
         bytes.extend_from_slice(&data.to_le_bytes());
         bytes.extend_from_slice(&key.to_le_bytes());

@@ -263,7 +263,7 @@ impl Gaps {
     pub(super) fn load(&mut self, place: u64, sequence: u64) -> Result<(), LoadError> {
         let expected = self.sequence(place);
         if !skip::follows(expected, sequence) {
-            let what = format!("message {sequence} stands where {expected} should");
+            let what = format!("found message {sequence} where {expected} was expected");
             return Err(LoadError::Damaged(what));
         }
         if sequence > expected {

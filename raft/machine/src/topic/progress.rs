@@ -107,7 +107,8 @@ impl Progress {
         let Behind { subscription, done } = Behind::decode(value)
             .map_err(|error| LoadError::undecodable(tables::SUBSCRIBERS_BEHIND, error))?;
         if *row != key(subscription) {
-            let what = format!("the place of subscription {subscription} is not under its key");
+            let what =
+                format!("the progress of subscription {subscription} is under the wrong key");
             return Err(LoadError::Damaged(what));
         }
         self.behind.insert(subscription, done);

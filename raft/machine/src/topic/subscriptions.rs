@@ -161,15 +161,15 @@ impl Subscriptions {
         let is_known = self.of_id(&subscription.id).is_some()
             || self.of_endpoint(&subscription.protocol, endpoint).is_some();
         let wrong = [
-            (number == 0 || *row != key(number), "is not under its key"),
-            (self.get(number).is_some(), "is there twice"),
+            (number == 0 || *row != key(number), "is under the wrong key"),
+            (self.get(number).is_some(), "is duplicated"),
             (
                 !subscription.ended && is_known,
                 "has the id or the endpoint of another",
             ),
             (
                 subscription.ended && !subscription.is_pending(),
-                "has ended for good",
+                "has ended permanently",
             ),
         ];
         if let Some((_, wrong)) = wrong.iter().find(|(is_so, _)| *is_so) {

@@ -291,7 +291,7 @@ fn network(error: &(impl std::error::Error + 'static)) -> RpcError {
 }
 
 fn unexpected_reply() -> RpcError {
-    network(&AnyError::error("the peer's reply does not fit the call"))
+    network(&AnyError::error("the peer's reply does not match the call"))
 }
 
 impl RaftNetworkV2<TypeConfig> for Connection {
@@ -375,7 +375,7 @@ impl RaftNetworkV2<TypeConfig> for Connection {
         _: RPCOption,
     ) -> Result<SnapshotResponse<TypeConfig>, StreamingError<TypeConfig>> {
         let Rows::Live(replica) = &snapshot.snapshot else {
-            let reason = AnyError::error("a state that was received is not passed on");
+            let reason = AnyError::error("a received snapshot cannot be forwarded");
             return Err(StreamingError::Network(NetworkError::new(&reason)));
         };
         if self.backpressure.holds_back_snapshot(self.target) {
@@ -401,7 +401,7 @@ impl RaftNetworkV2<TypeConfig> for Connection {
         {
             Body::TransferReply(pb::TransferReply { accepted: true }) => Ok(Ok(())),
             Body::TransferReply(_) => {
-                Err(network(&AnyError::error("hand-over of leadership refused")))
+                Err(network(&AnyError::error("the leadership transfer was rejected")))
             }
             _ => Err(unexpected_reply()),
         }

@@ -65,11 +65,11 @@ pub enum OpenError {
     #[error(transparent)]
     Store(#[from] StoreError),
     /// The checkpoint is of another version, or the log cannot be read.
-    #[error("its files: {0}")]
+    #[error("cannot use the replica's files: {0}")]
     Files(#[from] io::Error),
     /// The checkpoint is lost and no peer gave its state by now. A replica without its state must
     /// neither serve nor vote, so it stays closed; try again later.
-    #[error("the state of {0} is lost here, and no other replica could be asked for it yet")]
+    #[error("the state of {0} is lost on this node, and no other replica has provided it yet")]
     NoState(GroupId),
     /// It was opened, or was to be, and its machine or its files could not cope with what is there.
     #[error("{}", .0.reason)]
@@ -212,7 +212,7 @@ pub(super) async fn cut_contradiction(
     let there = log.try_get_log_entries(applied.index..applied.index + 1).await?;
     if there.first().is_some_and(|entry| entry.log_id != *applied) {
         let purged = log.wal().purged().map(|(last, _)| last);
-        tracing::warn!(group = %log.wal().id(), %applied, "the end of the log contradicts the state and is cut off");
+        tracing::warn!(group = %log.wal().id(), %applied, "truncating the end of the log, which contradicts the state");
         log.cut_after(purged)?;
     }
     Ok(())
@@ -236,7 +236,7 @@ impl Opening<'_> {
         if let Some((LogIndex(purged), _)) = log.wal().purged()
             && replica.as_ref().is_none_or(|r| *r.applied().borrow() <= purged)
         {
-            tracing::info!(group = %id, purged, "the checkpoint is lost; asking the other replicas for the state");
+            tracing::info!(group = %id, purged, "the checkpoint is lost; requesting a snapshot from the other replicas");
             let fetched = self.fetch_from_any(Wanted::Covering(purged), own).await?;
             replica = Some(fetched.ok_or(OpenError::NoState(id))?);
         }
@@ -269,14 +269,14 @@ impl Opening<'_> {
             let fetched = match fetch(deps, id, *node, wanted).await {
                 Ok(fetched) => fetched,
                 Err(status) => {
-                    tracing::debug!(group = %id, %node, %status, "no state from this peer yet");
+                    tracing::debug!(group = %id, %node, %status, "no snapshot from this peer yet");
                     continue;
                 }
             };
             let (meta, level) = wire::header_from(&fetched.header, deps.env.level)?;
             let term = meta.last_log_id.map_or(0, |last| *last.leader_id);
             if epoch::of_term(term) < epoch {
-                tracing::debug!(group = %id, %node, "this peer's state is of an earlier epoch");
+                tracing::debug!(group = %id, %node, "this peer's snapshot is from an earlier epoch");
                 deps.fetches.forget(id).await;
                 continue;
             }
@@ -295,7 +295,7 @@ impl Opening<'_> {
                     | StoreError::NotStaged(_)
                     | StoreError::Full(_)),
                 ) => {
-                    tracing::warn!(group = %id, %node, %error, "the state that this peer gave cannot be used");
+                    tracing::warn!(group = %id, %node, %error, "this peer's snapshot cannot be used");
                 }
                 Err(error) => return Err(error.into()),
             }

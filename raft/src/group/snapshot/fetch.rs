@@ -73,7 +73,7 @@ pub(crate) async fn fetch(
     wanted: Wanted,
 ) -> Result<Fetched, Status> {
     let hold = deps.fetches.hold(group);
-    let mut fetch = hold.ok_or_else(|| Status::aborted("another state is being taken in"))?;
+    let mut fetch = hold.ok_or_else(|| Status::aborted("another snapshot is being received"))?;
     // What another node gave stays until this one has answered.
     let mut other = (fetch.from != Some(from)).then(|| Fetch::begin(Some(from)));
     let mut connection = None;
@@ -84,7 +84,7 @@ pub(crate) async fn fetch(
         let chunk = match read(deps, &mut connection, from, request).await {
             Ok(chunk) => chunk,
             Err(status) if status.code() == Code::NotFound && !is_first => {
-                tracing::info!(%group, %from, %status, "a snapshot has to be received from its beginning");
+                tracing::info!(%group, %from, %status, "the snapshot transfer must restart");
                 *fetch = Fetch::begin(Some(from));
                 continue;
             }
@@ -185,7 +185,7 @@ impl Fetch {
     fn take(&mut self, chunk: pb::SnapshotChunk) -> Result<Option<Bytes>, Status> {
         let is_first = self.snapshot_id == 0 && chunk.snapshot_id != 0;
         if chunk.number != self.next || !(is_first || chunk.snapshot_id == self.snapshot_id) {
-            return Err(Status::internal("another chunk than the one that was asked for"));
+            return Err(Status::internal("received a different chunk than requested"));
         }
         self.used = Instant::now();
         self.snapshot_id = chunk.snapshot_id;

@@ -60,7 +60,7 @@ pub(crate) async fn offer(
         biased;
         taken = offer => taken.map_err(unreachable)?,
         () = silence(replica, to) => {
-            let reason = "the node asks for nothing more of the state that it was offered";
+            let reason = "the node has stopped fetching the offered snapshot";
             return Err(unreachable(Status::deadline_exceeded(reason)));
         }
     };
@@ -70,7 +70,7 @@ pub(crate) async fn offer(
     let was_sent = senders.to(to).is_some_and(|sender| sender.has_all());
     let oldest = senders.oldest().filter(|_| was_sent);
     if theirs <= *vote && oldest.is_some_and(|oldest| oldest.last_log_id > applied) {
-        return Err(unreachable(Status::aborted("a newer state was sent")));
+        return Err(unreachable(Status::aborted("a newer snapshot was sent")));
     }
     Ok(SnapshotResponse::new(theirs))
 }
@@ -98,7 +98,7 @@ impl Group {
         &self,
         offer: pb::SnapshotOffer,
     ) -> Result<pb::SnapshotTaken, Status> {
-        let what = || format!("the state of {} that is offered", self.id);
+        let what = || format!("the offered snapshot of {}", self.id);
         let is_known = LevelError::check(Level(offer.level), self.deps.env.level, what);
         is_known.map_err(|e| Status::failed_precondition(e.to_string()))?;
         let term = offer.vote.as_ref().map(|vote| vote.term);
@@ -134,7 +134,7 @@ impl Group {
             .as_ref()
             .is_none_or(|last| last.index < offer.applied)
         {
-            return Err(Status::aborted("the state is older than what was offered"));
+            return Err(Status::aborted("the snapshot is older than the one offered"));
         }
         let snapshot = Snapshot {
             meta,

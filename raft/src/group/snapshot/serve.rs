@@ -50,7 +50,7 @@ impl Group {
         let falls_short =
             |meta: SnapshotMeta| meta.last_log_id.is_none_or(|id| id.index < request.at_least);
         if sender.sealed().is_some_and(falls_short) {
-            return Err(begin_anew("the state is older than what is wanted"));
+            return Err(begin_anew("the snapshot is older than requested"));
         }
         sender.touch();
         let mut progress = sender.progress.lock().await;
@@ -59,7 +59,7 @@ impl Group {
             last => last.as_ref().map_or(0, |last| last.number + 1),
         };
         if request.number != next {
-            return Err(begin_anew("the chunk is not the next one"));
+            return Err(begin_anew("the requested chunk is out of order"));
         }
         let mut chunk = pb::SnapshotChunk {
             snapshot_id: sender.id,
@@ -88,15 +88,17 @@ impl Group {
     ) -> Result<Arc<SnapshotSender>, Status> {
         if request.latest {
             let confirmed = tokio::time::timeout(CONFIRM_TIMEOUT, self.confirmed()).await;
-            let confirmed =
-                confirmed.map_err(|_| Status::deadline_exceeded("no majority has confirmed it"))?;
+            let confirmed = confirmed
+                .map_err(|_| Status::deadline_exceeded("no majority has confirmed this leader"))?;
             confirmed.map_err(|e| Status::failed_precondition(e.to_string()))?;
         }
         let id = self.deps.env.random.next_u64().max(1);
         self.replica.view(|state| {
             let applied = state.applied.as_ref();
             if applied.is_none_or(|applied| applied.index < request.at_least) {
-                return Err(Status::failed_precondition("this replica is not that far"));
+                return Err(Status::failed_precondition(
+                    "this replica has not applied that far",
+                ));
             }
             Ok(self.replica.senders().begin(
                 id,
@@ -129,7 +131,7 @@ impl Group {
             };
             // Asked last: what was cut, or replaced, since the state was read is known by now.
             if sender.has_failed() || self.replica.has_ended() {
-                return Err(begin_anew("the state is another one now"));
+                return Err(begin_anew("the state was replaced"));
             }
             if let Some(meta) = finished {
                 // Never lower than that of the rows: levels only rise.

@@ -142,7 +142,7 @@ impl RaftSnapshotBuilder<TypeConfig> for CheckpointBuilder {
             let Some(reason) = no_space(&error) else {
                 return Err(error);
             };
-            tracing::warn!(group = %self.group, reason, "no space for a checkpoint; it is tried again in a while");
+            tracing::warn!(group = %self.group, reason, "no space for a checkpoint; retrying later");
             self.replica.pause_for_space();
             // Nothing has become durable. openraft takes no notice of a snapshot older than the one
             // it knows.

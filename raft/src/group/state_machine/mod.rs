@@ -184,7 +184,7 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
             // openraft would do so to a state machine that starts empty. This one never does.
             return Err(io::Error::new(
                 io::ErrorKind::InvalidInput,
-                "a replica's own state is installed",
+                "cannot install a replica's own state as a snapshot",
             ));
         };
         let mut installed = self.installed.lock().await;

@@ -83,7 +83,7 @@ impl<R: AsyncRead + Unpin> Reader<R> {
     async fn message<M: Message + Default>(&mut self, bytes_max: usize) -> io::Result<M> {
         let length = u32::from_be_bytes(self.array().await?) as usize;
         if length > bytes_max {
-            let what = format!("a message has {length} bytes, and may have {bytes_max}");
+            let what = format!("a message has {length} bytes, but the limit is {bytes_max}");
             return Err(io::Error::new(ErrorKind::InvalidData, what));
         }
         // Entries and commands are slices of it, so it has no spare capacity.

@@ -23,13 +23,13 @@ pub enum CallError {
     #[error("node {0} did not answer in time")]
     Timeout(NodeId),
     /// Too many calls are waiting to be sent. The call was not sent.
-    #[error("too many calls wait for node {0}")]
+    #[error("too many calls are waiting for node {0}")]
     Overloaded(NodeId),
     /// The other node could not handle it.
     #[error("node {0} failed: {1}")]
     Failed(NodeId, String),
     /// The group goes on in this epoch, without the replica that asked.
-    #[error("the group goes on in epoch {1}, says node {0}")]
+    #[error("node {0} reports that the group has moved to epoch {1}")]
     Superseded(NodeId, u64),
 }
 

@@ -31,7 +31,7 @@ pub(super) async fn read_frames(
         for Frame { call, group, body } in message.frames {
             let Some(body) = body else { continue };
             if !speaks_for(caller, &body) {
-                tracing::warn!(%caller, "a node spoke for another one; its stream is closed");
+                tracing::warn!(%caller, "a node sent a call with another node's id; closing its stream");
                 return;
             }
             if matches!(body, Body::Cancel(_)) {

@@ -39,7 +39,7 @@ pub(super) fn incoming(
     sorted
         .buffer_unordered(CONNECTIONS_MAX + 1)
         .filter_map(async |sorted| {
-            let refused = |error: &io::Error| tracing::debug!(%error, "a connection was refused");
+            let refused = |error: &io::Error| tracing::debug!(%error, "rejected a connection");
             sorted
                 .inspect_err(refused)
                 .ok()
@@ -101,9 +101,9 @@ impl Service {
 fn note_end(caller: NodeId, error: &io::Error) {
     match error.kind() {
         ErrorKind::InvalidData => {
-            tracing::warn!(%caller, %error, "a node sent a bad message; its stream is closed");
+            tracing::warn!(%caller, %error, "a node sent an invalid message; closing its stream");
         }
-        ErrorKind::TimedOut => tracing::info!(%caller, "a node fell silent; its stream is closed"),
+        ErrorKind::TimedOut => tracing::info!(%caller, "a node's stream timed out; closing it"),
         _ => tracing::debug!(%caller, %error, "a node's stream ended"),
     }
 }

@@ -75,7 +75,7 @@ pub(super) fn open(
     let checksum = u32::from_le_bytes(head[12..].try_into().expect("four bytes"));
     if head[..8] != MAGIC || checksum != crc32c::crc32c(&head[..12]) {
         return Err(StoreError::Unreadable(format!(
-            "{} is no file of payloads",
+            "{} is not a payload file",
             path.display()
         )));
     }
@@ -85,7 +85,7 @@ pub(super) fn open(
             false => StoreError::TooOld,
         };
         return Err(wrong(format!(
-            "{} has version {version} of payload files, and this build reads {VERSION}",
+            "{} has payload format version {version}, and this build reads {VERSION}",
             path.display()
         )));
     }
@@ -162,7 +162,7 @@ pub(in crate::store) fn unreadable(error: std::io::Error) -> StoreError {
 }
 
 pub(in crate::store) fn failed(error: std::io::Error) -> StoreError {
-    StoreError::of_write("a file of payloads", &error)
+    StoreError::of_write("a payload file", &error)
 }
 
 fn number(path: &Path) -> Option<u64> {

@@ -155,7 +155,7 @@ pub(super) fn read_list(file: &dyn DiskFile, entry: &Entry) -> Result<Bytes, Sto
     file.read_exact_at(&mut list, entry.list_at)
         .map_err(files::unreadable)?;
     if crc32c::crc32c(&list) != entry.list_checksum {
-        return Err(StoreError::Unreadable("the list of a chunk".into()));
+        return Err(StoreError::Unreadable("a chunk's list".into()));
     }
     Ok(list.into())
 }

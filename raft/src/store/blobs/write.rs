@@ -190,7 +190,7 @@ impl ActiveFile {
         if std::mem::take(&mut self.unsynced) > 0 {
             let synced = self.file.sync_data();
             // Whatever the reason, nobody knows what is on the disk.
-            synced.map_err(|error| StoreError::Failed(format!("a file of payloads: {error}")))?;
+            synced.map_err(|error| StoreError::Failed(format!("a payload file: {error}")))?;
         }
         Ok(())
     }

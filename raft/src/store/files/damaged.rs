@@ -26,13 +26,13 @@ impl FileStore {
         let to = files::damaged(&place.folder, group, generation);
         match place.disk.rename(&from, &to) {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => {}
-            Err(error) => return Err(place.failed("cannot be put aside", &from, &error)),
+            Err(error) => return Err(place.failed("cannot be set aside", &from, &error)),
             Ok(()) => place.sync()?,
         }
         entry.generations.pop();
         groups.set_aside(group, generation);
         let file = to.display();
-        tracing::error!(%group, %file, reason, "a checkpoint is damaged and was put aside");
+        tracing::error!(%group, %file, reason, "set a damaged checkpoint aside");
         let put_aside = DamagedCheckpoint {
             reason: reason.to_owned(),
             ..DamagedCheckpoint::found(group, generation, to)
@@ -65,7 +65,7 @@ impl FileStore {
         entry.aside = 0;
         let replaced = self.aside.lock().remove(&group);
         for put_aside in replaced.unwrap_or_default() {
-            tracing::info!(%group, file = %put_aside.path.display(), "a damaged checkpoint is replaced and removed");
+            tracing::info!(%group, file = %put_aside.path.display(), "replaced and removed a damaged checkpoint");
             place.remove(&put_aside.path)?;
         }
         Ok(())

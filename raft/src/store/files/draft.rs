@@ -40,7 +40,7 @@ impl Draft {
         let path = files::part(&place.folder, group, id);
         let file = place.disk.open(&path, true);
         let file = file.map_err(|error| {
-            StoreError::of_write(&format!("{} cannot be made", path.display()), &error)
+            StoreError::of_write(&format!("{} cannot be created", path.display()), &error)
         })?;
         Ok(Draft {
             group,
@@ -158,7 +158,7 @@ impl Closed {
         let found = read.map_err(|error| match error {
             ReadError::Refused(error) => error,
             ReadError::Damaged(reason) => {
-                StoreError::Failed(format!("what was just written: {reason}"))
+                StoreError::Failed(format!("verification after writing: {reason}"))
             }
         })?;
         let path = files::rows(&place.folder, draft.group, generation);

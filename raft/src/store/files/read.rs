@@ -87,7 +87,7 @@ impl Source<'_> {
         if let Some(behind) = records.last_commit_behind(torn_at)?
             && behind > commit.number + 1
         {
-            return Err(self.damaged(torn_at, "what was committed is damaged"));
+            return Err(self.damaged(torn_at, "committed data is damaged"));
         }
         Ok(Found {
             is_torn: end < records.length(),
@@ -108,7 +108,7 @@ impl Source<'_> {
                 }
                 Next::Record(_, Record::Delete { key }) => drop(rows.remove(key)),
                 Next::Record(position, Record::Commit(_)) | Next::Nothing { position } => {
-                    return Err(self.damaged(position, "the state that is put together"));
+                    return Err(self.damaged(position, "the staged snapshot"));
                 }
             }
         }

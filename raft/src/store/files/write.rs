@@ -74,7 +74,9 @@ impl FileStore {
             let place = &self.place;
             if std::mem::take(&mut open.is_torn) {
                 let cut = open.tail.cut();
-                cut.map_err(|error| StoreError::of_write("a checkpoint cannot be cut", &error))?;
+                cut.map_err(|error| {
+                    StoreError::of_write("a checkpoint cannot be truncated", &error)
+                })?;
             }
             for key in &delta.deletes {
                 open.tail.append(&Record::Delete { key })?;
@@ -245,12 +247,12 @@ impl FileStore {
             match place.rewrite(group, &open, groups.of(group).next_generation()) {
                 Ok(next) => {
                     let generation = open.commit.generation;
-                    tracing::debug!(%group, generation, "a checkpoint file was written anew");
+                    tracing::debug!(%group, generation, "compacted a checkpoint file");
                     return self.replaced(groups, group, next);
                 }
                 // The next delta tries again.
                 Err(StoreError::Full(reason)) => {
-                    tracing::debug!(%group, reason, "a checkpoint file cannot be written anew yet");
+                    tracing::debug!(%group, reason, "cannot compact a checkpoint file yet");
                 }
                 Err(error) => return Err(error),
             }
@@ -301,7 +303,7 @@ impl Place {
             )));
         }
         if found.is_torn {
-            tracing::info!(%group, generation, "a write to a checkpoint was cut short and does not count");
+            tracing::info!(%group, generation, "ignoring an incomplete write to a checkpoint");
         }
         Ok(Open {
             tail: found.tail,

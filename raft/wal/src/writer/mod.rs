@@ -334,7 +334,7 @@ impl Writer {
     }
 
     fn fail(&mut self, error: WalError) {
-        tracing::error!(%error, "the write-ahead log has failed and takes nothing more");
+        tracing::error!(%error, "the write-ahead log has failed and accepts no more writes");
         let reason = error.to_string();
         self.folder = None;
         self.refuse(&WalError::Failed(reason.into()));

@@ -30,7 +30,7 @@ impl Writer {
             // Records are placed only if there is room.
             let full = io::Error::from(io::ErrorKind::StorageFull);
             let path = &self.live.active().path;
-            return Err(WalError::io("go on after", path, full));
+            return Err(WalError::io("continue after", path, full));
         };
         let next = Arc::new(next);
         self.shared.segments.write().insert(next.sequence, next.clone());

@@ -87,7 +87,7 @@ const SUBSCRIPTION_BITS: u32 = 27;
 pub fn origin_of_subscription(topic: GroupId, subscription: u64, dead_letters: bool) -> u64 {
     assert!(
         topic.0 < 1 << 35 && subscription < 1 << SUBSCRIPTION_BITS,
-        "a number is too great"
+        "a number is too large"
     );
     let dead_letters = if dead_letters { OF_DEAD_LETTERS } else { 0 };
     OF_SUBSCRIPTION | dead_letters | topic.0 << SUBSCRIPTION_BITS | subscription

@@ -190,7 +190,7 @@ fn join(
         };
         match is_sound && (1..=BLOCK_RECORDS).contains(&summary.count) {
             true => Ok((number, Block { summary, payload })),
-            false => Err(damaged("a block that is not what its summary says")),
+            false => Err(damaged("a block does not match its summary")),
         }
     });
     let blocks = blocks.collect::<Result<_, _>>()?;
@@ -214,7 +214,7 @@ fn check_order(
                 && (next.count == 0 || before.newest() <= next.oldest())
         });
         if !follows || next.oldest() > next.newest() {
-            return Err(damaged("blocks that do not follow each other"));
+            return Err(damaged("blocks are not consecutive"));
         }
         if next.count > 0 {
             before = Some(next);

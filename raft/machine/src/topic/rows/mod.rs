@@ -162,7 +162,7 @@ impl Topic {
         progress.load_done(meta.rounds, meta.done, meta.last_message)?;
         let mut behind = progress.behind().keys();
         if let Some(nobody) = behind.find(|number| subscriptions.get(**number).is_none()) {
-            let what = format!("subscription {nobody} is behind, and is not there");
+            let what = format!("subscription {nobody} is behind, but does not exist");
             return Err(LoadError::Damaged(what));
         }
         topic.subscriptions = subscriptions;
