@@ -44,8 +44,8 @@ impl Cadence {
         if beat > now { beat } else { now + wait }
     }
 
-    /// A timer whose first tick is at once. The others are `period` apart on average. They fall on
-    /// beats, unless beats are further apart than that.
+    /// A timer that ticks at once, and then every `period` on average. Ticks fall on beats, unless
+    /// beats are further apart.
     pub fn every(self, period: Duration) -> Ticks {
         Ticks {
             cadence: self,

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::tls::Certificate;
 
-/// Who has connected.
+/// The identity of a connection's client.
 #[derive(Clone, Debug)]
 pub enum Caller {
     /// TLS is not required here, so every client has all permissions.
@@ -16,7 +16,7 @@ pub enum Caller {
 }
 
 impl Caller {
-    /// Whether the caller may do what nodes do.
+    /// Whether the caller may act as a node.
     pub fn is_node(&self) -> bool {
         match self {
             Caller::Unrestricted => true,
@@ -25,7 +25,7 @@ impl Caller {
         }
     }
 
-    /// Whether the caller may do what operators do.
+    /// Whether the caller may act as an operator.
     pub fn is_operator(&self) -> bool {
         match self {
             Caller::Unrestricted => true,

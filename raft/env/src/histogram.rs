@@ -7,25 +7,24 @@
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-/// Counts values by size. The first bucket is for those up to `FIRST`, each further one for those
-/// up to twice as much, and the last of the `BUCKETS` for all that are greater.
+/// Counts values by size. The first bucket ends at `FIRST`, each further bound doubles, and the
+/// last bucket is unbounded.
 pub struct Histogram<const FIRST: u64, const BUCKETS: usize> {
     buckets: [AtomicU64; BUCKETS],
     sum: AtomicU64,
 }
 
-/// What a histogram has counted so far.
+/// A copy of a histogram's counts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HistogramSnapshot {
-    /// The greatest value of a bucket, and how many values it has; the last bucket's bound is
-    /// `u64::MAX`.
+    /// Each bucket's upper bound and count. The last bound is `u64::MAX`.
     pub buckets: Vec<(u64, u64)>,
     /// The sum of all values.
     pub sum: u64,
 }
 
 impl HistogramSnapshot {
-    /// How many values there are.
+    /// The number of values.
     pub fn count(&self) -> u64 {
         self.buckets.iter().map(|(_, count)| count).sum()
     }
@@ -54,7 +53,7 @@ impl<const FIRST: u64, const BUCKETS: usize> Histogram<FIRST, BUCKETS> {
         self.count(u64::try_from(time.as_nanos()).unwrap_or(u64::MAX));
     }
 
-    /// What has been counted. Values that are counted meanwhile may be in only a part of it.
+    /// Copies the counts. Concurrent updates may be included only in part.
     pub fn counted(&self) -> HistogramSnapshot {
         let bounds = (0..BUCKETS).map(|bucket| match bucket {
             last if last + 1 == BUCKETS => u64::MAX,

@@ -5,35 +5,34 @@ use std::time::Duration;
 
 use crate::histogram::HistogramSnapshot;
 
-/// The operating system. What it does not tell is none.
+/// The operating system. Each method returns `None` if the figure is unavailable.
 pub trait Host: Send + Sync {
-    /// What this process uses.
+    /// The resource usage of this process.
     fn process(&self) -> Option<ProcessUsage>;
     /// The file system that a path is on.
     fn space(&self, path: &Path) -> Option<Space>;
-    /// Bytes of memory that this process may have: the least of what its control group and the
-    /// machine allow.
+    /// The memory limit in bytes: the lower of the control group's and the machine's.
     fn memory_limit(&self) -> Option<u64>;
-    /// Bytes on disk that belong to a folder and all that is in it. Blocks.
+    /// The disk usage of a directory tree, in bytes. Blocks.
     fn occupied(&self, folder: &Path) -> Option<u64>;
-    /// How the threads of the process's runtime stood still, if somebody watches them.
+    /// Stalls of runtime threads, if a watchdog is running.
     fn standstills(&self) -> Option<StallStats> {
         None
     }
 }
 
-/// What was seen of runtime threads that stood still.
+/// Statistics of stalled runtime threads.
 #[derive(Clone, Debug, Default)]
 pub struct StallStats {
-    /// Nanoseconds that each standstill lasted, of those that are over.
+    /// The duration of each finished stall, in nanoseconds.
     pub lasted_ns: HistogramSnapshot,
-    /// The longest, one that is not over included.
+    /// The longest stall, including ongoing ones.
     pub longest: Duration,
-    /// Threads that stand still now.
+    /// The number of threads stalled now.
     pub now: usize,
 }
 
-/// What a process uses.
+/// The resource usage of a process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ProcessUsage {
     /// Processor time, in user and kernel mode.
@@ -44,25 +43,24 @@ pub struct ProcessUsage {
     pub virtual_bytes: u64,
     /// Open descriptors.
     pub descriptors: u64,
-    /// As many as may be open; none if there is no limit.
+    /// The limit on open descriptors, if any.
     pub descriptors_max: Option<u64>,
     /// Threads.
     pub threads: u64,
-    /// When it started, from the Unix epoch on.
+    /// The start time, since the Unix epoch.
     pub started: Duration,
 }
 
-/// A file system.
+/// The capacity of a file system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Space {
-    /// Its size.
+    /// The total size.
     pub total_bytes: u64,
-    /// What this process may still use of it.
+    /// The space available to this process.
     pub free_bytes: u64,
 }
 
-/// Tells nothing: for simulation, where a number of the real machine would make each run another
-/// one.
+/// Reports nothing. Real figures would make a simulation non-deterministic.
 pub struct NoHost;
 
 impl Host for NoHost {

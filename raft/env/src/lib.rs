@@ -43,7 +43,7 @@ pub use rate_limiter::RateLimiter;
 pub struct Env {
     /// Wall time.
     pub clock: Arc<dyn Clock>,
-    /// What leases are measured by.
+    /// The monotonic clock for leases.
     pub uptime: Arc<dyn Uptime>,
     /// Randomness for identifiers and jitter; never secrets.
     pub random: Arc<dyn Random>,
@@ -51,16 +51,16 @@ pub struct Env {
     pub disk: Arc<dyn Disk>,
     /// Connections.
     pub net: Arc<dyn Net>,
-    /// How blocking loops (WAL writer, checkpoint writer) are run.
+    /// Runs the blocking loops of the WAL and the checkpoint store.
     pub workers: Arc<dyn Workers>,
-    /// Where async code reads what may block.
+    /// The pool for blocking reads.
     pub io: Io,
-    /// What the operating system tells of the process and of its disk.
+    /// Resource usage of the process and its disk.
     pub host: Arc<dyn Host>,
     /// The highest level that the node knows. Lower than its binary's only for a node that acts as
     /// an older release.
     pub level: Level,
-    /// Who watches what the node's replicas do; nobody in production.
+    /// Observes the replicas in tests; `None` in production.
     pub probe: Option<Arc<dyn Probe>>,
 }
 
@@ -75,9 +75,9 @@ pub trait Clock: Send + Sync {
     }
 }
 
-/// Time that passes evenly and is never set: what leases are measured by.
+/// A monotonic clock, for leases.
 pub trait Uptime: Send + Sync {
-    /// Time since some moment, that in which the machine was suspended included.
+    /// The time since an arbitrary moment, including time spent suspended.
     fn uptime(&self) -> Duration;
 }
 
@@ -87,7 +87,7 @@ pub trait Random: Send + Sync {
     fn next_u64(&self) -> u64;
 }
 
-/// Whether there is no space left on a disk. That passes, once somebody makes room.
+/// Whether an error means that the disk is full, which is temporary.
 pub fn is_no_space(error: &std::io::Error) -> bool {
     use std::io::ErrorKind::{QuotaExceeded, StorageFull};
     matches!(error.kind(), StorageFull | QuotaExceeded)
@@ -95,8 +95,7 @@ pub fn is_no_space(error: &std::io::Error) -> bool {
 
 /// The files of a node, in the manner of `std::fs`. All calls block.
 pub trait Disk: Send + Sync {
-    /// Opens for reading and writing; creates an empty file where there is none and `create` is
-    /// set.
+    /// Opens a file for reading and writing. With `create`, a missing file is created.
     fn open(&self, path: &Path, create: bool) -> std::io::Result<Arc<dyn DiskFile>>;
     /// Creates a folder and its parents.
     fn create_dir_all(&self, path: &Path) -> std::io::Result<()>;
@@ -127,9 +126,9 @@ pub type BoxFuture<'a, T> = Pin<Box<dyn Future<Output = T> + Send + 'a>>;
 /// Nodes may ask each other for certificates ([`tls`]). Then their connections are made by
 /// [`Net::connect_node`] and accepted by [`Net::identify`].
 pub trait Net: Send + Sync {
-    /// Connects. No time limit of its own: callers have deadlines.
+    /// Connects, without a timeout: callers have deadlines.
     fn connect<'a>(&'a self, address: &'a str) -> BoxFuture<'a, std::io::Result<Box<dyn Stream>>>;
-    /// The addresses of a `host:port`, for who must know them before it connects.
+    /// Resolves `host:port`, for callers that check the addresses before connecting.
     fn resolve<'a>(&'a self, _address: &'a str) -> BoxFuture<'a, std::io::Result<Vec<SocketAddr>>> {
         Box::pin(std::future::ready(Err(std::io::ErrorKind::Unsupported.into())))
     }
@@ -145,7 +144,7 @@ pub trait Net: Send + Sync {
         self.connect(address)
     }
 
-    /// Finds out who has connected, and gives the stream to talk to them. No time limit of its own.
+    /// Authenticates an incoming connection, without a timeout.
     fn identify<'a>(
         &'a self,
         stream: Box<dyn Stream>,
@@ -153,7 +152,7 @@ pub trait Net: Send + Sync {
         Box::pin(std::future::ready(Ok((stream, Caller::Unrestricted))))
     }
 
-    /// When the certificate expires that this node shows to others, if it has one.
+    /// When this node's certificate expires, if it has one.
     fn certificate_expiry(&self) -> Option<Millis> {
         None
     }
@@ -170,8 +169,7 @@ pub trait Listener: Send + Sync {
 /// Runs the two blocking loops of a node. In production each is a thread of its own; in
 /// simulation each is a task on the simulated host, because turmoil's world is bound to its thread.
 pub trait Workers: Send + Sync {
-    /// Runs `step` again and again, whenever [`Waker::wake`] was called since it last began, until
-    /// the returned waker and its clones are dropped.
+    /// Runs `step` after each [`Waker::wake`], until the waker and its clones are dropped.
     fn run(&self, name: &str, step: Box<dyn FnMut() + Send>) -> Waker;
 }
 

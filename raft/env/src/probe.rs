@@ -5,21 +5,21 @@
 
 use raft_types::{GroupId, LogIndex, NodeId};
 
-/// An entry, as far as it matters whether two are the same.
+/// Identifies an entry, for comparing logs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EntryMark {
-    /// Where it stands.
+    /// The entry's index.
     pub index: LogIndex,
-    /// The term of the leader who made it.
+    /// The term in which it was created.
     pub term: u64,
-    /// CRC-32C of all of it.
+    /// The CRC-32C of the whole entry.
     pub checksum: u32,
 }
 
-/// What a replica has when it opens.
+/// The durable state that a replica finds when it opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RecoveredState {
-    /// How many entries its state has.
+    /// The number of applied entries.
     pub applied: u64,
     /// Index after the last entry of its log, or after the last one that was purged.
     pub end: u64,
@@ -27,36 +27,34 @@ pub struct RecoveredState {
     pub term: u64,
 }
 
-/// Told of a node's steps in all its groups. Calls come in the order of the steps, and must be
-/// quick.
+/// Observes the steps of all replicas of a node, in order. Calls must be quick.
 pub trait Probe: Send + Sync {
-    /// A vote is on disk, and was not answered yet: for `candidate` in `term`;
-    /// `granted_by_majority` if it is the leader of that term.
+    /// A vote for `candidate` is durable and not yet answered. `granted_by_majority` means that it
+    /// leads `term`.
     fn voted(&self, group: GroupId, term: u64, candidate: NodeId, granted_by_majority: bool);
 
     /// Entries were handed to the log, in order and without a gap.
     fn appended(&self, group: GroupId, entries: &[EntryMark]);
 
-    /// Everything after `last` was taken off the log; everything, if that is none.
+    /// Everything after `last` was truncated; the whole log if it is `None`.
     fn truncated(&self, group: GroupId, last: Option<LogIndex>);
 
     /// The log has told Raft that everything up to `last` is durable.
     fn durable(&self, group: GroupId, last: LogIndex);
 
-    /// The group was deleted, and a replica of it goes with its log, its votes and its state.
+    /// The group was deleted, and this replica's log, vote and state are removed.
     fn forgotten(&self, group: GroupId);
 
-    /// The group has no member on this node any more, and its replica goes with its log, its votes
-    /// and its state.
+    /// The group left this node, and this replica's log, vote and state are removed.
     fn left(&self, group: GroupId);
 
-    /// A replica opened, with what its node has kept.
+    /// A replica opened with this state.
     fn opened(&self, group: GroupId, kept: RecoveredState);
 
     /// An entry was applied. `digest` computes a checksum of the state after it, and takes as long
     /// as the state is large.
     fn applied(&self, group: GroupId, entry: EntryMark, digest: &dyn Fn() -> u64);
 
-    /// The state was replaced by a leader's: that of its first `applied` entries.
+    /// A snapshot of the first `applied` entries replaced the state.
     fn installed(&self, group: GroupId, applied: u64, digest: &dyn Fn() -> u64);
 }

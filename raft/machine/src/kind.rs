@@ -22,10 +22,10 @@ type Rows<'a> = &'a mut dyn Iterator<Item = (Bytes, Bytes)>;
 /// Builds a machine from rows, and from payloads in files.
 type Load = fn(Rows<'_>, Vec<Chunk>) -> Result<Box<dyn StateMachine>, LoadError>;
 
-/// How machines of a kind come into being.
+/// The constructors of one kind of machine.
 pub(crate) struct Kind {
     pub(crate) number: MachineKind,
-    /// What operators call it.
+    /// The name shown to operators.
     name: &'static str,
     /// The types of the resources that have groups of it; none for the catalog.
     resources: &'static [ResourceType],
@@ -100,7 +100,7 @@ impl Kind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum MachineKind {
-    /// What exists and where.
+    /// The catalog.
     Catalog = 1,
     /// One partition of a queue.
     Queue = 2,
@@ -116,12 +116,12 @@ pub enum MachineKind {
 }
 
 impl MachineKind {
-    /// What operators call it.
+    /// The name shown to operators.
     pub fn name(self) -> &'static str {
         Kind::of(self).name
     }
 
-    /// What a group holds that the catalog has placed.
+    /// The kind of machine that a group runs.
     pub fn of_group(group: &GroupRecord) -> MachineKind {
         let key = group.resource.as_ref();
         let resource = key.map_or(ResourceType::Queue, ResourceKey::resource_type);

@@ -62,12 +62,12 @@ impl Machine {
         self.0.now()
     }
 
-    /// What it is a machine of.
+    /// The machine's kind.
     pub fn kind(&self) -> MachineKind {
         self.0.kind()
     }
 
-    /// What it behaves by, and what it takes to read what it writes.
+    /// The feature level that it follows, and that reading its rows requires.
     pub fn level(&self) -> Level {
         self.0.level()
     }
@@ -82,7 +82,7 @@ impl Machine {
         self.downcast()
     }
 
-    /// The items, if it has some.
+    /// The item store, if it is one.
     pub fn as_items(&self) -> Option<&items::Items> {
         self.downcast()
     }
@@ -102,14 +102,14 @@ impl Machine {
         machine.downcast_ref()
     }
 
-    /// Its messages, if its group may be parked at `now`: it has nothing for other groups, and
-    /// time brings it nothing but messages that become too old. None if there is more to do.
+    /// A summary of its messages, if the group may be parked at `now`. `None` if it still has work,
+    /// such as messages for other groups.
     pub fn parked_messages(&self, now: Millis) -> Option<ParkedMessages> {
         self.0.parked_messages(now)
     }
 
-    /// Applies a batch; one reply for each of its commands, in order. What cannot be decoded
-    /// changes nothing and answers [`Reply::Unintelligible`].
+    /// Applies a batch, and returns one reply per command, in order. An undecodable command changes
+    /// nothing and gets [`Reply::Unintelligible`].
     pub fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
         self.0.apply(batch)
     }
@@ -119,22 +119,21 @@ impl Machine {
         self.0.skip_numbers(skip);
     }
 
-    /// What changed since the last call, or since the machine was made or loaded; marks all as
-    /// clean. Costs as much as there are changes, and copies no bodies.
+    /// Takes the changes since the last cut. The cost is proportional to the changes, and no bodies
+    /// are copied.
     pub fn take_delta(&mut self) -> Delta {
         let (delta, later) = self.cut();
         later.add_to(delta)
     }
 
-    /// Rows of what changed since the last cut, about as many as that, as they are now; none if the
-    /// rest is due. [`Machine::cut`] takes the rest, and all together are its delta:
-    /// [`Delta::of_portions`]. What changes between the portions is in a later one.
+    /// Takes about `rows_max` changed rows; `None` once [`Machine::cut`] should take the rest.
+    /// [`Delta::of_portions`] merges them. A row that changes again appears in a later portion.
     pub fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {
         self.0.cut_some(rows_max)
     }
 
-    /// The same as [`Machine::take_delta`] without rows that can be made later, as what is
-    /// remembered of calls after a purge. They are as the state is now.
+    /// Like [`Machine::take_delta`], but defers rows that are slow to build, such as cached replies
+    /// after a purge.
     pub fn cut(&mut self) -> (Delta, DeferredRows) {
         self.0.cut()
     }
@@ -149,16 +148,15 @@ impl Machine {
         self.0.scan()
     }
 
-    /// The next part of what the last cut held, each row as it is by now, without those that are
-    /// gone: rows of about `bytes_max` in all, one at least; none if that was all. Entries may be
-    /// applied between parts. What they change is in the next delta.
+    /// The next rows of a scan: about `bytes_max`, at least one, and none at the end. They are the
+    /// last cut's rows in their current state. Entries may be applied in between; their changes are
+    /// in the next delta.
     pub fn next_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
         self.0.next_rows(cursor, bytes_max)
     }
 
-    /// A slice of the state as it is, from a place on: rows of about `bytes_max` in all, one at
-    /// least if there are any; and where the next slice begins, none if this was the last one. The
-    /// same on replicas that applied the same entries.
+    /// About `bytes_max` of the current rows from `at` on, and the next slice's position if there
+    /// is one. Replicas that applied the same entries return the same slice.
     pub fn slice(&self, at: Position, bytes_max: usize) -> (Vec<Row>, Option<Position>) {
         let mut cursor = self.scan();
         cursor.go_to(at);
@@ -166,8 +164,8 @@ impl Machine {
         (rows, cursor.position())
     }
 
-    /// Builds a machine from what [`Machine::rows`] gave, keys and encoded values, in any order.
-    /// Its next delta is relative to these rows.
+    /// Builds a machine from keys and encoded values, in any order. Its next delta is relative to
+    /// them.
     pub fn load(
         kind: MachineKind,
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
@@ -175,7 +173,7 @@ impl Machine {
         Machine::load_with(kind, rows, Vec::new())
     }
 
-    /// The same with messages whose payloads are in files.
+    /// Like [`Machine::load`], with chunks of payloads in files.
     pub fn load_with(
         kind: MachineKind,
         rows: impl IntoIterator<Item = (Bytes, Bytes)>,
@@ -185,23 +183,23 @@ impl Machine {
         load(&mut rows.into_iter(), chunks).map(Machine)
     }
 
-    /// Payloads of a queue's messages that a checkpoint has put into files leave memory, except
-    /// those of the first `front` sequences.
+    /// Evicts payloads that a checkpoint has written to files, except those of the first `front`
+    /// sequences.
     pub fn release(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
         self.0.release(stored, front);
     }
 
-    /// What is no part of the state any more: to be dropped where nobody waits for it.
+    /// Takes removed data, which the caller should drop in the background.
     pub fn take_garbage(&mut self) -> Option<Garbage> {
         self.0.take_garbage()
     }
 
-    /// What the entries since the last call left to do: see [`Wake`].
+    /// Takes the wakes of the entries applied since the last call.
     pub fn take_wakes(&mut self) -> BTreeSet<Wake> {
         self.0.take_wakes()
     }
 
-    /// What it remembers of answered calls.
+    /// The usage of its idempotency window.
     pub fn remembered(&self) -> WindowStats {
         self.0.remembered()
     }
@@ -212,18 +210,18 @@ impl Machine {
         self.0.adds_bytes(command)
     }
 
-    /// About how many bytes of clients' data it keeps, in memory or in files. Costs nothing.
+    /// The approximate bytes of client data, in memory or in files. Constant time.
     pub fn stored_bytes(&self) -> u64 {
         self.0.stored_bytes()
     }
 
-    /// About how many bytes its messages have, in memory or in files, whatever else it holds; none
-    /// for a catalog. Costs nothing: it is kept with every message that comes or goes.
+    /// The approximate bytes of its messages, in memory or in files; 0 for the catalog. Constant
+    /// time.
     pub fn message_bytes(&self) -> u64 {
         self.0.message_bytes()
     }
 
-    /// About how many bytes of memory it takes, with what it remembers of calls. Costs nothing.
+    /// Its approximate memory, including cached replies. Constant time.
     pub fn memory_bytes(&self) -> u64 {
         self.0.memory_bytes()
     }
@@ -234,7 +232,7 @@ impl Machine {
     }
 }
 
-/// The state of one replica of one group. [`Machine`] says what each function promises.
+/// The state of one replica. [`Machine`] documents each function.
 trait StateMachine: Any + Send + Sync {
     fn kind(&self) -> MachineKind;
     fn now(&self) -> Millis;

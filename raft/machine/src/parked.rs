@@ -2,15 +2,14 @@
 
 use raft_types::Millis;
 
-/// The messages of a queue partition that waits only for consumers and timers: none is on its way
-/// to another queue. Of a topic it is the archive, and of a shard all records. Its group may be
-/// parked. Logs keep this for parked groups, whose states are not in memory.
+/// A summary of a parked group's messages: a queue's backlog, a topic's archive or a shard's
+/// records. The log stores it, because the state is not in memory.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct ParkedMessages {
-    /// How many there are, visible or not.
+    /// The number of messages, visible or not.
     #[prost(uint64, tag = "1")]
     pub count: u64,
-    /// About how many bytes they have.
+    /// Their approximate bytes.
     #[prost(uint64, tag = "2")]
     pub bytes: u64,
     /// When the oldest was sent, in milliseconds since the Unix epoch. 0 if there are none.
@@ -19,13 +18,13 @@ pub struct ParkedMessages {
     /// When the newest was sent, likewise.
     #[prost(uint64, tag = "4")]
     pub newest_sent_ms: u64,
-    /// For how many milliseconds the queue keeps messages.
+    /// The retention, in milliseconds.
     #[prost(uint64, tag = "5")]
     pub retention_ms: u64,
-    /// How many of them are in flight.
+    /// The number in flight.
     #[prost(uint64, tag = "6")]
     pub in_flight: u64,
-    /// How many of them are delayed.
+    /// The number delayed.
     #[prost(uint64, tag = "7")]
     pub delayed: u64,
     /// When the first delay or visibility timeout ends, in milliseconds since the Unix epoch. 0 if
@@ -35,7 +34,7 @@ pub struct ParkedMessages {
 }
 
 impl ParkedMessages {
-    /// What is left of them at `now`. They are counted together, until the newest is too old.
+    /// The summary at `now`. All messages count until the newest has expired.
     pub fn at(self, now: Millis) -> ParkedMessages {
         match self.end().is_some_and(|end| end <= now) {
             true => ParkedMessages::default(),
@@ -43,7 +42,7 @@ impl ParkedMessages {
         }
     }
 
-    /// How many are neither in flight nor delayed.
+    /// The number neither in flight nor delayed.
     pub fn visible(&self) -> u64 {
         self.count
             .saturating_sub(self.in_flight)
@@ -61,15 +60,15 @@ impl ParkedMessages {
         (self.count > 0).then_some(Millis(self.oldest_sent_ms))
     }
 
-    /// When the newest message is too old.
+    /// When the newest message expires.
     fn end(&self) -> Option<Millis> {
         let end = self.newest_sent_ms.saturating_add(self.retention_ms);
         (self.count > 0).then_some(Millis(end))
     }
 
-    /// When the group is to be opened again, because a message is due or too old. None if it has no
-    /// messages. Unless all are too old, it waits a hundredth of the retention after the first one
-    /// is. A group whose messages become too old one after the other would never rest otherwise.
+    /// When to reopen the group, because a message is due or expired; `None` if it has none. Unless
+    /// all have expired, it waits another 1 % of the retention. Otherwise steady expiry would keep
+    /// it open.
     pub fn opens_at(&self) -> Option<Millis> {
         let late = self.retention_ms.saturating_add(self.retention_ms / 100);
         let first = Millis(self.oldest_sent_ms.saturating_add(late));

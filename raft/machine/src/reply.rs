@@ -11,15 +11,14 @@ use bytes::Bytes;
 pub enum Reply {
     /// The command's answer.
     Answer(Answer),
-    /// An answer that lacks what is in files. Never leaves the replica's node.
+    /// An answer that still needs data from files. It never leaves this node.
     Pending(Box<dyn PendingReply>),
     /// The command cannot be decoded, or needs a higher level than the machine has: it changed
     /// nothing, on every replica alike.
     Unintelligible,
 }
 
-/// An answer: a message of a type that the machine's kind has for it. All replicas answer, and few
-/// answers travel, so that it is encoded only when it does.
+/// A machine's answer. Every replica produces one and few are sent, so it is encoded lazily.
 pub struct Answer(Form);
 
 enum Form {
@@ -29,7 +28,7 @@ enum Form {
 
 /// A protobuf message that is an answer.
 pub trait AnswerMessage: Any + Debug + Send + Sync {
-    /// The message as it travels.
+    /// The encoded message.
     fn to_bytes(&self) -> Bytes;
 }
 
@@ -48,9 +47,9 @@ pub trait PendingReply: Debug + Send + Sync {
     fn read(self: Box<Self>) -> io::Result<Reply>;
 }
 
-/// Something read from a state that lacks what is in files.
+/// A read result that still needs data from files.
 pub trait FromFiles: Send + 'static {
-    /// What it is once it is complete.
+    /// The complete result.
     type Output: Send;
 
     /// Whether it lacks nothing, so that reading does not touch the disk.
@@ -101,7 +100,7 @@ impl Reply {
 }
 
 impl Answer {
-    /// The answer as it travels.
+    /// The encoded answer.
     pub fn into_bytes(self) -> Bytes {
         match self.0 {
             Form::Message(message) => message.to_bytes(),

@@ -7,7 +7,7 @@
 use crate::Row;
 use crate::command::catalog::ResourceKey;
 
-/// A place in a state, where a slice of it begins.
+/// The position at which a slice of a state begins.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Position {
     /// Which of the numbered tables, counting from 1; at 0 there is all that has no numbers.
@@ -16,7 +16,7 @@ pub struct Position {
     pub next: u64,
 }
 
-/// How far reading has got.
+/// The progress of a scan.
 pub struct ScanCursor {
     /// Which of the numbered tables is next, counting from 1; at 0 there is all that has no
     /// numbers.
@@ -32,7 +32,7 @@ pub struct ScanCursor {
 }
 
 impl ScanCursor {
-    /// Of numbered tables with these ends.
+    /// A cursor over numbered tables with these ends.
     pub(crate) fn of(ends: Vec<u64>) -> ScanCursor {
         ScanCursor {
             table: 0,
@@ -43,7 +43,7 @@ impl ScanCursor {
         }
     }
 
-    /// Goes to a place, from where everything is read that is there now, in a cut or not.
+    /// Moves to a position. From there all current rows are read, whether cut or not.
     pub(crate) fn go_to(&mut self, at: Position) {
         let last = self.ends.len() + 1;
         self.table = usize::try_from(at.table).map_or(last, |table| table.min(last));
@@ -52,7 +52,7 @@ impl ScanCursor {
         self.is_slice = true;
     }
 
-    /// Where reading goes on; none if everything was read.
+    /// The next position; `None` at the end.
     pub(crate) fn position(&self) -> Option<Position> {
         let (table, next) = (self.table as u64, self.next);
         (!self.is_done()).then_some(Position { table, next })
@@ -63,7 +63,7 @@ impl ScanCursor {
         self.table > self.ends.len()
     }
 
-    /// Whatever `read` gives, once.
+    /// Returns the rows of `read`, once per scan.
     pub(crate) fn take_whole(&mut self, read: impl FnOnce() -> Vec<Row>) -> Vec<Row> {
         if self.table > 0 {
             return Vec::new();

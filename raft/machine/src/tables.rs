@@ -13,7 +13,7 @@ pub(crate) const NODES: u8 = 0x10;
 pub(crate) const QUEUES: u8 = 0x11;
 /// Catalog: groups, by number.
 pub(crate) const GROUPS: u8 = 0x12;
-/// Catalog: names that were given up a moment ago.
+/// Catalog: recently deleted names.
 pub(crate) const DELETED_NAMES: u8 = 0x13;
 /// Catalog: move tasks, by number.
 pub(crate) const MOVE_TASKS: u8 = 0x14;
@@ -33,23 +33,23 @@ pub const MESSAGES: u8 = 0x21;
 pub(crate) const OUTBOX: u8 = 0x22;
 /// Queue: partitions that messages came from, by group.
 pub(crate) const INBOX: u8 = 0x23;
-/// Queue: one row, what the latest move task has got done.
+/// Queue: one row with the progress of the latest move task.
 pub(crate) const MOVES: u8 = 0x24;
 /// Queue: receives with an attempt id of the last minutes, numbered in order of arrival.
 pub(crate) const ATTEMPTS: u8 = 0x25;
 
 /// Topic: subscriptions, by number.
 pub(crate) const SUBSCRIPTIONS: u8 = 0x30;
-/// Topic: how far subscribers are that have less than the others, by the subscription's number.
+/// Topic: the progress of lagging subscribers, by subscription number.
 pub(crate) const SUBSCRIBERS_BEHIND: u8 = 0x31;
 
 /// Items, by number.
 pub(crate) const ITEMS: u8 = 0x38;
 
-/// Shard: what is known of sealed blocks, by their number.
+/// Shard: the summaries of sealed blocks, by number.
 pub const BLOCKS: u8 = 0x40;
 /// Shard: the records of the open block, in pages that are numbered from 0 in each block.
 pub(crate) const OPEN_RECORDS: u8 = 0x41;
 
-/// Of the store, not of a machine: chunks of payloads, by their first sequence (`store/blobs`).
+/// Belongs to the store: chunks of payloads, by their first sequence (`store/blobs`).
 pub const CHUNKS: u8 = 0x7f;

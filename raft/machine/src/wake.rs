@@ -4,7 +4,7 @@
 
 use raft_types::GroupId;
 
-/// A reason to look at a group, for the node that leads it.
+/// A reason for the leader's node to check a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Wake {
     /// The group may have another leader: the first entry of a term was applied, or the replica was
@@ -18,11 +18,9 @@ pub enum Wake {
     /// A topic has messages that not all of its subscribers have. The courier of topics delivers
     /// them.
     Published,
-    /// The partition has other settings, by which more messages may be too old, or due. Expiry has
-    /// them dropped, or made visible.
+    /// The partition's settings changed, so more messages may have expired or be due.
     Settings,
-    /// The catalog has another record of this group. The group's leader changes its members, or
-    /// hands it over.
+    /// The group's placement changed. Its leader changes the membership or transfers leadership.
     Placement(GroupId),
     /// A move task has begun that moves messages out of this partition. The partition's leader runs
     /// its part.
@@ -30,7 +28,7 @@ pub enum Wake {
 }
 
 impl Wake {
-    /// The group to look at, if an entry of `own` is the reason.
+    /// The group to check, for a wake from an entry of `own`.
     pub fn group(self, own: GroupId) -> GroupId {
         match self {
             Wake::NewLeader | Wake::Outbox | Wake::Arrived | Wake::Published | Wake::Settings => {

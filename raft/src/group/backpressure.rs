@@ -33,8 +33,7 @@ use crate::peers::Peers;
 use crate::types::{GroupId, LogIndex, NodeId};
 use crate::wal::{GroupLog, LogSpace};
 
-/// A node that is short of memory takes in this much for each group that can then be parked. It may
-/// do so for many groups at once.
+/// A node that is short of memory still accepts this much for each group that can then be parked.
 const BEFORE_PARKING_BYTES_MAX: u64 = 64 << 10;
 /// A follower may lack an entry for this long. It is far more than a sync on a busy disk, or the
 /// delay of thrifty replication.
@@ -106,7 +105,7 @@ impl Backpressure {
         is_full.then(|| self.replica.read(Machine::stored_bytes))
     }
 
-    /// Records what [`Backpressure::bytes_if_full`] gave on a follower.
+    /// Records a follower's [`Backpressure::bytes_if_full`].
     pub(super) fn note_reply(&self, follower: NodeId, bytes: Option<u64>) {
         let mut known = self.follower_bytes.lock();
         match bytes {
@@ -233,10 +232,10 @@ impl Group {
     }
 }
 
-/// What a leader knows when it is about to send something to a full follower. Sizes are in bytes.
+/// The facts that decide whether a full follower is sent anything. Sizes are in bytes.
 #[derive(Clone, Copy)]
 pub(super) struct CatchUp {
-    /// What the follower has to take in to catch up.
+    /// The size of the catch-up.
     pub(super) bytes: u64,
     pub(super) free_bytes: u64,
     pub(super) leader_bytes: u64,
@@ -248,7 +247,7 @@ pub(super) struct CatchUp {
 }
 
 impl CatchUp {
-    /// Whether it must not be sent now.
+    /// Whether the catch-up must wait.
     pub(super) fn waits(self) -> bool {
         // Entries are written twice: to the log, and to a checkpoint. A catch-up that stopped
         // halfway would leave no room for the checkpoint that frees space.

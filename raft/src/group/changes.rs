@@ -15,33 +15,30 @@ use crate::env::Io;
 use crate::feature_level::Level;
 use crate::machine::Delta;
 
-/// Rows that are taken under the state's lock at a time: about a millisecond.
+/// Rows taken per hold of the state's lock: about a millisecond.
 const PORTION_ROWS: usize = 4096;
-/// Changes of more bytes than this are not kept. While the disk is nearly full, a group's
-/// checkpoint is due with each 4 MiB of its log (`log_compaction.rs`): this is room for more
-/// attempts than can fail before admission stops clients. Most of it are payloads that the machine
-/// has in memory anyway, until a checkpoint has them.
+/// Larger changes are not kept. On a nearly full disk a checkpoint is due every 4 MiB, so this
+/// outlasts the attempts before admission stops clients. Most of it is payloads that are in memory
+/// anyway.
 const KEPT_BYTES_MAX: usize = 64 << 20;
 
-/// What a checkpoint is to write.
+/// The changes for a checkpoint to write.
 pub(super) struct Changes {
     pub(super) meta: SnapshotMeta,
     pub(super) level: Level,
     pub(super) delta: Delta,
-    /// What is to be kept if it cannot be written.
+    /// A copy to keep if the write fails.
     pub(super) copy: Unwritten,
 }
 
-/// Takes the changes, and puts those before them that have no checkpoint yet. Nothing else may be
-/// cut meanwhile.
+/// Takes the changes, preceded by any unwritten ones. No other cut may run meanwhile.
 pub(super) async fn changes(
     replica: &Replica,
     io: &Io,
     kept: Option<Delta>,
 ) -> io::Result<Changes> {
     let mut portions: Vec<Delta> = kept.into_iter().collect();
-    // A transfer of the state follows whole cuts. One that begins later has what was taken before
-    // it.
+    // A snapshot transfer follows whole cuts. One that starts later includes the earlier portions.
     let take = || {
         replica.update(None, |s| match replica.senders().is_empty() {
             true => s.machine.cut_some(PORTION_ROWS),
@@ -68,20 +65,20 @@ pub(super) async fn changes(
     })
 }
 
-/// What the last checkpoint lacks, apart from what changed since the last cut.
+/// Changes from before the last cut that no checkpoint has.
 #[derive(Default)]
 pub(super) enum Unwritten {
-    /// Nothing.
+    /// There are none.
     #[default]
     Nothing,
     /// The changes of cuts before the last one.
     Kept(Delta),
-    /// It is not known any more: only a whole state has it.
+    /// The changes were dropped, so the next checkpoint must be a whole one.
     Lost,
 }
 
 impl Unwritten {
-    /// Takes what there is. Until something is put back, it counts as lost.
+    /// Takes the changes. They count as lost until they are put back.
     pub(super) fn take(&mut self) -> Unwritten {
         std::mem::replace(self, Unwritten::Lost)
     }

@@ -30,7 +30,7 @@ pub(crate) const AHEAD_MS_MAX: u64 = 60_000;
 #[derive(Default)]
 pub(super) struct SkewedClock(Mutex<Option<Since>>);
 
-/// What the group's time was at a moment of the uptime.
+/// The group's time at a given uptime.
 #[derive(Clone, Copy)]
 struct Since {
     time: Millis,
@@ -45,7 +45,7 @@ impl Since {
 }
 
 impl SkewedClock {
-    /// What to take for the time in a group whose latest stamp is `latest`.
+    /// The current time of a group whose latest stamp is `latest`.
     fn time(&self, latest: Millis, agreed: Millis, uptime: Duration) -> Millis {
         if latest <= agreed.after(Millis(AHEAD_MS_MAX)) {
             return agreed;
@@ -64,26 +64,25 @@ impl SkewedClock {
 }
 
 impl Replica {
-    /// What time it is for this group's machine, if the agreed time is `agreed`.
+    /// This group's current time, given the cluster's time `agreed`.
     pub(super) fn time(&self, machine: &Machine, agreed: Millis, env: &Env) -> Millis {
         self.pace().time(machine.now(), agreed, env.uptime.uptime())
     }
 }
 
 impl Group {
-    /// Whether this node knows the agreed time. Until then it proposes nothing, and cannot say what
-    /// time has brought.
+    /// Whether this node knows the cluster's time. Until then it proposes nothing.
     pub fn knows_time(&self) -> bool {
         self.deps.env.clock.stamp().is_some()
     }
 
-    /// Whether the group's time is ahead of the agreed one by so much that it goes on by itself.
+    /// Whether the group is so far ahead of the cluster's time that it keeps its own.
     pub(super) fn is_ahead(&self, machine: &Machine) -> bool {
         machine.now() > self.deps.env.clock.now().after(Millis(AHEAD_MS_MAX))
     }
 
-    /// What time it is for this group, whose machine this is: the agreed time, unless the group is
-    /// ahead of it. 0 while the time is unknown, so that nothing is due.
+    /// The group's current time: the cluster's, unless the group is ahead. 0 while it is unknown,
+    /// so that nothing is due.
     pub fn time(&self, machine: &Machine) -> Millis {
         let env = &self.deps.env;
         match env.clock.stamp() {

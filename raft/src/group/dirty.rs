@@ -8,28 +8,28 @@ use parking_lot::Mutex;
 
 use crate::types::GroupId;
 
-/// The replicas of a node at which something has happened. Clones share it.
+/// The dirty replicas of a node. Clones share it.
 #[derive(Clone, Default)]
 pub(crate) struct DirtyGroups(Arc<Mutex<Vec<GroupId>>>);
 
 impl DirtyGroups {
-    /// Something has happened at a replica, or it is there no more.
+    /// Marks a replica as dirty, or as removed.
     pub(crate) fn add(&self, group: GroupId) {
         self.0.lock().push(group);
     }
 
-    /// The replicas that were added since the last look.
+    /// Takes the replicas marked since the last call.
     pub(crate) fn take(&self) -> Vec<GroupId> {
         std::mem::take(&mut *self.0.lock())
     }
 
-    /// The same, which the next look finds nevertheless.
+    /// Lists them without taking them.
     pub(crate) fn list(&self) -> Vec<GroupId> {
         self.0.lock().clone()
     }
 }
 
-/// Notes what happens at one replica.
+/// The dirty flag of one replica.
 pub(crate) struct DirtyFlag {
     group: GroupId,
     is_noted: AtomicBool,
@@ -46,14 +46,15 @@ impl DirtyFlag {
         })
     }
 
-    /// To be called after something has happened.
+    /// Sets the flag. Call it after the change.
     pub(crate) fn note(&self) {
         if !self.is_noted.swap(true, Ordering::AcqRel) {
             self.all.add(self.group);
         }
     }
 
-    /// To be called before the replica is looked at. What happens meanwhile is noted again.
+    /// Clears the flag. Call it before checking the replica, so that concurrent changes set it
+    /// again.
     pub(crate) fn clear(&self) {
         self.is_noted.store(false, Ordering::Release);
     }

@@ -18,11 +18,11 @@ use crate::types::NodeId;
 
 /// A log entry of any group.
 pub type Entry = <TypeConfig as RaftTypeConfig>::Entry;
-/// Where an entry stands: term and index.
+/// An entry's term and index.
 pub type LogId = openraft::LogId<CommittedLeaderId>;
-/// Whom a node has voted for, or follows.
+/// The node that a replica voted for, or follows.
 pub type Vote = <TypeConfig as RaftTypeConfig>::Vote;
-/// The leader of a term once it is one; there is one a term, so that it is no more than the term.
+/// An elected leader. Each term has at most one, so this is just the term.
 pub type CommittedLeaderId = <LeaderId as RaftLeaderId>::Committed;
 
 type LeaderId = <TypeConfig as RaftTypeConfig>::LeaderId;
@@ -31,10 +31,10 @@ type LeaderId = <TypeConfig as RaftTypeConfig>::LeaderId;
 /// for entries that need none.
 const VERSION: u32 = 2;
 
-/// Bytes that are no entry, vote or log id, or one of a newer version.
+/// Bytes that are not a valid entry, vote or log id, or are from a newer version.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DecodeError {
-    /// Not the encoding of what was asked for.
+    /// The bytes are malformed.
     #[error("a log record cannot be decoded: {0}")]
     Malformed(String),
     /// Written by a newer version of this program.
@@ -64,7 +64,7 @@ struct EntryRecord {
     index: u64,
     #[prost(oneof = "PayloadRecord", tags = "4, 5, 6")]
     payload: Option<PayloadRecord>,
-    /// What it takes to apply it.
+    /// The feature level needed to apply it.
     #[prost(uint32, tag = "7")]
     level: u32,
 }
@@ -79,7 +79,7 @@ enum PayloadRecord {
     Membership(MembershipRecord),
 }
 
-/// What stands before the length of [`PayloadRecord::Normal`]: its tag, and that a length follows.
+/// The protobuf key of [`PayloadRecord::Normal`]: its tag and wire type.
 const NORMAL_KEY: u8 = 5 << 3 | 2;
 
 #[derive(Clone, PartialEq, Message)]
@@ -113,7 +113,7 @@ struct LogIdRecord {
     /// The log ends here, and its group is parked: `groups/parked.rs`.
     #[prost(bool, tag = "3")]
     parked: bool,
-    /// What the parked group keeps.
+    /// A summary of the parked group's messages.
     #[prost(message, optional, tag = "4")]
     kept: Option<ParkedMessages>,
 }
@@ -128,7 +128,7 @@ struct VoteRecord {
     committed: bool,
 }
 
-/// The bytes of an entry.
+/// Encodes an entry.
 pub fn encode_entry(entry: &Entry) -> Bytes {
     let payload = match &entry.payload {
         EntryPayload::Normal(payload) => return encode_normal(&entry.log_id, payload),
@@ -144,8 +144,7 @@ pub fn encode_entry(entry: &Entry) -> Bytes {
     Bytes::from(record.encode_to_vec())
 }
 
-/// The batch is written where it stays. Records that follow each other are one with the fields of
-/// all.
+/// Encodes the batch in place. Concatenated protobuf messages merge into one.
 fn encode_normal(log_id: &LogId, payload: &Payload) -> Bytes {
     if let Some(encoded) = payload.entry(log_id) {
         return encoded;
@@ -170,7 +169,7 @@ fn head(log_id: &LogId) -> EntryRecord {
     }
 }
 
-/// The entry of these bytes; its payload shares them.
+/// Decodes an entry. Its payload shares `bytes`.
 ///
 /// # Errors
 /// `InvalidData` with a [`DecodeError`].
@@ -193,12 +192,12 @@ pub fn decode_entry(bytes: Bytes) -> io::Result<Entry> {
     Ok(Entry { log_id, payload })
 }
 
-/// The bytes of a log id.
+/// Encodes a log id.
 pub fn encode_log_id(log_id: &LogId) -> Bytes {
     log_id_record(log_id).encode_to_vec().into()
 }
 
-/// The same for the last entry of a parked group.
+/// Encodes the last log id of a parked group, with its summary.
 pub(super) fn encode_parked(log_id: &LogId, kept: ParkedMessages) -> Bytes {
     let record = LogIdRecord {
         parked: true,
@@ -217,21 +216,20 @@ fn log_id_record(log_id: &LogId) -> LogIdRecord {
     }
 }
 
-/// The log id of these bytes, if they are those of the last entry of a parked group, and what that
-/// group keeps.
+/// Decodes a parked group's last log id and summary. `None` for an ordinary log id.
 pub(super) fn decode_parked(bytes: Bytes) -> Option<(LogId, ParkedMessages)> {
     let record = LogIdRecord::decode(bytes).ok()?;
     let log_id = LogId::new_term_index(record.term, record.index);
     record.parked.then(|| (log_id, record.kept.unwrap_or_default()))
 }
 
-/// The log id of these bytes.
+/// Decodes a log id.
 pub fn decode_log_id(bytes: Bytes) -> Result<LogId, DecodeError> {
     let record = LogIdRecord::decode(bytes)?;
     Ok(LogId::new_term_index(record.term, record.index))
 }
 
-/// The bytes of a vote.
+/// Encodes a vote.
 pub fn encode_vote(vote: &Vote) -> Bytes {
     let record = VoteRecord {
         term: vote.leader_id.term,
@@ -241,7 +239,7 @@ pub fn encode_vote(vote: &Vote) -> Bytes {
     Bytes::from(record.encode_to_vec())
 }
 
-/// The vote of these bytes.
+/// Decodes a vote.
 pub(crate) fn decode_vote(bytes: Bytes) -> Result<Vote, DecodeError> {
     let record = VoteRecord::decode(bytes)?;
     let node = NodeId(record.node);

@@ -30,7 +30,7 @@ use crate::machine::{Machine, MachineKind, Skip};
 use crate::planted::{Bug, planted};
 use crate::types::{GroupId, NodeId};
 
-/// Where the epoch begins in a term.
+/// The bit at which the epoch begins in a term.
 const SHIFT: u32 = 32;
 
 /// The epoch of a term. Groups begin with epoch 0.
@@ -69,13 +69,13 @@ struct OtherEpoch {
     theirs: u64,
 }
 
-/// The epoch in which the group goes on without the replica whose message met this error.
+/// The later epoch that this error reports, if any.
 pub(crate) fn superseding(error: &io::Error) -> Option<u64> {
     let other: &OtherEpoch = error.get_ref()?.downcast_ref()?;
     (other.own > other.theirs).then_some(other.own)
 }
 
-/// A group goes on in this epoch: told to whoever waits for [`Group::superseded`].
+/// Publishes a later epoch to [`Group::superseded`].
 pub(super) fn note(superseded: &watch::Sender<u64>, epoch: u64) {
     superseded.send_if_modified(|known| {
         let is_news = epoch > *known;
@@ -85,7 +85,7 @@ pub(super) fn note(superseded: &watch::Sender<u64>, epoch: u64) {
 }
 
 impl Group {
-    /// Another node says in which epoch the group goes on.
+    /// Notes the group's epoch as another node reports it.
     pub fn heard_of_epoch(&self, epoch: u64) {
         if self.epoch().is_some_and(|own| own < epoch) {
             note(&self.superseded, epoch);
@@ -104,12 +104,12 @@ impl Group {
         told.max(self.opened_in)
     }
 
-    /// Refuses a message with a term of another epoch. Notes it if that is a later one.
+    /// Rejects a term of another epoch, and notes it if it is later.
     pub(super) fn check_epoch(&self, term: Option<u64>) -> io::Result<()> {
         let Some(theirs) = term.map(of_term) else {
             return Ok(());
         };
-        // Nearly always so. The rest waits for the state's lock.
+        // The common case. The others need the state's lock.
         if of_term(self.current_vote().leader_id.term) == theirs {
             return Ok(());
         }
@@ -123,8 +123,7 @@ impl Group {
         Err(io::Error::other(OtherEpoch { group, own, theirs }))
     }
 
-    /// Returns when another replica has said that the group goes on in a later epoch without this
-    /// one, with that epoch.
+    /// Waits until another replica reports a later epoch without this one, and returns that epoch.
     pub async fn superseded(&self) -> u64 {
         let mut superseded = self.superseded.subscribe();
         loop {
@@ -132,7 +131,7 @@ impl Group {
             if epoch > 0 {
                 return epoch;
             }
-            // The sender is this group's, and so it does not go before this future does.
+            // The group owns the sender, so it outlives this future.
             if superseded.changed().await.is_err() {
                 std::future::pending::<()>().await;
             }
@@ -140,7 +139,7 @@ impl Group {
     }
 }
 
-/// What a node that is not running, or whose replica is closed, has of a group's log.
+/// The log of a closed replica, as it is on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OnDisk {
     /// Index of the last entry, and its term.
@@ -160,13 +159,13 @@ impl OnDisk {
         of_term(self.term())
     }
 
-    /// Whether a beginning of this epoch was not cut short.
+    /// Whether this epoch was started completely.
     fn has_begun(&self, epoch: u64) -> bool {
         of_term(self.last.1) >= epoch && of_term(self.vote) >= epoch
     }
 }
 
-/// What is on disk of a group's log; none if nothing is.
+/// Reads a group's log from disk; `None` if it has none.
 pub(crate) async fn on_disk(deps: &GroupDeps, id: GroupId) -> io::Result<Option<OnDisk>> {
     let mut log = LogStore::new(deps.wal.group(id), deps.env.io.clone());
     let Some(last) = log.get_log_state().await?.last_log_id else {
@@ -179,9 +178,9 @@ pub(crate) async fn on_disk(deps: &GroupDeps, id: GroupId) -> io::Result<Option<
     }))
 }
 
-/// Has a closed replica begin an epoch as the only member of its group. Durable when it returns.
-/// May be repeated. The state is loaded first: a replica that could not be opened must not go on
-/// alone. One that was never used begins with the entry of its `founders`.
+/// Durably starts an epoch with this closed replica as the only member. Safe to retry. It loads the
+/// state first, because a replica that cannot open must not continue alone. An unused one starts
+/// with the entry of its `founders`.
 pub(crate) async fn begin(
     deps: &GroupDeps,
     id: GroupId,
@@ -232,7 +231,8 @@ pub(crate) async fn begin(
     Ok(())
 }
 
-/// Ends a beginning that was cut short between the entry and the vote. Says whether there was one.
+/// Completes a start that was interrupted between the entry and the vote. Returns whether there was
+/// one.
 pub(super) async fn finish(
     log: &mut LogStore,
     last: Option<&LogId>,

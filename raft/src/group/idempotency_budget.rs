@@ -12,10 +12,10 @@ use crate::types::GroupId;
 
 /// Bytes of all windows of a node: the calls of five minutes at about 15,000 a second.
 pub(crate) const REMEMBERED_BYTES_MAX: u64 = 512 << 20;
-/// No group has to make do with less.
+/// Every group gets at least this much.
 const SHARE_BYTES_MIN: u64 = 1 << 20;
 
-/// What a node remembers of answered calls; clones share it.
+/// The budget of a node's idempotency windows. Clones share it.
 #[derive(Clone, Default)]
 pub(crate) struct IdempotencyBudget(Arc<Shared>);
 
@@ -26,7 +26,7 @@ struct Shared {
 }
 
 impl IdempotencyBudget {
-    /// How many bytes a group that has `own` by now may have.
+    /// The bytes that a group may use, if it now uses `own`.
     pub(crate) fn share(&self, own: u64) -> u64 {
         let all = self.0.bytes.load(Ordering::Relaxed).max(own);
         match REMEMBERED_BYTES_MAX.checked_sub(all) {
@@ -38,7 +38,7 @@ impl IdempotencyBudget {
         }
     }
 
-    /// What all replicas have, and what they had to forget before its time since the node started.
+    /// The usage of all replicas, and their early evictions since the node started.
     pub(crate) fn stats(&self) -> WindowStats {
         WindowStats {
             bytes: self.0.bytes.load(Ordering::Relaxed),
@@ -47,10 +47,10 @@ impl IdempotencyBudget {
     }
 }
 
-/// Adds up what the replicas of a node have.
+/// Sums the usage of a node's replicas.
 #[derive(Default)]
 pub(crate) struct BudgetTracker {
-    /// What each had when it was last seen.
+    /// The last seen usage of each.
     windows: BTreeMap<GroupId, WindowStats>,
     /// The bytes of all of them.
     bytes: u64,
@@ -63,7 +63,7 @@ impl BudgetTracker {
         self.bytes -= closed.map(|window| window.bytes).sum::<u64>();
     }
 
-    /// Takes what updated replicas have. Returns how much was forgotten early since the last call.
+    /// Records the usage of updated replicas. Returns the early evictions since the last call.
     pub(crate) fn account(
         &mut self,
         memory: &IdempotencyBudget,

@@ -13,47 +13,47 @@ use parking_lot::Mutex;
 
 use crate::types::NodeId;
 
-/// What the followers of one group have acknowledged. Times are of [`crate::env::Uptime`].
+/// The acknowledgements of one group's followers. Times are [`crate::env::Uptime`].
 #[derive(Default)]
 pub(super) struct LeaderLease(Mutex<Acknowledged>);
 
 #[derive(Default)]
 struct Acknowledged {
     term: u64,
-    /// When the latest request was sent that a follower has answered.
+    /// The send time of the latest request that each follower has answered.
     sent: BTreeMap<NodeId, Duration>,
     matched: BTreeMap<NodeId, Matched>,
     granted: BTreeMap<NodeId, Granted>,
 }
 
-/// A follower has pledged the group to this leader.
+/// A follower's lease grant to this leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Granted {
-    /// In which epoch of its node.
+    /// The liveness epoch of the follower's node.
     pub(super) epoch: u64,
-    /// How many entries it has that it knows to be committed.
+    /// The number of entries that it knows to be committed.
     pub(super) committed: u64,
 }
 
-/// The last entry that a follower said it has.
+/// The last entry that a follower acknowledged.
 #[derive(Clone, Copy, Default)]
 struct Matched {
     index: u64,
-    /// It lacks that one after all.
+    /// Whether it has lost that entry since.
     is_lost: bool,
 }
 
-/// A follower lacks what it had said to have.
+/// A follower lacks an entry that it acknowledged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Lost {
-    /// The last entry that it had said to have.
+    /// The last entry that it acknowledged.
     pub(super) had: u64,
-    /// Whether that was not known.
+    /// Whether this was unknown before.
     pub(super) is_news: bool,
 }
 
 impl LeaderLease {
-    /// A follower accepts a leader of that term, in answer to what was sent then.
+    /// Records that a follower accepted this term's leader, answering a request sent at `sent`.
     pub(super) fn record(&self, term: u64, follower: NodeId, sent: Duration) {
         let mut known = self.0.lock();
         if term > known.term {
@@ -68,7 +68,7 @@ impl LeaderLease {
         }
     }
 
-    /// A follower has pledged the group.
+    /// Records a follower's grant.
     pub(super) fn record_grant(&self, term: u64, follower: NodeId, granted: Granted) {
         let mut known = self.0.lock();
         if term == known.term {
@@ -76,14 +76,14 @@ impl LeaderLease {
         }
     }
 
-    /// What a follower pledged last, in whatever epoch.
+    /// A follower's latest grant, of any epoch.
     pub(super) fn granted(&self, term: u64, follower: NodeId) -> Option<Granted> {
         let known = self.0.lock();
         let granted = known.granted.get(&follower).copied();
         granted.filter(|_| known.term == term)
     }
 
-    /// Drops the pledge of one follower, or of all.
+    /// Drops the grant of one follower, or of all.
     pub(super) fn forget_grants(&self, of: Option<NodeId>) {
         let mut known = self.0.lock();
         known
@@ -91,7 +91,7 @@ impl LeaderLease {
             .retain(|follower, _| of.is_some_and(|of| of != *follower));
     }
 
-    /// Drops the pledges of followers that know of fewer committed entries. The others keep up the
+    /// Drops the grants of followers that know of fewer committed entries. The others sustain the
     /// lease.
     pub(super) fn forget_grants_before(&self, committed: u64) {
         self.0
@@ -100,7 +100,7 @@ impl LeaderLease {
             .retain(|_, granted| granted.committed >= committed);
     }
 
-    /// A follower has everything up to an entry.
+    /// Records that a follower has everything up to `index`.
     pub(super) fn matches(&self, term: u64, follower: NodeId, index: u64) {
         let mut known = self.0.lock();
         if term == known.term {
@@ -112,14 +112,14 @@ impl LeaderLease {
         }
     }
 
-    /// Whether a follower has said that it has an entry, and not that it lacks one since.
+    /// Whether a follower has acknowledged an entry, and not lost it since.
     pub(super) fn has(&self, term: u64, follower: NodeId, index: u64) -> bool {
         let known = self.0.lock();
         let matched = known.matched.get(&follower);
         term == known.term && matched.is_some_and(|last| !last.is_lost && index <= last.index)
     }
 
-    /// A follower lacks an entry. Says so if it had said to have it.
+    /// Records that a follower lacks an entry. Returns the loss if it had acknowledged it.
     pub(super) fn lacks(&self, term: u64, follower: NodeId, index: u64) -> Option<Lost> {
         let mut known = self.0.lock();
         if term != known.term {
@@ -131,9 +131,8 @@ impl LeaderLease {
         (index <= had).then_some(Lost { had, is_news })
     }
 
-    /// The latest time for which a majority of each set of voters follows `me` as the leader of a
-    /// term; `me` itself does so now. None if there is no such time. `renewed` gives the same
-    /// for the heartbeats of this node that a follower's node has answered in an epoch.
+    /// The latest time at which a majority of each voter set followed `me` in this term, if any.
+    /// `renewed` gives that time for a follower's node heartbeats in an epoch.
     pub(super) fn followed_since(
         &self,
         term: u64,

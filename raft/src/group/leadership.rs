@@ -18,10 +18,10 @@ use super::{Group, ProposeError, types};
 use crate::planted::{Bug, planted};
 use crate::types::NodeId;
 
-/// After so long without an answer, another round of heartbeats is sent.
+/// After this long without a reply, another round of heartbeats is sent.
 const HEARTBEAT_PAUSE: Duration = Duration::from_millis(150);
 
-/// What this node knows about a group's leader.
+/// This node's view of a group's leadership.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Leadership {
     /// The current term.
@@ -33,7 +33,7 @@ pub struct Leadership {
 }
 
 impl Group {
-    /// Who leads, as far as this node knows.
+    /// The leader, as far as this node knows.
     pub fn leadership(&self) -> Leadership {
         let metrics = self.raft.server_metrics();
         let metrics = metrics.borrow_watched();
@@ -46,11 +46,11 @@ impl Group {
         }
     }
 
-    /// Whether this node leads. None for a moment after the first entry of a new leader was
-    /// applied, until openraft has said who that is.
+    /// Whether this node leads. `None` briefly after a new leader's first entry, until openraft
+    /// names the leader.
     pub fn is_leader_now(&self) -> Option<bool> {
         let applied_term = self.replica.view(|s| s.applied.map(|id| *id.leader_id));
-        // What is read first is not newer than what follows from it.
+        // The earlier read is never newer than the later one.
         let vote = self.current_vote();
         let known = (vote.leader_id.term, vote.committed);
         let leads = self.leadership().leads;
@@ -58,14 +58,14 @@ impl Group {
         (leads || is_known || self.replica.has_ended()).then_some(leads)
     }
 
-    /// What this replica has voted for.
+    /// This replica's vote.
     pub(super) fn current_vote(&self) -> types::Vote {
         let metrics = self.raft.server_metrics();
         metrics.borrow_watched().vote
     }
 
-    /// Returns when what [`Group::leadership`] says may have changed from `seen`. That may be
-    /// never: nothing changes any more once the replica has stopped.
+    /// Waits until [`Group::leadership`] may differ from `seen`. Never returns once the replica has
+    /// stopped.
     pub async fn leadership_changed(&self, seen: Leadership) {
         let mut metrics = self.raft.server_metrics();
         while self.leadership() == seen {
@@ -78,8 +78,8 @@ impl Group {
         }
     }
 
-    /// Whether this node leads, as far as it knows, and has applied an entry of its own term and
-    /// thereby all that its predecessors had acknowledged.
+    /// Whether this node leads and has applied an entry of its own term, and so everything that
+    /// earlier leaders acknowledged.
     pub fn is_ready_leader(&self) -> bool {
         self.elected_term().is_some_and(|term| self.has_all_of(term))
     }
@@ -114,9 +114,8 @@ impl Group {
         applied_term == Some(term) && !self.replica.has_ended()
     }
 
-    /// Whether this node [leads with all](Group::is_ready_leader), and a majority confirmed it
-    /// recently enough that no other leader can have been elected. What it reads is not stale if
-    /// this is true before (then the state is recent) and after (then nobody else was leading).
+    /// Whether this node is a [ready leader](Group::is_ready_leader) with a valid lease. A read is
+    /// not stale if this holds both before and after it.
     pub fn leads_with_lease(&self) -> bool {
         let Some(term) = self.elected_term() else {
             return false;
@@ -132,28 +131,26 @@ impl Group {
         !has_given_up && age.is_some_and(|age| age < self.lease)
     }
 
-    /// How old a majority's word is that this node leads in a term, from when it was asked.
+    /// The age of the latest request that a majority answered in this term.
     fn followed_for(&self, term: u64) -> Option<Duration> {
         let now = self.deps.env.uptime.uptime();
         let metrics = self.metrics.borrow_watched();
         let voters = metrics.membership_config.membership().get_joint_config();
-        // What a vote that is being given leads to is not known yet.
+        // The outcome of a vote in progress is unknown.
         let liveness = (!self.grant.is_voting()).then_some(&self.deps.liveness);
         let renewed = |node, epoch| liveness?.renewed(node, epoch);
         let since = self.acks.followed_since(term, self.me, voters, now, renewed)?;
         Some(now.saturating_sub(since))
     }
 
-    /// How long a majority's word that this node leads is good for.
+    /// The duration of a leader's lease.
     pub fn lease(&self) -> Duration {
         self.lease
     }
 
-    /// Gives leadership to `to`, if this node has it. From now on, and for the rest of the term,
-    /// the lease cannot be relied upon here, because voters elect a leader's chosen successor while
-    /// it lasts; and nothing is proposed, whether the successor is elected or not. The other voters
-    /// elect one of themselves if it is not. Who asks again before that could have come about
-    /// disturbs nobody.
+    /// Transfers leadership to `to`, if this node leads. For the rest of the term it proposes
+    /// nothing and does not trust its lease, because voters elect a chosen successor at once. If
+    /// the successor fails, the others elect a leader. A quick second call does nothing.
     ///
     /// # Errors
     /// If the replica has stopped.
@@ -174,8 +171,7 @@ impl Group {
         asked.map_err(|_| ProposeError::Stopped)
     }
 
-    /// Asks to be elected now instead of when the leader's time runs out. Does nothing if the group
-    /// is pledged to a leader that lives.
+    /// Starts an election now. Does nothing while the replica has granted a lease to a live leader.
     ///
     /// # Errors
     /// If the replica has stopped.
@@ -189,8 +185,8 @@ impl Group {
         asked.map_err(|_| ProposeError::Stopped)
     }
 
-    /// Has a group that was parked get a leader: this node, unless an election has begun already.
-    /// Returns once it can serve, or follows another one.
+    /// Elects a leader for a woken group: this node, unless an election has started. Returns once
+    /// it can serve, or follows another leader.
     ///
     /// # Errors
     /// [`ProposeError::NotLeader`] if there is no leader after `patience`. [`ProposeError::Stopped`]
@@ -216,7 +212,7 @@ impl Group {
                 applied.mark_unchanged();
                 let heard = self.first_heard.notified();
                 let seen = self.leadership();
-                // Its log names the leader of the last term, which may be no more.
+                // Its log names the last term's leader, which may be gone.
                 let is_known =
                     seen.term > self.opened_term || self.has_heard.load(Ordering::Relaxed);
                 let follows = !seen.leads && seen.leader.is_some() && is_known;
@@ -226,7 +222,7 @@ impl Group {
                     return;
                 }
                 tokio::select! {
-                    // The order does not matter: all only make it look again.
+                    // The order does not matter: each branch only triggers another check.
                     biased;
                     () = heard => {}
                     _ = applied.changed() => {}
@@ -266,13 +262,13 @@ impl Group {
         }
     }
 
-    /// The same, by the lease if this leader has it.
+    /// Like [`Group::read_index`], but uses the lease if it is valid.
     ///
     /// # Errors
     /// As for [`Group::read_index`].
     pub async fn read_index_by_lease(&self) -> Result<u64, ProposeError> {
-        // First the lease, then the index: nobody else had acknowledged anything when the lease was
-        // looked at, which was after the call.
+        // Check the lease first: at that moment, which is after the call, no other leader had
+        // acknowledged anything.
         if self.leads_with_lease() {
             // From the state itself: watchers are told of an entry only after its commands were
             // answered.

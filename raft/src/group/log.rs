@@ -26,7 +26,7 @@ use crate::wal::{GroupLog, WalError};
 /// How much one replication message carries at most, unless a single entry is larger.
 const READ_BYTES_MAX: usize = 1024 * 1024;
 
-/// One group's log as openraft wants it. Clones share it, readers are clones.
+/// One group's log for openraft. Clones share it, and serve as readers.
 #[derive(Clone)]
 pub struct LogStore {
     log: GroupLog,
@@ -45,7 +45,7 @@ impl LogStore {
         }
     }
 
-    /// The same log, watched.
+    /// Attaches a probe.
     pub(super) fn watched(self, probe: Option<Arc<dyn Probe>>) -> LogStore {
         LogStore { probe, ..self }
     }
@@ -61,7 +61,7 @@ impl LogStore {
         self.log.purged().map(|(last, _)| last.0)
     }
 
-    /// Takes everything after `last` off the log, or all of it.
+    /// Truncates everything after `last`, or the whole log.
     pub(super) fn cut_after(&self, last: Option<LogIndex>) -> io::Result<()> {
         if let Some(probe) = &self.probe {
             probe.truncated(self.log.id(), last);
@@ -69,8 +69,7 @@ impl LogStore {
         Ok(self.log.truncate_after(last)?)
     }
 
-    /// Lets go of all entries. What is left says that they were purged, up to the last one, and
-    /// what was voted.
+    /// Discards all entries. The vote and a purge mark for the last entry remain.
     pub(crate) async fn discard_log(&mut self) -> io::Result<()> {
         match self.get_log_state().await?.last_log_id {
             Some(last) => RaftLogStorage::purge(self, last).await,
@@ -105,7 +104,7 @@ impl LogStore {
     }
 }
 
-/// An entry that was read well from the disk, and that this version cannot decode.
+/// An entry that was read intact, but that this version cannot decode.
 #[derive(Debug, thiserror::Error)]
 #[error("log entry {index} cannot be decoded: {reason}")]
 pub(super) struct BadEntry {
@@ -120,7 +119,7 @@ impl BadEntry {
     }
 }
 
-/// What tells one entry from another.
+/// The identity of an entry, for probes.
 pub(super) fn mark(log_id: &LogId, body: &[u8]) -> EntryMark {
     EntryMark {
         index: LogIndex(log_id.index),
@@ -264,8 +263,8 @@ impl RaftLogReader<TypeConfig> for LogStore {
         self.entries(start, end, usize::MAX).await
     }
 
-    /// What is applied comes through here: piece by piece, because after a restart it may be
-    /// everything since the last checkpoint.
+    /// Streams entries for applying, in pieces: after a restart they may be everything since the
+    /// last checkpoint.
     async fn entries_stream<RB: RangeBounds<u64> + Clone + Debug + OptionalSend>(
         &mut self,
         range: RB,

@@ -10,8 +10,7 @@ use openraft::async_runtime::WatchReceiver;
 use super::{Group, ProposeError};
 use crate::types::{LogIndex, MachineKind};
 
-/// Entries that a checkpoint covers stay for followers that are a little behind, but not more
-/// bytes of them than this.
+/// The limit on checkpointed entries that are kept for lagging followers, in bytes.
 const KEPT_BYTES_MAX: u64 = 8 << 20;
 
 /// While the disk is nearly full, a group whose log has so much without a checkpoint gets one.
@@ -22,21 +21,21 @@ const DISK_BYTES_MAX: u64 = 4 << 20;
 /// in the end, while most messages of a queue are deleted first. To wait would only take memory.
 const SHARD_BYTES_MAX: u64 = 32 << 20;
 
-/// How much the log needs the space of a group's oldest entries.
+/// How urgently the WAL needs the space of a group's oldest entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Pressure {
     None,
     /// The disk is nearly full.
     Disk,
-    /// The log has more than it should.
+    /// The WAL is over its budget.
     Some,
     /// It has twice as much.
     Critical,
 }
 
 impl Group {
-    /// Writes a checkpoint if there is something new to write, none is being written, and none had
-    /// too little space a moment ago.
+    /// Writes a checkpoint if there are changes, none is running, and the disk was not full a
+    /// moment ago.
     ///
     /// # Errors
     /// If the replica has stopped.
@@ -64,9 +63,9 @@ impl Group {
         self.log.uncache_before(LogIndex(end));
     }
 
-    /// Lets go of the entries that a durable checkpoint covers, except for the last `keep_bytes` of
-    /// them. A leader keeps what goes on from a state that it sent, too, unless the need is
-    /// `is_critical`, and openraft waits until no follower is being sent what shall go.
+    /// Purges the entries that a durable checkpoint covers, except the last `keep_bytes`. Unless
+    /// `is_critical`, a leader also keeps what follows a sent snapshot. openraft waits for running
+    /// replication.
     async fn purge_checkpointed(
         &self,
         keep_bytes: u64,
@@ -103,9 +102,8 @@ impl Group {
             && self.replica.senders().is_empty()
     }
 
-    /// Makes sure that no more than `checkpoint_bytes` of the log are without a checkpoint, and
-    /// that only so much stays of what has one: nothing, if the log needs the space of this group's
-    /// oldest entries.
+    /// Checkpoints once the log has grown by `checkpoint_bytes`, and purges what is covered. Under
+    /// pressure it keeps no covered entries.
     ///
     /// # Errors
     /// If the replica has stopped.

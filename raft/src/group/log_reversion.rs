@@ -13,7 +13,7 @@ use super::RaftHandle;
 use super::leader_lease::Lost;
 use crate::types::{GroupId, NodeId};
 
-/// How often a follower was found to have lost entries, in all groups that a node led.
+/// Counts followers that lost entries, in all groups that this node led.
 #[derive(Clone, Default)]
 pub(crate) struct Reversions(Arc<AtomicU64>);
 
@@ -23,10 +23,10 @@ impl Reversions {
     }
 }
 
-/// What one group's connections do about it.
+/// Restarts replication to such followers of one group.
 #[derive(Default)]
 pub(super) struct Repair {
-    /// As long as the replica is open: openraft itself holds the connections.
+    /// Set while the replica is open. openraft itself holds the connections.
     raft: Mutex<Option<RaftHandle>>,
     reversions: Reversions,
 }
@@ -49,8 +49,8 @@ impl Repair {
         *self.raft.lock() = None;
     }
 
-    /// A follower lacks an entry although it had said to have it. Returns once openraft knows that
-    /// this may be; so all that the follower says it lacks comes by here, on whichever connection.
+    /// Handles a follower that lacks an acknowledged entry. Returns once openraft allows the
+    /// reversion, so every such reply must pass through here.
     pub(super) async fn found(&self, group: GroupId, follower: NodeId, lost: Lost, lacks: u64) {
         if lost.is_news {
             self.reversions.0.fetch_add(1, Ordering::Relaxed);

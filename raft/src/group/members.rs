@@ -34,8 +34,8 @@ impl Group {
         metrics.membership_config.membership().get_joint_config().clone()
     }
 
-    /// Whether this replica may lead: it is a voter, or was one before a change of members that is
-    /// not known to be agreed upon. Then the others may need it.
+    /// Whether this replica may lead: it is a voter, or was one before an uncommitted membership
+    /// change.
     pub(super) fn may_lead(&self) -> bool {
         let metrics = self.raft.server_metrics();
         let committed = metrics.borrow_watched().committed_membership_config.clone();
@@ -47,8 +47,7 @@ impl Group {
         self.raft.voter_ids().any(|id| id == self.me)
     }
 
-    /// The members, if they are all voters, agreed upon by a majority, and no change of them is
-    /// under way as far as this replica has applied.
+    /// The members, if all are voters and no membership change is in progress.
     pub fn settled_members(&self) -> Option<BTreeSet<NodeId>> {
         let membership = self.replica.view(|s| s.membership.membership().clone());
         let is_joint = membership.get_joint_config().len() != 1;
@@ -57,10 +56,10 @@ impl Group {
         (!is_joint && !has_learners && is_last).then(|| membership.voter_ids().collect())
     }
 
-    /// Makes `node` a learner: it gets the log but has no vote. Returns when that is agreed.
+    /// Adds a learner, which gets the log but has no vote. Returns once that is committed.
     ///
     /// # Errors
-    /// As text; membership changes are repeated by whoever wants them.
+    /// A description of the failure. The caller retries.
     pub async fn add_learner(&self, node: NodeId) -> Result<(), String> {
         let added = with_lease(&self.raft, |raft| async move {
             raft.add_learner(node, EmptyNode {}, false).await
@@ -68,26 +67,26 @@ impl Group {
         added.await.map(drop).map_err(|e| e.to_string())
     }
 
-    /// Makes exactly `voters` the voters; former voters become learners.
+    /// Sets the voters. Former voters become learners.
     ///
     /// # Errors
-    /// As text; membership changes are repeated by whoever wants them.
+    /// A description of the failure. The caller retries.
     pub async fn set_voters(&self, voters: BTreeSet<NodeId>) -> Result<(), String> {
         self.change(ChangeMembers::ReplaceAllVoters(voters), true).await
     }
 
-    /// Makes exactly `voters` the members: who was one and is not among them gets nothing any more.
+    /// Sets the voters, and removes former ones from the group.
     ///
     /// # Errors
-    /// As text; membership changes are repeated by whoever wants them.
+    /// A description of the failure. The caller retries.
     pub async fn set_members(&self, voters: BTreeSet<NodeId>) -> Result<(), String> {
         self.change(ChangeMembers::ReplaceAllVoters(voters), false).await
     }
 
-    /// Lets learners go.
+    /// Removes learners.
     ///
     /// # Errors
-    /// As text; membership changes are repeated by whoever wants them.
+    /// A description of the failure. The caller retries.
     pub async fn remove_learners(&self, nodes: BTreeSet<NodeId>) -> Result<(), String> {
         self.change(ChangeMembers::RemoveNodes(nodes), false).await
     }
@@ -101,27 +100,23 @@ impl Group {
     }
 }
 
-/// How a node comes to its replica of a group. It matters to a node that has nothing of the group
-/// yet.
+/// How a node starts a replica for which it has no data.
 pub enum Origin {
-    /// The group began with it, too.
+    /// The node is one of the group's initial members.
     Bootstrap(InitialMembers),
-    /// The group moves here. This node may have had a replica before, and have forgotten it
-    /// together with its votes and with entries that it helped to make durable. So it begins with a
-    /// state that the group's leader has confirmed to be the latest, and takes part in nothing
-    /// before: in that state the node's departure is settled, and whoever would win with its vote
-    /// must know of it, too.
+    /// The group moves here. The node may once have had a replica, and lost its votes and entries.
+    /// So it first installs a snapshot that the leader has confirmed as the latest. In that state
+    /// its earlier departure is settled.
     Joins,
-    /// The log will come. Only for a node that never had a replica of this group.
+    /// The leader will send the log. Only for a node that never had a replica of this group.
     Learns,
 }
 
 /// A new group's first members, and whether this node is the one to lead first.
 pub struct InitialMembers {
-    /// All of them, this node too: the same for each of them, and for ever. One that joins a group
-    /// later is not born with it.
+    /// All initial members, including this node. Every one of them has the same set.
     pub members: BTreeSet<NodeId>,
-    /// This node campaigns at once; the others would after a follower's patience.
+    /// Whether this node campaigns at once. The others wait for an election timeout.
     pub first: bool,
 }
 
@@ -132,7 +127,7 @@ fn first_entry(members: &BTreeSet<NodeId>) -> Entry {
     Entry::new(log_id(0, 0), EntryPayload::Membership(membership))
 }
 
-/// Begins an empty log. Nobody waits for the disk: a vote is written behind the entry, and counts
+/// Writes the first entry, without waiting for the disk. A vote follows it in the log, and counts
 /// only once both are durable.
 pub(super) async fn begin(log: &mut LogStore, members: &BTreeSet<NodeId>) -> io::Result<()> {
     log.append([first_entry(members)], IOFlushed::noop()).await

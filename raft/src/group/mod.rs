@@ -111,10 +111,10 @@ const ENTRY_BYTES: u64 = 384;
 const QUEUES_BYTES: u64 = 1_536 << 10;
 
 type RaftHandle = openraft::Raft<TypeConfig, StateMachine>;
-/// What openraft tells of itself.
+/// openraft's metrics.
 type Metrics = WatchReceiverOf<TypeConfig, RaftMetrics<TypeConfig>>;
 
-/// What a leader puts before the next batch, in order: see [`crate::groups::Groups::open`].
+/// Returns commands that a leader puts before its next batch: see [`crate::groups::Groups::open`].
 pub type Prelude = dyn Fn(&Machine) -> Vec<Bytes> + Send + Sync;
 
 /// This node's replica of one group.
@@ -126,10 +126,10 @@ pub struct Group {
     acks: Arc<LeaderLease>,
     repair: Arc<Repair>,
     backpressure: Arc<Backpressure>,
-    /// Until when, by uptime, it keeps what it promised before it was opened.
+    /// The uptime until which it honours a lease from before its restart.
     restart_lease_until: Option<Duration>,
     grant: Arc<LeaseGrant>,
-    /// When it heard of a leader or elected one, or was opened, in milliseconds of uptime.
+    /// When it last heard of a leader, voted, or opened, in milliseconds of uptime.
     heard_ms: AtomicU64,
     /// Whether a leader was heard since it was opened.
     has_heard: AtomicBool,
@@ -141,17 +141,17 @@ pub struct Group {
     is_parking: AtomicBool,
     /// The term that it had voted in when it was opened.
     opened_term: u64,
-    /// The last term in which this node set out to give its leadership away.
+    /// The last term in which this node began a leadership transfer.
     given_up: Arc<AtomicU64>,
     /// Since when followers have lacked the commit index of the last entry.
     unsent_commit: network::UnsentCommit,
     /// When a client used the group here, in milliseconds of uptime.
     used_ms: AtomicU64,
-    /// When it last asked somebody to take it.
+    /// When it last began a leadership transfer.
     handed_over: Mutex<Option<Instant>>,
     dirty_flag: Arc<DirtyFlag>,
     raft: RaftHandle,
-    /// Borrowed from here: to ask for a receiver each time costs more than to read it.
+    /// Cached, because getting a receiver costs more than reading it.
     metrics: Metrics,
     replica: Arc<Replica>,
     log: GroupLog,
@@ -159,14 +159,14 @@ pub struct Group {
     deps: GroupDeps,
     /// This replica is about to end.
     closing: CancellationToken,
-    /// The latest epoch that another replica has spoken in, if that is later than this one's.
+    /// The latest epoch that another replica has reported, if it is later than this one's.
     superseded: watch::Sender<u64>,
-    /// The epoch of what its log had when it was opened, if it had anything.
+    /// The epoch of its log when it opened, if it had one.
     opened_in: Option<u64>,
 }
 
 impl Group {
-    /// Its number.
+    /// The group's id.
     pub fn id(&self) -> GroupId {
         self.id
     }
@@ -176,7 +176,7 @@ impl Group {
         self.me
     }
 
-    /// Its kind.
+    /// The kind of its state machine.
     pub fn kind(&self) -> MachineKind {
         self.kind
     }
@@ -195,13 +195,13 @@ impl Group {
         self.proposer.propose(command)
     }
 
-    /// How much this replica's log has had to take in as a leader's.
+    /// The batches that this replica has proposed.
     pub fn load(&self) -> Load {
         self.proposer.load()
     }
 
-    /// Whether a command was proposed here that has no reply yet, though its caller may have left.
-    /// What is proposed after it sees its effect; the state may not show it yet.
+    /// Whether a command proposed here has no reply yet, even if its caller has left. The state may
+    /// not show its effect yet.
     pub fn has_unanswered(&self) -> bool {
         self.proposer.has_unanswered()
     }
@@ -211,7 +211,7 @@ impl Group {
         self.proposer.waiting()
     }
 
-    /// Reads what messages of the state lack from this replica's files.
+    /// Reads payloads from this replica's files.
     ///
     /// # Errors
     /// [`ProposeError::Stopped`] if it cannot be read: then the replica stops. [`ProposeError::Busy`] if
@@ -224,12 +224,12 @@ impl Group {
         self.replica.read_files(io, move || found.read()).await
     }
 
-    /// How the comparison of this replica's state with its leader's stands.
+    /// The result of comparing this replica's state with its leader's.
     pub fn verification(&self) -> Verification {
         self.replica.ledger().status()
     }
 
-    /// The same, once it is like this.
+    /// Waits until that result satisfies `is_so`.
     pub async fn wait_for_verification(
         &self,
         is_so: impl Fn(&Verification) -> bool,
@@ -237,8 +237,7 @@ impl Group {
         self.replica.ledger().wait_for_status(is_so).await
     }
 
-    /// Drops the state in memory of a replica that has been shut down. Who still reads finds an
-    /// empty machine.
+    /// Frees the state of a replica that was shut down. Later readers see an empty machine.
     pub(crate) fn drop_state(&self) {
         state_machine::discard(&self.deps.env.io, self.replica.take_machine());
     }
@@ -252,7 +251,7 @@ impl Group {
         }
     }
 
-    /// Why the replica stopped, if it did, or has to be.
+    /// The replica's fault, if it has one.
     pub fn fault(&self) -> Option<Fault> {
         if let Some(broken) = self.replica.broken() {
             return Some(Fault::Broken(broken.clone()));
@@ -266,13 +265,13 @@ impl Group {
         }
     }
 
-    /// About how many bytes of memory this replica takes, with its state. Parking frees them.
+    /// The replica's approximate memory, including its state. Parking frees it.
     pub fn memory_bytes(&self) -> u64 {
         let queues = QUEUES_BYTES.min(self.replica.applied_since_open() * ENTRY_BYTES);
         OPEN_BYTES + queues + self.replica.read(Machine::memory_bytes)
     }
 
-    /// At most so many bytes of payloads are in no checkpoint yet.
+    /// An upper bound on the payload bytes that no checkpoint has yet.
     pub(crate) fn unwritten_bytes(&self) -> u64 {
         let covered = self.log.bytes_before(LogIndex(self.replica.checkpointed()));
         let in_log = self.log.bytes_since_purge().saturating_sub(covered);
@@ -288,12 +287,12 @@ impl Drop for Group {
     }
 }
 
-/// Why a replica stopped, or has to be.
+/// The reason why a replica stopped, or must stop.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// It concerns this group alone: its replica is quarantined, and the node goes on.
+    /// Only this group is affected: its replica is quarantined, and the node continues.
     Broken(Broken),
-    /// The log or the store has failed: the node must end.
+    /// The log or the store has failed: the node must stop.
     Storage(String),
 }
 
@@ -307,11 +306,11 @@ impl Fault {
     }
 }
 
-/// Why a command has no reply. It may or may not take effect yet: whoever repeats it uses the same
+/// The reason why a command has no reply. It may still take effect, so a retry must use the same
 /// invocation.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ProposeError {
-    /// This replica does not lead; perhaps that one does.
+    /// This replica does not lead. It names the likely leader.
     #[error("this node does not lead the group")]
     NotLeader(Option<NodeId>),
     /// Too many commands are waiting.

@@ -27,12 +27,12 @@ impl Group {
         (self.replica.checkpointed() == last.index + 1).then_some(last)
     }
 
-    /// The same. If only the checkpoint is missing, it is asked for.
+    /// Like `at_rest`, but requests a checkpoint if only that is missing.
     pub(crate) async fn rest(&self) -> Option<LastEntry> {
         self.last_if_applied()?;
         self.backpressure.note_parking();
         if self.at_rest().is_none() {
-            // One that has stopped is found by whoever looks after faults.
+            // The fault check finds a stopped replica.
             let _ = self.checkpoint().await;
         }
         self.at_rest()
@@ -80,8 +80,8 @@ impl Group {
         self.deps.env.uptime.uptime().saturating_sub(used)
     }
 
-    /// Whether this node shows the others that it leads. Only for a moment: its lease runs out, and
-    /// they look for another leader. The next command that finds no lease asks them nevertheless.
+    /// Turns this leader's heartbeats on or off. Turn them off only briefly, or the followers start
+    /// an election. A command that finds no lease still sends one.
     pub(crate) fn set_heartbeats(&self, are_sent: bool) {
         self.is_parking.store(!are_sent, Ordering::Release);
         if !are_sent {
@@ -90,8 +90,8 @@ impl Group {
         self.dirty_flag.note();
     }
 
-    /// Closes the replica and leaves a log that says so, unless it has gone on since `last`.
-    /// `messages` are those that it has then.
+    /// Closes the replica and marks its log as parked, unless it has advanced past `last`.
+    /// `messages` is its summary.
     pub(crate) async fn park(
         &self,
         last: LastEntry,

@@ -8,7 +8,7 @@ use openraft::async_runtime::WatchReceiver;
 use super::{Group, ProposeError};
 use crate::types::NodeId;
 
-/// How far a replica is.
+/// A replica's progress.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// Index after the last log entry.
@@ -53,7 +53,7 @@ impl Group {
         heard.collect()
     }
 
-    /// How far this replica is.
+    /// This replica's progress.
     pub fn progress(&self) -> Progress {
         let metrics = self.metrics.borrow_watched();
         Progress {
@@ -120,8 +120,7 @@ impl Group {
         Some(self.deps.env.uptime.uptime().saturating_sub(sent))
     }
 
-    /// When another node last asked this replica for a part of its state, and in which transfer;
-    /// none if none is under way.
+    /// When another node last requested a snapshot chunk, and of which transfer, if one is running.
     pub fn last_asked_for_state(&self) -> Option<(tokio::time::Instant, u64)> {
         self.replica.senders().used()
     }
@@ -130,14 +129,14 @@ impl Group {
 /// Another replica as the leader sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Follower {
-    /// Where it is.
+    /// The follower's node.
     pub node: NodeId,
     /// Whether it has a vote.
     pub votes: bool,
-    /// Entries that it lacks of the leader's log; unknown until it has answered for the first time.
+    /// The entries that it lacks; unknown until its first reply.
     pub lag: Option<u64>,
-    /// How long ago the leader sent what it acknowledged last; unknown until it has answered for
-    /// the first time. An idle leader asks with every heartbeat, its group's or its node's.
+    /// The age of the last request that it acknowledged; unknown until its first reply. Node
+    /// heartbeats count too.
     pub heard: Option<Duration>,
 }
 

@@ -17,10 +17,10 @@ use crate::node_liveness::{GrantedTo, Mark};
 use crate::planted::{Bug, planted};
 use crate::types::NodeId;
 
-/// What a replica does with its time.
+/// A replica's role, as the heartbeat task sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Role {
-    /// It leads in this term, by the heartbeats of its node.
+    /// It leads in this term.
     Leads(u64),
     /// It follows a leader, has just heard of one, or has no vote.
     Follows,
@@ -28,18 +28,18 @@ pub(crate) enum Role {
     Leaderless,
 }
 
-/// What a follower knows.
+/// How up to date a follower is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Known {
-    /// It has not pledged the group.
+    /// It has not granted a lease.
     Less,
-    /// Who leads, but not that all entries are committed.
+    /// It knows the leader, but not the latest commit index.
     Leader,
-    /// That as well.
+    /// It knows both.
     All,
 }
 
-/// A heartbeat of a leader has come, after which the replica may pledge the group.
+/// A leader's heartbeat, after which the replica may grant a lease.
 pub(super) struct Heartbeat {
     mark: Mark,
     come: Duration,
@@ -51,14 +51,14 @@ impl Group {
         self.deps.cadence
     }
 
-    /// To be called before a message without entries is handled. None if nothing is to be pledged.
+    /// Call this before handling a message without entries. `None` if no lease may be granted.
     pub(super) fn heartbeat(&self) -> Option<Heartbeat> {
         let mark = self.grant.mark()?;
         let come = self.deps.env.uptime.uptime();
         Some(Heartbeat { mark, come })
     }
 
-    /// Pledges the group to a leader whose heartbeat was accepted. Gives the epoch, or 0.
+    /// Grants a lease to a leader whose heartbeat was accepted. Returns the epoch, or 0.
     pub(super) fn follow(&self, heartbeat: Heartbeat, leader: LeaderId) -> u64 {
         let Some(epoch) = self.deps.liveness.epoch_for(leader.voted_for) else {
             return 0;
@@ -74,14 +74,14 @@ impl Group {
         if has_pledged { epoch } else { 0 }
     }
 
-    /// A leader was heard, or somebody got this replica's vote.
+    /// Notes that a leader was heard, or that this replica voted.
     pub(super) fn note_leader(&self) {
         let now = self.deps.env.uptime.uptime().as_millis() as u64;
         self.heard_ms.store(now, Ordering::Relaxed);
     }
 
-    /// One look at the replica. A leader sends heartbeats if its followers need them. The next look
-    /// is for it again, unless it is quiet.
+    /// Checks the replica once. A leader sends heartbeats if its followers need them. The replica
+    /// stays dirty unless it is quiet.
     pub(crate) fn tick(&self) -> Role {
         self.dirty_flag.clear();
         self.trim_cache();
@@ -95,13 +95,13 @@ impl Group {
         }
         self.dirty_flag.note();
         if matches!(role, Role::Leads(_)) && !self.is_parking.load(Ordering::Acquire) {
-            // A task with a full queue has enough to do. It is asked again soon.
+            // Its queue is full; the next tick retries.
             let _ = self.raft.trigger().heartbeat().now_or_never();
         }
         role
     }
 
-    /// Whether the replica needs no message of its group as long as nothing is new.
+    /// Whether the replica needs no messages until something changes.
     pub fn is_quiet(&self) -> bool {
         match self.leads_in() {
             Some(term) => self.followers_know(term) == Known::All,
@@ -116,7 +116,7 @@ impl Group {
         (!has_given_up && !self.replica.has_ended()).then_some(term)
     }
 
-    /// Whether the replica could lead, and neither does so nor has heard of a leader for one lease.
+    /// Whether the replica could lead, but has heard of no leader for one lease.
     pub(crate) fn is_leaderless(&self) -> bool {
         let follows = self.grant.holds(&self.deps.liveness) || planted(Bug::SilenceUnheard);
         if follows || self.elected_term().is_some() || self.replica.has_ended() {
@@ -140,7 +140,7 @@ impl Group {
             Known::Leader => {
                 let is_overdue = self.unsent_commit.is_overdue(last, self.deps.env.uptime.uptime());
                 if is_overdue {
-                    // A heartbeat is sent at once only to a follower without a pledge.
+                    // Only a follower without a grant gets a heartbeat at once.
                     self.acks.forget_grants_before(last);
                 }
                 is_overdue
@@ -149,11 +149,11 @@ impl Group {
         }
     }
 
-    /// What all followers that can be reached know.
+    /// The least that any reachable follower knows.
     fn followers_know(&self, term: u64) -> Known {
         let last = self.last_entry().map_or(0, |(index, _)| index + 1);
         let knows = |node: NodeId| {
-            // Its next pledge will be in another epoch.
+            // Its next grant will be in another epoch.
             if node == self.me || !self.deps.peers.is_connected(node) {
                 return Known::All;
             }
@@ -170,8 +170,8 @@ impl Group {
         least.unwrap_or(Known::All)
     }
 
-    /// A follower's node says what it knows of the group: the term in which it is pledged to this
-    /// node, and how many entries are applied there. Says whether this node leads in that term.
+    /// Records a follower's report: the term of its grant, and its applied entries. Returns whether
+    /// this node leads in that term.
     pub(crate) fn hear_of_follower(&self, node: NodeId, term: u64, applied: u64) -> bool {
         let leads = self.leads_in() == Some(term);
         let granted = self.acks.granted(term, node);
@@ -189,8 +189,7 @@ impl Group {
         to.is_some_and(|to| self.deps.liveness.epoch_for(to.leader).is_some())
     }
 
-    /// How many of the others are to campaign before this one, if they all lose their leader now.
-    /// So they do not all ask each other at the same time.
+    /// The number of replicas that should campaign before this one. Staggering avoids split votes.
     pub(crate) fn campaign_rank(&self) -> usize {
         let leader = self.leadership().leader;
         let line: Vec<NodeId> = self

@@ -29,7 +29,7 @@ const NO_SPACE: Backoff = Backoff::new(Duration::from_secs(10), Duration::from_s
 pub struct Replica {
     state: RwLock<State>,
     applied: watch::Sender<u64>,
-    /// How many entries its state had when it was opened.
+    /// The number of applied entries when it opened.
     opened_with: u64,
     checkpointed: AtomicU64,
     checkpoints_under_way: AtomicUsize,
@@ -115,7 +115,7 @@ impl Replica {
         }
     }
 
-    /// How many entries have been applied, as it changes: the index after the last applied one.
+    /// Watches the number of applied entries.
     pub fn applied(&self) -> watch::Receiver<u64> {
         self.applied.subscribe()
     }
@@ -125,7 +125,7 @@ impl Replica {
         self.applied.borrow().saturating_sub(self.opened_with)
     }
 
-    /// Whole states that are on their way to other nodes.
+    /// Its outgoing snapshot transfers.
     pub(super) fn senders(&self) -> &SnapshotSenders {
         &self.senders
     }
@@ -179,15 +179,14 @@ impl Replica {
         self.updated.get_or_init(|| flag);
     }
 
-    /// Has the node's workers look at this replica.
+    /// Tells the node's workers to check this replica.
     pub(crate) fn note_update(&self) {
         if let Some(flag) = self.updated.get() {
             flag.raise();
         }
     }
 
-    /// Tells the watchers how far this replica is. Called after [`Replica::update`], outside its
-    /// lock.
+    /// Publishes the applied index. Call it after [`Replica::update`], outside the lock.
     pub(super) fn announce(&self) {
         let now = self.view(|s| next_index(&s.applied));
         self.applied
@@ -199,15 +198,15 @@ impl Replica {
         self.has_ended.load(Ordering::Acquire)
     }
 
-    /// Nothing will be applied any more. Wakes who waits for it.
+    /// Stops applying entries, and wakes all waiters.
     pub(in crate::group) fn end(&self) {
         self.has_ended.store(true, Ordering::Release);
         self.applied.send_modify(|_| {});
         self.note_update();
     }
 
-    /// Reads what this replica keeps in files. If it cannot be read, the replica's checkpoint is
-    /// worth nothing: it stops, and comes back with the state of another one.
+    /// Reads this replica's files. If that fails, the replica stops and is later rebuilt from a
+    /// snapshot.
     pub(in crate::group) async fn read_files<T: Send + 'static>(
         &self,
         io: &Io,
@@ -219,7 +218,7 @@ impl Replica {
                 self.fail(&error);
                 Err(ProposeError::Stopped)
             }
-            // It says nothing about the files.
+            // This says nothing about the files.
             Err(error) => {
                 tracing::error!(%error, "cannot start a read of a replica's files");
                 Err(ProposeError::Busy)
@@ -227,7 +226,7 @@ impl Replica {
         }
     }
 
-    /// What is in files cannot be read.
+    /// Stops the replica because its files are unreadable.
     pub fn fail(&self, error: &std::io::Error) {
         let broken = Broken {
             cause: Cause::Files,
@@ -240,10 +239,9 @@ impl Replica {
         }
     }
 
-    /// The machine cannot go on: nothing is applied or saved any more. What it was doing may be
-    /// half done. So a queue's state is dropped, and who still reads finds an empty machine. A
-    /// catalog's stays, because an empty one would say that no queue exists; its node's life ends
-    /// now.
+    /// Stops the replica after its machine failed, possibly halfway through a change. A queue's
+    /// state is dropped, and readers see an empty machine. The catalog's state stays, because an
+    /// empty one would deny every queue; its node restarts instead.
     pub(in crate::group) fn break_off(&self, cause: Cause, index: Option<u64>, reason: &str) {
         let broken = Broken {
             cause,
@@ -275,24 +273,24 @@ impl Replica {
         machine
     }
 
-    /// Why this replica cannot go on, if it cannot.
+    /// The reason why this replica failed, if it did.
     pub(crate) fn broken(&self) -> Option<&Broken> {
         self.broken.get()
     }
 
-    /// How many entries a durable checkpoint covers.
+    /// The number of entries that a durable checkpoint covers.
     pub fn checkpointed(&self) -> u64 {
         self.checkpointed.load(Ordering::Relaxed)
     }
 
-    /// There was no space for a checkpoint: each attempt would write much for nothing.
+    /// Pauses checkpoints after the disk was full, because each attempt writes a lot.
     pub(in crate::group) fn pause_for_space(&self) {
         let times = self.no_space_times.fetch_add(1, Ordering::Relaxed);
         let pause = NO_SPACE.pause(times);
         *self.no_space_until.lock() = Some(Instant::now() + pause);
     }
 
-    /// What changed before the last cut and is in no checkpoint. Of who writes to the store.
+    /// Changes from before the last cut that no checkpoint has. Only the store's writer uses them.
     pub(in crate::group) fn unwritten(&self) -> MutexGuard<'_, Unwritten> {
         self.unwritten.lock()
     }

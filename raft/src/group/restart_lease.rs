@@ -11,8 +11,7 @@ use super::types::TypeConfig;
 use crate::node_liveness::Ballot;
 
 impl Group {
-    /// Begins to vote. None if this replica has promised or pledged to elect nobody now, or leads
-    /// with a lease.
+    /// Starts a vote. `None` if this replica has granted a lease, or leads with one.
     pub(super) fn begin_ballot(&self, request: &VoteRequest<TypeConfig>) -> Option<Ballot> {
         if self.violates_restart_lease(request)
             || (!request.leadership_transfer && self.leads_with_lease())
@@ -24,13 +23,13 @@ impl Group {
         self.grant.begin_ballot(&self.deps.liveness, given_up)
     }
 
-    /// Whether a vote would break what this replica promised before it was restarted. The leader
-    /// itself may ask for it, through the one to whom it hands over.
+    /// Whether a vote would violate a lease from before the restart. The leader's chosen successor
+    /// is exempt.
     fn violates_restart_lease(&self, request: &VoteRequest<TypeConfig>) -> bool {
         !request.leadership_transfer && self.is_in_restart_lease()
     }
 
-    /// Whether the replica still keeps what it promised before it was opened.
+    /// Whether the replica still honours a lease from before it opened.
     pub(super) fn is_in_restart_lease(&self) -> bool {
         let now = self.deps.env.uptime.uptime();
         self.restart_lease_until.is_some_and(|until| now < until)

@@ -55,7 +55,7 @@ impl ReplicaService for Group {
 }
 
 impl Group {
-    /// Takes a leader's entries. Requests take effect in the order of first polls.
+    /// Appends a leader's entries. Requests take effect in the order of their first polls.
     async fn append(&self, append: pb::Append) -> io::Result<Body> {
         self.check_epoch(append.vote.as_ref().map(|vote| vote.term))?;
         let bytes: usize = append.entries.iter().map(|entry| entry.len()).sum();
@@ -127,7 +127,7 @@ impl Group {
         let given_up = transfer.from.as_ref().map(|vote| vote.term);
         let request = wire::transfer_from(transfer)?;
         let Some(_ballot) = self.grant.begin_ballot(&self.deps.liveness, given_up) else {
-            // It has come late: there is another leader.
+            // The request is stale: there is another leader.
             return Ok(Body::TransferReply(pb::TransferReply { accepted: false }));
         };
         let outcome = self

@@ -16,12 +16,12 @@ thread_local! {
     static SEED: Cell<Option<u64>> = const { Cell::new(None) };
 }
 
-/// Makes what openraft draws on this thread from now on a function of `seed`.
+/// Seeds openraft's random numbers on this thread.
 pub fn seed_thread(seed: u64) {
     SEED.set(Some(seed));
 }
 
-/// tokio, but for [`AsyncRuntime::thread_rng`].
+/// tokio, except for [`AsyncRuntime::thread_rng`].
 #[derive(Debug)]
 pub struct Runtime(TokioRuntime);
 

@@ -13,14 +13,14 @@ use crate::types::{GroupId, NodeId};
 /// A report is dropped after this time, so that a removed node does not count for ever.
 const FRESH: Duration = Duration::from_secs(5);
 
-/// How short of room a node is.
+/// The severity of a node's shortage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Shortage {
     /// It is above a high watermark: these groups, of its largest resources, must not grow there.
     Largest(BTreeSet<GroupId>),
     /// It is full: no group may grow there.
     Full {
-        /// What its disk and its log can still take, in bytes.
+        /// The free bytes of its disk and its log.
         free_bytes: u64,
         /// Whether its disk is below the high watermark.
         only_memory: bool,

@@ -14,7 +14,7 @@ use crate::feature_level::Level;
 use crate::machine::Reply;
 use crate::types::NodeId;
 
-/// Of the length before an encoded message.
+/// The limit on a message's length prefix.
 const LENGTH_BYTES_MAX: usize = 10;
 
 openraft::declare_raft_types!(
@@ -35,15 +35,15 @@ openraft::declare_raft_types!(
 #[derive(Clone)]
 pub struct Payload {
     batch: Form,
-    /// What it takes to apply it.
+    /// The feature level needed to apply it.
     pub level: Level,
 }
 
 #[derive(Clone)]
 enum Form {
-    /// As its leader formed it.
+    /// The batch as its leader built it.
     Formed(Arc<Batch>),
-    /// As it was read.
+    /// The batch as it was read.
     Encoded {
         batch: Bytes,
         /// The encoded entry that it was decoded from, with its log id. Encoding that entry again
@@ -151,11 +151,11 @@ pub type Vote = openraft::alias::VoteOf<TypeConfig>;
 pub type LogId = openraft::alias::LogIdOf<TypeConfig>;
 /// A log entry.
 pub type Entry = openraft::alias::EntryOf<TypeConfig>;
-/// Who takes part in a group.
+/// A group's members.
 pub type Membership = openraft::Membership<NodeId, EmptyNode>;
 /// A membership and the entry it came from.
 pub type StoredMembership = openraft::alias::StoredMembershipOf<TypeConfig>;
-/// What a snapshot covers.
+/// The metadata of a snapshot.
 pub type SnapshotMeta = openraft::alias::SnapshotMetaOf<TypeConfig>;
 
 /// The log id of a term's entry.

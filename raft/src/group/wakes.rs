@@ -16,7 +16,7 @@ const WOKEN_MAX: usize = 10_000;
 #[derive(Clone, Default)]
 pub(crate) struct Wakes(Arc<Mutex<Vec<Weak<WakeListener>>>>);
 
-/// What one worker has yet to hear.
+/// One worker's pending wakes.
 pub(crate) struct WakeListener {
     hears: fn(Wake) -> bool,
     woken: Mutex<Woken>,
@@ -31,7 +31,7 @@ pub(crate) enum Woken {
 }
 
 impl Wakes {
-    /// Hears from now on the wakes that `hears` picks, until the ear is dropped.
+    /// Subscribes to the wakes that `hears` selects, until the listener is dropped.
     pub(crate) fn listen(&self, hears: fn(Wake) -> bool) -> Arc<WakeListener> {
         let listener = Arc::new(WakeListener {
             hears,
@@ -42,7 +42,7 @@ impl Wakes {
         listener
     }
 
-    /// Passes on what an entry of `own` is a reason for.
+    /// Forwards the wakes of an entry of `own`.
     pub(crate) fn tell(&self, own: GroupId, wakes: &BTreeSet<Wake>) {
         self.each(|listener| {
             let heard = wakes.iter().filter(|wake| (listener.hears)(**wake));
@@ -50,7 +50,7 @@ impl Wakes {
         });
     }
 
-    /// Entries were skipped that may have been a reason to look at any group.
+    /// Wakes all workers for all groups, after entries were skipped.
     pub(super) fn tell_all(&self) {
         self.each(WakeListener::wake_all);
     }
@@ -78,7 +78,7 @@ impl WakeListener {
         self.changed.notify_one();
     }
 
-    /// The groups since the last call; waits until there is one. Loses nothing if it is dropped.
+    /// Waits for woken groups, and takes them. Safe to cancel.
     pub(crate) async fn next(&self) -> Woken {
         let nothing = Woken::These(BTreeSet::new());
         loop {

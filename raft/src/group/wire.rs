@@ -69,7 +69,7 @@ pub(crate) fn append_from(append: pb::Append) -> io::Result<AppendEntriesRequest
     })
 }
 
-/// `epoch` is that of the replica's pledge, or 0.
+/// `epoch` is that of the replica's lease grant, or 0.
 pub(crate) fn append_reply_to(
     result: &StreamAppendResult<TypeConfig>,
     epoch: u64,
@@ -154,8 +154,7 @@ pub(crate) fn transfer_from(
     ))
 }
 
-/// A state's header: what it has applied, the membership it knows, and the level of its rows. The
-/// same in checkpoints and in snapshots.
+/// Encodes the header of a checkpoint or snapshot: applied index, membership and feature level.
 pub(crate) fn header_to(meta: &super::types::SnapshotMeta, level: Level) -> Bytes {
     use prost::Message;
     let membership = meta.last_membership.membership();

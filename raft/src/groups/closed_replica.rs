@@ -67,8 +67,8 @@ fn not_open(id: GroupId) -> Body {
 }
 
 impl ReplicaService for ClosedReplica {
-    /// Entries do not wait until the replica is open: they must take effect in their order, and
-    /// what waits has none. Their leader sends them again.
+    /// Appends do not wait for the replica to open, because waiting would reorder them. Their
+    /// leader resends them.
     fn answer(self: Arc<Self>, message: Body) -> BoxFuture<'static, Body> {
         if matches!(message, Body::Append(_)) {
             if !planted(Bug::WakeUnheard) {

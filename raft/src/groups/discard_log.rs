@@ -18,14 +18,14 @@ use crate::group::log::LogStore;
 use crate::peers::pb::{self, frame::Body};
 use crate::types::{GroupId, LogIndex, NodeId};
 
-/// How long a node may take to say how far a group has got.
+/// The timeout for a node's report of a group's progress.
 const ANSWER_MAX: Duration = Duration::from_millis(500);
-/// What the quarantine says from then on.
+/// The note added to the quarantine.
 const NOTE: &str = "the disk had no space, so its log was discarded; a retry fetches a snapshot from another replica";
 
 impl Groups {
-    /// Lets go of the log of a quarantined replica, unless it is being opened or others may not
-    /// have all of it. Says whether it did.
+    /// Discards a quarantined replica's log, unless it is being opened or may hold the only copy.
+    /// Returns whether it did.
     pub(super) async fn discard_log(&self, id: GroupId) -> io::Result<bool> {
         let log = self.deps.wal.group(id);
         let Some(last) = log.last_index() else {
@@ -51,14 +51,13 @@ impl Groups {
         Ok(is_gone)
     }
 
-    /// Whether another replica has applied an entry after `last`, which is the last one that this
-    /// node's replica has. What a leader merely has in its log does not count: it may be alone with
-    /// it.
+    /// Whether another replica has applied an entry after `last`, this replica's last one. An
+    /// unapplied entry does not count: it may be uncommitted.
     async fn has_advanced_without(&self, id: GroupId, last: LogIndex) -> bool {
         let nodes = self.deps.peers.known();
         let asked = nodes.into_iter().map(|node| self.ask_applied(id, node));
         let answers = join_all(asked).await;
-        // What is applied is all before that index.
+        // The applied entries are those before that index.
         let mut answers = answers.into_iter().flatten();
         answers.any(|applied| applied > last.0 + 1)
     }

@@ -11,15 +11,13 @@ use super::heartbeats::STEPS;
 use crate::group::{Group, Timing};
 use crate::types::GroupId;
 
-/// Elections that this node has under way. With each that failed before, a group needs twice as
-/// many free places: those that cannot be won do not keep the others from theirs.
+/// The limit on concurrent elections. Each failure doubles the free slots that a group needs, so
+/// hopeless groups do not block others.
 const UNDER_WAY_MAX: usize = 32;
-/// How much later the next replica of a group campaigns, in steps: the first one has been elected
-/// by then, if it can be.
+/// The delay between the campaigns of a group's replicas, in steps. It lets the first one win.
 const TURN_STEPS: u64 = 3;
-/// How long a leader has to take its groups up again whose node was silent and is heard again.
-/// Otherwise a node that stood still for a moment would lose all its groups at once, and their
-/// elections would be the next reason to stand still.
+/// The time that a returning leader has to resume its groups. Otherwise a briefly paused node would
+/// lose them all, and the elections would cause the next pause.
 const RETURN_STEPS: u64 = 8 * STEPS;
 
 /// The replicas without a leader.
@@ -52,8 +50,8 @@ impl Elections {
 }
 
 impl Groups {
-    /// Has replicas campaign whose turn it is: the catalog's first, then those that failed less
-    /// often, then those that were used last.
+    /// Starts the elections that are due: the catalog's first, then by fewest failures, then by
+    /// most recent use.
     pub(super) fn hold_elections(&self, elections: &mut Elections, now: u64) {
         let (mut due, mut under_way) = (Vec::new(), 0);
         elections.0.retain(|id, of| {
@@ -72,7 +70,7 @@ impl Groups {
             true
         });
         due.sort_by_key(|(order, _)| *order);
-        // Nobody votes within one lease after a leader's last message, even if it has given up.
+        // No replica votes within one lease of a leader's last message, even if it has resigned.
         let Timing {
             heartbeat_ms,
             election_max_ms,
@@ -102,7 +100,7 @@ fn has_place(id: GroupId, tries: u32, under_way: usize) -> bool {
     id == GroupId::CATALOG || under_way < UNDER_WAY_MAX >> tries.min(3)
 }
 
-/// An error means that the replica has stopped. `Group::fault` tells of that.
+/// An error means that the replica has stopped, which `Group::fault` reports.
 fn campaign(group: Arc<Group>) {
     tokio::spawn(async move { group.campaign().await });
 }

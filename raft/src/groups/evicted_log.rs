@@ -29,7 +29,7 @@ use crate::types::{GroupId, LogIndex};
 use crate::wal::{GroupLog, Wal};
 
 const EXTENSION: &str = "log";
-/// After an attempt that failed, the next one waits for so long: each may write much for nothing.
+/// The pause after a failed attempt, because each may write a lot.
 const PAUSE: Duration = Duration::from_secs(5);
 const MAGIC: &[u8; 8] = b"MLRASID\0";
 const VERSION: u32 = 1;
@@ -46,12 +46,12 @@ pub(super) struct EvictedLogs {
     known: Mutex<BTreeSet<GroupId>>,
     /// Replicas that are being opened. Their logs are not to be moved.
     opening: tokio::sync::Mutex<BTreeSet<GroupId>>,
-    /// No file is tried before.
+    /// No eviction is tried before this time.
     paused_until: Mutex<Option<Instant>>,
 }
 
 impl EvictedLogs {
-    /// In the folder of quarantines, which exists.
+    /// Lists the evicted logs in the quarantine directory, which must exist.
     pub(super) fn open(disk: Arc<dyn Disk>, io: Io, folder: &Path) -> io::Result<EvictedLogs> {
         let files = disk.list(folder)?;
         let known = files.iter().filter_map(|path| group_of(path)).collect();
@@ -70,7 +70,7 @@ impl EvictedLogs {
         self.known.lock().clone()
     }
 
-    /// Where a replica's log is, if it is in a file.
+    /// The file of a replica's log, if it is evicted.
     pub(super) fn file_of(&self, id: GroupId) -> Option<PathBuf> {
         self.known.lock().contains(&id).then(|| self.path(id))
     }
@@ -88,7 +88,7 @@ impl EvictedLogs {
         }
     }
 
-    /// Moves a replica's log to a file, unless it is being opened. Says whether it did.
+    /// Evicts a replica's log, unless the replica is being opened. Returns whether it did.
     pub(super) async fn put(&self, wal: &Wal, id: GroupId) -> io::Result<bool> {
         let opening = self.opening.lock().await;
         let log = wal.group(id);
@@ -96,7 +96,7 @@ impl EvictedLogs {
             return Ok(false);
         }
         if self.known.lock().contains(&id) {
-            // The way back was cut short.
+            // A restore was interrupted.
             wal.forget(id).await?;
             return Ok(true);
         }
@@ -117,14 +117,13 @@ impl EvictedLogs {
         Ok(true)
     }
 
-    /// Moves a replica's log back, if it is in a file. It is not moved again before
-    /// [`EvictedLogs::opened`].
+    /// Restores an evicted log. It is not evicted again before [`EvictedLogs::opened`].
     pub(super) async fn take(&self, wal: &Wal, id: GroupId) -> io::Result<()> {
         self.opening.lock().await.insert(id);
         if !self.known.lock().contains(&id) {
             return Ok(());
         }
-        // What an attempt left that was cut short.
+        // Removes what an interrupted attempt left.
         wal.forget(id).await?;
         let log = wal.group(id);
         let file = self.disk.open(&self.path(id), false)?;
@@ -186,7 +185,7 @@ fn group_of(path: &Path) -> Option<GroupId> {
     number.parse().ok().map(GroupId)
 }
 
-/// What the log has of a replica besides entries. Tags are permanent.
+/// A replica's log state other than its entries. Tags are permanent.
 #[derive(Clone, PartialEq, Message)]
 struct Head {
     #[prost(bytes = "bytes", optional, tag = "1")]
@@ -212,10 +211,10 @@ struct Chunk {
     bodies: Vec<Bytes>,
 }
 
-/// What an attempt that fails has written is removed: the disk may need the space.
+/// A failed attempt removes its file, because the disk may need the space.
 fn write(disk: &dyn Disk, folder: &Path, place: &Path, log: &GroupLog) -> io::Result<()> {
     let fresh = place.with_extension(NEW_EXTENSION);
-    // Of an attempt that was cut short.
+    // Left over from an interrupted attempt.
     remove_if_there(disk, &fresh)?;
     if let Err(error) = write_new(disk, &fresh, log) {
         remove_if_there(disk, &fresh)?;

@@ -15,28 +15,28 @@ use crate::node_liveness::Received;
 use crate::peers::pb::{self, frame::Body};
 use crate::types::{GroupId, NodeId};
 
-/// Looks at replicas without a leader from one heartbeat to the next.
+/// Checks of leaderless replicas between two heartbeats.
 pub(super) const STEPS: u64 = 3;
-/// Pledges that an answer names. With 3,000 groups each is named within 10 seconds.
+/// The grants listed in one reply. With 3,000 groups each is listed within 10 seconds.
 const NAMED_MAX: usize = 64;
 /// Ended groups that a heartbeat names.
 const ENDED_MAX: usize = 4096;
-/// After so many heartbeats, pledges that are over are forgotten.
+/// Expired grants are removed after this many heartbeats.
 const FORGET_BEATS: u64 = 64;
 
-/// After so many heartbeats, all replicas are looked at, whatever is known of them.
+/// All replicas are checked after this many heartbeats, dirty or not.
 const ALL_BEATS: u64 = 32;
 
-/// What was found at the last looks at replicas.
+/// The results of the last checks.
 #[derive(Default)]
 struct Seen {
-    /// What the quiet replicas depend on beside themselves.
+    /// The state of the links, on which quiet replicas depend.
     link_states: Vec<LinkState>,
-    /// When all of them are looked at again, in steps.
+    /// The step at which all replicas are checked again.
     next_all: u64,
     /// The groups that this node leads, and the terms.
     led: BTreeMap<GroupId, u64>,
-    /// Those that it leads no more. The others are to be told.
+    /// The groups that it no longer leads, which the others must be told.
     ended: BTreeMap<GroupId, u64>,
     elections: Elections,
 }
@@ -49,15 +49,14 @@ type LinkState = (NodeId, bool, [Option<u64>; 2]);
 /// An answered heartbeat, and when it was sent.
 type Answer = (NodeId, Duration, pb::NodeHeartbeatReply);
 
-/// Sends heartbeats to the other nodes, and has groups elect a leader that have none, as long as
-/// the node's groups are there.
+/// Sends heartbeats and starts elections, for as long as the node's groups exist.
 pub(super) async fn send(groups: Weak<Groups>, cadence: Cadence) {
     let step = cadence.spacing() / STEPS as u32;
     let mut seen = Seen::default();
     let mut answers = FuturesUnordered::new();
     let (mut now, mut next_beat, mut next_forget) = (0, 0, 0);
     loop {
-        // Nobody needs the steps in between while all have a leader.
+        // The steps in between are needed only while a group has no leader.
         let (steps, next) = match seen.elections.is_empty() {
             true => (STEPS, cadence.next()),
             false => (1, Instant::now() + step),
@@ -95,8 +94,8 @@ impl Groups {
         self.deps.cadence
     }
 
-    /// Looks at the replicas at which something has happened, or at all of them if something has
-    /// happened between nodes. Leaders send heartbeats of their own where they are needed.
+    /// Checks the dirty replicas, or all of them if a link has changed. Leaders send their own
+    /// heartbeats where needed.
     fn look(&self, seen: &mut Seen, now: u64) {
         let mut replicas: BTreeSet<GroupId> = self.deps.dirty_groups.take().into_iter().collect();
         let link_states = self.link_states();
@@ -133,8 +132,8 @@ impl Groups {
         self.deps.liveness.is_silent(node)
     }
 
-    /// The groups whose leader, if it is here, may have lost its majority: those at which something
-    /// happens, or all of them when another node has just fallen silent.
+    /// The groups that may have lost their majority: the dirty ones, or all of them after a node
+    /// fell silent.
     pub fn in_doubt(&self) -> Vec<Arc<Group>> {
         let lease = Duration::from_millis(self.deps.timing.election_max_ms);
         let has_fallen_silent = |silence: &Duration| (lease / 2..lease * 4).contains(silence);
@@ -162,7 +161,7 @@ impl Groups {
             groups: told.iter().map(|(id, _)| id.0).collect(),
             terms: told.iter().map(|(_, term)| *term).collect(),
         };
-        // One that is lost does no harm: answers name what is pledged.
+        // A lost heartbeat is harmless, because replies list the grants.
         ended.retain(|id, _| told.last().is_some_and(|(last, _)| id > last));
         let deadline = Duration::from_millis(self.deps.timing.election_max_ms);
         let sent = self.deps.env.uptime.uptime();
@@ -199,7 +198,7 @@ impl Groups {
         }
     }
 
-    /// Another node lives.
+    /// Answers another node's heartbeat.
     pub fn answer_heartbeat(&self, heartbeat: pb::NodeHeartbeat) -> pb::NodeHeartbeatReply {
         let (liveness, leader) = (&self.deps.liveness, NodeId(heartbeat.node));
         let epoch = liveness.hear(leader, heartbeat.run);

@@ -74,7 +74,7 @@ impl Groups {
             self.parked.remove(id);
             self.deps.dirty_groups.add(id);
             group.replica().note_update();
-            // It may lead already. Who was woken by that did not find it here.
+            // It may lead already, and workers woken by that did not find it here.
             self.deps.wakes.tell(id, &BTreeSet::from([Wake::NewLeader]));
         }
         self.evicted_logs.opened(id).await;
@@ -115,7 +115,7 @@ impl Groups {
         self.forget(id).await
     }
 
-    /// Closes this node's replica of a group. What it has stays on disk.
+    /// Closes this node's replica of a group. Its data stays on disk.
     pub async fn close(&self, id: GroupId) {
         self.parked.remove(id);
         let group = self.open.write().remove(&id);
@@ -129,9 +129,8 @@ impl Groups {
         }
     }
 
-    /// The checkpoint goes first, because the log tells what this node has promised: if this is cut
-    /// short, a replica without its state is left, which asks others for it before it takes part in
-    /// anything.
+    /// Removes the checkpoint before the log, which holds the vote. After an interruption the
+    /// replica has no state, and fetches a snapshot before it takes part.
     async fn forget(&self, id: GroupId) -> Result<(), StartError> {
         self.deps.fetches.forget(id).await;
         self.deps.checkpointer.forget(id).await?;
@@ -150,7 +149,7 @@ impl Groups {
     }
 }
 
-/// A file that is not what was written concerns one replica; a disk that cannot be read, the node.
+/// A corrupt file affects one replica; an unreadable disk affects the node.
 fn unreadable(error: io::Error) -> OpenError {
     match error.kind() {
         io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof | io::ErrorKind::NotFound => {

@@ -11,24 +11,24 @@ use crate::group::{WakeListener, Woken};
 use crate::machine::Wake;
 use crate::types::GroupId;
 
-/// How often a worker looks at all groups, whatever it has heard. No entry says that messages grow
-/// old, or that the clocks have jumped. And a lost wake must not leave work undone for ever.
+/// The interval at which a worker checks all groups. Ageing messages and clock jumps cause no wake,
+/// and a wake may be lost.
 pub(super) const ALL_INTERVAL: Duration = Duration::from_secs(30);
 
-/// Hears the wakes of one worker.
+/// Receives the wakes of one worker.
 pub struct Listener {
     groups: Arc<Groups>,
     listener: Arc<WakeListener>,
     all: Interval,
 }
 
-/// Why a worker is to look at groups.
+/// The reason for a worker to check groups.
 pub enum WakeReason {
     /// These groups were woken.
     These(BTreeSet<GroupId>),
     /// Any group may have been woken.
     Any,
-    /// It is time to look at groups that were not woken. That is so at first, and twice a minute.
+    /// A routine check of all groups: at the start, and twice a minute.
     Routine,
 }
 
@@ -46,8 +46,8 @@ impl Groups {
 }
 
 impl Listener {
-    /// The groups that there may be something to do for, since the last call; waits until there is
-    /// one. At first these are all open groups. Loses nothing if it is dropped.
+    /// Waits for open groups that may have work. The first call returns all of them. Safe to
+    /// cancel.
     pub async fn next(&mut self) -> BTreeSet<GroupId> {
         match self.hear().await {
             WakeReason::These(groups) => groups,
@@ -57,10 +57,10 @@ impl Listener {
         }
     }
 
-    /// The same, of closed groups, too.
+    /// Like `next`, but includes closed groups.
     pub async fn hear(&mut self) -> WakeReason {
         tokio::select! {
-            // Busy groups must not put off the look at others.
+            // Busy groups must not delay the routine check.
             biased;
             _ = self.all.tick() => WakeReason::Routine,
             woken = self.listener.next() => match woken {

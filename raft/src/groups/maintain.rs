@@ -16,26 +16,24 @@ use crate::machine::Machine;
 use crate::types::GroupId;
 use crate::wal::LogSpace;
 
-/// How often log sizes are looked at.
+/// The interval between checks of log sizes.
 const MAINTENANCE_INTERVAL: Duration = Duration::from_millis(500);
-/// While the disk is nearly full, each group with anything new gets a checkpoint at one look of so
-/// many: what consumers deleted gives its space back only then.
+/// On a nearly full disk, each changed group gets a checkpoint once in this many checks. Only that
+/// frees the space of deleted messages.
 const DISK_LOOKS: u32 = 6;
 
-/// Groups that are looked at before other tasks have their turn.
+/// Groups checked before yielding to other tasks.
 const GROUPS_AT_ONCE: usize = 256;
 
-/// How often at most the log says that calls were forgotten.
+/// The minimum interval between warnings about early evictions.
 const FORGOTTEN_PAUSE: Duration = Duration::from_secs(60);
 
 impl Groups {
-    /// Keeps the log small, until `stop`: see [`Groups::limit_log`]. Quarantines replicas that are
-    /// broken.
+    /// Compacts the log ([`Groups::limit_log`]) and quarantines broken replicas, until `stop`.
     ///
     /// # Errors
-    /// If a replica has stopped because the log or the store failed. It would neither serve nor
-    /// vote nor let its part of the log go, and its disk is not to be trusted: the node must end.
-    /// So must its life if the catalog's replica is broken.
+    /// If the log or the store has failed: the node must stop. Also if the catalog's replica is
+    /// broken.
     pub async fn maintain(&self, stop: CancellationToken) -> Result<(), GroupFault> {
         let mut interval = self.cadence().every(MAINTENANCE_INTERVAL);
         let mut sweeping: Option<JoinHandle<()>> = None;
@@ -53,7 +51,7 @@ impl Groups {
                 updates.include_all();
             }
             self.handle_faults_of(&look.open).await?;
-            // A log that has ended is noticed by whoever waits for `Wal::until_failed`.
+            // The caller of `Wal::until_failed` notices a failed log.
             let _ = self.deps.wal.tick();
             self.limit_log_of(&look.open, &pressed).await;
             for group in &look.open {
@@ -69,12 +67,12 @@ impl Groups {
         Ok(())
     }
 
-    /// Says whether the disk is about to be full: then the log lets go of all that it can.
+    /// Sets whether the disk is nearly full. The log then frees all the space that it can.
     pub fn press(&self, pressed: bool) {
         self.pressed.store(pressed, Ordering::Relaxed);
     }
 
-    /// One look at all groups: writes checkpoints where logs have grown, and frees what they cover.
+    /// Checks all groups once: checkpoints grown logs, and purges what is covered.
     pub async fn limit_log(&self) {
         self.limit_log_of(&self.list(), &self.pressed_groups()).await;
     }
@@ -104,15 +102,15 @@ impl Groups {
             for group in some.iter().filter(|group| self.is_open(group)) {
                 let is_pressed = pressed.contains(&group.id());
                 let pressure = if is_pressed { pressure } else { of_others };
-                // One that has stopped is found by the next look for faults.
+                // The next fault check finds a stopped replica.
                 let _ = group.limit_log(self.checkpoint_bytes, pressure).await;
             }
             tokio::task::yield_now().await;
         }
     }
 
-    /// Moves logs of quarantined replicas out of the way of the others: those that the log is
-    /// pressed for, or all of them while the disk still has room for their files.
+    /// Evicts the logs of quarantined replicas: those that pin needed segments, or all of them
+    /// while the disk still has room.
     async fn evict_quarantined_logs(&self, pressed: &BTreeSet<GroupId>) {
         let wal = &self.deps.wal;
         let all = self.pressed.load(Ordering::Relaxed);
@@ -121,7 +119,7 @@ impl Groups {
             match self.evicted_logs.put(wal, id).await {
                 Ok(true) => continue,
                 Ok(false) => {}
-                // The disk may be full. Then it is tried again.
+                // The disk may be full. The next check retries.
                 Err(error) => {
                     tracing::debug!(group = %id, %error, "cannot evict a quarantined replica's log");
                 }
@@ -144,7 +142,7 @@ impl Groups {
         };
         for some in self.list().chunks(GROUPS_AT_ONCE) {
             for group in some.iter().filter(|group| group.unwritten_bytes() >= bytes_min) {
-                // A replica that has stopped is found by the next look for faults.
+                // The next fault check finds a stopped replica.
                 let _ = group.checkpoint().await;
             }
             tokio::task::yield_now().await;
@@ -152,7 +150,7 @@ impl Groups {
     }
 }
 
-/// Looks after what the groups remember of answered calls, and says when they had to forget some.
+/// Tracks the idempotency windows of all groups, and warns about early evictions.
 #[derive(Default)]
 struct IdempotencyMonitor {
     tracker: BudgetTracker,
@@ -189,8 +187,7 @@ impl IdempotencyMonitor {
     }
 }
 
-/// Lets go of states that were taken in in part, and that nobody went on with. It may stand behind
-/// a long checkpoint.
+/// Removes abandoned snapshot downloads. It may wait behind a long checkpoint.
 async fn sweep(deps: GroupDeps) {
     if let Err(error) = deps.fetches.sweep(&deps.checkpointer).await {
         tracing::warn!(%error, "a received snapshot cannot be removed");

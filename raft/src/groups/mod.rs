@@ -59,20 +59,20 @@ pub enum StartError {
     /// The checkpoints.
     #[error(transparent)]
     Store(#[from] StoreError),
-    /// The folder that says which replicas are quarantined.
+    /// The quarantine directory.
     #[error("cannot use the quarantine directory: {0}")]
     Quarantine(#[from] std::io::Error),
 }
 
-/// A replica stopped by itself, and its node cannot go on without it.
+/// A replica has failed, and its node cannot continue without it.
 #[derive(Debug, thiserror::Error)]
 #[error("the replica of {group} has failed: {reason}")]
 pub struct GroupFault {
     /// Its group.
     pub group: GroupId,
-    /// What is known about it.
+    /// A description of the failure.
     pub reason: String,
-    /// It is the catalog's, which is quarantined: the node serves nobody until it is open again.
+    /// True if the catalog's replica is quarantined: the node serves nothing until it reopens.
     /// Otherwise the log or the store has failed.
     pub is_quarantined: bool,
 }
@@ -80,16 +80,16 @@ pub struct GroupFault {
 /// Times and sizes that all groups of a node share.
 #[derive(Clone)]
 pub struct GroupsOptions {
-    /// The times that Raft runs by.
+    /// Raft's timeouts.
     pub timing: Timing,
     /// A group whose log has grown by this since its last checkpoint gets a new one, so that a
     /// restart replays a bounded log and a checkpoint is a bounded write.
     pub checkpoint_bytes: u64,
     /// The log's sizes.
     pub wal: WalOptions,
-    /// How payloads go into files.
+    /// The settings for payload files.
     pub blobs: BlobOptions,
-    /// How whole states travel.
+    /// The settings for snapshot transfers.
     pub snapshots: SnapshotOptions,
 }
 
@@ -102,17 +102,17 @@ pub struct Groups {
     quarantined: Quarantined,
     /// Logs of quarantined replicas that are in files.
     evicted_logs: EvictedLogs,
-    /// Whether the disk needs what the log can give.
+    /// Whether the disk is nearly full.
     pressed: AtomicBool,
-    /// How often groups were looked at.
+    /// The number of maintenance passes.
     looks: AtomicU32,
-    /// The replicas have been ended.
+    /// Whether the replicas were shut down.
     ended: AtomicBool,
 }
 
 impl Groups {
-    /// Opens the log and then the store: the log's lock is the whole folder's, so that a folder in
-    /// use is refused before anything else in it is touched. No group is open yet.
+    /// Opens the log and then the store, but no group. The log's lock protects the whole directory,
+    /// so it comes first.
     ///
     /// # Errors
     /// If the folder cannot be read or written, is in use, is damaged, or is of a newer version.
@@ -174,7 +174,7 @@ impl Groups {
         Ok(groups)
     }
 
-    /// Whether the replicas have been ended.
+    /// Whether the replicas were shut down.
     fn has_ended(&self) -> bool {
         self.ended.load(Ordering::Acquire)
     }
@@ -226,22 +226,22 @@ impl Groups {
         &self.deps.wal
     }
 
-    /// Which nodes are short of room. The caller keeps it up to date.
+    /// The nodes that are short of disk or memory. The caller keeps it current.
     pub fn shortages(&self) -> &Shortages {
         &self.deps.shortages
     }
 
-    /// What its checkpoints come to.
+    /// Metrics of its checkpoints.
     pub fn checkpoints(&self) -> CheckpointStats {
         self.deps.checkpointer.stats()
     }
 
-    /// Damaged checkpoints that were put aside and have not been replaced yet.
+    /// Damaged checkpoints that were set aside and not replaced yet.
     pub fn put_aside(&self) -> Vec<DamagedCheckpoint> {
         self.deps.checkpointer.aside()
     }
 
-    /// How many bytes of whole states it has sent to other nodes.
+    /// The bytes of snapshots sent to other nodes.
     pub fn snapshot_bytes_sent(&self) -> u64 {
         self.deps.throttle.passed()
     }
@@ -252,17 +252,17 @@ impl Groups {
         self.deps.reversions.count()
     }
 
-    /// What its groups remember of answered calls.
+    /// The usage of its idempotency windows.
     pub fn remembered(&self) -> WindowStats {
         self.deps.memory.stats()
     }
 
-    /// What its groups propose.
+    /// Metrics of its proposals.
     pub fn proposals(&self) -> Proposals {
         self.deps.in_flight.proposals()
     }
 
-    /// What the log of this node has of a group, open or not; none if nothing.
+    /// A group's log on this node, open or not; `None` if it has none.
     ///
     /// # Errors
     /// If the log cannot be read.
@@ -276,9 +276,9 @@ impl Groups {
         had
     }
 
-    /// Has this node's replica of a group, which is closed, go on alone in a new epoch: see
-    /// [`crate::group::epoch`]. Durable when it returns. May be repeated. `founders` are the group's
-    /// if this node is one of them, and none otherwise.
+    /// Durably starts a new epoch with this node's closed replica as the only member: see
+    /// [`crate::group::epoch`]. Safe to retry. `founders` are the initial members, if this node is
+    /// one.
     ///
     /// # Errors
     /// If the group has no log here, or the log fails.

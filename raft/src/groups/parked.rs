@@ -24,24 +24,24 @@ use crate::group::{Group, LastEntry, last_parked};
 use crate::machine::ParkedMessages;
 use crate::types::{GroupId, Millis};
 
-/// What is to be done with a replica, by whoever opens and closes them.
+/// A request to the task that opens and closes replicas.
 #[derive(Debug)]
 pub enum ReplicaRequest {
-    /// Somebody needs a parked group.
+    /// Open a parked group.
     Wake(GroupId),
-    /// A group has nothing to do, on all its nodes.
+    /// Park a group that is idle on all its nodes.
     Park {
         /// The group.
         id: GroupId,
-        /// Where its log ended when that was found out.
+        /// The end of its log when it was found idle.
         last: LastEntry,
-        /// Whether it is parked.
+        /// Receives whether it was parked.
         done: oneshot::Sender<bool>,
     },
 }
 
 impl Groups {
-    /// What is wished from now on. One task follows all wishes; others get nothing.
+    /// Takes the stream of requests. Only the first caller gets it.
     pub fn replica_requests(&self) -> Option<mpsc::UnboundedReceiver<ReplicaRequest>> {
         self.parked.unheard.lock().take()
     }
@@ -51,7 +51,7 @@ impl Groups {
         self.parked.places.read().of_groups.contains_key(&id)
     }
 
-    /// How many replicas here are parked.
+    /// The number of parked replicas on this node.
     pub fn parked_count(&self) -> usize {
         self.parked.places.read().of_groups.len()
     }
@@ -119,8 +119,7 @@ impl Groups {
         }
     }
 
-    /// Lets go of a parked group's place: it was deleted, or has moved away, or is to be opened by
-    /// another rule.
+    /// Forgets a parked group: it was deleted, has moved away, or is opened another way.
     pub fn unpark(&self, id: GroupId) {
         self.parked.remove(id);
     }
@@ -139,28 +138,29 @@ impl Groups {
         }
     }
 
-    /// Returns when this node's replica of a group is not parked. Wakes nobody.
+    /// Waits until the replica is not parked, without waking it.
     pub async fn until_woken(&self, id: GroupId) {
         while self.parked.left(id, || {}).await {}
     }
 
-    /// Has a group opened, if it is parked, and waits for nothing.
+    /// Requests that a parked group be opened, without waiting.
     pub fn open_soon(&self, id: GroupId) {
         let place = self.parked.place(id);
         if place.is_some_and(|place| !place.is_wanted.swap(true, Ordering::AcqRel)) {
-            // Without a follower, the node ends.
+            // The receiver is gone only while the node stops.
             let _ = self.parked.replica_requests.send(ReplicaRequest::Wake(id));
         }
     }
 
-    /// Wishes that a group be parked here whose log ends with this entry. Says whether it is.
+    /// Requests that a group whose log ends at `last` be parked. Returns whether it was.
     pub(super) async fn request_park(&self, id: GroupId, last: LastEntry) -> bool {
         let (done, parked) = oneshot::channel();
         let wish = ReplicaRequest::Park { id, last, done };
         self.parked.replica_requests.send(wish).is_ok() && parked.await.unwrap_or(false)
     }
 
-    /// Parks a replica, unless its log has gone on since `last`. For who follows the wishes.
+    /// Parks a replica, unless its log has advanced past `last`. Called by the task that handles
+    /// the requests.
     ///
     /// # Errors
     /// If the log fails.
@@ -175,7 +175,7 @@ impl Groups {
         let Some(messages) = group.messages_to_park() else {
             return Ok(false);
         };
-        // Before it is off the list of open groups, so that whoever needs it finds it here.
+        // Added before it leaves the open groups, so that a lookup always finds it.
         let now = self.deps.env.uptime.uptime();
         self.parked.insert(id, now, Some(last), messages);
         self.open.write().remove(&id);
@@ -192,14 +192,14 @@ impl Groups {
 pub(super) struct Parked {
     pub(super) places: RwLock<Places>,
     pub(super) replica_requests: mpsc::UnboundedSender<ReplicaRequest>,
-    /// Until somebody follows them.
+    /// The receiver, until a task takes it.
     pub(super) unheard: Mutex<Option<mpsc::UnboundedReceiver<ReplicaRequest>>>,
 }
 
 #[derive(Default)]
 pub(super) struct Places {
     pub(super) of_groups: BTreeMap<GroupId, Arc<Place>>,
-    /// When groups are to be opened, the first one first.
+    /// The times at which groups must be opened, earliest first.
     pub(super) to_open: BTreeSet<(Millis, GroupId)>,
 }
 
@@ -243,7 +243,7 @@ impl Parked {
         self.places.write().insert(id, place);
     }
 
-    /// The node ends.
+    /// Called when the node stops.
     pub(super) fn clear(&self) {
         let places = std::mem::take(&mut *self.places.write());
         for place in places.of_groups.values() {
@@ -263,15 +263,15 @@ impl Parked {
         self.places.read().of_groups.get(&id).cloned()
     }
 
-    /// Returns true when the replica has left its place, and false if it has none. Calls `then` as
-    /// soon as it would notice that.
+    /// Waits until the replica is no longer parked; false if it was not parked. Calls `then` once
+    /// it is listening.
     pub(super) async fn left(&self, id: GroupId, then: impl FnOnce()) -> bool {
         let Some(place) = self.place(id) else {
             return false;
         };
         let mut left = std::pin::pin!(place.left.notified());
         left.as_mut().enable();
-        // It may have left its place, and have got another one, before this listened.
+        // It may have been opened and parked again before this began to listen.
         if self.place(id).is_some_and(|now| Arc::ptr_eq(&now, &place)) {
             then();
             left.await;

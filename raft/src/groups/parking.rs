@@ -48,7 +48,7 @@ impl Groups {
                 return true;
             }
         }
-        // Somebody began to use it.
+        // A client has started to use it.
         group.set_heartbeats(true);
         false
     }

@@ -42,7 +42,7 @@ impl Quarantined {
         self.known.read().get(&group).cloned()
     }
 
-    /// Memory counts even if the disk does not take it: then the next start finds the fault anew.
+    /// Takes effect even if the write fails. The next start then finds the fault again.
     fn add(&self, quarantine: Quarantine) {
         if let Err(error) = self.ledger.write(&quarantine) {
             tracing::error!(group = %quarantine.group, %error, "cannot write a quarantine file");
@@ -83,14 +83,13 @@ impl Groups {
         self.quarantined.get(group)
     }
 
-    /// The file that a quarantined replica's log is in, if it had to make way for the others.
+    /// The file of a quarantined replica's log, if it was evicted.
     pub fn evicted_log_path(&self, group: GroupId) -> Option<PathBuf> {
         self.evicted_logs.file_of(group)
     }
 
-    /// Ends a quarantine: the replica may be opened again. If it still cannot go on, it is
-    /// quarantined again. `from_peer` says that its checkpoint is not to be read: another replica's
-    /// state is to replace it. Gives the quarantine that there was, if there was one.
+    /// Ends a quarantine and returns it, so that the replica may reopen. With `from_peer`, a
+    /// snapshot replaces its checkpoint.
     pub fn retry(&self, group: GroupId, from_peer: bool) -> Option<Quarantine> {
         let before = self.quarantined.get(group)?;
         if from_peer {
@@ -129,7 +128,7 @@ impl Groups {
         quarantine
     }
 
-    /// Looks for replicas that cannot go on, and closes those that concern their group alone.
+    /// Quarantines broken replicas, if only their own group is affected.
     ///
     /// # Errors
     /// See [`Groups::maintain`].
@@ -137,7 +136,7 @@ impl Groups {
         self.handle_faults_of(&self.list()).await
     }
 
-    /// The same for some replicas.
+    /// Like `handle_faults`, for some replicas.
     pub(super) async fn handle_faults_of(&self, groups: &[Arc<Group>]) -> Result<(), GroupFault> {
         let faults = groups.iter().filter_map(|group| {
             let fault = group.fault().filter(|_| self.is_open(group))?;
@@ -156,7 +155,7 @@ impl Groups {
         for (id, fault) in faults {
             let Fault::Broken(broken) = fault else { continue };
             let reason = broken.reason.clone();
-            // Noted before it is closed: meanwhile, it is one or the other.
+            // Recorded before it closes, so it is always either open or quarantined.
             self.quarantine(id, broken);
             self.close(id).await;
             if id == GroupId::CATALOG {
@@ -189,7 +188,7 @@ impl Groups {
         Ok(())
     }
 
-    /// Whether a replica is still open: who ends one on purpose takes it off the list first.
+    /// Whether a replica is still open. A deliberate close removes it from the list first.
     pub(super) fn is_open(&self, group: &Arc<Group>) -> bool {
         let open = self.get(group.id());
         open.is_some_and(|open| Arc::ptr_eq(&open, group))

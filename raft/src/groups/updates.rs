@@ -16,7 +16,7 @@ pub struct Updates {
     next_all: Instant,
 }
 
-/// What was updated between two looks, in the order of the groups.
+/// The updates between two passes, in group order.
 #[derive(Default)]
 pub struct UpdateBatch {
     /// Open replicas that were updated or included. Others may be among them.
@@ -36,7 +36,7 @@ impl Groups {
 }
 
 impl Updates {
-    /// What was updated since the last call. The first look has all open replicas, and so has one
+    /// The updates since the last call. The first call returns all open replicas, and so does one
     /// every 30 seconds.
     pub fn look(&mut self, groups: &Groups) -> UpdateBatch {
         groups.deps.updated.distribute();
@@ -60,12 +60,12 @@ impl Updates {
         look
     }
 
-    /// The next look has this group, updated or not.
+    /// Includes a group in the next pass, updated or not.
     pub fn include(&self, group: GroupId) {
         self.unseen.lock().insert(group);
     }
 
-    /// The next look has all open replicas.
+    /// Includes all open replicas in the next pass.
     pub fn include_all(&mut self) {
         self.next_all = Instant::now();
     }

@@ -7,16 +7,16 @@ use parking_lot::Mutex;
 use super::NodeLiveness;
 use crate::types::NodeId;
 
-/// What one replica has pledged.
+/// One replica's lease grant.
 #[derive(Default)]
 pub(crate) struct LeaseGrant(Mutex<State>);
 
 #[derive(Default)]
 struct State {
     to: Option<GrantedTo>,
-    /// Votes that are being asked for.
+    /// Votes in progress.
     open: usize,
-    /// Votes that were ever asked for.
+    /// Votes ever begun.
     begun: u64,
 }
 
@@ -28,31 +28,31 @@ pub(crate) struct GrantedTo {
     pub(crate) epoch: u64,
 }
 
-/// A moment at which no vote was being given.
+/// A moment at which no vote was in progress.
 #[derive(Clone, Copy)]
 pub(crate) struct Mark(u64);
 
-/// The replica may vote, as long as this lives.
+/// The replica may vote while this value lives.
 pub(crate) struct Ballot(Arc<LeaseGrant>);
 
 impl LeaseGrant {
-    /// To whom, whether it still holds or not.
+    /// The grant's holder, even if it has expired.
     pub(crate) fn to(&self) -> Option<GrantedTo> {
         self.0.lock().to
     }
 
-    /// Whether the replica keeps to a leader now.
+    /// Whether the grant is valid now.
     pub(crate) fn holds(&self, liveness: &NodeLiveness) -> bool {
         holds(&self.0.lock(), liveness)
     }
 
-    /// Whether a vote may just be given.
+    /// Whether a vote is in progress.
     pub(crate) fn is_voting(&self) -> bool {
         self.0.lock().open > 0
     }
 
-    /// Begins to vote. None if the pledge forbids it. It does not forbid a candidate whom the
-    /// leader of the term `given_up` has chosen.
+    /// Starts a vote. `None` if the grant forbids it. The successor chosen by the leader of the
+    /// term `given_up` is exempt.
     pub(crate) fn begin_ballot(
         self: &Arc<Self>,
         liveness: &NodeLiveness,
@@ -69,14 +69,14 @@ impl LeaseGrant {
         Some(Ballot(self.clone()))
     }
 
-    /// To be called before a leader's message is handled that may lead to a pledge. None while a
-    /// vote may be given.
+    /// Call this before handling a leader's message that may lead to a grant. `None` while a vote
+    /// is in progress.
     pub(crate) fn mark(&self) -> Option<Mark> {
         let state = self.0.lock();
         (state.open == 0).then_some(Mark(state.begun))
     }
 
-    /// Pledges, unless a vote may have been given since the mark.
+    /// Grants the lease, unless a vote has begun since the mark.
     pub(crate) fn make(&self, mark: Mark, to: GrantedTo) -> bool {
         let mut state = self.0.lock();
         let is_free = state.open == 0 && state.begun == mark.0;
@@ -86,7 +86,7 @@ impl LeaseGrant {
         is_free
     }
 
-    /// The leader does not lead any more, or says that it never did.
+    /// Releases the grant, because its holder does not lead.
     pub(crate) fn release(&self, leader: NodeId, term: u64) {
         let mut state = self.0.lock();
         state.to = state.to.filter(|to| to.leader != leader || to.term > term);

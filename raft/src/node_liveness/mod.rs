@@ -30,17 +30,17 @@ pub(crate) mod tests;
 
 pub(crate) use lease_grant::{Ballot, GrantedTo, LeaseGrant, Mark};
 
-/// What a node gives other nodes, and gets from them. Times are of [`Uptime`].
+/// The support that a node gives to other nodes and gets from them. Times are [`Uptime`].
 pub(crate) struct NodeLiveness {
     uptime: Arc<dyn Uptime>,
     random: Arc<dyn Random>,
-    /// How long a heartbeat holds.
+    /// The time for which a heartbeat is valid.
     lease: Duration,
     /// This run of the node. Never 0.
     run: u64,
     given: Mutex<BTreeMap<NodeId, Given>>,
     received: RwLock<BTreeMap<NodeId, Received>>,
-    /// They outlast the replicas that made them: one may be closed and opened again.
+    /// Grants outlive their replicas, which may be closed and reopened.
     grants: Mutex<BTreeMap<GroupId, Arc<LeaseGrant>>>,
 }
 
@@ -49,16 +49,16 @@ struct Given {
     run: u64,
     epoch: u64,
     heard: Duration,
-    /// The last group that the node was told to be pledged to it; none to begin anew.
+    /// The last granted group that was reported to the node; `None` to start over.
     named: Option<GroupId>,
 }
 
 /// Support by a node that follows. It may be over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Received {
-    /// Which epoch the node is in.
+    /// The node's current epoch.
     pub(crate) epoch: u64,
-    /// When the latest heartbeat was sent that it has answered.
+    /// The send time of the latest heartbeat that it answered.
     pub(crate) sent: Duration,
 }
 
@@ -80,10 +80,10 @@ impl NodeLiveness {
         self.run
     }
 
-    /// A heartbeat of another node has come. Gives the epoch of the support for it.
+    /// Records another node's heartbeat, and returns the epoch of this node's support for it.
     pub(crate) fn hear(&self, leader: NodeId, run: u64) -> u64 {
         let mut given = self.given.lock();
-        // Under the lock: who found the epoch over before this must not find it renewed.
+        // Under the lock: a reader that saw the epoch end must not see it renewed.
         let heard = self.uptime.uptime();
         let last = given.get(&leader).filter(|last| last.run == run);
         let last = last.filter(|last| heard < last.heard + self.lease);
@@ -116,8 +116,7 @@ impl NodeLiveness {
         }
     }
 
-    /// When the latest heartbeat was sent that a follower has answered, if it is still in the epoch
-    /// of a pledge.
+    /// The send time of a follower's latest answered heartbeat, if it is still in `epoch`.
     pub(crate) fn renewed(&self, follower: NodeId, epoch: u64) -> Option<Duration> {
         let received = self.received.read();
         let received = received.get(&follower)?;
@@ -125,8 +124,8 @@ impl NodeLiveness {
         holds.then_some(received.sent)
     }
 
-    /// The epochs in which this node supports another one and is supported by it, as far as there
-    /// are any. All pledges between them end when these change.
+    /// The epochs in which this node supports another one and is supported by it. All grants
+    /// between them end when these change.
     pub(crate) fn epochs(&self, node: NodeId) -> [Option<u64>; 2] {
         let received = self.received.read().get(&node).map(|by| by.epoch);
         [self.epoch_for(node), received]
@@ -146,12 +145,12 @@ impl NodeLiveness {
         last.is_some_and(|sent| self.uptime.uptime() >= sent + self.lease)
     }
 
-    /// What this node's replica of a group has pledged.
+    /// The lease grant of this node's replica of a group.
     pub(crate) fn grant(&self, group: GroupId) -> Arc<LeaseGrant> {
         self.grants.lock().entry(group).or_default().clone()
     }
 
-    /// A node leads a group no more in a term.
+    /// Releases a grant, because its node no longer leads the group in that term.
     pub(crate) fn release(&self, leader: NodeId, group: GroupId, term: u64) {
         let grants = self.grants.lock();
         if let Some(grant) = grants.get(&group) {
@@ -159,9 +158,9 @@ impl NodeLiveness {
         }
     }
 
-    /// Some groups that are pledged to a node, with their terms: all of them in turn.
+    /// The next groups granted to a node, with their terms, in rotation.
     pub(crate) fn next_granted(&self, leader: NodeId, max: usize) -> Vec<(GroupId, u64)> {
-        // Who looks at a pledge looks at what is given next, and never the other way round.
+        // Lock order: a grant first, then the given support.
         let last = self.given.lock().get(&leader).map(|given| given.named);
         let Some(last) = last else {
             return Vec::new();
@@ -191,7 +190,7 @@ impl NodeLiveness {
         of_leader.take(max).collect()
     }
 
-    /// Forgets pledges that hold no more, of replicas that are closed.
+    /// Removes the expired grants of closed replicas.
     pub(crate) fn forget(&self) {
         let is_open = |grant: &Arc<LeaseGrant>| Arc::strong_count(grant) > 1;
         self.grants

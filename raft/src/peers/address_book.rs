@@ -13,7 +13,7 @@ pub(super) struct PeerAddresses {
 }
 
 impl PeerAddresses {
-    /// The catalog says where the node is. A record that was known already is no news.
+    /// Sets the catalog's address. An unchanged one has no effect.
     pub(super) fn record(&mut self, address: &str) {
         if self.recorded.as_deref() != Some(address) {
             self.recorded = Some(address.to_owned());
@@ -21,18 +21,18 @@ impl PeerAddresses {
         }
     }
 
-    /// What the catalog says.
+    /// The catalog's address.
     pub(super) fn recorded(&self) -> Option<String> {
         self.recorded.clone()
     }
 
-    /// The node says itself where it is.
+    /// Sets the address that the node announced.
     pub(super) fn say(&mut self, address: &str) {
         self.said = Some(address.to_owned());
         self.by_record = false;
     }
 
-    /// Nobody took a connection at `address`, or another node did.
+    /// Notes that connecting to `address` failed, or reached another node.
     pub(super) fn failed(&mut self, address: &str) {
         if self.current() == Some(address) && self.recorded.is_some() && self.said.is_some() {
             self.by_record = !self.by_record;

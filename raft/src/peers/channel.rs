@@ -13,8 +13,7 @@ use crate::env::{Net, Stream};
 
 /// Flow-control window of a connection and of each of its streams: two full batches fit.
 pub(super) const WINDOW_BYTES: u32 = 8 << 20;
-/// The largest frame of HTTP/2, which both sides take: each one is written and read by itself, and
-/// 16 KiB, the default, are many system calls for a batch.
+/// The HTTP/2 frame size. The default of 16 KiB would cost many system calls per batch.
 pub(super) const HTTP_FRAME_BYTES_MAX: u32 = 1 << 20;
 /// A peer that answers no HTTP/2 ping for this long is gone.
 const KEEPALIVE_TIMEOUT: Duration = Duration::from_secs(2);

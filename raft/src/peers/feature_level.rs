@@ -9,7 +9,7 @@ use super::pb::frame::Body;
 use crate::feature_level::Level;
 use crate::types::NodeId;
 
-/// Refuses a node that does not know the cluster's level.
+/// Rejects a node below the cluster's level.
 pub(super) fn check(node: NodeId, known: Level, required: Level) -> Result<(), Status> {
     if known >= required {
         return Ok(());

@@ -63,7 +63,7 @@ struct State {
     links: BTreeMap<(NodeId, Lane), Arc<Link>>,
 }
 
-/// What a link carries.
+/// The kind of traffic on a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Lane {
     /// Entries and commands.
@@ -73,7 +73,7 @@ enum Lane {
 }
 
 impl Peers {
-    /// Knows nobody yet.
+    /// Starts without any peers.
     pub fn new(env: Env, me: NodeId) -> Arc<Peers> {
         Arc::new(Peers {
             env,
@@ -93,7 +93,7 @@ impl Peers {
         self.state.read().cluster.clone()
     }
 
-    /// Says which cluster this node belongs to. Streams of other clusters are refused.
+    /// Sets this node's cluster id. Streams of other clusters are rejected.
     pub fn set_cluster(&self, cluster: &str) {
         self.state.write().cluster = cluster.to_owned();
     }
@@ -103,24 +103,23 @@ impl Peers {
         Level(self.required.load(Ordering::Relaxed))
     }
 
-    /// Says that the cluster has a level: no stream is opened any more with nodes that do not know
-    /// it.
+    /// Sets the cluster's level. No new streams are opened with nodes below it.
     pub fn require_level(&self, level: Level) {
         self.required.fetch_max(level.0, Ordering::Relaxed);
     }
 
-    /// Says where this node is reached. Whoever it connects to is told.
+    /// Sets the address that this node announces to its peers.
     pub fn set_own_address(&self, address: &str) {
         self.state.write().own_address = address.to_owned();
     }
 
-    /// Says where a node is, as the catalog has it. That takes effect at the next connection, and
-    /// only if it is another address than this said before.
+    /// Sets a node's address from the catalog. A changed address takes effect at the next
+    /// connection.
     pub fn set_address(&self, node: NodeId, address: &str) {
         self.addresses(node).lock().record(address);
     }
 
-    /// A node says itself where it is, now. That counts more than what was known before.
+    /// Sets the address that a node has just announced. It takes precedence.
     pub fn told_address(&self, node: NodeId, address: &str) {
         self.addresses(node).lock().say(address);
     }
@@ -129,13 +128,13 @@ impl Peers {
         self.state.write().addresses.entry(node).or_default().clone()
     }
 
-    /// Where a node is, if known.
+    /// A node's address, if known.
     pub fn address(&self, node: NodeId) -> Option<String> {
         let known = self.state.read().addresses.get(&node).cloned()?;
         known.lock().current().map(str::to_owned)
     }
 
-    /// Where the catalog has a node, if this node knows. Its own word does not count here.
+    /// A node's address in the catalog, if known, ignoring what it announced.
     pub(crate) fn recorded_address(&self, node: NodeId) -> Option<String> {
         let state = self.state.read();
         if node == self.me {

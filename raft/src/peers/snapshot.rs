@@ -9,20 +9,18 @@ use super::pb::{self, peers_client::PeersClient};
 use super::{MESSAGE_BYTES_MAX, Peers, connect};
 use crate::types::NodeId;
 
-/// How long a node may take to give a chunk.
+/// The timeout for one chunk.
 const ANSWER_MAX: Duration = Duration::from_secs(15);
 
-/// Sizes.
+/// The settings for snapshot transfers.
 #[derive(Clone, Copy, Debug)]
 pub struct SnapshotOptions {
-    /// What states that a node sends may take of the network, all together, in bytes a second; 0
-    /// means without bound.
+    /// The rate limit on all snapshots that a node sends, in bytes per second; 0 for none.
     pub bytes_per_second: u64,
     /// About how many bytes of rows a chunk has. It must get through a slow link in 15 s, and a
     /// task that handles one holds up the others of its thread.
     pub chunk_bytes: usize,
-    /// So many bytes of rows the receiver gives its store at a time: payloads go into files only if
-    /// there are many of them.
+    /// The bytes that the receiver stages at a time. Payloads go to files only if there are enough.
     pub part_bytes: usize,
 }
 
@@ -37,7 +35,7 @@ impl Default for SnapshotOptions {
     }
 }
 
-/// A connection that states travel on.
+/// A connection for snapshot transfers.
 pub struct Connection(PeersClient<tonic::transport::Channel>);
 
 impl Connection {
@@ -58,10 +56,10 @@ impl Connection {
         Ok(Connection(client))
     }
 
-    /// Asks for a chunk.
+    /// Requests a chunk.
     ///
     /// # Errors
-    /// Whatever kept the node from giving it.
+    /// If the node cannot provide it.
     pub async fn read(
         &mut self,
         request: pb::SnapshotRequest,
@@ -71,10 +69,10 @@ impl Connection {
         answer.map(tonic::Response::into_inner)
     }
 
-    /// Offers a state. It takes as long as it takes.
+    /// Offers a snapshot, without a timeout.
     ///
     /// # Errors
-    /// Whatever kept the node from installing it.
+    /// If the node cannot install it.
     pub(crate) async fn offer(
         &mut self,
         offer: pb::SnapshotOffer,

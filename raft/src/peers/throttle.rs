@@ -1,4 +1,4 @@
-//! A bound on what a node sends a second, shared by all who send.
+//! Limits the bytes per second that all senders of a node share.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -8,7 +8,7 @@ use tokio::time::Instant;
 
 use crate::env::RateLimiter;
 
-/// Whoever is about to send waits here until what was sent before has had its time.
+/// Senders wait here until the bytes sent before them have had their time.
 pub struct Throttle {
     bytes_per_second: u64,
     limiter: Mutex<RateLimiter>,
@@ -25,8 +25,7 @@ impl Throttle {
         }
     }
 
-    /// Returns when so many bytes may be sent. Whoever comes first goes first; whoever goes away
-    /// while waiting takes nothing.
+    /// Waits until `bytes` may be sent, in arrival order. A cancelled caller uses up nothing.
     pub async fn pass(&self, bytes: usize) {
         if self.bytes_per_second > 0 {
             self.wait(bytes).await;
@@ -34,7 +33,7 @@ impl Throttle {
         self.passed.fetch_add(bytes as u64, Ordering::Relaxed);
     }
 
-    /// How many bytes were sent so far.
+    /// The bytes sent so far.
     pub fn passed(&self) -> u64 {
         self.passed.load(Ordering::Relaxed)
     }

@@ -57,7 +57,7 @@ impl Ledger {
         };
         let mut known = BTreeMap::new();
         for path in ledger.disk.list(folder)? {
-            // What a write left that was cut short.
+            // Left over from an interrupted write.
             let Some(group) = number(&path) else { continue };
             let quarantine = ledger.read(group, &path).unwrap_or_else(|error| Quarantine {
                 group,
@@ -74,10 +74,10 @@ impl Ledger {
         Ok((ledger, known))
     }
 
-    /// Notes a quarantine, durably.
+    /// Records a quarantine durably.
     ///
     /// # Errors
-    /// If it cannot be written. Whatever was noted before then still is.
+    /// If it cannot be written. Any earlier record stays.
     pub(crate) fn write(&self, quarantine: &Quarantine) -> io::Result<()> {
         let bytes = encode(quarantine);
         let place = self.path(quarantine.group);

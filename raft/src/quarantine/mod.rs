@@ -25,7 +25,7 @@ pub(crate) use ledger::Ledger;
 /// The longest text of a panic that is kept, in bytes.
 const TEXT_BYTES_MAX: usize = 512;
 
-/// What a replica could not cope with.
+/// The cause of a quarantine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cause {
     /// A log entry, or the state that entries made: a machine panicked or refused to read it.
@@ -37,10 +37,10 @@ pub enum Cause {
 }
 
 impl Cause {
-    /// All of them.
+    /// All causes.
     pub const ALL: [Cause; 3] = [Cause::Entry, Cause::Files, Cause::Level];
 
-    /// As metrics and the status name it.
+    /// Its name in metrics and in the status.
     pub fn name(self) -> &'static str {
         match self {
             Cause::Entry => "entry",
@@ -50,14 +50,14 @@ impl Cause {
     }
 }
 
-/// Why a replica cannot go on.
+/// The reason why a replica failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Broken {
-    /// What it could not cope with.
+    /// The kind of failure.
     pub cause: Cause,
     /// The index of the log entry that was being applied, if one was.
     pub index: Option<u64>,
-    /// For people: the panic's text, or the error.
+    /// The panic message or the error.
     pub reason: String,
 }
 
@@ -67,17 +67,17 @@ pub struct Broken {
 pub struct Quarantine {
     /// Its group.
     pub group: GroupId,
-    /// Why.
+    /// The failure.
     pub broken: Broken,
     /// Since when, by this node's clock.
     pub since: Millis,
-    /// The version of the program that could not go on.
+    /// The version of the program that failed.
     pub version: String,
 }
 
-/// What `body` gives, or the text of its panic. The panic hook has told the log where it happened.
+/// Returns the result of `body`, or its panic message. The panic hook has logged the location.
 ///
-/// What `body` changes may be half changed after a panic: the caller must not use it any more.
+/// After a panic, the caller must not use anything that `body` changes.
 pub(crate) fn guarded<T>(body: impl FnOnce() -> T) -> Result<T, String> {
     catch_unwind(AssertUnwindSafe(body)).map_err(|panic| text(&*panic))
 }

@@ -7,7 +7,7 @@ use crate::env::is_no_space;
 use crate::quarantine::guarded;
 use crate::types::GroupId;
 
-/// An error of the checkpoint store. A damaged checkpoint is put aside, and there is none then.
+/// An error of the checkpoint store. A damaged checkpoint is set aside and reported as missing.
 #[derive(Clone, Debug, thiserror::Error)]
 pub enum StoreError {
     /// The folder cannot be used: not writable, or in use by another process.
@@ -15,7 +15,7 @@ pub enum StoreError {
     Open {
         /// The folder.
         path: PathBuf,
-        /// What was in the way.
+        /// The cause.
         reason: String,
     },
     /// Written by a newer version of this program. Names the file, what was found and what is
@@ -30,27 +30,23 @@ pub enum StoreError {
     /// A delta came for a group that has no checkpoint. Write its whole state with `clear` set.
     #[error("group {0} has no checkpoint to apply a delta to")]
     NoBase(GroupId),
-    /// There is no state that is being put together: it was never begun, or was let go of.
+    /// No snapshot is staged: none was begun, or it was removed.
     #[error("group {0} has no staged snapshot")]
     NotStaged(GroupId),
-    /// The disk failed. Never tried again; the node has to stop.
+    /// The disk failed. This is never retried; the node must stop.
     #[error("the checkpoint store has failed: {0}")]
     Failed(String),
-    /// The disk has no space for it, or a row is too long. What was there before is there still.
-    /// The next delta has to have what this one had, too; or write the whole state with `clear`
-    /// set, later.
+    /// The disk is full, or a row is too long. The old checkpoint is intact. The next write must
+    /// include this delta, or be a whole state with `clear` set.
     #[error("there is no space for a checkpoint: {0}")]
     Full(String),
-    /// The disk failed while something was read. That may pass, and says nothing about what is on
-    /// it.
+    /// A read failed. That may be temporary, and does not mean that the data is damaged.
     #[error("a checkpoint cannot be read: {0}")]
     Reading(String),
-    /// A row, a payload, or the list of a chunk, is not what was written. The group's checkpoint is
-    /// to be put aside.
+    /// A row, payload or chunk list is corrupt. The checkpoint should be set aside.
     #[error("a checkpoint is damaged: {0}")]
     Unreadable(String),
-    /// Code that makes rows of a machine, or a machine of rows, has panicked: the text of the
-    /// panic.
+    /// Converting between a machine and its rows panicked, with this message.
     #[error("the checkpoint worker has panicked: {0}")]
     Panicked(String),
     /// The store's worker is gone.
@@ -59,7 +55,7 @@ pub enum StoreError {
 }
 
 impl StoreError {
-    /// Something new could not be written.
+    /// Classifies a failed write.
     pub(super) fn of_write(what: &str, error: &io::Error) -> StoreError {
         let reason = format!("{what}: {error}");
         match is_no_space(error) {
@@ -68,7 +64,7 @@ impl StoreError {
         }
     }
 
-    /// What `body` gives, or its panic as an error: other groups' checkpoints go on.
+    /// Turns a panic of `body` into an error, so that other groups' checkpoints continue.
     pub(super) fn guard<T>(body: impl FnOnce() -> Result<T, StoreError>) -> Result<T, StoreError> {
         guarded(body).unwrap_or_else(|panic| Err(StoreError::Panicked(panic)))
     }

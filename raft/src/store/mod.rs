@@ -37,15 +37,15 @@ pub use memory::MemoryStore;
 /// A group's state as it was written.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Checkpoint {
-    /// What came with the last write.
+    /// The header of the last write.
     pub header: Bytes,
     /// Key and value, in the order of the keys.
     pub rows: Vec<(Bytes, Bytes)>,
 }
 
-/// Where checkpoints are. Calls block.
+/// A checkpoint store. Calls block.
 pub trait Store: Send + Sync {
-    /// A group's checkpoint; none if there never was one, or if it was damaged and was put aside.
+    /// A group's checkpoint; none if there never was one, or if it was damaged and was set aside.
     ///
     /// # Errors
     /// [`StoreError::TooNew`], [`StoreError::TooOld`] and [`StoreError::Reading`] leave everything
@@ -58,8 +58,8 @@ pub trait Store: Send + Sync {
     /// state with `clear` set. So the first delta of a new group has it set, too.
     fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError>;
 
-    /// The same as [`Store::write`], but the write need not be durable before
-    /// [`Store::make_durable`]. Until then, no other call may be about this group.
+    /// Like [`Store::write`], but durable only after [`Store::make_durable`]. Until then no other
+    /// call may touch this group.
     fn begin_write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError> {
         self.write(group, header, delta)
     }
@@ -69,57 +69,53 @@ pub trait Store: Send + Sync {
         BTreeMap::new()
     }
 
-    /// Adds a part to a whole state that is put together beside the checkpoint, which goes on to
-    /// count: first its `deletes`, then its `puts`. The first part has `clear` set, which lets go
-    /// of an earlier state that was begun; without it, and after a `forget`, the answer is
-    /// [`StoreError::NotStaged`]. Nothing of it is durable yet.
+    /// Adds a part to a staged snapshot: first its `deletes`, then its `puts`. The first part must
+    /// have `clear` set, which drops any earlier one; otherwise the result is
+    /// [`StoreError::NotStaged`]. Nothing is durable yet, and the checkpoint stays current.
     fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError>;
 
-    /// The rows that were put together so far, in the order of their keys.
+    /// The staged rows, in key order.
     fn staged(&self, group: GroupId) -> Result<Vec<(Bytes, Bytes)>, StoreError>;
 
-    /// What was put together becomes the checkpoint, in one atomic step that is durable when this
-    /// returns.
+    /// Makes the staged snapshot the checkpoint, atomically and durably.
     fn commit(&self, group: GroupId, header: Bytes) -> Result<(), StoreError>;
 
-    /// Lets go of what was put together, if anything was.
+    /// Removes the staged snapshot, if any.
     fn unstage(&self, group: GroupId) -> Result<(), StoreError>;
 
-    /// Removes a group's checkpoint, durably, and what was put together beside it or put aside. For
-    /// a group that has gone from this node: what is damaged is put aside instead.
+    /// Durably removes all checkpoints of a group that has left this node, including staged and
+    /// damaged ones.
     fn forget(&self, group: GroupId) -> Result<(), StoreError>;
 
     /// The groups that have a checkpoint, in order.
     fn groups(&self) -> Result<Vec<GroupId>, StoreError>;
 
-    /// What [`Store::load`] gave makes no sense. It is kept, but does not count any more. The one
-    /// before it does, if it is still there.
+    /// Sets the loaded checkpoint aside as invalid. The previous one becomes current, if it still
+    /// exists.
     fn put_aside(&self, group: GroupId, reason: &str) -> Result<(), StoreError>;
 
-    /// What [`Store::load`] gave was seen to be whole: what it replaced can go, if anything is
-    /// still there.
+    /// Confirms that the loaded checkpoint is intact, so that older ones can be removed.
     fn proven(&self, group: GroupId) -> Result<(), StoreError>;
 
-    /// What was put aside and is still there. Never waits for the disk.
+    /// The damaged checkpoints that are still kept. Never waits for the disk.
     fn aside(&self) -> Vec<DamagedCheckpoint>;
 }
 
-/// A checkpoint that is not what was written. It is kept until another state of its group is
-/// durable.
+/// A damaged checkpoint. It is kept until its group has another durable state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DamagedCheckpoint {
-    /// Whose it is.
+    /// Its group.
     pub group: GroupId,
-    /// Counts the files of the group.
+    /// The generation of its file.
     pub generation: u64,
-    /// Where it is now; empty if it is in no file.
+    /// Its current path; empty if it has no file.
     pub path: PathBuf,
-    /// What is wrong with it; empty if that was found by an earlier life of the node.
+    /// The damage; empty if it was found before the node's last start.
     pub reason: String,
 }
 
 impl DamagedCheckpoint {
-    /// One whose reason is not known any more.
+    /// One found at startup, whose reason is unknown.
     fn found(group: GroupId, generation: u64, path: PathBuf) -> DamagedCheckpoint {
         DamagedCheckpoint {
             group,

@@ -8,18 +8,18 @@ pub trait DiskFile: Send + Sync {
     fn write_all_at(&self, buf: &[u8], offset: u64) -> std::io::Result<()>;
     /// Makes the data durable (fdatasync).
     fn sync_data(&self) -> std::io::Result<()>;
-    /// Asks the system to write a range to the disk, and does not wait. Syncs of several files that
-    /// follow then share the disk's and the journal's work.
+    /// Starts writing a range to the disk, without waiting. Later syncs of several files then share
+    /// the work.
     fn begin_sync(&self, _range: std::ops::Range<u64>) {}
     /// Reserves space for `len` bytes and sets the length to it; contents past the old end read as
     /// zeros.
     fn allocate(&self, len: u64) -> std::io::Result<()>;
-    /// The same for an empty file that must have its space. It is slow on a file system that gives
-    /// space only to what is written.
+    /// Like `allocate`, for an empty file that must really get its space. Slow on file systems that
+    /// allocate lazily.
     fn reserve(&self, len: u64) -> std::io::Result<()> {
         self.allocate(len)
     }
-    /// Says that this range is durable and will not be read soon. The page cache may drop it.
+    /// Lets the page cache drop a durable range that will not be read soon.
     fn uncache(&self, _range: std::ops::Range<u64>) {}
     /// Length in bytes.
     fn len(&self) -> std::io::Result<u64>;

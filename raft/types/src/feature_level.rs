@@ -60,7 +60,7 @@ pub enum LevelError {
     TooNew {
         /// The file, entry or state that has the level.
         what: String,
-        /// Its level.
+        /// The level of the data.
         level: Level,
         /// The highest level that the node knows.
         known: Level,
@@ -74,7 +74,7 @@ pub enum LevelError {
     TooOld {
         /// The file, entry or state that has the level.
         what: String,
-        /// Its level.
+        /// The level of the data.
         level: Level,
     },
 }

@@ -42,14 +42,14 @@ number!(
 );
 
 impl From<u64> for NodeId {
-    /// openraft's test suite makes node ids of numbers.
+    /// openraft's test suite builds node ids from numbers.
     fn from(number: u64) -> NodeId {
         NodeId(number)
     }
 }
 
 impl GroupId {
-    /// The group that holds what exists. Every node has a replica.
+    /// The catalog's group. Every node has a replica.
     pub const CATALOG: GroupId = GroupId(0);
 }
 

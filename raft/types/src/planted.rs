@@ -14,24 +14,24 @@ pub enum Bug {
     VoteUnsynced,
     /// A commit hint can be durable before the entry that it names, and is believed.
     HintAhead,
-    /// Recovery takes what it reads for durable, although it may be in the page cache only.
+    /// Recovery assumes that what it reads is durable, although it may be only in the page cache.
     CacheTrusted,
-    /// A spoilt batch in the middle of the log is taken for a torn tail, and the rest is dropped.
+    /// A corrupt batch in the middle of the log is treated as a torn tail, and the rest is dropped.
     RotAsTornTail,
-    /// A leader that restarts goes on in its old term.
+    /// A restarted leader continues in its old term.
     LeaderRestored,
     /// A leader answers reads without asking whether it still leads.
     StaleRead,
     /// The idempotency window is not loaded from a checkpoint.
     WindowForgotten,
-    /// What is in flight is visible again once it is loaded from a checkpoint.
+    /// Messages in flight become visible when they are loaded from a checkpoint.
     InFlightForgotten,
     /// A message that was deleted stays in the checkpoint.
     DeleteNotSaved,
     /// A checkpoint says that it has fewer entries than its rows have, so that some are applied
     /// twice.
     HeaderBehindRows,
-    /// A machine draws numbers of its own.
+    /// A machine draws its own random numbers.
     OwnRandomness,
     /// A FIFO group gives out messages that come after one in flight.
     GroupUnlocked,
@@ -39,42 +39,42 @@ pub enum Bug {
     ExtensionIgnored,
     /// A new queue gets the group number of a deleted one.
     GroupReused,
-    /// A node does not look at the SDK's invocation id, so that each attempt of a call counts anew.
+    /// A node ignores the SDK's invocation id, so each retry takes effect again.
     KeyForgotten,
     /// A queue does not know which messages of another one have arrived already.
     ArrivalForgotten,
-    /// A FIFO queue does not know which receives are repetitions of others.
+    /// A FIFO queue forgets receive attempt ids.
     AttemptForgotten,
     /// A repeated receive is answered from the state while the first one is in the log.
     AttemptOvertaken,
-    /// An item is written whatever its version is by now.
+    /// An item is written without checking its version.
     VersionUnchecked,
-    /// A standard queue takes every tenant for a quiet one.
+    /// A standard queue treats every tenant as quiet.
     NoiseUnheard,
     /// A message that was deleted stays in its chunk of payloads.
     DeletedInChunk,
     /// The end of a move task is reported before the partition's log says that nothing more leaves.
     MoveUnclosed,
-    /// A retry does not ask the place that the call had before the queue grew.
+    /// A retry skips the partition that the call had before the queue grew.
     GrowthUnnoticed,
-    /// A state that is sent in parts does not follow what changes meanwhile.
+    /// A snapshot misses the changes made while it is sent.
     TransferUnfollowed,
     /// The dead letters of one message group go to several partitions.
     GroupScattered,
     /// A queue's machine panics when a message with the body [`POISON`] is sent, and the catalog's
     /// when a queue with the name [`POISON_QUEUE`] is created.
     PoisonPanics,
-    /// A leader stamps what its own clock shows, whatever those of the others do.
+    /// A leader stamps its own clock's time instead of the cluster's.
     ClockTrusted,
-    /// The level rises before all nodes know it, and entries do not say that they take it.
+    /// The level rises before all nodes support it, and entries do not record it.
     LevelTooEarly,
     /// A parked replica does not open for messages of other replicas.
     WakeUnheard,
-    /// A leader counts on what a follower pledged in an epoch that has ended.
+    /// A leader relies on a lease that a follower granted in an ended epoch.
     EpochIgnored,
-    /// A replica that has pledged its group does not notice that the leader's node is gone.
+    /// A replica that granted a lease does not notice that the leader's node is gone.
     SilenceUnheard,
-    /// A topic takes subscribers that did not get a round's messages for some that did.
+    /// A topic marks subscribers that missed a round as up to date.
     LateForgotten,
     /// A topic's leader does not notice that a subscription has ended.
     EndUnnoticed,
@@ -90,13 +90,13 @@ pub enum Bug {
     PublishedScattered,
     /// A shard puts the records of each attempt at a call.
     RecordsPutAgain,
-    /// A retry does not ask closed shards what they have of the call.
+    /// A retry does not ask closed shards for the call's records.
     ParentUnasked,
     /// A shard is as old as the one that it replaces.
     ChildAsOld,
-    /// A read that goes on within a sealed block begins one record too far.
+    /// A read that resumes within a sealed block skips a record.
     SealedSkipped,
-    /// A reader that goes on after a record gets that one again.
+    /// A reader that resumes after a record gets it again.
     ReadAgain,
     /// A subscription does not send the record that comes after an event.
     RecordUnsent,
@@ -110,7 +110,8 @@ pub const POISON: &[u8] = b"poison: the machine panics on this message";
 /// See [`Bug::PoisonPanics`].
 pub const POISON_QUEUE: &str = "the-catalog-panics-on-this-queue";
 
-/// All that checkers must find. [`Bug::PoisonPanics`] is none of them: nodes have to cope with it.
+/// The bugs that the checkers must find. [`Bug::PoisonPanics`] is not listed: nodes must survive
+/// it.
 pub const BUGS: &[Bug] = &[
     Bug::AckBeforeSync,
     Bug::AckBeforeWrite,
@@ -175,7 +176,7 @@ mod switch {
         static DRAWN: Cell<u64> = const { Cell::new(0) };
     }
 
-    /// Plants a bug on this thread, or none any more.
+    /// Plants a bug on this thread, or clears it.
     pub fn plant(bug: Option<Bug>) {
         PLANTED.set(bug);
         DRAWN.set(0);
@@ -192,7 +193,7 @@ mod switch {
         *PLANTED.get_or_init(|| std::env::var_os(OF_PROCESS).is_some())
     }
 
-    /// Another number at each call: what no machine may look at.
+    /// Returns a new number at each call, which no correct machine may use.
     pub fn draw() -> u64 {
         DRAWN.set(DRAWN.get() + 1);
         DRAWN.get()
@@ -202,7 +203,7 @@ mod switch {
 #[cfg(feature = "planted-bugs")]
 pub use switch::{draw, plant, planted};
 
-/// No bug is planted in what is not built for it.
+/// Always false without the feature `planted-bugs`.
 #[cfg(not(feature = "planted-bugs"))]
 #[inline(always)]
 pub const fn planted(_: Bug) -> bool {

@@ -5,12 +5,11 @@ use std::sync::Arc;
 
 use super::group_index::GroupIndex;
 
-/// What bookkeeping weighs, so that tiny entries are bounded too.
+/// The overhead of an entry, so that tiny entries are bounded too.
 const OVERHEAD: usize = 64;
 
-/// The latest appends in the order of their writing, up to a number of bytes. What slides out is
-/// dropped from its group's cache. Purged entries count until they slide out, which errs on the
-/// side of less memory.
+/// The latest appends, up to a number of bytes. Older ones are evicted from their group's cache.
+/// Purged entries still count, which errs towards less memory.
 pub(super) struct CacheWindow {
     bytes_max: usize,
     bytes: usize,

@@ -10,7 +10,7 @@ use super::format::{BATCH_HEADER_BYTES, SEGMENT_HEADER_BYTES};
 use super::shared::{Action, Op};
 use super::writer::{Writer, aligned};
 
-/// What entries leave free at the end of a segment that has no successor.
+/// The space that entries leave free in a segment without a successor.
 const MARGIN_BYTES_MAX: u64 = 64 * 1024;
 
 impl Writer {
@@ -24,7 +24,7 @@ impl Writer {
         self.has_room(op.record_bytes(), margin)
     }
 
-    /// Whether records of so many bytes can be placed, in the next segment if need be.
+    /// Whether `record_bytes` fit, in the next segment if needed.
     pub(super) fn has_room(&mut self, record_bytes: usize, margin: u64) -> Result<bool, WalError> {
         if self.fits(record_bytes, margin) {
             return Ok(true);
@@ -48,12 +48,12 @@ impl Writer {
             || next.is_some_and(|next| capacity_for(record_bytes) <= next.capacity)
     }
 
-    /// Places what frees space or was promised to others, ahead of the entries that find no room.
-    /// Returns what it weighed in the queue.
+    /// Writes votes, purges and other operations that free space ahead of entries that do not fit.
+    /// Returns their size in the queue.
     ///
-    /// Votes and purges may go ahead of entries of their own group: those are acknowledged by
-    /// nobody, and recovery passes over entries that are purged. Nothing goes ahead of a truncation
-    /// of its own group, and neither a truncation nor a forgetting ahead of anything of it.
+    /// Votes and purges may overtake their own group's entries: those are unacknowledged, and
+    /// recovery skips purged entries. Nothing overtakes a truncation of its group. A truncation or
+    /// deletion overtakes nothing of its group.
     pub(super) fn overtake(&mut self) -> Result<usize, WalError> {
         let mut bytes = 0;
         let mut passed = FxHashSet::default();

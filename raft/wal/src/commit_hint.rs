@@ -41,8 +41,8 @@ impl Hints {
         }
     }
 
-    /// An operation is written ahead of others of its group. It counts no more: the others are what
-    /// hints wait for. One that waits for this operation, too, waits for one more instead.
+    /// An operation is written out of order, and no longer counts. A hint that included it waits
+    /// for one more operation instead.
     pub(super) fn overtake(&mut self) {
         self.ahead += 1;
     }

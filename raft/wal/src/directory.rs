@@ -28,7 +28,7 @@ const FREE_FILES_MAX: usize = 4;
 /// How long the first segment of a log is at most.
 const FIRST_BYTES_MAX: u64 = 8 * 1024 * 1024;
 
-/// How much a segment is needed.
+/// How urgently a segment is needed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Need {
     /// Soon: a file that is there already will do, if it is not of the reserve.
@@ -45,7 +45,7 @@ pub(super) struct Directory {
     segment_bytes: u64,
     next_name: u64,
     manifest: Manifest,
-    /// What segments have left, the longest unused first.
+    /// Recycled files, oldest first.
     free: VecDeque<FreeFile>,
     spares: Arc<Spares>,
     /// Dropped with the folder, which lets another process in.
@@ -110,18 +110,17 @@ impl Directory {
         self.manifest.sealed()
     }
 
-    /// Notes that batch `sealed` is durable: from now on a recovery misses it. Durable when it
-    /// returns.
+    /// Durably records that batch `sealed` is durable, so that recovery notices its loss.
     pub(super) fn seal(&mut self, sealed: u64) -> Result<(), WalError> {
         self.manifest.seal(sealed)
     }
 
-    /// The files that are made ahead.
+    /// The preallocated files.
     pub(super) fn spares(&self) -> &Arc<Spares> {
         &self.spares
     }
 
-    /// Who makes them.
+    /// The worker that preallocates them.
     pub(super) fn allocator(&self) -> SpareAllocator {
         let spares = self.spares.clone();
         let next_name = spares.last_name(number).map_or(1, |name| name + 1);
@@ -129,7 +128,7 @@ impl Directory {
         SpareAllocator::new(spares, disk, path, self.segment_bytes, next_name)
     }
 
-    /// The folder's number, which all its files name.
+    /// The log's id, which all its files carry.
     pub(super) fn log(&self) -> u64 {
         self.log
     }
@@ -140,8 +139,8 @@ impl Directory {
             .map_err(|error| WalError::io("sync", &self.path, error))
     }
 
-    /// Makes a file ready to be segment `sequence`: once this returns, its header is durable, and
-    /// the manifest knows of it. None if no file is to be had: `need` says which ones may be taken.
+    /// Prepares a file as segment `sequence`, with a durable header and manifest. `None` if no file
+    /// is available for this `need`.
     pub(crate) fn prepare(
         &mut self,
         sequence: u64,
@@ -207,11 +206,11 @@ impl Directory {
         }
     }
 
-    /// A file that is there already: one that a segment has left, or a spare.
+    /// Takes an existing file: a recycled one or a spare.
     fn take_made(&mut self) -> Result<Option<FreeFile>, WalError> {
         while let Some(free) = self.free.pop_front() {
             self.spares.set_recycled(self.free.len());
-            // Of another size: made under another configuration, or cut off.
+            // It has another size: from another configuration, or truncated.
             if free.bytes == self.segment_bytes {
                 return Ok(Some(free));
             }
@@ -234,7 +233,7 @@ impl Directory {
         Ok(Some(FreeFile::new(path, file, bytes)))
     }
 
-    /// A new file whose space is reserved. If there is none, nothing is left of it.
+    /// Creates a file and reserves its space. Leaves nothing behind if the disk is full.
     fn create(&mut self, bytes: u64) -> Result<FreeFile, WalError> {
         let path = self.new_path();
         let file = self
@@ -279,7 +278,7 @@ impl Directory {
         self.remove(&segment.path)
     }
 
-    /// Takes back a segment that no group needs. Oldest first.
+    /// Recycles a segment that no group needs. Must be called oldest first.
     pub(crate) fn recycle(&mut self, segment: &Segment) -> Result<(), WalError> {
         self.free.push_back(FreeFile {
             path: segment.path.clone(),
@@ -318,7 +317,7 @@ impl Directory {
 }
 
 impl Drop for Directory {
-    /// Before the lock goes.
+    /// Runs before the lock is released.
     fn drop(&mut self) {
         self.spares.end();
     }
@@ -329,8 +328,8 @@ fn with_suffix<'a>(names: &'a [PathBuf], suffix: &str) -> impl Iterator<Item = &
     names.iter().filter(has_suffix)
 }
 
-/// The spares that an earlier life has made. What it was still making, or has made for segments of
-/// another size, goes; the caller syncs the folder.
+/// Finds the spares of an earlier run. Removes unfinished ones and those of another size; the
+/// caller syncs the directory.
 fn find_spares(disk: &dyn Disk, names: &[PathBuf], segment_bytes: u64) -> Result<Spares, WalError> {
     let spares = Spares::default();
     for path in with_suffix(names, SPARE_SUFFIX) {
@@ -387,7 +386,7 @@ fn identify(env: &Env, folder: &Path, is_new: bool) -> Result<u64, WalError> {
         file.read_exact_at(&mut identity, 0)
             .map_err(|error| WalError::io("read", &path, error))?;
         match decode_identity(&identity) {
-            // It may be in the page cache only, from a life that ended before the sync.
+            // After a crash before the sync, it may be only in the page cache.
             Ok(log) if planted(Bug::CacheTrusted) => return Ok(log),
             Ok(log) => {
                 write_durably(&*file, &path, &identity, 0)?;

@@ -13,7 +13,7 @@ use super::format::{
 use super::scan::Scanner;
 use super::segment::Segment;
 
-/// A file whose contents nobody needs.
+/// A file that can be reused.
 pub(super) struct FreeFile {
     pub(super) path: PathBuf,
     pub(super) file: Arc<dyn DiskFile>,
@@ -64,12 +64,12 @@ impl FreeFile {
     }
 }
 
-/// What a folder has.
+/// The files of a directory.
 pub(super) struct Found {
     log: u64,
-    /// Without a hole, the oldest first.
+    /// The segments, consecutive and oldest first.
     pub(super) segments: Vec<Segment>,
-    /// The longest unused first.
+    /// Reusable files, oldest first.
     pub(super) free: VecDeque<FreeFile>,
 }
 
@@ -120,10 +120,8 @@ impl Found {
         Ok(())
     }
 
-    /// A file without a valid header was made and never used, or was being prepared for another
-    /// life, or its header is damaged. In the last case the salt of its first batch tells which
-    /// segment it is; in the second it may, and reading what was about to be overwritten does no
-    /// harm.
+    /// A file without a valid header is unused, half recycled, or damaged. If it is damaged, the
+    /// salt of its first batch identifies the segment. Reading a half recycled file is harmless.
     fn restore_headers(&mut self) -> Result<(), WalError> {
         let sequences = || self.segments.iter().map(|segment| segment.sequence);
         let range = sequences().min().zip(sequences().max());
@@ -158,8 +156,8 @@ impl Found {
         Ok(())
     }
 
-    /// A file that lost its header and its first batch would pass for a free one. If it was at
-    /// either end of the log no hole in the sequence tells either, but its later batches do.
+    /// A file that lost its header and first batch looks free, and at either end of the log it
+    /// leaves no gap. Its later batches reveal it.
     fn refuse_batches(&self, free: &FreeFile, sequences: [u64; 2]) -> Result<(), WalError> {
         for sequence in sequences {
             let segment = Segment {
@@ -181,8 +179,8 @@ impl Found {
     }
 }
 
-/// With no other segment to tell what a file without a header is, only one that was never written
-/// is of no use.
+/// With no other segment to identify it, a file without a header is free only if it was never
+/// written.
 fn refuse_contents(free: &FreeFile) -> Result<(), WalError> {
     const WINDOW_BYTES: u64 = 1024 * 1024;
     let mut at = SEGMENT_HEADER_BYTES;

@@ -9,7 +9,7 @@ use bytes::Bytes;
 pub(super) struct Location {
     /// The segment's sequence number.
     pub(super) segment: u64,
-    /// Of the record's header, from the start of the file.
+    /// The offset of the record's header in the file.
     pub(super) offset: u32,
     /// Bytes of the body.
     pub(super) body_bytes: u32,
@@ -36,9 +36,8 @@ pub(super) struct Entries {
     cached: VecDeque<Bytes>,
     cached_bytes: usize,
     live_bytes: u64,
-    /// Truncations that the writer has not reached yet, as the end they left. They say which
-    /// entries of an append that is still in flight are gone, although others may have taken their
-    /// indexes since.
+    /// The end indexes of truncations that the writer has not reached. They identify in-flight
+    /// entries that are gone, even if their indexes were reused.
     cuts: VecDeque<u64>,
 }
 
@@ -66,7 +65,7 @@ impl Entries {
         before.map(|location| u64::from(location.body_bytes)).sum()
     }
 
-    /// Where the last entries before `end` begin that have at most `bytes` together.
+    /// The first index of the longest run before `end` that fits into `bytes`.
     pub(super) fn first_within(&self, end: u64, bytes: u64) -> u64 {
         let mut before = self.bytes_before(end);
         let mut first = self.first;
@@ -126,8 +125,8 @@ impl Entries {
         true
     }
 
-    /// The writer put the entries from `first` on at `locations`. Calls `live` with the segment of
-    /// each that is still wanted.
+    /// Records where the writer put the entries from `first` on. Calls `live` with the segment of
+    /// each that is still needed.
     pub(super) fn publish(
         &mut self,
         first: u64,
@@ -167,7 +166,7 @@ impl Entries {
         dead
     }
 
-    /// The writer has written the oldest truncation that it had not.
+    /// The writer has written the oldest pending truncation.
     pub(super) fn cut_reached(&mut self) {
         self.cuts.pop_front();
     }

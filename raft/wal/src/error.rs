@@ -11,17 +11,17 @@ use super::format::FORMAT_VERSION;
 /// An error of the write-ahead log. Cloned to everybody who waits for the write that failed.
 #[derive(Clone, Debug, thiserror::Error)]
 pub enum WalError {
-    /// Another process has the folder.
+    /// Another process has locked the directory.
     #[error("the write-ahead log in {} is in use by another process", .0.display())]
     Locked(PathBuf),
     /// A file or folder could not be used while opening or reading.
     #[error("cannot {action} {}: {source}", path.display())]
     Io {
-        /// What was tried.
+        /// The failed action.
         action: &'static str,
-        /// On which file or folder.
+        /// The file or directory.
         path: PathBuf,
-        /// What the operating system said.
+        /// The operating system's error.
         source: Arc<io::Error>,
     },
     /// Written by a newer version of this program.
@@ -32,15 +32,14 @@ pub enum WalError {
         /// The version it names.
         found: u32,
     },
-    /// The file holds what this log never wrote. The node must not start: entries that it
-    /// acknowledged may be gone.
+    /// The file is corrupt. The node must not start, because acknowledged entries may be lost.
     #[error("{} is damaged at offset {offset}: {reason}", path.display())]
     Damaged {
         /// The file.
         path: PathBuf,
         /// Where, in bytes from its start.
         offset: u64,
-        /// How one can tell.
+        /// The evidence.
         reason: String,
     },
     /// A whole record of a kind that this build does not know. The file stays as it is: cutting the
@@ -66,16 +65,16 @@ pub enum WalError {
     Missing {
         /// The log's folder.
         folder: PathBuf,
-        /// The newest segment that was made, says the manifest.
+        /// The newest segment according to the manifest.
         prepared: u64,
-        /// The newest one that is there; 0 if there is none.
+        /// The newest segment found; 0 if there is none.
         found: u64,
     },
-    /// A write or a sync failed. It is never tried again, because what reached the disk is
-    /// unknown after a failed fdatasync: the node has to stop.
+    /// A write or sync failed. After a failed fdatasync the disk's contents are unknown, so the
+    /// node must stop.
     #[error("the write-ahead log has failed: {0}")]
     Failed(Arc<str>),
-    /// The log was closed in good order.
+    /// The log was closed cleanly.
     #[error("the write-ahead log is closed")]
     Closed,
     /// The handle is of a group that was forgotten since.
@@ -84,7 +83,7 @@ pub enum WalError {
     /// An append that would leave a hole.
     #[error("entry {index} of group {group} leaves a gap: {expected} comes next")]
     Gap {
-        /// Whose log.
+        /// The group.
         group: GroupId,
         /// The index of the entry.
         index: LogIndex,

@@ -30,8 +30,7 @@ pub(super) const RECORD_HEADER_BYTES: usize = 25;
 /// Batches start at multiples of this, which makes looking for one cheap.
 pub(super) const BATCH_ALIGNMENT: usize = 8;
 
-/// No log counts so far: a greater number is damage. Whatever is read can be added to without an
-/// overflow.
+/// Any larger number is corruption. So arithmetic on decoded numbers cannot overflow.
 const NUMBER_MAX: u64 = u64::MAX >> 1;
 
 const IDENTITY_MAGIC: &[u8; 8] = b"MILLRLOG";
@@ -40,7 +39,7 @@ const MANIFEST_MAGIC: &[u8; 8] = b"MILLRMAN";
 const SEGMENT_HEADER_USED: usize = 40;
 const BATCH_TAG: u32 = u32::from_le_bytes(*b"MRba");
 
-/// What a record says. The numbers are on disk: never reused.
+/// The kind of a record. The numbers are on disk and never reused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[repr(u8)]
 pub(super) enum RecordKind {
@@ -52,7 +51,7 @@ pub(super) enum RecordKind {
     Truncate = 3,
     /// Entries up to this index are gone; the body is the caller's description of the last one.
     Purge = 4,
-    /// All that was said about the group is gone.
+    /// The group is deleted from the log.
     Forget = 5,
     /// How far the group knows its log to be committed. A hint.
     Committed = 6,
@@ -99,7 +98,7 @@ pub(super) fn decode_identity(bytes: &[u8; IDENTITY_BYTES]) -> Result<u64, Heade
 /// The start of a segment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct SegmentHeader {
-    /// The folder's number, from the identity file.
+    /// The log's id, from the identity file.
     pub(super) log: u64,
     /// Position among the segments; grows by one.
     pub(super) sequence: u64,
@@ -135,10 +134,10 @@ impl SegmentHeader {
     }
 }
 
-/// What a slot of the manifest says.
+/// The contents of a manifest slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct ManifestSlot {
-    /// The folder's number, from the identity file.
+    /// The log's id, from the identity file.
     pub(super) log: u64,
     /// Grows by one with each write.
     pub(super) count: u64,
@@ -285,9 +284,9 @@ pub(crate) fn encode_record(
 /// Why a record cannot be used.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum RecordError {
-    /// Not a record, or not all of one.
+    /// An invalid or incomplete record.
     Invalid(&'static str),
-    /// A whole record of a kind that this build does not know: a newer one has written it.
+    /// A valid record of an unknown kind, written by a newer version.
     Kind(u8),
 }
 

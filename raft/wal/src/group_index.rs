@@ -9,7 +9,7 @@ use raft_types::{GroupId, LogIndex};
 use super::commit_hint::Hints;
 use super::entries::Entries;
 
-/// What memory knows of a group. It runs ahead of the disk by what is queued.
+/// A group's log in memory. It is ahead of the disk by the queued operations.
 pub(super) struct GroupIndex {
     pub(super) id: GroupId,
     pub(super) state: Mutex<GroupIndexState>,

@@ -26,12 +26,12 @@ pub struct GroupLog {
 }
 
 impl GroupLog {
-    /// Whose log this is.
+    /// The group's id.
     pub fn id(&self) -> GroupId {
         self.group.id
     }
 
-    /// Waits while more is queued than the node may hold in memory. Call it before appending.
+    /// Waits while the write queue is over its limit. Call it before appending.
     pub async fn wait_for_capacity(&self) {
         self.shared.wait_for_capacity().await;
     }
@@ -172,7 +172,7 @@ impl GroupLog {
         location.is_some_and(|location| !location.is_pending())
     }
 
-    /// Bytes of the entries that were not purged: what a checkpoint would free.
+    /// The bytes of unpurged entries, which a checkpoint would free.
     pub fn bytes_since_purge(&self) -> u64 {
         self.group.state.lock().entries.live_bytes()
     }
@@ -182,8 +182,7 @@ impl GroupLog {
         self.group.state.lock().entries.bytes_before(end.0)
     }
 
-    /// Where the last entries before `end` begin that have at most `bytes` together; `end` itself
-    /// if already the last one has more.
+    /// The first index of the longest run before `end` that fits into `bytes`; `end` if none fits.
     pub fn first_within(&self, end: LogIndex, bytes: u64) -> LogIndex {
         LogIndex(self.group.state.lock().entries.first_within(end.0, bytes))
     }
@@ -226,7 +225,7 @@ impl GroupLog {
         Ok(())
     }
 
-    /// What [`GroupLog::read`] gives, if it needs nothing from the disk.
+    /// Like [`GroupLog::read`], but only if all entries are cached.
     pub fn read_from_memory(&self, range: Range<u64>, max_bytes: usize) -> Option<Run> {
         let (first, sources) = self.find(range, max_bytes);
         let bodies = sources.into_iter().map(|source| match source {
@@ -281,7 +280,7 @@ impl GroupLog {
         }
     }
 
-    /// Where the entries are now; bodies in memory cannot go away any more.
+    /// Locates the entries. Cached bodies are cloned, so eviction cannot affect them.
     fn find(&self, range: Range<u64>, max_bytes: usize) -> (u64, Vec<Source>) {
         let state = self.group.state.lock();
         let entries = &state.entries;
@@ -331,7 +330,7 @@ impl GroupLog {
     }
 }
 
-/// Entries without holes.
+/// Consecutive entries.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Run {
     /// The index of the first one.

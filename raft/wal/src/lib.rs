@@ -64,12 +64,12 @@ use writer::Writer;
 pub struct Wal {
     shared: Arc<Shared>,
     waker: Waker,
-    /// Of the worker that makes spares.
+    /// Wakes the worker that preallocates spares.
     allocator: Waker,
 }
 
 impl Wal {
-    /// Takes the folder `path`, making it if need be, and reads what it holds. Blocks on the disk.
+    /// Locks the directory `path`, creating it if needed, and replays the log. Blocks on the disk.
     pub fn open(env: &Env, path: &Path, mut options: WalOptions) -> Result<Wal, WalError> {
         let allowed = WalOptions::SEGMENT_BYTES_MIN..=WalOptions::SEGMENT_BYTES_MAX;
         options.segment_bytes = options
@@ -130,8 +130,7 @@ impl Wal {
         group.is_some_and(|group| group.state.lock().entries.end() == 0)
     }
 
-    /// Removes all that the log has of a group; durable when it returns. Handles that exist stop
-    /// working, and a new one begins an empty log.
+    /// Durably deletes a group's log. Existing handles stop working, and a new one starts empty.
     pub async fn forget(&self, id: GroupId) -> Result<(), WalError> {
         let (done, forgotten) = oneshot::channel();
         {
@@ -144,7 +143,7 @@ impl Wal {
         outcome(forgotten).await
     }
 
-    /// What the log did so far.
+    /// Totals since the log was opened.
     pub fn stats(&self) -> WalStats {
         let queued = self.shared.queued_bytes() as u64;
         self.shared.counters.snapshot(queued)
@@ -167,8 +166,8 @@ impl Wal {
         self.shared.check().err().unwrap_or(WalError::Closed)
     }
 
-    /// To be called about once a second: seals the last batch once the log is idle, so that a
-    /// recovery misses it should it rot, and looks for space if there was none.
+    /// Call this about once a second. It seals the last batch of an idle log, and retries if the
+    /// disk was full.
     ///
     /// # Errors
     /// If the log has ended.
@@ -184,7 +183,7 @@ impl Wal {
         Ok(())
     }
 
-    /// Makes all that is queued durable, then ends the log and lets go of the folder.
+    /// Flushes the queue, closes the log and unlocks the directory.
     pub async fn close(&self) -> Result<(), WalError> {
         let (done, closed) = oneshot::channel();
         let done = Some(answer(done));
@@ -212,7 +211,7 @@ impl Wal {
 }
 
 fn answer(sender: oneshot::Sender<Result<(), WalError>>) -> Done {
-    // Nobody listening any more is no error of the log.
+    // The caller may have stopped waiting.
     Box::new(move |result| drop(sender.send(result)))
 }
 

@@ -36,7 +36,7 @@ struct Use {
 /// The segments in use, oldest first; the last one is being written.
 pub(super) struct Live {
     uses: VecDeque<Use>,
-    /// What is durable, where.
+    /// The latest durable marks, and their segments.
     marks: FxHashMap<MarkKey, Mark>,
     /// Marks to write with the next batch. Ordered, so that a simulation repeats itself.
     carry: BTreeMap<MarkKey, (u64, Bytes)>,
@@ -71,7 +71,7 @@ impl Live {
         });
     }
 
-    /// Recovery found nothing in the segment that was added last.
+    /// Removes the last segment, which recovery found empty.
     pub(super) fn retreat(&mut self) {
         self.uses.pop_back();
     }
@@ -104,7 +104,7 @@ impl Live {
         self.marks.insert((group, kind), mark);
     }
 
-    /// A group's forgetting became durable.
+    /// A group's deletion became durable.
     pub(super) fn forget(&mut self, group: GroupId) {
         for kind in MARK_KINDS {
             self.marks.remove(&(group, kind));
@@ -117,13 +117,13 @@ impl Live {
         self.carry.insert((group, RecordKind::Committed), (0, body));
     }
 
-    /// Bytes of the bodies of what [`Live::take_carry`] gives, and how many records it is.
+    /// The body bytes and the number of records that [`Live::take_carry`] would return.
     pub(super) fn carry_size(&self) -> (usize, usize) {
         let bodies = self.carry.values().map(|(_, body)| body.len());
         (bodies.sum(), self.carry.len())
     }
 
-    /// What to write before anything else in the next batch.
+    /// The marks to write first in the next batch.
     pub(super) fn take_carry(&mut self) -> Vec<(GroupId, RecordKind, u64, Bytes)> {
         std::mem::take(&mut self.carry)
             .into_iter()

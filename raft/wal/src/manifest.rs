@@ -155,7 +155,7 @@ impl Manifest {
 #[derive(Default)]
 pub(super) struct Seals {
     durable: AtomicU64,
-    /// What was durable at the last look.
+    /// The durable batch at the last check.
     seen: AtomicU64,
     sealed: AtomicU64,
 }
@@ -172,8 +172,8 @@ impl Seals {
         self.sealed.store(number, Ordering::Relaxed);
     }
 
-    /// Whether the last batch is to be sealed: it is not, and nothing has followed it since the
-    /// last look.
+    /// Whether the last batch needs a seal: it has none, and no batch has followed since the last
+    /// check.
     pub(super) fn are_due(&self) -> bool {
         let durable = self.durable.load(Ordering::Relaxed);
         let is_idle = self.seen.swap(durable, Ordering::Relaxed) == durable;

@@ -20,7 +20,7 @@ pub struct WalOptions {
     /// With more than this queued,
     /// [`GroupLog::wait_for_capacity`](super::GroupLog::wait_for_capacity) waits.
     pub queue_bytes_max: usize,
-    /// Told of each batch, for metrics.
+    /// Called after each batch, for metrics.
     pub observer: Option<BatchObserver>,
 }
 

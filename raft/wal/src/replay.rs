@@ -21,7 +21,7 @@ use crate::entries::{DeadEntries, Location};
 use crate::format::RecordKind;
 use crate::scan::Record;
 
-/// What recovery found.
+/// The result of recovery.
 pub(super) struct Recovered {
     pub(super) groups: BTreeMap<GroupId, GroupIndexState>,
     pub(super) segments: Vec<Arc<Segment>>,
@@ -97,7 +97,7 @@ fn is_empty(segment: &Segment) -> Result<bool, WalError> {
         && scanner.later_batch(SEGMENT_HEADER_BYTES)?.is_none())
 }
 
-/// A batch that was sealed was durable, so that a log that ends before it has no torn tail.
+/// A sealed batch was durable, so a log that ends before it is corrupt, not torn.
 fn refuse_lost_batches(folder: &Directory, end: &End) -> Result<(), WalError> {
     let sealed = folder.sealed();
     if end.next_batch > sealed || planted(Bug::RotAsTornTail) {
@@ -111,10 +111,9 @@ fn refuse_lost_batches(folder: &Directory, end: &End) -> Result<(), WalError> {
     Err(WalError::damaged(&end.path, offset, reason))
 }
 
-/// What a torn batch left must never be taken for a part of the log by a later recovery. And what
-/// was read may be in the page cache only, while Raft is about to rely on it: a sync that failed in
-/// an earlier life has cleaned its pages. Every batch but the last was synced before the next one
-/// was written, so that the last one and the headers are all that can be missing on the disk.
+/// Wipes a torn batch, so that no later recovery accepts it. Also rewrites the last batch and the
+/// headers: after a failed sync they may be only in the page cache. All earlier batches were
+/// synced.
 fn clean_tail(
     folder: &Directory,
     active: &Segment,
@@ -145,9 +144,9 @@ struct End {
     path: PathBuf,
     position: u64,
     next_batch: u64,
-    /// Where the last batch of the segment stands; empty if it has none.
+    /// The byte range of the segment's last batch; empty if it has none.
     last_batch: Range<u64>,
-    /// What stands there, if it is no batch, and exactly where.
+    /// The offset and description of invalid bytes at the end.
     torn: Option<(u64, &'static str)>,
 }
 

@@ -9,7 +9,7 @@ use super::format::{
 };
 use super::segment::Segment;
 
-/// How much is looked at at a time for a batch after a bad one.
+/// The bytes read at a time when searching for a batch after a bad one.
 const WINDOW_BYTES: usize = 1024 * 1024;
 
 /// A valid record.
@@ -21,7 +21,7 @@ pub(super) struct Record {
     pub(super) body: Range<usize>,
 }
 
-/// What stands at a position.
+/// The contents at a position.
 pub(super) enum Found {
     /// A batch, all of it valid.
     Batch {
@@ -30,7 +30,7 @@ pub(super) enum Found {
         /// Where the next batch would be.
         end: u64,
     },
-    /// No batch, or one that is not whole.
+    /// No batch, or an incomplete one.
     Nothing { offset: u64, reason: &'static str },
     /// The end of the segment.
     Full,
@@ -56,7 +56,7 @@ impl<'a> Scanner<'a> {
         })
     }
 
-    /// What stands at `position`.
+    /// Reads the batch at `position`.
     pub(super) fn batch(&mut self, position: u64) -> Result<Found, WalError> {
         let nothing = |offset, reason| Ok(Found::Nothing { offset, reason });
         if position + BATCH_HEADER_BYTES as u64 > self.end {

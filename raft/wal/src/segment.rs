@@ -44,8 +44,8 @@ impl Segment {
             .map_err(|error| WalError::io("write", &self.path, error))
     }
 
-    /// Writes the header, and what stands in `batch`, again where they are. After a failed sync the
-    /// page cache may hold what the disk does not, and a sync alone would not write it.
+    /// Rewrites the header and `batch` in place. After a failed sync, the page cache may hold clean
+    /// pages that the disk lacks.
     pub(super) fn write_again(&self, log: u64, batch: Range<u64>) -> Result<(), WalError> {
         let header = SegmentHeader {
             log,

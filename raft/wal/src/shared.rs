@@ -22,10 +22,10 @@ use super::segment::Segment;
 use super::spares::Spares;
 use super::stats::Counters;
 
-/// Called once: when what it belongs to is durable, or when it never will be.
+/// Called once, when the operation is durable or has failed.
 pub type Done = Box<dyn FnOnce(Result<(), WalError>) + Send>;
 
-/// Something to write.
+/// A queued write.
 pub(super) struct Op {
     pub(super) group: Arc<GroupIndex>,
     pub(super) action: Action,
@@ -46,9 +46,9 @@ pub(super) enum Action {
     Truncate { end: u64, dead: DeadEntries },
     /// The group is gone.
     Forget { dead: DeadEntries },
-    /// Everything before it is to be noted as durable; the group is not looked at.
+    /// Seals everything before it. The group is ignored.
     Seal,
-    /// The end of the log in good order; the group is not looked at.
+    /// Closes the log cleanly. The group is ignored.
     Close,
 }
 
@@ -65,7 +65,7 @@ impl Op {
         }
     }
 
-    /// What the operation weighs in the queue: its bytes and about what its bookkeeping takes.
+    /// The operation's size in the queue, including its overhead.
     pub(super) fn bytes(&self) -> usize {
         const OVERHEAD: usize = 64;
         match &self.action {
@@ -81,7 +81,7 @@ impl Op {
 #[derive(Default)]
 struct Queue {
     ops: VecDeque<Op>,
-    /// Why nothing can be added any more.
+    /// The reason why the queue is closed.
     ended: Option<WalError>,
 }
 
@@ -93,14 +93,14 @@ pub(super) struct Shared {
     pub(super) counters: Counters,
     pub(super) seals: Seals,
     pub(super) spares: Arc<Spares>,
-    /// What is queued waits for space.
+    /// Whether the queue is waiting for disk space.
     pub(super) is_stalled: AtomicBool,
-    /// What is left of the active segment and the prepared one, in bytes.
+    /// The free bytes in the active and the prepared segment.
     pub(super) tail_bytes: AtomicU64,
     queue: Mutex<Queue>,
     queued_bytes: AtomicUsize,
     has_room: Notify,
-    /// Cancelled when the log has ended, well or badly.
+    /// Cancelled when the log closes or fails.
     pub(super) ended: CancellationToken,
 }
 

@@ -12,13 +12,13 @@ use super::{GroupLog, Wal};
 /// deleted when the other groups have used up the reserve.
 const CATALOG_SHARES_PER_SEGMENT: u64 = 2;
 
-/// Whether the log finds space for what is written to it.
+/// Whether the log has disk space.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LogSpace {
-    /// It does.
+    /// There is enough space.
     Ample,
-    /// The disk has no space for another segment, and the log goes on in its reserve. What frees
-    /// space should go on, and nothing else should come.
+    /// The disk is full, and the log is using its reserve. Only commands that free space should be
+    /// admitted.
     Low {
         /// Bytes of segments that are there and not in use.
         reserve_bytes: u64,
@@ -29,9 +29,8 @@ pub enum LogSpace {
 }
 
 impl Wal {
-    /// The groups whose entries hold the oldest segments, oldest first, if more segments are in use
-    /// than the budget allows: the caller should checkpoint and purge them. A disk without space
-    /// allows none but the one that is written.
+    /// The groups that pin the oldest segments, oldest first, if the log is over its budget. The
+    /// caller should checkpoint and purge them. On a full disk the budget is one segment.
     pub fn pressure(&self) -> Vec<GroupId> {
         let allowed = self.budget() as u64 * self.segment_bytes();
         let Some((excess, _)) = self.bytes_from().into_iter().rfind(|(_, bytes)| *bytes > allowed)
@@ -52,9 +51,7 @@ impl Wal {
         pinning.into_iter().map(|(_, group)| group).collect()
     }
 
-    /// How much of the log each group holds, with anything in it: the bytes of the segments from
-    /// that of its oldest entry to the last one. None of them can be used again before the group
-    /// purges.
+    /// The bytes that each non-empty group pins: all segments from that of its oldest entry on.
     pub fn holds(&self) -> Vec<(GroupId, u64)> {
         let bytes_from = self.bytes_from();
         let groups = self.shared.groups.read();
@@ -98,7 +95,7 @@ impl Wal {
         self.shared.options.segment_bytes
     }
 
-    /// Segments that may be in use.
+    /// The number of segments that may be in use.
     fn budget(&self) -> usize {
         match self.space() {
             LogSpace::Ample => self.shared.options.live_segments_budget,

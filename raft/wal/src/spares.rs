@@ -28,7 +28,7 @@ pub(super) const RESERVE_FILES: usize = 2;
 pub(super) const SPARE_SUFFIX: &str = "spare";
 pub(super) const NEW_SUFFIX: &str = "new";
 
-/// What the worker, the writer and the log's handle share.
+/// State shared by the allocator, the writer and the log's handle.
 #[derive(Default)]
 pub(super) struct Spares {
     files: Mutex<VecDeque<FreeFile>>,
@@ -37,7 +37,7 @@ pub(super) struct Spares {
     /// The last attempt to make a file found no space.
     is_disk_full: AtomicBool,
     failure: Mutex<Option<WalError>>,
-    /// Held during each step of the worker; set once the folder is another process's to take.
+    /// Locked during each step of the worker; set once the directory is unlocked.
     has_ended: Mutex<bool>,
 }
 
@@ -89,7 +89,7 @@ impl Spares {
         *self.has_ended.lock() = true;
     }
 
-    /// What ended the worker, if anything did.
+    /// The error that stopped the worker, if any.
     pub(super) fn failure(&self) -> Option<WalError> {
         self.failure.lock().clone()
     }
@@ -101,7 +101,7 @@ pub(super) struct SpareAllocator {
     disk: Arc<dyn Disk>,
     folder: PathBuf,
     segment_bytes: u64,
-    /// The number in the next name; no file has it that is there already.
+    /// The number in the next file name, higher than all existing ones.
     next_name: u64,
 }
 

@@ -37,7 +37,7 @@ pub struct WalStats {
     pub live_segments: u64,
 }
 
-/// How batches were distributed since the log was opened.
+/// Histograms of the batches since the log was opened.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WalBatches {
     /// Nanoseconds of a write and its fdatasync.
@@ -48,7 +48,7 @@ pub struct WalBatches {
     pub bytes: HistogramSnapshot,
 }
 
-/// From 10 us to 5 s: from a disk with a cache that keeps its word to one that is about to fail.
+/// From 10 µs to 5 s.
 type SyncTimes = Histogram<10_000, 21>;
 /// From 1 to 32,768.
 type BatchRecords = Histogram<1, 17>;

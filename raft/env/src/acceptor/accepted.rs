@@ -14,18 +14,18 @@ use super::EvictionSignal;
 use crate::tls::ServerTls;
 use crate::{BoxFuture, Caller, Net, Stream};
 
-/// An accepted connection. It has its place until it is dropped.
+/// An accepted connection. It holds a connection slot until it is dropped.
 pub struct Accepted {
     stream: Box<dyn Stream>,
     caller: Caller,
     crowd: EvictionSignal,
     preface: Option<Preface>,
-    /// A byte that was read and is to be read again.
+    /// A byte that was peeked, and is returned by the next read.
     first: Option<u8>,
     _place: OwnedSemaphorePermit,
 }
 
-/// What a client has yet to send before its connection counts as used.
+/// The bytes that a client must still send before its connection counts as active.
 struct Preface {
     bytes: usize,
     overdue: BoxFuture<'static, ()>,
@@ -47,18 +47,17 @@ impl Accepted {
         }
     }
 
-    /// Tells when the connection's place is needed.
+    /// Signals when this connection's slot is needed.
     pub fn eviction_signal(&self) -> EvictionSignal {
         self.crowd.clone()
     }
 
-    /// Who has connected; a stranger before [`Accepted::identified`].
+    /// The caller's identity; unauthenticated before [`Accepted::identified`].
     pub fn caller(&self) -> &Caller {
         &self.caller
     }
 
-    /// Waits for the client's first byte, which is read again by who reads next. None if the client
-    /// ends without one. No time limit of its own.
+    /// Peeks at the client's first byte, without a timeout. `None` if the client closes first.
     ///
     /// # Errors
     /// If the connection breaks.
@@ -73,8 +72,8 @@ impl Accepted {
         Ok(self.first)
     }
 
-    /// Finds out who has connected. A handshake ends when its time is up, or before that when its
-    /// place is needed.
+    /// Authenticates the caller. The handshake is aborted after `limit`, or when its slot is
+    /// needed.
     ///
     /// # Errors
     /// If the handshake fails.
@@ -82,7 +81,7 @@ impl Accepted {
         self.with_handshake(limit, |stream, _| net.identify(stream)).await
     }
 
-    /// The same connection over TLS, by the certificate for clients. The handshake ends as that of
+    /// Performs a TLS handshake with the certificate for clients. It is aborted as in
     /// [`Accepted::identified`].
     ///
     /// # Errors
@@ -95,7 +94,7 @@ impl Accepted {
         self.with_handshake(limit, handshake).await
     }
 
-    /// The connection with what a handshake made of its stream and first byte.
+    /// Runs a handshake on the stream and its peeked byte.
     async fn with_handshake<F>(
         self,
         limit: Duration,
@@ -106,7 +105,7 @@ impl Accepted {
     {
         let crowd = self.eviction_signal();
         let (stream, caller) = tokio::select! {
-            // Whoever is known already may stay.
+            // A completed handshake wins over an eviction.
             biased;
             with_handshake = handshake(self.stream, self.first) => with_handshake?,
             _ = tokio::time::timeout(limit, crowd.evicted()) => {
@@ -123,13 +122,13 @@ impl Accepted {
         })
     }
 
-    /// Reading fails if the client has not sent so many bytes in time, or before its place is
+    /// Makes reads fail unless the client sends `bytes` within `limit`, and before its slot is
     /// needed.
     #[must_use]
     pub fn expect_preface(mut self, bytes: usize, limit: Duration) -> Accepted {
         let crowd = self.eviction_signal();
         let overdue = async move {
-            // An error is the end of the time.
+            // An error means that the time is up.
             let _ = tokio::time::timeout(limit, crowd.evicted()).await;
         };
         self.preface = Some(Preface {

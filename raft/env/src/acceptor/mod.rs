@@ -15,9 +15,9 @@ mod accepted;
 
 pub use accepted::Accepted;
 
-/// Pause after the system could not accept a connection for want of something, such as descriptors.
+/// The pause after `accept` failed for lack of a resource, such as file descriptors.
 const PAUSE: Duration = Duration::from_millis(50);
-/// One of so many such failures in a row is logged, which is one every ten seconds.
+/// One in this many consecutive failures is logged: one every ten seconds.
 const FAILURES_PER_LINE: usize = 200;
 
 /// A listener with a bound on its connections.
@@ -27,12 +27,12 @@ pub struct Acceptor {
     crowd: EvictionSignal,
 }
 
-/// Tells idle connections of a port that another one needs their place.
+/// Tells a port's idle connections that a new one needs a slot.
 #[derive(Clone, Default)]
 pub struct EvictionSignal(Arc<Notify>);
 
 impl EvictionSignal {
-    /// Ends when the caller's connection is to leave. Who has waited for longest is told first.
+    /// Resolves when the caller should close its connection. The longest waiter goes first.
     pub async fn evicted(&self) {
         self.0.notified().await;
     }
@@ -52,7 +52,7 @@ impl Acceptor {
         }
     }
 
-    /// The next connection, as soon as there is a place for it.
+    /// Accepts the next connection, once a slot is free.
     pub async fn accept(&self) -> Accepted {
         let stream = self.accept_stream().await;
         let place = match self.places.clone().try_acquire_owned() {
@@ -80,14 +80,14 @@ impl Acceptor {
                 tracing::warn!(%error, "cannot accept connections; retrying");
             }
             failures += 1;
-            // An idle connection may hold what is missing.
+            // Closing an idle connection may free the missing resource.
             self.crowd.press();
             tokio::time::sleep(PAUSE).await;
         }
     }
 }
 
-/// Whether the client has gone before it was let in.
+/// Whether the client disconnected before it was accepted.
 fn is_of_client(error: &io::Error) -> bool {
     matches!(
         error.kind(),

@@ -13,24 +13,22 @@ use tokio::time::Instant;
 
 use crate::histogram::{Histogram, HistogramSnapshot};
 
-/// Reads that the pool has at a time, under way or queued.
+/// The limit on running and queued reads.
 pub const READS_MAX: usize = 64;
 
-/// Something to be run where it may block.
+/// A job that may block.
 pub type Job = Box<dyn FnOnce() + Send>;
 
-/// Runs jobs that block. In production a few threads do; in simulation a task on the simulated
-/// host.
+/// Runs blocking jobs: on threads in production, on a task in simulation.
 pub trait Blocking: Send + Sync {
-    /// Runs a job soon, and each job at some time, also if those before it panic. [`Io`] hands in
-    /// [`READS_MAX`] at most at a time.
+    /// Runs a job soon, even if earlier ones panic. [`Io`] submits at most [`READS_MAX`] at a time.
     ///
     /// # Errors
-    /// If nothing can run it.
+    /// If no thread can run it.
     fn run(&self, job: Job) -> io::Result<()>;
 }
 
-/// The entrance to the pool; clones share it.
+/// A handle to the read pool; clones share it.
 #[derive(Clone)]
 pub struct Io(Arc<Shared>);
 
@@ -44,7 +42,7 @@ struct Shared {
 /// From 10 µs to 10 s.
 type ReadTimes = Histogram<10_000, 21>;
 
-/// What was read, for metrics.
+/// Metrics of the read pool.
 #[derive(Clone, Debug, Default)]
 pub struct ReadStats {
     /// Nanoseconds that each read took, without its time in the queue.
@@ -54,7 +52,7 @@ pub struct ReadStats {
 }
 
 impl Io {
-    /// Over a pool.
+    /// Wraps a pool.
     pub fn new(pool: impl Blocking + 'static) -> Io {
         Io(Arc::new(Shared {
             pool: Box::new(pool),
@@ -64,10 +62,10 @@ impl Io {
         }))
     }
 
-    /// Reads, where that may block.
+    /// Runs a blocking read.
     ///
     /// # Errors
-    /// If nothing can run it, or if it panics; what it fails with itself is its own result.
+    /// If it cannot be run, or panics. Its own error is part of its result.
     pub async fn run<T: Send + 'static>(
         &self,
         read: impl FnOnce() -> T + Send + 'static,
@@ -98,7 +96,7 @@ impl Io {
                 return;
             }
             let outcome = work();
-            // Before the caller knows: whoever was answered takes no place.
+            // Released before the reply, so an answered caller holds no slot.
             drop(slot);
             drop(answer.send(outcome));
         };
@@ -107,7 +105,7 @@ impl Io {
         answered.await.map_err(panicked)
     }
 
-    /// What was read so far.
+    /// The metrics so far.
     pub fn stats(&self) -> ReadStats {
         ReadStats {
             read_ns: self.0.read_ns.counted(),
@@ -115,7 +113,7 @@ impl Io {
         }
     }
 
-    /// Places that nobody has.
+    /// The number of free slots.
     pub fn free(&self) -> usize {
         self.0.slots.available_permits()
     }

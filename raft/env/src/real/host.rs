@@ -17,10 +17,10 @@ const BLOCK_BYTES: u64 = 512;
 /// Rust runs on Linux.
 const TICKS_PER_SECOND: u64 = 100;
 
-/// The operating system as it is.
+/// The real operating system.
 #[derive(Default)]
 pub struct LinuxHost {
-    /// Who watches the threads of the runtime, if somebody does.
+    /// Watches the runtime's threads, if installed.
     pub watchdog: Option<Arc<Watchdog>>,
 }
 
@@ -28,7 +28,7 @@ impl Host for LinuxHost {
     fn process(&self) -> Option<ProcessUsage> {
         let stat = Stat::of(&fs::read_to_string("/proc/self/stat").ok()?)?;
         let limit = getrlimit(Resource::Nofile).current;
-        // The folder's own descriptor is among them while it is read.
+        // The count includes the descriptor that reads this directory.
         let descriptors = fs::read_dir("/proc/self/fd").ok()?.count() as u64;
         Some(ProcessUsage {
             cpu: ticks(stat.cpu_ticks),
@@ -55,14 +55,14 @@ impl Host for LinuxHost {
         let own = fs::read_to_string("/proc/self/cgroup").unwrap_or_default();
         let groups = limit_files(&own).into_iter();
         let groups = groups.filter_map(|file| fs::read_to_string(file).ok()?.trim().parse().ok());
-        // Version 1 says a number near 2^63 if there is no limit, version 2 a word.
+        // Without a limit, cgroup v1 reports a number near 2^63, and v2 a word.
         groups.chain(machine).min()
     }
 
     fn occupied(&self, folder: &Path) -> Option<u64> {
         let own = fs::symlink_metadata(folder).ok()?;
         let mut bytes = own.blocks() * BLOCK_BYTES;
-        // What goes while this looks is not counted.
+        // Files deleted during the walk are skipped.
         for entry in fs::read_dir(folder).ok()?.flatten() {
             bytes += match entry.metadata() {
                 Ok(file) if file.is_dir() => self.occupied(&entry.path()).unwrap_or(0),

@@ -22,11 +22,11 @@ pub use disk::StdDisk;
 pub use host::LinuxHost;
 pub(crate) use net::TokioNet;
 pub(crate) use readers::ThreadReaders;
-pub use watchdog::{STALL_MIN, Stall, Watchdog};
+pub use watchdog::{Stall, Watchdog};
 pub(crate) use workers::ThreadWorkers;
 
 impl Env {
-    /// The outside world as it is. Fails if the operating system gives no randomness.
+    /// The production environment. Fails if the operating system provides no randomness.
     pub fn real() -> std::io::Result<Env> {
         Ok(Env {
             level: Level::LATEST,
@@ -54,8 +54,8 @@ impl Clock for SystemClock {
     }
 }
 
-/// The time since the machine was booted. The clock that timers go by stands still while a virtual
-/// machine is suspended: a leader that comes back would take its lease for fresh.
+/// The time since boot. The timers' clock stops while a virtual machine is suspended, so a resumed
+/// leader would trust an expired lease.
 pub(crate) struct BootClock;
 
 impl Uptime for BootClock {

@@ -9,8 +9,7 @@ use parking_lot::{Condvar, Mutex, MutexGuard};
 
 use crate::{Blocking, Job};
 
-/// Threads at most. A disk that takes some reads at a time serves as many as it can of these; one
-/// more that hangs takes nothing from the runtime.
+/// The limit on threads. A hanging read blocks one of them, and no runtime thread.
 const THREADS_MAX: usize = 4;
 
 /// Runs jobs on a few threads of its own.
@@ -27,8 +26,7 @@ struct Pool {
 struct State {
     jobs: VecDeque<Job>,
     threads: usize,
-    /// Threads that wait for work, those included that were told of some and are not awake yet:
-    /// their jobs are still queued.
+    /// Idle threads, including those that were notified and have not taken their job yet.
     idle: usize,
     over: bool,
 }
@@ -44,7 +42,7 @@ impl Blocking for ThreadReaders {
                     state.jobs.pop_back();
                     return Err(error);
                 }
-                // Those that are there do it.
+                // The existing threads will run it.
                 Err(error) => {
                     tracing::warn!(%error, "cannot start another thread for reading files")
                 }
@@ -75,7 +73,7 @@ impl Pool {
         loop {
             if let Some(job) = state.jobs.pop_front() {
                 MutexGuard::unlocked(&mut state, || {
-                    // Who waits for it sees that it went; the others need this thread.
+                    // The waiter sees its job dropped; other jobs still need this thread.
                     let _ = catch_unwind(AssertUnwindSafe(job));
                 });
             } else if state.over {

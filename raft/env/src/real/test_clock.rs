@@ -14,7 +14,7 @@ use super::super::{Clock, Env};
 
 /// Names the file, if a test wants to set the clock.
 const VARIABLE: &str = "MILLRACE_TEST_CLOCK_OFFSET_FILE";
-/// How long what the file said counts.
+/// How long the file's value is cached.
 const READ_INTERVAL: Duration = Duration::from_millis(50);
 
 struct TestClock {
@@ -24,8 +24,8 @@ struct TestClock {
 }
 
 impl Env {
-    /// The same with a clock that is off by as many milliseconds as a file says, if the environment
-    /// names one for a test. Says so loudly: nobody must run a cluster like that.
+    /// Shifts the clock by the milliseconds in a file, if the environment names one. Logs a
+    /// warning, because this is only for tests.
     pub fn with_test_clock(self) -> Env {
         let Some(file) = std::env::var_os(VARIABLE).map(PathBuf::from) else {
             return self;
@@ -40,7 +40,7 @@ impl Env {
     }
 }
 
-/// What the file says; without one, or while it is being written, nothing.
+/// The offset in the file; 0 if it is missing or being written.
 fn offset(file: &std::path::Path) -> i64 {
     let text = std::fs::read_to_string(file).unwrap_or_default();
     text.trim().parse().unwrap_or(0)

@@ -12,7 +12,7 @@ use super::CredentialsError;
 /// The last label of the names that give roles. No public domain ends with it.
 const DOMAIN: &str = "millrace";
 
-/// A certificate that names a cluster, and what its owner may do there.
+/// A certificate that names a cluster and its owner's roles.
 #[derive(Debug)]
 pub struct Certificate {
     der: CertificateDer<'static>,
@@ -21,12 +21,12 @@ pub struct Certificate {
     expiry: Millis,
 }
 
-/// What a certificate's owner may do.
+/// The roles of a certificate's owner.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Roles {
     /// Take part as a node: vote, and read and write everything.
     pub(crate) node: bool,
-    /// Look after the cluster.
+    /// Administer the cluster.
     pub(crate) operator: bool,
 }
 
@@ -77,7 +77,7 @@ impl Certificate {
         &self.cluster
     }
 
-    /// What its owner may do.
+    /// The owner's roles.
     pub(crate) fn roles(&self) -> Roles {
         self.roles
     }
@@ -103,7 +103,7 @@ fn parse<'a>(der: &'a CertificateDer<'_>) -> Result<X509Certificate<'a>, Credent
     Ok(parsed)
 }
 
-/// When any certificate expires, whatever it is for.
+/// The expiry time of any certificate.
 pub(super) fn expiry_of(der: &CertificateDer<'_>) -> Result<Millis, CredentialsError> {
     Ok(expiry_in(&parse(der)?))
 }

@@ -18,7 +18,7 @@ use super::certificate::expiry_of;
 use super::verify::{Clients, Nodes};
 use super::{Certificate, Side};
 
-/// The authority's certificate, the own certificate and its key.
+/// The CA's certificate, this process's certificate, and its key.
 pub const FILES: [&str; 3] = [AUTHORITY, CERTIFICATE, KEY];
 const AUTHORITY: &str = "ca.crt";
 const CERTIFICATE: &str = "tls.crt";
@@ -30,22 +30,22 @@ pub enum CredentialsError {
     /// A file cannot be read.
     #[error("cannot read {}: {}", .0.display(), .1)]
     File(PathBuf, io::Error),
-    /// What is in it is no certificate, or no key.
+    /// A file holds no valid certificate or key.
     #[error("{0}")]
     Unreadable(String),
-    /// The key is another one's, or the certificate is not the authority's, or it has expired.
+    /// The key does not match, the CA did not sign the certificate, or it has expired.
     #[error("the CA, the certificate and its key do not match: {0}")]
     Invalid(#[from] Error),
-    /// It says nothing about Millrace.
+    /// The certificate names no Millrace role.
     #[error(
         "the certificate gives no role; it needs the DNS name node.CLUSTER.millrace or \
          operator.CLUSTER.millrace"
     )]
     NoRole,
-    /// It must be clear to which cluster it belongs.
+    /// The certificate names more than one cluster.
     #[error("the certificate gives roles in several clusters")]
     SeveralClusters,
-    /// An operator's certificate, for instance.
+    /// A node needs a node certificate, not an operator's.
     #[error("this is not a node certificate: it lacks the DNS name node.{0}.millrace")]
     NoNode(String),
     /// Other nodes would not accept it.
@@ -53,7 +53,7 @@ pub enum CredentialsError {
     OtherHost(String),
 }
 
-/// What a process shows, and whom it trusts.
+/// A process's certificate and key, and the CA that it trusts.
 pub(super) struct Credentials {
     pub(super) own: Certificate,
     pub(super) client: Arc<ClientConfig>,
@@ -62,7 +62,7 @@ pub(super) struct Credentials {
 
 impl Credentials {
     /// # Errors
-    /// If others would refuse them: better now than at the first connection.
+    /// If peers would reject them. That is better found now than at the first connection.
     pub(super) fn new(files: &Files, side: &Side) -> Result<Credentials, CredentialsError> {
         let provider = Arc::new(provider());
         let mut roots = RootCertStore::empty();
@@ -137,14 +137,14 @@ fn server(
 /// The contents of the files, as PEM.
 #[derive(Clone, PartialEq, Eq)]
 pub(super) struct Files {
-    /// Empty for those who ask nobody else for a certificate.
+    /// Empty if peers are not asked for certificates.
     pub(super) authority: Vec<u8>,
     pub(super) certificate: Vec<u8>,
     pub(super) key: Vec<u8>,
 }
 
 impl Files {
-    /// All three.
+    /// Reads all three files.
     pub(super) fn read(folder: &Path) -> Result<Files, CredentialsError> {
         Ok(Files {
             authority: read(folder, AUTHORITY)?,
@@ -161,8 +161,7 @@ impl Files {
         })
     }
 
-    /// The own certificate, then those of the authorities between it and the root. There is at
-    /// least one.
+    /// This process's certificate, followed by any intermediate CAs.
     pub(super) fn chain(&self) -> Result<Vec<CertificateDer<'static>>, CredentialsError> {
         let chain = certificates(&self.certificate)?;
         if chain.is_empty() {
@@ -177,7 +176,7 @@ impl Files {
             .map_err(|error| CredentialsError::Unreadable(format!("no key in {KEY}: {error}")))
     }
 
-    /// When the own certificate expires.
+    /// When this process's certificate expires.
     pub(super) fn expiry(&self) -> Result<Millis, CredentialsError> {
         expiry_of(&self.chain()?[0])
     }

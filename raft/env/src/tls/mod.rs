@@ -21,5 +21,5 @@ pub use credentials::{CredentialsError, FILES};
 pub use net::{SecureNet, Side};
 pub use server::ServerTls;
 
-/// What begins a record of a TLS handshake. HTTP begins with a letter.
+/// The first byte of a TLS handshake record. HTTP begins with a letter.
 pub const HANDSHAKE: u8 = 0x16;

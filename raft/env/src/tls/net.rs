@@ -20,14 +20,14 @@ use crate::{BoxFuture, Caller, Io, Listener, Net, Stream};
 /// The TLS library reads 4 KiB at a time. With this buffer, that is not a system call each time.
 const READ_BYTES: usize = 32 << 10;
 
-/// Who uses the network.
+/// The role in which a process uses the network.
 #[derive(Clone, Debug)]
 pub enum Side {
     /// A node.
     Node {
         /// The host by which others reach it.
         host: String,
-        /// Whether it also talks to those that know no TLS, while a cluster changes over.
+        /// Whether it also accepts plaintext peers, while a cluster migrates to TLS.
         or_plain: bool,
     },
     /// An operator's command. Any node of the cluster answers for it, so that the host at which it
@@ -64,14 +64,14 @@ impl SecureNet {
         })
     }
 
-    /// Uses new files as soon as they fit together. Open connections keep the old ones. Never
+    /// Reloads the files once they are consistent. Open connections keep the old ones. Never
     /// returns.
     pub async fn follow_files(self: Arc<Self>, io: Io) {
         let (current, folder) = (self.current.clone(), self.folder.clone());
         current.follow(folder, Files::read, io).await;
     }
 
-    /// Looks at the files once.
+    /// Checks the files once.
     #[cfg(test)]
     pub(super) fn look(&self) -> Result<(), String> {
         self.current.look(&self.folder, Files::read)
@@ -148,7 +148,7 @@ impl Net for SecureNet {
     }
 }
 
-/// Whether what listens there answered something else than TLS, or broke off.
+/// Whether the peer answered with something other than TLS, or hung up.
 fn knows_no_tls(error: &io::Error) -> bool {
     let cause = error.get_ref().and_then(|cause| cause.downcast_ref());
     match cause {

@@ -19,7 +19,7 @@ type Result<T> = std::result::Result<T, CredentialsError>;
 
 type Make<T> = Box<dyn Fn(&Files) -> Result<T> + Send + Sync>;
 
-/// What new connections use, and the files that it was made of.
+/// The configuration for new connections, and the files that it came from.
 pub(super) struct Current<T> {
     made: RwLock<(Files, Arc<T>)>,
     make: Make<T>,
@@ -46,7 +46,7 @@ impl<T: Send + Sync + 'static> Current<T> {
         self.made.read().0.expiry().ok()
     }
 
-    /// Uses new files as soon as they fit together. Open connections keep the old ones. Never
+    /// Reloads the files once they are consistent. Open connections keep the old ones. Never
     /// returns.
     pub(super) async fn follow(
         self: Arc<Self>,
@@ -54,7 +54,7 @@ impl<T: Send + Sync + 'static> Current<T> {
         read: fn(&Path) -> Result<Files>,
         io: Io,
     ) {
-        // Each state of the files is told of once.
+        // Each state of the files is logged once.
         let mut refused: Option<String> = None;
         loop {
             tokio::time::sleep(INTERVAL).await;
@@ -73,7 +73,7 @@ impl<T: Send + Sync + 'static> Current<T> {
         }
     }
 
-    /// Looks at the files once.
+    /// Checks the files once.
     pub(super) fn look(
         &self,
         folder: &Path,

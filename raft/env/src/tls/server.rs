@@ -20,8 +20,8 @@ use crate::{Io, Stream};
 
 /// The protocols of HTTP that clients may choose, the best one first.
 const PROTOCOLS: [&[u8]; 2] = [b"h2", b"http/1.1"];
-/// A signature with an RSA key keeps a thread for a millisecond. When thousands of clients connect
-/// at once, only so many handshakes stand in the runtime's queue, and other tasks get their turn.
+/// An RSA signature takes a millisecond. Limiting concurrent handshakes lets other tasks run when
+/// thousands of clients connect at once.
 const SIGNATURES_MAX: usize = 4;
 /// The TLS library reads 4 KiB at a time. With this buffer, half of the system calls are saved for
 /// long bodies. Each of up to 20,000 connections has one.
@@ -61,8 +61,8 @@ impl ServerTls {
         })
     }
 
-    /// Uses new files in `folder` as soon as they fit together. Open connections keep the old ones.
-    /// Never returns.
+    /// Reloads the files once they are consistent. Open connections keep the old ones. Never
+    /// returns.
     pub async fn follow_files(self: Arc<Self>, folder: PathBuf, io: Io) {
         let current = self.current.clone();
         current.follow(folder, Files::read_own, io).await;

@@ -19,8 +19,8 @@ use tokio_rustls::rustls::{
 
 use super::{Certificate, CredentialsError};
 
-/// Checks the certificates of clients: signed by the authority, valid now, and of this cluster.
-/// What the client may do is not decided here.
+/// Verifies client certificates: signed by the CA, valid now, and for this cluster. Permissions are
+/// checked elsewhere.
 #[derive(Debug)]
 pub(super) struct Clients {
     authority: Arc<dyn ClientCertVerifier>,
@@ -34,7 +34,7 @@ impl Clients {
         cluster: &str,
     ) -> Result<Clients, CredentialsError> {
         let authority = WebPkiClientVerifier::builder_with_provider(roots, provider)
-            // Who has no certificate need not know whose is asked for.
+            // An unauthenticated client need not learn which CA is expected.
             .clear_root_hint_subjects()
             .build()
             .map_err(|error| CredentialsError::Unreadable(error.to_string()))?;
@@ -150,7 +150,7 @@ impl ServerCertVerifier for Nodes {
     }
 }
 
-/// An authority may vouch for several clusters. Their nodes must not meet.
+/// One CA may sign for several clusters, whose nodes must not connect to each other.
 fn ensure_of(cluster: &str, certificate: &CertificateDer<'_>) -> Result<Certificate, Error> {
     let certificate = Certificate::read(certificate).ok();
     certificate

@@ -15,10 +15,10 @@ use crate::base::message::Message;
 use crate::base::message_row::MessageRow;
 use crate::base::payload::{Payload, Stored};
 
-/// What the list has of a message beside its group's name.
+/// The size of a list entry, without its group name.
 const ENTRY_BYTES: usize = 8 + 8 + 4 + 4 + 2;
 
-/// Payloads on their way into a file.
+/// Builds a chunk of payloads for a file.
 #[derive(Default)]
 pub struct ChunkWriter {
     records: Vec<u8>,
@@ -72,7 +72,7 @@ impl ChunkWriter {
 
 /// A chunk as it is loaded.
 pub struct Chunk {
-    /// Where its payloads are.
+    /// The file with its payloads.
     pub file: Arc<dyn DiskFile>,
     /// Its list.
     pub list: Bytes,
@@ -80,7 +80,7 @@ pub struct Chunk {
     pub first: u64,
     /// Which messages are still there.
     pub live: Bits,
-    /// What has happened to messages of it, as rows have it; to the others, nothing has.
+    /// The encoded delivery histories of the messages that have one.
     pub histories: BTreeMap<u64, Bytes>,
 }
 
@@ -100,7 +100,7 @@ impl Chunk {
         })
     }
 
-    /// The same as rows' values, for another chunk.
+    /// Its live messages as row values, for another chunk.
     pub fn rows(self) -> impl Iterator<Item = Result<(u64, MessageRow), LoadError>> {
         self.messages()
             .map(|message| message.map(|(sequence, message)| (sequence, MessageRow::new(&message))))
@@ -140,7 +140,7 @@ fn damaged() -> LoadError {
     LoadError::Damaged("the list of a payload chunk is damaged".into())
 }
 
-/// A set of small numbers.
+/// A bit set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Bits(Vec<u8>);
 

@@ -17,13 +17,13 @@ impl Clock {
         Clock { now }
     }
 
-    /// Takes over a batch's time and returns the machine's.
+    /// Advances to a batch's time, and returns the machine's time.
     pub(crate) fn advance(&mut self, stamped_ms: u64) -> Millis {
         self.now = self.clamp(Millis(stamped_ms));
         self.now
     }
 
-    /// What `time` means to the machine: it is never earlier than what it has already seen.
+    /// Raises `time` to the machine's time if it is earlier.
     pub(crate) fn clamp(&self, time: Millis) -> Millis {
         self.now.max(time)
     }

@@ -35,7 +35,7 @@ pub(crate) struct Original {
 }
 
 impl Original {
-    /// How many bytes it has in a row.
+    /// The encoded size.
     pub(crate) const BYTES: usize = size_of::<MessageId>() + size_of::<u64>();
 }
 
@@ -49,7 +49,7 @@ impl From<&Original> for SentEntry {
 }
 
 impl Deduplication {
-    /// With no ids.
+    /// An empty window.
     pub(crate) fn empty() -> Deduplication {
         Window::new(LIMITS)
     }
@@ -67,8 +67,8 @@ impl Deduplication {
     }
 }
 
-/// The key of a deduplication id, within a group or in the whole queue. A digest instead of the
-/// text keeps entries small, and nobody can choose ids that collide.
+/// The key of a deduplication id, within a group or the whole queue. A digest keeps entries small,
+/// and clients cannot force collisions.
 pub(crate) fn key(deduplication_id: &str, within: Option<&str>) -> Key {
     let mut digest = Sha256::new();
     match within {
@@ -95,7 +95,7 @@ fn finish(mut digest: Sha256, deduplication_id: &str) -> Key {
     key
 }
 
-/// As a row holds it: the id, then the sequence in big-endian order.
+/// The encoding is the id, then the big-endian sequence.
 impl Remember for Original {
     fn to_bytes(&self) -> Bytes {
         let mut bytes = Vec::with_capacity(Original::BYTES);

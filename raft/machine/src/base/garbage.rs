@@ -1,6 +1,6 @@
 //! Purged data. Dropping it is slow, so that happens outside the task that applies entries.
 
-/// What is no part of a state any more and takes long to drop.
+/// Removed data that is slow to drop.
 #[derive(Default)]
 pub struct Garbage(Vec<Box<dyn Send + Sync>>);
 

@@ -12,22 +12,20 @@ use raft_types::Millis;
 use super::window::{Key, Limits};
 use crate::tables;
 
-/// For how long an answer is remembered after the last attempt at its call.
+/// How long a reply is cached after the call's last attempt.
 pub(crate) const SPAN: Millis = Millis(5 * 60 * 1000);
 
-/// A retry renews an answer that is older than this; a client that repeats a call all the time
-/// does not fill the window with it.
+/// A retry renews only entries older than this, so that constant retries cannot fill the window.
 pub(crate) const RENEWED_AFTER: Millis = Millis(15 * 1000);
 
-/// What a queue partition remembers unless the leader says how much it may: see
-/// [`crate::command::Batch::remember_bytes`].
+/// A partition's default limit: see [`crate::command::Batch::remember_bytes`].
 pub(crate) const QUEUE_BYTES: u64 = 64 << 20;
 
 /// The catalog's limits. Its answers contain whole records.
 pub(crate) const CATALOG: Limits = limits(16 << 20);
 
-/// Answers, and other things that are remembered, that are forgotten at a time: more than come with
-/// one batch (1,024 commands with ten entries each), and no long work.
+/// Entries evicted at a time: more than one batch can add (1,024 commands of ten entries), but
+/// still quick.
 pub(crate) const FORGOTTEN_AT_ONCE: usize = 12_288;
 
 /// The limits of a window that may hold `bytes` of answers.

@@ -16,27 +16,27 @@ use raft_types::planted::{Bug, planted};
 use super::row::{Delta, LoadError, Row, number_in_key, numbered_key};
 use crate::tables;
 
-/// By origin. A group is kept for good: groups are never reused, and a late repetition must be
-/// known.
+/// The progress of each origin. Groups are kept forever, so that a late duplicate is always
+/// recognised.
 #[derive(Default)]
 pub(crate) struct Inbox {
     origins: BTreeMap<u64, InboxRecord>,
     touched: BTreeSet<u64>,
 }
 
-/// What is known of an origin.
+/// The progress of one origin.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 struct InboxRecord {
     /// The number of the last entry that arrived.
     #[prost(uint64, tag = "1")]
     last: u64,
-    /// So many origins directly before this one have ended, some of which were known.
+    /// The number of directly preceding origins that have ended.
     #[prost(uint64, tag = "2")]
     ended_before: u64,
 }
 
 impl Inbox {
-    /// Whether this entry has not arrived yet; from now on it has.
+    /// Records an entry's arrival, and returns whether it is new.
     pub(crate) fn arrives(&mut self, origin: u64, number: u64) -> bool {
         let is_new = match self.origins.get(&origin) {
             Some(known) => number > known.last,
@@ -49,8 +49,8 @@ impl Inbox {
         is_new || planted(Bug::ArrivalForgotten)
     }
 
-    /// So many origins directly before this one have ended, for good. What is known of them is
-    /// forgotten. Does nothing if this one has ended itself.
+    /// Forgets the `count` origins directly before `origin`, which have ended. Does nothing if
+    /// `origin` itself has ended.
     pub(crate) fn end_before(&mut self, origin: u64, count: u64) {
         let known = self.origins.get(&origin).copied().unwrap_or_default();
         if count <= known.ended_before || self.has_ended(origin) {
@@ -65,7 +65,7 @@ impl Inbox {
             return;
         }
         for (ended, start) in forgotten {
-            // Whatever it stood for has ended as well.
+            // The origins that it covered have ended too.
             first = first.min(start);
             self.origins.remove(&ended);
             self.touched.insert(ended);
@@ -74,7 +74,7 @@ impl Inbox {
         self.touched.insert(origin);
     }
 
-    /// Whether a later origin has said so.
+    /// Whether a later origin has reported this one as ended.
     fn has_ended(&self, origin: u64) -> bool {
         let mut later = self.origins.range(origin.saturating_add(1)..);
         let next = later.next();
@@ -99,7 +99,7 @@ impl Inbox {
         }
     }
 
-    /// Puts back what a row says.
+    /// Restores a row.
     pub(crate) fn load(&mut self, key: &[u8], value: Bytes) -> Result<(), LoadError> {
         let record = InboxRecord::decode(value)
             .map_err(|error| LoadError::undecodable(tables::INBOX, error))?;

@@ -13,7 +13,7 @@
 use std::collections::HashMap;
 use std::hash::{BuildHasher, RandomState};
 
-/// What things are found by.
+/// The key of an index.
 pub(crate) type Key = [u8; 16];
 
 /// Maps of a large index.
@@ -44,7 +44,7 @@ impl Index {
         self.parts[self.part(key)].get(key).copied()
     }
 
-    /// A key's number is another one from now on.
+    /// Sets a key's number.
     pub(crate) fn insert(&mut self, key: Key, number: u64) {
         if self.len >= UNDIVIDED_MAX && self.parts.len() == 1 {
             self.divide();
@@ -84,7 +84,7 @@ impl Index {
         }
     }
 
-    /// By bits that a map of this size uses neither for its places nor for its tags.
+    /// Uses hash bits that the inner maps use neither for buckets nor for tags.
     fn part(&self, key: &Key) -> usize {
         match self.parts.len() {
             1 => 0,

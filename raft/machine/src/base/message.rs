@@ -18,10 +18,10 @@ use raft_types::Millis;
 use crate::base::payload::{Packed, Payload, Stored};
 use crate::command::queue::{Delivered, Receipt};
 
-/// Where a message is.
+/// The state of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MessageState {
-    /// May be handed out, as far as it is concerned.
+    /// Ready for delivery, unless its group is locked.
     Ready,
     /// Not yet visible for the first time.
     Delayed(Millis),
@@ -32,7 +32,7 @@ pub(crate) enum MessageState {
 }
 
 impl MessageState {
-    /// When time alone makes it ready.
+    /// When its timer ends, if it has one.
     pub(crate) fn until(self) -> Option<Millis> {
         match self {
             MessageState::Ready | MessageState::Leaving => None,
@@ -45,7 +45,7 @@ impl MessageState {
         self == MessageState::Ready || self.until().is_some_and(|until| until <= now)
     }
 
-    /// Delayed until then, if that is to come.
+    /// Delayed until `until`, or ready if that has passed.
     pub(crate) fn delayed(until: Millis, now: Millis) -> MessageState {
         match until > now {
             true => MessageState::Delayed(until),
@@ -59,7 +59,7 @@ impl MessageState {
     }
 }
 
-/// What has happened to a message.
+/// A message's delivery history.
 #[derive(Clone, Copy)]
 pub(crate) struct History {
     pub(crate) state: MessageState,
@@ -68,14 +68,14 @@ pub(crate) struct History {
     pub(crate) receive_count: u32,
     /// Whether its visibility was changed since it was last received.
     pub(crate) changed: bool,
-    /// Where it stands since it came back, if it is ready.
+    /// Its turn since it became ready again.
     pub(crate) turn: Turn,
 }
 
 /// A message in the backlog. It holds its [`History`] in a form that is a third smaller.
 pub(crate) struct Message {
     payload: Payload,
-    /// When time makes it ready; its [`Turn`] if it is.
+    /// The end of its timer or, if it is ready, its [`Turn`].
     until: u64,
     first_received: Millis,
     last_received: Millis,
@@ -98,17 +98,17 @@ enum StateKind {
     Leaving,
 }
 
-/// What places a message among the others.
+/// A message's position in the age index.
 #[derive(Clone, Copy)]
 pub(crate) struct At {
     pub(crate) sent: Millis,
     pub(crate) sequence: u64,
-    /// What [`Ages::arrives`] said.
+    /// Whether it arrived after newer messages: see `queue/ages.rs`.
     pub(crate) is_late: bool,
 }
 
 impl Message {
-    /// One that was just sent, or has just come from another queue.
+    /// A message that was just sent, or has arrived from another queue.
     pub(crate) fn new(payload: Payload, state: MessageState) -> Message {
         let never = Millis(0);
         let history = History {
@@ -122,7 +122,7 @@ impl Message {
         Message::with_history(payload, history)
     }
 
-    /// One that may have been received before.
+    /// A message that may have been received before.
     pub(crate) fn with_history(payload: Payload, history: History) -> Message {
         let mut message = Message {
             payload,
@@ -144,7 +144,7 @@ impl Message {
         &self.payload
     }
 
-    /// What places it among the others by age.
+    /// Its position in the age index.
     pub(crate) fn at(&self, sequence: u64) -> At {
         At {
             sent: self.payload.sent(),
@@ -164,7 +164,7 @@ impl Message {
         }
     }
 
-    /// Where it stands since it came back, if it is ready.
+    /// Its turn since it became ready again.
     pub(crate) fn turn(&self) -> Turn {
         match self.kind {
             StateKind::Ready => Turn(self.until),
@@ -188,7 +188,7 @@ impl Message {
         }
     }
 
-    /// Puts it into another place, with the turn that it had when it was sent.
+    /// Changes its state, and resets its turn.
     pub(crate) fn put(&mut self, state: MessageState) {
         self.until = state.until().unwrap_or_default().0;
         self.kind = match state {
@@ -210,8 +210,7 @@ impl Message {
         self.delivered(sequence)
     }
 
-    /// Its latest delivery, as a reply; without what was sent if that is in a file
-    /// ([`crate::queue::receive`]).
+    /// Its latest delivery as a reply, without the payload if that is in a file.
     pub(crate) fn delivered(&self, sequence: u64) -> Delivered {
         let delivered = Delivered {
             receipt: Some(Receipt {
@@ -228,14 +227,14 @@ impl Message {
         }
     }
 
-    /// Lets the payload leave memory: it is in a file now.
+    /// Evicts the payload, which is now in a file.
     pub(crate) fn release(&mut self, stored: Stored) {
         self.payload = Payload::OnDisk(stored);
     }
 }
 
 impl Packed {
-    /// A delivery with what was sent.
+    /// Adds the payload to a delivery.
     pub(crate) fn complete(&self, delivered: Delivered) -> Delivered {
         let fields = self.fields();
         let [message_id, body, attributes] = self.shared();
@@ -251,8 +250,8 @@ impl Packed {
     }
 }
 
-/// A place in the line: the lowest comes first. What was never given back has none of its own
-/// ([`Turn::default`]), so that its row is as small as ever, and stands at [`Turn::of_sequence`].
+/// A position in the delivery order; the lowest goes first. A message that never came back has
+/// [`Turn::default`], which keeps its row small, and stands at [`Turn::of_sequence`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Turn(pub(crate) u64);
 
@@ -262,12 +261,12 @@ pub(crate) struct Turn(pub(crate) u64);
 const TURNS_PER_SEQUENCE: u32 = 16;
 
 impl Turn {
-    /// That of a message that never came back.
+    /// The turn of a message that never came back.
     pub(crate) fn of_sequence(sequence: u64) -> Turn {
         Turn(sequence << TURNS_PER_SEQUENCE)
     }
 
-    /// The one behind it.
+    /// The next turn.
     pub(crate) fn next(self) -> Turn {
         Turn(self.0 + 1)
     }

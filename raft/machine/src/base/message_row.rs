@@ -12,8 +12,7 @@ use crate::base::message_id::MessageId;
 use crate::base::payload::{Payload, PayloadFields, Stored};
 use crate::tables;
 
-/// A message as a row's value, not yet encoded. Shares what was sent with the machine, or knows
-/// where it is.
+/// A message as a row value, not yet encoded. It shares the machine's payload.
 #[derive(Clone)]
 pub struct MessageRow {
     payload: Payload,
@@ -102,7 +101,7 @@ impl MessageRecord {
 }
 
 impl MessageRow {
-    /// Of a message as it now is.
+    /// The row of a message in its current state.
     pub(crate) fn new(message: &Message) -> MessageRow {
         MessageRow {
             payload: message.payload().clone(),
@@ -111,7 +110,7 @@ impl MessageRow {
         }
     }
 
-    /// Of a block of a shard's records.
+    /// The row of a shard's block.
     pub(crate) fn block(payload: Payload) -> MessageRow {
         MessageRow {
             is_block: true,
@@ -125,18 +124,18 @@ impl MessageRow {
         self.is_block
     }
 
-    /// Of a message that nobody has received.
+    /// The row of a message that was never received.
     pub(crate) fn unreceived(payload: Payload) -> MessageRow {
         let message = Message::new(payload, MessageState::Ready);
         MessageRow::new(&message)
     }
 
-    /// What was sent.
+    /// The payload.
     pub(crate) fn into_payload(self) -> Payload {
         self.payload
     }
 
-    /// About how many bytes of memory it takes, with what it shares with the machine.
+    /// Its approximate memory, including the shared payload.
     pub(crate) fn memory_bytes(&self) -> usize {
         usize::try_from(self.payload.memory_bytes()).unwrap_or(usize::MAX)
     }
@@ -150,7 +149,7 @@ impl MessageRow {
             .unwrap_or_else(|error| panic!("a message cannot be read: {error}"))
     }
 
-    /// The same, for who can do something about it.
+    /// Like `encode`, but returns the error.
     ///
     /// # Errors
     /// If the payload's file cannot be read.
@@ -171,8 +170,8 @@ impl MessageRow {
         Ok(record.encode_to_vec().into())
     }
 
-    /// The value of a message whose payload is in a chunk: what has happened to it; none if nothing
-    /// has.
+    /// Encodes only the delivery history, for a message whose payload is in a chunk. `None` if it
+    /// has none.
     pub fn encode_history(&self) -> Option<Bytes> {
         let record = self.history_record();
         (record != MessageRecord::default()).then(|| record.encode_to_vec().into())
@@ -198,12 +197,12 @@ impl MessageRow {
         }
     }
 
-    /// What was sent is in a file now, and leaves memory.
+    /// Evicts the payload, which is now in a file.
     pub fn release(&mut self, stored: Stored) {
         self.payload = Payload::OnDisk(stored);
     }
 
-    /// About how many bytes it takes.
+    /// Its approximate size.
     pub fn approximate_bytes(&self) -> u64 {
         self.payload.approximate_bytes()
     }
@@ -212,16 +211,16 @@ impl MessageRow {
         &self.payload
     }
 
-    /// A message whose payload is in a chunk, with what has happened to it.
+    /// Restores a message from its payload in a chunk and its history.
     pub(crate) fn restore(payload: Payload, history: Option<Bytes>) -> Result<Message, LoadError> {
         let record = MessageRecord::of(history.unwrap_or_default())?;
         Ok(Message::with_history(payload, record.history()?))
     }
 
-    /// What a row's value holds.
+    /// Decodes a row value.
     ///
     /// # Errors
-    /// If it makes no sense.
+    /// If it is corrupt.
     pub fn from_encoded(value: Bytes) -> Result<MessageRow, LoadError> {
         let record = MessageRecord::of(value)?;
         Ok(MessageRow {

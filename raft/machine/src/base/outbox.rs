@@ -20,17 +20,17 @@ pub(crate) trait Outgoing: prost::Message + Default + Clone {
     fn target(&self) -> GroupId;
 }
 
-/// All that is on its way.
+/// The entries in transit.
 #[derive(Default)]
 pub(crate) struct Outbox<E> {
     /// How many entries there have been.
     count: u64,
     entries: BTreeMap<u64, E>,
-    /// Those up to this number were there at the last cut.
+    /// Entries up to this number existed at the last cut.
     saved: u64,
-    /// Those of the last cut that have ended since.
+    /// Entries of the last cut that were removed since.
     gone: Vec<u64>,
-    /// Those of the last cut that changed since.
+    /// Entries of the last cut that changed since.
     touched: Vec<u64>,
 }
 
@@ -80,14 +80,14 @@ impl<E: Outgoing> Outbox<E> {
         }
     }
 
-    /// An entry has arrived, or is not to arrive any more.
+    /// Removes an entry that has arrived or was cancelled.
     pub(crate) fn remove(&mut self, number: u64) {
         if self.entries.remove(&number).is_some() && number <= self.saved {
             self.gone.push(number);
         }
     }
 
-    /// The entries for a target up to a number: what it has taken in once it says that number.
+    /// The entries for a target, up to the number that it acknowledged.
     pub(crate) fn sent_to(&self, target: GroupId, up_to: u64) -> impl Iterator<Item = (u64, &E)> {
         let until = self.entries.range(..=up_to);
         until
@@ -126,7 +126,7 @@ impl<E: Outgoing> Outbox<E> {
         self.saved = self.count;
     }
 
-    /// Puts back what a row says, and gives its number.
+    /// Restores a row, and returns its number.
     pub(crate) fn load(&mut self, key: &[u8], value: Bytes) -> Result<u64, LoadError> {
         let entry =
             E::decode(value).map_err(|error| LoadError::undecodable(tables::OUTBOX, error))?;

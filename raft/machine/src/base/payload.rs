@@ -16,7 +16,7 @@ use raft_types::{DiskFile, Millis};
 
 use super::message_id::MessageId;
 
-/// A guess of what a message costs in memory beside its payload.
+/// The estimated memory of a message, excluding its payload.
 const OVERHEAD_BYTES: u64 = 150;
 
 /// The parts of a payload before they are packed.
@@ -29,7 +29,7 @@ pub(crate) struct PayloadFields<'a> {
     pub(crate) attributes: &'a [u8],
 }
 
-/// What was sent. Clones share it.
+/// A message's immutable part. Clones share it.
 #[derive(Clone)]
 pub(crate) enum Payload {
     /// In memory.
@@ -47,7 +47,7 @@ pub(crate) struct Packed {
     bytes: Arc<[u8]>,
 }
 
-/// A payload in a file, and what of it is always at hand.
+/// A payload in a file, and the fields that stay in memory.
 #[derive(Clone)]
 pub struct Stored {
     pub(crate) file: Arc<dyn DiskFile>,
@@ -77,7 +77,7 @@ impl Payload {
         Payload::pack(fields.id, fields.sent, texts.map(<[u8]>::len), parts)
     }
 
-    /// A body that is in parts, and nothing else.
+    /// A payload that consists only of a body, given in parts.
     pub(crate) fn of_parts(sent: Millis, body: &[&[u8]]) -> Payload {
         let parts = body.iter().copied();
         let length = parts.clone().map(<[u8]>::len).sum();
@@ -125,7 +125,7 @@ impl Payload {
         }
     }
 
-    /// About how many bytes of memory it takes with its message.
+    /// The approximate memory of the payload and its message.
     pub(crate) fn memory_bytes(&self) -> u64 {
         let held = match self {
             Payload::InMemory(packed) => packed.bytes.len() as u64,
@@ -134,7 +134,7 @@ impl Payload {
         held + OVERHEAD_BYTES
     }
 
-    /// About how many bytes the message has, wherever they are.
+    /// The approximate size of the message, in memory or in a file.
     pub(crate) fn approximate_bytes(&self) -> u64 {
         let payload = match self {
             Payload::InMemory(packed) => packed.bytes.len(),
@@ -143,10 +143,10 @@ impl Payload {
         payload as u64 + OVERHEAD_BYTES
     }
 
-    /// All of it. Blocks on the disk if it is stored.
+    /// Returns the whole payload. Blocks on the disk if it is in a file.
     ///
     /// # Errors
-    /// If its file cannot be read, or has something else there.
+    /// If the file is unreadable or corrupt.
     pub(crate) fn fetch(&self) -> io::Result<Packed> {
         match self {
             Payload::InMemory(packed) => Ok(packed.clone()),
@@ -156,13 +156,12 @@ impl Payload {
 }
 
 impl Stored {
-    /// Whether a payload can take so many bytes of its file.
+    /// Whether `length` is a valid record length.
     pub(crate) fn may_have(length: u32) -> bool {
         length as usize >= CHECKSUM + HEADER
     }
 
-    /// Several payloads in their order. Neighbours in a file, as a receive from the front of a
-    /// backlog takes them, cost one read together.
+    /// Reads several payloads in order. Neighbours in a file share one read.
     pub(crate) fn read_all(payloads: &[Stored]) -> io::Result<Vec<Packed>> {
         let mut packed = Vec::with_capacity(payloads.len());
         for run in payloads.chunk_by(Stored::is_followed_by) {
@@ -208,7 +207,7 @@ impl Stored {
         self.unpack(&record)
     }
 
-    /// The payload of its record.
+    /// Verifies and decodes a record.
     fn unpack(&self, record: &[u8]) -> io::Result<Packed> {
         let whole = record.split_first_chunk::<CHECKSUM>();
         let packed = whole
@@ -224,7 +223,7 @@ impl Stored {
 }
 
 impl Packed {
-    /// Its record in a file.
+    /// Appends its file record to `to`.
     pub(crate) fn write_record(&self, to: &mut Vec<u8>) {
         to.extend_from_slice(&crc32c::crc32c(&self.bytes).to_le_bytes());
         to.extend_from_slice(&self.bytes);
@@ -259,7 +258,7 @@ impl Packed {
         self.text(group)
     }
 
-    /// Whether its lengths fit it.
+    /// Whether its lengths and strings are valid.
     fn is_sound(&self) -> bool {
         self.bytes.len() >= HEADER
             && self.ranges()[2].end <= self.bytes.len()

@@ -10,12 +10,10 @@ use std::sync::Arc;
 
 use super::row::LoadError;
 
-/// Entries of a block. All blocks have as many, but for the first, from which entries go, and the
-/// last, to which they come.
+/// Entries per block. Only the first and the last block may have fewer.
 const BLOCK: usize = 1024;
 
-/// No ring gets so far, but a damaged number may be as great as any. Those that are loaded have to
-/// be smaller, so that counting on from them cannot overflow.
+/// Loaded numbers must be below this, so that a corrupt one cannot cause an overflow.
 pub(crate) const NUMBERS_END: u64 = 1 << 60;
 
 /// The entries with numbers `first..end`.
@@ -30,13 +28,13 @@ pub(crate) struct Ring<T> {
 
 type Blocks<T> = VecDeque<Arc<VecDeque<T>>>;
 
-/// The entries of a ring as they were.
+/// A shared copy of a ring's entries.
 pub(crate) struct Shared<T> {
     blocks: Blocks<T>,
     first: u64,
 }
 
-/// What changed since the last cut.
+/// The changes since the last cut.
 pub(crate) struct RingChanges {
     /// Numbers that were in the last cut and are gone.
     pub(crate) gone: Range<u64>,
@@ -102,8 +100,8 @@ impl<T: Clone> Ring<T> {
         Some((self.first - 1, entry))
     }
 
-    /// Removes all entries; their numbers are not used again. They are handed out, as dropping them
-    /// may take long.
+    /// Removes all entries, without reusing their numbers. Returns them, because dropping them may
+    /// be slow.
     pub(crate) fn clear(&mut self) -> Shared<T> {
         let first = self.first;
         self.first = self.end();
@@ -133,7 +131,7 @@ impl<T: Clone> Ring<T> {
         }
     }
 
-    /// The same, to change it. That is no change for the next cut.
+    /// Like `get`, but mutable. The change is not tracked for the next cut.
     pub(crate) fn get_mut(&mut self, number: u64) -> Option<&mut T> {
         let at = usize::try_from(number.checked_sub(self.first)?).ok()?;
         let first = self.blocks.front()?.len();
@@ -164,8 +162,7 @@ impl<T: Clone> Ring<T> {
         self.saved.end
     }
 
-    /// What changed since the last call, with so many new entries at most, the oldest ones. The
-    /// others stay new.
+    /// Takes the changes since the last call, with at most `max` of the oldest new entries.
     pub(crate) fn take_some(&mut self, max: usize) -> RingChanges {
         let begin = self.saved.end.max(self.first);
         let end = self.end().min(begin.saturating_add(max as u64));

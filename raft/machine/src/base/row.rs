@@ -29,7 +29,7 @@ impl Row {
 }
 
 impl Row {
-    /// About how many bytes it takes once it is encoded.
+    /// Its approximate encoded size.
     pub fn approximate_bytes(&self) -> usize {
         self.key.len().saturating_add(self.value.approximate_bytes())
     }
@@ -55,7 +55,7 @@ pub enum RowValue {
 }
 
 impl RowValue {
-    /// About how many bytes it takes once it is encoded.
+    /// Its approximate encoded size.
     pub fn approximate_bytes(&self) -> usize {
         match self {
             RowValue::Encoded(value) => value.len(),
@@ -92,10 +92,10 @@ impl RowValue {
     }
 }
 
-/// What changed in a machine since the last cut.
+/// The changes to a machine since the last cut.
 #[derive(Clone, Default)]
 pub struct Delta {
-    /// If set, every row that was there before goes first.
+    /// Whether all existing rows are removed first.
     pub clear: bool,
     /// Rows to write.
     pub puts: Vec<Row>,
@@ -104,7 +104,7 @@ pub struct Delta {
 }
 
 impl Delta {
-    /// A whole state, whatever was there before.
+    /// A delta that replaces the whole state.
     pub fn whole(rows: Vec<Row>) -> Delta {
         Delta {
             clear: true,
@@ -118,13 +118,12 @@ impl Delta {
         !self.clear && self.puts.is_empty() && self.deletes.is_empty()
     }
 
-    /// What this delta and the one that was cut after it change together.
+    /// Merges this delta with the next one.
     pub fn then(self, next: Delta) -> Delta {
         Delta::of_portions(vec![self, next])
     }
 
-    /// What deltas change together that were cut one after the other. Costs as much as they have
-    /// keys.
+    /// Merges consecutive deltas, in time proportional to their keys.
     pub fn of_portions(mut portions: Vec<Delta>) -> Delta {
         let Some(mut whole) = portions.pop() else {
             return Delta::default();
@@ -148,7 +147,7 @@ impl Delta {
         whole
     }
 
-    /// About how many bytes of memory it takes, with what it shares with the machine.
+    /// Its approximate memory, including the shared payload.
     pub fn memory_bytes(&self) -> usize {
         let puts = self.puts.iter();
         let puts = puts.map(|row| size_of::<Row>() + row.key.len() + row.value.memory_bytes());
@@ -161,8 +160,7 @@ impl Delta {
     }
 }
 
-/// Rows that belong to a [`Delta`] and are made where that may take long: not under the state's
-/// lock.
+/// Rows of a [`Delta`] that are built later, outside the state's lock.
 #[derive(Default)]
 pub struct DeferredRows(Vec<Box<dyn FnOnce() -> Vec<Row> + Send + Sync>>);
 
@@ -192,13 +190,13 @@ impl DeferredRows {
 /// A machine could not be built from rows.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LoadError {
-    /// A newer version of this program wrote them. Says what was found and what is known.
+    /// A newer version wrote the rows.
     #[error("the state is from a newer version: {0}")]
     TooNew(String),
-    /// They are of a version that this program does not read any more.
+    /// The rows have a format that is no longer supported.
     #[error("the state is from a version that is too old: {0}")]
     TooOld(String),
-    /// They are no state of such a machine.
+    /// The rows are corrupt.
     #[error("the state is corrupt: {0}")]
     Damaged(String),
 }
@@ -252,7 +250,7 @@ pub fn number_in_key(key: &[u8]) -> Result<u64, LoadError> {
     })
 }
 
-/// The key of a row that is named by texts, none of which contains a zero byte.
+/// The key of a row named by strings, which must not contain a zero byte.
 pub(crate) fn named_key(table: u8, parts: &[&str]) -> Bytes {
     let mut key =
         BytesMut::with_capacity(1 + parts.iter().map(|part| part.len() + 1).sum::<usize>());

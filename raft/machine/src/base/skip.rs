@@ -14,13 +14,13 @@ pub(crate) const STEP: u64 = 1 << 40;
 /// Later epochs skip nothing, because a queue's sequences must fit in 48 bits (`base/message.rs`).
 const EPOCHS_MAX: u64 = 250;
 
-/// The recoveries that a machine has yet to skip numbers for: 1 to 250.
+/// The number of recoveries that a machine must still skip numbers for: 1 to 250.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Skip(u64);
 
 impl Skip {
-    /// What is due when a machine goes from one level and epoch to the next. Machines skip from
-    /// level 9 on. One that reaches that level makes up for all earlier epochs.
+    /// The skip that is due when a machine's level or epoch changes. Machines skip from level 9 on,
+    /// and then make up for all earlier epochs.
     pub fn between(before: (Level, u64), after: (Level, u64)) -> Option<Skip> {
         let skipped = |(level, epoch): (Level, u64)| match level >= Level::NINE {
             true => epoch.min(EPOCHS_MAX),

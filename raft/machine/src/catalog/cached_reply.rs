@@ -45,7 +45,7 @@ pub(super) fn kind(op: &CatalogOp) -> u32 {
     }
 }
 
-/// As a row holds it.
+/// The encoded form.
 #[derive(Clone, PartialEq, prost::Message)]
 struct CachedReplyRecord {
     #[prost(uint32, tag = "1")]

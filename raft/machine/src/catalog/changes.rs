@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use crate::Wake;
 use crate::scan::RowName;
 
-/// What changed since the last cut, and how often anything did.
+/// The changes since the last cut, and a change counter.
 #[derive(Default)]
 pub(super) struct Changes {
-    /// Rises with every change of what can be seen.
+    /// Rises with every visible change.
     pub(super) version: u64,
     touched: BTreeSet<RowName>,
-    /// Whom these changes concern, until they are told.
+    /// Wakes that have not been taken yet.
     pub(super) wakes: BTreeSet<Wake>,
 }
 
@@ -27,7 +27,7 @@ impl Changes {
         self.touched.insert(row);
     }
 
-    /// The rows that were, since the last call.
+    /// Takes the rows that were touched since the last call.
     pub(super) fn take_touched(&mut self) -> BTreeSet<RowName> {
         std::mem::take(&mut self.touched)
     }

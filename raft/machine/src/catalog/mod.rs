@@ -58,7 +58,7 @@ pub struct Catalog {
     saved_meta: Option<MetaRecord>,
 }
 
-/// What a command of the catalog comes to.
+/// The result of a catalog command.
 type Answer = Result<CatalogAnswer, CatalogRefusal>;
 
 impl Catalog {
@@ -246,7 +246,7 @@ impl StateMachine for Catalog {
     }
 }
 
-/// Whether the same call may have another answer a moment later: then it is not remembered.
+/// Whether a reply may be different a moment later. Such replies are not cached.
 fn is_transient(answer: &CatalogAnswer) -> bool {
     let CatalogAnswer::Refused(refusal) = answer else {
         return false;

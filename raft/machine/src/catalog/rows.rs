@@ -42,7 +42,7 @@ pub(super) struct MetaRecord {
     epoch: u64,
 }
 
-/// A name that was freed a moment ago.
+/// A recently deleted name.
 #[derive(Clone, PartialEq, prost::Message)]
 struct DeletedRecord {
     #[prost(message, optional, tag = "1")]

@@ -17,7 +17,7 @@ impl Catalog {
         self.cluster.level
     }
 
-    /// Rises with every change of what the accessors show.
+    /// Rises with every visible change.
     pub fn version(&self) -> u64 {
         self.cluster.changes.version
     }
@@ -27,12 +27,12 @@ impl Catalog {
         self.cluster.nodes.get(&id.0)
     }
 
-    /// All nodes, by number.
+    /// All nodes, by id.
     pub fn nodes(&self) -> impl Iterator<Item = &NodeRecord> {
         self.cluster.nodes.values()
     }
 
-    /// Whether a node gives away what it has.
+    /// Whether a node is draining.
     pub fn drains(&self, id: u64) -> bool {
         self.cluster.drains(id)
     }
@@ -51,7 +51,7 @@ impl Catalog {
             .count()
     }
 
-    /// Another number whenever groups may live elsewhere than before. Says nothing across restarts.
+    /// Changes whenever a group's placement may have changed. Not comparable across restarts.
     pub fn placements(&self) -> u64 {
         self.cluster.placements
     }
@@ -61,7 +61,7 @@ impl Catalog {
         self.resources.records.get(key)
     }
 
-    /// What the account of `key` uses of a quota, in the region of `key`.
+    /// The usage of a quota in the account and region of `key`.
     pub fn used(&self, key: &ResourceKey, quota: Quota) -> u64 {
         self.resources.totals.used(key, quota)
     }
@@ -125,7 +125,7 @@ impl Catalog {
         self.cluster.groups.get(&id.0)
     }
 
-    /// Whether there was a group of that number, and is no more: numbers are never reused.
+    /// Whether a group of this id existed and was deleted. Ids are never reused.
     pub fn was_deleted(&self, id: GroupId) -> bool {
         id.0 < self.cluster.next_group
             && id != GroupId::CATALOG
@@ -142,14 +142,13 @@ impl Catalog {
         self.cluster.groups.range(first.0..).map(|(_, record)| record)
     }
 
-    /// Whether a name is held until the groups of its former resource can do nothing any more. As
-    /// long as it is not, a node that has not heard from the catalog for long must not go by what
-    /// it knows.
+    /// Whether a name is held until its former groups have closed. Otherwise a node must not trust
+    /// a stale catalog.
     pub fn holds_names(&self) -> bool {
         self.cluster.holds_names()
     }
 
-    /// Whether a name belongs to a resource that was deleted, and cannot have another one yet.
+    /// Whether a deleted resource's name cannot be reused yet.
     pub fn keeps_name(&self, key: &ResourceKey) -> bool {
         self.resources.deleted_names.contains(key) || self.cluster.closings.holds(key)
     }
@@ -159,7 +158,7 @@ impl Catalog {
         self.cluster.closings.of_node(node)
     }
 
-    /// How often the catalog had to go on without its majority.
+    /// The number of times that the catalog was recovered.
     pub fn epoch(&self) -> u64 {
         self.cluster.epoch
     }

@@ -16,8 +16,8 @@ impl NodeRecord {
     }
 }
 
-/// Raises the cluster's level. Refused unless every node of the cluster knows it and none is held.
-/// Replies `Done` or a refusal. A level never sinks.
+/// Raises the cluster's level, which never falls. Rejected unless every node supports it and none
+/// is held. Replies `Done` or a refusal.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct RaiseLevel {
     /// The level.
@@ -25,19 +25,18 @@ pub struct RaiseLevel {
     pub to: u32,
 }
 
-/// Has a node give away all that it has, or no more. Replies `Done` or a refusal.
+/// Starts or stops draining a node. Replies `Done` or a refusal.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct DrainNode {
     /// The node.
     #[prost(uint64, tag = "1")]
     pub node_id: u64,
-    /// Whether it is to.
+    /// Whether to drain.
     #[prost(bool, tag = "2")]
     pub drain: bool,
 }
 
-/// Takes a node out of the cluster for ever; nothing may be placed on it. Replies `Done` or a
-/// refusal.
+/// Removes a node permanently. It must have no replicas. Replies `Done` or a refusal.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct RemoveNode {
     /// The node.
@@ -45,38 +44,34 @@ pub struct RemoveNode {
     pub node_id: u64,
 }
 
-/// Takes in a node that has never voted, under the number that it wishes, or under a new one if
-/// that is or was another node's. Replies `Node`, with the number, or a refusal; the same node gets
-/// the same number again.
+/// Admits a node that has never voted. It gets its requested id, or a new one if that is taken.
+/// Replies `Node` or a refusal; a retry gets the same id.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct AdmitNode {
     /// The node.
     #[prost(message, optional, tag = "1")]
     pub node: Option<NodeRecord>,
-    /// A new number is larger than this one. Founders have theirs before the catalog knows of them.
+    /// A new id is higher than this. Bootstrap nodes have ids before the catalog knows them.
     #[prost(uint64, tag = "2")]
     pub above: u64,
 }
 
-/// Gives a group other replicas, or another one that is to lead. Who has a replica keeps it until
-/// the group's leader reports, with [`SettleGroup`], that it is no member any more. Replies `Done`
-/// or a refusal.
+/// Changes a group's wanted replicas or preferred leader. A former member keeps its replica until
+/// the leader reports [`SettleGroup`]. Replies `Done` or a refusal.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct MoveGroup {
     /// The group.
     #[prost(uint64, tag = "1")]
     pub group_id: u64,
-    /// The version of the group's placement that this was decided on: it is refused if there is
-    /// another one by now.
+    /// The placement version that this is based on. Rejected if it has changed.
     #[prost(uint64, tag = "2")]
     pub version: u64,
-    /// The nodes that are to have a replica; the first one is to lead.
+    /// The wanted replicas. The first is the preferred leader.
     #[prost(uint64, repeated, tag = "3")]
     pub replicas: Vec<u64>,
 }
 
-/// The leader of a group says that its members are those that the catalog wants, and nobody else.
-/// Replies `Done` or a refusal.
+/// A leader reports that its group has exactly the wanted members. Replies `Done` or a refusal.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct SettleGroup {
     /// The group.
@@ -87,21 +82,20 @@ pub struct SettleGroup {
     pub version: u64,
 }
 
-/// Has a group that lost its majority for good go on with the replica of one node, in a new epoch.
-/// All other replicas are forgotten. Replies `Done` or a refusal.
+/// Continues a group from one node's replica in a new epoch, and discards all others. Replies
+/// `Done` or a refusal.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct RecoverGroup {
     /// The group.
     #[prost(uint64, tag = "1")]
     pub group_id: u64,
-    /// The version of the group's placement that this was decided on: it is refused if there is
-    /// another one by now.
+    /// The placement version that this is based on. Rejected if it has changed.
     #[prost(uint64, tag = "2")]
     pub version: u64,
-    /// The node whose replica goes on; it must be a member.
+    /// The surviving node, which must be a member.
     #[prost(uint64, tag = "3")]
     pub survivor: u64,
-    /// The new epoch, one more than the group's: a repetition is refused.
+    /// The new epoch, one above the group's. So a retry is rejected.
     #[prost(uint64, tag = "4")]
     pub epoch: u64,
     /// Whether the group begins empty, because no node has a replica of it.
@@ -109,8 +103,8 @@ pub struct RecoverGroup {
     pub begins_empty: bool,
 }
 
-/// The catalog goes on in a new epoch, after it lost its majority for good: whatever it numbers
-/// from now on is numbered higher than anything it may have forgotten. Replies `Done`.
+/// Starts a new epoch of the catalog after a recovery. All new numbers are higher than any that it
+/// may have lost. Replies `Done`.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct EnterEpoch {
     /// The epoch of its group.
@@ -118,8 +112,7 @@ pub struct EnterEpoch {
     pub epoch: u64,
 }
 
-/// A node has closed its replicas of deleted groups, has forgotten what it had of them, and never
-/// opens them again. Replies `Done`.
+/// A node has permanently closed and deleted its replicas of deleted groups. Replies `Done`.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct CloseReplicas {
     /// The node.
@@ -130,16 +123,16 @@ pub struct CloseReplicas {
     pub groups: Vec<u64>,
 }
 
-/// What is to be known of a node beside its record.
+/// A node's status in the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub(crate) struct NodeStanding {
     /// The node.
     #[prost(uint64, tag = "1")]
     pub node_id: u64,
-    /// It gives away what it has.
+    /// The node is draining.
     #[prost(bool, tag = "2")]
     pub draining: bool,
-    /// It is no node of this cluster any more, and its number is never used again.
+    /// The node was removed, and its id is never reused.
     #[prost(bool, tag = "3")]
     pub removed: bool,
 }

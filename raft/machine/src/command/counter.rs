@@ -10,7 +10,7 @@ pub struct CounterCommand {
     /// The idempotency key of the API call, 16 bytes, or empty; as for queues.
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
-    /// What to do.
+    /// The operation.
     #[prost(oneof = "CounterOp", tags = "2, 40")]
     pub op: Option<CounterOp>,
 }
@@ -29,12 +29,12 @@ pub enum CounterOp {
 /// Adds to a counter.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Add {
-    /// How much.
+    /// The amount.
     #[prost(sint64, tag = "1")]
     pub by: i64,
 }
 
-/// What a counter answers: its value.
+/// A counter's reply: its value.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct CounterReply {
     /// After the command.

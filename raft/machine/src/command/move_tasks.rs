@@ -9,7 +9,7 @@ use super::catalog::ResourceKey;
 /// Begins a move task. Replies `MoveTask` or a refusal.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct StartMoveTask {
-    /// What the task is called, 16 random bytes.
+    /// The task's id, 16 random bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub id: Bytes,
     /// The queue that the messages are in.
@@ -18,18 +18,18 @@ pub struct StartMoveTask {
     /// The queue that they go to; none if each goes to the queue that it left as a dead letter.
     #[prost(message, optional, tag = "3")]
     pub destination: Option<ResourceKey>,
-    /// Messages a second that may move; 0 if as many as can.
+    /// The limit in messages per second; 0 for none.
     #[prost(uint32, tag = "4")]
     pub rate_max: u32,
-    /// How many tasks of the account may run then.
+    /// The limit on the account's running tasks.
     #[prost(uint32, tag = "5")]
     pub tasks_max: u32,
 }
 
-/// Ends a task early. What has left arrives. Replies `MoveTask` or a refusal.
+/// Cancels a task. Messages in transit still arrive. Replies `MoveTask` or a refusal.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct CancelMoveTask {
-    /// What the task is called.
+    /// The task's id.
     #[prost(bytes = "bytes", tag = "1")]
     pub id: Bytes,
     /// Its source.
@@ -37,17 +37,16 @@ pub struct CancelMoveTask {
     pub source: Option<ResourceKey>,
 }
 
-/// How far a partition has got. Replies `Done`, also if the task or the partition's part of it has
-/// ended.
+/// Reports a partition's progress. Replies `Done`, even if the task has ended.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct ReportMoveTask {
     /// The number of the task.
     #[prost(uint64, tag = "1")]
     pub number: u64,
-    /// What the partition has got done.
+    /// The partition's progress.
     #[prost(message, optional, tag = "2")]
     pub part: Option<MovePart>,
-    /// Why the task fails, if it does: then the others end, too.
+    /// The reason for a failure, which also ends the other partitions.
     #[prost(string, tag = "3")]
     pub failure: String,
 }
@@ -58,7 +57,7 @@ pub struct MoveTask {
     /// Rises from task to task.
     #[prost(uint64, tag = "1")]
     pub number: u64,
-    /// What clients call it, 16 bytes.
+    /// The task's id for clients, 16 bytes.
     #[prost(bytes = "bytes", tag = "2")]
     pub id: Bytes,
     /// The queue that the messages are in.
@@ -67,13 +66,13 @@ pub struct MoveTask {
     /// The queue that they go to, if it is the same for all.
     #[prost(message, optional, tag = "4")]
     pub destination: Option<ResourceKey>,
-    /// Messages a second that may move; 0 if as many as can.
+    /// The limit in messages per second; 0 for none.
     #[prost(uint32, tag = "5")]
     pub rate_max: u32,
     /// When it was started.
     #[prost(uint64, tag = "6")]
     pub started_ms: u64,
-    /// Where it is.
+    /// The task's status.
     #[prost(enumeration = "MoveStatus", tag = "7")]
     pub status: i32,
     /// The source's partitions when it was started.
@@ -101,7 +100,7 @@ pub struct MovePart {
     pub ended: bool,
 }
 
-/// Where a move task is.
+/// The status of a move task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
 pub enum MoveStatus {
@@ -109,13 +108,13 @@ pub enum MoveStatus {
     Unspecified = 0,
     /// Messages move.
     Running = 1,
-    /// Nothing more leaves; what has left arrives.
+    /// No more messages leave; those in transit still arrive.
     Cancelling = 2,
-    /// All have moved.
+    /// All messages have moved.
     Completed = 3,
-    /// It ended early, as somebody wished.
+    /// The task was cancelled.
     Cancelled = 4,
-    /// It ended early for another reason.
+    /// The task failed.
     Failed = 5,
 }
 

@@ -13,14 +13,14 @@ use crate::feature_level::{Level, table};
 /// The tag of the invocation, which every command has beside its operation.
 const INVOCATION: u64 = 1;
 
-/// What a command asks of the machine that it is for.
+/// The feature level that a command requires of its machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequiredLevel {
-    /// That it has a level.
+    /// The machine must have this level.
     Level(Level),
-    /// Nothing: it gives the machine this level.
+    /// The command raises the machine to this level.
     Raise(Level),
-    /// More than this binary knows: its operation is in no table.
+    /// The operation is unknown to this binary.
     Unknown,
 }
 
@@ -45,7 +45,7 @@ impl RequiredLevel {
     }
 }
 
-/// What a command needs.
+/// The feature level that a command requires.
 pub fn required_level(kind: MachineKind, command: &[u8]) -> RequiredLevel {
     let Some((tag, value)) = operation(command) else {
         // No replica can read it, whatever its level is.

@@ -11,7 +11,7 @@ pub struct ShardCommand {
     /// The idempotency key of the API call, 16 bytes, or empty; as for queues.
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
-    /// What to do.
+    /// The operation.
     #[prost(oneof = "ShardOp", tags = "2, 3, 4, 5, 6, 7, 40")]
     pub op: Option<ShardOp>,
 }
@@ -36,12 +36,11 @@ pub enum ShardOp {
     /// Adds records at the end.
     #[prost(message, tag = "2")]
     Put(PutRecords),
-    /// Asks what a call with the same invocation has put here. For a call that may be a repetition,
-    /// and whose records belong to other shards by now. Replies `Placed`, with nothing in it if
-    /// there was none.
+    /// Returns what this invocation has put here, for a retry whose records now map to other
+    /// shards. Replies `Placed`, which may be empty.
     #[prost(message, tag = "3")]
     Recall(Recall),
-    /// Takes no more records, for ever. Replies `Span`.
+    /// Closes the shard permanently. Replies `Span`.
     #[prost(message, tag = "4")]
     Close(CloseShard),
     /// Drops records that are too old. Any command does; this one is for shards that get none.
@@ -93,8 +92,8 @@ pub struct Configure {
     pub kept_since_ms: u64,
 }
 
-/// Adds records. Replies `Placed`, or `Refused` if the shard is closed. Those for which the second
-/// has no more room are left out, each by itself.
+/// Appends records. Replies `Placed`, or `Refused` if the shard is closed. Each record over the
+/// throughput limit is skipped.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct PutRecords {
     /// In their order.
@@ -105,7 +104,7 @@ pub struct PutRecords {
 /// A record to be put.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct RecordEntry {
-    /// Its place in the call, which may have records for other shards, too.
+    /// Its position in the call, which may span several shards.
     #[prost(uint32, tag = "1")]
     pub number: u32,
     /// Its partition key, at most 256 characters.
@@ -136,22 +135,22 @@ pub struct Record {
 /// Reads records in their order. Only the shard's leader answers, while it has a lease.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct ReadRecords {
-    /// The index of the first one.
+    /// The index of the first record.
     #[prost(uint64, tag = "1")]
     pub from: u64,
     /// Records that arrived earlier are passed over.
     #[prost(uint64, tag = "2")]
     pub since_ms: u64,
-    /// How many at most. With 0, only the span is asked for, and what has come since `since_ms`.
+    /// The limit on records. With 0, only the span and the load since `since_ms` are returned.
     #[prost(uint32, tag = "3")]
     pub records_max: u32,
-    /// No more follow the record with which data and partition keys reach this.
+    /// The read stops after the record that reaches this many bytes of data and keys.
     #[prost(uint64, tag = "4")]
     pub bytes_max: u64,
     /// The subscription that this is for, if it is for one.
     #[prost(message, optional, tag = "5")]
     pub subscription: Option<Subscription>,
-    /// Whether this counts towards what a shard gives to those without a subscription together.
+    /// Whether this counts towards the shard's shared read limit.
     #[prost(bool, tag = "6")]
     pub is_limited: bool,
 }
@@ -173,30 +172,30 @@ pub struct Subscription {
     pub has_ended: bool,
 }
 
-/// What was read.
+/// The result of a read.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Records {
     /// The records.
     #[prost(message, repeated, tag = "1")]
     pub records: Vec<Record>,
-    /// The index after the last one that was looked at: where to go on.
+    /// The index at which to resume.
     #[prost(uint64, tag = "2")]
     pub next: u64,
-    /// What the shard has.
+    /// The shard's range.
     #[prost(message, optional, tag = "3")]
     pub span: Option<Span>,
     /// When the record at `next` arrived; 0 if there is none yet.
     #[prost(uint64, tag = "4")]
     pub next_arrived_ms: u64,
-    /// What has come to the shard lately, if only that was asked for.
+    /// The shard's recent load, if only that was requested.
     #[prost(message, optional, tag = "5")]
     pub load: Option<Load>,
 }
 
-/// Records that came within some time.
+/// The records that arrived in a period.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Load {
-    /// How many.
+    /// The number of records.
     #[prost(uint64, tag = "1")]
     pub records: u64,
     /// The bytes of their data and partition keys.
@@ -204,7 +203,7 @@ pub struct Load {
     pub bytes: u64,
 }
 
-/// What a shard has.
+/// The range of a shard's records.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Span {
     /// The index of the oldest record that is kept, or `end` if there is none.
@@ -224,7 +223,7 @@ pub struct Span {
     pub now_ms: u64,
 }
 
-/// What a command answered.
+/// The reply to a command.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct ShardReply {
     /// The answer.
@@ -235,7 +234,7 @@ pub struct ShardReply {
 /// The kinds of answers.
 #[derive(Clone, PartialEq, prost::Oneof)]
 pub enum ShardAnswer {
-    /// Done; no more to say.
+    /// Success, without a result.
     #[prost(message, tag = "1")]
     Done(Done),
     /// Where records were put.
@@ -244,19 +243,19 @@ pub enum ShardAnswer {
     /// Refused.
     #[prost(enumeration = "ShardRefusal", tag = "3")]
     Refused(i32),
-    /// What the shard has.
+    /// The shard's range.
     #[prost(message, tag = "4")]
     Span(Span),
-    /// What was read.
+    /// The result of a read.
     #[prost(message, tag = "5")]
     Records(Records),
 }
 
-/// Nothing more to say.
+/// Success, without a result.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Done {}
 
-/// Records that were put with one command. Their indexes follow each other.
+/// The records of one command. Their indexes are consecutive.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Placed {
     /// The index of the first one.
@@ -265,13 +264,12 @@ pub struct Placed {
     /// When they arrived.
     #[prost(uint64, tag = "2")]
     pub arrived_ms: u64,
-    /// Their places in the call, in order. Records of the call that are missing were refused for
-    /// want of throughput.
+    /// Their positions in the call, in order. Missing records were throttled.
     #[prost(uint32, repeated, tag = "3")]
     pub numbers: Vec<u32>,
 }
 
-/// Why a shard refused.
+/// Reasons why a shard rejects a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
 pub enum ShardRefusal {
@@ -279,8 +277,8 @@ pub enum ShardRefusal {
     Unspecified = 0,
     /// It is closed: its records belong to its children.
     Closed = 1,
-    /// It has given as much as it may, to those who read without a subscription.
+    /// The shared read limit is used up.
     Throttled = 2,
-    /// Another subscription of the same consumer counts, or was made a moment ago.
+    /// The consumer has a newer or very recent subscription.
     Subscribed = 3,
 }

@@ -33,7 +33,7 @@ mod tests;
 use ops::Parameters;
 use rows::MetaRecord;
 
-/// About what an item costs beside its value.
+/// The approximate overhead of an item.
 const ITEM_BYTES: u64 = 256;
 
 /// How long writes are remembered: DynamoDB honours a `ClientRequestToken` for 10 minutes.
@@ -51,7 +51,7 @@ pub struct Items {
     /// The version of the last write.
     version: u64,
     value_bytes: u64,
-    /// The writes of several items that were done.
+    /// Completed multi-item writes.
     invocations: Window<Parameters>,
     /// Numbers of items that were written or removed since the last cut.
     touched: BTreeSet<u64>,
@@ -101,7 +101,7 @@ impl Items {
         answer.map_or(Reply::Unintelligible, reply)
     }
 
-    /// Nothing if a key is none.
+    /// Returns `None` if a key is malformed.
     fn perform(&mut self, op: ItemsOp) -> Option<ItemsAnswer> {
         Some(match op {
             ItemsOp::Put(put) => self.put(put)?,
@@ -157,7 +157,7 @@ impl Items {
         Some(item)
     }
 
-    /// Adds an item whose number, key and alias are free. Nothing if its keys are none.
+    /// Adds an item whose number, key and alias are free. `None` if a key is malformed.
     fn add(&mut self, item: Item) -> Option<()> {
         let (key, alias) = (key(&item.key)?, optional_key(&item.alias)?);
         self.last = self.last.max(item.number);
@@ -185,7 +185,7 @@ impl Items {
     }
 }
 
-/// How much is remembered, by what a batch allows; 0 if it does not say.
+/// The window's limits. `remember_bytes` comes from the batch; 0 means the default.
 fn limits(level: Level, remember_bytes: u64) -> Limits {
     let bytes = match remember_bytes {
         0 => idempotency::QUEUE_BYTES,

@@ -17,7 +17,7 @@ use crate::feature_level::Level;
 
 /// Items that are read at a time.
 const READ_MAX: u32 = 1_000;
-/// Values that are listed at a time have about so many bytes. One item is listed in any case.
+/// The approximate limit on the values of one listing. It always has at least one item.
 const LIST_BYTES: usize = 1 << 20;
 
 impl Items {
@@ -43,7 +43,7 @@ impl Items {
         Some(answer)
     }
 
-    /// Nothing if a key is none, or is there twice.
+    /// Returns `None` if a key is malformed or duplicated.
     fn write(&mut self, write: WriteItems) -> Option<ItemsAnswer> {
         let keys: Option<Vec<_>> = write.writes.iter().map(|write| key(&write.key)).collect();
         let mut keys = keys?;
@@ -67,7 +67,7 @@ impl Items {
         Some(ItemsAnswer::Done(Done {}))
     }
 
-    /// Who removes something, or makes it smaller, needs no room.
+    /// A write that removes or shrinks needs no room.
     fn has_room(&self, write: &WriteItems) -> bool {
         let (mut items, mut bytes) = (self.by_number.len() as u64, self.value_bytes);
         let (items_before, bytes_before) = (items, bytes);
@@ -96,13 +96,13 @@ impl Items {
         Some(())
     }
 
-    /// What the machine replies to a command, if that only reads.
+    /// Answers a read-only command; `None` for any other.
     pub fn look(&self, command: &Bytes) -> Option<Reply> {
         let command = ItemsCommand::decode(command.clone()).ok()?;
         self.found(&command.op?).map(reply)
     }
 
-    /// Nothing if the operation does not read, or a key is none.
+    /// Returns `None` for a write or a malformed key.
     pub(super) fn found(&self, op: &ItemsOp) -> Option<ItemsAnswer> {
         let found = match op {
             ItemsOp::Read(read) => Found {

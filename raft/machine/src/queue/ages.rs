@@ -19,27 +19,27 @@ const BLOCK: u64 = 256;
 /// Milliseconds of a block of late messages.
 const LATE_BLOCK_MS: u64 = 1_024;
 
-/// All messages but those on their way elsewhere.
+/// All messages except those in the outbox.
 #[derive(Default)]
 pub(super) struct Ages {
     newest: Millis,
     /// Messages in the order of their age, by sequence divided by the size of a block.
     blocks: BTreeMap<u64, Block>,
-    /// The others.
+    /// The late messages.
     late: BTreeSet<(Millis, u64)>,
-    /// Those by time divided by the span of a block.
+    /// Counts of late messages, by time divided by a block's span.
     late_blocks: BTreeMap<u64, StateCounts>,
 }
 
-/// Neighbours.
+/// A block of neighbouring messages.
 #[derive(Default)]
 struct Block {
-    /// None of them is younger, nor is one of a later block older.
+    /// Send time of this block's newest message.
     newest: Millis,
     states: StateCounts,
 }
 
-/// How many messages are where.
+/// The number of messages in each state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct StateCounts {
     pub(super) ready: usize,
@@ -48,14 +48,14 @@ pub(super) struct StateCounts {
 }
 
 impl Ages {
-    /// A message comes, with a higher sequence than all before. Returns whether it is late.
+    /// Adds a message with the highest sequence so far. Returns whether it is late.
     pub(super) fn arrives(&mut self, sent: Millis) -> bool {
         let is_late = sent < self.newest;
         self.newest = self.newest.max(sent);
         is_late
     }
 
-    /// A message is in this place from now on.
+    /// Counts a message in this state.
     pub(super) fn put(&mut self, at: At, state: MessageState) {
         if state == MessageState::Leaving {
             return;
@@ -71,7 +71,7 @@ impl Ages {
         states.change(state, 1);
     }
 
-    /// A message is in this place no longer.
+    /// Stops counting a message in this state.
     pub(super) fn take(&mut self, at: At, state: MessageState) {
         if state == MessageState::Leaving {
             return;
@@ -89,7 +89,7 @@ impl Ages {
         }
     }
 
-    /// A message is in another place.
+    /// Counts a change of state.
     pub(super) fn moved(&mut self, at: At, from: MessageState, to: MessageState) {
         if from == MessageState::Leaving || to == MessageState::Leaving {
             self.take(at, from);
@@ -146,7 +146,7 @@ impl Ages {
         self.blocks.keys().map(|number| range(*number))
     }
 
-    /// The same without blocks that have nothing younger than `until`.
+    /// Like `ranges`, without blocks that have nothing newer than `until`.
     pub(super) fn ranges_after(&self, until: Millis) -> impl Iterator<Item = Range<u64>> {
         let younger = self
             .blocks

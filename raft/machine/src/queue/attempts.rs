@@ -36,14 +36,14 @@ pub(super) const LIMITS: Limits = Limits {
 /// The attempts of the last five minutes. An empty receive is none.
 pub(super) type Attempts = Window<Attempt>;
 
-/// What a receive with an attempt id gave out.
+/// The deliveries of a receive with an attempt id.
 #[derive(Clone)]
 pub(super) struct Attempt {
     receipts: Box<[Receipt]>,
 }
 
 impl Attempts {
-    /// With no attempts.
+    /// An empty window.
     pub(super) fn empty() -> Attempts {
         Window::new(LIMITS)
     }
@@ -106,7 +106,7 @@ impl Queue {
         }))
     }
 
-    /// Remembers what a new attempt was given.
+    /// Caches the deliveries of a new attempt.
     pub(super) fn remember_attempt(
         &mut self,
         context: ApplyContext,
@@ -137,7 +137,7 @@ impl Queue {
     }
 }
 
-/// As a row holds it.
+/// The encoded form.
 #[derive(Clone, PartialEq, prost::Message)]
 struct AttemptRecord {
     #[prost(message, repeated, tag = "1")]

@@ -19,7 +19,7 @@ use crate::feature_level::Level;
 use crate::queue::ages::StateCounts;
 use crate::queue::redelay::Redelay;
 
-/// Messages and where they are.
+/// The messages and their states.
 pub(super) struct Backlog {
     messages: Pages<Message>,
     pub(super) order: DeliveryOrder,
@@ -29,13 +29,13 @@ pub(super) struct Backlog {
     bytes: u64,
     memory_bytes: u64,
     ages: Ages,
-    /// That of the message that came or came back last: others stand behind it.
+    /// The turn of the message that arrived or came back last.
     pub(super) last_turn: Turn,
     pub(super) outbox: Outbox,
     pub(super) changes: Changes,
 }
 
-/// What changed since the last cut. A message that came and went in between is not mentioned.
+/// The changes since the last cut. Messages that came and went in between are omitted.
 #[derive(Default)]
 pub(super) struct Changes {
     /// Messages from this sequence on are not in the last cut.
@@ -145,7 +145,7 @@ impl Backlog {
         }
     }
 
-    /// Puts a message into another place.
+    /// Changes a message's state.
     pub(super) fn put(&mut self, sequence: u64, state: MessageState) {
         let Some(message) = self.messages.get_mut(sequence) else {
             return;
@@ -183,8 +183,7 @@ impl Backlog {
         }
     }
 
-    /// Lets a message's payload leave memory, if it `may`; one that has left it already is
-    /// elsewhere now.
+    /// Evicts a payload if it `may`. For one already evicted, updates its location.
     pub(super) fn release(&mut self, sequence: u64, stored: Stored, may: bool) {
         if let Some(message) = self.messages.get_mut(sequence)
             && (may || matches!(message.payload(), Payload::OnDisk(_)))
@@ -195,7 +194,7 @@ impl Backlog {
         }
     }
 
-    /// The same because a consumer of the message says so.
+    /// Changes a message's state at a consumer's request.
     pub(super) fn change(&mut self, sequence: u64, state: MessageState) {
         if let Some(message) = self.messages.get_mut(sequence) {
             message.changed = true;
@@ -203,14 +202,13 @@ impl Backlog {
         self.put(sequence, state);
     }
 
-    /// Lets a message leave for another partition, on behalf of a move task or, with 0, as a dead
-    /// payload.
+    /// Moves a message to the outbox, for a move task or, with task 0, as a dead letter.
     pub(super) fn depart(&mut self, sequence: u64, target: GroupId, task: u64) {
         self.put(sequence, MessageState::Leaving);
         self.outbox.begin(sequence, target, task);
     }
 
-    /// So many of the messages of the last cut that changed since, without those that are gone.
+    /// Takes up to `max` messages of the last cut that have changed and still exist.
     pub(super) fn take_touched(&mut self, max: usize) -> Vec<(u64, &Message)> {
         let kept = self.changes.touched.len().saturating_sub(max);
         let touched = self.changes.touched.split_off(kept);
@@ -249,9 +247,8 @@ impl Backlog {
             .expect("each message is counted once");
     }
 
-    /// Removes messages that were sent no later than `until`, the oldest first and at most `max`.
-    /// What is on its way elsewhere stays: it may be there already, and has to be counted once it
-    /// is. Returns how many went.
+    /// Removes up to `max` messages sent by `until`, oldest first, and returns their number.
+    /// Messages in the outbox stay: they may have arrived already.
     pub(in crate::queue) fn drop_sent(&mut self, until: Millis, max: usize) -> usize {
         let old = self.sent_until(until).take(max);
         let old: Vec<u64> = old.map(|(sequence, _)| sequence).collect();
@@ -276,7 +273,7 @@ impl Backlog {
         by_age.take_while(move |(_, message)| message.payload().sent() <= until)
     }
 
-    /// How many of these are where. Costs little even if they are many.
+    /// Counts those messages by state. Cheap even if they are many.
     pub(in crate::queue) fn count_sent(&self, until: Millis) -> StateCounts {
         let messages = |range: Range<u64>| {
             let here = self.iter_from(range.start);
@@ -321,7 +318,7 @@ impl Backlog {
         self.pick_except(&[], max)
     }
 
-    /// The same, on a standard queue without those of some message groups.
+    /// Like `pick`, but skips some message groups of a standard queue.
     pub(in crate::queue) fn pick_except(&self, passed_over: &[String], max: usize) -> Vec<u64> {
         let with_consumers = self.in_flight.saturating_sub(self.outbox.under_way());
         let turn = turns_in(&self.messages);
@@ -369,7 +366,7 @@ impl Backlog {
         }
     }
 
-    /// Takes back what [`Backlog::recent`] gave.
+    /// Restores the result of [`Backlog::recent`].
     pub(in crate::queue) fn load_recent(&mut self, names: &[String]) {
         if let DeliveryOrder::Standard(ready) = &mut self.order {
             ready.load_recent(names);
@@ -404,7 +401,7 @@ impl Backlog {
     }
 }
 
-/// Tells the turn of each ready message.
+/// Returns a lookup of each ready message's turn.
 fn turns_in(messages: &Pages<Message>) -> impl Fn(u64) -> Option<Turn> {
     |sequence| {
         let message = messages.get(sequence)?;
@@ -412,8 +409,7 @@ fn turns_in(messages: &Pages<Message>) -> impl Fn(u64) -> Option<Turn> {
     }
 }
 
-/// Two parts of the messages, each the oldest first, as one. What was sent at the same time goes by
-/// sequence.
+/// Merges two lists of messages, oldest first, and then by sequence.
 struct ByAge<A: Iterator, B: Iterator> {
     in_order: Peekable<A>,
     late: Peekable<B>,

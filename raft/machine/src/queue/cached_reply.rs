@@ -20,20 +20,20 @@ use crate::tables;
 /// An answer in the window.
 #[derive(Clone)]
 pub(super) enum CachedReply {
-    /// To a send of one message, which most are.
+    /// The reply to a send of one message, the common case.
     SentOne(Original),
-    /// To a send.
+    /// The reply to a send.
     Sent(Box<[Original]>),
-    /// To a receive: the deliveries.
+    /// The deliveries of a receive.
     Received(Box<[Receipt]>),
-    /// To the other operations.
+    /// The reply to any other operation.
     Outcomes(Box<[i32]>),
-    /// To a fence: the send will never take effect.
+    /// The reply to a fence: the send will never take effect.
     Fenced,
 }
 
 impl CachedReply {
-    /// What to remember of an answer. `None` if the call may as well be made again.
+    /// The part of a reply to cache. `None` if the call is safe to repeat.
     pub(super) fn of(answer: &QueueAnswer) -> Option<CachedReply> {
         match answer {
             QueueAnswer::Sent(sent) => Some(CachedReply::sent(sent.entries.iter().map(original))),
@@ -52,8 +52,8 @@ impl CachedReply {
         }
     }
 
-    /// The first answer again, if it is one to this operation. `held` gives a delivery that still
-    /// is in flight.
+    /// Rebuilds the first reply, if it matches this operation. `held` returns a delivery that is
+    /// still in flight.
     pub(super) fn again(
         &self,
         op: &QueueOp,
@@ -109,7 +109,7 @@ fn original(entry: &SentEntry) -> Original {
     }
 }
 
-/// As a row holds it. Exactly one of the kinds is set; lists of a kind run in parallel.
+/// The encoded form. Exactly one kind is set, and its lists run in parallel.
 #[derive(Clone, PartialEq, prost::Message)]
 struct CachedReplyRecord {
     /// 1 sent, 2 received, 3 outcomes, 4 fenced.

@@ -7,7 +7,7 @@ use crate::base::message::{MessageState, Turn};
 use crate::base::payload::Payload;
 use crate::feature_level::Level;
 
-/// What is ready, in order.
+/// The ready messages, in delivery order.
 pub(super) enum DeliveryOrder {
     /// Ready messages.
     Standard(Ready),
@@ -25,7 +25,7 @@ impl DeliveryOrder {
         order
     }
 
-    /// From now on it behaves by this level.
+    /// Sets the feature level.
     pub(super) fn set_level(&mut self, level: Level) {
         if let DeliveryOrder::Fifo(groups) = self {
             groups.gives_before = level.is_set();
@@ -37,7 +37,7 @@ impl DeliveryOrder {
         matches!(self, DeliveryOrder::Fifo(groups) if groups.gives_before)
     }
 
-    /// A message came, or came back to its place. `turn` tells that of each ready message.
+    /// A message arrived or returned. `turn` looks up a ready message's turn.
     pub(super) fn arrived(
         &mut self,
         payload: &Payload,
@@ -51,7 +51,7 @@ impl DeliveryOrder {
         }
     }
 
-    /// A message went from `place`.
+    /// A message was removed.
     pub(super) fn left(
         &mut self,
         payload: &Payload,
@@ -65,7 +65,7 @@ impl DeliveryOrder {
         }
     }
 
-    /// A message changed its place.
+    /// A message changed its state.
     pub(super) fn moved(
         &mut self,
         payload: &Payload,

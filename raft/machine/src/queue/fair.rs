@@ -23,19 +23,19 @@ use raft_types::planted::{Bug, planted};
 use crate::base::message::MessageState;
 use crate::base::payload::Payload;
 
-/// A noisy tenant has more than one part in so many.
+/// A noisy tenant has more than one part in this many.
 const SHARE: usize = 10;
 /// With fewer in flight a tenant is not noisy for that.
 const IN_FLIGHT_MIN: usize = 2;
 /// How many deliveries are remembered.
 const DELIVERIES: usize = 100;
 
-/// What is ready on a standard queue.
+/// The ready messages of a standard queue.
 #[derive(Default)]
 pub(super) struct Ready {
     /// Messages without a group, by sequence.
     alone: BTreeSet<u64>,
-    /// The others. Not there before the first one.
+    /// Messages with a group. Allocated with the first one.
     tenants: Option<Box<Tenants>>,
 }
 
@@ -45,7 +45,7 @@ impl Ready {
         self.alone.len() + self.tenants.as_ref().map_or(0, |tenants| tenants.ready())
     }
 
-    /// A message came, or came back to its place.
+    /// A message arrived or returned.
     pub(super) fn arrived(&mut self, payload: &Payload, sequence: u64, state: MessageState) {
         if !payload.group().is_empty() {
             let tenants = self.tenants.get_or_insert_default();
@@ -55,7 +55,7 @@ impl Ready {
         }
     }
 
-    /// A message went from `place`.
+    /// A message was removed.
     pub(super) fn left(&mut self, payload: &Payload, sequence: u64, state: MessageState) {
         match &mut self.tenants {
             Some(tenants) if !payload.group().is_empty() => {
@@ -67,7 +67,7 @@ impl Ready {
         }
     }
 
-    /// A message changed its place.
+    /// A message changed its state.
     pub(super) fn moved(
         &mut self,
         payload: &Payload,
@@ -134,7 +134,7 @@ impl Ready {
             .map_or_else(Vec::new, |tenants| tenants.recent.names())
     }
 
-    /// Takes back what [`Ready::recent`] gave.
+    /// Restores the result of [`Ready::recent`].
     pub(super) fn load_recent(&mut self, names: &[String]) {
         if !names.is_empty() {
             let recent = &mut self.tenants.get_or_insert_default().recent;
@@ -184,7 +184,7 @@ impl<'a> Contender<'a> {
 #[derive(Default)]
 pub(super) struct Tenants {
     by_name: BTreeMap<Arc<str>, Tenant>,
-    /// Those with a ready message, by the first one.
+    /// The tenants with a ready message, by its sequence.
     heads: BTreeMap<u64, Arc<str>>,
     /// How many messages are ready.
     ready: usize,
@@ -197,16 +197,16 @@ struct Tenant {
     in_flight: usize,
 }
 
-/// What a tenant takes up.
+/// A tenant's usage.
 #[derive(Clone, Copy)]
 pub(super) struct Usage {
     pub(super) in_flight: usize,
-    /// How many of the last deliveries were its.
+    /// Its share of the recent deliveries.
     pub(super) recent: usize,
 }
 
 impl Usage {
-    /// Whether that is too much when consumers have so many messages in all.
+    /// Whether that is too much, given all messages in flight.
     fn is_noisy(self, in_flight: usize) -> bool {
         let holds_much = self.in_flight >= IN_FLIGHT_MIN && self.in_flight * SHARE > in_flight;
         let got_much = self.recent * SHARE > DELIVERIES;
@@ -238,17 +238,17 @@ impl Tenants {
         })
     }
 
-    /// A tenant's message came, or came back.
+    /// A tenant's message arrived or returned.
     pub(super) fn arrived(&mut self, name: &str, sequence: u64, state: MessageState) {
         self.change(name, |tenant| tenant.put(sequence, state));
     }
 
-    /// A tenant's message went from `place`.
+    /// A tenant's message was removed.
     pub(super) fn left(&mut self, name: &str, sequence: u64, state: MessageState) {
         self.change(name, |tenant| tenant.take(sequence, state));
     }
 
-    /// A tenant's message changed its place.
+    /// A tenant's message changed its state.
     pub(super) fn moved(
         &mut self,
         name: &str,
@@ -286,7 +286,7 @@ impl Tenants {
 }
 
 impl Tenant {
-    /// A message is in this place now; delayed ones and those that leave do not count.
+    /// Counts a message in this state. Delayed and leaving messages do not count.
     fn put(&mut self, sequence: u64, state: MessageState) {
         match state {
             MessageState::Ready => {
@@ -297,7 +297,7 @@ impl Tenant {
         }
     }
 
-    /// A message is no longer in this place.
+    /// Stops counting a message in this state.
     fn take(&mut self, sequence: u64, state: MessageState) {
         match state {
             MessageState::Ready => {
@@ -312,9 +312,8 @@ impl Tenant {
 /// The tenants of the last deliveries.
 #[derive(Default)]
 pub(super) struct Recent {
-    /// The oldest first; None for a message without a group. The first one is somebody's: what was
-    /// before has no part in any count, and without it the same state is always the same row, and
-    /// mostly a small one.
+    /// Oldest first; `None` for a message without a group. Leading `None`s are dropped, so equal
+    /// states give equal, small rows.
     deliveries: VecDeque<Option<Arc<str>>>,
     counts: BTreeMap<Arc<str>, usize>,
 }

@@ -72,8 +72,7 @@ impl MessageGroups {
         }
     }
 
-    /// A message came, or came back to its place in the order. `turn` tells that of each ready
-    /// message.
+    /// A message arrived or returned. `turn` looks up a ready message's turn.
     pub(super) fn arrived(
         &mut self,
         name: &str,
@@ -91,7 +90,7 @@ impl MessageGroups {
         });
     }
 
-    /// A message went. `turn` tells that of each other ready message.
+    /// A message was removed. `turn` looks up a ready message's turn.
     pub(super) fn left(
         &mut self,
         name: &str,
@@ -107,7 +106,7 @@ impl MessageGroups {
         });
     }
 
-    /// A message changed its place, or its turn. `turn` tells that of each ready message.
+    /// A message changed its state or turn. `turn` looks up a ready message's turn.
     pub(super) fn moved(
         &mut self,
         name: &str,
@@ -121,8 +120,8 @@ impl MessageGroups {
         });
     }
 
-    /// What a receive takes now: from the group whose turn it is as many as it gives, then from the
-    /// next one.
+    /// The messages for a receive: as many as possible from the group whose turn it is, then from
+    /// the next.
     pub(super) fn pick(&self, max: usize, is_ready: impl Fn(u64) -> bool) -> Vec<u64> {
         let mut picked = Vec::with_capacity(max);
         for name in self.ready.values() {
@@ -177,9 +176,8 @@ impl MessageGroups {
     }
 }
 
-/// The place of a message group among so many partitions; 0 if there are none. It never changes for
-/// the same number of partitions: order, locks and deduplication of a group are one partition's
-/// business.
+/// The partition of a message group; 0 if there are none. It is stable, because one partition holds
+/// a group's order, lock and deduplication.
 pub fn share(group: &str, partitions: usize) -> usize {
     let hash = crc32c::crc32c(group.as_bytes()) as usize;
     hash.checked_rem(partitions).unwrap_or_default()

@@ -69,18 +69,18 @@ use cached_reply::CachedReply;
 use moves::Moves;
 use redelay::Redelay;
 
-/// A guess of what an entry of a window costs: its key twice, a time, and a small answer.
+/// The estimated size of a window entry: its key twice, a time, and a small reply.
 const WINDOW_ENTRY_BYTES: u64 = 150;
 
 /// The state of a queue partition.
 pub struct Queue {
     clock: Clock,
-    /// What the machine behaves by: see `feature_level`.
+    /// The machine's feature level.
     level: Level,
     settings: Settings,
     next_sequence: u64,
     last_purge: Option<Millis>,
-    /// Messages that were sent until then were too old by earlier settings: `retention.rs`.
+    /// Messages sent by this time expired under earlier settings: see `retention.rs`.
     gone_until: Option<Millis>,
     /// When the present settings last decided what is too old. No part of the state: a batch says
     /// so before it uses it.
@@ -95,16 +95,15 @@ pub struct Queue {
     moves: Moves,
     since_cut: rows::SinceCut,
     totals: Totals,
-    /// Delays and timeouts that were worked off since this replica was opened. No part of the
-    /// state.
+    /// Timers ended since this replica opened. Not part of the state.
     timers_handled: u64,
-    /// What was purged, until `take_garbage`.
+    /// Purged data, until `take_garbage`.
     garbage: Garbage,
     /// Until `take_wakes`.
     wakes: BTreeSet<Wake>,
 }
 
-/// What a batch gives to each of its commands.
+/// The batch's context for each of its commands.
 #[derive(Clone, Copy)]
 struct ApplyContext {
     now: Millis,
@@ -196,8 +195,7 @@ impl Queue {
                 .renew(&key, context.now, idempotency::RENEWED_AFTER);
             return first;
         }
-        // What is deleted stays deleted: repeating that does no harm, and leaves the window to
-        // others.
+        // Deletes are idempotent, so they need no room in the window.
         let worth_remembering = !matches!(
             op,
             QueueOp::Delete(_) | QueueOp::Configure(_) | QueueOp::SetLevel(_)
@@ -234,8 +232,7 @@ impl Queue {
         }
     }
 
-    /// Payloads that are in memory, what each message takes beside its payload, and what is
-    /// remembered of calls. Costs nothing: it is kept with every message that comes or goes.
+    /// The memory of payloads, messages and cached replies. Constant time.
     fn bytes_in_memory(&self) -> u64 {
         let entries = self.invocations.len() + self.deduplication.len() + self.attempts.len();
         self.backlog.memory_bytes() + entries as u64 * WINDOW_ENTRY_BYTES
@@ -252,7 +249,7 @@ impl Queue {
         QueueAnswer::Outcomes(Outcomes::default())
     }
 
-    /// What the machine behaves by.
+    /// The machine's feature level.
     pub fn level(&self) -> Level {
         self.level
     }
@@ -284,7 +281,7 @@ impl Queue {
     }
 }
 
-/// What the machine must know of a queue's attributes.
+/// The queue attributes that the machine needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Settings {
     /// The version of the catalog's record; 0 before the first one was seen.

@@ -14,7 +14,7 @@ use crate::base::row::{Delta, LoadError, Row, single_key};
 use crate::command::queue::{Move, Outcome, Outcomes, QueueAnswer};
 use crate::tables;
 
-/// What the latest move task has got done.
+/// The progress of the latest move task.
 #[derive(Default)]
 pub(super) struct Moves {
     latest: MovesRecord,
@@ -46,7 +46,7 @@ pub struct Progress {
     pub moved: u64,
     /// Messages on their way.
     pub under_way: usize,
-    /// Whether any are left that are neither on their way nor in somebody's hands.
+    /// Whether any messages remain that are neither in transit nor in flight.
     pub some_left: bool,
     /// Whether nothing more leaves. Once nothing is under way either, this is the end, on whichever
     /// replica it is seen.
@@ -77,7 +77,7 @@ impl Moves {
         }
     }
 
-    /// Puts back what a row says.
+    /// Restores a row.
     pub(super) fn load(value: Bytes) -> Result<Moves, LoadError> {
         let latest = MovesRecord::decode(value)
             .map_err(|error| LoadError::undecodable(tables::MOVES, error))?;
@@ -147,7 +147,7 @@ impl Queue {
         self.moves.latest.task
     }
 
-    /// The first messages, at most `max`, that the latest move task could let go now, in order.
+    /// The first `max` messages that the latest move task could move now, in order.
     pub fn movable(&self, max: usize) -> Unread {
         let next: Vec<u64> = match &self.backlog.order {
             DeliveryOrder::Standard(_) => self.left_to_move().take(max).collect(),

@@ -13,7 +13,7 @@ use crate::base::outbox as base;
 use crate::base::row::{Delta, LoadError, Row};
 use crate::command::queue::{Acknowledge, Outcome, Outcomes, QueueAnswer};
 
-/// One message on its way.
+/// A message in transit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OutboxEntry {
     /// Rises with each entry of the partition's outbox.
@@ -24,12 +24,11 @@ pub struct OutboxEntry {
     pub target: GroupId,
     /// The move task that moves it; 0 if it is a dead letter.
     pub task: u64,
-    /// It was deleted since. Whether it is in the other partition by then, nobody here knows: it
-    /// does not come back, but it arrives.
+    /// The message was deleted since. It may still arrive, but it never comes back.
     pub deleted: bool,
 }
 
-/// All that are on their way.
+/// The messages in transit.
 #[derive(Default)]
 pub(super) struct Outbox {
     entries: base::Outbox<OutboxRecord>,
@@ -55,7 +54,7 @@ impl base::Outgoing for OutboxRecord {
 }
 
 impl Outbox {
-    /// None on their way, after so many.
+    /// An empty outbox whose last entry had the number `count`.
     pub(super) fn after(count: u64) -> Outbox {
         Outbox {
             entries: base::Outbox::after(count),
@@ -63,7 +62,7 @@ impl Outbox {
         }
     }
 
-    /// How many there have been.
+    /// The number of entries ever added.
     pub(super) fn count(&self) -> u64 {
         self.entries.count()
     }
@@ -73,7 +72,7 @@ impl Outbox {
         self.entries.skip(numbers);
     }
 
-    /// How many are on their way.
+    /// The number in transit.
     pub(super) fn under_way(&self) -> usize {
         self.by_sequence.len()
     }
@@ -112,7 +111,7 @@ impl Outbox {
         entries.map(|(_, entry)| entry.clone()).collect()
     }
 
-    /// How many are on their way on behalf of a move task.
+    /// The number in transit for a move task.
     pub(super) fn of_task(&self, task: u64) -> usize {
         let entries = self.entries.iter();
         entries.filter(|(_, entry)| entry.task == task).count()
@@ -136,7 +135,7 @@ impl Outbox {
         self.entries.take_delta(delta);
     }
 
-    /// Puts back what a row says.
+    /// Restores a row.
     pub(super) fn load(&mut self, key: &[u8], value: Bytes) -> Result<(), LoadError> {
         let number = self.entries.load(key, value)?;
         if let Some(entry) = self.entries.get(number) {
@@ -173,8 +172,7 @@ impl Queue {
         self.backlog.outbox.count()
     }
 
-    /// The first messages on their way, by number: at most `max` of them, and no more of them after
-    /// those that reach `bytes_max`.
+    /// The first entries: at most `max`, and none after `bytes_max` is reached.
     pub fn outbox(&self, max: usize, bytes_max: usize) -> (Vec<OutboxEntry>, Unread) {
         let mut bytes = 0;
         let all = self.backlog.outbox.entries.iter().take(max);

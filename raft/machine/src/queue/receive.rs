@@ -16,7 +16,7 @@ use crate::{FromFiles, PendingReply, Reply};
 /// SQS's limit of messages in flight, here for each partition.
 pub(super) const MAX_IN_FLIGHT: usize = 120_000;
 
-/// A receive that has sent off so many dead letters leaves the others to the next one.
+/// The limit on dead letters that one receive moves. The next receive continues.
 pub const LEAVING_MAX: usize = 1_024;
 
 /// SQS's limit of messages in one receive.
@@ -60,7 +60,7 @@ impl Queue {
         QueueAnswer::Received(received)
     }
 
-    /// Whether consumers have too many messages if they get so many more.
+    /// Whether `more` deliveries would exceed the in-flight limit.
     pub(super) fn exceeds(&self, more: usize) -> bool {
         let in_flight = self.backlog.in_flight();
         in_flight + more > MAX_IN_FLIGHT
@@ -76,8 +76,8 @@ impl Queue {
         }
     }
 
-    /// Whether a receive may hand out what it would take: what is too old, or received too often,
-    /// may be here still.
+    /// Whether a receive may deliver a message: it may have expired, or be due for the dead-letter
+    /// queue.
     fn may_be_given(&self, sequence: u64, command: &Receive) -> bool {
         let leaves = command.receives_max > 0 && !command.dead_letters.is_empty();
         self.within_reach(sequence).is_some_and(|message| {
@@ -86,8 +86,7 @@ impl Queue {
         })
     }
 
-    /// Of what this receive would take, lets those go that were received often enough, until none
-    /// is, or many have gone.
+    /// Moves the next messages to the outbox while they have too many receives, up to a limit.
     fn send_off_dead_letters(&mut self, command: &Receive, max: usize) {
         if command.receives_max == 0 || command.dead_letters.is_empty() {
             return;
@@ -150,8 +149,7 @@ impl Queue {
         }
     }
 
-    /// Payloads that a checkpoint has put into files leave memory, except those of the first
-    /// `front` sequences: they are handed out next.
+    /// Evicts payloads that are now in files, except the first `front`, which are delivered next.
     pub(super) fn release_payloads(&mut self, stored: Vec<(u64, Stored)>, front: u64) {
         let first = self.backlog.iter().next().map_or(0, |(sequence, _)| sequence);
         for (sequence, stored) in stored {
@@ -161,10 +159,10 @@ impl Queue {
     }
 }
 
-/// Deliveries, some of them without what was sent.
+/// Deliveries, some of which lack their payloads.
 pub struct Unread {
     delivered: Vec<Delivered>,
-    /// The places of those, and where their payloads are.
+    /// The positions of those deliveries, and their payloads' locations.
     missing: Vec<(usize, Stored)>,
 }
 

@@ -18,10 +18,9 @@ use crate::base::message::{Message, MessageState};
 use crate::command::Batch;
 use crate::command::queue::{Outcomes, QueueAnswer, QueueCommand, QueueOp};
 
-/// Messages that one batch drops at most because of their age.
+/// The limit on expired messages that one batch drops.
 pub const EXPIRED_MAX: usize = 4_096;
-/// With more messages too old than this a batch may leave some, if time goes on until it is
-/// applied.
+/// Above this, a batch may leave some expired messages by the time it is applied.
 const EXPIRED_MANY: usize = EXPIRED_MAX / 2;
 
 impl Queue {
@@ -38,22 +37,21 @@ impl Queue {
         }
     }
 
-    /// Other settings are about to come into force: what is too old by the present ones stays so.
+    /// Before the settings change, fixes the cutoff: expired messages stay expired.
     pub(super) fn leave_gone(&mut self) {
         let until = self.expired_until(self.judged_at);
         self.gone_until = until.filter(|until| self.backlog.sent_until(*until).next().is_some());
     }
 
-    /// A message comes that was sent at this time, and is not gone: rather than lose it, those that
-    /// were sent since may come back.
+    /// Lowers the cutoff for an arriving message. Reviving some expired messages is better than
+    /// losing it.
     pub(super) fn spare(&mut self, sent: Millis) {
         if self.gone_until.is_some_and(|until| sent <= until) {
             self.gone_until = sent.0.checked_sub(1).map(Millis);
         }
     }
 
-    /// Whether something is too old by settings that are not the latest: a partition without
-    /// commands hears of new ones with the batch that would end it. They decide then.
+    /// Whether the batch starts with newer settings. They then decide what has expired.
     pub(super) fn begins_with_newer_settings(&self, now: Millis, batch: &Batch) -> bool {
         if !self.has_expired(now) {
             return false;
@@ -66,7 +64,7 @@ impl Queue {
         matches!(first, Some(Some(QueueOp::Configure(settings))) if settings.version > self.settings.version)
     }
 
-    /// The command has nothing to do: what it is for has been done before the batch's first one.
+    /// Does nothing: expiry has already run before the batch's first command.
     pub(super) fn expire(&self, _: ApplyContext) -> QueueAnswer {
         QueueAnswer::Outcomes(Outcomes::default())
     }
@@ -76,13 +74,13 @@ impl Queue {
         message.state() != MessageState::Leaving && self.is_expired(message, self.clock.now())
     }
 
-    /// A message that commands may do something with.
+    /// A message, unless it is stale.
     pub(super) fn within_reach(&self, sequence: u64) -> Option<&Message> {
         let message = self.backlog.get(sequence)?;
         (!self.is_stale(message)).then_some(message)
     }
 
-    /// How many messages are stale, by place.
+    /// The number of stale messages in each state.
     pub(super) fn stale_places(&self) -> StateCounts {
         self.expired_places(self.clock.now())
     }
@@ -109,7 +107,7 @@ impl Queue {
         until.flat_map(|until| self.backlog.sent_until(until))
     }
 
-    /// How many these are, by place.
+    /// The number of expired messages in each state.
     pub(super) fn expired_places(&self, now: Millis) -> StateCounts {
         let until = self.expired_until(now);
         until.map_or_else(StateCounts::default, |until| self.backlog.count_sent(until))
@@ -123,7 +121,7 @@ impl Queue {
         }
     }
 
-    /// Messages that were sent until then are too old at `now`, if any can be.
+    /// The latest send time that has expired at `now`, if any has.
     fn expired_until(&self, now: Millis) -> Option<Millis> {
         let too_old = now.0.checked_sub(self.settings.retention.0).map(Millis);
         too_old.max(self.gone_until)

@@ -34,7 +34,7 @@ use crate::tables;
 /// The version of the rows' format. Rises when older code could no longer read them.
 const FORMAT: u32 = 1;
 
-/// What changed since the last cut, as far as the parts do not know it themselves.
+/// Changes since the last cut that the parts do not track themselves.
 #[derive(Default)]
 pub(super) struct SinceCut {
     /// All messages went at once.
@@ -99,7 +99,7 @@ impl Queue {
         rows
     }
 
-    /// In the order of [`Queue::next_part`]; messages come last, so that they arrive in the order
+    /// In the order of a scan; messages come last, so that they arrive in the order
     /// of their sequences.
     pub(super) fn cursor(&self) -> ScanCursor {
         ScanCursor::of(vec![
@@ -143,9 +143,8 @@ impl Queue {
         rows
     }
 
-    /// What changed since the last cut, and rows that belong to it and are made later. There are
-    /// some after a purge: all that is left has to be written, and what is remembered of calls may
-    /// be much.
+    /// Takes the remaining changes. After a purge, the cached replies are deferred, because they
+    /// may be many.
     pub(super) fn cut_rest(&mut self) -> (Delta, DeferredRows) {
         match std::mem::take(&mut self.since_cut.clear) {
             true => self.cut_whole(),
@@ -175,8 +174,7 @@ impl Queue {
         let mut later = self.invocations.take_whole();
         later.append(self.deduplication.take_whole());
         later.append(self.attempts.take_whole());
-        // What is left to say has changed since the purge, but for some rows of other queues and
-        // tasks.
+        // The remaining rows changed since the purge, except some about other queues and tasks.
         let changes = self.cut_changes();
         let of_messages = |row: &Row| {
             let table = row.key.first();
@@ -295,8 +293,7 @@ impl Queue {
         })
     }
 
-    /// About as many rows of what changed since the last cut; none if no more is left, or if the
-    /// whole state is to be cut. Then the cut itself is due.
+    /// Takes about `rows_max` changed rows. `None` if the final cut is due.
     pub(super) fn cut_portion(&mut self, rows_max: usize) -> Option<Delta> {
         if self.since_cut.clear || self.changed_rows() <= rows_max {
             return None;

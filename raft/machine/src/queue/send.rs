@@ -85,7 +85,7 @@ impl Queue {
         Original { id, sequence }
     }
 
-    /// Nothing is known of the send. That this is remembered is what keeps it from taking effect.
+    /// The send is unknown here. Caching this reply keeps it from ever taking effect.
     pub(super) fn fence(&self) -> QueueAnswer {
         QueueAnswer::Refused(Outcome::Fenced.into())
     }
@@ -134,7 +134,7 @@ impl Queue {
         })
     }
 
-    /// Deduplication does not concern what has left another queue: it was sent once already.
+    /// A message from another queue is not deduplicated: it was already accepted once.
     fn take_in(&mut self, context: ApplyContext, message: &Incoming) {
         if message.published && self.level.is_set() {
             self.send_once(

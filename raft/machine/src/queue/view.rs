@@ -22,7 +22,7 @@ use crate::command::queue::Receipt;
 /// batches leave, and more.
 const EXPIRED_SEEN_MAX: usize = 2 * EXPIRED_MAX;
 
-/// How many messages there are, by place. What is too old is nowhere.
+/// The number of messages in each state, excluding expired ones.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MessageCounts {
     /// Neither in flight nor delayed; on FIFO queues also those that their group holds back.
@@ -45,8 +45,8 @@ impl Queue {
             || due.any(|(_, message)| !self.is_expired(message, now))
     }
 
-    /// The same for a standard queue's messages that are in none of these message groups. What is
-    /// too old counts until it is dropped.
+    /// Like `has_visible`, but skips these message groups of a standard queue. Expired messages
+    /// count until they are dropped.
     pub fn has_visible_except(&self, passed_over: &[String], now: Millis) -> bool {
         let DeliveryOrder::Standard(ready) = &self.backlog.order else {
             return self.has_visible(now);
@@ -77,10 +77,9 @@ impl Queue {
         self.room(now) == 0
     }
 
-    /// How many receives of one message each would find one at `now`: visible messages on standard
-    /// queues, groups that can give out a message on FIFO queues. Costs as much as time has brought
-    /// since the last batch. While much more is too old than a batch drops, some of the groups that
-    /// have such messages may count as they were before these became too old.
+    /// The number of single-message receives that would succeed at `now`: visible messages, or open
+    /// groups on a FIFO queue. The cost grows with the timers ended since the last batch. During a
+    /// mass expiry some groups may be counted in their old state.
     pub fn visible_count(&self, now: Millis) -> u64 {
         let now = self.clock.clamp(now);
         let due = self
@@ -124,13 +123,12 @@ impl Queue {
         timer.into_iter().chain(expiry).min()
     }
 
-    /// How many messages are where at `now`.
+    /// The number of messages in each state at `now`.
     pub fn counts(&self, now: Millis) -> MessageCounts {
         self.counts_within(now, usize::MAX)
     }
 
-    /// The same, with no more than `changes_max` of the timers that have run out since the last
-    /// batch.
+    /// Like `counts`, with at most `changes_max` of the timers that ended since the last batch.
     fn counts_within(&self, now: Millis, changes_max: usize) -> MessageCounts {
         let now = self.clock.clamp(now);
         let mut total = self.backlog.len() as u64;
@@ -173,7 +171,7 @@ impl Queue {
         self.oldest_at(self.clock.now())
     }
 
-    /// About how many bytes the messages have, in memory or in files.
+    /// The approximate bytes of the messages, in memory or in files.
     pub fn approximate_bytes(&self) -> u64 {
         self.backlog.bytes()
     }
@@ -205,9 +203,8 @@ impl Queue {
                 .is_some_and(|first| first.state().is_ready_at(now))
     }
 
-    /// What the partition holds at `now`. Of messages whose delay or visibility timeout has ended
-    /// since the last batch, no more than `changes_max` count where they are by now; the rest
-    /// counts where it was, until the next batch puts that right.
+    /// The statistics at `now`. At most `changes_max` timers that ended since the last batch are
+    /// taken into account.
     pub fn stats(&self, now: Millis, changes_max: usize) -> QueueStats {
         let now = self.clock.clamp(now);
         QueueStats {
@@ -218,8 +215,8 @@ impl Queue {
         }
     }
 
-    /// The messages in flight that are invisible as their last receive said, and `within` this time
-    /// no longer. A message whose visibility was changed since is none of them.
+    /// The receipts of messages whose visibility timeout ends `within` this time and was never
+    /// changed.
     pub fn unanswered(&self, now: Millis, within: Millis) -> Vec<Receipt> {
         let now = self.clock.clamp(now);
         let first = Bound::Excluded((now, u64::MAX));
@@ -241,27 +238,27 @@ impl Queue {
 /// starts again, or is given a state, begins at zero.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Totals {
-    /// Sent; neither repetitions nor what came from another queue.
+    /// Messages sent, excluding duplicates and arrivals from other queues.
     pub sent: u64,
-    /// Handed out, each time that it was.
+    /// Deliveries.
     pub received: u64,
-    /// Deleted by who received them.
+    /// Messages deleted by consumers.
     pub deleted: u64,
     /// Dropped because of their age.
     pub expired: u64,
 }
 
-/// What a partition holds.
+/// Statistics of a partition.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct QueueStats {
-    /// Messages by place.
+    /// Messages by state.
     pub counts: MessageCounts,
     /// When the oldest message was sent, apart from those that are past their retention or on their
     /// way to another queue.
     pub oldest_sent: Option<Millis>,
     /// Messages past their retention that are still held. They are in no other number.
     pub expired: u64,
-    /// What came and went.
+    /// Totals since the replica opened.
     pub totals: Totals,
 }
 

@@ -14,8 +14,7 @@ use crate::base::ring::Ring;
 use crate::base::row::{Delta, LoadError, Row, RowValue, numbered_key};
 use crate::tables;
 
-/// What the newest blocks may have that stay in memory: two seconds of a shard that takes as much
-/// as one on AWS.
+/// The bytes of the newest blocks that stay in memory: two seconds at AWS's shard limit.
 const TAIL_BYTES: u64 = 2 << 20;
 
 /// A sealed block.
@@ -78,7 +77,7 @@ impl Blocks {
         }
     }
 
-    /// None of the present blocks needs to stay in memory.
+    /// Allows all current blocks to be evicted.
     pub(super) fn give_up_tail(&mut self) {
         while self.tail < self.ring.end() {
             self.shorten_tail();
@@ -107,8 +106,7 @@ impl Blocks {
         }
     }
 
-    /// Payloads that a checkpoint has put into files leave memory, but for those of the newest
-    /// blocks.
+    /// Evicts payloads that are now in files, except those of the newest blocks.
     pub(super) fn release(&mut self, stored: Vec<(u64, Stored)>) {
         for (number, stored) in stored {
             match number >= self.tail && self.ring.get(number).is_some() {
@@ -166,17 +164,17 @@ impl Blocks {
         self.ring.end()
     }
 
-    /// How many there are.
+    /// The number of blocks.
     pub(super) fn len(&self) -> usize {
         self.ring.len()
     }
 
-    /// About how many bytes they have, in memory or in files.
+    /// Their approximate bytes, in memory or in files.
     pub(super) fn bytes(&self) -> u64 {
         self.bytes
     }
 
-    /// About how many bytes of memory they take.
+    /// Their approximate memory.
     pub(super) fn memory_bytes(&self) -> u64 {
         self.memory_bytes
     }

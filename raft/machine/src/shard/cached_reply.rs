@@ -17,7 +17,7 @@ pub(super) struct CachedReply {
     numbers: Arc<[u32]>,
 }
 
-/// What a row has beside the numbers: first index and time.
+/// The size of a row's header: first index and time.
 const HEADER_BYTES: usize = 16;
 const NUMBER_BYTES: usize = 4;
 

@@ -119,7 +119,7 @@ impl Shard {
         })
     }
 
-    /// Nothing if the operation does not belong into a log, or makes no sense.
+    /// Returns `None` for a read-only or invalid operation.
     fn perform(&mut self, now: Millis, invocation: &[u8], op: ShardOp) -> Option<ShardAnswer> {
         Some(match op {
             ShardOp::Put(put) => self.put_once(now, invocation, &put)?,
@@ -128,7 +128,7 @@ impl Shard {
                 self.is_closed = true;
                 ShardAnswer::Span(self.span(now))
             }
-            // What is too old was dropped with the batch.
+            // Expired records were already dropped with the batch.
             ShardOp::Expire(_) => ShardAnswer::Done(Done {}),
             ShardOp::Configure(configure) => {
                 self.configure(now, configure);
@@ -170,7 +170,7 @@ impl Shard {
         Some(ShardAnswer::Placed(placed))
     }
 
-    /// What an earlier attempt at the call has put here.
+    /// The records that an earlier attempt of the call has put here.
     fn recall(&mut self, now: Millis, invocation: &[u8]) -> ShardAnswer {
         let first = self.first_answer(now, invocation);
         ShardAnswer::Placed(first.unwrap_or_default())
@@ -264,7 +264,7 @@ impl StateMachine for Shard {
         (self.take_changes(), DeferredRows::default())
     }
 
-    /// Of all that a shard has, only remembered calls are many.
+    /// Only a shard's cached replies can be too many for one cut.
     fn cut_some(&mut self, rows_max: usize) -> Option<Delta> {
         if self.invocations.new_entries() <= rows_max {
             return None;

@@ -12,14 +12,12 @@ use crate::base::row::{Delta, LoadError, Row, numbered_key};
 use crate::command::shard::RecordEntry;
 use crate::tables;
 
-/// A block is full once it has so many bytes. Smaller blocks would cost more memory, as each has an
-/// entry there. Larger ones would make short reads slow: a block is read from its file as a whole.
+/// A block is full at this size. Smaller blocks would cost more memory. Larger ones would slow
+/// short reads, because a block is read whole.
 const BLOCK_BYTES: u64 = 512 << 10;
-/// A block is full once it has so many records, however small they are: to find one means to go
-/// through those before it.
+/// A block is also full at this many records, because finding one means scanning those before it.
 pub(super) const BLOCK_RECORDS: u32 = 4_096;
-/// A page takes no more records once it has so many bytes. A checkpoint writes at most so much
-/// again, and a block has 16 such rows.
+/// A page is full at this size. A checkpoint rewrites at most one page, and a block has 16.
 const PAGE_BYTES: usize = 32 << 10;
 
 /// Records that came together, or were loaded together.
@@ -35,13 +33,13 @@ struct Page {
     bytes: usize,
 }
 
-/// Records that are no block yet.
+/// The records that are not sealed yet.
 pub(super) struct OpenBlock {
     summary: Summary,
     pages: Vec<Page>,
-    /// So many pages are as they were at the last cut.
+    /// The number of pages unchanged since the last cut.
     clean: usize,
-    /// There may be rows of so many pages.
+    /// The number of pages that may have rows.
     saved: usize,
     /// Where the next runs are written. Short ones share an allocation.
     room: BytesMut,
@@ -59,7 +57,7 @@ impl OpenBlock {
         }
     }
 
-    /// What its records are.
+    /// A summary of its records.
     pub(super) fn summary(&self) -> &Summary {
         &self.summary
     }
@@ -69,7 +67,7 @@ impl OpenBlock {
         is_full(&self.summary)
     }
 
-    /// About how many bytes it has.
+    /// Its approximate size.
     pub(super) fn bytes(&self) -> u64 {
         records::encoded_bytes(&self.summary)
     }

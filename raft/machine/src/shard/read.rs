@@ -19,37 +19,36 @@ pub struct FoundRecords {
     span: Span,
     /// Blocks, or parts of one, with the index of the first record of each.
     runs: Vec<(u64, Source)>,
-    /// Where to go on after these.
+    /// The index at which to resume.
     next: u64,
     next_arrived: Millis,
 }
 
-/// Which records are read.
+/// The bounds of a read.
 #[derive(Clone, Copy)]
 pub(super) struct Wanted {
-    /// The index of the first one.
+    /// The index of the first record.
     pub(super) from: u64,
     /// Records that arrived earlier are passed over.
     pub(super) since: Millis,
     pub(super) records_max: u64,
-    /// No more follow the record with which data and partition keys reach this.
+    /// The read stops after the record that reaches this many bytes of data and keys.
     pub(super) bytes_max: u64,
 }
 
-/// Where records are that follow each other.
+/// The location of consecutive records.
 pub(super) enum Source {
     InMemory(Bytes),
     OnDisk(Stored),
 }
 
 impl Wanted {
-    /// Whether no more is wanted after so much.
+    /// Whether the read has reached its limits.
     fn is_met(&self, records: u64, bytes: u64) -> bool {
         records >= self.records_max || records > 0 && bytes >= self.bytes_max
     }
 
-    /// How many of these records are wanted at least, and their bytes. It takes reading them to
-    /// know that exactly.
+    /// A lower bound on the wanted records and their bytes. The exact numbers need a read.
     fn least_of(&self, records: &Summary) -> (u64, u64) {
         if records.oldest() < self.since {
             return (0, 0);
@@ -77,7 +76,7 @@ pub(super) fn body(packed: &Packed) -> Bytes {
 }
 
 impl FoundRecords {
-    /// None yet, in a shard that has this.
+    /// An empty result for a shard with this span.
     pub(super) fn new(wanted: Wanted, span: Span) -> FoundRecords {
         FoundRecords {
             wanted,
@@ -106,7 +105,7 @@ impl FoundRecords {
         self.next = self.next.max(self.span.end);
     }
 
-    /// Reads what is in files. Neighbours cost one read together.
+    /// Reads the blocks that are in files. Neighbours share one read.
     fn fetch(runs: Vec<(u64, Source)>) -> io::Result<Vec<(u64, Bytes)>> {
         let stored = runs.iter().filter_map(|(_, source)| match source {
             Source::OnDisk(stored) => Some(stored.clone()),

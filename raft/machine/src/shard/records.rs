@@ -10,13 +10,13 @@ use raft_types::Millis;
 
 use crate::command::shard::{Load, Record, RecordEntry};
 
-/// What a record has beside its partition key and data.
+/// The size of a record's header.
 pub(super) const HEADER_BYTES: usize = 14;
 
 /// The longest partition key that can be written, in bytes. Callers may use 256 characters.
 pub(super) const KEY_BYTES_MAX: usize = u16::MAX as usize;
 
-/// Where the parts of a record are.
+/// The position of a record's parts.
 pub(super) struct Place {
     pub(super) arrived: Millis,
     key: Range<usize>,
@@ -30,7 +30,7 @@ impl Place {
     }
 }
 
-/// Bytes are no records.
+/// The bytes are not valid records.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Damaged;
 
@@ -87,7 +87,7 @@ pub(super) fn size(entry: &RecordEntry) -> u64 {
     (entry.partition_key.len() + entry.data.len()) as u64
 }
 
-/// How long records are that have so many bytes of data and partition keys.
+/// The encoded size of these records.
 pub(super) fn encoded_bytes(records: &Summary) -> u64 {
     records
         .bytes
@@ -107,7 +107,7 @@ pub(super) fn encode(arrived: Millis, entries: &[&RecordEntry], bytes: &mut Byte
     }
 }
 
-/// What records are that begin with index `first`. Reads all of them.
+/// Summarises the records that begin at index `first`. Reads all of them.
 pub(super) fn summarize(first: u64, bytes: &Bytes) -> Result<Summary, Damaged> {
     let mut summary = Summary::before(first);
     let mut reader = Reader::new(bytes.clone());
@@ -121,7 +121,7 @@ pub(super) fn summarize(first: u64, bytes: &Bytes) -> Result<Summary, Damaged> {
     Ok(summary)
 }
 
-/// Records that follow each other. Rows of sealed blocks have this form.
+/// Describes consecutive records. Also the row of a sealed block.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub(super) struct Summary {
     /// The index of the first one, or of the next record if there are none.
@@ -141,7 +141,7 @@ pub(super) struct Summary {
 }
 
 impl Summary {
-    /// Of no records, before the one with index `next`.
+    /// An empty summary before index `next`.
     pub(super) fn before(next: u64) -> Summary {
         Summary {
             first: next,

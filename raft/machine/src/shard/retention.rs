@@ -45,7 +45,7 @@ impl Shard {
         let now = self.clock.clamp(now);
         match self.settings.retention_ms {
             0 => self.kept_since,
-            // What is as old as the retention is too old.
+            // A record exactly as old as the retention has expired.
             retention => {
                 let since = now.0.saturating_add(1).saturating_sub(retention);
                 self.kept_since.max(Millis(since))

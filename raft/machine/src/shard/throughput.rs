@@ -6,7 +6,8 @@ use crate::command::shard::Configure;
 
 const SECOND_MS: u64 = 1_000;
 
-/// What was taken in the present second. Part of the state: all replicas refuse the same records.
+/// The usage of the current second. It is part of the state, so all replicas throttle the same
+/// records.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub(super) struct Throughput {
     /// When the second began.
@@ -14,14 +15,14 @@ pub(super) struct Throughput {
     begin_ms: u64,
     #[prost(uint64, tag = "2")]
     records: u64,
-    /// Of data and partition keys. A record that is larger than the limit counts in the seconds
-    /// after it, too.
+    /// Bytes of data and partition keys. A record above the limit also counts in the following
+    /// seconds.
     #[prost(uint64, tag = "3")]
     bytes: u64,
 }
 
 impl Throughput {
-    /// What counts at `now`.
+    /// The usage at `now`.
     pub(super) fn at(self, now: Millis, limits: &Configure) -> Throughput {
         let seconds = now.0.saturating_sub(self.begin_ms) / SECOND_MS;
         if seconds == 0 {
@@ -44,8 +45,8 @@ impl Throughput {
         }
     }
 
-    /// Takes a record of so many bytes, if there is room for it. One that is larger than the limit
-    /// has room in any second that is not used up.
+    /// Admits a record of `bytes`, if it fits. One above the limit fits into any second that is not
+    /// used up.
     pub(super) fn take(&mut self, bytes: u64, limits: &Configure) -> bool {
         let after = self.bytes.saturating_add(bytes);
         let is_too_much = match limits.bytes_per_second {

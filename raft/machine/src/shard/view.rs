@@ -24,9 +24,8 @@ impl Shard {
         Some(Millis(self.settings.retention_ms)).filter(|retention| retention.0 > 0)
     }
 
-    /// What the shard has at `now`. Its `first` is exact while all records of the oldest block are
-    /// kept. Once some are too old, it is the first one of that block, up to 4,095 too early. To
-    /// read from there passes over them.
+    /// The shard's range at `now`. Once part of the oldest block has expired, `first` may be up to
+    /// 4,095 too low. A read from there skips the expired records.
     pub fn span(&self, now: Millis) -> Span {
         let since = self.kept_since_at(now);
         let mut blocks = self.blocks.from(self.blocks.find(0, since));
@@ -49,8 +48,7 @@ impl Shard {
         throughput.is_full(&self.settings)
     }
 
-    /// What has come since a time. Of a block that had begun before, it is as much as would have if
-    /// its records had come evenly.
+    /// The load since a time. A block that began earlier is prorated.
     pub fn load_since(&self, since: Millis) -> Load {
         let blocks = self.blocks.from(self.blocks.find(0, since));
         let blocks = blocks.map(|block| &block.summary);
@@ -105,7 +103,7 @@ impl Shard {
         })
     }
 
-    /// About how many bytes the records have, in memory or in files.
+    /// The approximate bytes of the records, in memory or in files.
     pub(super) fn bytes(&self) -> u64 {
         self.blocks.bytes() + self.open.bytes()
     }

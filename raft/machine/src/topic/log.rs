@@ -14,7 +14,7 @@ use crate::base::row::{Delta, LoadError, Row, RowValue, numbered_key};
 use crate::base::skip;
 use crate::tables;
 
-/// AWS repeats deliveries to its own services for 23 days.
+/// AWS retries deliveries to its own services for 23 days.
 const AGE_MAX: Millis = Millis(23 * 24 * 60 * 60 * 1000);
 
 /// Messages that are dropped for their age with one batch.
@@ -25,7 +25,7 @@ pub(super) struct Log {
     /// By place: see [`Gaps`].
     messages: Ring<Payload>,
     gaps: Gaps,
-    /// About how many bytes they have.
+    /// Their approximate bytes.
     bytes: u64,
     /// About how many of them are in memory.
     memory_bytes: u64,
@@ -206,7 +206,7 @@ impl Log {
         self.messages.new_entries()
     }
 
-    /// Adds what changed since the last call, with so many new messages at most.
+    /// Adds the changes since the last call, with at most `max` new messages.
     pub(super) fn take_some(&mut self, max: usize, delta: &mut Delta) {
         let changes = self.messages.take_some(max);
         let new = changes.new.filter_map(|place| self.at(place));

@@ -67,7 +67,7 @@ pub struct Topic {
     wakes: BTreeSet<Wake>,
 }
 
-/// What a batch gives to each of its commands.
+/// The batch's context for each of its commands.
 #[derive(Clone, Copy)]
 struct ApplyContext {
     now: Millis,

@@ -14,7 +14,7 @@ use crate::base::row::{Delta, LoadError, Row, numbered_key};
 use crate::command::topic::{Advance, Behind, Done, TopicAnswer};
 use crate::tables;
 
-/// A place for all subscribers, and one for each that is behind it.
+/// The common position of all subscribers, and one for each that is behind.
 #[derive(Default)]
 pub(super) struct Progress {
     /// How many rounds have ended: see [`self`].
@@ -25,17 +25,17 @@ pub(super) struct Progress {
 }
 
 impl Progress {
-    /// Every subscriber that is not behind has what it is to get up to this sequence.
+    /// The sequence up to which all subscribers that are not behind are done.
     pub(super) fn done(&self) -> u64 {
         self.done
     }
 
-    /// The subscribers that have less, by number, and how far they are.
+    /// The positions of lagging subscribers, by number.
     pub(super) fn behind(&self) -> &BTreeMap<u64, u64> {
         &self.behind
     }
 
-    /// What all subscribers have.
+    /// The sequence up to which all subscribers are done.
     pub(super) fn least(&self) -> u64 {
         self.behind.values().copied().fold(self.done, u64::min)
     }
@@ -50,7 +50,7 @@ impl Progress {
         self.advance(to);
     }
 
-    /// A subscriber is behind, or is no more.
+    /// Marks a subscriber as behind, or as caught up.
     pub(super) fn put(&mut self, subscriber: Behind) {
         let Behind { subscription, done } = subscriber;
         match done < self.done {
@@ -66,7 +66,7 @@ impl Progress {
         self.touched.insert(subscription);
     }
 
-    /// A subscriber that is behind has got so far, and no further than the others are.
+    /// Advances a lagging subscriber, at most to the common position.
     pub(super) fn catch_up(&mut self, subscriber: Behind) {
         if let Some(done) = self.behind.get_mut(&subscriber.subscription) {
             *done = subscriber.done.min(self.done).max(*done);
@@ -99,10 +99,10 @@ impl Progress {
         }
     }
 
-    /// Puts back what a row says.
+    /// Restores a row.
     ///
     /// # Errors
-    /// If it is no such row.
+    /// If the row is invalid.
     pub(super) fn load(&mut self, row: &[u8], value: Bytes) -> Result<(), LoadError> {
         let Behind { subscription, done } = Behind::decode(value)
             .map_err(|error| LoadError::undecodable(tables::SUBSCRIBERS_BEHIND, error))?;
@@ -115,11 +115,10 @@ impl Progress {
         Ok(())
     }
 
-    /// Puts back how far the others are, in a topic whose last message is `last`. Comes after the
-    /// rows.
+    /// Restores the common position, after the rows. `last` is the topic's last sequence.
     ///
     /// # Errors
-    /// If somebody has messages that are still to come.
+    /// If a position lies beyond `last`.
     pub(super) fn load_done(&mut self, rounds: u64, done: u64, last: u64) -> Result<(), LoadError> {
         let most = self.behind.values().copied().fold(done, u64::max);
         if most > last || rounds >= NUMBERS_END {
@@ -141,7 +140,7 @@ impl Topic {
         if command.round == self.progress.rounds {
             self.progress.end_round(command.to.min(self.log.last()));
             for subscriber in &command.subscribers {
-                // One that has ended since needs nothing any more.
+                // A subscription that has ended since needs nothing.
                 let found = self.subscriptions.get(subscriber.subscription);
                 if found.is_some_and(|found| !found.is_pending()) {
                     self.progress.put(*subscriber);

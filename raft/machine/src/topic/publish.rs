@@ -90,7 +90,7 @@ fn answer(published: &[Original]) -> TopicAnswer {
 #[derive(Clone)]
 pub(super) struct CachedReply(pub(super) Arc<[Original]>);
 
-/// As a row holds them: one after the other.
+/// Encoded one after the other.
 impl Remember for CachedReply {
     fn to_bytes(&self) -> Bytes {
         let messages = self.0.iter().map(Original::to_bytes);

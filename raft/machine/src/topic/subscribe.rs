@@ -109,7 +109,7 @@ impl Topic {
         self.put(confirmed)
     }
 
-    /// Drops subscriptions that nobody has confirmed, or restored, for too long.
+    /// Drops subscriptions that were not confirmed or restored in time.
     pub(super) fn drop_unconfirmed(&mut self, now: Millis) {
         while let Some(number) = self.subscriptions.overdue(now) {
             self.remove(number);
@@ -175,7 +175,7 @@ impl Topic {
         TopicAnswer::Done(Done {})
     }
 
-    /// A subscription is no more, and holds no message back.
+    /// Removes a subscription, so that it holds back no message.
     pub(super) fn remove(&mut self, number: u64) {
         self.subscriptions.remove(number);
         self.progress.remove(number);

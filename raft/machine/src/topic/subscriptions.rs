@@ -25,8 +25,8 @@ pub(super) struct Subscriptions {
     by_number: BTreeMap<u64, Arc<Subscription>>,
     by_id: BTreeMap<Bytes, u64>,
     by_endpoint: BTreeMap<(String, String), u64>,
-    /// Those that wait to be confirmed or restored, since when. The latter have no id and no
-    /// endpoint above.
+    /// Subscriptions waiting to be confirmed or restored, and since when. The latter are not
+    /// indexed above.
     waiting: BTreeSet<(u64, u64)>,
     /// Numbers that replays have taken, for subscriptions that had one.
     pub(super) replays: u64,
@@ -34,7 +34,7 @@ pub(super) struct Subscriptions {
     pub(super) last: u64,
     /// Rises with each change. No part of the state.
     pub(super) version: u64,
-    /// About how much memory they take.
+    /// Their approximate memory.
     pub(super) memory_bytes: u64,
     touched: BTreeSet<u64>,
 }
@@ -53,13 +53,13 @@ impl Subscriptions {
         self.get(*self.by_endpoint.get(&key)?)
     }
 
-    /// The one that waits for this token, or was confirmed by it.
+    /// The subscription that waits for this token, or was confirmed by it.
     pub(super) fn of_token(&self, token: &str) -> Option<&Arc<Subscription>> {
         let mut all = self.by_number.values();
         all.find(|known| !token.is_empty() && (known.token == token || known.used_token == token))
     }
 
-    /// One that has waited for too long.
+    /// A subscription that has waited too long.
     pub(super) fn overdue(&self, now: Millis) -> Option<u64> {
         let (since, number) = *self.waiting.first()?;
         (Millis(since).after(PENDING_MAX) <= now).then_some(number)
@@ -69,12 +69,12 @@ impl Subscriptions {
         self.by_number.values()
     }
 
-    /// How many there are, confirmed or pending.
+    /// The number of confirmed and pending subscriptions.
     pub(super) fn count(&self) -> u64 {
         self.by_id.len() as u64
     }
 
-    /// Whether anybody is to get messages.
+    /// Whether any subscription is confirmed.
     pub(super) fn has_confirmed(&self) -> bool {
         self.by_number.len() > self.waiting.len()
     }
@@ -150,10 +150,10 @@ impl Subscriptions {
         }
     }
 
-    /// Puts back what a row says.
+    /// Restores a row.
     ///
     /// # Errors
-    /// If it is no subscription, or one that cannot be there together with the others.
+    /// If it is invalid, or conflicts with another subscription.
     pub(super) fn load(&mut self, row: &[u8], value: Bytes) -> Result<(), LoadError> {
         let subscription = Subscription::decode(value)
             .map_err(|error| LoadError::undecodable(tables::SUBSCRIPTIONS, error))?;
@@ -180,10 +180,10 @@ impl Subscriptions {
         Ok(())
     }
 
-    /// Puts back how many numbers have been taken. Comes after the rows.
+    /// Restores the counters, after the rows.
     ///
     /// # Errors
-    /// If the subscriptions need more.
+    /// If they are too low for the subscriptions.
     pub(super) fn load_counts(&mut self, last: u64, replays: u64) -> Result<(), LoadError> {
         let highest = self.by_number.keys().next_back().copied().unwrap_or(0);
         let there = self.by_id.len() as u64;

@@ -98,7 +98,7 @@ impl Topic {
         key.is_some_and(|key| self.invocations.get(&key).is_some())
     }
 
-    /// Whether a subscriber has less than it is to get.
+    /// Whether any subscriber lacks a message.
     pub(crate) fn has_undelivered(&self) -> bool {
         self.progress.done() < self.log.last() || !self.progress.behind().is_empty()
     }
@@ -140,7 +140,7 @@ impl Topic {
         self.progress.rounds
     }
 
-    /// Every subscriber that is not behind has what it is to get up to this sequence.
+    /// The sequence up to which all subscribers that are not behind are done.
     pub fn done(&self) -> u64 {
         self.progress.done()
     }

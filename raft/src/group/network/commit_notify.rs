@@ -24,7 +24,7 @@ const COMMIT_DELAY_MAX: Duration = Duration::from_secs(2);
 pub(in crate::group) struct UnsentCommit(Mutex<(u64, Duration)>);
 
 impl UnsentCommit {
-    /// Whether they should have been told by now. `last` is the number of entries.
+    /// Whether the commit index should have been sent by now. `last` is the number of entries.
     pub(in crate::group) fn is_overdue(&self, last: u64, now: Duration) -> bool {
         let mut unsent_commit = self.0.lock();
         if unsent_commit.0 != last {
@@ -35,8 +35,8 @@ impl UnsentCommit {
 }
 
 impl FollowerLeases {
-    /// The requests of one stream to a follower, each when it has to be sent. One that only carries
-    /// a new commit index is left out if another one follows in time.
+    /// Times the requests to a follower. One that only carries a commit index is dropped if another
+    /// follows soon.
     pub(super) fn in_time<'s>(
         &'s self,
         follower: NodeId,

@@ -22,7 +22,7 @@ pub(in crate::group) struct FollowerLeases {
     group: GroupId,
     pub(super) acks: Arc<LeaderLease>,
     liveness: Arc<NodeLiveness>,
-    /// What this node's own replica has pledged.
+    /// The grant of this node's own replica.
     pub(in crate::group) grant: Arc<LeaseGrant>,
     /// See [`crate::group::Group::hand_over`].
     pub(in crate::group) given_up: Arc<AtomicU64>,
@@ -73,7 +73,7 @@ impl FollowerLeases {
             return Urgency::Urgent;
         };
         let renewed = self.liveness.renewed(follower, granted.epoch);
-        // openraft dates a local answer to the present, and counts a whole lease from there.
+        // openraft treats a local answer as current, and counts a whole lease from it.
         let is_fresh = |sent| self.uptime.uptime().saturating_sub(sent) < self.lease / 2;
         if !renewed.is_some_and(is_fresh) {
             return Urgency::Urgent;
@@ -103,7 +103,7 @@ pub(super) mod tests {
     pub(in super::super) const FOLLOWER: NodeId = NodeId(2);
     pub(in super::super) const QUEUE: GroupId = GroupId(7);
 
-    /// A leader whose follower has pledged the group, and knows that five entries are committed.
+    /// A leader whose follower has granted a lease, and knows that five entries are committed.
     pub(in super::super) fn leases(group: GroupId) -> (FollowerLeases, Arc<Held>) {
         let (liveness, time) = liveness();
         let acks = Arc::<LeaderLease>::default();

@@ -104,7 +104,7 @@ impl RaftNetworkFactory<TypeConfig> for Network {
     }
 }
 
-/// One group's way to one other replica.
+/// One group's connection to one other replica.
 pub(super) struct Connection {
     group: GroupId,
     target: NodeId,
@@ -169,7 +169,7 @@ impl Connection {
         deferrable: bool,
     ) -> impl Future<Output = Result<StreamAppendResult<TypeConfig>, RpcError>> + Send + use<> {
         let (acks, target, term) = (self.acks.clone(), self.target, request.vote.leader_id.term);
-        // What comes after the entries that it has is not known there yet.
+        // The follower does not have the entries that come next yet.
         let known = request.prev_log_id.min(request.leader_commit);
         let committed = known.map_or(0, |last| last.index + 1);
         let sent = self.uptime.uptime();
@@ -191,7 +191,7 @@ impl Connection {
             if let Err(StreamAppendError::HigherVote(vote)) = &reply {
                 same_epoch(vote, term)?;
             }
-            // One that lacks what comes before accepts the leader, too.
+            // A follower that lacks the previous entry still accepts the leader.
             if !matches!(reply, Err(StreamAppendError::HigherVote(_))) {
                 acks.record(term, target, sent);
             }
@@ -202,8 +202,8 @@ impl Connection {
         }
     }
 
-    /// The same within a stream, whose answers come in the order of the requests. A redundant
-    /// heartbeat is answered locally.
+    /// Sends an append within a stream, whose replies come in request order. A redundant heartbeat
+    /// is answered locally.
     fn append_in_order<'s>(
         &'s self,
         request: &AppendEntriesRequest<TypeConfig>,
@@ -269,7 +269,7 @@ impl Connection {
 /// A replica that had nothing yet when it was asked may answer in another epoch. Its term must not
 /// be adopted.
 fn same_epoch(answered: &Vote, term: u64) -> Result<(), RpcError> {
-    // Who has never voted answers in epoch 0, and with no term that counts.
+    // A replica that has never voted answers in epoch 0, and its term does not count.
     let theirs = answered.leader_id.term;
     match theirs == 0 || epoch::of_term(theirs) == epoch::of_term(term) {
         true => Ok(()),

@@ -74,7 +74,7 @@ pub(super) fn paced(
     }))
 }
 
-/// How long [`PAUSE_ENTRIES`] take to come, if `entries` came during the last pause.
+/// The time that [`PAUSE_ENTRIES`] take to arrive, if `entries` arrived during the last pause.
 fn next_pause(last: Duration, entries: usize) -> Duration {
     (last * PAUSE_ENTRIES / entries as u32).clamp(PAUSE_MIN, PAUSE_MAX)
 }

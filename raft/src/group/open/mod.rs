@@ -36,15 +36,15 @@ use crate::wal::Wal;
 
 mod start;
 
-/// The times that Raft runs by, in milliseconds. A lost leader is replaced after `election_max`
-/// plus a random share between `election_min` and `election_max`.
+/// Raft's timeouts, in milliseconds. A lost leader is replaced after `election_max`, plus a random
+/// time between `election_min` and `election_max`.
 #[derive(Clone, Copy, Debug)]
 pub struct Timing {
-    /// How often a leader shows that it is there.
+    /// The interval between heartbeats.
     pub heartbeat_ms: u64,
-    /// Shortest patience of a follower, beyond the leader's lease.
+    /// The shortest election timeout, which starts after the leader's lease.
     pub election_min_ms: u64,
-    /// Longest patience, and the leader's lease.
+    /// The longest election timeout, and the leader's lease.
     pub election_max_ms: u64,
 }
 
@@ -67,22 +67,22 @@ pub enum OpenError {
     /// The checkpoint is of another version, or the log cannot be read.
     #[error("cannot use the replica's files: {0}")]
     Files(#[from] io::Error),
-    /// The checkpoint is lost and no peer gave its state by now. A replica without its state must
-    /// neither serve nor vote, so it stays closed; try again later.
+    /// The checkpoint is lost, and no peer has provided a snapshot yet. The replica must neither
+    /// serve nor vote, so it stays closed. Retry later.
     #[error("the state of {0} is lost on this node, and no other replica has provided it yet")]
     NoState(GroupId),
-    /// It was opened, or was to be, and its machine or its files could not cope with what is there.
+    /// Its state machine or its files failed while it opened.
     #[error("{}", .0.reason)]
     Broken(Broken),
     /// It is out of service. See [`crate::groups::Groups::retry`].
     #[error(transparent)]
     Quarantined(#[from] Quarantine),
-    /// The log and the checkpoint do not fit.
+    /// The log and the checkpoint are inconsistent.
     #[error("raft: {0}")]
     Raft(String),
 }
 
-/// What every group of a node is made with.
+/// The dependencies that all groups of a node share.
 #[derive(Clone)]
 pub(crate) struct GroupDeps {
     pub(crate) env: Env,
@@ -94,39 +94,38 @@ pub(crate) struct GroupDeps {
     pub(crate) cadence: Cadence,
     /// See [`crate::store::BlobOptions`].
     pub(crate) front: u64,
-    /// What all groups have in flight.
+    /// The batches in flight.
     pub(crate) in_flight: InFlight,
-    /// What followers were found to have lost.
+    /// Counts followers that lost entries.
     pub(crate) reversions: Reversions,
-    /// Who listens to the wakes of all groups.
+    /// The workers that listen for wakes.
     pub(crate) wakes: Wakes,
-    /// What all groups remember of answered calls.
+    /// The budget of the idempotency windows.
     pub(crate) memory: IdempotencyBudget,
-    /// The states that this node is taking in.
+    /// The snapshots that this node is fetching.
     pub(crate) fetches: Fetches,
-    /// Which replicas something has happened at.
+    /// The replicas that the heartbeat task must check.
     pub(crate) dirty_groups: DirtyGroups,
-    /// Which replicas workers have to look at.
+    /// The replicas that workers must check.
     pub(crate) updated: Updated,
-    /// Which nodes are short of room.
+    /// The nodes that are short of disk or memory.
     pub(crate) shortages: Shortages,
-    /// What nodes pledge each other.
+    /// The leases between nodes.
     pub(crate) liveness: Arc<NodeLiveness>,
-    /// How states travel.
+    /// The settings for snapshot transfers.
     pub(crate) snapshots: SnapshotOptions,
-    /// What it may send of states.
+    /// The rate limit on outgoing snapshots.
     pub(crate) throttle: Arc<Throttle>,
 }
 
 /// How a replica was closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Closed {
-    /// In any way; what is on disk tells all.
+    /// Unknown; the disk has everything that matters.
     Unknown,
     /// It was parked, at that uptime.
     Parked(Duration),
-    /// Its checkpoint cannot be read. It is not looked at, and stays until another replica's state
-    /// has taken its place.
+    /// Its checkpoint is unreadable. It is ignored, and kept until a snapshot replaces it.
     Unreadable,
 }
 
@@ -135,7 +134,7 @@ struct Opening<'a> {
     deps: &'a GroupDeps,
     id: GroupId,
     kind: MachineKind,
-    /// Who may be asked for the state.
+    /// The nodes that may be asked for a snapshot.
     replicas: &'a [NodeId],
     closed: Closed,
 }
@@ -168,12 +167,12 @@ pub(crate) async fn open(
         closed,
     };
     let replica = opening.state(&log, last.as_ref(), own, origin).await?;
-    // One that joins has a state by now.
+    // A joining replica has a state by now.
     let is_new = last.is_none() && replica.is_none();
     if let Some(applied) = replica.as_ref().and_then(|r| r.view(|s| s.applied)) {
         cut_contradiction(&mut log, &applied).await?;
     }
-    // What openraft tells of itself comes a moment later.
+    // openraft's metrics lag by a moment.
     let opened_in = (last.is_some() || vote.is_some()).then_some(own);
     let new_group: Option<&InitialMembers> = match origin {
         Origin::Bootstrap(initial) if is_new => Some(initial),
@@ -201,10 +200,9 @@ pub(crate) async fn open(
     Ok(group)
 }
 
-/// Removes what the log has after its purged part if its entry at `applied` is another one. Then it
-/// is the tail of a leader who lost: nothing of it was ever acknowledged, and all that is known to
-/// be committed is in the state. Entries that continue the state stay: this replica promised to
-/// keep them.
+/// Truncates the log if its entry at `applied` contradicts the state. That tail is from a deposed
+/// leader and was never committed. Entries that continue the state stay, because this replica
+/// acknowledged them.
 pub(super) async fn cut_contradiction(
     log: &mut LogStore,
     applied: &LogId,
@@ -219,7 +217,7 @@ pub(super) async fn cut_contradiction(
 }
 
 impl Opening<'_> {
-    /// The state to begin with, if there is one. `last` is the last entry of the log, and `own` the
+    /// Loads the initial state, if there is one. `last` is the log's last entry, and `own` the
     /// replica's epoch.
     async fn state(
         &self,
@@ -248,8 +246,8 @@ impl Opening<'_> {
         Ok(replica)
     }
 
-    /// Asks each of the replicas once for a state of this epoch or a later one, first the one that
-    /// has begun to give it.
+    /// Asks each replica once for a snapshot of this epoch or later, starting with an interrupted
+    /// transfer.
     async fn fetch_from_any(
         &self,
         wanted: Wanted,
@@ -325,9 +323,8 @@ pub(in crate::group) async fn load(
     Ok(Some(Replica::with(machine, meta)))
 }
 
-/// What is wrong with the checkpoint of one group, if the others can do without it. A block of the
-/// disk that cannot be read may look like a fault of the whole store: then writing the replacement
-/// fails, and that does end the node.
+/// The quarantine cause for a checkpoint error that affects only this group. An unreadable disk
+/// block may really be a failed store; writing the replacement then fails and stops the node.
 fn unloadable(error: &StoreError) -> Option<Cause> {
     match error {
         StoreError::Panicked(_) => Some(Cause::Entry),

@@ -25,7 +25,7 @@ use crate::planted::{Bug, planted};
 use crate::types::GroupId;
 
 impl Opening<'_> {
-    /// Starts the replica. `vote` is what it had voted before, and `opened_in` the epoch of that.
+    /// Starts the replica. `vote` is its last vote, and `opened_in` the epoch of that vote.
     pub(super) async fn start(
         &self,
         log: LogStore,
@@ -97,7 +97,7 @@ impl Opening<'_> {
         })
     }
 
-    /// Until when it keeps to its last leader, if it followed one, perhaps just before it ended.
+    /// The end of the lease that it may have granted just before it stopped.
     fn restart_lease_until(
         &self,
         vote: Option<Vote>,
@@ -153,9 +153,9 @@ fn config(id: GroupId, timing: Timing) -> Result<openraft::Config, String> {
         heartbeat_interval,
         election_timeout_min: timing.election_min_ms,
         election_timeout_max: timing.election_max_ms,
-        // Ours decides when: `Groups` looks at the log's size.
+        // `Groups` triggers checkpoints, by the log's size.
         snapshot_policy: SnapshotPolicy::Never,
-        // So is the purging (`log_compaction.rs`): openraft's own would step back behind ours.
+        // It also purges (`log_compaction.rs`); openraft's own purging would lag behind.
         max_in_snapshot_log_to_keep: u64::MAX,
         // A follower gets a snapshot only when the log it needs is gone.
         replication_lag_threshold: u64::MAX / 4,
@@ -164,7 +164,7 @@ fn config(id: GroupId, timing: Timing) -> Result<openraft::Config, String> {
         // Ticks would wake the task of each group 33 times a second. What they are for, the node
         // does for all groups (`groups/elections.rs`).
         enable_tick: false,
-        // Room for statistics that are compiled out: a sixth of what an open group took.
+        // Space for statistics that are compiled out: a sixth of an open group's memory.
         log_stage_capacity: Some(1),
         // A leader sends entries before they are on its own disk. One that lost power and went on
         // in its old term would fill the places of entries that followers have with others of the

@@ -25,10 +25,10 @@ use crate::types::Millis;
 /// Bounds of one batch. One command may exceed the bytes: then it travels alone.
 const BATCH_COMMANDS_MAX: usize = 1024;
 const BATCH_BYTES_MAX: usize = 1 << 20;
-/// Batches of a group in the log at a time. The second hides the way back of the first.
+/// Batches of a group in flight at a time. The second hides the first one's latency.
 const BATCHES_IN_FLIGHT_MAX: usize = 2;
-/// A group has a second batch in flight only if its node has fewer than these: where several groups
-/// have work, they hide each other's ways, and fewer batches that are larger cost less.
+/// A group sends a second batch only while its node has fewer than these in flight. On a busy node,
+/// fewer and larger batches cost less.
 const NODE_IN_FLIGHT_MAX: usize = 2;
 /// Below this size, most of a batch's cost is fixed: messages, syncs and task switches.
 const SMALL_BATCH_BYTES: usize = 256 << 10;
@@ -71,12 +71,12 @@ impl Gatherer {
                     let Some(first) = first else { break };
                     let has_room = self.backpressure.log_takes(first.command.len());
                     let Some(now) = self.env.clock.stamp().filter(|_| has_room) else {
-                        // Another node may know the time and have room, and lead.
+                        // Another node may know the time and have room, and can lead instead.
                         first.reply_to.send(Err(ProposeError::NotLeader(None)));
                         continue;
                     };
                     let (batch, level, waiting) = self.gather(now, first, &mut proposals);
-                    // Empty if all that came was refused.
+                    // Empty if every command was rejected.
                     if !batch.commands.is_empty() {
                         let (is_small, begun) = (is_small(&batch), Instant::now());
                         is_crowded = is_small && waiting.len() > 1;
@@ -143,7 +143,7 @@ impl Gatherer {
         });
         let remember_bytes = self.memory.share(remembered);
         for command in prelude {
-            // What this node may not propose, a later leader will.
+            // A later leader will propose what this node may not.
             if let Some(then) = required_level(kind, &command).then(level, self.env.level) {
                 level = then;
                 commands.push(command);
@@ -183,7 +183,7 @@ impl Gatherer {
         (batch, stamped, waiting)
     }
 
-    /// Answers what can be answered at once, and gives back the rest.
+    /// Sends the complete replies, and returns the rest.
     pub(super) async fn write(&self, batch: Batch, level: Level, waiting: Waiting) -> Unread {
         let flight = self.of_node.begin(waiting.len());
         let begun = Instant::now();
@@ -193,7 +193,7 @@ impl Gatherer {
         self.meter.linger.note_applied(callers, begun.elapsed());
         match appended {
             Ok(Replies(mut replies)) => {
-                // The prelude's replies come first and interest nobody.
+                // The prelude's replies come first, and have no callers.
                 let own = replies.len() - waiting.len();
                 let mut unread = Vec::new();
                 for (reply_to, reply) in waiting.into_iter().zip(replies.drain(own..)) {
@@ -213,7 +213,7 @@ impl Gatherer {
         }
     }
 
-    /// Reads what replies lack, but for callers who have left. Returns how many there were.
+    /// Completes replies from files, unless their callers have left. Returns their number.
     pub(super) async fn complete(&self, unread: Unread) -> usize {
         let count = unread.len();
         let each = futures::stream::iter(unread);
@@ -250,8 +250,7 @@ pub(in crate::group) async fn append(
     }
     match with_lease(raft, write).await {
         Ok(written) => Ok(written.data),
-        // If it was discarded, it may still be committed by the next leader; the invocation tells a
-        // repetition.
+        // The next leader may still commit a discarded entry. The invocation identifies a retry.
         Err(RaftError::APIError(
             ClientWriteError::ForwardToLeader(forward)
             | ClientWriteError::LogEntryDiscarded(forward),
@@ -265,7 +264,7 @@ pub(in crate::group) async fn append(
 
 type WriteError = RaftError<TypeConfig, ClientWriteError<TypeConfig>>;
 
-/// Has a leader write something to its log, and gives it a lease first if that is what it lacks.
+/// Writes to the log as leader, renewing the lease first if needed.
 pub(in crate::group) async fn with_lease<W, F: Future<Output = Result<W, WriteError>>>(
     raft: &RaftHandle,
     write: impl Fn(RaftHandle) -> F,
@@ -308,7 +307,7 @@ async fn renew_lease(raft: &RaftHandle) -> Result<(), Fatal<TypeConfig>> {
     let renewed = async {
         while metrics.changed().await.is_ok() && answered(&metrics.borrow_watched()) == before {}
     };
-    // Whoever has no answer by now tries again.
+    // Without a reply by now, the caller retries.
     let _ = tokio::time::timeout(ANSWER_MAX, renewed).await;
     Ok(())
 }

@@ -24,7 +24,7 @@ const COMMIT_TIMES_MAX: u32 = 2;
 /// The longest wait, however slow the log is.
 const LINGER_MAX: Duration = Duration::from_millis(10);
 
-/// What a group's next batch waits for.
+/// The condition that a group's next batch waits for.
 #[derive(Default)]
 pub(super) struct Linger {
     /// A number of commands, and until when it waits for them.

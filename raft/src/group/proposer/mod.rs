@@ -30,17 +30,17 @@ const QUEUE_COMMANDS_MAX: usize = 4096;
 /// that travel with it. A leader could never replicate a longer entry, nor any that follows it.
 pub const COMMAND_BYTES_MAX: usize = crate::peers::MESSAGE_BYTES_MAX / 4 * 3;
 
-/// How much a group's log has had to take in.
+/// The load on a group's log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Load {
     /// Batches, since the replica was opened.
     pub batches: u64,
-    /// Those of them that had no room for all the commands that were waiting.
+    /// Batches that had no room for all waiting commands.
     pub full: u64,
 }
 
 impl Load {
-    /// What has come since an earlier look at the same replica; all of it if that was another one.
+    /// The load since an earlier sample; all of it if that was of another replica.
     pub fn since(&self, earlier: &Load) -> Load {
         let batches = self.batches.checked_sub(earlier.batches);
         let full = self.full.checked_sub(earlier.full);
@@ -49,7 +49,7 @@ impl Load {
     }
 }
 
-/// The entrance to a group's log.
+/// The queue in front of a group's log.
 #[derive(Clone)]
 pub(super) struct Proposer {
     queue: mpsc::Sender<Proposal>,
@@ -99,7 +99,7 @@ impl Proposer {
         }
     }
 
-    /// What the log has taken in.
+    /// The load so far.
     pub(super) fn load(&self) -> Load {
         Load {
             batches: self.meter.batches.load(Ordering::Relaxed),
@@ -158,7 +158,7 @@ struct Gatherer {
     thrifty: ThriftyReplication,
 }
 
-/// Who waits for the reply to a command. The command counts as unanswered until this is dropped.
+/// The caller of a command. The command counts as unanswered until this is dropped.
 struct ReplyTo {
     sender: Option<oneshot::Sender<Result<Reply, ProposeError>>>,
     meter: Arc<Meter>,
@@ -178,7 +178,7 @@ impl ReplyTo {
         self.sender.as_ref().is_none_or(oneshot::Sender::is_closed)
     }
 
-    /// Answers; a caller who has left misses nothing.
+    /// Sends the reply, if the caller is still waiting.
     fn send(mut self, reply: Result<Reply, ProposeError>) {
         if let Some(sender) = self.sender.take() {
             let _ = sender.send(reply);
@@ -194,10 +194,10 @@ impl Drop for ReplyTo {
 
 type Waiting = Vec<ReplyTo>;
 
-/// Replies that lack what is in files, and who waits for them.
+/// Replies that still need data from files, and their callers.
 type Unread = Vec<(ReplyTo, Box<dyn PendingReply>)>;
 
-/// How many batches the groups of a node have in flight, and what has gone through.
+/// Counts the batches of all groups of a node.
 #[derive(Clone, Default)]
 pub(crate) struct InFlight(Arc<OfNode>);
 
@@ -209,10 +209,10 @@ struct OfNode {
     refused: AtomicU64,
 }
 
-/// What the groups of a node propose, all together, since it started.
+/// The proposals of all groups since the node started.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Proposals {
-    /// Batches that are on their way through the log.
+    /// Batches in flight.
     pub in_flight: usize,
     /// Batches so far.
     pub batches: u64,
@@ -227,7 +227,7 @@ impl InFlight {
         self.0.in_flight.load(Ordering::Relaxed)
     }
 
-    /// Counts one more, until what is returned is dropped.
+    /// Counts a batch as in flight until the guard is dropped.
     fn begin(&self, commands: usize) -> InFlightGuard {
         self.0.in_flight.fetch_add(1, Ordering::Relaxed);
         self.0.batches.fetch_add(1, Ordering::Relaxed);
@@ -239,7 +239,7 @@ impl InFlight {
         self.0.refused.fetch_add(1, Ordering::Relaxed);
     }
 
-    /// What there was, for metrics.
+    /// The totals, for metrics.
     pub(crate) fn proposals(&self) -> Proposals {
         Proposals {
             in_flight: self.count(),

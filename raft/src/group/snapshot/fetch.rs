@@ -20,24 +20,22 @@ use crate::peers::snapshot::Connection;
 use crate::store::{Checkpointer, StoreError};
 use crate::types::{GroupId, NodeId};
 
-/// A node that cannot be reached, or does not answer, is tried again for so long: once, at least,
-/// if it lets the time for an answer pass.
+/// An unreachable or silent node is retried for this long, and at least once after a timeout.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(20);
 const RETRY_PAUSE: Duration = Duration::from_millis(200);
-/// States of queues that leaders offered, and that are taken in at a time. Each may hold some rows
-/// in memory.
+/// The limit on concurrent downloads of offered snapshots. Each holds some rows in memory.
 const SLOTS: usize = 8;
-/// What was taken in is kept for so long.
+/// An interrupted download is kept for this long.
 const RESUME_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// How far one has got.
+/// The progress of one download.
 pub(crate) struct Fetch {
     pub(crate) from: Option<NodeId>,
     /// The id that the other node gave to the snapshot; 0 before its first chunk.
     snapshot_id: u64,
     /// The number of the next chunk.
     next: u64,
-    /// What the store was not given yet, or was perhaps not: the latest word on each key.
+    /// Rows that the store may not have yet: the latest version of each key.
     waiting: BTreeMap<Bytes, Option<Bytes>>,
     waiting_bytes: usize,
     /// Whether the store was given anything.
@@ -45,27 +43,26 @@ pub(crate) struct Fetch {
     used: Instant,
 }
 
-/// A state that was put together. As long as this lives, nobody puts another one in its place.
+/// A staged snapshot. No other can replace it while this value lives.
 pub(crate) struct Fetched {
     /// As in a checkpoint.
     pub(crate) header: Bytes,
     pub(crate) hold: Hold,
 }
 
-/// Which state will do.
+/// The requirement on a snapshot.
 #[derive(Clone, Copy)]
 pub(crate) enum Wanted {
-    /// One that has applied the entry of this index.
+    /// It must include the entry at this index.
     Covering(u64),
-    /// One that has everything which was committed when it was asked for, as the group's leader has
-    /// confirmed.
+    /// It must include everything committed before the request, as confirmed by the leader.
     Latest,
 }
 
-/// Takes in a state of `group` from a node.
+/// Downloads a snapshot of `group` from a node.
 ///
 /// # Errors
-/// Whatever kept that node from giving all of it, for longer than a moment.
+/// Any failure that outlasts the retries.
 pub(crate) async fn fetch(
     deps: &GroupDeps,
     group: GroupId,
@@ -74,7 +71,7 @@ pub(crate) async fn fetch(
 ) -> Result<Fetched, Status> {
     let hold = deps.fetches.hold(group);
     let mut fetch = hold.ok_or_else(|| Status::aborted("another snapshot is being received"))?;
-    // What another node gave stays until this one has answered.
+    // Another node's partial snapshot stays until this one has answered.
     let mut other = (fetch.from != Some(from)).then(|| Fetch::begin(Some(from)));
     let mut connection = None;
     let mut moved = Instant::now();
@@ -106,7 +103,7 @@ pub(crate) async fn fetch(
             fetch.give(deps, group).await?;
         }
         if let Some(header) = header {
-            // It is in the store, and has to be let go of if nobody takes it.
+            // It is staged in the store, and must be removed if it is not installed.
             *fetch = Fetch {
                 is_begun: true,
                 ..Fetch::begin(None)
@@ -133,7 +130,7 @@ async fn read(
     connection.read(request).await
 }
 
-/// Whether it may be over in a moment.
+/// Whether the error may be temporary.
 fn is_transient(status: &Status) -> bool {
     matches!(
         status.code(),
@@ -146,7 +143,7 @@ fn is_transient(status: &Status) -> bool {
 }
 
 impl Fetch {
-    /// Nothing yet, to be asked of a node.
+    /// An empty download from a node.
     pub(crate) fn begin(from: Option<NodeId>) -> Fetch {
         Fetch {
             from,
@@ -159,7 +156,7 @@ impl Fetch {
         }
     }
 
-    /// Whether there is something that nobody went on with for so long.
+    /// Whether a partial download has been abandoned for `span`.
     pub(crate) fn is_left(&self, span: Duration) -> bool {
         (self.from.is_some() || self.is_begun) && self.used.elapsed() > span
     }
@@ -197,8 +194,8 @@ impl Fetch {
         Ok(chunk.header)
     }
 
-    /// Gives the store what waits. It waits until it is known to be there: whoever goes on gives it
-    /// once more, which is the same.
+    /// Stages the waiting rows. They stay until the store confirms them; staging them twice is
+    /// harmless.
     async fn give(&mut self, deps: &GroupDeps, group: GroupId) -> Result<(), Status> {
         let mut part = Delta {
             clear: !self.is_begun,
@@ -222,14 +219,14 @@ impl Fetch {
     }
 }
 
-/// The states that a node is taking in.
+/// The snapshots that a node is downloading.
 #[derive(Clone)]
 pub(crate) struct Fetches {
     of: Arc<Mutex<BTreeMap<GroupId, Arc<tokio::sync::Mutex<Fetch>>>>>,
     slots: Arc<Semaphore>,
 }
 
-/// Keeps others from taking in a state of the same group.
+/// The exclusive right to download a group's snapshot.
 pub(crate) type Hold = OwnedMutexGuard<Fetch>;
 
 impl Default for Fetches {
@@ -248,13 +245,12 @@ impl Fetches {
         of.entry(group).or_insert_with(new).clone()
     }
 
-    /// Takes the right to take in a state of a group; none if somebody has it.
+    /// Takes that right; `None` if it is taken.
     pub(crate) fn hold(&self, group: GroupId) -> Option<Hold> {
         self.of(group).try_lock_owned().ok()
     }
 
-    /// Waits until there is room for one more. For the catalog there always is, and for what has
-    /// begun with that node.
+    /// Waits for a free slot. The catalog and resumed downloads need none.
     pub(crate) async fn slot(
         &self,
         group: GroupId,
@@ -267,13 +263,13 @@ impl Fetches {
         slot.map(Some).map_err(|e| Status::unavailable(e.to_string()))
     }
 
-    /// The node that gave a part of a group's state.
+    /// The sender of a partial download.
     pub(crate) fn begun_with(&self, group: GroupId) -> Option<NodeId> {
         let fetch = self.of.lock().get(&group).cloned()?;
         fetch.try_lock().ok()?.from
     }
 
-    /// Lets go of what was taken in of a group, once nobody takes it in any more.
+    /// Removes a group's partial download, once it is not running.
     pub(crate) async fn forget(&self, group: GroupId) {
         let fetch = self.of.lock().get(&group).cloned();
         if let Some(fetch) = fetch {
@@ -282,7 +278,7 @@ impl Fetches {
         self.of.lock().remove(&group);
     }
 
-    /// Lets go of what nobody went on with.
+    /// Removes abandoned downloads.
     pub(crate) async fn sweep(&self, checkpointer: &Checkpointer) -> Result<(), StoreError> {
         let all: Vec<_> = self
             .of

@@ -16,12 +16,12 @@ use crate::machine::{Delta, Machine};
 /// messages, or some large ones, whose payloads are not copied.
 const PORTION_BYTES: usize = 1 << 20;
 
-/// The state as it is when the last portion has been read. Until then nothing else may be cut.
+/// Collects the state as of the last portion. No other cut may run meanwhile.
 pub(crate) async fn full_state(
     replica: &Replica,
     io: &Io,
 ) -> io::Result<(SnapshotMeta, Level, Delta)> {
-    // What changed until now is part of the rows.
+    // The rows include all changes so far.
     let (mut deps, before) = replica.update(None, |s| {
         let before = cut(replica, s);
         (s.machine.scan(), before)

@@ -22,19 +22,19 @@ use crate::peers::snapshot::Connection;
 use crate::peers::{Peers, pb};
 use crate::types::{GroupId, NodeId};
 
-/// A node that was offered a state and asks for nothing for this long has gone.
+/// A receiver that requests nothing for this long is gone.
 const SILENCE_MAX: Duration = Duration::from_secs(60);
-/// Once it has everything, it installs it, which is writing what is left and loading everything.
+/// The time that a receiver may take to install a complete snapshot.
 const INSTALL_MAX: Duration = Duration::from_secs(600);
-/// How often that is looked at.
+/// The interval between these checks.
 const LOOK: Duration = Duration::from_secs(1);
 
-/// Offers a leader's state to a follower, and waits until it has installed it. If the way there
-/// breaks, and it is offered again soon, the follower goes on where it was.
+/// Offers a snapshot to a follower, and waits until it is installed. A repeated offer resumes an
+/// interrupted transfer.
 ///
-/// openraft goes on from the state that it was told of, `applied`. If the follower was sent a newer
-/// one, the log may have let go of what is between the two. So it is asked to look again: it is
-/// told of the newer one then ([`SnapshotSenders::oldest`]), which the follower has already.
+/// openraft continues from `applied`. If the follower got a newer snapshot, the entries in between
+/// may be purged. So openraft is asked to retry, and then gets the newer one
+/// ([`SnapshotSenders::oldest`]), which the follower already has.
 ///
 /// [`SnapshotSenders::oldest`]: super::senders::SnapshotSenders::oldest
 pub(crate) async fn offer(
@@ -56,7 +56,7 @@ pub(crate) async fn offer(
         level: replica.read(Machine::level).0,
     });
     let taken = tokio::select! {
-        // An answer counts even if it comes with the last moment.
+        // A reply wins over a simultaneous timeout.
         biased;
         taken = offer => taken.map_err(unreachable)?,
         () = silence(replica, to) => {
@@ -93,7 +93,7 @@ async fn silence(replica: &Replica, to: NodeId) {
 }
 
 impl Group {
-    /// Takes in the state that a leader offers, in place of this replica's.
+    /// Downloads and installs the snapshot that a leader offers.
     pub(crate) async fn take_snapshot(
         &self,
         offer: pb::SnapshotOffer,
@@ -142,7 +142,7 @@ impl Group {
         };
         let taken = self.raft.install_full_snapshot(vote, snapshot).await;
         let taken = taken.map_err(|e| Status::failed_precondition(e.to_string()))?;
-        // If it was not wanted any more, it is still there.
+        // A snapshot that was not installed is still staged.
         if let Some(hold) = self.deps.fetches.hold(self.id)
             && hold.from.is_none()
         {

@@ -12,15 +12,14 @@ use crate::group::types::SnapshotMeta;
 use crate::machine::{Delta, Stored};
 use crate::types::NodeId;
 
-/// All that are under way, or that were a moment ago.
+/// The running and recently finished transfers.
 #[derive(Default)]
 pub(crate) struct SnapshotSenders {
     open: Mutex<Vec<Arc<SnapshotSender>>>,
 }
 
 impl SnapshotSenders {
-    /// Begins one, in chunks of about so many bytes, under the state's lock. Another one to the
-    /// same node is given up.
+    /// Starts a transfer, under the state's lock. It replaces any other to the same node.
     pub(crate) fn begin(
         &self,
         id: u64,
@@ -35,13 +34,13 @@ impl SnapshotSenders {
         sender
     }
 
-    /// The one of that number, if it still is one.
+    /// The transfer with this id, if it still exists.
     pub(crate) fn find(&self, id: u64) -> Option<Arc<SnapshotSender>> {
         let open = self.open.lock();
         open.iter().find(|sender| sender.id == id).cloned()
     }
 
-    /// The one to a node, if there is one.
+    /// The transfer to a node, if any.
     pub(crate) fn to(&self, node: NodeId) -> Option<Arc<SnapshotSender>> {
         let open = self.open.lock();
         open.iter().find(|sender| sender.to == node).cloned()
@@ -63,13 +62,13 @@ impl SnapshotSenders {
         self.open.lock().iter().for_each(|sender| sender.stored(stored));
     }
 
-    /// Gives all up: the state is another one. Under its lock.
+    /// Fails all transfers, because the state was replaced. Call it under the state's lock.
     pub(crate) fn give_up(&self) {
         retain(&mut self.open.lock(), |_| false);
     }
 
-    /// The oldest of the complete states that were sent and that their receivers have not gone on
-    /// from yet: whoever was sent one has this one, too, and the log keeps what follows it.
+    /// The oldest sent snapshot that its receiver has not advanced past. Every receiver has at
+    /// least this one, and the log keeps what follows it.
     pub(crate) fn oldest(&self) -> Option<SnapshotMeta> {
         let open = self.open.lock();
         let sealed = open.iter().filter(|sender| !sender.has_gone_on());
@@ -83,9 +82,8 @@ impl SnapshotSenders {
         open.iter().filter_map(|sender| sender.needs()).min()
     }
 
-    /// Looks after them: `followers` says to before which index the logs of followers reach. What
-    /// has come so far that the log's `covered` part is not needed any more is over, and so is what
-    /// nobody wants.
+    /// Drops idle transfers, and those whose followers have advanced past `covered`. `followers`
+    /// gives the end of each follower's log.
     pub(crate) fn tick(&self, followers: &BTreeMap<NodeId, u64>, covered: u64) {
         retain(&mut self.open.lock(), |sender| {
             let next = followers.get(&sender.to).copied().filter(|_| sender.has_all());
@@ -96,8 +94,8 @@ impl SnapshotSenders {
         });
     }
 
-    /// The log begins with this entry now: a state that it does not go on from is of no use.
-    /// Returns whether there was one.
+    /// Drops snapshots that a log starting at `first` cannot continue. Returns whether there were
+    /// any.
     pub(crate) fn log_begins(&self, first: u64) -> bool {
         let mut open = self.open.lock();
         let before = open.len();
@@ -112,13 +110,13 @@ impl SnapshotSenders {
         self.open.lock().iter().all(|sender| sender.has_all())
     }
 
-    /// Whether there are any.
+    /// Whether there are no transfers.
     pub(crate) fn is_empty(&self) -> bool {
         self.open.lock().is_empty()
     }
 }
 
-/// Whoever is still at one that goes has to begin anew.
+/// A receiver of a dropped transfer must restart.
 fn retain(open: &mut Vec<Arc<SnapshotSender>>, stays: impl Fn(&SnapshotSender) -> bool) {
     open.retain(|sender| {
         let stays = stays(sender) && !sender.is_idle();

@@ -18,12 +18,13 @@ use crate::peers::pb;
 use crate::store::{self, StoreError};
 use crate::types::NodeId;
 
-/// How long a leader may take to hear that it still is one.
+/// The time that a leader may take to confirm its leadership.
 const CONFIRM_TIMEOUT: Duration = Duration::from_secs(2);
-/// Somebody who waits for a cut is told so after this long, so that silence means that something is
-/// wrong.
+/// A receiver that waits for a cut gets an empty chunk after this long, so that silence means
+/// failure.
 const CUT_WAIT: Duration = Duration::from_secs(1);
-/// How often a cut is asked for. Nothing comes of it while an earlier checkpoint is being written.
+/// The interval between requests for a cut. They have no effect while a checkpoint is being
+/// written.
 const CUT_ASK: Duration = Duration::from_millis(50);
 
 impl Group {
@@ -109,8 +110,8 @@ impl Group {
         })
     }
 
-    /// Draws what comes next; nothing if that is not known in time. Returns the state's header if
-    /// it is complete and nothing is left.
+    /// Takes the next rows, or none after a timeout. Returns the metadata once the snapshot is
+    /// complete and fully sent.
     async fn draw(
         &self,
         sender: &SnapshotSender,
@@ -129,7 +130,7 @@ impl Group {
                 true => sender.draw_changed(progress),
                 false => None,
             };
-            // Asked last: what was cut, or replaced, since the state was read is known by now.
+            // Checked last, so it sees any cut or replacement since the read.
             if sender.has_failed() || self.replica.has_ended() {
                 return Err(begin_anew("the state was replaced"));
             }
@@ -171,7 +172,7 @@ impl Group {
         Ok(rows)
     }
 
-    /// Looks after the senders of this replica's state.
+    /// Drops finished and idle transfers.
     pub(crate) fn tick_senders(&self) {
         let senders = self.replica.senders();
         if senders.is_empty() {

@@ -18,7 +18,7 @@ use crate::store::StoreError;
 /// Payloads that leave memory at a time.
 const RELEASED_MAX: usize = 1_024;
 
-/// What says that there was no space for a checkpoint, if that is the error.
+/// The message of a disk-full error; `None` for other errors.
 fn no_space(error: &io::Error) -> Option<&str> {
     match error.get_ref()?.downcast_ref()? {
         StoreError::Full(reason) => Some(reason),
@@ -27,7 +27,7 @@ fn no_space(error: &io::Error) -> Option<&str> {
 }
 
 impl CheckpointBuilder {
-    /// Writes what changed since the last checkpoint, or more. The checkpoint counts from then on.
+    /// Writes the changes since the last checkpoint, or the whole state.
     async fn write(&self) -> io::Result<()> {
         let is_first = self.replica.checkpointed() == 0;
         let unwritten = self.replica.unwritten().take();
@@ -75,7 +75,7 @@ impl CheckpointBuilder {
         self.count(&meta, stored).await
     }
 
-    /// A checkpoint is durable.
+    /// Records a durable checkpoint.
     async fn count(&self, meta: &SnapshotMeta, stored: Vec<(u64, Stored)>) -> io::Result<()> {
         if !self.replica.reads_payloads() && !stored.is_empty() {
             let spans = Stored::spans(stored.iter().map(|(_, stored)| stored));
@@ -88,7 +88,7 @@ impl CheckpointBuilder {
         Ok(())
     }
 
-    /// Lets payloads leave memory, in parts: entries are applied in between.
+    /// Evicts payloads in portions, with entries applied in between.
     async fn release(&self, stored: Vec<(u64, Stored)>) -> io::Result<()> {
         if stored.is_empty() {
             return Ok(());
@@ -110,8 +110,8 @@ impl CheckpointBuilder {
         }
     }
 
-    /// A checkpoint could not be written. If that is the group's own fault, its replica is broken:
-    /// the next checkpoint would fail in the same way, and the log could never be purged.
+    /// Handles a failed checkpoint. If only this group is affected, its replica breaks: otherwise
+    /// its log could never be purged.
     fn failed(&self, error: StoreError) -> io::Error {
         match &error {
             StoreError::Unreadable(reason) => self.replica.fail(&io::Error::other(reason.clone())),
@@ -132,8 +132,8 @@ impl RaftSnapshotBuilder<TypeConfig> for CheckpointBuilder {
         &mut self,
     ) -> Result<Snapshot<TermOf, NodeIdOf, NodeOf, Rows>, io::Error> {
         let installed = self.installed.lock().await;
-        // What was written may cover more. openraft purges by what it hears, and need not hear of
-        // more than it asked for.
+        // The checkpoint may cover more than openraft requested. It purges only by what is
+        // reported.
         let mut meta = self.asked.clone();
         // If a state was installed meanwhile, its checkpoint is the newer one, and openraft ignores
         // an older one that is reported.

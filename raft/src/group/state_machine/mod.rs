@@ -48,24 +48,23 @@ pub(super) struct StateMachine {
     pub(super) wakes: Wakes,
 }
 
-/// How many states were installed over this replica's own. Locked by whoever writes to the store:
-/// openraft goes on while a checkpoint is written, and what was cut from the state before an
-/// installation must not be written on top of it.
+/// Counts installed snapshots. Every writer to the store locks it, so that a cut from before an
+/// installation is never written on top of it.
 pub(super) type Installed = Arc<Mutex<u64>>;
 
 impl Drop for StateMachine {
-    /// openraft's tasks have ended, in whichever way: even a panic of any of them comes by here.
+    /// Runs when openraft's tasks end, even by a panic.
     fn drop(&mut self) {
         self.replica.end();
     }
 }
 
-/// A whole state on its way between replicas. openraft asks for one at every start and before every
-/// attempt to reach a follower; the rows are only read once somebody takes them.
+/// A snapshot's data. openraft requests one at every start and retry, so the rows are read only
+/// when they are sent.
 pub(super) enum Rows {
-    /// What this replica has by the time it is sent: no less than what openraft was told.
+    /// This replica's state at the time of sending, which is at least what openraft was told.
     Live(Arc<Replica>),
-    /// What was put together in the store, of what a leader sent, and its level.
+    /// A leader's snapshot, staged in the store, and its level.
     Staged(Hold, Level),
 }
 
@@ -87,8 +86,8 @@ impl StateMachine {
         Ok(without_newer(self.kind, batch, self.level))
     }
 
-    /// The log has no readable entry here. If that is because of what the entry is, and not of the
-    /// disk, this replica stops before it.
+    /// Handles an unreadable entry. If the entry is at fault and not the disk, this replica stops
+    /// before it.
     fn refuse(&self, error: &io::Error) {
         if let Some(BadEntry { index, .. }) = BadEntry::of(error) {
             self.replica
@@ -181,7 +180,8 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
         snapshot: Rows,
     ) -> Result<(), io::Error> {
         let Rows::Staged(_hold, level) = snapshot else {
-            // openraft would do so to a state machine that starts empty. This one never does.
+            // openraft does this only to a state machine that starts empty, which this one never
+            // does.
             return Err(io::Error::new(
                 io::ErrorKind::InvalidInput,
                 "cannot install a replica's own state as a snapshot",
@@ -231,7 +231,7 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
     ) -> Result<Option<Snapshot<TermOf, NodeIdOf, NodeOf, Rows>>, io::Error> {
         Ok(self.replica.view(|s| {
             s.applied.as_ref()?;
-            // What a follower was sent is as good, and all that it can be asked to have.
+            // A snapshot that a follower was already sent is sufficient.
             let sent = self.replica.senders().oldest();
             Some(Snapshot {
                 meta: sent.unwrap_or_else(|| s.meta()),
@@ -241,13 +241,13 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
     }
 }
 
-/// Drops something large where nobody waits for it. If that is not possible, it is dropped here.
+/// Drops a large value in the background, or here if that fails.
 pub(super) fn discard(io: &Io, large: impl Send + 'static) {
     let io = io.clone();
     tokio::spawn(async move { io.run(move || drop(large)).await });
 }
 
-/// What changed since the last cut, which senders of the state have to follow.
+/// Cuts the changes, and passes them to running snapshot transfers.
 pub(super) fn cut(replica: &Replica, state: &mut State) -> (SnapshotMeta, Delta, DeferredRows) {
     let (meta, (delta, later)) = (state.meta(), state.machine.cut());
     replica.senders().cut(&meta, &delta);
@@ -264,7 +264,7 @@ pub(super) struct CheckpointBuilder {
     replica: Arc<Replica>,
     checkpointer: Checkpointer,
     io: Io,
-    /// As of when it was asked for.
+    /// The metadata at the time of the request.
     asked: SnapshotMeta,
     installed: Installed,
     installed_before: u64,

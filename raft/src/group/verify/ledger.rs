@@ -11,7 +11,7 @@ use crate::machine::Position;
 /// Claims that wait for this replica's own digest, or the other way round.
 const WAITING_MAX: usize = 16;
 
-/// How the comparison stands.
+/// The status of a verification.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Verification {
     /// The pass that is under way, or was the last one; 0 if there was none.
@@ -22,7 +22,7 @@ pub struct Verification {
     pub unequal: u64,
     /// How many slices the pass had; 0 until it has ended.
     pub slices: u64,
-    /// What differs, since it was found. A later pass in which all slices are equal clears it.
+    /// The difference that was found. A later pass with only equal slices clears it.
     pub divergence: Option<String>,
 }
 
@@ -47,7 +47,7 @@ struct Inner {
     claims: BTreeMap<u64, Claim>,
 }
 
-/// What this replica found in a slice.
+/// This replica's result for a slice.
 #[derive(Clone, Copy)]
 pub(super) struct Own {
     pub(super) claim: Claim,
@@ -61,7 +61,7 @@ impl Ledger {
         self.inner.lock().status.clone()
     }
 
-    /// How it stands once it is like this.
+    /// Waits until the status satisfies a condition.
     pub(in crate::group) async fn wait_for_status(
         &self,
         is_so: impl Fn(&Verification) -> bool,
@@ -89,27 +89,27 @@ impl Ledger {
         }
     }
 
-    /// This replica has found this in a slice. Returns what differs, if it is found by this.
+    /// Records this replica's digest of a slice. Returns a newly found difference.
     pub(super) fn found(&self, pass: u64, own: Own) -> Option<String> {
         self.note(pass, |inner| {
             inner.own.insert(own.claim.number, own);
         })
     }
 
-    /// The leader has found this in a slice. Returns what differs, if it is found by this.
+    /// Records the leader's digest of a slice. Returns a newly found difference.
     pub(super) fn claimed(&self, pass: u64, claim: Claim) -> Option<String> {
         self.note(pass, |inner| {
             inner.claims.insert(claim.number, claim);
         })
     }
 
-    /// The pass is over. What still waits for a digest is compared when that comes.
+    /// Ends the pass. Pending digests are compared when they arrive.
     pub(super) fn end(&self, pass: u64, slices: u64) {
-        // Nothing is found by that.
+        // This cannot reveal a difference.
         let _ = self.note(pass, |inner| inner.status.slices = slices);
     }
 
-    /// Returns what differs, if it is found by this.
+    /// Returns a newly found difference.
     fn note(&self, pass: u64, note: impl FnOnce(&mut Inner)) -> Option<String> {
         let mut inner = self.inner.lock();
         let known = inner.status.divergence.is_some();
@@ -123,7 +123,7 @@ impl Ledger {
         found
     }
 
-    /// Waits for what this replica finds in a slice; none if another pass begins.
+    /// Waits for this replica's digest of a slice; `None` if another pass begins.
     pub(super) async fn own(&self, pass: u64, number: u64) -> Option<Own> {
         loop {
             let changed = self.changed.notified();

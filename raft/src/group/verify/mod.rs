@@ -29,16 +29,16 @@ pub(super) mod ledger;
 
 pub use ledger::Verification;
 
-/// What a slice holds, about; one row at least.
+/// The approximate size of a slice. It has at least one row.
 const SLICE_BYTES: usize = 256 << 10;
 /// Slices of a replica that wait for their digest. A replica that has more to do leaves one out.
 pub(super) const SLICES_MAX: usize = 4;
-/// How long a leader's own digest may take, behind whatever its worker of checkpoints has to do.
+/// The timeout for the leader's own digest, which may wait behind checkpoints.
 const OWN_TIMEOUT: Duration = Duration::from_secs(60);
 /// Slices of a pass: a state of a terabyte.
 const PASS_SLICES_MAX: u64 = 1 << 22;
 
-/// As it stands in a batch, among the fields of [`crate::command::Batch`].
+/// A mark as an extra field of [`crate::command::Batch`].
 #[derive(Clone, PartialEq, prost::Message)]
 pub(super) struct Marked {
     #[prost(message, optional, tag = "60")]
@@ -54,7 +54,7 @@ pub(super) struct Mark {
     /// Absent if this mark ends the pass.
     #[prost(message, optional, tag = "2")]
     pub(super) slice: Option<Slice>,
-    /// What the leader found in the slice of the mark before.
+    /// The leader's digest of the previous slice.
     #[prost(message, optional, tag = "3")]
     pub(super) claim: Option<Claim>,
     /// How many slices the pass had, if this mark ends it.
@@ -68,7 +68,7 @@ pub(super) struct Slice {
     /// Counts the slices of a pass, from 0.
     #[prost(uint64, tag = "1")]
     pub(super) number: u64,
-    /// As in [`crate::machine::Parts`].
+    /// As in [`Position`].
     #[prost(uint64, tag = "2")]
     pub(super) table: u64,
     #[prost(uint64, tag = "3")]
@@ -91,17 +91,17 @@ pub(super) struct Claim {
 impl Mark {
     /// The mark in an encoded batch, if it has one.
     pub(super) fn in_batch(batch: bytes::Bytes) -> Option<Mark> {
-        // A batch that cannot be decoded is reported by whoever decodes the rest of it.
+        // The decoder of the batch itself reports a malformed one.
         Marked::decode(batch).ok()?.mark
     }
 }
 
-/// A pass that was made.
+/// A finished pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pass {
-    /// Its name, which replicas show, too.
+    /// The id of the pass, which replicas report too.
     pub pass: u64,
-    /// How many slices it had.
+    /// Its number of slices.
     pub slices: u64,
 }
 
@@ -154,7 +154,7 @@ impl Group {
     /// A batch of no commands, at no time, changes nothing.
     async fn write_mark(&self, mark: Mark) -> Result<(), ProposeError> {
         let mut batch = Batch::default().encode_to_vec();
-        // Messages that follow each other are one with the fields of both.
+        // Concatenated protobuf messages merge into one.
         batch.extend(Marked { mark: Some(mark) }.encode_to_vec());
         let payload = Payload::new(batch.into(), Default::default());
         append(&self.raft, &self.replica, payload).await.map(drop)
@@ -171,7 +171,7 @@ pub(in crate::group) struct Cut {
 }
 
 impl Replica {
-    /// Does what a mark says, under the state's lock, right after the entry that has the mark.
+    /// Executes a mark, under the state's lock, right after its entry.
     pub(in crate::group) fn marked(
         &self,
         group: GroupId,
@@ -192,8 +192,7 @@ impl Replica {
             next,
             bytes_max,
         } = mark.slice?;
-        // One that has too much to do, as after a restart with many marks in its log, leaves the
-        // slice out. It counts as not compared.
+        // An overloaded replica skips the slice, which then counts as not compared.
         let slot = self.slices().clone().try_acquire_owned().ok()?;
         let at = Position { table, next };
         let (rows, next) = state
@@ -210,7 +209,7 @@ impl Replica {
 }
 
 impl Cut {
-    /// Takes the digest of what was cut.
+    /// Computes the slice's digest.
     pub(in crate::group) async fn look(self, group: GroupId, replica: Arc<Replica>, io: Io) {
         let Cut {
             pass,
@@ -223,7 +222,7 @@ impl Cut {
         let encoded = match encode(&io, rows).await {
             Ok(encoded) => encoded,
             Err(error) => {
-                // Whoever needs the payload next sees to it.
+                // The payload's next reader handles the error.
                 tracing::warn!(%group, %error, "a slice of the state cannot be compared");
                 return;
             }

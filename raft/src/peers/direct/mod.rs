@@ -31,15 +31,15 @@ mod tests;
 pub(super) const PREFACE: &[u8; 24] = b"MILLRACE PEER FRAMES 1\r\n";
 /// The longest `Open` or `Opened`.
 const OPENING_BYTES_MAX: usize = 4 << 10;
-/// How long an end stays silent at most.
+/// The longest time that an end stays silent.
 const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(1);
 /// An end from which no byte has come for this long is gone.
 const SILENCE_MAX: Duration = Duration::from_secs(3);
-/// What one system call reads at most of short messages. The rest of a longer one is read straight
-/// to where it stays.
+/// The read size for short messages. The rest of a longer one is read directly into its final
+/// buffer.
 const BUFFER_BYTES: usize = 64 << 10;
-/// The last part of the silence is timed by itself. In a process that was paused, timers end before
-/// tokio has seen what came meanwhile.
+/// The last part of the timeout has its own timer. After a pause of the process, timers fire before
+/// tokio sees the bytes that arrived.
 const GRACE: Duration = Duration::from_millis(100);
 const LENGTH_BYTES: usize = size_of::<u32>();
 

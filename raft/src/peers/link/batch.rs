@@ -50,7 +50,7 @@ pub(in crate::peers) async fn next_batch(
 struct Gathered {
     frames: Vec<Frame>,
     bytes: usize,
-    /// Whether all frames are.
+    /// Whether all frames are deferrable.
     is_deferrable: bool,
 }
 
@@ -85,7 +85,7 @@ fn is_deferrable(frame: &Frame) -> bool {
     }
 }
 
-/// About how many bytes a frame has.
+/// A frame's approximate size.
 pub(super) fn weight(frame: &Frame) -> usize {
     match &frame.body {
         Some(Body::Append(append)) => append.entries.iter().map(|e| e.len()).sum(),

@@ -28,7 +28,7 @@ pub enum CallError {
     /// The other node could not handle it.
     #[error("node {0} failed: {1}")]
     Failed(NodeId, String),
-    /// The group goes on in this epoch, without the replica that asked.
+    /// The group has moved to this epoch, without the calling replica.
     #[error("node {0} reports that the group has moved to epoch {1}")]
     Superseded(NodeId, u64),
 }
@@ -69,7 +69,7 @@ impl Link {
         deadline: Duration,
     ) -> impl Future<Output = Result<Body, CallError>> + Send + use<> {
         let node = self.node;
-        // Whoever gives up waiting for a message must not be handed one.
+        // A receive that was given up must not be handed a message.
         let cancel =
             matches!(&body, Body::Command(command) if command.receive).then(|| self.queue.clone());
         let started = self.start_call(group, body);
@@ -124,7 +124,7 @@ impl Link {
 }
 
 impl Shared {
-    /// Has a frame wait for the writer. Says whether there was room.
+    /// Queues a frame for the writer. Returns whether there was room.
     fn queue(&self, queue: &mpsc::Sender<Frame>, frame: Frame) -> bool {
         let bytes = weight(&frame);
         let before = self.queued.fetch_add(bytes, Ordering::Relaxed);
@@ -155,7 +155,7 @@ impl Counters {
     }
 }
 
-/// A call that may end without its reply, because its caller is dropped or its time is up.
+/// Cancels a call whose caller was dropped or timed out.
 struct CancelOnDrop {
     call: u64,
     shared: Arc<Shared>,
@@ -171,7 +171,7 @@ impl Drop for CancelOnDrop {
                 group: 0,
                 body: Some(Body::Cancel(pb::Cancel {})),
             };
-            // If the queue is full, the call ends by its own time.
+            // If the queue is full, the call ends by its own timeout.
             let _ = self.shared.queue(&queue, frame);
         }
     }

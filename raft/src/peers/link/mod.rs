@@ -41,7 +41,7 @@ const OPEN_TIMEOUT: Duration = Duration::from_secs(3);
 pub(super) struct Ends {
     pub(super) me: NodeId,
     pub(super) cluster: String,
-    /// Where this node is reached.
+    /// This node's address.
     pub(super) address: String,
     /// The other node.
     pub(super) node: NodeId,
@@ -118,7 +118,7 @@ impl Link {
         self.shared.connected.load(Ordering::Relaxed)
     }
 
-    /// How many calls had no reply.
+    /// Counts of calls without a reply.
     pub fn unanswered(&self) -> Unanswered {
         let Counters {
             unreachable,
@@ -155,7 +155,7 @@ async fn keep_connected(
             }
         }
         shared.connected.store(false, Ordering::Relaxed);
-        // What was queued or unanswered fails now: its callers know whether to repeat it.
+        // Fails queued and unanswered calls. Their callers decide whether to retry.
         while let Ok(frame) = queue.try_recv() {
             shared.has_left(&frame);
         }

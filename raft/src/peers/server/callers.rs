@@ -10,7 +10,7 @@ use crate::env::Caller;
 use crate::peers::pb::frame::Body;
 use crate::types::NodeId;
 
-/// Who has sent a request. A service of [`serve`](super::serve) asks before it answers.
+/// The sender of a request. Each service of [`serve`](super::serve) checks it before answering.
 pub fn caller_of<T>(request: &Request<T>) -> Caller {
     let caller = request.extensions().get().cloned();
     caller.unwrap_or(Caller::Unauthenticated)
@@ -22,7 +22,7 @@ pub(super) fn node_of<T>(request: &Request<T>) -> Result<Caller, Status> {
     check_node(&caller).map(|()| caller)
 }
 
-/// Refuses who is no node.
+/// Rejects a caller that is not a node.
 pub(super) fn check_node(caller: &Caller) -> Result<(), Status> {
     match caller.is_node() {
         true => Ok(()),
@@ -30,7 +30,7 @@ pub(super) fn check_node(caller: &Caller) -> Result<(), Status> {
     }
 }
 
-/// Refuses a node that uses the number of another one.
+/// Rejects a node that uses another node's id.
 pub(super) fn check_number(peers: &Peers, caller: &Caller, node: NodeId) -> Result<(), Status> {
     let known = peers.recorded_address(node);
     match known.is_none_or(|address| caller.is_at(&address)) {
@@ -41,7 +41,7 @@ pub(super) fn check_number(peers: &Peers, caller: &Caller, node: NodeId) -> Resu
     }
 }
 
-/// Refuses a node that says that it is where it is not.
+/// Rejects a node that announces an address which its certificate lacks.
 pub(super) fn check_address(caller: &Caller, address: &str) -> Result<(), Status> {
     match caller.is_at(address) {
         true => Ok(()),

@@ -39,8 +39,8 @@ pub(super) async fn read_frames(
                 continue;
             }
             let may_wait = matches!(&body, Body::Command(command) if command.receive);
-            // tokio would let a task that has done much wait even for what is ready, and later
-            // frames would overtake this one.
+            // tokio's cooperative budget could suspend a ready future, and later frames would
+            // overtake this one.
             let mut work =
                 tokio::task::unconstrained(handle(inbound.as_ref(), GroupId(group), body));
             let reply = move |body| Frame {
@@ -73,7 +73,7 @@ pub(super) async fn read_frames(
 #[derive(Default)]
 struct Waiting {
     calls: FxHashMap<u64, AbortHandle>,
-    /// At this many entries, those that have ended are looked for.
+    /// At this many entries, ended ones are removed.
     sweep_at: usize,
 }
 

@@ -21,12 +21,11 @@ use crate::types::NodeId;
 const CONNECTIONS_MAX: usize = 1024;
 /// How long a client may take for the preface of its protocol.
 const PREFACE_TIMEOUT: Duration = Duration::from_secs(10);
-/// How long a TLS handshake may take. Each occupies the place of a connection.
+/// The timeout for a TLS handshake, which occupies a connection slot.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The gRPC connections of those who may come in. Direct streams are served by tasks of their own.
-/// A slow handshake holds up no other, and one more than there are places is awaited, so that
-/// silent strangers make room.
+/// The authenticated gRPC connections. Direct streams get their own tasks. Handshakes run
+/// concurrently, and one extra accept is always pending, so that idle connections are evicted.
 pub(super) fn incoming(
     listener: Box<dyn Listener>,
     service: Service,
@@ -50,7 +49,7 @@ pub(super) fn incoming(
 }
 
 impl Service {
-    /// Gives a connection back if it is for gRPC.
+    /// Returns the connection if it is gRPC, and serves it otherwise.
     async fn sort(self, accepted: Accepted) -> io::Result<Option<Accepted>> {
         let env = self.peers.env();
         let accepted = accepted.identified(&*env.net, HANDSHAKE_TIMEOUT).await?;

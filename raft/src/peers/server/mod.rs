@@ -26,7 +26,7 @@ const STREAMS_MAX: u32 = 64;
 /// Replies that may wait for the network on one stream.
 const REPLIES_MAX: usize = 8192;
 
-/// What the serving side asks of one replica.
+/// The calls that the server makes on one replica.
 pub trait ReplicaService: Send + Sync {
     /// Answers a message of the group. Messages take effect in the order in which their futures are
     /// first polled.
@@ -43,7 +43,7 @@ pub trait ReplicaService: Send + Sync {
     ) -> BoxFuture<'static, Result<pb::SnapshotChunk, Status>>;
 }
 
-/// What the serving side asks of the node.
+/// The calls that the server makes on the node.
 pub trait PeerService: Send + Sync + 'static {
     /// The replica of a group. One that is not open answers that it is not, or is opened.
     fn group(&self, group: GroupId) -> Arc<dyn ReplicaService>;
@@ -51,17 +51,17 @@ pub trait PeerService: Send + Sync + 'static {
     /// queued when this returns, so that commands keep their order.
     fn command(&self, group: GroupId, command: pb::Command)
     -> BoxFuture<'static, pb::CommandReply>;
-    /// How many messages a queue partition has.
+    /// The message counts of a queue partition.
     fn counts(&self, group: GroupId) -> pb::CountsReply;
     /// The leader of a group wants to park it.
     fn park(&self, group: GroupId, asked: pb::Park) -> BoxFuture<'static, pb::ParkReply>;
-    /// Another node lives.
+    /// Answers another node's heartbeat.
     fn node_heartbeat(&self, heartbeat: pb::NodeHeartbeat) -> pb::NodeHeartbeatReply;
-    /// How large the groups are that this node leads.
+    /// The sizes of the groups that this node leads.
     fn sizes(&self, asked: pb::Sizes) -> pb::SizesReply;
     /// This node's clock, and whether it is full.
     fn node_state(&self) -> pb::NodeStateReply;
-    /// A node introduces itself. It may not be whom it says it is.
+    /// Answers a node's handshake. Its claims are not verified yet.
     fn hello(
         &self,
         hello: pb::HelloRequest,
@@ -113,7 +113,7 @@ struct Service {
 }
 
 impl Service {
-    /// The number of the node that opens a stream, if it may.
+    /// Authorises a new stream, and returns the caller's node id.
     fn admit(&self, certified: &Caller, open: &pb::Open) -> Result<NodeId, Status> {
         check_node(certified)?;
         self.check_cluster(&open.cluster)?;
@@ -140,8 +140,7 @@ impl Service {
         Ok(())
     }
 
-    /// Where a node was, another one may be now: what it says must not count as the word of the
-    /// first.
+    /// Another node may now have a peer's old address. Its replies must not count as that peer's.
     fn check_recipient(&self, node: u64) -> Result<(), Status> {
         let me = self.peers.me();
         if node != me.0 {

@@ -8,11 +8,11 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Written payloads stay in memory only below this percentage of the limit.
 const KEEP_PERCENT: u64 = 15;
-/// From a percentage of the limit on, a replica with so many bytes of unwritten payloads gets a
+/// Pairs of a percentage of the limit, and the unwritten payload bytes that then trigger a
 /// checkpoint. The highest comes first. Sends are throttled at 60 %.
 const RELEASE: [(u64, u64); 2] = [(40, 256 << 10), (25, 4 << 20)];
 
-/// What the replicas of a node use, and its limit. Without a limit, everything may stay.
+/// The memory that a node's replicas use, and its limit. Without a limit, everything may stay.
 #[derive(Default)]
 pub(crate) struct Budget {
     used_bytes: AtomicU64,

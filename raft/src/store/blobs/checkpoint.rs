@@ -9,7 +9,7 @@ use crate::machine::Delta;
 use crate::store::StoreError;
 use crate::types::GroupId;
 
-/// While memory is tight, so many bytes of payloads are worth a file. Rows stay in memory.
+/// While memory is tight, this many payload bytes justify a file. Rows stay in memory.
 const TIGHT_BYTES_MIN: u64 = 64 << 10;
 
 /// A write whose payloads are durable, and whose rows may not be.
@@ -20,10 +20,11 @@ pub(in crate::store) struct Begun {
 }
 
 impl BlobStore {
-    /// See [`Store::write`](crate::store::Store::write). Returns which payloads are in files now.
+    /// See [`Store::write`](crate::store::Store::write). Returns the payloads that are in files
+    /// now.
     ///
     /// # Errors
-    /// As the store's.
+    /// Any error of the store.
     pub fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<Placed, StoreError> {
         let begun = self.put(group, delta, |rows| self.rows.write(group, header, rows))?;
         self.count(begun)
@@ -88,15 +89,14 @@ impl BlobStore {
         })
     }
 
-    /// The rows of a write are durable.
+    /// Finishes a write whose rows are durable.
     fn count(&self, mut begun: Begun) -> Result<Placed, StoreError> {
         self.tidy(begun.group, &mut begun.index)?;
         self.indexes.lock().insert(begun.group, begun.index);
         Ok(begun.stored)
     }
 
-    /// A write had too little space: payloads that no row names give theirs back. The next delta
-    /// builds on what was there before.
+    /// Rolls back a write that ran out of space, and frees its payloads.
     fn take_back(&self, group: GroupId) -> Result<(), StoreError> {
         if self.has_aside(group) {
             return Ok(());

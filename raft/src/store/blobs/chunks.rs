@@ -13,15 +13,15 @@ use crate::machine::{Bits, Row, tables};
 pub(super) struct Entry {
     /// The number of its file.
     pub(super) file: u64,
-    /// Where its list is in the file, how long it is, and its CRC-32C.
+    /// The offset, length and CRC-32C of its list.
     pub(super) list_at: u64,
     pub(super) list_bytes: u32,
     pub(super) list_checksum: u32,
     /// How many payloads it was written with.
     pub(super) payloads: u64,
-    /// Those still there, counted from the chunk's first sequence.
+    /// The live messages, counted from the chunk's first sequence.
     pub(super) live: Bits,
-    /// Those of them that have a row of their own: what has happened to them.
+    /// The live messages that have their own row, with their delivery history.
     pub(super) with_row: Bits,
     /// Whether its row has to be written again.
     pub(super) changed: bool,
@@ -71,8 +71,7 @@ impl Chunks {
         entry.live.has(number).then_some((*first, entry))
     }
 
-    /// Takes out those that have no message any more, and returns the keys of their rows; and the
-    /// rows of those that changed.
+    /// Removes empty chunks. Returns the keys of their rows, and the rows of changed chunks.
     pub(super) fn take_changes(&mut self) -> (Vec<Bytes>, Vec<Row>) {
         let (mut deletes, mut puts) = (Vec::new(), Vec::new());
         self.by_first.retain(|first, entry| {

@@ -11,8 +11,7 @@ use crate::planted::{Bug, planted};
 use crate::store::StoreError;
 
 impl BlobIndex {
-    /// Writes the payloads of a delta. Returns what is to be written to the rows, and where
-    /// payloads are now.
+    /// Writes a delta's payloads. Returns the rows to write, and the payloads' locations.
     pub(super) fn put_away(&mut self, delta: Delta) -> Result<(Delta, Placed), StoreError> {
         let mut rows = Delta {
             clear: delta.clear,
@@ -30,7 +29,7 @@ impl BlobIndex {
             match value {
                 RowValue::Message(message) => self.put(key, message, &mut rows, &mut new),
                 encoded @ RowValue::Encoded(_) => {
-                    // What has a row keeps it: see `put`.
+                    // A message that has a row keeps it: see `put`.
                     let after = message_in(&key).map_or(0, |sequence| sequence + 1);
                     self.end = self.end.max(after);
                     rows.puts.push(Row {
@@ -49,8 +48,8 @@ impl BlobIndex {
             stored.extend(self.add(new, &mut rows)?);
         } else {
             for (sequence, message) in new {
-                // Read here, where it can be said what is wrong: rows are encoded where nobody
-                // expects a payload to be missing.
+                // Read here, where an error can be reported. Encoding a row does not expect a
+                // missing payload.
                 let value = message.try_encode().map_err(files::unreadable)?;
                 let key = numbered_key(tables::MESSAGES, sequence);
                 rows.puts.push(Row::from((key, value)));
@@ -79,8 +78,8 @@ impl BlobIndex {
         rows.deletes.push(key);
     }
 
-    /// A message that is in a chunk only gets a row for what has happened to it. One that is not
-    /// goes to `new`, unless it has a row already.
+    /// A message in a chunk gets a row only for its history. Any other goes to `new`, unless it has
+    /// a row.
     fn put(
         &mut self,
         key: Bytes,

@@ -127,7 +127,7 @@ pub(super) fn remove_all(files: &OpenFiles, folder: &Path) -> Result<(), StoreEr
         .try_for_each(|number| remove(files, folder, number, InUse::Remove))
 }
 
-/// Removes the files of all groups but these.
+/// Removes the files of all other groups.
 pub(super) fn remove_orphans(
     files: &OpenFiles,
     all: &Path,
@@ -150,8 +150,8 @@ pub(super) fn prepare(disk: &dyn Disk, folder: &Path) -> Result<(), StoreError> 
     }
 }
 
-/// What cannot be read: damage if there is something else, or nothing, where it was written; or
-/// else a fault of the disk, or of this process, which says nothing about the payloads.
+/// Classifies a read error. Wrong or missing bytes are damage; anything else is a fault of the disk
+/// or the process.
 pub(in crate::store) fn unreadable(error: std::io::Error) -> StoreError {
     match error.kind() {
         ErrorKind::NotFound | ErrorKind::InvalidData | ErrorKind::UnexpectedEof => {

@@ -19,7 +19,7 @@ use crate::types::GroupId;
 /// Messages and where their payloads are now.
 pub(super) type Placed = Vec<(u64, Stored)>;
 
-/// What is known of a group's files.
+/// The index of a group's payload files.
 pub(super) struct BlobIndex {
     pub(super) files: Arc<OpenFiles>,
     pub(super) folder: PathBuf,
@@ -36,7 +36,7 @@ pub(super) struct BlobIndex {
 }
 
 impl BlobIndex {
-    /// One with nothing on it.
+    /// An empty index.
     pub(super) fn new(
         files: Arc<OpenFiles>,
         folder: &Path,
@@ -121,7 +121,7 @@ impl BlobIndex {
         ))
     }
 
-    /// The rows are written: files that nothing is left in can go.
+    /// Removes empty files, once the rows are written.
     pub(super) fn written(&mut self, others: &BTreeSet<u64>) -> Result<(), StoreError> {
         let used = self.chunks.files();
         self.last.take_if(|last| !used.contains_key(&last.number));
@@ -129,8 +129,7 @@ impl BlobIndex {
         self.remove_orphans(others)
     }
 
-    /// Removes the files that were made here, from a number on: of a write that was given up, so
-    /// that no row names them.
+    /// Removes the files of an abandoned write, from number `first` on.
     pub(super) fn remove_from(&self, first: u64) -> Result<(), StoreError> {
         let mut made = self.open.range(first..);
         made.try_for_each(|(number, _)| {

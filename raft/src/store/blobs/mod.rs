@@ -40,16 +40,16 @@ use open_files::OpenFiles;
 /// Payload files that are open at a time: a quarter of a node's reserved descriptors.
 const OPEN_FILES_MAX: usize = 128;
 
-/// Sizes.
+/// Sizes of payload files.
 #[derive(Clone, Copy, Debug)]
 pub struct BlobOptions {
-    /// Less than this of new payloads at a time stays with the rows: a small queue needs no files.
+    /// Fewer new payload bytes than this stay in rows: a small queue needs no files.
     pub bytes_min: u64,
     /// Sequences that a chunk spans.
     pub chunk_span: u64,
-    /// A file that is as large as this is followed by another one.
+    /// A new file is started at this size.
     pub file_bytes: u64,
-    /// Payloads of so many sequences from the first one on stay in memory, if the node has room.
+    /// The payloads of this many leading sequences stay in memory, if the node has room.
     pub front: u64,
 }
 
@@ -66,7 +66,7 @@ impl Default for BlobOptions {
 
 /// A checkpoint as it is loaded.
 pub struct Loaded {
-    /// What came with the last write.
+    /// The header of the last write.
     pub header: Bytes,
     /// Key and value, in the order of the keys.
     pub rows: Vec<(Bytes, Bytes)>,
@@ -82,13 +82,13 @@ pub struct BlobStore {
     options: BlobOptions,
     pub(super) budget: Budget,
     indexes: Mutex<BTreeMap<GroupId, BlobIndex>>,
-    /// Of states that are being put together.
+    /// The indexes of staged snapshots.
     staged: Mutex<BTreeMap<GroupId, BlobIndex>>,
 }
 
 impl BlobStore {
-    /// Over a store of rows, with files in a folder. Removes the files of groups that have no
-    /// checkpoint, not even one that was put aside.
+    /// Wraps a store of rows. Removes the payload files of groups without any checkpoint, even a
+    /// damaged one.
     ///
     /// # Errors
     /// If the folder cannot be read.
@@ -114,10 +114,10 @@ impl BlobStore {
         })
     }
 
-    /// See [`Store::load`]. A checkpoint whose payloads are damaged is put aside, too.
+    /// See [`Store::load`]. A checkpoint whose payloads are damaged is set aside, too.
     ///
     /// # Errors
-    /// As the store's.
+    /// Any error of the store.
     pub fn load(&self, group: GroupId) -> Result<Option<Loaded>, StoreError> {
         self.indexes.lock().remove(&group);
         while let Some(checkpoint) = self.rows.load(group)? {
@@ -133,11 +133,11 @@ impl BlobStore {
         Ok(None)
     }
 
-    /// The checkpoint that was loaded makes sense. What is of an earlier one can go, unless
-    /// something was put aside: what that names is kept with it.
+    /// Confirms the loaded checkpoint, and removes the files of earlier ones. Files of a damaged
+    /// checkpoint stay with it.
     ///
     /// # Errors
-    /// As the store's.
+    /// Any error of the store.
     fn proven(&self, group: GroupId) -> Result<(), StoreError> {
         self.rows.proven(group)?;
         if self.has_aside(group) {
@@ -152,7 +152,7 @@ impl BlobStore {
     /// See [`Store::put_aside`]. Its payloads stay where they are.
     ///
     /// # Errors
-    /// As the store's.
+    /// Any error of the store.
     pub fn put_aside(&self, group: GroupId, reason: &str) -> Result<(), StoreError> {
         self.indexes.lock().remove(&group);
         self.rows.put_aside(group, reason)
@@ -170,7 +170,7 @@ impl BlobStore {
     /// See [`Store::forget`].
     ///
     /// # Errors
-    /// As the store's.
+    /// Any error of the store.
     pub fn forget(&self, group: GroupId) -> Result<(), StoreError> {
         self.indexes.lock().remove(&group);
         self.staged.lock().remove(&group);
@@ -181,12 +181,12 @@ impl BlobStore {
     /// See [`Store::groups`].
     ///
     /// # Errors
-    /// As the store's.
+    /// Any error of the store.
     pub fn groups(&self) -> Result<Vec<GroupId>, StoreError> {
         self.rows.groups()
     }
 
-    /// The rows are written: files that no row names can go.
+    /// Removes unreferenced files, once the rows are written.
     fn tidy(&self, group: GroupId, index: &mut BlobIndex) -> Result<(), StoreError> {
         match self.has_aside(group) {
             true => Ok(()),

@@ -14,7 +14,7 @@ impl BlobStore {
     /// See [`Store::stage`](crate::store::Store::stage). Values are encoded.
     ///
     /// # Errors
-    /// As the store's; [`StoreError::Unreadable`] if a value makes no sense.
+    /// Any error of the store; [`StoreError::Unreadable`] if a value makes no sense.
     pub fn stage(&self, group: GroupId, part: Delta) -> Result<(), StoreError> {
         let known = self.staged.lock().remove(&group);
         let mut index = match known {
@@ -36,7 +36,7 @@ impl BlobStore {
             self.rows.stage(group, part)
         });
         if let Err(StoreError::Full(_)) = &staged {
-            // All that it has it has made.
+            // It created all its files.
             index.remove_from(0)?;
             self.unstage(group)?;
         }
@@ -45,11 +45,10 @@ impl BlobStore {
         Ok(())
     }
 
-    /// What was put together becomes the group's checkpoint, with this header, unless it is not the
-    /// state of a machine.
+    /// Makes the staged snapshot the group's checkpoint, if it is a valid state.
     ///
     /// # Errors
-    /// As the store's; [`StoreError::Unreadable`] if no machine can be made of it.
+    /// Any error of the store; [`StoreError::Unreadable`] if no machine can be made of it.
     pub fn commit(
         &self,
         group: GroupId,
@@ -70,20 +69,20 @@ impl BlobStore {
         Ok(machine)
     }
 
-    /// Lets go of what was put together, if anything was.
+    /// Removes the staged snapshot, if any.
     ///
     /// # Errors
-    /// As the store's.
+    /// Any error of the store.
     pub fn unstage(&self, group: GroupId) -> Result<(), StoreError> {
         self.staged.lock().remove(&group);
         self.rows.unstage(group)?;
         self.remove_orphans(group)
     }
 
-    /// Removes the files of a state that is not put together any more.
+    /// Removes the files of an abandoned snapshot.
     fn remove_orphans(&self, group: GroupId) -> Result<(), StoreError> {
         if self.has_aside(group) {
-            // It is not known which files a checkpoint has that was put aside, or was not loaded.
+            // The files of a damaged or unloaded checkpoint are unknown.
             return Ok(());
         }
         let indexes = self.indexes.lock();
@@ -94,11 +93,11 @@ impl BlobStore {
         }
     }
 
-    /// The machine of a group's checkpoint, with its header. One that no machine can be made of is
-    /// put aside. One of another version is refused, and nothing is touched.
+    /// Loads a group's machine and header. An invalid checkpoint is set aside. One of another
+    /// version is rejected and left untouched.
     ///
     /// # Errors
-    /// As the store's.
+    /// Any error of the store.
     pub fn load_machine(
         &self,
         group: GroupId,
@@ -118,7 +117,7 @@ impl BlobStore {
         Ok(None)
     }
 
-    /// The files of a state that is being put together.
+    /// The files of a staged snapshot.
     pub(super) fn files_of_staged(&self, group: GroupId) -> BTreeSet<u64> {
         let staged = self.staged.lock();
         let index = staged.get(&group);
@@ -138,7 +137,7 @@ fn machine(kind: MachineKind, loaded: Loaded) -> Result<Machine, StoreError> {
     Ok(machine)
 }
 
-/// An error that says whose state it is about.
+/// Adds the group to an error.
 fn of_group(group: GroupId, error: StoreError) -> StoreError {
     match error {
         StoreError::TooNew(what) => {
@@ -151,7 +150,7 @@ fn of_group(group: GroupId, error: StoreError) -> StoreError {
     }
 }
 
-/// A message as what it is, so that its payload can go into a file.
+/// Decodes a message row, so that its payload can go to a file.
 fn as_message(row: Row) -> Result<Row, StoreError> {
     let RowValue::Encoded(value) = &row.value else {
         return Ok(row);

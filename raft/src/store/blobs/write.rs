@@ -13,11 +13,11 @@ use crate::store::StoreError;
 
 /// A chunk is complete with the payload that reaches this: it is put together in memory.
 const CHUNK_BYTES_MAX: u64 = 4 << 20;
-/// A file of which less than this share of the payloads is left gives them up.
+/// A file with less than this share of live payloads is compacted.
 const SPARSE_SHARE: u64 = 8;
 /// A file with more payloads than this keeps them.
 const MOVED_MAX: u64 = 16 * 1024;
-/// What is written without waiting for the disk: more would keep the log waiting for it.
+/// The limit on unsynced bytes. More would delay the WAL's syncs.
 const UNSYNCED_BYTES_MAX: u64 = 2 << 20;
 
 impl BlobIndex {
@@ -83,11 +83,10 @@ impl BlobIndex {
         Ok(placed)
     }
 
-    /// Moves what is left of files of which little is left. Each chunk remains one: merged ones
-    /// could overlap others.
+    /// Moves the live payloads out of nearly empty files. Chunks are not merged, because they could
+    /// overlap others.
     ///
-    /// Blocks of records stay. They go in the order in which they came, so that the rest of a file
-    /// soon follows.
+    /// Blocks of records stay. They expire in order, so their file is soon empty anyway.
     pub(super) fn move_remains(&mut self) -> Result<Placed, StoreError> {
         if self.has_blocks {
             return Ok(Placed::new());
@@ -189,7 +188,7 @@ impl ActiveFile {
     pub(super) fn sync(&mut self) -> Result<(), StoreError> {
         if std::mem::take(&mut self.unsynced) > 0 {
             let synced = self.file.sync_data();
-            // Whatever the reason, nobody knows what is on the disk.
+            // After any failure, the disk's contents are unknown.
             synced.map_err(|error| StoreError::Failed(format!("a payload file: {error}")))?;
         }
         Ok(())

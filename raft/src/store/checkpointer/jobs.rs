@@ -49,7 +49,7 @@ pub(super) struct Jobs {
     slots: Arc<Semaphore>,
     /// Thousands of writes wait for `slots` when many groups are parked at once.
     load_slots: Arc<Semaphore>,
-    /// How many callers of each group wait for a slot.
+    /// The number of each group's callers that wait for a slot.
     outside: Mutex<BTreeMap<GroupId, usize>>,
 }
 

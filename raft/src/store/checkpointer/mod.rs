@@ -34,18 +34,18 @@ pub struct Checkpointer {
     store: Arc<BlobStore>,
 }
 
-/// What was written, for metrics.
+/// Metrics of checkpoint writes.
 #[derive(Clone, Debug, Default)]
 pub struct CheckpointStats {
-    /// Nanoseconds that each checkpoint took which was written.
+    /// The duration of each successful checkpoint, in nanoseconds.
     pub written_ns: HistogramSnapshot,
     /// Checkpoints that could not be written.
     pub failed: u64,
-    /// Whole states of other nodes among those written.
+    /// Installed snapshots among them.
     pub installed: u64,
     /// Jobs that wait for the worker, or are its present one.
     pub waiting: usize,
-    /// Damaged checkpoints that were put aside and have not been replaced yet.
+    /// Damaged checkpoints that were set aside and not replaced yet.
     pub put_aside: usize,
 }
 
@@ -73,12 +73,12 @@ impl Checkpointer {
         }
     }
 
-    /// How much memory payloads may take.
+    /// The memory budget for payloads.
     pub(crate) fn budget(&self) -> &Budget {
         &self.store.budget
     }
 
-    /// What was written so far.
+    /// The metrics so far.
     pub fn stats(&self) -> CheckpointStats {
         CheckpointStats {
             written_ns: self.counters.written_ns.counted(),
@@ -142,7 +142,7 @@ impl Checkpointer {
             .await
     }
 
-    /// What was put aside and is still there.
+    /// The damaged checkpoints that are still kept.
     pub fn aside(&self) -> Vec<DamagedCheckpoint> {
         self.store.aside()
     }
@@ -260,7 +260,7 @@ impl Worker {
     fn count<T>(&self, outcome: &Result<T, StoreError>, since: Instant) {
         match outcome {
             Ok(_) => self.counters.written_ns.count_time(since.elapsed()),
-            // The caller gives the whole state instead, which counts.
+            // The caller then writes the whole state, which is counted.
             Err(StoreError::NoBase(_)) => {}
             Err(_) => drop(self.counters.failed.fetch_add(1, Ordering::Relaxed)),
         }

@@ -10,12 +10,12 @@ use super::records::{Next, Records};
 use crate::store::{StoreError, files};
 use crate::types::GroupId;
 
-/// A file is written anew when it has so many times the bytes of the rows that are left.
+/// A file is compacted at this multiple of its live bytes.
 const BYTES_PER_LIVE_BYTE_MAX: u64 = 2;
 
 impl Open {
-    /// Whether writing the file anew is worth it. Over a file's life that costs no more than a
-    /// second write of each row.
+    /// Whether compaction is worthwhile. Over a file's life it costs at most a second write of each
+    /// row.
     pub(super) fn is_mostly_dead(&self, place: &Place) -> bool {
         let bytes = self.tail.record_bytes();
         bytes > place.options.compact_bytes_min
@@ -55,8 +55,7 @@ impl Place {
         match copied {
             Ok(()) => draft.finish(self, generation, &old.commit.header),
             Err(ReadError::Refused(error)) => Err(draft.given_up(self, error)),
-            // What was written a moment ago is not there. The disk is not to be trusted with what
-            // follows.
+            // Data that was just written is missing, so the disk cannot be trusted.
             Err(ReadError::Damaged(reason)) => Err(StoreError::Failed(reason)),
         }
     }

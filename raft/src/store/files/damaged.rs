@@ -41,8 +41,7 @@ impl FileStore {
         Ok(())
     }
 
-    /// Removes what the newest file of a group replaces: older ones, and those that were put aside
-    /// before it was made.
+    /// Removes the files that a group's newest one replaces, including damaged ones.
     pub(super) fn remove_replaced(&self, group: GroupId) -> Result<(), StoreError> {
         self.change(|groups| self.remove_replaced_locked(groups, group))
     }
@@ -71,8 +70,8 @@ impl FileStore {
         Ok(())
     }
 
-    /// Removes all there is of a group, durably. The newest file goes last: cut short, this leaves
-    /// the latest state.
+    /// Durably removes all files of a group. The newest goes last, so an interruption leaves the
+    /// latest state.
     pub(super) fn remove_all(&self, group: GroupId) -> Result<(), StoreError> {
         self.change(|groups| {
             let (place, entry) = (&self.place, groups.of(group));

@@ -11,8 +11,7 @@ fn mix(mut bits: u64) -> u64 {
     bits ^ (bits >> 31)
 }
 
-/// The hash of a row. Against chance, not against an adversary: nobody gains by two rows that look
-/// alike.
+/// The hash of a row. It detects accidents, not attacks.
 pub(crate) fn row_hash(key: &[u8], value: &[u8]) -> u64 {
     let state = mix(0x6d69_6c6c_7261_6365 ^ key.len() as u64);
     let state = hash_bytes(state, key);

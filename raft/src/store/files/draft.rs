@@ -14,7 +14,7 @@ use crate::store::blobs::files::unreadable;
 use crate::store::{StoreError, files};
 use crate::types::GroupId;
 
-/// A file in the making.
+/// An unfinished checkpoint file.
 pub(super) struct Draft {
     group: GroupId,
     path: PathBuf,
@@ -25,7 +25,7 @@ pub(super) struct Draft {
 /// A complete draft, and the generation that it is to be.
 pub(super) struct Closed(Draft, u64);
 
-/// A file that is open for more.
+/// A file that is open for appending.
 pub(super) struct Open {
     pub(super) tail: Tail,
     pub(super) index: Index,
@@ -122,7 +122,7 @@ impl Draft {
         }
     }
 
-    /// Lets go of it because of an error, so that it takes no space; the error that is to be told.
+    /// Removes the draft after an error, and returns the error to report.
     pub(super) fn given_up(self, place: &Place, error: StoreError) -> StoreError {
         match self.abandon(place) {
             Ok(()) => error,
@@ -130,7 +130,7 @@ impl Draft {
         }
     }
 
-    /// Lets go of it.
+    /// Removes the draft.
     pub(super) fn abandon(self, place: &Place) -> Result<(), StoreError> {
         place.remove(&self.path)
     }

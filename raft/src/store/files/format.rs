@@ -26,7 +26,7 @@ const VERSION_MIN: u32 = 1;
 pub(super) const HEAD_BYTES: usize = 32;
 /// Checksum, length and kind of a record.
 pub(super) const RECORD_HEAD_BYTES: usize = 9;
-/// What a put has before its key.
+/// The bytes of a put before its key.
 pub(super) const PUT_HEAD_BYTES: usize = RECORD_HEAD_BYTES + 4;
 /// A record's body is not longer. A row has at most one message, which is far smaller.
 pub(super) const BODY_BYTES_MAX: usize = 64 << 20;
@@ -35,11 +35,11 @@ const PUT: u8 = 1;
 const DELETE: u8 = 2;
 const COMMIT: u8 = 3;
 
-/// What a commit's body begins with, so that commits can be found behind a damaged record.
+/// The marker at the start of a commit, so that commits can be found after a damaged record.
 pub(super) const MARK: [u8; 8] = *b"MRcommit";
 const COMMIT_BYTES: usize = 40;
 
-/// Which file it is.
+/// The identity of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct FileId {
     pub(super) group: GroupId,
@@ -55,7 +55,7 @@ pub(super) enum Record<'a> {
     Commit(Commit<'a>),
 }
 
-/// What closes a write.
+/// The record that commits a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Commit<'a> {
     /// The file's generation, which its name says, too.
@@ -70,14 +70,14 @@ pub(super) struct Commit<'a> {
     pub(super) header: &'a [u8],
 }
 
-/// Why bytes are no head, or no record.
+/// The reason why bytes are not a valid head or record.
 #[derive(Debug)]
 pub(super) enum FormatError {
-    /// They are not what was written.
+    /// The bytes are corrupt.
     Damaged,
-    /// Another version of this program has written them. Says what was found and what is known.
+    /// A newer version wrote them. Describes what was found and what is supported.
     TooNew(String),
-    /// The same, for a version that is not read any more.
+    /// They have a version that is no longer supported.
     TooOld(String),
 }
 
@@ -148,7 +148,7 @@ pub(super) fn append(
     let length = buffer.len() - start - RECORD_HEAD_BYTES;
     if length > BODY_BYTES_MAX {
         buffer.truncate(start);
-        // The disk is sound. The group goes on with its log until a command shortens the row.
+        // The disk is healthy. The group continues on its log until a command shortens the row.
         return Err(StoreError::Full(format!(
             "a row has {length} bytes, and the format allows {BODY_BYTES_MAX}"
         )));
@@ -192,7 +192,7 @@ pub(super) fn read(bytes: &[u8], file: FileId, position: u64) -> Result<Record<'
                 header,
             }))
         }
-        // The checksum is right: it was written so.
+        // The checksum matches, so it was written this way.
         kind => Err(FormatError::TooNew(format!(
             "a record of kind {kind}, and this build knows {PUT} to {COMMIT}"
         ))),

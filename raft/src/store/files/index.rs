@@ -14,7 +14,7 @@ use super::format::PUT_HEAD_BYTES;
 /// Bits of a slot that say where the record is: files are smaller than a tebibyte.
 const POSITION_BITS: u32 = 40;
 pub(super) const FILE_BYTES_MAX: u64 = 1 << POSITION_BITS;
-/// Lengths are counted in units of so many bytes, so that they fit in what is left.
+/// Lengths are counted in this unit, so that they fit into the remaining bits.
 const LENGTH_UNIT: u64 = 16;
 
 /// One row.

@@ -17,8 +17,7 @@ pub(super) struct IndexCache {
 }
 
 impl IndexCache {
-    /// Takes out what is known of a group's newest file. Whoever changes the file puts it back once
-    /// that has succeeded.
+    /// Removes a group's entry. The caller puts it back after a successful change.
     pub(super) fn take(&mut self, group: GroupId) -> Option<Open> {
         let (used, open) = self.open.remove(&group)?;
         self.by_use.remove(&used);
@@ -26,7 +25,7 @@ impl IndexCache {
         Some(open)
     }
 
-    /// Keeps what is known of a group's newest file, and lets go of what was not used for longest.
+    /// Caches a group's entry, and evicts the least recently used ones.
     pub(super) fn keep(&mut self, group: GroupId, open: Open, options: FileStoreOptions) {
         drop(self.take(group));
         self.uses += 1;

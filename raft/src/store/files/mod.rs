@@ -54,10 +54,10 @@ const ROWS: &str = "rows";
 const PART: &str = "part";
 const DAMAGED: &str = "damaged";
 
-/// Sizes.
+/// Sizes of the checkpoint store.
 #[derive(Clone, Copy, Debug)]
 pub struct FileStoreOptions {
-    /// A file with fewer bytes of records is not written anew, whatever they are.
+    /// A smaller file is never compacted.
     pub compact_bytes_min: u64,
     /// Rows whose places are kept in memory, over all groups, beside those of the group that is
     /// written.
@@ -82,11 +82,11 @@ pub struct FileStore {
     state: Mutex<State>,
     /// Writes that are not durable yet.
     begun: Mutex<Vec<(GroupId, Begun)>>,
-    /// What was put aside, by group. A lock of its own: it is read while checkpoints are written.
+    /// The damaged checkpoints, by group. It has its own lock, because it is read during writes.
     aside: Mutex<BTreeMap<GroupId, Vec<DamagedCheckpoint>>>,
 }
 
-/// Where files are, and what it takes to make them.
+/// The directory, and what is needed to create files in it.
 struct Place {
     disk: Arc<dyn Disk>,
     random: Arc<dyn Random>,
@@ -102,8 +102,8 @@ struct State {
 }
 
 impl FileStore {
-    /// Opens the checkpoints in a folder, making it if need be. Reads no file. Removes what another
-    /// life left in the making.
+    /// Opens the checkpoint directory, creating it if needed. Reads no file, and removes unfinished
+    /// ones.
     ///
     /// # Errors
     /// If the folder cannot be read or written.
@@ -133,8 +133,8 @@ impl FileStore {
         })
     }
 
-    /// Runs `body`, which changes files, unless that has failed before: after a failed write or
-    /// sync nobody knows what is on the disk.
+    /// Runs `body`, unless an earlier change failed. After a failed write or sync, the disk's
+    /// contents are unknown.
     fn change<T>(
         &self,
         body: impl FnOnce(&mut Groups) -> Result<T, StoreError>,
@@ -153,7 +153,7 @@ impl FileStore {
 }
 
 impl Place {
-    /// What is in the folder.
+    /// Lists the directory.
     #[allow(clippy::type_complexity)]
     fn open(&self) -> io::Result<(Groups, BTreeMap<GroupId, Vec<DamagedCheckpoint>>)> {
         self.disk.create_dir_all(&self.folder)?;
@@ -262,11 +262,11 @@ impl Store for FileStore {
 /// One group.
 #[derive(Default)]
 struct Group {
-    /// Its files, in order. The last one counts. One before it is there until that one is proven.
+    /// Its generations, in order. The last is current; an earlier one stays until that is verified.
     generations: Vec<u64>,
-    /// The newest generation that was put aside; 0 if none was.
+    /// The newest damaged generation; 0 if there is none.
     aside: u64,
-    /// A whole state that is put together. In a box, because few groups have one.
+    /// A staged snapshot. Boxed, because few groups have one.
     draft: Option<Box<Draft>>,
 }
 
@@ -278,7 +278,7 @@ struct Groups {
 }
 
 impl Group {
-    /// The file that counts.
+    /// The current generation.
     fn newest(&self) -> Option<u64> {
         self.generations.last().copied()
     }
@@ -300,14 +300,14 @@ impl Groups {
         drop(self.warm.take(group));
     }
 
-    /// There is a file of this generation.
+    /// Records a file of this generation.
     fn add(&mut self, group: GroupId, generation: u64) {
         let generations = &mut self.of(group).generations;
         generations.push(generation);
         generations.sort_unstable();
     }
 
-    /// There is one of this generation that was put aside.
+    /// Records a damaged file of this generation.
     fn set_aside(&mut self, group: GroupId, generation: u64) {
         let aside = &mut self.of(group).aside;
         *aside = generation.max(*aside);
@@ -319,7 +319,7 @@ impl Groups {
     }
 }
 
-/// What a file is by its name.
+/// A parsed file name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Name {
     Rows(GroupId, u64),
@@ -339,7 +339,7 @@ fn damaged(folder: &Path, group: GroupId, generation: u64) -> PathBuf {
     folder.join(format!("{}-{generation}.{DAMAGED}", group.0))
 }
 
-/// None if it is no file of checkpoints.
+/// `None` if it is not a checkpoint file.
 fn read(path: &Path) -> Option<Name> {
     let (group, rest) = path.file_name()?.to_str()?.split_once('-')?;
     let (number, ending) = rest.split_once('.')?;

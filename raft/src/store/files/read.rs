@@ -28,7 +28,7 @@ pub(super) struct Found {
     pub(super) is_torn: bool,
 }
 
-/// What the last commit says.
+/// The contents of the last commit.
 #[derive(Clone, Default)]
 pub(super) struct Committed {
     pub(super) generation: u64,
@@ -36,7 +36,7 @@ pub(super) struct Committed {
     pub(super) header: Bytes,
 }
 
-/// What is read.
+/// The file to read.
 pub(super) struct Source<'a> {
     pub(super) path: &'a Path,
     pub(super) file: Arc<dyn DiskFile>,
@@ -52,7 +52,7 @@ struct Pending {
 }
 
 impl Source<'_> {
-    /// Reads what is committed: the index and, if `rows` is given, the rows themselves.
+    /// Reads the committed index and, if `rows` is given, the rows.
     pub(super) fn read(self, mut rows: Option<&mut Rows>) -> Result<Found, ReadError> {
         let mut records = Records::open(self.path, self.file.clone(), self.group)?;
         let mut index = Index::default();
@@ -178,17 +178,17 @@ impl Pending {
     }
 }
 
-/// What is wrong with a file.
+/// The reason why a file cannot be read.
 #[derive(Debug)]
 pub(super) enum ReadError {
-    /// It is not what was written. It is put aside.
+    /// The file is corrupt, and is set aside.
     Damaged(String),
-    /// It is left as it is, and the caller hears why.
+    /// The file is left untouched, and the caller gets this error.
     Refused(StoreError),
 }
 
 impl ReadError {
-    /// A file, or a part of one, that is there in another version or not as it should be.
+    /// Classifies a format error.
     pub(super) fn of(error: FormatError, path: &Path, position: u64) -> ReadError {
         let at = format!("{} at byte {position}", path.display());
         match error {
@@ -202,8 +202,7 @@ impl ReadError {
         }
     }
 
-    /// A file that cannot be read. A fault of the disk, which may pass, says nothing about what is
-    /// on it.
+    /// Classifies an I/O error. A disk fault may be temporary, and does not mean corruption.
     pub(super) fn reading(error: &io::Error, path: &Path) -> ReadError {
         let reason = format!("{}: {error}", path.display());
         match error.kind() {

@@ -8,7 +8,7 @@ use super::read::ReadError;
 use crate::env::DiskFile;
 use crate::types::GroupId;
 
-/// What is read at a time, if the record is not longer.
+/// The read size, unless a record is longer.
 const READ_BYTES: usize = 1 << 20;
 
 /// A file that is read from its beginning.
@@ -24,7 +24,7 @@ pub(super) struct Records<'a> {
     buffer_at: u64,
 }
 
-/// What comes next.
+/// The result of reading a record.
 pub(super) enum Next<'a> {
     /// A record, and where it is.
     Record(u64, Record<'a>),
@@ -89,8 +89,8 @@ impl<'a> Records<'a> {
         }
     }
 
-    /// The number of the last commit behind `position`, if there is one. What is damaged before it
-    /// was committed.
+    /// The number of the last commit after `position`, if any. Damage before it is in committed
+    /// data.
     pub(super) fn last_commit_behind(&mut self, position: u64) -> Result<Option<u64>, ReadError> {
         /// A mark behind a record's head.
         const LEAST: usize = RECORD_HEAD_BYTES + MARK.len();
@@ -141,7 +141,7 @@ impl<'a> Records<'a> {
         }
     }
 
-    /// Has so many bytes from the present position on in the buffer. They are there.
+    /// Buffers `bytes` from the current position. The file must have them.
     fn fill(&mut self, bytes: usize) -> Result<(), ReadError> {
         let end = self.buffer_at + self.buffer.len() as u64;
         let is_inside = self.buffer_at <= self.position && self.position + bytes as u64 <= end;

@@ -8,16 +8,16 @@ use super::index::FILE_BYTES_MAX;
 use crate::env::DiskFile;
 use crate::store::StoreError;
 
-/// Records are written when they have so many bytes.
+/// The buffer is written at this size.
 const BUFFER_BYTES: usize = 256 << 10;
-/// What is written without waiting for the disk: more would keep the log waiting for it.
+/// The limit on unsynced bytes. More would delay the WAL's syncs.
 const UNSYNCED_BYTES_MAX: u64 = 2 << 20;
 
-/// Where a file goes on.
+/// The end of a file.
 pub(super) struct Tail {
     file: Arc<dyn DiskFile>,
     id: FileId,
-    /// What was written; the buffer follows.
+    /// The bytes written; the buffer follows them.
     written: u64,
     unsynced: u64,
     buffer: Vec<u8>,
@@ -52,12 +52,12 @@ impl Tail {
         self.written + self.buffer.len() as u64
     }
 
-    /// About how many bytes of records there are.
+    /// The approximate bytes of all records.
     pub(super) fn record_bytes(&self) -> u64 {
         self.end().saturating_sub(HEAD_BYTES as u64)
     }
 
-    /// Removes what follows: a write that was cut short.
+    /// Truncates an incomplete write.
     pub(super) fn cut(&self) -> io::Result<()> {
         self.file.allocate(self.written)?;
         self.file.sync_data()
@@ -88,7 +88,7 @@ impl Tail {
 
     fn sync_data(&mut self) -> Result<(), StoreError> {
         let synced = self.file.sync_data();
-        // Whatever the reason, nobody knows what is on the disk.
+        // After any failure, the disk's contents are unknown.
         synced.map_err(|error| {
             StoreError::Failed(format!("a checkpoint cannot be synced: {error}"))
         })?;

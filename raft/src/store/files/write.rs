@@ -23,7 +23,7 @@ use crate::store::{Checkpoint, StoreError, files};
 use crate::types::GroupId;
 
 impl FileStore {
-    /// Reads the newest file of a group that is what was written. Others are put aside.
+    /// Loads a group's newest intact file. Damaged ones are set aside.
     pub(super) fn load_newest(&self, group: GroupId) -> Result<Option<Checkpoint>, StoreError> {
         let mut state = self.state.lock();
         if let Some(reason) = &state.failed {
@@ -94,7 +94,7 @@ impl FileStore {
         })
     }
 
-    /// Writes a whole state beside what is there.
+    /// Writes a whole state to a new file.
     fn write_whole(
         &self,
         group: GroupId,
@@ -112,8 +112,8 @@ impl FileStore {
         })
     }
 
-    /// What is known of the newest file, which is read if need be. If it is damaged it is put
-    /// aside, and there is none: the caller's delta does not fit what was there before.
+    /// The index of the newest file, read if needed. A damaged file is set aside and gives `None`,
+    /// because the delta does not fit an older one.
     fn opened(&self, groups: &mut Groups, group: GroupId) -> Result<Option<Open>, StoreError> {
         if let Some(open) = groups.warm.take(group) {
             return Ok(Some(open));
@@ -131,8 +131,7 @@ impl FileStore {
         }
     }
 
-    /// A new generation is there, durable and read back: it counts from now on, and what it
-    /// replaces goes.
+    /// Makes a durable, verified generation current, and removes what it replaces.
     pub(super) fn replaced(
         &self,
         groups: &mut Groups,
@@ -163,8 +162,7 @@ impl FileStore {
                     draft.delete(place, key)?;
                 }
                 draft.put_all(place, part.puts)?;
-                // A lack of space is better known here, where the part can be asked for again, than
-                // when all is there.
+                // Report a full disk now, while the part can still be requested again.
                 draft.flush()
             })();
             match added {

@@ -33,7 +33,7 @@ mod zeros;
 use page_cache::Uncached;
 use zeros::Zeros;
 
-/// A batch closes at this size, so that the first of a long queue do not wait for the last.
+/// A batch closes at this size, which bounds the latency of its first operation.
 const BATCH_BYTES_MAX: usize = 4 * 1024 * 1024;
 
 /// Where recovery left the log.
@@ -48,7 +48,7 @@ pub(super) struct Tail {
 
 pub(super) struct Writer {
     shared: Arc<Shared>,
-    /// None once the log is closed, which lets go of the folder's lock.
+    /// `None` once the log is closed, which unlocks the directory.
     folder: Option<Directory>,
     pub(super) live: Live,
     pub(super) tail: Tail,
@@ -56,7 +56,7 @@ pub(super) struct Writer {
     pub(super) waiting: VecDeque<Op>,
     /// Written or being written, not acknowledged.
     in_flight: Vec<Op>,
-    /// The batch in the making: space for its header, then records.
+    /// The next batch: space for its header, then records.
     pub(super) buffer: Vec<u8>,
     records: u32,
     /// The manifest is to say that this batch is durable.
@@ -64,7 +64,7 @@ pub(super) struct Writer {
     /// Where each record of the step lies, in order.
     placed: Vec<Location>,
     window: CacheWindow,
-    /// Of the worker that makes spares.
+    /// Wakes the worker that preallocates spares.
     allocator: Waker,
     zeros: Zeros,
     uncached: Uncached,
@@ -108,7 +108,7 @@ impl Writer {
             }
             match self.write_and_tidy() {
                 Ok(true) => {}
-                // Without space, all waits. `Wal::tick` has it tried again.
+                // Without space everything waits, until `Wal::tick` retries.
                 Ok(false) => return,
                 Err(error) => self.fail(error),
             }
@@ -174,7 +174,7 @@ impl Writer {
         Ok(has_written)
     }
 
-    /// Encodes the operation. Returns what it weighs in the queue.
+    /// Encodes the operation, and returns its size in the queue.
     pub(crate) fn take(&mut self, op: Op) -> Result<usize, WalError> {
         let bytes = op.bytes();
         self.in_flight.push(op);
@@ -206,7 +206,7 @@ impl Writer {
         result
     }
 
-    /// Adds a record to the batch; goes on to the next segment if this one cannot hold it.
+    /// Adds a record to the batch, rotating the segment if needed.
     fn place(
         &mut self,
         kind: RecordKind,
@@ -271,7 +271,7 @@ impl Writer {
         Ok(())
     }
 
-    /// Notes what became durable and calls who waited. Returns how many records it was.
+    /// Publishes a durable operation and calls its callback. Returns its number of records.
     fn publish(&mut self, op: Op, placed: &[Location]) -> usize {
         let group = op.group.id;
         let records = match op.action {
@@ -340,7 +340,7 @@ impl Writer {
         self.refuse(&WalError::Failed(reason.into()));
     }
 
-    /// Ends the log and tells everybody who still waits, in order.
+    /// Ends the log and fails all waiters, in order.
     fn refuse(&mut self, reason: &WalError) {
         let queued = self.shared.end(reason.clone());
         let mut bytes = 0;
@@ -374,7 +374,7 @@ pub(crate) fn aligned(bytes: usize) -> usize {
 }
 
 impl Drop for Writer {
-    /// The last handle is gone, or the thread is dying: nobody may wait for ever.
+    /// The last handle is gone, or the thread is panicking: no waiter may hang.
     fn drop(&mut self) {
         if self.folder.is_some() {
             self.refuse(&WalError::Failed("its writer has stopped".into()));

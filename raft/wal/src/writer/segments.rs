@@ -23,7 +23,7 @@ impl Writer {
         Ok(())
     }
 
-    /// Goes on to the next segment.
+    /// Switches to the next segment.
     pub(super) fn rotate(&mut self) -> Result<(), WalError> {
         self.prepare(Need::Now)?;
         let Some(next) = self.tail.next.take() else {
@@ -51,7 +51,7 @@ impl Writer {
         Ok(())
     }
 
-    /// Makes the prepared segment so long, if the disk has the space.
+    /// Grows the prepared segment to `bytes`, if the disk has space.
     pub(crate) fn enlarge_next(&mut self, bytes: u64) -> Result<(), WalError> {
         match (&mut self.folder, &mut self.tail.next) {
             (Some(folder), Some(next)) => folder.enlarge(next, bytes),
@@ -59,8 +59,8 @@ impl Writer {
         }
     }
 
-    /// Frees what is not needed and prepares what will be, after the callers have their answers.
-    /// Says whether it freed anything.
+    /// Frees unused segments and prepares the next one, after the callbacks have run. Returns
+    /// whether it freed any.
     pub(super) fn tidy(&mut self) -> Result<bool, WalError> {
         let before = self.live.segments();
         self.recycle()?;

@@ -21,10 +21,10 @@ use tokio::runtime::{Builder, TaskMeta};
 use crate::StallStats;
 use crate::histogram::Histogram;
 
-/// A step of a task that lasts this long is told of.
-pub const STALL_MIN: Duration = Duration::from_millis(50);
-/// How often the counters are looked at, and how exact times are. Each look wakes a thread, also
-/// on a node that has nothing to do.
+/// A poll that lasts this long is reported as a stall.
+const STALL_MIN: Duration = Duration::from_millis(50);
+/// The interval between checks, and so their precision. Each check wakes a thread, even on an idle
+/// node.
 const LOOK: Duration = Duration::from_millis(25);
 
 /// Watches the threads of one runtime.
@@ -49,7 +49,7 @@ struct Pulse {
 }
 
 thread_local! {
-    /// Of this thread, which belongs to one runtime for ever.
+    /// This thread's pulse. A thread belongs to one runtime for its whole life.
     static BEAT: OnceCell<Arc<Pulse>> = const { OnceCell::new() };
     /// Places that the watchdog knows already.
     static KNOWN: RefCell<FxHashSet<usize>> = RefCell::default();
@@ -67,19 +67,19 @@ impl Watchdog {
         watchdog
     }
 
-    /// Starts the thread that looks. It ends with the runtime, and tells of each thread that stands
-    /// still: once, again when that lasts ten times as long, and when it is over.
+    /// Starts the watchdog's thread, which ends with the runtime. It reports a stall when it
+    /// begins, at ten times that length, and when it ends.
     ///
     /// # Errors
-    /// If the operating system has no thread.
+    /// If the thread cannot be started.
     pub fn start(self: &Arc<Self>, tell: impl FnMut(Stall) + Send + 'static) -> io::Result<()> {
         let watchdog = Arc::downgrade(self);
         let look = move || {
             let (mut watcher, mut before) = (Watcher::new(tell), Instant::now());
             while let Some(watchdog) = watchdog.upgrade() {
                 let now = Instant::now();
-                // If this thread was not run either, the whole process stood still, and no task of
-                // it is to blame.
+                // If this thread was delayed too, the whole process was paused, and no task is to
+                // blame.
                 watcher.look(&watchdog, (now - before).min(2 * LOOK));
                 before = now;
                 drop(watchdog);
@@ -90,7 +90,7 @@ impl Watchdog {
         thread.spawn(look).map(drop)
     }
 
-    /// What was seen so far.
+    /// The stalls so far.
     pub fn stats(&self) -> StallStats {
         StallStats {
             lasted_ns: self.lasted_ns.counted(),
@@ -144,16 +144,16 @@ fn address(place: &'static Location<'static>) -> usize {
 #[cfg(test)]
 mod tests;
 
-/// A thread that stands still, or did.
+/// A stall of one thread.
 #[derive(Clone, Debug)]
 pub struct Stall {
     /// The thread's name.
     pub thread: String,
-    /// Where the task was spawned whose step it is.
+    /// Where the stalling task was spawned.
     pub spawned_at: Option<&'static Location<'static>>,
-    /// For how long by now, or altogether; to 25 ms.
+    /// The duration so far, to within 25 ms.
     pub lasted: Duration,
-    /// Whether it goes on again.
+    /// Whether the stall has ended.
     pub over: bool,
 }
 
@@ -162,12 +162,12 @@ struct Watcher<T> {
     threads: Vec<Seen>,
 }
 
-/// One thread as it was found last.
+/// A thread's state at the last check.
 struct Seen {
     beat: Arc<Pulse>,
     count: u64,
     still: Duration,
-    /// How long it had stood still when that was told of last; zero if it was not.
+    /// The stall's length at its last report; zero if it was not reported.
     told: Duration,
 }
 
@@ -179,7 +179,7 @@ impl<T: FnMut(Stall)> Watcher<T> {
         }
     }
 
-    /// Looks at every thread, some time after the last look.
+    /// Checks every thread.
     fn look(&mut self, watchdog: &Watchdog, since: Duration) {
         self.meet(watchdog);
         let mut now = 0;
@@ -206,10 +206,10 @@ impl<T: FnMut(Stall)> Watcher<T> {
         watchdog.now.store(now, Ordering::Relaxed);
     }
 
-    /// Takes in threads that are new, and lets go of those that have ended.
+    /// Adds new threads and removes ended ones.
     fn meet(&mut self, watchdog: &Watchdog) {
         let mut threads = watchdog.threads.lock();
-        // One is the watchdog's, one is this one's, and the third is the thread's own.
+        // The watchdog and the watcher hold one reference each, and the thread holds the third.
         threads.retain(|beat| {
             let known = self.threads.iter().any(|seen| Arc::ptr_eq(&seen.beat, beat));
             Arc::strong_count(beat) > 1 + usize::from(known)
@@ -230,7 +230,7 @@ impl<T: FnMut(Stall)> Watcher<T> {
 }
 
 impl Seen {
-    /// The step that it was in has ended.
+    /// The thread's poll has ended.
     fn ended(&mut self, watchdog: &Watchdog, tell: &mut impl FnMut(Stall)) {
         if !self.told.is_zero() {
             watchdog.lasted_ns.count_time(self.still);

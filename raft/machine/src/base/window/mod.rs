@@ -18,27 +18,26 @@ use crate::base::row::{DeferredRows, Delta, number_in_key};
 
 pub(crate) use super::index::Key;
 
-/// About what an entry costs beside what its answer has on the heap: its place in the ring, and
-/// that of its key in the index, each with the room that they leave (`examples/window_memory.rs`).
+/// The approximate overhead of an entry in the ring and the index (`examples/window_memory.rs`).
 const ENTRY_BYTES: u64 = 120;
 
-/// Something that a window remembers.
+/// A value in a window.
 pub(crate) trait Remember: Clone + Send + Sync + 'static {
-    /// For a row.
+    /// Encodes it for a row.
     fn to_bytes(&self) -> Bytes;
-    /// From a row.
+    /// Decodes it from a row.
     fn from_bytes(bytes: &Bytes) -> Result<Self, LoadError>;
-    /// About how many bytes it has on the heap. The same for what is equal.
+    /// Its approximate heap size. Equal values must report the same size.
     fn heap_bytes(&self) -> u64;
 }
 
-/// How much a window remembers, and where it is saved.
+/// A window's limits, and its table.
 #[derive(Clone, Copy)]
 pub(crate) struct Limits {
     pub(crate) span: Millis,
     pub(crate) entries: usize,
     pub(crate) bytes: u64,
-    /// How many entries go at a time.
+    /// The number of entries evicted at a time.
     pub(crate) at_once: usize,
     pub(crate) table: u8,
 }
@@ -59,13 +58,13 @@ impl Limits {
 /// How full a window is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct WindowStats {
-    /// About how many bytes it has.
+    /// Its approximate size in bytes.
     pub bytes: u64,
-    /// Entries that went before their time, for want of room, since this replica was opened.
+    /// Entries evicted early for lack of room, since this replica opened.
     pub forgotten_early: u64,
 }
 
-/// Things remembered for a while.
+/// Values that are kept for a limited time.
 pub(crate) struct Window<T> {
     limits: Limits,
     ring: Ring<Entry<T>>,
@@ -104,7 +103,7 @@ impl<T: Remember> Window<T> {
         }
     }
 
-    /// Other limits from now on, for the same table.
+    /// Changes the limits. The table stays the same.
     pub(crate) fn limit(&mut self, limits: Limits) {
         self.limits = limits;
     }
@@ -117,20 +116,20 @@ impl<T: Remember> Window<T> {
         }
     }
 
-    /// What is remembered under a key.
+    /// The value under a key.
     pub(crate) fn get(&self, key: &Key) -> Option<&T> {
         let number = self.numbers.get(key)?;
         self.ring.get(number).map(|entry| &entry.what)
     }
 
-    /// The same, but for what is too old at `now` and not forgotten yet.
+    /// Like `get`, but ignores a value that has expired at `now`.
     pub(crate) fn get_at(&self, key: &Key, now: Millis) -> Option<&T> {
         let number = self.numbers.get(key)?;
         let entry = self.ring.get(number)?;
         (entry.at.after(self.limits.span) > now).then_some(&entry.what)
     }
 
-    /// Remembers something. `now` is never earlier than in an earlier call.
+    /// Stores a value. `now` must never decrease.
     pub(crate) fn record(&mut self, key: Key, now: Millis, what: T) {
         if self.ring.len() >= self.limits.entries {
             self.forget_oldest(true);
@@ -145,7 +144,7 @@ impl<T: Remember> Window<T> {
         self.numbers.insert(key, number);
     }
 
-    /// Forgets what has become too old, and then the oldest, if the rest is too much.
+    /// Evicts expired entries, and then the oldest ones while over the limits.
     pub(crate) fn expire(&mut self, now: Millis) {
         for _ in 0..self.limits.at_once {
             let is_old = |oldest: &Entry<T>| oldest.at.after(self.limits.span) <= now;
@@ -157,7 +156,7 @@ impl<T: Remember> Window<T> {
         }
     }
 
-    /// Forgets everything. It is handed out, as dropping it may take long.
+    /// Removes all entries. Returns them, because dropping them may be slow.
     pub(crate) fn clear(&mut self) -> impl Send + Sync + use<T> {
         self.bytes = 0;
         (
@@ -185,8 +184,7 @@ impl<T: Remember> Window<T> {
         self.forgotten_early += u64::from(early && is_newest);
     }
 
-    /// What is remembered under a key is remembered as long as if it were new, unless it was new
-    /// less than `interval` ago: its entry has a copy from now on.
+    /// Restarts an entry's lifetime by copying it, unless it is younger than `interval`.
     pub(crate) fn renew(&mut self, key: &Key, now: Millis, interval: Millis) {
         let number = self.numbers.get(key);
         let entry = number.and_then(|number| self.ring.get(number));
@@ -223,7 +221,7 @@ impl<T: Remember> Window<T> {
         self.take_some(usize::MAX, delta);
     }
 
-    /// The same, with so many new entries at most. The others come with later calls.
+    /// Takes the changes, with at most `max` new entries. Later calls take the rest.
     pub(crate) fn take_some(&mut self, max: usize, delta: &mut Delta) {
         let changes = self.ring.take_some(max);
         delta.puts.extend(changes.new.map(|number| self.row(number)));
@@ -233,8 +231,7 @@ impl<T: Remember> Window<T> {
             .extend(changes.gone.map(|number| numbered_key(table, number)));
     }
 
-    /// Takes the entries as a cut of all rows: what changed until now is part of them. They become
-    /// rows where that may take long.
+    /// Cuts all entries. They are converted to rows later, outside the lock.
     pub(crate) fn take_whole(&mut self) -> DeferredRows {
         let (table, shared) = (self.limits.table, self.ring.take_whole());
         DeferredRows::new(move || rows_of(table, &shared))

@@ -23,7 +23,7 @@ use crate::command::catalog::{CatalogAnswer, Done, GroupRecord, ResourceKey};
 use crate::command::cluster::CloseReplicas;
 use crate::scan::RowName;
 
-/// A deleted group that may still get commands done. As a row of the catalog, too.
+/// A deleted group that may still commit commands. Also its row in the catalog.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub(in crate::catalog) struct Closing {
     /// The group.
@@ -35,7 +35,7 @@ pub(in crate::catalog) struct Closing {
     /// The nodes that have not closed their replicas. In order of number.
     #[prost(uint64, repeated, tag = "3")]
     pub(in crate::catalog) open: Vec<u64>,
-    /// So many of them are no majority, whoever they are.
+    /// The number of open replicas that cannot form a majority.
     #[prost(uint32, tag = "4")]
     pub(in crate::catalog) harmless: u32,
 }
@@ -61,7 +61,7 @@ impl Closing {
     }
 }
 
-/// All of them.
+/// All closing groups.
 #[derive(Default)]
 pub(in crate::catalog) struct Closings {
     by_group: BTreeMap<u64, Closing>,
@@ -75,7 +75,7 @@ impl Closings {
         self.insert(Closing::of(group));
     }
 
-    /// Takes in one that began before.
+    /// Restores a closing group.
     pub(in crate::catalog) fn insert(&mut self, closing: Closing) {
         if closing.is_over() {
             return;
@@ -87,7 +87,7 @@ impl Closings {
         self.by_group.insert(closing.group_id, closing);
     }
 
-    /// A node has closed its replica. Says whether that is news.
+    /// Records that a node closed its replica. Returns whether that is new.
     pub(in crate::catalog) fn close(&mut self, group: u64, node: u64) -> bool {
         let Some(closing) = self.by_group.get_mut(&group) else {
             return false;
@@ -142,7 +142,7 @@ impl Cluster {
         Ok(CatalogAnswer::Done(Done {}))
     }
 
-    /// The same for a node that was taken out of the cluster: it takes part in nothing any more.
+    /// Closes all replicas of a node that was removed from the cluster.
     pub(in crate::catalog) fn close_all_replicas(&mut self, node: u64) {
         let groups: Vec<u64> = self.closings.of_node(node).collect();
         for group in groups {

@@ -13,8 +13,7 @@ use crate::command::cluster::{MoveGroup, SettleGroup};
 use crate::scan::RowName;
 
 impl Cluster {
-    /// Makes a group for a partition of a resource. `candidates` are the nodes that are there, if
-    /// that is known.
+    /// Creates a group for a resource's partition. `candidates` are the reachable nodes, if known.
     pub(in crate::catalog) fn place_group(
         &mut self,
         resource: &ResourceKey,
@@ -73,8 +72,7 @@ impl Cluster {
         let Some(group) = self.groups.get_mut(&id) else {
             return Err(refusal(RefusalReason::NoSuchGroup, id.to_string()));
         };
-        // Who has a replica of an earlier epoch keeps it until the survivor leads: see
-        // `recovery.rs`.
+        // Replicas of an earlier epoch are kept until the survivor leads: see `recovery.rs`.
         let is_recovering = group.epoch > 0
             && !group.is_settled()
             && group.replicas == [group.survivor]
@@ -103,7 +101,7 @@ impl Cluster {
         group.version += 1;
         group.members_min = members_min as u32;
         if is_done {
-            // Only who is to lead is another one.
+            // Only the preferred leader changes.
             group.settled = group.version;
             group.members_min = 0;
         }
@@ -117,7 +115,7 @@ impl Cluster {
         let Some(group) = self.groups.get_mut(&id) else {
             return Err(refusal(RefusalReason::NoSuchGroup, id.to_string()));
         };
-        // Of an earlier version, it would let go of somebody who is wanted back.
+        // An outdated report could drop a node that is wanted again.
         if group.version != command.version {
             return Err(refusal(RefusalReason::GroupChanged, id.to_string()));
         }

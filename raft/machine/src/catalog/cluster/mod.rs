@@ -24,13 +24,13 @@ pub(super) use placement::in_order;
 
 /// Nodes and groups.
 pub(super) struct Cluster {
-    /// What the cluster behaves by: see `feature_level`.
+    /// The cluster's feature level.
     pub(super) level: Level,
     pub(super) next_group: u64,
-    /// How often the catalog had to go on without its majority.
+    /// The number of times that the catalog was recovered.
     pub(super) epoch: u64,
     pub(super) nodes: BTreeMap<u64, NodeRecord>,
-    /// What is to be known of nodes that are not just there.
+    /// Nodes that are draining or removed.
     pub(super) standings: BTreeMap<u64, NodeStanding>,
     pub(super) groups: BTreeMap<u64, GroupRecord>,
     /// Counts changes of `groups`, since this replica was opened. No part of the state.
@@ -38,12 +38,12 @@ pub(super) struct Cluster {
     /// How much is placed on each node; follows from `groups`.
     pub(super) loads: Loads,
     pub(super) closings: Closings,
-    /// Of the whole catalog.
+    /// The changes of the whole catalog.
     pub(super) changes: Changes,
 }
 
 impl Cluster {
-    /// One without nodes.
+    /// An empty cluster.
     pub(super) fn new() -> Cluster {
         Cluster {
             level: Level::ZERO,
@@ -64,7 +64,7 @@ impl Cluster {
         self.changes.next_version()
     }
 
-    /// Whether a node gives away what it has.
+    /// Whether a node is draining.
     pub(super) fn drains(&self, id: u64) -> bool {
         self.standings.get(&id).is_some_and(|standing| standing.draining)
     }
@@ -74,7 +74,7 @@ impl Cluster {
         self.standings.get(&id).is_some_and(|standing| standing.removed)
     }
 
-    /// Notes that a group's record is another one now, or none.
+    /// Notes that a group's record was changed or removed.
     pub(in crate::catalog) fn group_changed(&mut self, id: u64) {
         self.placements += 1;
         self.changes.wakes.insert(Wake::Placement(GroupId(id)));

@@ -18,8 +18,7 @@ impl Cluster {
         }
         self.check_level(&node)?;
         let known = self.nodes.get(&node.node_id);
-        // Another data folder has forgotten what this node voted: it must not vote under its
-        // number.
+        // A different data directory has lost this node's votes, so it must not use its id.
         if known.is_some_and(|known| known.incarnation != node.incarnation) {
             return Err(refusal(RefusalReason::NodeIsAnother, node.node_id.to_string()));
         }
@@ -70,7 +69,7 @@ impl Cluster {
             node.node_id = nodes.max(gone).max(command.above).saturating_add(1);
         }
         if self.is_spent(node.node_id) {
-            // Somebody has the largest number there is.
+            // The largest id is taken.
             return Err(refusal(RefusalReason::NodeIsAnother, node.node_id.to_string()));
         }
         self.changes.touch(RowName::Node(node.node_id));
@@ -79,7 +78,7 @@ impl Cluster {
         Ok(CatalogAnswer::Node(node))
     }
 
-    /// Whether a number is, or was, some node's.
+    /// Whether a node id is or was in use.
     fn is_spent(&self, id: u64) -> bool {
         self.nodes.contains_key(&id) || self.is_removed(id)
     }
@@ -106,7 +105,7 @@ impl Cluster {
         Ok(CatalogAnswer::Done(Done {}))
     }
 
-    /// Why there is no node of this number.
+    /// The rejection for an unknown or removed node id.
     fn no_such_node(&self, id: u64) -> CatalogRefusal {
         let reason = if self.is_removed(id) {
             RefusalReason::NodeRemoved
@@ -170,7 +169,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// A node that knows less than the cluster's level cannot read what the others write.
+    /// Rejects a node below the cluster's level: it could not read what the others write.
     fn check_level(&self, node: &NodeRecord) -> Result<(), CatalogRefusal> {
         if node.level() >= self.level {
             return Ok(());

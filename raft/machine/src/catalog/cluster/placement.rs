@@ -28,7 +28,7 @@ struct Load {
 pub(in crate::catalog) struct Places<'a, D> {
     nodes: &'a BTreeMap<u64, NodeRecord>,
     drains: D,
-    /// The nodes that are there; all, if nobody said.
+    /// The reachable nodes; all nodes if that is unknown.
     living: Vec<u64>,
 }
 
@@ -56,10 +56,10 @@ impl<'a, D: Fn(u64) -> bool> Places<'a, D> {
         self.living.binary_search(&node).is_err()
     }
 
-    /// How many replicas a group gets if so many are wanted. One on a node that is away is better
-    /// than one too few, because the node may come back, and the planner replaces it otherwise. But
-    /// the living must be a majority: without one the group takes no message, and no change of its
-    /// members. What is missing then comes with the planner, too.
+    /// The number of replicas for a new group. A replica on an unreachable node is better than
+    /// none: the node may return, or the planner replaces it. But reachable nodes must form a
+    /// majority, or the group could neither serve nor change its members. The planner adds missing
+    /// replicas later.
     fn count(&self, wanted: u32) -> usize {
         let wanted = usize::try_from(wanted.max(1)).unwrap_or(usize::MAX);
         let has_majority = (2 * self.living.len()).saturating_sub(1).max(1);
@@ -68,9 +68,8 @@ impl<'a, D: Fn(u64) -> bool> Places<'a, D> {
 }
 
 impl Loads {
-    /// Nodes for a new group, the one that is to lead first: as many as wanted, or all there are.
-    /// Too few replicas would be worse than some on nodes that drain, or on a minority of nodes
-    /// that are away.
+    /// Chooses the nodes of a new group, the preferred leader first. Draining nodes, and a minority
+    /// of unreachable ones, are used rather than too few.
     pub(in crate::catalog) fn choose<D: Fn(u64) -> bool>(
         &self,
         places: &Places<'_, D>,
@@ -120,7 +119,7 @@ impl Loads {
         }
     }
 
-    /// Counts a group's replicas no more.
+    /// Stops counting a group's replicas.
     pub(in crate::catalog) fn remove(&mut self, replicas: &[u64]) {
         for (position, node) in replicas.iter().enumerate() {
             let load = self.by_node.entry(*node).or_default();
@@ -134,7 +133,7 @@ impl Loads {
     }
 }
 
-/// Numbers of nodes as a record's sets have them.
+/// Sorted node ids, as records store them.
 pub(in crate::catalog) fn in_order(nodes: &[u64]) -> Vec<u64> {
     let mut nodes = nodes.to_vec();
     nodes.sort_unstable();

@@ -22,7 +22,7 @@ use crate::command::catalog::{CatalogAnswer, Done, RefusalReason};
 use crate::command::cluster::{EnterEpoch, RecoverGroup};
 use crate::feature_level::Level;
 
-/// Numbers of an epoch begin here, times the epoch.
+/// Each epoch's numbers begin at this times the epoch.
 const NUMBERS: u64 = 1 << 32;
 /// What an epoch adds to group ids from level 9 on. A topic's id must fit in 35 bits
 /// ([`origin_of_subscription`](crate::command::queue::origin_of_subscription)), which [`NUMBERS`]
@@ -47,7 +47,7 @@ impl Cluster {
         group.joined.extend(group.members.iter().chain(&group.founders));
         group.joined = placement::in_order(&group.joined);
         if command.begins_empty {
-            // Only who founds a group may begin it with nothing. That ends with SettleGroup.
+            // Only an initial member may start a group empty. SettleGroup ends that.
             group.founders = vec![survivor];
             group.joined.retain(|node| *node != survivor);
         }

@@ -14,7 +14,7 @@ mod redrive;
 use dead_letters::DeadLetterSources;
 use move_tasks::MoveTasks;
 
-/// What follows from queues, and belongs to them.
+/// The catalog's state about queues.
 #[derive(Default)]
 pub(super) struct Queues {
     /// Which queues send their dead letters where; follows from their attributes.
@@ -37,7 +37,7 @@ impl Rules for Queues {
         left == right || (attribute == redrive::POLICY && redrive::are_same(level, left, right))
     }
 
-    /// Message groups of a FIFO queue have their places for good.
+    /// A FIFO queue's message groups never change partitions.
     fn may_grow(&self, key: &ResourceKey) -> bool {
         !redrive::is_fifo(key)
     }

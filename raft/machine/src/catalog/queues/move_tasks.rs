@@ -44,7 +44,7 @@ impl MoveTasks {
         self.by_number.range(first..).map(|(number, _)| *number)
     }
 
-    /// Those that have not ended, by number.
+    /// The running tasks, by number.
     pub(in crate::catalog) fn active(&self) -> impl Iterator<Item = &MoveTask> {
         self.iter().filter(|task| task.is_active())
     }
@@ -58,7 +58,7 @@ impl MoveTasks {
         numbers.filter_map(|number| self.by_number.get(number))
     }
 
-    /// Adds a task. Returns the number of an older one that went for it.
+    /// Adds a task. Returns the number of an older one that was evicted.
     pub(in crate::catalog) fn add(&mut self, task: MoveTask) -> Option<u64> {
         let source = task.source.clone().unwrap_or_default();
         let numbers = self.by_source.entry(source).or_default();

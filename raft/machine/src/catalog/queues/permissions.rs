@@ -17,7 +17,7 @@ use crate::command::catalog::{
     AddPermission, CatalogAnswer, Done, RefusalReason, RemovePermission,
 };
 
-/// The attribute that the document is.
+/// The attribute that holds the policy.
 pub(super) const POLICY: &str = "Policy";
 
 impl Resources {

@@ -24,9 +24,9 @@ pub use update::GROWTH_SPAN;
 pub(super) struct Resources {
     pub(super) records: Records,
     pub(super) totals: Totals,
-    /// Names that were given up a moment ago.
+    /// Recently deleted names.
     pub(super) deleted_names: Tombstones,
-    /// What only queues have.
+    /// State that only queues have.
     pub(super) queues: Queues,
     deliveries: Deliveries,
     signers: Signers,
@@ -45,7 +45,7 @@ impl Resources {
         resource.ok_or_else(|| refusal(RefusalReason::NoSuchResource, &key.name))
     }
 
-    /// Notes that a record is another one now.
+    /// Notes that a record has changed.
     fn changed(&mut self, cluster: &mut Cluster, key: ResourceKey) {
         let version = cluster.next_version();
         if let Some(resource) = self.records.get_mut(&key) {
@@ -54,7 +54,7 @@ impl Resources {
         cluster.changes.touch(RowName::Resource(key));
     }
 
-    /// Takes in a record from a checkpoint.
+    /// Restores a record from a checkpoint.
     pub(super) fn load(&mut self, record: ResourceRecord) {
         let key = record.key.clone().unwrap_or_default();
         let (records, rules) = self.with_rules(&key);

@@ -27,7 +27,7 @@ pub(in crate::catalog) trait Rules {
         Ok(())
     }
 
-    /// Whether two values of an attribute say the same.
+    /// Whether two values of an attribute are equivalent.
     fn are_same(&self, _level: Level, _attribute: &str, left: &str, right: &str) -> bool {
         left == right
     }
@@ -47,7 +47,7 @@ pub(in crate::catalog) trait Rules {
         false
     }
 
-    /// Attributes changed. A resource that comes had none, and one that goes has none.
+    /// Called when attributes change, also on creation and deletion.
     fn changed(&mut self, _key: &ResourceKey, _before: &Attributes, _after: &Attributes) {}
 
     /// Another resource, which is deleted with this one if it exists.

@@ -9,7 +9,7 @@ use raft_types::Millis;
 
 use crate::command::catalog::{ResourceKey, ResourceType};
 
-/// SQS refuses a queue's name for this long after its deletion.
+/// SQS rejects a queue's name for this long after its deletion.
 const SPAN: Millis = Millis(60 * 1000);
 
 /// Deleted names and when they were deleted.

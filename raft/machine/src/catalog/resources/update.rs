@@ -19,8 +19,7 @@ use crate::command::catalog::{
     SetStream, ShardPhase, ShardRecord, StreamRecord, TagResource, UntagResource,
 };
 
-/// For how long a growth is remembered: much longer than any retry takes to come, and than clocks
-/// are apart.
+/// How long a growth is recorded: far longer than any retry or clock skew.
 pub const GROWTH_SPAN: Millis = Millis(60 * 60 * 1000);
 
 impl Resources {
@@ -72,7 +71,7 @@ impl Resources {
         let resource = self.existing(&key)?;
         let had = resource.partitions.len() as u32;
         let wanted = command.wanted.min(MAX_PARTITIONS);
-        // Another number than expected: somebody was faster.
+        // The count has changed: another call was first.
         if had == command.seen && may_grow && wanted > had {
             resource
                 .growths

@@ -30,7 +30,7 @@ pub struct CatalogCommand {
     /// The idempotency key of the API call, 16 bytes, or empty; as for queues.
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
-    /// What to do.
+    /// The operation.
     #[prost(
         oneof = "CatalogOp",
         tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 23, 24, 30, 31"
@@ -41,7 +41,7 @@ pub struct CatalogCommand {
 /// The operations of the catalog.
 #[derive(Clone, PartialEq, prost::Oneof)]
 pub enum CatalogOp {
-    /// A node says who and where it is, at each start.
+    /// Registers a node and its addresses, at each start.
     #[prost(message, tag = "2")]
     RegisterNode(NodeRecord),
     /// Creates a resource with its groups, or finds the same one.
@@ -62,49 +62,49 @@ pub enum CatalogOp {
     /// Adds a permission to a queue's policy.
     #[prost(message, tag = "8")]
     AddPermission(AddPermission),
-    /// Removes one.
+    /// Removes a permission.
     #[prost(message, tag = "9")]
     RemovePermission(RemovePermission),
-    /// Begins to move a queue's messages elsewhere.
+    /// Starts a move task.
     #[prost(message, tag = "10")]
     StartMoveTask(StartMoveTask),
-    /// Has a move task end early.
+    /// Cancels a move task.
     #[prost(message, tag = "11")]
     CancelMoveTask(CancelMoveTask),
-    /// Tells how far a partition has got with a move task.
+    /// Reports a partition's progress in a move task.
     #[prost(message, tag = "12")]
     ReportMoveTask(ReportMoveTask),
     /// Gives a standard queue more partitions.
     #[prost(message, tag = "13")]
     AddPartitions(AddPartitions),
-    /// Gives a group other replicas.
+    /// Changes a group's wanted replicas.
     #[prost(message, tag = "14")]
     MoveGroup(MoveGroup),
-    /// Says that a group has the replicas that it is to have.
+    /// Reports that a group has its wanted replicas.
     #[prost(message, tag = "15")]
     SettleGroup(SettleGroup),
-    /// Has a node give away what it has.
+    /// Starts or stops draining a node.
     #[prost(message, tag = "16")]
     DrainNode(DrainNode),
-    /// Takes a node out of the cluster.
+    /// Removes a node from the cluster.
     #[prost(message, tag = "17")]
     RemoveNode(RemoveNode),
-    /// Takes a node in and gives it a number.
+    /// Admits a node and assigns its id.
     #[prost(message, tag = "18")]
     AdmitNode(AdmitNode),
     /// Raises the cluster's level.
     #[prost(message, tag = "19")]
     RaiseLevel(RaiseLevel),
-    /// Has a group that lost its majority for good go on with one replica.
+    /// Recovers a group from one replica, after it lost its majority.
     #[prost(message, tag = "20")]
     RecoverGroup(RecoverGroup),
-    /// Says that a node has closed replicas of deleted groups.
+    /// Reports that a node has closed its replicas of deleted groups.
     #[prost(message, tag = "23")]
     CloseReplicas(CloseReplicas),
-    /// The catalog itself goes on without its majority.
+    /// Recovers the catalog itself, after it lost its majority.
     #[prost(message, tag = "24")]
     EnterEpoch(EnterEpoch),
-    /// An operation on a resource that is no queue.
+    /// An operation on a resource other than a queue.
     #[prost(message, tag = "30")]
     OfType(OfType),
     /// Changes the shards and consumers of a stream.
@@ -112,7 +112,7 @@ pub enum CatalogOp {
     SetStream(SetStream),
 }
 
-/// What a command answered.
+/// The reply to a command.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct CatalogReply {
     /// The answer.
@@ -123,13 +123,13 @@ pub struct CatalogReply {
 /// The kinds of answers.
 #[derive(Clone, PartialEq, prost::Oneof)]
 pub enum CatalogAnswer {
-    /// Done; no more to say.
+    /// Success, without a result.
     #[prost(message, tag = "1")]
     Done(Done),
     /// The resource as it now is.
     #[prost(message, tag = "2")]
     Resource(ResourceRecord),
-    /// Refused.
+    /// The command was rejected.
     #[prost(message, tag = "3")]
     Refused(CatalogRefusal),
     /// The move task as it now is.
@@ -140,18 +140,17 @@ pub enum CatalogAnswer {
     Node(NodeRecord),
 }
 
-/// Nothing more to say.
+/// Success, without a result.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Done {}
 
-/// Why the catalog refused.
+/// The reason why the catalog rejected a command.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct CatalogRefusal {
     /// The reason.
     #[prost(enumeration = "RefusalReason", tag = "1")]
     pub reason: i32,
-    /// What it is about: the attribute that differs, the node that is known otherwise, the redrive
-    /// policy.
+    /// The subject of the rejection: an attribute, a node or a redrive policy.
     #[prost(string, tag = "2")]
     pub subject: String,
     /// The numbers, if the reason is [`RefusalReason::OverQuota`].
@@ -159,7 +158,7 @@ pub struct CatalogRefusal {
     pub exceeded: Option<QuotaExceeded>,
 }
 
-/// Reasons for a refusal.
+/// Reasons for a rejection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
 pub enum RefusalReason {
@@ -167,21 +166,21 @@ pub enum RefusalReason {
     Unspecified = 0,
     /// A resource of that name exists with another value of the attribute `subject`.
     ResourceDiffers = 1,
-    /// One of that name was deleted a moment ago.
+    /// A resource of that name was deleted recently.
     DeletedRecently = 2,
     /// There is no such resource.
     NoSuchResource = 3,
-    /// A node of that number exists with another data folder.
+    /// The node id belongs to another data directory.
     NodeIsAnother = 4,
     /// There are no nodes to place a partition on.
     NoNodes = 5,
     /// A resource would have more tags than it may.
     TooManyTags = 6,
-    /// The queue for dead letters that the redrive policy `subject` names does not exist.
+    /// The dead-letter queue of the redrive policy `subject` does not exist.
     NoDeadLetterTarget = 7,
-    /// It belongs to another account than the queue.
+    /// The dead-letter queue belongs to another account.
     DeadLetterTargetOfOtherAccount = 8,
-    /// It is in another region than the queue.
+    /// The dead-letter queue is in another region.
     DeadLetterTargetOfOtherRegion = 9,
     /// One of the two is FIFO, the other is not.
     DeadLetterTargetOfOtherType = 10,
@@ -189,13 +188,13 @@ pub enum RefusalReason {
     DeadLetterTargetDenies = 11,
     /// The policy has a statement that is called `subject`.
     LabelExists = 12,
-    /// The policy has none that is called `subject`.
+    /// The policy has no statement labelled `subject`.
     NoSuchLabel = 13,
     /// The policy would have more statements than it may: `subject`, a number.
     TooManyStatements = 14,
     /// The policy would be longer than it may: `subject` bytes.
     PolicyTooLong = 15,
-    /// No queue has the one named `subject` for its dead letters.
+    /// The queue `subject` is not the dead-letter queue of any queue.
     NotForDeadLetters = 16,
     /// The queue `subject` that messages were to be moved to does not exist.
     NoMoveDestination = 17,
@@ -205,13 +204,13 @@ pub enum RefusalReason {
     MoveDestinationOfOtherType = 19,
     /// Another move task of the queue has not ended.
     MoveTaskRuns = 20,
-    /// As many move tasks of the account run as may.
+    /// The account has reached its limit of running move tasks.
     TooManyMoveTasks = 21,
     /// There is no such move task.
     NoSuchMoveTask = 22,
     /// The move task has ended, or is about to.
     MoveTaskRunsNot = 23,
-    /// The resource's record has another version than the command was made for.
+    /// The resource has changed since the command was built.
     ResourceChanged = 24,
     /// The queue has no policy that a statement called `subject` could be removed from.
     NoPolicy = 25,
@@ -223,9 +222,9 @@ pub enum RefusalReason {
     NodeHasReplicas = 28,
     /// There is no such group.
     NoSuchGroup = 29,
-    /// The group's placement has another version than the command was made for.
+    /// The group's placement has changed since the command was built.
     GroupChanged = 30,
-    /// No replica could be placed so.
+    /// The placement is invalid.
     BadPlacement = 31,
     /// The node `subject` does not know the level.
     NodeBelowLevel = 40,

@@ -9,7 +9,7 @@ use prost::Message as _;
 use super::records::{ResourceKey, ResourceType};
 use super::{CatalogCommand, CatalogOp};
 
-/// An operation on a resource that is no queue. What it needs is the level of the type.
+/// An operation on a resource other than a queue. It needs the feature level of that type.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct OfType {
     /// The type of the resource.
@@ -61,7 +61,7 @@ impl CatalogCommand {
 }
 
 impl CatalogOp {
-    /// The resource that it is about; none for the cluster's own operations.
+    /// The resource that it targets; `None` for cluster operations.
     pub fn resource(&self) -> Option<&ResourceKey> {
         match self {
             CatalogOp::CreateResource(create) => create.key.as_ref(),
@@ -79,7 +79,7 @@ impl CatalogOp {
         }
     }
 
-    /// Whether it is about nodes and groups, and no resource.
+    /// Whether it concerns nodes or groups rather than a resource.
     pub(crate) fn is_of_cluster(&self) -> bool {
         match self {
             CatalogOp::RegisterNode(_)

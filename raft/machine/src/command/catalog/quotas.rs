@@ -10,7 +10,7 @@ use super::{CatalogOp, ResourceRecord, ResourceType, ShardPhase};
 /// The bound on a record's name, attributes, tags and consumers together, in encoded bytes.
 pub const RECORD_BYTES_MAX: usize = 1 << 20;
 
-/// What is counted. The numbers are on disk, and have no gaps.
+/// The kinds of quota. The numbers are on disk, and have no gaps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, prost::Enumeration)]
 #[repr(i32)]
 pub enum Quota {
@@ -38,13 +38,13 @@ pub struct QuotaExceeded {
     /// The quota.
     #[prost(enumeration = "Quota", tag = "1")]
     pub quota: i32,
-    /// What the account may have.
+    /// The account's limit.
     #[prost(uint64, tag = "2")]
     pub limit: u64,
-    /// What it has.
+    /// Its current usage.
     #[prost(uint64, tag = "3")]
     pub used: u64,
-    /// What the command would add.
+    /// The amount that the command would add.
     #[prost(uint64, tag = "4")]
     pub more: u64,
 }
@@ -73,7 +73,7 @@ impl CatalogOp {
 }
 
 impl ResourceRecord {
-    /// What the resource uses of its account's quotas. Each type of resource must declare it here.
+    /// The resource's usage of each quota. Every resource type must declare it here.
     pub(crate) fn usage(&self) -> BTreeMap<Quota, u64> {
         let Some(key) = &self.key else {
             return BTreeMap::new();

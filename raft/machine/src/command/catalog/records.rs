@@ -7,14 +7,14 @@ use bytes::Bytes;
 
 use super::streams::StreamRecord;
 
-/// Who a node is and where it is reached.
+/// A node's identity and addresses.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct NodeRecord {
-    /// The node's number.
+    /// The node id.
     #[prost(uint64, tag = "1")]
     pub node_id: u64,
-    /// Random bits that the node's data folder was born with. The same number with other bits is
-    /// another disk, which has forgotten its votes: it is refused.
+    /// The random id of the node's data directory. The same node id with another incarnation has
+    /// lost its votes, and is rejected.
     #[prost(bytes = "bytes", tag = "2")]
     pub incarnation: Bytes,
     /// `host:port` of its peer listener.
@@ -43,16 +43,15 @@ pub enum ResourceType {
     Queue = 0,
     /// A topic of SNS.
     Topic = 1,
-    /// What a topic has to deliver to endpoints that are no queues. It has the topic's name.
+    /// A topic's deliveries to endpoints other than SQS. It has the topic's name.
     Deliveries = 2,
     /// A key with which nodes sign. It has no groups.
     Signer = 3,
     /// An application for mobile push. Its items are the endpoints: apps on devices.
     PlatformApplication = 4,
-    /// What is to be delivered to the endpoints of a platform application. It has the application's
-    /// name.
+    /// A platform application's pending deliveries. It has the application's name.
     PushDeliveries = 5,
-    /// What an account has for text messages in a region. Its items are phone numbers.
+    /// An account's SMS settings in a region. Its items are phone numbers.
     TextMessages = 6,
     /// Text messages to phone numbers, with the name of the account's resource for them.
     TextDeliveries = 7,
@@ -60,7 +59,7 @@ pub enum ResourceType {
     Stream = 8,
     /// A table of DynamoDB.
     Table = 9,
-    /// What an account has set for all its streams in a region. It has no groups.
+    /// An account's Kinesis settings in a region. It has no groups.
     StreamAccount = 10,
     /// A counter, which exists in tests only.
     #[cfg(feature = "counter")]
@@ -68,7 +67,7 @@ pub enum ResourceType {
 }
 
 impl ResourceType {
-    /// The type of the resource with what such a one has to deliver, if it delivers at all.
+    /// The type that queues this type's deliveries, if it has any.
     pub const fn deliveries(self) -> Option<ResourceType> {
         match self {
             ResourceType::Topic => Some(ResourceType::Deliveries),
@@ -78,7 +77,7 @@ impl ResourceType {
         }
     }
 
-    /// The reverse: whose deliveries such a resource has, if it has any.
+    /// The type whose deliveries this type queues, if any.
     pub fn sender(self) -> Option<ResourceType> {
         match self {
             ResourceType::Deliveries => Some(ResourceType::Topic),
@@ -89,11 +88,10 @@ impl ResourceType {
     }
 }
 
-/// What names a resource: the same name may exist in other accounts and regions, and for resources
-/// of other types. By default it is that of a queue.
+/// Identifies a resource by type, account, region and name. The default type is a queue.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, prost::Message)]
 pub struct ResourceKey {
-    /// What it is. Before there were others than queues, keys did not say so.
+    /// The resource's type.
     #[prost(enumeration = "ResourceType", tag = "4")]
     pub resource_type: i32,
     /// 12 digits.
@@ -134,7 +132,7 @@ impl fmt::Display for ResourceKey {
 /// One growth of a resource.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Growth {
-    /// How many partitions it had before.
+    /// The partition count before.
     #[prost(uint32, tag = "1")]
     pub partitions: u32,
     /// When it grew.
@@ -145,7 +143,7 @@ pub struct Growth {
 /// A resource as the catalog holds it.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct ResourceRecord {
-    /// What it is called.
+    /// The resource's key.
     #[prost(message, optional, tag = "1")]
     pub key: Option<ResourceKey>,
     /// Every settable attribute, in canonical form.
@@ -166,10 +164,10 @@ pub struct ResourceRecord {
     /// The groups of its partitions.
     #[prost(uint64, repeated, tag = "7")]
     pub partitions: Vec<u64>,
-    /// How it came to have so many: the growths of the last hour, the oldest first.
+    /// The growths of the last hour, oldest first.
     #[prost(message, repeated, tag = "8")]
     pub growths: Vec<Growth>,
-    /// What a stream has besides; none for other resources. Its shards are the partitions.
+    /// A stream's shards and consumers; `None` for other resources. Its shards are the partitions.
     #[prost(message, optional, tag = "9")]
     pub stream: Option<StreamRecord>,
     /// Whether its sequence numbers are shown from a start of its own. True if it was created at
@@ -178,27 +176,26 @@ pub struct ResourceRecord {
     pub has_own_numbers: bool,
 }
 
-/// Where a group lives and whose it is.
+/// A group's placement and owner.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct GroupRecord {
     /// The group.
     #[prost(uint64, tag = "1")]
     pub group_id: u64,
-    /// Nodes that are to have a replica; the first one is to lead if it can.
+    /// The wanted replicas. The first is the preferred leader.
     #[prost(uint64, repeated, tag = "2")]
     pub replicas: Vec<u64>,
-    /// The resource that it is a partition of. Its type says what the group holds.
+    /// The resource that it is a partition of. Its type decides the state machine.
     #[prost(message, optional, tag = "3")]
     pub resource: Option<ResourceKey>,
-    /// Nodes that may have a replica: those above, and those that are no member any more only once
-    /// the leader has said so. In order of number.
+    /// The nodes that may have a replica, sorted: the wanted ones, and former ones until the leader
+    /// reports their removal.
     #[prost(uint64, repeated, tag = "4")]
     pub members: Vec<u64>,
-    /// The replicas that the group was made with, for ever.
+    /// The initial members. They never change.
     #[prost(uint64, repeated, tag = "5")]
     pub founders: Vec<u64>,
-    /// Nodes that came to the group later, or came back to it, whether they still have a replica or
-    /// not. In order of number.
+    /// The nodes that ever joined or rejoined the group, sorted.
     #[prost(uint64, repeated, tag = "6")]
     pub joined: Vec<u64>,
     /// Rises with each change of `replicas`.
@@ -207,8 +204,7 @@ pub struct GroupRecord {
     /// The last version that the leader has carried out.
     #[prost(uint64, tag = "8")]
     pub settled: u64,
-    /// How often the group had to go on without its majority. Replicas of earlier epochs are worth
-    /// nothing.
+    /// The number of times that the group was recovered. Replicas of earlier epochs are invalid.
     #[prost(uint64, tag = "11")]
     pub epoch: u64,
     /// The node whose replica began that epoch; 0 in epoch 0.
@@ -221,12 +217,12 @@ pub struct GroupRecord {
 }
 
 impl GroupRecord {
-    /// Whether the group's members are those that it is to have, as far as the catalog knows.
+    /// Whether the group has its wanted members, as far as the catalog knows.
     pub fn is_settled(&self) -> bool {
         self.settled == self.version
     }
 
-    /// Whether `node` had its replica from the beginning.
+    /// Whether `node` is an initial member that never left.
     pub fn is_initial_member(&self, node: u64) -> bool {
         self.epoch == 0 && self.founders.contains(&node) && !self.joined.contains(&node)
     }

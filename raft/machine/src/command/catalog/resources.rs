@@ -24,11 +24,11 @@ pub struct CreateResource {
     /// How many partitions it starts with.
     #[prost(uint32, tag = "5")]
     pub partitions: u32,
-    /// How many replicas each partition wants; fewer if there are fewer nodes.
+    /// The wanted replicas of each partition; fewer are placed if there are fewer nodes.
     #[prost(uint32, tag = "6")]
     pub replicas: u32,
-    /// The nodes that answered the catalog's leader when it proposed the command, which is who sets
-    /// them. Partitions go to these first. Empty if the leader did not say.
+    /// The nodes that the catalog's leader could reach when it proposed this. They are preferred.
+    /// Empty if unknown.
     #[prost(uint64, repeated, tag = "7")]
     pub candidates: Vec<u64>,
     /// Streams: their first shards, instead of a number of partitions.
@@ -61,10 +61,10 @@ pub struct AddPartitions {
     /// The resource.
     #[prost(message, optional, tag = "1")]
     pub key: Option<ResourceKey>,
-    /// How many it had when it was found to need more.
+    /// The partition count that the caller saw.
     #[prost(uint32, tag = "2")]
     pub seen: u32,
-    /// How many it is to have.
+    /// The new partition count.
     #[prost(uint32, tag = "3")]
     pub wanted: u32,
     /// How many replicas each new partition wants; fewer if there are fewer nodes.
@@ -81,19 +81,19 @@ pub struct AddPermission {
     /// The queue.
     #[prost(message, optional, tag = "1")]
     pub key: Option<ResourceKey>,
-    /// What the statement is called; no other one of the policy may be called so.
+    /// The statement's label, unique within the policy.
     #[prost(string, tag = "2")]
     pub label: String,
-    /// Who may, 12 digits each.
+    /// The permitted accounts, 12 digits each.
     #[prost(string, repeated, tag = "3")]
     pub accounts: Vec<String>,
-    /// What they may do: names of operations, or `*`.
+    /// The permitted operations, or `*`.
     #[prost(string, repeated, tag = "4")]
     pub actions: Vec<String>,
-    /// How many statements the policy may have then.
+    /// The limit on the policy's statements.
     #[prost(uint32, tag = "5")]
     pub statements_max: u32,
-    /// How long it may be then.
+    /// The limit on the policy's size.
     #[prost(uint32, tag = "6")]
     pub policy_bytes_max: u32,
 }
@@ -104,7 +104,7 @@ pub struct RemovePermission {
     /// The queue.
     #[prost(message, optional, tag = "1")]
     pub key: Option<ResourceKey>,
-    /// What the statement is called.
+    /// The statement's label.
     #[prost(string, tag = "2")]
     pub label: String,
 }

@@ -36,10 +36,10 @@ pub struct ShardRecord {
     /// Its group. 0 in a command that brings a new shard: the catalog makes the group.
     #[prost(uint64, tag = "2")]
     pub group: u64,
-    /// The least hash key that it has, 16 bytes, the most significant first.
+    /// The lowest hash key, 16 bytes, big-endian.
     #[prost(bytes = "bytes", tag = "3")]
     pub first_hash_key: Bytes,
-    /// The greatest one.
+    /// The highest hash key.
     #[prost(bytes = "bytes", tag = "4")]
     pub last_hash_key: Bytes,
     /// The numbers of the shards that it replaces: none, one that was split, or two that were
@@ -66,7 +66,7 @@ pub struct ShardRecord {
     pub last_arrived_ms: u64,
 }
 
-/// The life of a shard.
+/// The lifecycle of a shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
 pub enum ShardPhase {
@@ -76,7 +76,7 @@ pub enum ShardPhase {
     Awaited = 1,
     /// It takes records until its group has closed.
     Closing = 2,
-    /// It takes none any more.
+    /// It accepts no more records.
     Closed = 3,
 }
 
@@ -109,7 +109,7 @@ pub struct SetStream {
     /// one by now.
     #[prost(uint64, tag = "2")]
     pub version: u64,
-    /// The new ones.
+    /// The new shards and consumers.
     #[prost(message, optional, tag = "3")]
     pub stream: Option<StreamRecord>,
     /// New values of attributes; an empty value removes the attribute.

@@ -16,7 +16,7 @@ pub use values::{Decision, Device, PendingWrite, Phone, Spend, TableItem, TextIt
 /// One command to a group of items.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct ItemsCommand {
-    /// What to do.
+    /// The operation.
     #[prost(oneof = "ItemsOp", tags = "2, 3, 4, 5, 6, 40")]
     pub op: Option<ItemsOp>,
 }
@@ -54,13 +54,13 @@ pub enum ItemsOp {
 /// An item.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Item {
-    /// What it is found by, 16 bytes.
+    /// The key, 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub key: Bytes,
     /// Another way to find it, 16 bytes, or empty. No two items share an alias.
     #[prost(bytes = "bytes", tag = "2")]
     pub alias: Bytes,
-    /// What it is. Only nodes know what that means.
+    /// The value, which is opaque to the machine.
     #[prost(bytes = "bytes", tag = "3")]
     pub value: Bytes,
     /// Rises with each write, across the whole group.
@@ -99,13 +99,13 @@ pub struct RemoveItem {
 /// Reads items. Replies [`ItemsAnswer::Found`].
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct ReadItems {
-    /// The key of the only one that is asked for; empty for all.
+    /// The key of one item; empty for all.
     #[prost(bytes = "bytes", tag = "1")]
     pub key: Bytes,
     /// Only those with a greater number.
     #[prost(uint64, tag = "2")]
     pub after: u64,
-    /// At most so many.
+    /// The limit on items.
     #[prost(uint32, tag = "3")]
     pub max: u32,
 }
@@ -114,18 +114,18 @@ pub struct ReadItems {
 /// fit into one reply.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct ListItems {
-    /// The least key, 16 bytes.
+    /// The lowest key, 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub first: Bytes,
-    /// The greatest key, 16 bytes.
+    /// The highest key, 16 bytes.
     #[prost(bytes = "bytes", tag = "2")]
     pub last: Bytes,
-    /// At most so many.
+    /// The limit on items.
     #[prost(uint32, tag = "3")]
     pub max: u32,
 }
 
-/// What a command answered.
+/// The reply to a command.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct ItemsReply {
     /// The answer.
@@ -136,7 +136,7 @@ pub struct ItemsReply {
 /// The kinds of answers.
 #[derive(Clone, PartialEq, prost::Oneof)]
 pub enum ItemsAnswer {
-    /// Done; no more to say.
+    /// Success, without a result.
     #[prost(message, tag = "1")]
     Done(Done),
     /// The item as it was written.
@@ -156,15 +156,15 @@ pub enum ItemsAnswer {
     Mismatch(Done),
 }
 
-/// Nothing more to say.
+/// Success, without a result.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Done {}
 
 /// Why an item was not written.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Conflict {
-    /// The item that is in the way: it has the same key and another version, or the same alias.
-    /// None if there is no item where one was to be replaced.
+    /// The conflicting item: the same key with another version, or the same alias. `None` if the
+    /// item to replace is missing.
     #[prost(message, optional, tag = "1")]
     pub item: Option<Item>,
 }
@@ -178,10 +178,10 @@ pub struct Found {
     /// Whether there are more, if [`ListItems`] asked.
     #[prost(bool, tag = "2")]
     pub more: bool,
-    /// How many items the group has, likewise.
+    /// The number of items in the group, for [`ListItems`].
     #[prost(uint64, tag = "3")]
     pub count: u64,
-    /// How long the values of all of them are, in bytes, likewise.
+    /// The bytes of all their values, for [`ListItems`].
     #[prost(uint64, tag = "4")]
     pub bytes: u64,
 }
@@ -193,10 +193,10 @@ pub struct WriteItems {
     /// The writes. No two of them have the same key.
     #[prost(message, repeated, tag = "1")]
     pub writes: Vec<ItemWrite>,
-    /// How many items there may be afterwards. More are refused only if their number grows.
+    /// The limit on items. It only rejects writes that add items.
     #[prost(uint32, tag = "2")]
     pub items_max: u32,
-    /// How many bytes all their values may have afterwards, likewise.
+    /// The limit on the bytes of all values. It only rejects writes that add bytes.
     #[prost(uint64, tag = "3")]
     pub bytes_max: u64,
     /// 16 bytes of its own. A repetition of a write that was done replies `Done`,
@@ -209,7 +209,7 @@ pub struct WriteItems {
     pub parameters: u64,
 }
 
-/// What becomes of one item.
+/// The write of one item.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct ItemWrite {
     /// Its key, 16 bytes.
@@ -218,7 +218,7 @@ pub struct ItemWrite {
     /// The version that it must have; 0 if there must be no such item.
     #[prost(uint64, tag = "2")]
     pub version: u64,
-    /// Whether it stays as it is. Only its version counts then.
+    /// Whether only its version is checked, and nothing is written.
     #[prost(bool, tag = "3")]
     pub stays: bool,
     /// Its new value; none to remove it.

@@ -10,10 +10,10 @@ use crate::command::catalog::ResourceKey;
 /// the token.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Device {
-    /// By what the push service knows it.
+    /// The push service's device token.
     #[prost(string, tag = "1")]
     pub token: String,
-    /// What its owner keeps with it.
+    /// The owner's custom data.
     #[prost(string, tag = "2")]
     pub user_data: String,
     /// Whether it gets messages.
@@ -24,10 +24,10 @@ pub struct Device {
     pub baidu: BTreeMap<String, String>,
 }
 
-/// What an account knows of text messages. Keys are digests of the number, or of a word.
+/// An item of an SMS account. Keys are digests of a phone number or a keyword.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct TextItem {
-    /// What it is.
+    /// The contents.
     #[prost(oneof = "TextItemKind", tags = "1, 2")]
     pub kind: Option<TextItemKind>,
 }
@@ -38,7 +38,7 @@ pub enum TextItemKind {
     /// A phone number.
     #[prost(message, tag = "1")]
     Phone(Phone),
-    /// What was spent.
+    /// The month's spending.
     #[prost(message, tag = "2")]
     Spend(Spend),
 }
@@ -66,7 +66,7 @@ pub struct Phone {
     pub password_sent_ms: u64,
 }
 
-/// What text messages have cost in a month.
+/// The cost of a month's text messages.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Spend {
     /// The month, as 202612.
@@ -77,7 +77,7 @@ pub struct Spend {
     pub micro_usd: u64,
 }
 
-/// What a group of a table's items has under a key, which is a digest of the item's primary key.
+/// The value stored for a table's item. Its key is a digest of the primary key.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct TableItem {
     /// The item's attributes, as AWS JSON has them; nothing if there is no item yet.
@@ -89,10 +89,10 @@ pub struct TableItem {
     /// The attributes that this call answered, or nothing.
     #[prost(bytes = "bytes", tag = "3")]
     pub answer: Bytes,
-    /// What becomes of the item if a transaction over several tables takes place.
+    /// The write that applies if a multi-table transaction commits.
     #[prost(message, optional, tag = "4")]
     pub pending: Option<PendingWrite>,
-    /// There is no item: this is what became of such a transaction, whose number is the key.
+    /// The outcome of such a transaction, in place of an item. The key is the transaction's id.
     #[prost(message, optional, tag = "5")]
     pub decision: Option<Decision>,
 }
@@ -106,10 +106,10 @@ pub struct PendingWrite {
     /// The table that has the decision.
     #[prost(message, optional, tag = "2")]
     pub home: Option<ResourceKey>,
-    /// The group of that table. Another one would be that of another table with its name.
+    /// That table's group, which distinguishes it from a later table of the same name.
     #[prost(uint64, tag = "3")]
     pub home_group: u64,
-    /// The attributes of the item then; nothing if it goes.
+    /// The item's new attributes; empty for a delete.
     #[prost(bytes = "bytes", tag = "4")]
     pub attributes: Bytes,
     /// The idempotency key of the call.
@@ -117,10 +117,10 @@ pub struct PendingWrite {
     pub writer: Bytes,
 }
 
-/// What became of a transaction.
+/// The outcome of a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Decision {
-    /// Whether it took place. If not, it never will.
+    /// Whether it committed. If not, it never will.
     #[prost(bool, tag = "1")]
     pub committed: bool,
     /// When that was decided, in seconds since the Unix epoch.

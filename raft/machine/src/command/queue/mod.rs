@@ -24,7 +24,7 @@ pub struct QueueCommand {
     /// the machine's window answers what the first one answered and changes nothing.
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
-    /// What to do.
+    /// The operation.
     #[prost(oneof = "QueueOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 15, 40, 50")]
     pub op: Option<QueueOp>,
 }
@@ -35,13 +35,13 @@ pub enum QueueOp {
     /// Adds messages.
     #[prost(message, tag = "2")]
     Send(Send),
-    /// Takes visible messages for a while.
+    /// Delivers visible messages.
     #[prost(message, tag = "3")]
     Receive(Receive),
     /// Removes received messages.
     #[prost(message, tag = "4")]
     Delete(Delete),
-    /// Moves the end of received messages' invisibility.
+    /// Changes the visibility timeout of received messages.
     #[prost(message, tag = "5")]
     ChangeVisibility(ChangeVisibility),
     /// Removes every message.
@@ -51,16 +51,16 @@ pub enum QueueOp {
     /// newer.
     #[prost(message, tag = "7")]
     Configure(Configure),
-    /// Takes in messages that leave another partition.
+    /// Accepts messages from another partition.
     #[prost(message, tag = "8")]
     Accept(Accept),
     /// Empties the outbox: the messages have arrived, or cannot.
     #[prost(message, tag = "9")]
     Acknowledge(Acknowledge),
-    /// Has messages leave for another partition on behalf of a move task.
+    /// Sends messages to another partition for a move task.
     #[prost(message, tag = "10")]
     Move(Move),
-    /// Finds what a send was answered, or keeps it from ever taking effect.
+    /// Returns a send's reply, or ensures that the send never takes effect.
     #[prost(message, tag = "11")]
     Fence(Fence),
     /// Decides which partition may add the message with a deduplication id.
@@ -76,7 +76,7 @@ pub enum QueueOp {
     Expire(Expire),
 }
 
-/// What a command answered.
+/// The reply to a command.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct QueueReply {
     /// The answer.
@@ -93,7 +93,7 @@ pub enum QueueAnswer {
     /// To [`Receive`](Receive).
     #[prost(message, tag = "2")]
     Received(Received),
-    /// To all others.
+    /// The reply to all other commands.
     #[prost(message, tag = "3")]
     Outcomes(Outcomes),
     /// The whole command was refused: one of [`Outcome`], as a number.
@@ -104,7 +104,7 @@ pub enum QueueAnswer {
     Claimed(Claimed),
 }
 
-/// To commands about received messages.
+/// The reply to commands about received messages.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Outcomes {
     /// One for each receipt of the command, in order.
@@ -112,7 +112,7 @@ pub struct Outcomes {
     pub outcomes: Vec<i32>,
 }
 
-/// What became of one part of a command. Node code turns these into SQS errors.
+/// The outcome of one part of a command. The node maps it to an SQS error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
 pub enum Outcome {
@@ -132,12 +132,12 @@ pub enum Outcome {
     PurgeInProgress = 6,
     /// Too many messages are in flight.
     TooManyInFlight = 7,
-    /// A receive with this attempt id was made before, and what it gave out is not as it was.
+    /// The attempt id was used before, and its messages have changed since.
     AttemptNotRetryable = 8,
     /// The send never takes effect here: see [`Fence`](Fence).
     Fenced = 9,
-    /// To a waiting receive: the queue has more partitions than the asker knows. It is no answer of
-    /// the machine's.
+    /// Ends a long poll, because the queue has gained partitions. The node sends this, not the
+    /// machine.
     QueueGrew = 10,
 }
 
@@ -150,7 +150,7 @@ pub struct Expire {}
 /// with one outcome.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Purge {
-    /// Also a moment after another one: the queue's first partition has said that it may be.
+    /// Skips the 60-second check, which the queue's first partition has already made.
     #[prost(bool, tag = "1")]
     pub forced: bool,
 }

@@ -3,9 +3,8 @@
 use bytes::Bytes;
 use raft_types::GroupId;
 
-/// Takes in messages that leave another partition, each once: of one partition, entries have
-/// rising numbers, and what is not above the highest number seen is here already. Replies
-/// [`Outcomes`](super::Outcomes) with one outcome.
+/// Accepts messages from another partition, each once: an entry at or below that origin's highest
+/// number is a duplicate. Replies [`Outcomes`](super::Outcomes) with one outcome.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Accept {
     /// The group of the partition that they leave.
@@ -14,14 +13,13 @@ pub struct Accept {
     /// The messages, by their number.
     #[prost(message, repeated, tag = "2")]
     pub messages: Vec<Incoming>,
-    /// From a topic: so many subscriptions directly before this one have ended, and nothing new
-    /// comes from them.
+    /// From a topic: the number of directly preceding subscriptions that have ended.
     #[prost(uint64, tag = "3")]
     pub ended_before: u64,
 }
 
-/// A message from elsewhere. Unless it is made new, it keeps its id and, on a standard queue, the
-/// time at which it was sent.
+/// A message from another group. Unless it is made new, it keeps its id and, on a standard queue,
+/// its send time.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Incoming {
     /// Its number in the outbox.
@@ -78,12 +76,11 @@ const OF_SUBSCRIPTION: u64 = 1 << 63;
 const OF_DEAD_LETTERS: u64 = 1 << 62;
 const SUBSCRIPTION_BITS: u32 = 27;
 
-/// What stands for a group in [`Accept::origin`] if messages come from a topic. Each subscription
-/// is an origin of its own, and so are the messages that it gives up, which become dead letters:
-/// of each origin, a queue takes messages in their order only.
+/// The value of [`Accept::origin`] for messages from a topic. Each subscription is one origin, and
+/// its dead letters are another, because a queue accepts an origin's messages only in order.
 ///
 /// # Panics
-/// If the topic's group has a number of more than 35 bits, or the subscription one of more than 27.
+/// If the group id needs more than 35 bits, or the subscription number more than 27.
 pub fn origin_of_subscription(topic: GroupId, subscription: u64, dead_letters: bool) -> u64 {
     assert!(
         topic.0 < 1 << 35 && subscription < 1 << SUBSCRIPTION_BITS,
@@ -101,10 +98,10 @@ pub struct Move {
     /// The number of the task. A command of an older task than the latest one does nothing.
     #[prost(uint64, tag = "1")]
     pub task: u64,
-    /// What is to leave.
+    /// The messages to move.
     #[prost(message, repeated, tag = "2")]
     pub messages: Vec<Moved>,
-    /// Nothing more leaves on behalf of the task after this.
+    /// Whether this is the task's last command here.
     #[prost(bool, tag = "3")]
     pub close: bool,
 }
@@ -127,7 +124,7 @@ pub struct Acknowledge {
     /// The partition that the messages were to go to.
     #[prost(uint64, tag = "1")]
     pub target: u64,
-    /// The number of the last entry that goes.
+    /// The number of the last entry to remove.
     #[prost(uint64, tag = "2")]
     pub up_to: u64,
     /// The target does not exist any more: the messages come back to their place in the order.

@@ -5,15 +5,14 @@ use bytes::Bytes;
 /// Takes visible messages. Replies [`Received`].
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Receive {
-    /// At most this many messages, 1 to 10. With 0 it never becomes an entry: whoever asks wants to
-    /// be told of a message.
+    /// The limit on messages, 1 to 10. With 0 the command is never logged: the caller only waits
+    /// for a message.
     #[prost(uint32, tag = "1")]
     pub max: u32,
     /// For how long they are invisible to others; 0 leaves them visible.
     #[prost(uint64, tag = "2")]
     pub visibility_ms: u64,
-    /// A message that was received so often already leaves for the dead-letter queue instead; 0 for
-    /// never.
+    /// A message with this many receives goes to the dead-letter queue instead; 0 for never.
     #[prost(uint32, tag = "3")]
     pub receives_max: u32,
     /// The dead-letter queue's partitions, of which the message group chooses
@@ -24,10 +23,10 @@ pub struct Receive {
     /// FIFO: the id under which the consumer repeats this receive if it must; empty for none.
     #[prost(string, tag = "5")]
     pub attempt: String,
-    /// Only what this invocation or this attempt was given before, and nothing else.
+    /// Return only what this invocation or attempt got before.
     #[prost(bool, tag = "6")]
     pub again: bool,
-    /// How many partitions of the queue the asker knows, for the time that it waits.
+    /// The partition count that the caller knows, for long polling.
     #[prost(uint32, tag = "7")]
     pub partitions: u32,
     /// Message groups of a standard queue that nothing is taken from now.
@@ -35,7 +34,7 @@ pub struct Receive {
     pub passed_over: Vec<String>,
 }
 
-/// To [`Receive`]: the messages, in order; none if nothing was visible.
+/// The reply to [`Receive`]: the messages in order, if any were visible.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Received {
     /// The messages.
@@ -46,7 +45,7 @@ pub struct Received {
 /// One delivery of one message.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Delivered {
-    /// What its receipt handle stands for.
+    /// The delivery that its receipt handle names.
     #[prost(message, optional, tag = "1")]
     pub receipt: Option<Receipt>,
     /// Message id, 16 bytes.
@@ -75,7 +74,7 @@ pub struct Delivered {
     pub deduplication_id: String,
 }
 
-/// Which delivery of which message a receipt handle stands for.
+/// The message and delivery that a receipt handle names.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Receipt {
     /// The message's sequence within the partition.
@@ -94,7 +93,7 @@ pub struct Delete {
     pub receipts: Vec<Receipt>,
 }
 
-/// Moves the end of invisibility. Replies [`Outcomes`](super::Outcomes), one for each entry.
+/// Changes visibility timeouts. Replies [`Outcomes`](super::Outcomes), one for each entry.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct ChangeVisibility {
     /// The changes.

@@ -10,9 +10,9 @@ pub struct Send {
     pub entries: Vec<SendEntry>,
 }
 
-/// Settles what became of the send that has this command's invocation: before the queue grew, its
-/// place was here. Replies [`Sent`] if it took effect. Else it never will, and the reply is
-/// `Refused(Fenced)`, as it is to the send if that comes late.
+/// Settles a send with the same invocation, which mapped to this partition before the queue grew.
+/// Replies [`Sent`] if it took effect. Otherwise it never will: this command and the late send both
+/// get `Refused(Fenced)`.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Fence {}
 
@@ -72,7 +72,7 @@ pub struct MessageAttribute {
     pub value: Bytes,
 }
 
-/// To [`Send`]: an entry for each message, in order.
+/// The reply to [`Send`]: one entry per message, in order.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Sent {
     /// The messages.
@@ -118,7 +118,7 @@ pub struct ClaimEntry {
     pub renews: bool,
 }
 
-/// To [`Claim`].
+/// The reply to [`Claim`].
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Claimed {
     /// One for each entry, in order.
@@ -126,7 +126,7 @@ pub struct Claimed {
     pub holders: Vec<Holder>,
 }
 
-/// Who has a deduplication id.
+/// The holder of a deduplication id.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Holder {
     /// The place of the partition that claimed it first.

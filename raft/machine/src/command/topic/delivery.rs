@@ -2,12 +2,12 @@
 
 use bytes::Bytes;
 
-/// What a message for an endpoint has beside its text, as the node encodes it into
-/// [`Incoming::attributes`](crate::command::queue::Incoming::attributes). The request is made of it
-/// when it is sent.
+/// A delivery's fields other than its text, encoded into
+/// [`Incoming::attributes`](crate::command::queue::Incoming::attributes). The request is built from
+/// them when it is sent.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct DeliveryFields {
-    /// What is sent.
+    /// The kind of delivery.
     #[prost(enumeration = "DeliveryKind", tag = "1")]
     pub kind: i32,
     /// The id of the message that was published, 16 bytes.
@@ -25,11 +25,11 @@ pub struct DeliveryFields {
     /// The id of the subscription, 16 bytes.
     #[prost(bytes = "bytes", tag = "6")]
     pub subscription: Bytes,
-    /// Confirmations, and what is for one endpoint alone: where it goes. Other messages go where
-    /// the subscription says.
+    /// The destination of a confirmation or a direct publish. Other messages use the subscription's
+    /// endpoint.
     #[prost(string, tag = "7")]
     pub endpoint: String,
-    /// Confirmations: what the endpoint is to send back.
+    /// For confirmations: the token that the endpoint must return.
     #[prost(string, tag = "8")]
     pub token: String,
     /// Confirmations: the content type that the subscription wants.
@@ -43,13 +43,13 @@ pub struct DeliveryFields {
     pub structured: bool,
 }
 
-/// What is sent to an endpoint.
+/// The kinds of delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
 pub enum DeliveryKind {
     /// A message that was published.
     Notification = 0,
-    /// The question whether a subscription is wanted.
+    /// A request to confirm a subscription.
     SubscriptionConfirmation = 1,
     /// The notice that a subscription has ended.
     UnsubscribeConfirmation = 2,

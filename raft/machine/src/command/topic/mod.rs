@@ -23,7 +23,7 @@ pub struct TopicCommand {
     /// The idempotency key of the API call, 16 bytes, or empty; as for queues.
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
-    /// What to do.
+    /// The operation.
     #[prost(oneof = "TopicOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 40")]
     pub op: Option<TopicOp>,
 }
@@ -52,7 +52,7 @@ pub enum TopicOp {
     /// Adds messages for all subscribers.
     #[prost(message, tag = "2")]
     Publish(Publish),
-    /// Says what has reached all subscribers but a few.
+    /// Records a finished round of deliveries.
     #[prost(message, tag = "3")]
     Advance(Advance),
     /// Makes a subscription, or finds the same one.
@@ -74,7 +74,7 @@ pub enum TopicOp {
     /// newer.
     #[prost(message, tag = "9")]
     Configure(Configure),
-    /// Says what has reached one subscriber that was behind.
+    /// Records the progress of a lagging subscriber.
     #[prost(message, tag = "10")]
     CatchUp(Behind),
     /// Raises the topic's level. Proposed by the group's leader whenever the cluster's is higher.
@@ -111,7 +111,7 @@ pub struct PublishEntry {
     /// The message, UTF-8.
     #[prost(bytes = "bytes", tag = "1")]
     pub body: Bytes,
-    /// The rest of it, an encoded [`MessageFields`]. The machine does not look inside.
+    /// The other fields, an encoded [`MessageFields`]. They are opaque to the machine.
     #[prost(bytes = "bytes", tag = "2")]
     pub fields: Bytes,
     /// Message group; empty for none.
@@ -122,7 +122,7 @@ pub struct PublishEntry {
     pub deduplication_id: String,
 }
 
-/// What a message has beside its body, as the node encodes it into [`PublishEntry::fields`].
+/// A message's fields other than its body, encoded into [`PublishEntry::fields`].
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct MessageFields {
     /// Message attributes in the form that a queue's messages have them: an encoded
@@ -180,7 +180,7 @@ pub struct Behind {
     pub done: u64,
 }
 
-/// What a command answered.
+/// The reply to a command.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct TopicReply {
     /// The answer.
@@ -195,7 +195,7 @@ pub struct TopicReply {
     reason = "an answer is moved once and never stored"
 )]
 pub enum TopicAnswer {
-    /// Done; no more to say.
+    /// Success, without a result.
     #[prost(message, tag = "1")]
     Done(Done),
     /// The messages that were added.
@@ -212,11 +212,11 @@ pub enum TopicAnswer {
     Refused(i32),
 }
 
-/// Nothing more to say.
+/// Success, without a result.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Done {}
 
-/// Reasons for a refusal.
+/// Reasons for a rejection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
 pub enum TopicRefusal {

@@ -13,7 +13,7 @@ pub struct Subscription {
     /// Rises with each subscription of the topic.
     #[prost(uint64, tag = "1")]
     pub number: u64,
-    /// What its ARN ends with: a UUID, 16 bytes.
+    /// The UUID at the end of its ARN, 16 bytes.
     #[prost(bytes = "bytes", tag = "2")]
     pub id: Bytes,
     /// Such as `sqs`.
@@ -28,7 +28,7 @@ pub struct Subscription {
     /// Its attributes in canonical form.
     #[prost(btree_map = "string, string", tag = "6")]
     pub attributes: BTreeMap<String, String>,
-    /// What confirms it; empty once that has happened, or if it needed none.
+    /// The confirmation token; empty once confirmed, or if none was needed.
     #[prost(string, tag = "7")]
     pub token: String,
     /// Whether only its owner may end it.
@@ -49,13 +49,13 @@ pub struct Subscription {
     /// The ARN of the principal that subscribed. Empty if that happened below level 9.
     #[prost(string, tag = "13")]
     pub principal: String,
-    /// The token that has confirmed it: whoever confirms twice is answered the same.
+    /// The token that confirmed it, so that a second confirmation gets the same reply.
     #[prost(string, tag = "20")]
     pub used_token: String,
     /// Since when it waits to be confirmed.
     #[prost(uint64, tag = "21")]
     pub waits_since_ms: u64,
-    /// It has ended, and its token restores it. Nobody sees it until then.
+    /// It has ended and is hidden, but its token can restore it.
     #[prost(bool, tag = "22")]
     pub ended: bool,
     /// How often `Subscribe` was repeated while it waited to be confirmed. From level 9 on.
@@ -79,13 +79,13 @@ pub struct Spread {
     pub last_partition: u64,
 }
 
-/// Has a subscription get messages of the topic's archive.
+/// Replays messages of the topic's archive to a subscription.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Replay {
-    /// Those that were published since then.
+    /// The earliest publish time.
     #[prost(uint64, tag = "1")]
     pub from_ms: u64,
-    /// And not later than this; 0 for all, and for what is published afterwards.
+    /// The latest publish time; 0 for no end.
     #[prost(uint64, tag = "2")]
     pub until_ms: u64,
 }
@@ -108,7 +108,7 @@ pub struct Subscribe {
     /// subscription.
     #[prost(btree_map = "string, string", tag = "2")]
     pub given: BTreeMap<String, String>,
-    /// What a new subscription is to get of the archive.
+    /// The replay for a new subscription.
     #[prost(message, optional, tag = "3")]
     pub replay: Option<Replay>,
     /// How many subscriptions the topic may have, pending ones included. From level 9 on.
@@ -136,7 +136,7 @@ pub struct SetSubscription {
     /// New values in canonical form; an empty value removes the attribute.
     #[prost(btree_map = "string, string", tag = "2")]
     pub changes: BTreeMap<String, String>,
-    /// What it is to get of the archive.
+    /// A replay to start.
     #[prost(message, optional, tag = "3")]
     pub replay: Option<Replay>,
 }
@@ -148,7 +148,7 @@ pub struct Unsubscribe {
     /// Its id, 16 bytes.
     #[prost(bytes = "bytes", tag = "1")]
     pub id: Bytes,
-    /// What restores it for a while; empty for nothing.
+    /// A token that can restore it for a while; empty for none.
     #[prost(string, tag = "2")]
     pub token: String,
 }
@@ -156,13 +156,13 @@ pub struct Unsubscribe {
 /// Reads subscriptions, in the order of their ids. Replies [`Listed`].
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct List {
-    /// The id of the only one that is asked for; empty for all.
+    /// The id of one subscription; empty for all.
     #[prost(bytes = "bytes", tag = "1")]
     pub id: Bytes,
     /// Only those after this id; empty for all.
     #[prost(bytes = "bytes", tag = "2")]
     pub after: Bytes,
-    /// At most so many.
+    /// The limit on items.
     #[prost(uint32, tag = "3")]
     pub max: u32,
 }
@@ -170,16 +170,16 @@ pub struct List {
 /// Subscriptions of a topic, and how many there are.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Listed {
-    /// Those that were asked for.
+    /// The requested subscriptions.
     #[prost(message, repeated, tag = "1")]
     pub subscriptions: Vec<Subscription>,
-    /// How many are confirmed.
+    /// The number of confirmed subscriptions.
     #[prost(uint64, tag = "2")]
     pub confirmed: u64,
-    /// How many wait to be.
+    /// The number of pending subscriptions.
     #[prost(uint64, tag = "3")]
     pub pending: u64,
-    /// How many have ended.
+    /// The number of ended subscriptions.
     #[prost(uint64, tag = "4")]
     pub deleted: u64,
     /// When the oldest message of the archive was published; 0 if it is empty.

@@ -117,7 +117,7 @@ pub(crate) const CATALOG_OPS: Tags = tags(
     &[],
 );
 
-/// What commands and replies are made of.
+/// The tags of commands and replies.
 const COMMANDS: &[Tags] = &[
     tags("command::catalog::CatalogCommand", &[1..=1], &[]),
     tags("command::catalog::NodeRecord", &[1..=7], &[]),

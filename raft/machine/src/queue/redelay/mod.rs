@@ -14,7 +14,7 @@ use crate::base::message::{Message, MessageState};
 /// Timers that one batch, or one change of settings, looks at.
 const PORTION: usize = 4_096;
 
-/// What is left to do.
+/// The remaining work of a delay change.
 #[derive(Clone, Copy, PartialEq, prost::Message)]
 pub(super) struct Redelay {
     #[prost(uint64, tag = "1")]
@@ -36,7 +36,7 @@ pub(super) struct Redelay {
 }
 
 impl Redelay {
-    /// Where a message is to be, if it is concerned.
+    /// A message's new state, if the change affects it.
     pub(super) fn state(
         &self,
         sequence: u64,

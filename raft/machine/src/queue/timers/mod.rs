@@ -15,11 +15,11 @@ use super::Queue;
 use crate::base::message::MessageState;
 use crate::command::queue::Receipt;
 
-/// Delays and timeouts that one batch ends at most.
+/// The limit on timers that one batch ends.
 pub const DUE_MAX: usize = 4_096;
-/// With more than this a batch may leave some, if time goes on until it is applied.
+/// Above this, a batch may leave some timers by the time it is applied.
 const DUE_MUCH: usize = DUE_MAX / 2;
-/// With more than this a batch has work to do that should not become more.
+/// Above this, a batch should be proposed before the work grows.
 const DUE_MANY: usize = 1_024;
 
 impl Queue {
@@ -28,7 +28,7 @@ impl Queue {
         self.timers_handled += self.backlog.advance(now, DUE_MAX, self.redelay.as_ref());
     }
 
-    /// The same for one message, whose turn has not come yet.
+    /// Ends one message's timer ahead of its turn.
     pub(super) fn end_timer(&mut self, sequence: u64) {
         let (now, state) = (self.clock.now(), self.backlog.get(sequence).map(|m| m.state()));
         let until = state.and_then(MessageState::until);
@@ -45,8 +45,7 @@ impl Queue {
         })
     }
 
-    /// How much time has brought in batches of this replica, since it was opened: messages that
-    /// were dropped because of their age, delays and timeouts that ended or got another end.
+    /// The number of expired messages and ended timers since this replica opened.
     pub fn timed_events(&self) -> u64 {
         self.totals.expired + self.timers_handled
     }

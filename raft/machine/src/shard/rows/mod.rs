@@ -200,7 +200,7 @@ fn join(
     }
 }
 
-/// Refuses records that do not follow each other, by index and by time, up to the last one.
+/// Rejects records that are not in order of index and time.
 fn check_order(
     blocks: &[(u64, Block)],
     open: &Summary,

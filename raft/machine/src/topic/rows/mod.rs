@@ -66,7 +66,7 @@ impl Topic {
         }
     }
 
-    /// All that has no numbers that only rise.
+    /// The rows that are not keyed by an increasing number.
     fn named_rows(&self) -> Vec<Row> {
         let mut rows = vec![Row::encoded(single_key(tables::META), &self.meta())];
         self.subscriptions.rows(&mut rows);

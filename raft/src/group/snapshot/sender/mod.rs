@@ -23,24 +23,24 @@ use crate::peers::pb;
 use crate::planted::{Bug, planted};
 use crate::types::NodeId;
 
-/// A sender that nobody has asked for anything for so long is given up.
+/// A sender without requests for this long is dropped.
 const IDLE_MAX: Duration = Duration::from_secs(120);
-/// Once it has given everything, the receiver may be busy for longer with taking it over.
+/// After the last chunk, the receiver may take this long to install.
 const INSTALL_MAX: Duration = Duration::from_secs(600);
 
-/// A cut that changes no more rows, and no more chunks of them, than this changes little.
+/// A cut with at most this many rows and chunks counts as small.
 const LITTLE_ROWS: usize = 4_096;
 const LITTLE_CHUNKS: usize = 16;
-/// After so many cuts that changed more, the next one completes the state, too: more changes than
-/// can be sent.
+/// After this many larger cuts, the next one completes the snapshot anyway: the state changes
+/// faster than it can be sent.
 const CUTS_MAX: usize = 12;
 
-/// One sender.
+/// One outgoing snapshot transfer.
 pub(crate) struct SnapshotSender {
     pub(crate) id: u64,
     pub(crate) to: NodeId,
     core: Mutex<Core>,
-    /// Whoever makes the next chunk holds it.
+    /// Locked while the next chunk is built.
     pub(crate) progress: tokio::sync::Mutex<Progress>,
     /// Something was cut, or the sender failed.
     pub(crate) was_cut: Notify,
@@ -48,16 +48,16 @@ pub(crate) struct SnapshotSender {
 
 struct Core {
     deps: ScanCursor,
-    /// What was cut and not looked at yet, in order.
+    /// Cuts that were not merged yet, in order.
     cuts: Vec<Delta>,
-    /// Which payloads are in files now, of what was cut.
+    /// Payloads of those cuts that are in files now.
     stored: Vec<Vec<(u64, Stored)>>,
     /// Whether all has been sent that was read or cut.
     is_even: bool,
     /// Cuts since everything was read.
     cut_count: usize,
     bytes_max: usize,
-    /// Of the cut that completes the state.
+    /// The metadata of the cut that completes the snapshot.
     sealed: Option<SnapshotMeta>,
     /// The receiver was given everything.
     has_all: bool,
@@ -68,7 +68,7 @@ struct Core {
 }
 
 impl SnapshotSender {
-    /// Begins one, in chunks of about so many bytes, under the state's lock.
+    /// Starts a transfer with chunks of about `bytes_max`. Call it under the state's lock.
     pub(crate) fn begin(id: u64, to: NodeId, bytes_max: usize, state: &State) -> SnapshotSender {
         SnapshotSender {
             id,
@@ -91,30 +91,30 @@ impl SnapshotSender {
         }
     }
 
-    /// Whether nobody wants it any more.
+    /// Whether the receiver has stopped asking.
     pub(crate) fn is_idle(&self) -> bool {
         let core = self.core.lock();
         let patience = if core.has_all { INSTALL_MAX } else { IDLE_MAX };
         core.used.elapsed() > patience
     }
 
-    /// Somebody is there who wants it.
+    /// Notes a request from the receiver.
     pub(crate) fn touch(&self) {
         self.core.lock().used = Instant::now();
     }
 
-    /// When it was last wanted.
+    /// The time of the last request.
     pub(crate) fn used(&self) -> Instant {
         self.core.lock().used
     }
 
-    /// It has to begin anew.
+    /// Fails the transfer, which must then restart.
     pub(crate) fn fail(&self) {
         self.core.lock().has_failed = true;
         self.was_cut.notify_waiters();
     }
 
-    /// Whether it has to begin anew.
+    /// Whether the transfer must restart.
     pub(crate) fn has_failed(&self) -> bool {
         self.core.lock().has_failed
     }
@@ -124,7 +124,7 @@ impl SnapshotSender {
         self.core.lock().has_all
     }
 
-    /// The state that was, or is being, sent, once it is complete.
+    /// The snapshot's metadata, once it is complete.
     pub(crate) fn sealed(&self) -> Option<SnapshotMeta> {
         self.core.lock().sealed.clone()
     }
@@ -135,7 +135,7 @@ impl SnapshotSender {
         core.sealed.as_ref().map(|_| core.needs)
     }
 
-    /// Whether the receiver has gone on from the state that it was sent.
+    /// Whether the receiver has advanced past the snapshot.
     pub(crate) fn has_gone_on(&self) -> bool {
         let core = self.core.lock();
         core.sealed
@@ -156,7 +156,7 @@ impl SnapshotSender {
             return;
         }
         if delta.clear {
-            // What was sent is worth nothing any more, and what there is now is short.
+            // The rows sent so far are obsolete, and the new state is small.
             core.has_failed = true;
         } else {
             if !planted(Bug::TransferUnfollowed) {
@@ -180,8 +180,8 @@ impl SnapshotSender {
         }
     }
 
-    /// The next rows of what is read, if there are any, under the state's lock. `is_cut` says that
-    /// the state is what it was at the last cut, and that this is durable.
+    /// Reads the next rows, under the state's lock. `is_cut` means that the state equals its last
+    /// cut, which is durable.
     pub(crate) fn read(&self, state: &State, is_cut: bool) -> Vec<RowUpdate> {
         let mut core = self.core.lock();
         let bytes_max = core.bytes_max;
@@ -193,7 +193,7 @@ impl SnapshotSender {
         words.collect()
     }
 
-    /// Takes in what was cut. Often, so that the payloads of what was cut do not stay in memory.
+    /// Merges new cuts. Call it often, so that their payloads can leave memory.
     pub(crate) fn gather(&self, progress: &mut Progress) {
         let (cuts, stored) = {
             let mut core = self.core.lock();
@@ -202,8 +202,8 @@ impl SnapshotSender {
         progress.merge(cuts, stored);
     }
 
-    /// What is next of what changed, once all was read. If nothing is, and the state is complete,
-    /// its header: everything was given.
+    /// Takes the next changes, once all rows were read. Returns the metadata if the snapshot is
+    /// complete and fully sent.
     pub(crate) fn draw_changed(&self, progress: &mut Progress) -> Option<SnapshotMeta> {
         self.gather(progress);
         let bytes_max = self.core.lock().bytes_max;
@@ -239,22 +239,23 @@ fn next_after(meta: &SnapshotMeta) -> u64 {
 #[cfg(test)]
 mod tests;
 
-/// The latest word on a key: a row, or that there is none any more.
+/// The latest version of a key: a row, or its deletion.
 pub(crate) type RowUpdate = (Bytes, Option<RowValue>);
 
-/// What was given to the receiver, and what comes next.
+/// The progress of one transfer.
 #[derive(Default)]
 pub(crate) struct Progress {
     /// The last chunk, which may be asked for again.
     pub(crate) last: Option<pb::SnapshotChunk>,
-    /// Goes into the next chunks. It leaves when the chunk is made: whoever makes it may go away.
+    /// Rows for the next chunks. They are removed only once a chunk is built, because that may be
+    /// cancelled.
     pub(crate) drawn: VecDeque<RowUpdate>,
-    /// Of the cuts since the beginning, each key once.
+    /// The changes of all cuts since the start, each key once.
     changed: BTreeMap<Bytes, Option<RowValue>>,
 }
 
 impl Progress {
-    /// Takes in cuts in their order, and where payloads are by now.
+    /// Merges cuts in order, and updates payload locations.
     pub(crate) fn merge(&mut self, cuts: Vec<Delta>, stored: Vec<Vec<(u64, Stored)>>) {
         for delta in cuts {
             let gone = delta.deletes.into_iter().map(|key| (key, None));
@@ -269,7 +270,7 @@ impl Progress {
         }
     }
 
-    /// Draws about so many bytes of what changed.
+    /// Takes about `bytes_max` of the changes.
     pub(crate) fn draw_changed(&mut self, bytes_max: usize) {
         let mut bytes = 0;
         while bytes < bytes_max
@@ -280,7 +281,7 @@ impl Progress {
         }
     }
 
-    /// The first of what was drawn, of about so many bytes.
+    /// The first `bytes_max` or so of the rows taken.
     pub(crate) fn first(&self, bytes_max: usize) -> Vec<RowUpdate> {
         let mut bytes = 0;
         let first = self.drawn.iter().take_while(|word| {

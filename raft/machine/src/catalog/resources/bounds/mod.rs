@@ -29,7 +29,7 @@ pub(in crate::catalog) struct Totals {
 }
 
 impl Totals {
-    /// What the account of `key` uses of a quota in the region of `key`.
+    /// The usage of a quota in the account and region of `key`.
     pub(in crate::catalog) fn used(&self, key: &ResourceKey, quota: Quota) -> u64 {
         self.used.get(&place(key, quota)).copied().unwrap_or(0)
     }
@@ -93,8 +93,8 @@ impl Resources {
     }
 }
 
-/// The record as an operation would leave it. None if it cannot grow by that, or if the operation
-/// fails for another reason, which its caller needs to hear.
+/// The record as an operation would leave it. `None` if it cannot grow, or if the operation fails
+/// for another reason, which takes precedence.
 fn grown(before: Option<&ResourceRecord>, op: &CatalogOp) -> Option<ResourceRecord> {
     match op {
         CatalogOp::CreateResource(create) => before.is_none().then(|| ResourceRecord {
