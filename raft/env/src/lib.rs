@@ -179,6 +179,7 @@ pub struct Waker(pub Arc<dyn Fn() + Send + Sync>);
 
 impl Waker {
     /// Makes the worker's step run at least once more from now on.
+    #[inline]
     pub fn wake(&self) {
         (self.0)()
     }

@@ -58,41 +58,49 @@ impl Machine {
     }
 
     /// The time of the last batch that it applied.
+    #[inline]
     pub fn now(&self) -> Millis {
         self.0.now()
     }
 
     /// The machine's kind.
+    #[inline]
     pub fn kind(&self) -> MachineKind {
         self.0.kind()
     }
 
     /// The feature level that it follows, and that reading its rows requires.
+    #[inline]
     pub fn level(&self) -> Level {
         self.0.level()
     }
 
     /// The queue partition, if it is one.
+    #[inline]
     pub fn as_queue(&self) -> Option<&queue::Queue> {
         self.downcast()
     }
 
     /// The topic, if it is one.
+    #[inline]
     pub fn as_topic(&self) -> Option<&topic::Topic> {
         self.downcast()
     }
 
     /// The item store, if it is one.
+    #[inline]
     pub fn as_items(&self) -> Option<&items::Items> {
         self.downcast()
     }
 
     /// The shard, if it is one.
+    #[inline]
     pub fn as_shard(&self) -> Option<&shard::Shard> {
         self.downcast()
     }
 
     /// The catalog, if it is one.
+    #[inline]
     pub fn as_catalog(&self) -> Option<&catalog::Catalog> {
         self.downcast()
     }
@@ -190,11 +198,13 @@ impl Machine {
     }
 
     /// Takes removed data, which the caller should drop in the background.
+    #[inline]
     pub fn take_garbage(&mut self) -> Option<Garbage> {
         self.0.take_garbage()
     }
 
     /// Takes the wakes of the entries applied since the last call.
+    #[inline]
     pub fn take_wakes(&mut self) -> BTreeSet<Wake> {
         self.0.take_wakes()
     }
@@ -206,6 +216,7 @@ impl Machine {
 
     /// Whether a command would store more data. Such commands are throttled when nodes are short of
     /// room; all others go on. A retry whose reply is remembered adds nothing.
+    #[inline]
     pub fn adds_bytes(&self, command: &Bytes) -> bool {
         self.0.adds_bytes(command)
     }
