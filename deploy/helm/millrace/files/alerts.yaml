@@ -384,7 +384,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has set aside {{ $value }} damaged checkpoints"
           description: The disk returned corrupt data. Each affected group fetches a snapshot from another replica, and the damaged files are kept until it has one.
-          runbook: "`millrace cluster status` lists the groups, and the node's log names the files (\"a checkpoint is damaged\"). If the alert persists, no other replica could send a snapshot, so bring back the group's other nodes. Then check the disk (`dmesg`, `smartctl -a`) and replace the node if it reports errors."
+          runbook: "`millrace cluster status` lists the groups, and the node's log names the files (search for \"damaged\"). If the alert persists, no other replica could send a snapshot, so bring back the group's other nodes. Then check the disk (`dmesg`, `smartctl -a`) and replace the node if it reports errors."
 
       - alert: MillraceReplicasDiverge
         expr: millrace_replicas_diverged > 0
