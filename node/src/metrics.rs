@@ -5,7 +5,7 @@ use std::fmt::Write;
 pub use node_cluster::metrics::OF_GROUPS;
 pub use node_core::metrics::{Declaration, Kind};
 
-pub use crate::services::ALL_METRICS as ALL;
+pub use crate::services::ALL;
 
 const HEAD: &str = "# Metrics
 

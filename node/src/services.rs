@@ -30,7 +30,7 @@ static SERVICES: &[Entry] = &[
 ];
 
 /// The metrics of `/metrics`.
-pub static ALL_METRICS: LazyLock<Vec<&Declaration>> = LazyLock::new(|| {
+pub static ALL: LazyLock<Vec<&Declaration>> = LazyLock::new(|| {
     let of_services = SERVICES.iter().flat_map(|(metrics, _)| *metrics);
     let all = node_core::metrics::METRICS.iter().chain(of_services);
     all.chain(node_cluster::metrics::METRICS).copied().collect()
@@ -51,7 +51,7 @@ impl Registry for ServicesConfig {
     }
 
     fn metrics(&self) -> &'static [&'static Declaration] {
-        &ALL_METRICS
+        &ALL
     }
 
     fn recognise(&self, head: &Parts, body: &Bytes) -> Result<Call, Refused> {

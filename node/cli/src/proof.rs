@@ -22,7 +22,7 @@ impl Proof {
     ///
     /// # Errors
     /// If there is a folder, and its certificate cannot be used.
-    pub fn bring(&self, env: &Env) -> anyhow::Result<Env> {
+    pub(crate) fn bring(&self, env: &Env) -> anyhow::Result<Env> {
         let folder = self
             .tls_dir
             .as_ref()

@@ -158,7 +158,7 @@ impl pb::admin_server::Admin for Service {
     ) -> Result<Response<pb::Done>, Status> {
         operator(&request)?;
         let hold = request.into_inner().hold;
-        match levels::set(&self.internal()?, hold).await {
+        match levels::hold(&self.internal()?, hold).await {
             Ok(()) => Ok(Response::new(pb::Done {})),
             Err(HoldError::Refused(refusal)) => Err(refused(&refusal)),
             Err(error) => Err(Status::unavailable(error.to_string())),

@@ -223,7 +223,7 @@ pub(crate) fn marked(record: &NodeRecord, held: bool) -> NodeRecord {
 ///
 /// # Errors
 /// See [`HoldError`].
-pub async fn set(internal: &InternalClient, held: bool) -> Result<(), HoldError> {
+pub async fn hold(internal: &InternalClient, held: bool) -> Result<(), HoldError> {
     let catalog = &internal.catalog;
     for _ in 0..ROUNDS_MAX {
         let caught_up = catalog.catch_up(PATIENCE).await;

@@ -41,7 +41,7 @@ const RETRY_PAUSE: Duration = Duration::from_millis(20);
 const CONFIRM_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Turns a resource's attributes into the settings of its state machines. The services know how.
-pub trait Settings: Send + Sync {
+pub(crate) trait Settings: Send + Sync {
     /// The command that gives `machine` the settings of its resource, if it has older ones.
     fn newer_settings(&self, key: &ResourceKey, machine: &Machine) -> Option<Bytes>;
 }
@@ -74,7 +74,7 @@ impl CatalogView {
         let _ = self.settings.set(settings);
     }
 
-    /// See [`Settings::newer_settings`].
+    /// The command that gives `machine` the settings of its resource, if it has older ones.
     pub fn newer_settings(&self, key: &ResourceKey, machine: &Machine) -> Option<Bytes> {
         self.settings.get()?.upgrade()?.newer_settings(key, machine)
     }
