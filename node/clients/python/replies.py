@@ -82,7 +82,8 @@ def unseen(service, protocol, is_wanted=lambda operation: True):
     `is_wanted` selects operations by name.
     """
     sources = API_SOURCES / service / "src"
-    served = re.findall(r"^    (\w+) \{\s+on_resource:", (sources / "lib.rs").read_text(), re.MULTILINE)
+    table = sources / ("generated.rs" if (sources / "generated.rs").exists() else "lib.rs")
+    served = re.findall(r"^    (\w+) \{\s+on_resource:", table.read_text(), re.MULTILINE)
     assert served, f"no operations in {sources}"
     wanted = filter(is_wanted, served)
     return [operation for operation in wanted if (service, protocol, operation) not in _seen]
