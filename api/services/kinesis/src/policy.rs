@@ -1,8 +1,9 @@
 //! Resource policies of streams and consumers. A policy is kept, and shown as it came.
 
+use api_policy::Document;
 use api_wire::error::ApiError;
 use api_wire::parsing;
-use serde_json::{Map, Value};
+use serde_json::Value;
 
 use super::errors;
 use super::generated::{
@@ -23,12 +24,9 @@ addressed! {
 }
 
 fn is_policy(text: &str) -> bool {
-    let document: Option<Map<String, Value>> = parsing::json(text).ok();
-    let has_statements = |document: Map<String, Value>| match document.get("Statement") {
-        Some(Value::Array(list)) => !list.is_empty() && list.iter().all(Value::is_object),
-        statement => statement.is_some_and(Value::is_object),
-    };
-    text.len() <= BYTES_MAX && document.is_some_and(has_statements)
+    let document = parsing::json(text).ok().and_then(Document::new);
+    let has_objects = |document: Document| document.statements().iter().all(Value::is_object);
+    text.len() <= BYTES_MAX && document.is_some_and(has_objects)
 }
 
 impl From<Option<String>> for GetResourcePolicyOutput {

@@ -1,10 +1,10 @@
 //! Tags of streams and consumers. The model bounds their lengths; the other rules are here.
 
-use std::collections::BTreeMap;
 use std::ops::Bound;
 
 use api_wire::error::ApiError;
 use api_wire::page;
+use api_wire::tags::{Pass, Rule, SYMBOLS};
 
 use super::errors;
 use super::generated::*;
@@ -12,15 +12,17 @@ use super::resource::Resource;
 use super::stream_ref::StreamRef;
 use super::target::addressed;
 
+pub use api_wire::tags::Tags;
+
 /// A stream or consumer has at most this many.
 pub const TAGS_MAX: usize = 50;
-/// What keys of AWS's own tags begin with.
-const RESERVED: &str = "aws:";
-/// Marks that keys and values may have, besides letters, digits and spaces.
-const MARKS: &str = "_./=+-@:";
-
-/// Tags by key.
-pub type Tags = BTreeMap<String, String>;
+const RULES: &[Pass] = &[
+    &[
+        (Rule::KeySymbols(SYMBOLS), |_| errors::invalid_tag_characters()),
+        (Rule::ValueSymbols(SYMBOLS), |_| errors::invalid_tag_characters()),
+    ],
+    &[(Rule::NoReservedPrefix, |at| errors::reserved_tag(at.key))],
+];
 
 addressed! {
     AddTagsToStreamInput => StreamRef::from_members(stream_name, stream_arn),
@@ -37,17 +39,7 @@ addressed! {
 /// # Errors
 /// `InvalidArgumentException`.
 fn check(tags: &Tags) -> Result<(), ApiError> {
-    // AWS rejects tabs and newlines.
-    let is_space = |char: char| char.is_whitespace() && !char.is_control();
-    let is_allowed = |char: char| char.is_alphanumeric() || is_space(char) || MARKS.contains(char);
-    let is_text = |text: &String| text.chars().all(is_allowed);
-    if !tags.iter().all(|(key, value)| is_text(key) && is_text(value)) {
-        return Err(errors::invalid_tag_characters());
-    }
-    if let Some(key) = tags.keys().find(|key| key.starts_with(RESERVED)) {
-        return Err(errors::reserved_tag(key));
-    }
-    Ok(())
+    api_wire::tags::check(RULES, tags.clone(), "").map(drop)
 }
 
 /// Checks the tags with which a stream or consumer is created.
