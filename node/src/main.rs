@@ -9,7 +9,7 @@ use node::cli::{Cli, Command};
 use node_cli::stop_on_signal;
 use node_cli::telemetry::watchdog::Reporter;
 use node_core::config::Limits;
-use node_core::config::mistakes::Mistakes;
+use node_core::config::errors::ConfigErrors;
 use raft::env::Env;
 use raft::env::real::{LinuxHost, Watchdog};
 use raft::feature_level::Level;
@@ -22,7 +22,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
     let cli = Cli::parse();
-    let mut wrong = Mistakes::default();
+    let mut wrong = ConfigErrors::default();
     node_cli::telemetry::start(cli.log_format, &mut wrong);
     let threads = cli.threads(&mut wrong).unwrap_or_else(worker_threads);
     let mut builder = match threads {
@@ -101,7 +101,7 @@ fn raise_descriptor_limit() -> usize {
 /// Does what the command says, unless there are mistakes in it or in the settings before it.
 async fn execute(
     command: Command,
-    mut wrong: Mistakes,
+    mut wrong: ConfigErrors,
     descriptors: usize,
     watchdog: Arc<Watchdog>,
 ) -> anyhow::Result<()> {

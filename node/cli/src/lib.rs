@@ -13,14 +13,14 @@ pub mod client;
 pub mod cluster;
 pub mod health;
 pub mod kubernetes;
-pub mod proof;
+pub mod operator_tls;
 pub mod smoke;
 pub mod stream;
 pub mod telemetry;
 pub mod topic;
 
 use cluster::command::Cluster;
-pub use cluster::look::exit_code;
+pub use cluster::status::exit_code;
 pub use kubernetes::find_zone;
 
 /// A command that runs no node.
@@ -65,10 +65,10 @@ pub struct Status {
     pub admin: Option<String>,
     /// The operator's certificate.
     #[command(flatten)]
-    pub proof: proof::Proof,
+    pub proof: operator_tls::OperatorTls,
     /// Whether to wait.
     #[command(flatten)]
-    pub look: cluster::look::Flags,
+    pub look: cluster::status::Flags,
     /// Output format.
     #[arg(long, value_enum, default_value_t)]
     pub output: Output,
@@ -95,7 +95,7 @@ pub fn run(command: Command, env: Env) -> LocalBoxFuture<'static, anyhow::Result
             Command::Status(status) => {
                 let admin = status.admin.as_deref();
                 let env = status.proof.bring(&env)?;
-                cluster::look::run(&env, &status.server, admin, &status.look, status.output).await
+                cluster::status::run(&env, &status.server, admin, &status.look, status.output).await
             }
             Command::Events(flags) => cluster::events::run(&env, flags).await,
             Command::Health(flags) => health::check(&env, &flags).await,

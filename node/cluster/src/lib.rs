@@ -5,9 +5,9 @@
 
 pub mod admin;
 pub mod cluster;
-mod life;
+mod lifecycle;
 pub mod metrics;
 mod placement;
 mod workers;
 
-pub use life::{open_store, run};
+pub use lifecycle::{open_store, run};

@@ -5,7 +5,7 @@
 use api_wire::arn::Arn;
 
 /// Whether somebody may do something.
-pub struct Question<'a> {
+pub struct AccessRequest<'a> {
     /// The account that asks, or the service that acts for a resource.
     pub principal: &'a str,
     /// The operation's name, such as `Publish`.
@@ -18,7 +18,7 @@ pub struct Question<'a> {
 
 /// Decides. Those who are refused get `AccessDenied`, and a queue that does not admit a topic gets
 /// none of its messages.
-pub fn is_allowed(question: &Question<'_>) -> bool {
+pub fn is_allowed(question: &AccessRequest<'_>) -> bool {
     tracing::trace!(
         principal = question.principal,
         action = question.action,

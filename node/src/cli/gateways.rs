@@ -1,7 +1,7 @@
 //! Flags about the services through which topics reach people, apps and functions.
 
 use clap::Args;
-use node_core::config::mistakes::Mistakes;
+use node_core::config::errors::ConfigErrors;
 use node_sns::config::{FunctionCalls, Functions, Gateways, Mail, is_http};
 use serde::Deserialize;
 
@@ -63,7 +63,7 @@ impl GatewayFlags {
     }
 
     /// Checks what was given. An empty text is how a variable says that there is nothing.
-    pub(crate) fn checked(self, wrong: &mut Mistakes) -> Gateways {
+    pub(crate) fn checked(self, wrong: &mut ConfigErrors) -> Gateways {
         let mut url = |flag: &str, url: Option<String>| {
             let url = url.filter(|url| !url.is_empty())?;
             wrong.ensure(is_http(&url), || {

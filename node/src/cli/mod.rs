@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand};
 use node_cli::telemetry::LogFormat;
-use node_core::config::mistakes::Mistakes;
+use node_core::config::errors::ConfigErrors;
 
 use crate::cli::server::Server;
 
@@ -43,7 +43,7 @@ pub struct Cli {
 
 impl Cli {
     /// The threads that were asked for.
-    pub fn threads(&self, wrong: &mut Mistakes) -> Option<usize> {
+    pub fn threads(&self, wrong: &mut ConfigErrors) -> Option<usize> {
         let threads =
             wrong.within("--worker-threads", self.worker_threads?, 1..=WORKER_THREADS_MAX);
         Some(threads.clamp(1, WORKER_THREADS_MAX))
@@ -92,7 +92,7 @@ pub struct Dev {
 
 impl Dev {
     /// Checks what was given.
-    pub fn check(&self, wrong: &mut Mistakes) {
+    pub fn check(&self, wrong: &mut ConfigErrors) {
         wrong.within("--port", self.port, 1..=crate::cli::dev::PORT_MAX);
         self.gateways.clone().checked(wrong);
     }

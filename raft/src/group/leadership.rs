@@ -189,23 +189,23 @@ impl Group {
     /// it can serve, or follows another leader.
     ///
     /// # Errors
-    /// [`ProposeError::NotLeader`] if there is no leader after `patience`. [`ProposeError::Stopped`]
+    /// [`ProposeError::NotLeader`] if there is no leader after `timeout`. [`ProposeError::Stopped`]
     /// if the replica has stopped.
-    pub async fn lead_or_follow(&self, patience: Duration) -> Result<(), ProposeError> {
+    pub async fn lead_or_follow(&self, timeout: Duration) -> Result<(), ProposeError> {
         // A second campaign could depose the winner of the first. Its voters would then elect no
         // other leader for one lease. If the first fails, `groups/elections.rs` tries again.
         if !self.has_had_election.swap(true, Ordering::AcqRel) {
             self.campaign().await?;
         }
-        self.wait_for_leader(patience).await
+        self.wait_for_leader(timeout).await
     }
 
     /// Returns once this replica can serve, or follows a leader that was elected after it was
     /// opened.
     ///
     /// # Errors
-    /// [`ProposeError::NotLeader`] if there is none after `patience`.
-    pub async fn wait_for_leader(&self, patience: Duration) -> Result<(), ProposeError> {
+    /// [`ProposeError::NotLeader`] if there is none after `timeout`.
+    pub async fn wait_for_leader(&self, timeout: Duration) -> Result<(), ProposeError> {
         let led = async {
             let mut applied = self.replica.applied();
             loop {
@@ -230,7 +230,7 @@ impl Group {
                 }
             }
         };
-        let led = tokio::time::timeout(patience, led).await;
+        let led = tokio::time::timeout(timeout, led).await;
         led.map_err(|_| ProposeError::NotLeader(None))
     }
 
@@ -281,8 +281,8 @@ impl Group {
     /// call.
     ///
     /// # Errors
-    /// [`ProposeError::NotLeader`] with the leader, if known; [`ProposeError::Stopped`] if the replica stops
-    /// before.
+    /// [`ProposeError::NotLeader`] with the leader, if known; [`ProposeError::Stopped`] if the
+    /// replica stops before.
     pub async fn confirmed(&self) -> Result<(), ProposeError> {
         let index = self.read_index().await?;
         self.wait_applied(index).await

@@ -214,8 +214,8 @@ impl Group {
     /// Reads payloads from this replica's files.
     ///
     /// # Errors
-    /// [`ProposeError::Stopped`] if it cannot be read: then the replica stops. [`ProposeError::Busy`] if
-    /// nothing can read now.
+    /// [`ProposeError::Stopped`] if it cannot be read: then the replica stops.
+    /// [`ProposeError::Busy`] if nothing can read now.
     pub async fn read_payloads<F: FromFiles>(&self, found: F) -> Result<F::Output, ProposeError> {
         if found.has_all() {
             return found.read().map_err(|_| ProposeError::Stopped);

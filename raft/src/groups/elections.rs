@@ -39,11 +39,11 @@ impl Elections {
     /// Adds a replica that was found without a leader, unless it is known.
     pub(super) fn add(&mut self, group: &Group, now: u64) {
         self.0.entry(group.id()).or_insert_with(|| {
-            let patience = match group.may_hear_its_leader() {
+            let timeout = match group.may_hear_its_leader() {
                 true => RETURN_STEPS,
                 false => 0,
             };
-            let due = now + patience + TURN_STEPS * group.campaign_rank() as u64;
+            let due = now + timeout + TURN_STEPS * group.campaign_rank() as u64;
             Leaderless { due, tries: 0 }
         });
     }

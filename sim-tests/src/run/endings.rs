@@ -25,7 +25,7 @@ pub(super) fn of_panic(panic: &(dyn Any + Send), at: Duration) -> Violation {
 }
 
 /// Simulated time stood still.
-pub(super) fn of_standstill(patience: Duration, at: Duration) -> Violation {
-    let what = format!("simulated time has stood still at {at:?} for {patience:?} of wall time");
+pub(super) fn of_standstill(timeout: Duration, at: Duration) -> Violation {
+    let what = format!("simulated time has stood still at {at:?} for {timeout:?} of wall time");
     Violation::of_steps("time goes on", what, at)
 }

@@ -5,13 +5,13 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context;
 use clap::{Args, Subcommand};
-use node_core::config::mistakes::Mistakes;
+use node_core::config::errors::ConfigErrors;
 
-mod authority;
+mod ca;
 mod files;
 
-pub use authority::self_signed;
-use authority::{Authority, Leaf};
+pub use ca::self_signed;
+use ca::{Ca, Leaf};
 use files::{create, create_folder};
 
 /// Longer than any certificate should be valid.
@@ -30,12 +30,12 @@ pub struct Certs {
     pub days: Option<u32>,
     /// The certificate to create.
     #[command(subcommand)]
-    pub what: What,
+    pub what: CertKind,
 }
 
 /// The certificate to create.
 #[derive(Subcommand, Debug)]
-pub enum What {
+pub enum CertKind {
     /// Create a CA for a new cluster. It signs all the cluster's certificates.
     Ca {
         /// A name for the cluster. Anyone who connects to a node can see it.
@@ -66,15 +66,17 @@ pub enum What {
 /// # Errors
 /// If a file exists already, or cannot be written; or if there is no authority.
 pub fn run(certs: &Certs) -> anyhow::Result<()> {
-    let mut wrong = Mistakes::default();
+    let mut wrong = ConfigErrors::default();
     if let Some(days) = certs.days {
         wrong.within("--days", days, 1..=DAYS_MAX);
     }
     wrong.end()?;
     let (dir, days) = (&certs.dir, certs.days.unwrap_or(LEAF_DAYS));
     match &certs.what {
-        What::Ca { cluster } => make_authority(dir, cluster, certs.days.unwrap_or(AUTHORITY_DAYS)),
-        What::Node { hosts, operator } => {
+        CertKind::Ca { cluster } => {
+            make_authority(dir, cluster, certs.days.unwrap_or(AUTHORITY_DAYS))
+        }
+        CertKind::Node { hosts, operator } => {
             let folder = dir.join(file_name(&hosts[0]));
             let leaf = Leaf {
                 hosts,
@@ -89,7 +91,7 @@ pub fn run(certs: &Certs) -> anyhow::Result<()> {
             );
             Ok(())
         }
-        What::Api { hosts } => {
+        CertKind::Api { hosts } => {
             let folder = dir.join(format!("api-{}", file_name(&hosts[0])));
             let leaf = Leaf {
                 hosts,
@@ -106,7 +108,7 @@ pub fn run(certs: &Certs) -> anyhow::Result<()> {
             );
             Ok(())
         }
-        What::Operator => {
+        CertKind::Operator => {
             let folder = dir.join("operator");
             let leaf = Leaf {
                 hosts: &[],
@@ -130,7 +132,7 @@ fn file_name(host: &str) -> String {
 }
 
 fn make_authority(dir: &Path, cluster: &str, days: u32) -> anyhow::Result<()> {
-    let authority = Authority::new(cluster, days)?;
+    let authority = Ca::new(cluster, days)?;
     create_folder(dir)?;
     create(&dir.join("ca.key"), &authority.key(), true)?;
     create(&dir.join("ca.crt"), authority.certificate(), false)?;
@@ -153,7 +155,7 @@ fn issue(dir: &Path, folder: &Path, leaf: &Leaf<'_>) -> anyhow::Result<()> {
             )
         })
     };
-    let authority = Authority::read(read("ca.crt")?, &read("ca.key")?)?;
+    let authority = Ca::read(read("ca.crt")?, &read("ca.key")?)?;
     let (certificate, key) = authority.issue(leaf)?;
     create_folder(folder)?;
     create(&folder.join("tls.key"), &key, true)?;

@@ -7,12 +7,12 @@ use futures::future::BoxFuture;
 use node_cluster::admin::pb;
 use raft::env::Env;
 
-use super::asker::{Asker, said};
+use super::admin_client::{AdminClient, said};
 use super::show::{show, show_levels, show_next_node};
 use super::verify::verify;
-use super::{catalog, look, recover};
+use super::{catalog, recover, status};
 use crate::Output;
-use crate::proof::Proof;
+use crate::operator_tls::OperatorTls;
 
 /// Flags of `cluster`.
 #[derive(Args, Debug)]
@@ -27,7 +27,7 @@ pub struct Cluster {
     pub server: String,
     /// The operator's certificate.
     #[command(flatten)]
-    pub proof: Proof,
+    pub proof: OperatorTls,
     /// Output format.
     #[arg(long, value_enum, default_value_t, global = true)]
     pub output: Output,
@@ -40,7 +40,7 @@ pub struct Cluster {
 #[derive(Subcommand, Debug)]
 pub enum Action {
     /// Show the cluster's status, like `millrace status`.
-    Status(look::Flags),
+    Status(status::Flags),
     /// Print the command that starts another node.
     Add,
     /// Move all replicas, leaderships and the catalog vote off a node.
@@ -132,9 +132,9 @@ async fn execute(env: &Env, cluster: Cluster) -> anyhow::Result<()> {
         return catalog::recover(env, flags).await;
     }
     if let Action::Status(flags) = &cluster.action {
-        return look::look(env, &cluster.server, flags, cluster.output).await;
+        return status::look(env, &cluster.server, flags, cluster.output).await;
     }
-    let mut asker = Asker::connect(env, &cluster.server).await?;
+    let mut asker = AdminClient::connect(env, &cluster.server).await?;
     match cluster.action {
         // All that is left to do is at the end of each.
         Action::Status(_) => {}
@@ -191,7 +191,7 @@ async fn execute(env: &Env, cluster: Cluster) -> anyhow::Result<()> {
 /// # Errors
 /// If the cluster refuses, or no node answers.
 pub async fn leave(env: &Env, server: &str, node: u64) -> anyhow::Result<()> {
-    let mut asker = Asker::connect(env, server).await?;
+    let mut asker = AdminClient::connect(env, server).await?;
     asker.drain(node, true).await?;
     asker.await_empty(node).await?;
     asker.remove(node).await

@@ -3,14 +3,14 @@
 use anyhow::bail;
 use node_cluster::admin::pb;
 
-use super::asker::{Asker, POLL_INTERVAL};
+use super::admin_client::{AdminClient, POLL_INTERVAL};
 use super::progress::Progress;
 
 /// Looks in a row at which replicas had nowhere to go because nodes did not answer, before these
 /// are waited for no more.
 const STUCK_LOOKS: u32 = 20;
 
-impl Asker {
+impl AdminClient {
     /// Makes sure that a node does not answer.
     pub(super) async fn ensure_lost(&mut self, node: u64) -> anyhow::Result<()> {
         let status = self.status().await?;

@@ -11,9 +11,9 @@ use node_cluster::admin::pb;
 use node_core::journal::Kind;
 use raft::env::Env;
 
-use super::asker::{Asker, said};
+use super::admin_client::{AdminClient, said};
 use crate::Output;
-use crate::proof::Proof;
+use crate::operator_tls::OperatorTls;
 
 /// Longer than a node waits for its peers.
 const TIMEOUT: Duration = Duration::from_secs(30);
@@ -25,7 +25,7 @@ pub struct Flags {
     #[arg(long, env = "MILLRACE_SERVER", default_value = "127.0.0.1:4567")]
     server: String,
     #[command(flatten)]
-    proof: Proof,
+    proof: OperatorTls,
     /// Show events from this time on: an age such as 90s, 15m, 2h or 7d, or a UTC time such as
     /// 2026-01-31T12:00:00Z.
     #[arg(long, value_name = "TIME", value_parser = parse_time)]
@@ -51,7 +51,7 @@ pub struct Flags {
 }
 
 pub(crate) async fn run(env: &Env, flags: Flags) -> anyhow::Result<()> {
-    let mut client = Asker::connect(&flags.proof.bring(env)?, &flags.server).await?;
+    let mut client = AdminClient::connect(&flags.proof.bring(env)?, &flags.server).await?;
     let request = pb::EventsRequest {
         since_ms: flags.since.unwrap_or(0),
         until_ms: flags.until,

@@ -1,13 +1,13 @@
 //! `millrace cluster rebalance`: waits until replicas and leaders are evenly placed.
 
-use super::asker::{Asker, POLL_INTERVAL};
+use super::admin_client::{AdminClient, POLL_INTERVAL};
 use super::progress::Progress;
 
 /// Looks in a row at which nothing was left to do, before that is believed: what follows from a
 /// change is planned a moment later.
 const CALM_LOOKS: u32 = 4;
 
-impl Asker {
+impl AdminClient {
     /// Waits until nothing is on its way, and nothing should be.
     pub(super) async fn await_even(&mut self) -> anyhow::Result<()> {
         let mut bar = Progress::default();

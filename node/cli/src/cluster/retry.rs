@@ -4,10 +4,10 @@ use node_cluster::admin::pb::retried::State;
 use node_cluster::admin::{names, pb};
 use raft::types::GroupId;
 
-use super::asker::{Asker, said};
+use super::admin_client::{AdminClient, said};
 use crate::Output;
 
-impl Asker {
+impl AdminClient {
     pub(super) async fn retry(
         &mut self,
         what: &str,

@@ -7,10 +7,10 @@ use node_cluster::admin::{names, pb};
 use raft::types::GroupId;
 use tokio::time::Instant;
 
-use super::asker::{Asker, POLL_INTERVAL, said};
+use super::admin_client::{AdminClient, POLL_INTERVAL, said};
 use super::progress::Progress;
 
-impl Asker {
+impl AdminClient {
     /// Has a node lead all groups that are meant. With a timeout, waits until it does.
     pub(super) async fn transfer(
         &mut self,

@@ -6,12 +6,12 @@ use std::time::Duration;
 
 use anyhow::Context;
 use node_cluster::admin::pb;
-use node_cluster::admin::pb::admin_client::AdminClient;
+use node_cluster::admin::pb::admin_client::AdminClient as Stub;
 use raft::env::Env;
 use serde_json::json;
 use tokio::time::Instant;
 
-use super::asker::{Asker, said};
+use super::admin_client::{AdminClient, said};
 use crate::Output;
 
 /// How long a replica may be behind its leader.
@@ -27,11 +27,11 @@ const GROUPS_AT_A_TIME: usize = 8;
 /// If replicas differ, with the groups and the nodes; or if some could not be compared.
 pub(super) async fn verify(
     env: &Env,
-    asker: &mut Asker,
+    client: &mut AdminClient,
     queue: Option<&str>,
     output: Output,
 ) -> anyhow::Result<()> {
-    let status = asker.status().await?;
+    let status = client.status().await?;
     let is_meant = |group: &&pb::Group| match (queue, &group.queue) {
         (None, _) => true,
         (Some(wanted), Some(name)) => name == wanted || name.ends_with(&format!("/{wanted}")),
@@ -55,7 +55,7 @@ pub(super) async fn verify(
             }
         }
     }
-    failures.extend(await_equal(asker, &passes).await?);
+    failures.extend(await_equal(client, &passes).await?);
     anyhow::ensure!(failures.is_empty(), "{}", failures.join("\n"));
     let (groups, parked) = (passes.len(), parked.len());
     match output {
@@ -82,18 +82,18 @@ async fn walk(
     let channel = raft::peers::connect(env.net.clone(), peer).await;
     let channel = channel.with_context(|| format!("its leader, node {leader}, is unreachable"))?;
     let request = pb::VerifyRequest { group: group.id };
-    let reply = AdminClient::new(channel).verify(request).await;
+    let reply = Stub::new(channel).verify(request).await;
     Ok(reply.map_err(said)?.into_inner())
 }
 
 /// Waits until all replicas have compared what their leaders did. Returns what is wrong.
 async fn await_equal(
-    asker: &mut Asker,
+    client: &mut AdminClient,
     passes: &BTreeMap<u64, pb::Verified>,
 ) -> anyhow::Result<Vec<String>> {
     let begun = Instant::now();
     loop {
-        let status = asker.status().await?;
+        let status = client.status().await?;
         let (mut wrong, mut waiting) = (Vec::new(), Vec::new());
         for group in &status.groups {
             let Some(pass) = passes.get(&group.id) else {

@@ -33,7 +33,7 @@ struct Ordinals {
 
 /// What will be after the end of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Fate {
+pub(super) enum PodOutcome {
     /// It comes back, with its volume.
     Returns,
     /// There is no place for it any more.
@@ -45,14 +45,14 @@ pub(super) enum Fate {
 
 impl StatefulSet {
     /// What becomes of the pod of this number.
-    pub(super) fn fate_of(&self, ordinal: u64) -> Fate {
+    pub(super) fn fate_of(&self, ordinal: u64) -> PodOutcome {
         let end = self.spec.ordinals.start.saturating_add(self.spec.replicas);
         if self.spec.replicas == 0 || self.metadata.deletion_timestamp.is_some() {
-            Fate::EndsWithAll
+            PodOutcome::EndsWithAll
         } else if ordinal >= end {
-            Fate::Dismissed
+            PodOutcome::Dismissed
         } else {
-            Fate::Returns
+            PodOutcome::Returns
         }
     }
 }
@@ -67,14 +67,14 @@ pub(super) fn split_pod_name(pod: &str) -> Option<(&str, u64)> {
 mod tests {
     use super::*;
 
-    fn fates(set: &str, ordinals: std::ops::RangeInclusive<u64>) -> Vec<Fate> {
+    fn fates(set: &str, ordinals: std::ops::RangeInclusive<u64>) -> Vec<PodOutcome> {
         let set: StatefulSet = serde_json::from_str(set).unwrap();
         ordinals.map(|ordinal| set.fate_of(ordinal)).collect()
     }
 
     #[test]
     fn the_pods_beyond_the_last_one_are_dismissed() {
-        use Fate::{Dismissed, Returns};
+        use PodOutcome::{Dismissed, Returns};
         let three =
             r#"{"metadata": {"name": "m"}, "spec": {"replicas": 3, "ordinals": {"start": 1}}}"#;
         assert_eq!(fates(three, 2..=5), [Returns, Returns, Dismissed, Dismissed]);
@@ -85,9 +85,12 @@ mod tests {
     #[test]
     fn a_cluster_that_rests_or_is_deleted_dismisses_nobody() {
         let rests = r#"{"spec": {"replicas": 0, "ordinals": {"start": 1}}}"#;
-        assert_eq!(fates(rests, 1..=1), [Fate::EndsWithAll]);
+        assert_eq!(fates(rests, 1..=1), [PodOutcome::EndsWithAll]);
         let deleted = r#"{"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}, "spec": {"replicas": 1}}"#;
-        assert_eq!(fates(deleted, 0..=1), [Fate::EndsWithAll, Fate::EndsWithAll]);
+        assert_eq!(
+            fates(deleted, 0..=1),
+            [PodOutcome::EndsWithAll, PodOutcome::EndsWithAll]
+        );
     }
 
     #[test]

@@ -13,10 +13,10 @@ use tokio::time::Instant;
 const LAG_MAX: u64 = 1_000;
 const PAUSE: Duration = Duration::from_millis(500);
 
-/// Waits until every group of this node has a majority without it, for at most `patience`. `admin`
+/// Waits until every group of this node has a majority without it, for at most `timeout`. `admin`
 /// is its own admin listener.
-pub(super) async fn wait(env: &Env, admin: &str, patience: Duration) {
-    let end = Instant::now() + patience;
+pub(super) async fn wait(env: &Env, admin: &str, timeout: Duration) {
+    let end = Instant::now() + timeout;
     loop {
         let Ok(me) = status::ask(env, admin).await else {
             // Nobody is served by a node that does not even answer.

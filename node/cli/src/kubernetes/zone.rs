@@ -40,18 +40,18 @@ struct Labels {
 /// zone, so that the remembered one is right unless somebody moved the volume.
 pub async fn find(env: &Env, machine: &str, data_dir: &Path, configured: String) -> String {
     let found = match ApiServer::of_this_pod(env) {
-        Ok(api) => ask_patiently(&api, machine, PATIENCE).await,
+        Ok(api) => ask_with_retries(&api, machine, PATIENCE).await,
         Err(error) => Err(error),
     };
     settle(env, found, data_dir, configured)
 }
 
-async fn ask_patiently(
+async fn ask_with_retries(
     api: &ApiServer,
     machine: &str,
-    patience: Duration,
+    timeout: Duration,
 ) -> anyhow::Result<Option<String>> {
-    let end = Instant::now() + patience;
+    let end = Instant::now() + timeout;
     loop {
         match ask(api, machine).await {
             Ok(zone) => return Ok(zone),

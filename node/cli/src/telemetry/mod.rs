@@ -2,7 +2,7 @@
 
 use std::io::IsTerminal;
 
-use node_core::config::mistakes::Mistakes;
+use node_core::config::errors::ConfigErrors;
 use tracing::level_filters::LevelFilter;
 use tracing_subscriber::EnvFilter;
 
@@ -26,7 +26,7 @@ pub enum LogFormat {
 }
 
 /// Starts logging. To be called once, by the binary.
-pub fn start(format: LogFormat, wrong: &mut Mistakes) {
+pub fn start(format: LogFormat, wrong: &mut ConfigErrors) {
     let filter = match std::env::var("MILLRACE_LOG") {
         Ok(text) if !text.is_empty() => filter(&text).unwrap_or_else(|reason| {
             wrong.add(format!("MILLRACE_LOG {text:?}: {reason}"));

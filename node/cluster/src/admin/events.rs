@@ -10,7 +10,7 @@ use tonic::Status;
 use super::pb;
 use super::pb::admin_client::AdminClient;
 use super::service::Service;
-use crate::cluster::greeting::plain;
+use crate::cluster::handshake_client::plain;
 
 const LIMIT_MAX: u32 = 10_000;
 /// Fits [`LIMIT_MAX`] of the largest events. tonic's default is 4 MiB.

@@ -20,7 +20,7 @@ use super::audit::Audited;
 use super::pb::admin_server::AdminServer;
 use super::placed::complete;
 use super::{pb, status};
-use crate::cluster::levels::{self, HoldError};
+use crate::cluster::feature_levels::{self, HoldError};
 use crate::cluster::peer_handler::PeerHandler;
 use crate::cluster::readiness::Readiness;
 
@@ -158,7 +158,7 @@ impl pb::admin_server::Admin for Service {
     ) -> Result<Response<pb::Done>, Status> {
         operator(&request)?;
         let hold = request.into_inner().hold;
-        match levels::hold(&self.internal()?, hold).await {
+        match feature_levels::hold(&self.internal()?, hold).await {
             Ok(()) => Ok(Response::new(pb::Done {})),
             Err(HoldError::Refused(refusal)) => Err(refused(&refusal)),
             Err(error) => Err(Status::unavailable(error.to_string())),

@@ -26,10 +26,10 @@ use raft::peers::Peers;
 use raft::peers::pb::{HelloReply, HelloRequest};
 use raft::types::NodeId;
 
-use super::greeting::{Answer, greet, greet_all, hello};
+use super::blockers::Blockers;
+use super::feature_levels::check_peer;
+use super::handshake_client::{Answer, greet, greet_all, hello};
 use super::identity::{Founder, Identity};
-use super::levels::check_peer;
-use super::waits::Waits;
 
 /// Pause between rounds of greetings.
 const ROUND_PAUSE: Duration = Duration::from_millis(100);
@@ -44,7 +44,7 @@ pub(crate) async fn belong(
     identity: &Mutex<Identity>,
     me: &NodeRecord,
     peers: &Arc<Peers>,
-    waits: &Waits,
+    waits: &Blockers,
 ) -> anyhow::Result<()> {
     loop {
         let cluster = identity.lock().cluster().to_owned();

@@ -1,12 +1,14 @@
 //! This node as a member of its cluster: how it comes to belong to one, who votes in the catalog,
 //! what it answers to other nodes, and how it leaves.
 
+pub mod blockers;
 pub mod bootstrap;
-pub mod founding;
-mod greeted;
-pub mod greeting;
+pub mod bootstrap_policy;
+pub mod feature_levels;
+pub(crate) mod foreign_cluster;
+pub mod handshake_client;
+mod handshake_server;
 pub mod identity;
-pub mod levels;
 pub mod membership;
 pub(crate) mod notices;
 pub(crate) mod peer_handler;
@@ -16,5 +18,3 @@ pub(crate) mod recorder;
 mod registration;
 pub(crate) mod shutdown;
 pub mod states;
-pub(crate) mod strangers;
-pub mod waits;

@@ -18,7 +18,7 @@ use raft::peers::server::{PeerService, ReplicaService};
 use raft::types::GroupId;
 use tonic::Status;
 
-use super::greeted;
+use super::handshake_server;
 use super::identity::Identity;
 use crate::placement::stalls::Stalls;
 use crate::placement::survey;
@@ -105,8 +105,8 @@ impl PeerService for PeerHandler {
             .boxed();
         };
         let too_old = |error: anyhow::Error| Status::failed_precondition(error.to_string());
-        let claimed = greeted::check(caller, &asker, self.same_folder(&asker).as_ref());
-        match claimed.and_then(|()| super::levels::check_peer(&asker).map_err(too_old)) {
+        let claimed = handshake_server::check(caller, &asker, self.same_folder(&asker).as_ref());
+        match claimed.and_then(|()| super::feature_levels::check_peer(&asker).map_err(too_old)) {
             Ok(()) => self.greeted(hello, asker).map(Ok).boxed(),
             Err(refusal) => ready(Err(refusal)).boxed(),
         }

@@ -18,10 +18,10 @@ use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 use tonic_health::ServingStatus;
 
-use super::greeting::greet_all;
-use super::levels;
+use super::blockers::Blockers;
+use super::feature_levels;
+use super::handshake_client::greet_all;
 use super::registration::{Registration, register};
-use super::waits::Waits;
 
 /// Failed checks in a row after which the node is not ready; elections fail fewer.
 const FAILURES_MAX: u32 = 3;
@@ -42,14 +42,14 @@ struct State {
     ready: AtomicBool,
     was_ready: AtomicBool,
     leaving: AtomicBool,
-    waits: Waits,
+    waits: Blockers,
     strangers: Mutex<Vec<String>>,
     changed: Notify,
 }
 
 impl Readiness {
     /// What the node waits for as long as it is not ready.
-    pub fn waits(&self) -> &Waits {
+    pub fn waits(&self) -> &Blockers {
         &self.0.waits
     }
 
@@ -215,7 +215,7 @@ impl Starting {
 
     /// Registers this node if its record is missing, else looks for the founders.
     async fn missing(&self) -> anyhow::Result<Missing> {
-        if levels::is_registered(&self.catalog, &self.me) {
+        if feature_levels::is_registered(&self.catalog, &self.me) {
             // With fewer nodes known, a queue would get too few replicas.
             let known = self.catalog.read(|c| c.nodes().count() + c.removed());
             let founders = self.founders;
@@ -225,7 +225,12 @@ impl Starting {
                 Missing::Others(format!("{known} of {founders} bootstrap nodes have started"))
             });
         }
-        match register(&self.router, levels::registration(&self.catalog, &self.me)).await {
+        match register(
+            &self.router,
+            feature_levels::registration(&self.catalog, &self.me),
+        )
+        .await
+        {
             Ok(()) => Ok(Missing::Look),
             Err(Registration::Removed(reason)) => Err(Removed(reason).into()),
             Err(Registration::Refused(reason)) => {

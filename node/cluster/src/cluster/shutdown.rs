@@ -10,7 +10,7 @@ use raft::groups::Groups;
 use raft::peers::Peers;
 use raft::types::NodeId;
 
-use crate::placement::leader_transfer::{self, NotHandedOver};
+use crate::placement::leader_transfer::{self, TransferError};
 
 /// How long the successor of one group may take to be elected.
 const HAND_OVER_TIMEOUT: Duration = Duration::from_secs(2);
@@ -65,8 +65,8 @@ async fn succeeded(group: &Group, peers: &Peers) -> Result<Option<NodeId>, Propo
     loop {
         match leader_transfer::hand_over(group, peers, |_| true).await {
             Ok(_) => break,
-            Err(NotHandedOver::ProposeError(error)) => return Err(error),
-            Err(NotHandedOver::NobodyReady) => {}
+            Err(TransferError::ProposeError(error)) => return Err(error),
+            Err(TransferError::NobodyReady) => {}
         }
         let mut others = group.members().0.into_iter().filter(|node| *node != peers.me());
         if !others.any(|node| peers.is_connected(node)) {

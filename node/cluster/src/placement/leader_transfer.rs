@@ -13,7 +13,7 @@ const BEHIND_MAX: u64 = 16;
 
 /// Why leadership was not handed over.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum NotHandedOver {
+pub(crate) enum TransferError {
     /// It may be different in a moment.
     #[error("no eligible replica is reachable and up to date")]
     NobodyReady,
@@ -26,15 +26,15 @@ pub(crate) enum NotHandedOver {
 /// Returns when it was asked to.
 ///
 /// # Errors
-/// See [`NotHandedOver`].
+/// See [`TransferError`].
 pub(crate) async fn hand_over(
     group: &Group,
     peers: &Peers,
     may_lead: impl Fn(NodeId) -> bool,
-) -> Result<NodeId, NotHandedOver> {
+) -> Result<NodeId, TransferError> {
     let may_lead = |node| peers.is_connected(node) && may_lead(node);
     let successor = successor(&group.followers(), group.lease(), may_lead);
-    let successor = successor.ok_or(NotHandedOver::NobodyReady)?;
+    let successor = successor.ok_or(TransferError::NobodyReady)?;
     group.hand_over(successor).await?;
     Ok(successor)
 }
@@ -43,14 +43,14 @@ pub(crate) async fn hand_over(
 /// by it, because this one can commit nothing. Returns when that one was asked to.
 ///
 /// # Errors
-/// See [`NotHandedOver`]. Nobody is ready if this node is cut off: then the others find that out by
+/// See [`TransferError`]. Nobody is ready if this node is cut off: then the others find that out by
 /// themselves.
 pub(crate) async fn yield_leadership(
     group: &Group,
     peers: &Peers,
-) -> Result<NodeId, NotHandedOver> {
+) -> Result<NodeId, TransferError> {
     let successor = last_heard(&group.followers(), |node| peers.is_connected(node));
-    let successor = successor.ok_or(NotHandedOver::NobodyReady)?;
+    let successor = successor.ok_or(TransferError::NobodyReady)?;
     group.hand_over(successor).await?;
     Ok(successor)
 }

@@ -26,8 +26,6 @@ use tokio_util::sync::CancellationToken;
 mod closing;
 mod epochs;
 pub(crate) mod full_leader;
-mod give_back;
-mod gone;
 mod lanes;
 pub(crate) mod leader_transfer;
 pub(crate) mod liveness;
@@ -35,14 +33,16 @@ pub(crate) mod moves;
 pub(crate) mod parked;
 pub(crate) mod plan;
 pub(crate) mod planner;
+mod preferred_leader;
+mod removal;
 pub(crate) mod sizes;
 pub(crate) mod stalls;
 pub(crate) mod survey;
 mod sweep;
 
 use closing::Reports;
-use gone::Gone;
 use lanes::Lane;
+use removal::RemovalReason;
 use sweep::Sweep;
 
 /// Pause before the other replicas are asked again for a state that is not here.
@@ -69,7 +69,7 @@ pub(crate) struct Placement {
     /// Parked groups that have work to do, and that this node is to lead.
     to_lead: BTreeSet<GroupId>,
     /// Replicas whose group was deleted or has moved away.
-    to_remove: BTreeSet<(Gone, GroupId)>,
+    to_remove: BTreeSet<(RemovalReason, GroupId)>,
     /// Groups that found nobody yet who could give their state.
     waiting: BTreeSet<GroupId>,
     /// How far the look at all groups has got.

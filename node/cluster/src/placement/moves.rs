@@ -24,8 +24,8 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use super::give_back::There;
 use super::leader_transfer;
+use super::preferred_leader::Electable;
 use super::stalls::{Seen, Stalls};
 
 /// How often groups are looked at that are to change. Of the others, this node hears when they are.
@@ -81,7 +81,7 @@ pub(crate) async fn run(moves: Moves, stop: CancellationToken) -> anyhow::Result
     let hears = |wake| matches!(wake, Wake::NewLeader | Wake::Placement(_));
     let mut listener = moves.groups.listen(hears);
     let (mut steps, mut under_way) = (JoinSet::new(), BTreeSet::new());
-    let (mut there, mut watched) = (There::default(), BTreeSet::new());
+    let (mut there, mut watched) = (Electable::default(), BTreeSet::new());
     loop {
         let is_tick = tokio::select! {
             // The end comes first; wakes must not keep groups where they are.

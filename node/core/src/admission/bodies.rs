@@ -17,34 +17,34 @@ const SHARE_OF_MEMORY: u64 = 4;
 const ROOM_BYTES_MIN: usize = 64 << 20;
 
 /// The memory that the bodies of all requests and replies may take together.
-pub struct Room {
+pub struct BodyBudget {
     bytes_max: usize,
     bytes: AtomicUsize,
 }
 
-/// What one request takes of a `Room`, until it is dropped.
+/// What one request takes of a `BodyBudget`, until it is dropped.
 pub struct Share<'a> {
-    room: &'a Room,
+    room: &'a BodyBudget,
     bytes: usize,
 }
 
-impl Room {
-    fn new(bytes_max: usize) -> Room {
-        Room {
+impl BodyBudget {
+    fn new(bytes_max: usize) -> BodyBudget {
+        BodyBudget {
             bytes_max,
             bytes: AtomicUsize::new(0),
         }
     }
 
     /// A room of at most `bytes_max` on a node with this memory limit.
-    pub fn within(bytes_max: usize, memory_limit_bytes: Option<u64>) -> Room {
+    pub fn within(bytes_max: usize, memory_limit_bytes: Option<u64>) -> BodyBudget {
         let share = memory_limit_bytes.and_then(|all| usize::try_from(all / SHARE_OF_MEMORY).ok());
-        Room::new(share.map_or(bytes_max, |share| share.max(ROOM_BYTES_MIN).min(bytes_max)))
+        BodyBudget::new(share.map_or(bytes_max, |share| share.max(ROOM_BYTES_MIN).min(bytes_max)))
     }
 
     /// Counts a reply until the last slice of the returned bytes is dropped, which is when it has
     /// been written. `None` if the reply is large and there is no room for it.
-    pub fn hold(self: &Arc<Room>, reply: Bytes) -> Option<Bytes> {
+    pub fn hold(self: &Arc<BodyBudget>, reply: Bytes) -> Option<Bytes> {
         let fits = self.take(reply.len(), reply.len()) || reply.len() <= ACKNOWLEDGEMENT_BYTES;
         let room = self.clone();
         let held = HeldReply { room, reply };
@@ -96,7 +96,7 @@ impl Drop for Share<'_> {
 
 /// A reply that is counted in a room until it is dropped.
 struct HeldReply {
-    room: Arc<Room>,
+    room: Arc<BodyBudget>,
     reply: Bytes,
 }
 
@@ -118,7 +118,7 @@ mod tests {
 
     #[test]
     fn a_reply_counts_until_its_last_slice_is_dropped() {
-        let room = Arc::new(Room::new(4 << 20));
+        let room = Arc::new(BodyBudget::new(4 << 20));
         let reply = |bytes| room.hold(vec![0; bytes].into());
         let slice = reply(3 << 20).unwrap().slice(..1);
         assert!(reply(ACKNOWLEDGEMENT_BYTES + 1).is_none());
@@ -131,7 +131,7 @@ mod tests {
 
     #[test]
     fn long_bodies_leave_room_to_small_ones() {
-        let room = Room::new(4 << 20);
+        let room = BodyBudget::new(4 << 20);
         let (mut long, mut longer) = (room.share(), room.share());
         assert!(long.grow(3 << 20));
         assert!(!longer.grow(SMALL_BYTES + 1));

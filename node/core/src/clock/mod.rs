@@ -78,7 +78,7 @@ enum Heard {
 
 /// How a node's clock compares with the agreed time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Standing {
+pub struct ClockStatus {
     /// How far the node's own clock is ahead of what is allowed, in milliseconds; negative if it is
     /// behind. `None` while the time is unknown.
     pub offset_ms: Option<i64>,
@@ -87,7 +87,7 @@ pub struct Standing {
     pub agreed: bool,
 }
 
-impl Standing {
+impl ClockStatus {
     /// Whether the node's own clock is not used.
     pub(crate) fn is_off(&self) -> bool {
         self.offset_ms
@@ -112,10 +112,10 @@ impl AgreedClock {
     }
 
     /// How the own clock compares with the agreed time.
-    pub fn standing(&self) -> Standing {
+    pub fn standing(&self) -> ClockStatus {
         let (now, own) = (Instant::now(), self.own.now());
         let decided = self.state.lock().decided;
-        Standing {
+        ClockStatus {
             offset_ms: decided.map(|decided| decided.at(now).offset_ms(own)),
             agreed: decided.is_some_and(|decided| decided.is_fresh(now)),
         }

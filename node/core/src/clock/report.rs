@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-use super::{AgreedClock, Standing};
+use super::{AgreedClock, ClockStatus};
 
 /// Looks in a row that must find the same before it is said: one may follow a pause of this
 /// process.
@@ -15,13 +15,13 @@ const AGAIN: Duration = Duration::from_secs(60);
 /// What was found at the last looks, and said.
 #[derive(Default)]
 pub struct Report {
-    seen: Trouble,
+    seen: ClockProblem,
     looks: u32,
-    said: Option<(Trouble, Instant)>,
+    said: Option<(ClockProblem, Instant)>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-enum Trouble {
+enum ClockProblem {
     #[default]
     None,
     /// The own clock is off.
@@ -36,40 +36,40 @@ impl Report {
         let standing = clock.standing();
         let ended = self.said;
         match self.due(standing, Instant::now()) {
-            Some(Trouble::Off) => tracing::error!(
+            Some(ClockProblem::Off) => tracing::error!(
                 offset_ms = standing.offset_ms.unwrap_or_default(),
                 agreed = standing.agreed,
                 "this node's clock is off; using the cluster's agreed time until the clock is corrected"
             ),
-            Some(Trouble::Unknown) => tracing::error!(
+            Some(ClockProblem::Unknown) => tracing::error!(
                 clocks = clock.clocks(),
                 "the time is unknown: no majority of clocks agrees, so this node cannot write. \
                  Correct the clocks, or start the missing nodes"
             ),
-            Some(Trouble::None) if ended.is_some() => {
+            Some(ClockProblem::None) if ended.is_some() => {
                 tracing::info!("this node's clock is correct again");
             }
-            Some(Trouble::None) | None => {}
+            Some(ClockProblem::None) | None => {}
         }
     }
 
-    fn due(&mut self, standing: Standing, now: Instant) -> Option<Trouble> {
+    fn due(&mut self, standing: ClockStatus, now: Instant) -> Option<ClockProblem> {
         let found = match standing.offset_ms {
-            None => Trouble::Unknown,
-            Some(_) if standing.is_off() => Trouble::Off,
-            Some(_) => Trouble::None,
+            None => ClockProblem::Unknown,
+            Some(_) if standing.is_off() => ClockProblem::Off,
+            Some(_) => ClockProblem::None,
         };
         self.looks = if found == self.seen { self.looks + 1 } else { 1 };
         self.seen = found;
         let is_due = match self.said {
-            None => found != Trouble::None,
+            None => found != ClockProblem::None,
             Some((said, _)) if said != found => true,
-            Some((_, at)) => found != Trouble::None && now.duration_since(at) >= AGAIN,
+            Some((_, at)) => found != ClockProblem::None && now.duration_since(at) >= AGAIN,
         };
         if !is_due || self.looks < LOOKS {
             return None;
         }
-        self.said = (found != Trouble::None).then_some((found, now));
+        self.said = (found != ClockProblem::None).then_some((found, now));
         Some(found)
     }
 }
@@ -92,7 +92,7 @@ mod tests {
                 110..120 => None,
                 _ => Some(0),
             };
-            let standing = Standing {
+            let standing = ClockStatus {
                 offset_ms,
                 agreed: true,
             };
@@ -101,10 +101,10 @@ mod tests {
             }
         }
         let expected = [
-            (42, Trouble::Off),
-            (102, Trouble::Off),
-            (112, Trouble::Unknown),
-            (122, Trouble::None),
+            (42, ClockProblem::Off),
+            (102, ClockProblem::Off),
+            (112, ClockProblem::Unknown),
+            (122, ClockProblem::None),
         ];
         assert_eq!(said, expected);
     }

@@ -14,8 +14,8 @@ use raft::wal::WalOptions;
 
 use crate::admission::Marks;
 
+pub mod errors;
 mod fit_disk;
-pub mod mistakes;
 mod quotas;
 
 pub use fit_disk::fit_disk;
@@ -220,7 +220,7 @@ pub struct Limits {
     pub bodies_bytes: usize,
     /// How long a request may look for a leader before it is answered with an error. Less if others
     /// looked for it in vain before.
-    pub patience: Duration,
+    pub timeout: Duration,
     /// Queues that have metrics of their own.
     pub queues_in_metrics: usize,
     /// What each account may have. Beyond these, a call gets the service's error for the limit.
@@ -257,7 +257,7 @@ impl Default for Limits {
             body_bytes: 6 << 20,
             records_body_bytes: 16 << 20,
             bodies_bytes: 512 << 20,
-            patience: Duration::from_secs(10),
+            timeout: Duration::from_secs(10),
             queues_in_metrics: 1_000,
             quotas: Quotas::default(),
         }

@@ -50,7 +50,7 @@ fn placing(command: &Bytes) -> Option<(Bytes, CatalogOp)> {
 }
 
 /// `living` is what [`living`] gives.
-fn set(op: &mut CatalogOp, living: &[Living]) {
+fn set(op: &mut CatalogOp, living: &[LiveNodes]) {
     match op {
         CatalogOp::CreateResource(create) => create.candidates = chosen(living, create.replicas),
         CatalogOp::AddPartitions(add) => add.candidates = chosen(living, add.replicas),
@@ -62,21 +62,21 @@ fn set(op: &mut CatalogOp, living: &[Living]) {
 /// A node that is there. The best place for a group comes first: one that does not drain, and
 /// answered last.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Living {
+struct LiveNodes {
     drains: bool,
     ago: Duration,
     node: NodeId,
 }
 
 /// This node, and those that answered it within [`THERE`], the best first.
-fn living(catalog: &Group) -> Vec<Living> {
+fn living(catalog: &Group) -> Vec<LiveNodes> {
     let heard = catalog.heard().into_iter();
     let there = heard.filter_map(|(node, ago)| Some((node, ago.filter(|ago| *ago < THERE)?)));
     let there = there.chain([(catalog.me(), Duration::ZERO)]);
     let there: Vec<(NodeId, Duration)> = there.collect();
-    let mut living: Vec<Living> = catalog.replica().read(|machine| {
+    let mut living: Vec<LiveNodes> = catalog.replica().read(|machine| {
         let drains = |node: NodeId| machine.as_catalog().is_some_and(|c| c.drains(node.0));
-        let living = there.iter().map(|(node, ago)| Living {
+        let living = there.iter().map(|(node, ago)| LiveNodes {
             drains: drains(*node),
             ago: *ago,
             node: *node,
@@ -89,7 +89,7 @@ fn living(catalog: &Group) -> Vec<Living> {
 
 /// Those who answer now and do not drain, or else as many of the best as a group has replicas. Who
 /// missed a few heartbeats may be dead: two such nodes would leave a new group without a majority.
-fn chosen(living: &[Living], replicas: u32) -> Vec<u64> {
+fn chosen(living: &[LiveNodes], replicas: u32) -> Vec<u64> {
     let answer = living.iter().filter(|l| !l.drains && l.ago < ANSWERS).count();
     let mut chosen: Vec<u64> = living.iter().map(|living| living.node.0).collect();
     chosen.truncate(answer.max(replicas as usize));
@@ -103,8 +103,8 @@ mod tests {
 
     use super::*;
 
-    fn there(drains: bool, milliseconds: u64, node: u64) -> Living {
-        Living {
+    fn there(drains: bool, milliseconds: u64, node: u64) -> LiveNodes {
+        LiveNodes {
             drains,
             ago: Duration::from_millis(milliseconds),
             node: NodeId(node),

@@ -27,15 +27,15 @@ impl Request<'_> {
         &self,
         key: &ResourceKey,
     ) -> Result<Option<Arc<View<R>>>, ApiError> {
-        let (catalog, patience) = (&self.backend.catalog, self.backend.limits.patience);
-        let found = catalog.resource(key, patience).await;
+        let (catalog, timeout) = (&self.backend.catalog, self.backend.limits.timeout);
+        let found = catalog.resource(key, timeout).await;
         found.map_err(|_| error::service_unavailable())
     }
 
     /// Returns when the local catalog has everything that was acknowledged before the call.
     pub async fn catch_up(&self) -> Result<(), ApiError> {
-        let (catalog, patience) = (&self.backend.catalog, self.backend.limits.patience);
-        let caught_up = catalog.catch_up(patience).await;
+        let (catalog, timeout) = (&self.backend.catalog, self.backend.limits.timeout);
+        let caught_up = catalog.catch_up(timeout).await;
         caught_up.map_err(|_| error::service_unavailable())
     }
 

@@ -22,7 +22,7 @@ pub async fn create_once_free(
     missing: impl Fn() -> ApiError,
 ) -> Result<ResourceRecord, ApiError> {
     let (catalog, limits) = (&request.backend.catalog, &request.backend.limits);
-    let until = Instant::now() + limits.patience;
+    let until = Instant::now() + limits.timeout;
     let key = command.key.clone().unwrap_or_default();
     loop {
         // A new cluster agrees on its level a moment after it is ready.

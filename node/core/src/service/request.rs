@@ -12,7 +12,7 @@ use http::request::Parts;
 use raft::env::Env;
 
 use super::{Backend, ManagementCall, Service};
-use crate::access::{Question, is_allowed};
+use crate::access::{AccessRequest, is_allowed};
 use crate::admission::bodies::Share;
 
 /// A receive that came in more bytes than this keeps its room while it waits.
@@ -84,7 +84,7 @@ impl Request<'_> {
         if let (Some(call), Some(resource)) = (&mut self.management, &resource) {
             call.resource = resource.to_string();
         }
-        let question = Question {
+        let question = AccessRequest {
             principal: caller.account.as_str(),
             action: self.call.operation.0.name,
             resource,

@@ -86,7 +86,7 @@ impl Service for Sns {
         let delivery = Arc::new(Delivery::new(
             backend.internal(),
             backend.groups.clone(),
-            backend.limits.patience,
+            backend.limits.timeout,
             backend.addresses.own(),
             self.topics.clone(),
             self.signing.clone(),
@@ -100,7 +100,7 @@ impl Service for Sns {
             metrics: self.deliveries.clone(),
             topics: self.topics.clone(),
             endpoint: backend.addresses.own(),
-            patience: backend.limits.patience,
+            timeout: backend.limits.timeout,
             net: backend.env.net.clone(),
             allows_private: self.config.private_endpoints,
             gateways: self.config.gateways.clone(),

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use anyhow::Context;
 use futures::future::BoxFuture;
 use node_core::admission::Marks;
-use node_core::config::mistakes::Mistakes;
+use node_core::config::errors::ConfigErrors;
 use node_core::config::{
     ApiTls, CHECKPOINT_BYTES, Config, HttpOptions, Limits, PARK_AFTER, Partitions, PeerSecurity,
     REPLACE_AFTER,
@@ -124,7 +124,7 @@ fn services(dev: &Dev) -> ServicesConfig {
         },
         gateways: Gateways {
             inbox: Some(Arc::default()),
-            ..dev.gateways.clone().checked(&mut Mistakes::default())
+            ..dev.gateways.clone().checked(&mut ConfigErrors::default())
         },
     };
     ServicesConfig {

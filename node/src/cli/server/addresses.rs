@@ -1,7 +1,7 @@
 //! Where a node listens, where others reach it, and where it looks for its cluster.
 
-use node_cluster::cluster::founding::Founding;
-use node_core::config::mistakes::{Mistakes, host_and_port};
+use node_cluster::cluster::bootstrap_policy::BootstrapPolicy;
+use node_core::config::errors::{ConfigErrors, host_and_port};
 
 use super::Server;
 
@@ -18,7 +18,7 @@ pub(super) struct Addresses {
 }
 
 impl Addresses {
-    pub(super) fn of(given: &Server, wrong: &mut Mistakes) -> Addresses {
+    pub(super) fn of(given: &Server, wrong: &mut ConfigErrors) -> Addresses {
         let or = |address: &Option<String>, usual: &str| {
             address.clone().unwrap_or_else(|| usual.to_owned())
         };
@@ -31,7 +31,7 @@ impl Addresses {
         let seeds = given.seeds.clone().unwrap_or_default();
         let advertise = or(&given.advertise, host_of(&peer_listen));
         let is_unspecified = check_advertised(&advertise, &seeds, wrong);
-        let founding = Founding {
+        let founding = BootstrapPolicy {
             join: given.join.unwrap_or(false),
             expect: given.bootstrap_expect,
             seeds: &seeds,
@@ -56,7 +56,7 @@ impl Addresses {
 
 /// Checks where others reach this node, and where it reaches them. Returns whether others cannot
 /// reach it, which is right for a node without others.
-fn check_advertised(advertise: &str, seeds: &[String], wrong: &mut Mistakes) -> bool {
+fn check_advertised(advertise: &str, seeds: &[String], wrong: &mut ConfigErrors) -> bool {
     wrong.ensure(
         host_and_port(advertise).is_err() && !advertise.contains("://"),
         || {

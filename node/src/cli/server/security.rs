@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use anyhow::Context;
-use node_core::config::mistakes::Mistakes;
+use node_core::config::errors::ConfigErrors;
 use node_core::config::{Config, PeerSecurity};
 use raft::env::Env;
 use raft::env::tls::{SecureNet, Side};
@@ -11,7 +11,7 @@ use raft::env::tls::{SecureNet, Side};
 use super::Server;
 
 /// Nobody is to run a cluster that is open to all without having said so.
-pub(super) fn peer_security(given: &Server, wrong: &mut Mistakes) -> PeerSecurity {
+pub(super) fn peer_security(given: &Server, wrong: &mut ConfigErrors) -> PeerSecurity {
     let tls_dir = given
         .peer_tls_dir
         .clone()

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use api_wire::endpoint::Endpoint;
 use node_core::admission::Marks;
-use node_core::config::mistakes::Mistakes;
+use node_core::config::errors::ConfigErrors;
 use node_core::config::{
     ApiTls, CHECKPOINT_BYTES, Config, HttpOptions, Limits, Origins, PARK_AFTER, Partitions,
     REPLACE_AFTER, Saturation,
@@ -39,13 +39,13 @@ impl Server {
     ///
     /// # Errors
     /// If the file cannot be read. If settings are missing or out of their range: all of them.
-    pub fn resolve(self, mut wrong: Mistakes) -> anyhow::Result<(Config, ServicesConfig)> {
+    pub fn resolve(self, mut wrong: ConfigErrors) -> anyhow::Result<(Config, ServicesConfig)> {
         let config = self.with_file()?.checked(&mut wrong);
         wrong.end()?;
         Ok(config)
     }
 
-    fn checked(self, wrong: &mut Mistakes) -> (Config, ServicesConfig) {
+    fn checked(self, wrong: &mut ConfigErrors) -> (Config, ServicesConfig) {
         let node_id = match self.node_id {
             Some(number) => wrong.at_least("--node-id", number, 1),
             None => wrong.required("--node-id", None),
@@ -108,7 +108,7 @@ impl Server {
     }
 }
 
-fn partitions(given: &Server, wrong: &mut Mistakes) -> Partitions {
+fn partitions(given: &Server, wrong: &mut ConfigErrors) -> Partitions {
     let replicas = wrong.within("--replicas", given.replicas.unwrap_or(3), 1..=9);
     let mut within = |flag, partitions| wrong.within(flag, partitions, 1..=PARTITIONS_MAX);
     Partitions {
@@ -122,7 +122,7 @@ fn partitions(given: &Server, wrong: &mut Mistakes) -> Partitions {
     }
 }
 
-fn saturation(given: &Server, wrong: &mut Mistakes) -> Saturation {
+fn saturation(given: &Server, wrong: &mut ConfigErrors) -> Saturation {
     let usual = Saturation::default();
     let seconds = given.grow_after_seconds.unwrap_or(usual.span.as_secs());
     let percent = given.grow_at_percent.unwrap_or(usual.percent);
@@ -133,7 +133,7 @@ fn saturation(given: &Server, wrong: &mut Mistakes) -> Saturation {
     }
 }
 
-fn sns(given: &Server, wrong: &mut Mistakes) -> SnsConfig {
+fn sns(given: &Server, wrong: &mut ConfigErrors) -> SnsConfig {
     SnsConfig {
         private_endpoints: given.private_endpoints.unwrap_or(false),
         signatures: Signatures {
@@ -144,14 +144,14 @@ fn sns(given: &Server, wrong: &mut Mistakes) -> SnsConfig {
     }
 }
 
-fn kinesis(given: &Server, wrong: &mut Mistakes) -> KinesisConfig {
+fn kinesis(given: &Server, wrong: &mut ConfigErrors) -> KinesisConfig {
     KinesisConfig {
         limits_shards: !given.unlimited_shards.unwrap_or(false),
         shard_scaling: shard_scaling(given, wrong),
     }
 }
 
-fn shard_scaling(given: &Server, wrong: &mut Mistakes) -> ShardScaling {
+fn shard_scaling(given: &Server, wrong: &mut ConfigErrors) -> ShardScaling {
     let usual = ShardScaling::default();
     let split = given.split_after_seconds.unwrap_or(usual.split_after.as_secs());
     let merge = given.merge_after_seconds.unwrap_or(usual.merge_after.as_secs());
@@ -161,17 +161,17 @@ fn shard_scaling(given: &Server, wrong: &mut Mistakes) -> ShardScaling {
     }
 }
 
-fn park_after(given: &Server, wrong: &mut Mistakes) -> Duration {
+fn park_after(given: &Server, wrong: &mut ConfigErrors) -> Duration {
     let seconds = given.park_after_seconds.unwrap_or(PARK_AFTER.as_secs());
     Duration::from_secs(wrong.within("--park-after-seconds", seconds, 1..=YEAR_SECONDS))
 }
 
-fn replace_after(given: &Server, wrong: &mut Mistakes) -> Duration {
+fn replace_after(given: &Server, wrong: &mut ConfigErrors) -> Duration {
     let seconds = given.replace_after_seconds.unwrap_or(REPLACE_AFTER.as_secs());
     Duration::from_secs(wrong.within("--replace-after-seconds", seconds, 1..=YEAR_SECONDS))
 }
 
-fn timing(given: &Server, wrong: &mut Mistakes) -> Timing {
+fn timing(given: &Server, wrong: &mut ConfigErrors) -> Timing {
     let usual = Timing::default();
     let timing = Timing {
         heartbeat_ms: given.heartbeat_ms.unwrap_or(usual.heartbeat_ms),
@@ -190,7 +190,7 @@ fn timing(given: &Server, wrong: &mut Mistakes) -> Timing {
 }
 
 /// Above the first, sends are refused. Below the second, they are taken again.
-fn disk_percents(given: &Server, wrong: &mut Mistakes) -> (u64, u64) {
+fn disk_percents(given: &Server, wrong: &mut ConfigErrors) -> (u64, u64) {
     let high = given
         .disk_high_percent
         .unwrap_or(Marks::default().disk_high_percent);
@@ -202,7 +202,7 @@ fn disk_percents(given: &Server, wrong: &mut Mistakes) -> (u64, u64) {
     (high, low)
 }
 
-fn public_url(given: &Server, wrong: &mut Mistakes) -> Option<Endpoint> {
+fn public_url(given: &Server, wrong: &mut ConfigErrors) -> Option<Endpoint> {
     let url = given.public_url.as_ref().filter(|url| !url.is_empty())?;
     let parsed = Endpoint::parse(url);
     wrong.ensure(parsed.is_some(), || {
@@ -211,7 +211,7 @@ fn public_url(given: &Server, wrong: &mut Mistakes) -> Option<Endpoint> {
     parsed
 }
 
-fn api_tls(given: &Server, wrong: &mut Mistakes) -> ApiTls {
+fn api_tls(given: &Server, wrong: &mut ConfigErrors) -> ApiTls {
     let dir = given.api_tls_dir.clone();
     // An empty text is how a variable says that there is none.
     let dir = dir.filter(|dir| !dir.as_os_str().is_empty());
@@ -227,7 +227,7 @@ fn api_tls(given: &Server, wrong: &mut Mistakes) -> ApiTls {
     }
 }
 
-fn wal(given: &Server, wrong: &mut Mistakes) -> WalOptions {
+fn wal(given: &Server, wrong: &mut ConfigErrors) -> WalOptions {
     let usual = WalOptions::default();
     let bytes = given.segment_bytes.unwrap_or(usual.segment_bytes);
     WalOptions {
@@ -236,7 +236,7 @@ fn wal(given: &Server, wrong: &mut Mistakes) -> WalOptions {
     }
 }
 
-fn checkpoint_bytes(given: &Server, wrong: &mut Mistakes) -> u64 {
+fn checkpoint_bytes(given: &Server, wrong: &mut ConfigErrors) -> u64 {
     let bytes = given.checkpoint_bytes.unwrap_or(CHECKPOINT_BYTES);
     wrong.at_least("--checkpoint-bytes", bytes, 4096)
 }
@@ -249,7 +249,7 @@ fn snapshots(given: &Server) -> SnapshotOptions {
     }
 }
 
-fn limits(given: &Server, wrong: &mut Mistakes) -> Limits {
+fn limits(given: &Server, wrong: &mut ConfigErrors) -> Limits {
     let usual = Limits::default();
     let mut within = |flag, given: Option<usize>, usual| {
         wrong.within(flag, given.unwrap_or(usual), 1..=CLIENTS_MAX)

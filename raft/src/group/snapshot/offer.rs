@@ -81,12 +81,12 @@ async fn silence(replica: &Replica, to: NodeId) {
     loop {
         tokio::time::sleep(LOOK).await;
         let sender = replica.senders().to(to);
-        let patience = match &sender {
+        let timeout = match &sender {
             Some(sender) if sender.has_all() => INSTALL_MAX,
             _ => SILENCE_MAX,
         };
         let used = sender.map_or(begun, |sender| sender.used());
-        if used.max(begun).elapsed() > patience {
+        if used.max(begun).elapsed() > timeout {
             return;
         }
     }

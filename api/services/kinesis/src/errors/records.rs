@@ -6,8 +6,8 @@ use super::invalid;
 use super::streams::named;
 use crate::stream_ref::StreamRef;
 
-/// [`INVALID_ARGUMENT`](super::INVALID_ARGUMENT): a record, which is its data and its partition key, has more bytes than the
-/// stream takes.
+/// [`INVALID_ARGUMENT`](super::INVALID_ARGUMENT): a record, which is its data and its partition
+/// key, has more bytes than the stream takes.
 pub fn record_too_large(bytes: usize, bytes_max: usize, stream: &StreamRef) -> ApiError {
     invalid(format!(
         "Record size of {bytes} bytes exceeds the maximum record size of {bytes_max} bytes of \
@@ -29,8 +29,8 @@ pub(crate) fn invalid_explicit_hash_key(key: &str) -> ApiError {
     ))
 }
 
-/// [`INVALID_ARGUMENT`](super::INVALID_ARGUMENT): only streams that distribute records themselves take some without a
-/// partition key.
+/// [`INVALID_ARGUMENT`](super::INVALID_ARGUMENT): only streams that distribute records themselves
+/// take some without a partition key.
 pub fn partition_key_missing(stream: &StreamRef) -> ApiError {
     invalid(format!(
         "PartitionKey is required, because stream {} distributes records by it.",
@@ -38,7 +38,8 @@ pub fn partition_key_missing(stream: &StreamRef) -> ApiError {
     ))
 }
 
-/// [`INVALID_ARGUMENT`](super::INVALID_ARGUMENT): the number of an earlier record is none, or of one that is yet to come.
+/// [`INVALID_ARGUMENT`](super::INVALID_ARGUMENT): the number of an earlier record is none, or of
+/// one that is yet to come.
 pub(crate) fn invalid_number_for_ordering(number: &str, stream: &StreamRef) -> ApiError {
     invalid(format!(
         "ExclusiveMinimumSequenceNumber {number} used in PutRecord on stream {} is invalid.",

@@ -23,7 +23,7 @@ use clap::Args;
 use raft::env::Env;
 use raft::types::GroupId;
 
-use super::asker::Asker;
+use super::admin_client::AdminClient;
 
 /// What stands for all groups without a majority but the catalog.
 const ALL: &str = "all";
@@ -89,7 +89,11 @@ impl Flags {
 /// # Errors
 /// If nothing is to be recovered, the operator does not want it, or some group was not recovered;
 /// the others are.
-pub(super) async fn recover(env: &Env, asker: &mut Asker, flags: &Flags) -> anyhow::Result<()> {
+pub(super) async fn recover(
+    env: &Env,
+    asker: &mut AdminClient,
+    flags: &Flags,
+) -> anyhow::Result<()> {
     let status = asker.status().await?;
     let plan = plan::plan(flags, &status)?;
     if !flags.is_confirmed(&describe::cost(&plan, &status, env.clock.now().0))? {

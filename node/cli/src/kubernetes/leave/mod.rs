@@ -14,17 +14,17 @@ use node_cluster::admin::status;
 use raft::env::Env;
 
 use super::api::ApiServer;
-use super::scale::{Fate, StatefulSet, split_pod_name};
+use super::scale::{PodOutcome, StatefulSet, split_pod_name};
 use super::spare;
 use crate::cluster;
-use crate::proof::Proof;
+use crate::operator_tls::OperatorTls;
 
 /// Flags of `kubernetes leave`.
 #[derive(Args, Debug)]
 pub struct Flags {
     /// The pod's certificate, which must also have the operator role.
     #[command(flatten)]
-    pub proof: Proof,
+    pub proof: OperatorTls,
     /// This pod's name, which ends with its ordinal in the StatefulSet.
     #[arg(long, env = "MILLRACE_POD_NAME")]
     pub pod: String,
@@ -58,9 +58,9 @@ pub(super) async fn run(env: &Env, flags: &Flags) -> anyhow::Result<()> {
         env.clone()
     });
     let left = match fate(env, &flags.pod).await {
-        Fate::Dismissed if flags.drain_on_scale_down => depart(env, flags).await,
-        Fate::EndsWithAll => Ok(()),
-        Fate::Dismissed | Fate::Returns => {
+        PodOutcome::Dismissed if flags.drain_on_scale_down => depart(env, flags).await,
+        PodOutcome::EndsWithAll => Ok(()),
+        PodOutcome::Dismissed | PodOutcome::Returns => {
             spare::wait(env, &flags.admin, Duration::from_secs(flags.patience_seconds)).await;
             Ok(())
         }
@@ -69,23 +69,23 @@ pub(super) async fn run(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     left
 }
 
-async fn fate(env: &Env, pod: &str) -> Fate {
+async fn fate(env: &Env, pod: &str) -> PodOutcome {
     let asked = async { ask(&ApiServer::of_this_pod(env)?, pod).await };
     asked.await.unwrap_or_else(|error| {
         let error = format!("{error:#}");
         tracing::warn!(error, "cannot read the StatefulSet; this node remains a member");
-        Fate::Returns
+        PodOutcome::Returns
     })
 }
 
 /// What this pod's StatefulSet has in store for it.
-async fn ask(api: &ApiServer, pod: &str) -> anyhow::Result<Fate> {
+async fn ask(api: &ApiServer, pod: &str) -> anyhow::Result<PodOutcome> {
     let (name, ordinal) =
         split_pod_name(pod).with_context(|| format!("{pod} is not a StatefulSet pod"))?;
     let namespace = api.namespace()?;
     let path = format!("/apis/apps/v1/namespaces/{namespace}/statefulsets/{name}");
     let set: Option<StatefulSet> = api.get(&path).await?;
-    Ok(set.map_or(Fate::EndsWithAll, |set| set.fate_of(ordinal)))
+    Ok(set.map_or(PodOutcome::EndsWithAll, |set| set.fate_of(ordinal)))
 }
 
 /// Empties this node and takes it out of its cluster. Its number is the one that it has there,

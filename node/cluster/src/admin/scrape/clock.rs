@@ -1,11 +1,11 @@
 //! The clock: how far the node's own one is from the time that is agreed.
 
-use node_core::clock::Standing;
+use node_core::clock::ClockStatus;
 use node_core::metrics::Page;
 
 use crate::metrics::{CLOCK_AGREED, CLOCK_OFFSET};
 
-pub(super) fn collect(standing: Standing, page: &mut Page) {
+pub(super) fn collect(standing: ClockStatus, page: &mut Page) {
     page.gauge(&CLOCK_AGREED, [], standing.agreed);
     if let Some(offset) = standing.offset_ms {
         page.gauge(&CLOCK_OFFSET, [], offset as f64 / 1000.0);
@@ -21,7 +21,7 @@ mod tests {
     fn an_offset_has_a_sign_and_none_is_told_while_the_time_is_unknown() {
         let page = |offset_ms, agreed| {
             let mut page = Page::new(METRICS);
-            collect(Standing { offset_ms, agreed }, &mut page);
+            collect(ClockStatus { offset_ms, agreed }, &mut page);
             page
         };
         let lines = |offset_ms, agreed| {

@@ -27,7 +27,7 @@ use crate::metrics::{
     GROUPS_PARKED, GROUPS_QUARANTINED, GROUPS_STUCK, OF_GROUPS, STRANGERS,
 };
 use crate::metrics::{JOURNAL_BYTES, JOURNAL_DROPPED, JOURNAL_RESETS, JOURNAL_WRITTEN};
-use crate::placement::planner::Outlook;
+use crate::placement::planner::PlannerStatus;
 
 mod admission;
 mod clock;
@@ -99,7 +99,7 @@ pub struct Sources {
     /// Waiting receives.
     pub polls: Arc<Polls>,
     /// What is planned, if this node leads the catalog.
-    pub outlook: Arc<Outlook>,
+    pub outlook: Arc<PlannerStatus>,
     /// Health.
     pub readiness: Readiness,
     /// This node.

@@ -14,7 +14,7 @@ use super::unserved::unserved;
 use super::{Member, NodeStatus, Page, Replica};
 use crate::admin::pb;
 use crate::admin::port::CERTIFICATE_NEEDED;
-use crate::cluster::greeting::plain;
+use crate::cluster::handshake_client::plain;
 
 /// How long one node may take for one page.
 const ASK_TIMEOUT: Duration = Duration::from_secs(2);

@@ -1,4 +1,4 @@
-//! `millrace status`: what a cluster looks like. Each node tells what it knows (`here.rs`); the
+//! `millrace status`: what a cluster looks like. Each node tells what it knows (`local.rs`); the
 //! command asks one node for the others and puts their answers together (`gather.rs`). `table.rs`
 //! and `levels.rs` are for people.
 
@@ -10,8 +10,8 @@ use super::pb;
 
 mod at_risk;
 mod gather;
-mod here;
 mod levels;
+mod local;
 mod page;
 mod table;
 mod unserved;
@@ -20,8 +20,8 @@ pub use at_risk::{at_risk, count_at_risk};
 pub use gather::ask;
 pub use gather::is_ready;
 pub use gather::of_cluster;
-pub(crate) use here::of_node;
 pub use levels::levels;
+pub(crate) use local::of_node;
 pub(crate) use page::Page;
 pub use table::table;
 

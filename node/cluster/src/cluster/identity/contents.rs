@@ -40,7 +40,7 @@ pub(super) struct Contents {
     /// Where other nodes were reached when that epoch was entered: the catalog that says so was
     /// given up.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub(super) acquaintances: Vec<Acquaintance>,
+    pub(super) acquaintances: Vec<KnownPeer>,
 }
 
 impl Contents {
@@ -70,7 +70,7 @@ impl Contents {
 
 /// Another node, and where its peers reach it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Acquaintance {
+pub struct KnownPeer {
     /// Its number.
     pub node_id: u64,
     /// `host:port`.

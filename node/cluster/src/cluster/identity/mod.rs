@@ -16,8 +16,8 @@ mod error;
 mod files;
 mod log;
 
-pub use contents::Acquaintance;
 pub use contents::Founder;
+pub use contents::KnownPeer;
 pub use error::IdentityError;
 pub(crate) use files::when_there_is_room;
 pub use files::{read, replace};
@@ -38,7 +38,7 @@ impl Identity {
     }
 
     /// Where others were reached when it entered that epoch.
-    pub(crate) fn acquaintances(&self) -> &[Acquaintance] {
+    pub(crate) fn acquaintances(&self) -> &[KnownPeer] {
         &self.contents.acquaintances
     }
 
@@ -49,7 +49,7 @@ impl Identity {
     pub fn enter_catalog_epoch(
         &mut self,
         epoch: u64,
-        acquaintances: Vec<Acquaintance>,
+        acquaintances: Vec<KnownPeer>,
     ) -> io::Result<()> {
         self.become_durably(Contents {
             catalog_epoch: epoch.max(self.contents.catalog_epoch),

@@ -14,7 +14,7 @@ use node_core::routing::catalog::CatalogView;
 use raft::types::NodeId;
 use tokio_util::sync::CancellationToken;
 
-use crate::placement::leader_transfer::{self, NotHandedOver};
+use crate::placement::leader_transfer::{self, TransferError};
 use crate::placement::liveness::Liveness;
 use crate::placement::moves::LAG_MAX;
 
@@ -217,7 +217,7 @@ async fn hand_over_if_leaving(catalog: &CatalogView, members: &Members) -> Resul
 async fn hand_over(catalog: &CatalogView, to: &BTreeSet<NodeId>) -> Result<(), String> {
     let may_lead = |node| to.contains(&node);
     match leader_transfer::hand_over(catalog.group(), catalog.peers(), may_lead).await {
-        Ok(_) | Err(NotHandedOver::NobodyReady) => Ok(()),
+        Ok(_) | Err(TransferError::NobodyReady) => Ok(()),
         Err(error) => Err(error.to_string()),
     }
 }

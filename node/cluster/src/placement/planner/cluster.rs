@@ -25,7 +25,7 @@ pub(super) struct Cluster {
 pub(super) struct Decision {
     /// What is to change now.
     pub(super) changes: Vec<Placed>,
-    /// See [`super::Outlook::planned`].
+    /// See [`super::PlannerStatus::planned`].
     pub(super) planned: Option<u64>,
     pub(super) stuck: BTreeMap<u64, String>,
     /// Whether any group is on its way, or about to be.

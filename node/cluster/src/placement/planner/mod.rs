@@ -21,13 +21,13 @@ use super::stalls::Stalls;
 use super::survey::Survey;
 
 mod cluster;
-mod outlook;
-mod rest;
+mod idle;
+mod status;
 
 use cluster::Cluster;
 pub(crate) use cluster::{groups, nodes};
-pub(crate) use outlook::Outlook;
-use rest::{Inputs, Rest};
+use idle::{IdleCheck, Inputs};
+pub(crate) use status::PlannerStatus;
 
 /// How often it looks at the nodes.
 const INTERVAL: Duration = Duration::from_secs(1);
@@ -81,14 +81,14 @@ pub(crate) struct Planner {
     /// Knows how the moves get on that this node carries out.
     pub stalls: Arc<Stalls>,
     /// Shows what it found.
-    pub outlook: Arc<Outlook>,
+    pub outlook: Arc<PlannerStatus>,
 }
 
 /// What it knows since this node began to lead the catalog.
 struct Watch {
     liveness: Liveness,
     survey: Survey,
-    rest: Option<Rest>,
+    rest: Option<IdleCheck>,
 }
 
 /// Decides until `stop`.
@@ -159,7 +159,8 @@ impl Planner {
         let is_settled = !decision.is_moving && decision.stuck.is_empty();
         let is_final = are_there && is_settled && decision.planned.is_some();
         watch.survey.include_parked(!is_final);
-        watch.rest = (!decision.is_moving).then(|| Rest::begin(inputs, began.elapsed(), is_final));
+        watch.rest =
+            (!decision.is_moving).then(|| IdleCheck::begin(inputs, began.elapsed(), is_final));
         self.outlook.set(decision.planned, decision.stuck);
         self.tell(decision.changes).await;
         Ok(())

@@ -281,7 +281,7 @@ fn in_words(reply: pb::SizesReply) -> impl Iterator<Item = Report> {
 }
 
 /// A group that this node reports.
-enum Here {
+enum LocalReport {
     Led(Arc<Group>),
     Parked(ParkedMessages),
 }
@@ -293,16 +293,16 @@ pub(crate) fn tell(groups: &Groups, stalls: &Stalls, asked: &pb::Sizes) -> pb::S
     let (after, count) = (GroupId(asked.after), GROUPS_MAX + 1);
     let open = groups.list_from(GroupId(asked.after.saturating_add(1)), usize::MAX);
     let led = open.into_iter().filter(|group| group.is_ready_leader());
-    let led = led.take(count).map(|group| (group.id(), Here::Led(group)));
+    let led = led.take(count).map(|group| (group.id(), LocalReport::Led(group)));
     let parked = if asked.only_led { 0 } else { count };
     let parked = groups.parked_after(after, parked).into_iter();
-    let parked = parked.map(|(id, messages)| (id, Here::Parked(messages)));
+    let parked = parked.map(|(id, messages)| (id, LocalReport::Parked(messages)));
     let mut asked_for = parked.chain(led).collect::<BTreeMap<_, _>>().into_iter();
     let mut reply = pb::SizesReply::default();
     for (id, here) in asked_for.by_ref().take(GROUPS_MAX) {
         let group = match here {
-            Here::Led(group) => group,
-            Here::Parked(messages) => {
+            LocalReport::Led(group) => group,
+            LocalReport::Parked(messages) => {
                 reply.parked.push(id.0);
                 reply.parked_bytes.push(messages.bytes);
                 reply

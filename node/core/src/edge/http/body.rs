@@ -15,7 +15,7 @@ const PAUSE_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Why there is no body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Unread {
+pub(super) enum BodyError {
     /// It is longer than one may be.
     TooLong,
     /// It did not come in time, or the client broke off.
@@ -29,27 +29,27 @@ pub(super) async fn read(
     body: &mut Incoming,
     bytes_max: usize,
     share: &mut Share<'_>,
-) -> Result<Bytes, Unread> {
+) -> Result<Bytes, BodyError> {
     if body.size_hint().lower() > bytes_max as u64 {
-        return Err(Unread::TooLong);
+        return Err(BodyError::TooLong);
     }
     let deadline = Instant::now() + BODY_TIMEOUT;
     let mut first = Bytes::new();
     let mut whole = BytesMut::new();
     loop {
-        let patience = deadline.min(Instant::now() + PAUSE_TIMEOUT);
-        let data = match tokio::time::timeout_at(patience, body.frame()).await {
+        let timeout = deadline.min(Instant::now() + PAUSE_TIMEOUT);
+        let data = match tokio::time::timeout_at(timeout, body.frame()).await {
             // Trailers say nothing to us.
             Ok(Some(Ok(frame))) => frame.into_data().unwrap_or_default(),
             Ok(None) if whole.is_empty() => return Ok(first),
             Ok(None) => return Ok(whole.freeze()),
-            Ok(Some(Err(_))) | Err(_) => return Err(Unread::TooSlow),
+            Ok(Some(Err(_))) | Err(_) => return Err(BodyError::TooSlow),
         };
         if first.len() + whole.len() + data.len() > bytes_max {
-            return Err(Unread::TooLong);
+            return Err(BodyError::TooLong);
         }
         if !share.grow(data.len()) {
-            return Err(Unread::NoRoom);
+            return Err(BodyError::NoRoom);
         }
         // Most bodies come in one piece, which is not copied.
         if first.is_empty() && whole.is_empty() {

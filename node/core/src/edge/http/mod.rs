@@ -16,7 +16,7 @@ use raft::planted::{Bug, planted};
 use tokio::sync::Semaphore;
 use tokio::time::Instant;
 
-use crate::admission::bodies::{Room, Share};
+use crate::admission::bodies::{BodyBudget, Share};
 use crate::config::{Config, Origins};
 use crate::metrics::Requests;
 use crate::service::{self, ManagementCall, Registry, Services, Waited};
@@ -28,7 +28,7 @@ mod port;
 mod reply;
 mod serve;
 
-use body::Unread;
+use body::BodyError;
 pub use port::Port;
 pub use serve::{Stop, converse, serve};
 
@@ -45,7 +45,7 @@ pub struct Frontend {
     may_serve: Box<dyn Fn() -> bool + Send + Sync>,
     metrics: Arc<Requests>,
     requests: Semaphore,
-    bodies: Arc<Room>,
+    bodies: Arc<BodyBudget>,
 }
 
 #[warn(clippy::large_futures, reason = "each request copies these futures")]
@@ -70,7 +70,7 @@ impl Frontend {
             may_serve,
             metrics,
             requests: Semaphore::new(limits.requests),
-            bodies: Arc::new(Room::within(limits.bodies_bytes, memory)),
+            bodies: Arc::new(BodyBudget::within(limits.bodies_bytes, memory)),
         }
     }
 
@@ -135,9 +135,9 @@ impl Frontend {
             Err(unread) => unread,
         };
         let error = match unread {
-            Unread::TooLong => error::request_too_large(self.body_bytes_max(head)),
-            Unread::TooSlow => error::request_timeout(),
-            Unread::NoRoom => {
+            BodyError::TooLong => error::request_too_large(self.body_bytes_max(head)),
+            BodyError::TooSlow => error::request_timeout(),
+            BodyError::NoRoom => {
                 self.metrics.refused();
                 self.registry.framing_of(head).throttled()
             }

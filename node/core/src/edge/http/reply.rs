@@ -7,13 +7,13 @@ use api_wire::protocol::Body;
 use futures::StreamExt;
 use http::Response;
 
-use crate::admission::bodies::Room;
+use crate::admission::bodies::BodyBudget;
 
 /// The response with its body counted. `None` if the body is large and there is no room for it.
 ///
 /// An event stream ends before an event that does not fit. Its client subscribes again from the
 /// last event that it received.
-pub(super) fn hold(response: Response<Body>, room: &Arc<Room>) -> Option<Response<Body>> {
+pub(super) fn hold(response: Response<Body>, room: &Arc<BodyBudget>) -> Option<Response<Body>> {
     let (head, body) = response.into_parts();
     let body = match body {
         Body::Whole(bytes) => Body::Whole(room.hold(bytes)?),

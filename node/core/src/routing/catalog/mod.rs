@@ -114,21 +114,21 @@ impl CatalogView {
     /// to date before the answer.
     ///
     /// # Errors
-    /// [`ProposeError::NotLeader`] if the catalog has no leader within `patience`.
+    /// [`ProposeError::NotLeader`] if the catalog has no leader within `timeout`.
     pub async fn resource<R: Resource>(
         &self,
         key: &ResourceKey,
-        patience: Duration,
+        timeout: Duration,
     ) -> Result<Option<Arc<View<R>>>, ProposeError> {
         let is_recent = self.confirmed.lock().elapsed() <= RECENT;
         if !is_recent && !self.read(Catalog::holds_names) {
-            self.catch_up(patience).await?;
+            self.catch_up(timeout).await?;
         }
         if let Some(view) = self.resource_here(key) {
             return Ok(Some(view));
         }
         self.views.write().remove(key);
-        self.catch_up(patience).await?;
+        self.catch_up(timeout).await?;
         Ok(self.resource_here(key))
     }
 
@@ -165,8 +165,8 @@ impl CatalogView {
     /// Returns when the local replica has everything that was acknowledged before the call.
     ///
     /// # Errors
-    /// [`ProposeError::NotLeader`] if the catalog has no leader within `patience`.
-    pub async fn catch_up(&self, patience: Duration) -> Result<(), ProposeError> {
+    /// [`ProposeError::NotLeader`] if the catalog has no leader within `timeout`.
+    pub async fn catch_up(&self, timeout: Duration) -> Result<(), ProposeError> {
         let caught_up = async {
             loop {
                 if let Some(index) = self.read_index().await {
@@ -177,7 +177,7 @@ impl CatalogView {
         };
         let asked = Instant::now();
         // Boxed: each send may come here and hardly any does, but all would carry its 4 KiB.
-        let done = tokio::time::timeout(patience, Box::pin(caught_up)).await;
+        let done = tokio::time::timeout(timeout, Box::pin(caught_up)).await;
         done.unwrap_or(Err(ProposeError::NotLeader(None)))?;
         let mut confirmed = self.confirmed.lock();
         *confirmed = asked.max(*confirmed);

@@ -76,7 +76,7 @@ pub struct Router {
     groups: Arc<Groups>,
     peers: Arc<Peers>,
     local: Arc<Local>,
-    patience: Duration,
+    timeout: Duration,
     /// Commands that may wait for the leader of a partition that has none.
     leaderless: Semaphore,
     /// Groups that had no leader when they were asked last.
@@ -97,7 +97,7 @@ impl Router {
             groups,
             peers,
             local,
-            patience: limits.patience,
+            timeout: limits.timeout,
             leaderless: Semaphore::new(limits.requests / 2),
             outages: Outages::default(),
             hints: Mutex::default(),
@@ -132,7 +132,7 @@ impl Router {
     ) -> Result<Reply, RouteError> {
         let begun = Instant::now();
         let wait = command.receive.unwrap_or_default();
-        let deadline = begun + wait + self.outages.patience(command.group, self.patience);
+        let deadline = begun + wait + self.outages.timeout(command.group, self.timeout);
         let mut hint = None;
         let mut broken = Broken {
             me: self.peers.me(),
@@ -396,7 +396,7 @@ impl Router {
                     continue;
                 }
             }
-            if begun.elapsed() > self.patience || self.was_deleted(group) {
+            if begun.elapsed() > self.timeout || self.was_deleted(group) {
                 break;
             }
             tokio::time::sleep(RETRY.pause(0)).await;

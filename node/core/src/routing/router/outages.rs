@@ -26,15 +26,15 @@ struct Outage {
 }
 
 impl Outages {
-    /// How long a command that begins now may wait for a leader: `patience`, less the time for
+    /// How long a command that begins now may wait for a leader: `timeout`, less the time for
     /// which others have waited in vain.
-    pub(super) fn patience(&self, group: GroupId, patience: Duration) -> Duration {
+    pub(super) fn timeout(&self, group: GroupId, timeout: Duration) -> Duration {
         let now = Instant::now();
         let outages = self.0.lock();
         let known = outages.get(&group).filter(|outage| !outage.is_forgotten(now));
-        known.map_or(patience, |outage| {
-            let left = patience.saturating_sub(now.duration_since(outage.since));
-            left.max(PATIENCE_MIN).min(patience)
+        known.map_or(timeout, |outage| {
+            let left = timeout.saturating_sub(now.duration_since(outage.since));
+            left.max(PATIENCE_MIN).min(timeout)
         })
     }
 
@@ -82,15 +82,15 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn who_comes_late_in_an_outage_waits_less() {
         let outages = Outages::default();
-        assert_eq!(outages.patience(GROUP, FULL), FULL);
+        assert_eq!(outages.timeout(GROUP, FULL), FULL);
         outages.go_on(GROUP, Instant::now());
         outages.go_on(GROUP, after(6).await);
-        assert_eq!(outages.patience(GROUP, FULL), Duration::from_secs(4));
+        assert_eq!(outages.timeout(GROUP, FULL), Duration::from_secs(4));
         after(6).await;
-        assert_eq!(outages.patience(GROUP, FULL), PATIENCE_MIN);
-        assert_eq!(outages.patience(GroupId(8), FULL), FULL);
+        assert_eq!(outages.timeout(GROUP, FULL), PATIENCE_MIN);
+        assert_eq!(outages.timeout(GroupId(8), FULL), FULL);
         let short = Duration::from_millis(300);
-        assert_eq!(outages.patience(GROUP, short), short);
+        assert_eq!(outages.timeout(GROUP, short), short);
     }
 
     #[tokio::test(start_paused = true)]
@@ -98,13 +98,13 @@ mod tests {
         let outages = Outages::default();
         outages.go_on(GROUP, Instant::now());
         after(20).await;
-        assert_eq!(outages.patience(GROUP, FULL), PATIENCE_MIN);
+        assert_eq!(outages.timeout(GROUP, FULL), PATIENCE_MIN);
         outages.end(GROUP);
-        assert_eq!(outages.patience(GROUP, FULL), FULL);
+        assert_eq!(outages.timeout(GROUP, FULL), FULL);
         outages.go_on(GROUP, Instant::now());
         let later = after(FORGOTTEN_AFTER.as_secs() + 1).await;
-        assert_eq!(outages.patience(GROUP, FULL), FULL);
+        assert_eq!(outages.timeout(GROUP, FULL), FULL);
         outages.go_on(GROUP, later);
-        assert_eq!(outages.patience(GROUP, FULL), FULL);
+        assert_eq!(outages.timeout(GROUP, FULL), FULL);
     }
 }

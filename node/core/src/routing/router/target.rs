@@ -64,7 +64,7 @@ impl Router {
         hints.insert(group, leader);
     }
 
-    /// A long poll on an empty, parked partition needs no leader (`asleep.rs`).
+    /// A long poll on an empty, parked partition needs no leader (`parked_receive.rs`).
     fn can_wait_here(&self, command: &Command) -> bool {
         let parked = self.groups.parked_messages(command.group);
         command.receive.is_some_and(|wait| !wait.is_zero())

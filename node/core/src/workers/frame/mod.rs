@@ -25,14 +25,14 @@ use tokio_util::sync::CancellationToken;
 
 use crate::metrics::Panics;
 
-mod agenda;
 mod budget;
 mod guard;
 pub mod lanes;
+mod schedule;
 
-use agenda::Agenda;
 pub use budget::{Budget, Held};
 pub use guard::Guard;
+use schedule::Schedule;
 
 /// The pause before the next look at a group whose new leader is not known yet.
 const LEADER_PAUSE: Duration = Duration::from_millis(500);
@@ -155,7 +155,7 @@ impl Frame {
     pub async fn run<W: Worker>(self, worker: W) {
         let (worker, shared) = (Arc::new(worker), Shared::of::<W>(&self.panics));
         let mut listener = worker.groups().listen(W::hears);
-        let mut agenda = Agenda::default();
+        let mut agenda = Schedule::default();
         let mut turns = JoinSet::new();
         loop {
             let is_full = turns.len() >= W::TURNS_MAX;

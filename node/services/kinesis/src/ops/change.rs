@@ -90,7 +90,7 @@ async fn has_changed(
 /// Returns when this node's catalog has a record, or a later one.
 async fn until_known(context: &Context<'_>, record: &ResourceRecord) -> Result<()> {
     let key = record.key.clone().unwrap_or_default();
-    let until = tokio::time::Instant::now() + context.backend.limits.patience;
+    let until = tokio::time::Instant::now() + context.backend.limits.timeout;
     let is_known = |c: &raft::machine::catalog::Catalog| {
         let known = c.resource(&key);
         known.is_none_or(|known| known.version >= record.version)

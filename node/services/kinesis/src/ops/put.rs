@@ -137,7 +137,7 @@ impl<'a> Call<'a> {
     async fn put(&self, mut view: Arc<StreamView>) -> Result<Vec<Result<Place>>> {
         let mut places = vec![None; self.records.len()];
         let mut may_be_there = self.context.may_be_retry() || self.may_be_late(&view);
-        let until = Instant::now() + self.context.backend.limits.patience;
+        let until = Instant::now() + self.context.backend.limits.timeout;
         loop {
             if may_be_there && !planted(Bug::ParentUnasked) {
                 fill(&mut places, Box::pin(self.recall(&view)).await?);

@@ -46,7 +46,7 @@ pub(super) async fn find_or_make<R: Resource>(
 /// # Errors
 /// `ServiceUnavailable` if a node still runs such a version.
 pub(super) async fn until_all_deliver(context: &Context<'_>) -> Result<()> {
-    let until = Instant::now() + context.backend.limits.patience;
+    let until = Instant::now() + context.backend.limits.timeout;
     let may_have = |catalog: &Catalog| catalog.may_have(ResourceType::TextMessages);
     match context.backend.catalog.comes_true(until, may_have).await {
         true => Ok(()),

@@ -17,10 +17,10 @@ use raft::command::topic::{
 use crate::Sns;
 use crate::view::{TopicView, TopicViewExt, topic_key};
 
-mod alone;
 mod certificate;
 mod companions;
 mod confirmations;
+mod direct_message;
 mod items;
 mod list_subscriptions;
 mod platform;

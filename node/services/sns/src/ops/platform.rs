@@ -24,7 +24,7 @@ use raft::command::catalog::{
 };
 use raft::command::items::{Device, Item, ItemsOp, PutItem, ReadItems, RemoveItem};
 
-use super::alone::{self, Alone};
+use super::direct_message::{self, DirectMessage};
 use super::items::{ATTEMPTS_MAX, put_item, read_items};
 use super::publish::attributes;
 use super::{Context, Result, unexpected_reply};
@@ -306,11 +306,11 @@ pub(super) async fn publish(
         Some(texts) => texts.for_platform(platform),
         None => (&message.body, false),
     };
-    let alone = Alone {
+    let alone = DirectMessage {
         endpoint: endpoint.to_string(),
         text: text.clone(),
         structured,
         attributes: attributes(message.attributes, &context.call),
     };
-    alone::send(context, context.invocation.clone(), &application, alone).await
+    direct_message::send(context, context.invocation.clone(), &application, alone).await
 }

@@ -1,7 +1,7 @@
 //! Text messages. The catalog has an account's settings, and a group the phone numbers that the
 //! account knows something of.
 //!
-//! The gateway reports who has opted out (`workers/endpoints/gateways/texts.rs`). Origination
+//! The gateway reports who has opted out (`workers/endpoints/gateways/sms.rs`). Origination
 //! numbers and the sandbox status are its business, too.
 
 use std::sync::Arc;
@@ -21,8 +21,8 @@ use api_wire::types::MessageId;
 use node_core::service::{change_attributes, fresh_invocation};
 use raft::command::items::{Phone, ReadItems, TextItemKind};
 
-use super::alone::{self, Alone};
 use super::companions::find_or_make;
+use super::direct_message::{self, DirectMessage};
 use super::items::{ATTEMPTS_MAX, all_items, put_item, read_items};
 use super::publish::attributes;
 use super::subscribe::check_gateway;
@@ -239,7 +239,7 @@ pub(super) async fn create_sms_sandbox_phone_number(
         })
     };
     change_phone(context, &view, &input.number, change).await?;
-    let message = Alone {
+    let message = DirectMessage {
         endpoint: input.number.to_string(),
         text: input.language.password_message(&password).into(),
         structured: false,
@@ -247,7 +247,7 @@ pub(super) async fn create_sms_sandbox_phone_number(
     };
     // A repeated call has made a new password, and so it sends a new message.
     let invocation = fresh_invocation(&context.backend.env);
-    alone::send(context, invocation, &view, message).await?;
+    direct_message::send(context, invocation, &view, message).await?;
     Ok(create_sms_sandbox_phone_number::Output {})
 }
 
@@ -314,11 +314,11 @@ pub(super) async fn publish(
 ) -> Result<MessageId> {
     check_gateway(context, Protocol::Sms)?;
     let view = ensure_text_messages(context).await?;
-    let alone = Alone {
+    let alone = DirectMessage {
         endpoint: number.to_string(),
         text: message.text(Protocol::Sms).clone(),
         structured: false,
         attributes: attributes(message.attributes, &context.call),
     };
-    alone::send(context, context.invocation.clone(), &view, alone).await
+    direct_message::send(context, context.invocation.clone(), &view, alone).await
 }

@@ -94,8 +94,8 @@ impl SnapshotSender {
     /// Whether the receiver has stopped asking.
     pub(crate) fn is_idle(&self) -> bool {
         let core = self.core.lock();
-        let patience = if core.has_all { INSTALL_MAX } else { IDLE_MAX };
-        core.used.elapsed() > patience
+        let timeout = if core.has_all { INSTALL_MAX } else { IDLE_MAX };
+        core.used.elapsed() > timeout
     }
 
     /// Notes a request from the receiver.

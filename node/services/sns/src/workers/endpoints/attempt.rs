@@ -17,11 +17,11 @@ use tokio::time::{Instant, timeout, timeout_at};
 
 use super::Endpoints;
 use super::gateways::Sent;
-use super::memory::Memory;
-use super::parcel::{Contents, Parcel};
+use super::outbound::{Contents, Outbound};
 use super::recipient::Recipient;
 use super::report::Ended;
 use super::retries::{FUNCTION_PAUSE, STRIKES_MAX, attempts_during};
+use super::state::EndpointState;
 use super::target::Target;
 
 /// The pause before something is tried again that did not fail for the endpoint's sake.
@@ -48,7 +48,7 @@ pub(super) struct Attempt<'a> {
     worker: &'a Endpoints,
     turn: &'a Turn,
     sender: &'a ResourceKey,
-    memory: Arc<Memory>,
+    memory: Arc<EndpointState>,
     place: Place,
     message: Delivered,
     fields: DeliveryFields,
@@ -63,7 +63,7 @@ impl<'a> Attempt<'a> {
         worker: &'a Endpoints,
         turn: &'a Turn,
         sender: &'a ResourceKey,
-        memory: Arc<Memory>,
+        memory: Arc<EndpointState>,
         message: Delivered,
     ) -> Attempt<'a> {
         Attempt {
@@ -153,7 +153,7 @@ impl<'a> Attempt<'a> {
         call: Call<'_>,
         permit: Option<OwnedSemaphorePermit>,
         target: &Target,
-        parcel: &Parcel,
+        parcel: &Outbound,
     ) -> Sent {
         let begun = Instant::now();
         let sent = timeout(CALL_MAX, self.worker.gateways.send(parcel, permit)).await;
@@ -246,7 +246,7 @@ impl<'a> Attempt<'a> {
             })
     }
 
-    async fn pack(&self, target: &Target) -> Result<Parcel, Postponed> {
+    async fn pack(&self, target: &Target) -> Result<Outbound, Postponed> {
         let contents = Contents {
             target,
             fields: &self.fields,

@@ -33,7 +33,7 @@ impl Endpoints {
             tracing::info!(%endpoint, "abandoned a notification");
             return Ok(());
         };
-        let found = self.internal.catalog.resource::<Queue>(key, self.patience);
+        let found = self.internal.catalog.resource::<Queue>(key, self.timeout);
         let queue = found.await;
         let queue = queue.map_err(|_| RouteError::Unavailable(GroupId::CATALOG))?;
         // A FIFO queue needs a message group, which these have not.

@@ -35,19 +35,19 @@ mod attempt;
 mod commands;
 mod dead_letters;
 mod gateways;
-mod memory;
 mod notice;
-mod parcel;
+mod outbound;
 mod recipient;
 mod report;
 mod retries;
 mod serve;
+mod state;
 mod takeover;
 mod target;
 
 use gateways::Gateways;
 pub(crate) use gateways::functions::invoke_url;
-use memory::Memories;
+use state::EndpointStates;
 use takeover::Takeovers;
 use target::Targets;
 
@@ -65,10 +65,10 @@ pub(crate) struct Endpoints {
     /// Where links in messages lead.
     endpoint: Endpoint,
     /// How long a queue may take to be found.
-    patience: Duration,
+    timeout: Duration,
     gateways: Gateways,
     targets: Targets,
-    memories: Memories,
+    memories: EndpointStates,
     takeovers: Takeovers,
 }
 
@@ -87,7 +87,7 @@ pub(crate) struct Parts {
     /// Where links in messages lead.
     pub endpoint: Endpoint,
     /// How long a queue may take to be found.
-    pub patience: Duration,
+    pub timeout: Duration,
     /// How it connects.
     pub net: Arc<dyn raft::env::Net>,
     /// Whether subscribers may have private addresses.
@@ -112,10 +112,10 @@ impl Endpoints {
             metrics: parts.metrics,
             topics: parts.topics,
             endpoint: parts.endpoint,
-            patience: parts.patience,
+            timeout: parts.timeout,
             gateways,
             targets: Targets::default(),
-            memories: Memories::default(),
+            memories: EndpointStates::default(),
             takeovers: Takeovers::default(),
         }
     }

@@ -9,7 +9,7 @@ use raft::command::queue::Delivered;
 use raft::command::topic::DeliveryFields;
 
 use super::Endpoints;
-use super::parcel::is_confirmation;
+use super::outbound::is_confirmation;
 use super::target::Target;
 use crate::metrics::topics::TopicTotals;
 use crate::workers::status_log;

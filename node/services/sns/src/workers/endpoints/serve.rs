@@ -27,14 +27,14 @@ const PAUSE: Duration = Duration::from_secs(1);
 /// The pause after all is sent. The next look finds out when a message is due again.
 const DONE_PAUSE: Duration = Duration::from_millis(1);
 
-type UnderWay<'a> = FuturesUnordered<BoxFuture<'a, Settled>>;
+type InFlight<'a> = FuturesUnordered<BoxFuture<'a, Settled>>;
 
 impl Endpoints {
     /// Sends messages until no endpoint can get one, or another node leads. Returns the pause
     /// before the next look.
     pub(super) async fn serve(&self, turn: &Turn, sender: &ResourceKey) -> Duration {
         let (id, budget) = (turn.group, turn.budget());
-        let mut under_way = UnderWay::new();
+        let mut under_way = InFlight::new();
         let mut rests_until = Instant::now();
         // It outlives an iteration, so that it keeps its place in the budget's queue.
         let mut reserving = None;
@@ -104,7 +104,7 @@ fn has_visible(group: &Group, busy: &[String]) -> bool {
 }
 
 /// What is done already.
-fn ready(under_way: &mut UnderWay<'_>) -> Vec<Settled> {
+fn ready(under_way: &mut InFlight<'_>) -> Vec<Settled> {
     let done = std::iter::from_fn(|| under_way.next().now_or_never().flatten());
     done.collect()
 }

@@ -22,7 +22,7 @@ use tokio::sync::OnceCell;
 use tokio::time::Instant;
 
 use super::Endpoints;
-use super::parcel::is_confirmation;
+use super::outbound::is_confirmation;
 use super::recipient::{Recipient, recipient};
 use crate::view::{Topic, TopicView, TopicViewExt, text_messages_key, topic_of};
 

@@ -10,7 +10,7 @@ use api_sns::topic_attributes::SignatureVersion;
 use api_sqs::sequence_number::SequenceNumber;
 use api_wire::arn::Arn;
 use futures::future::try_join_all;
-use node_core::access::{Question, is_allowed};
+use node_core::access::{AccessRequest, is_allowed};
 use node_core::routing::router::RouteError;
 use node_sqs::view::{QueueView, QueueViewExt};
 use raft::command::catalog::ResourceKey;
@@ -125,7 +125,7 @@ impl Delivery {
     }
 
     async fn queue(&self, key: &ResourceKey) -> Result<Option<Arc<QueueView>>, RouteError> {
-        let found = self.internal.catalog.resource(key, self.patience).await;
+        let found = self.internal.catalog.resource(key, self.timeout).await;
         found.map_err(|_| RouteError::Unavailable(GroupId::CATALOG))
     }
 
@@ -165,7 +165,7 @@ impl Delivery {
 
 /// Whether a queue's policy lets a topic send messages to it.
 fn admits(queue: &ResourceKey, topic: &str) -> bool {
-    is_allowed(&Question {
+    is_allowed(&AccessRequest {
         principal: "sns.amazonaws.com",
         action: "SendMessage",
         resource: Some(Arn::new("sqs", &queue.region, &queue.account, &queue.name)),

@@ -47,7 +47,7 @@ pub(crate) struct Delivery {
     internal: InternalClient,
     groups: Arc<Groups>,
     /// How long a queue may take to be found.
-    patience: Duration,
+    timeout: Duration,
     /// Where links in messages lead.
     endpoint: Endpoint,
     signing: Arc<Signing>,
@@ -59,7 +59,7 @@ impl Delivery {
     pub(crate) fn new(
         internal: InternalClient,
         groups: Arc<Groups>,
-        patience: Duration,
+        timeout: Duration,
         endpoint: Endpoint,
         totals: Arc<Topics>,
         signing: Arc<Signing>,
@@ -67,7 +67,7 @@ impl Delivery {
         Delivery {
             internal,
             groups,
-            patience,
+            timeout,
             endpoint,
             signing,
             audiences: Audiences::default(),

@@ -19,7 +19,7 @@ impl Delivery {
         messages: &[&Message],
     ) -> Result<(), RouteError> {
         let catalog = &self.internal.catalog;
-        let found = catalog.resource::<Deliveries<Topic>>(&topic.deliveries, self.patience);
+        let found = catalog.resource::<Deliveries<Topic>>(&topic.deliveries, self.timeout);
         // They are there before the first such subscription.
         let deliveries = found.await.ok().flatten();
         let deliveries = deliveries.ok_or(RouteError::Unavailable(topic.group))?;

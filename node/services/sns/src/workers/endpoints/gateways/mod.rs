@@ -11,18 +11,18 @@ use raft::env::Net;
 use raft::groups::Groups;
 use tokio::sync::OwnedSemaphorePermit;
 
-use super::parcel::{Parcel, Way};
+use super::outbound::{Outbound, Transport};
 use crate::config;
 use crate::inbox::Received;
 
 pub(super) mod functions;
 pub(super) mod mail;
 pub(super) mod push;
-mod texts;
+mod sms;
 
 use mail::Mail;
 use push::Pushes;
-pub(super) use texts::Text;
+pub(super) use sms::Text;
 
 /// How they are reached.
 pub(super) struct Gateways {
@@ -93,23 +93,27 @@ impl Gateways {
     }
 
     /// Sends a message once. `permit` is that of a function with a limit of calls.
-    pub(super) async fn send(&self, parcel: &Parcel, permit: Option<OwnedSemaphorePermit>) -> Sent {
+    pub(super) async fn send(
+        &self,
+        parcel: &Outbound,
+        permit: Option<OwnedSemaphorePermit>,
+    ) -> Sent {
         let body = parcel.body.clone();
         match &parcel.way {
-            Way::Http { url, headers } => {
+            Transport::Http { url, headers } => {
                 Sent::of_answer(self.subscribers.post_to_subscriber(url, headers, body).await)
             }
-            Way::Function { arn } => match functions::invoke_url(&self.config, arn) {
+            Transport::Function { arn } => match functions::invoke_url(&self.config, arn) {
                 Some(url) => self.invoke(url, body, permit).await,
                 None => missing("--lambda-endpoint"),
             },
-            Way::Mail(letter) => match &self.mail {
+            Transport::Mail(letter) => match &self.mail {
                 Some(Ok(mail)) => mail.send(letter, &body).await,
                 Some(Err(error)) => Sent::new(Outcome::Retry, error.to_string()),
                 None => self.keep(&letter.to, Some(&letter.subject), &body, "--smtp-url"),
             },
-            Way::Text(text) => self.send_text(text, &body).await,
-            Way::Push(push) => self.push(push, &body).await,
+            Transport::Text(text) => self.send_text(text, &body).await,
+            Transport::Push(push) => self.push(push, &body).await,
         }
     }
 

@@ -13,21 +13,21 @@ const REPEAT: Duration = Duration::from_secs(10);
 
 /// What a node waits for, if it does.
 #[derive(Default)]
-pub struct Waits(Mutex<Option<Wait>>);
+pub struct Blockers(Mutex<Option<Blocker>>);
 
-struct Wait {
+struct Blocker {
     since: Instant,
     reason: String,
     /// The reason that was logged last, and when.
     logged: Option<(String, Instant)>,
 }
 
-impl Waits {
+impl Blockers {
     /// The node waits, for this reason.
     pub fn wait(&self, reason: String) {
         let now = Instant::now();
         let mut wait = self.0.lock();
-        let wait = wait.get_or_insert_with(|| Wait {
+        let wait = wait.get_or_insert_with(|| Blocker {
             since: now,
             reason: String::new(),
             logged: None,
@@ -51,7 +51,7 @@ impl Waits {
     }
 }
 
-impl Wait {
+impl Blocker {
     fn is_due(&self, now: Instant) -> bool {
         match &self.logged {
             None => now.duration_since(self.since) >= QUIET,
@@ -70,7 +70,7 @@ mod tests {
     #[test]
     fn a_short_wait_is_not_logged_and_a_long_one_again_and_again() {
         let begun = Instant::now();
-        let mut wait = Wait {
+        let mut wait = Blocker {
             since: begun,
             reason: "no seed answers".to_owned(),
             logged: None,

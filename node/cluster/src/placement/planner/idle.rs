@@ -22,7 +22,7 @@ pub(super) struct Inputs {
 }
 
 /// The time after a look that found nothing to move.
-pub(super) struct Rest {
+pub(super) struct IdleCheck {
     inputs: Inputs,
     pause_end: Instant,
     /// Whether the look knew all sizes, and found no missing node and no stuck group. Then time
@@ -30,10 +30,10 @@ pub(super) struct Rest {
     is_final: bool,
 }
 
-impl Rest {
+impl IdleCheck {
     /// After a look that took so long.
-    pub(super) fn begin(inputs: Inputs, took: Duration, is_final: bool) -> Rest {
-        Rest {
+    pub(super) fn begin(inputs: Inputs, took: Duration, is_final: bool) -> IdleCheck {
+        IdleCheck {
             inputs,
             pause_end: Instant::now() + took.saturating_mul(PAUSE_FACTOR).min(PAUSE_MAX),
             is_final,
@@ -71,7 +71,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn the_planner_rests_until_something_changes() {
-        let rest = Rest::begin(inputs(true, 1, 1), LOOK, true);
+        let rest = IdleCheck::begin(inputs(true, 1, 1), LOOK, true);
         assert!(rest.lasts(&inputs(true, 2, 2)));
         assert!(!rest.lasts(&inputs(false, 1, 1)), "a node is gone");
         advance(LOOK * PAUSE_FACTOR).await;
@@ -82,7 +82,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_look_that_stalled_is_followed_by_a_bounded_pause() {
-        let rest = Rest::begin(inputs(true, 1, 1), Duration::from_secs(5), false);
+        let rest = IdleCheck::begin(inputs(true, 1, 1), Duration::from_secs(5), false);
         advance(PAUSE_MAX - LOOK).await;
         assert!(rest.lasts(&inputs(true, 1, 1)));
         advance(LOOK).await;

@@ -20,7 +20,7 @@ const REST: Duration = Duration::from_secs(15);
 impl Moves {
     /// Gives some of the groups that others are to lead to them, if they have been there for a
     /// while and lack nothing.
-    pub(super) async fn give_back(&self, misplaced: Vec<Misplaced>, there: &mut There) {
+    pub(super) async fn give_back(&self, misplaced: Vec<Misplaced>, there: &mut Electable) {
         there.look(
             &self.peers,
             self.catalog.nodes().iter().map(|node| NodeId(node.node_id)),
@@ -47,14 +47,14 @@ impl Moves {
 
 /// Who could lead.
 #[derive(Default)]
-pub(super) struct There {
+pub(super) struct Electable {
     /// Since when each of the other nodes has been connected.
     since: BTreeMap<NodeId, Instant>,
     /// When which group was given away.
     given: BTreeMap<GroupId, Instant>,
 }
 
-impl There {
+impl Electable {
     fn look(&mut self, peers: &Peers, nodes: impl Iterator<Item = NodeId>) {
         let connected: BTreeSet<NodeId> = nodes.filter(|node| peers.is_connected(*node)).collect();
         self.since.retain(|node, _| connected.contains(node));

@@ -1,5 +1,5 @@
 //! What this node answers to another one that greets it, and whether that one may join.
-//! `greeting.rs` is the other side.
+//! `handshake_client.rs` is the other side.
 
 use bytes::Bytes;
 use futures::future::{BoxFuture, FutureExt};

@@ -22,7 +22,7 @@ use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use crate::cluster::bootstrap::StartOver;
-use crate::cluster::identity::{Acquaintance, Identity, when_there_is_room};
+use crate::cluster::identity::{Identity, KnownPeer, when_there_is_room};
 use crate::cluster::readiness::Removed;
 use crate::cluster::shutdown;
 
@@ -219,7 +219,7 @@ fn is_without_catalog(error: &anyhow::Error) -> bool {
 async fn follow_catalog(catalog: &CatalogView, identity: &Mutex<Identity>) -> anyhow::Result<u64> {
     let epoch = catalog.group().superseded().await;
     let known = || {
-        let nodes = catalog.nodes().into_iter().map(|node| Acquaintance {
+        let nodes = catalog.nodes().into_iter().map(|node| KnownPeer {
             node_id: node.node_id,
             peer_address: node.peer_address,
         });

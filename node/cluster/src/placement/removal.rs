@@ -12,7 +12,7 @@ use super::Placement;
 /// Why a replica has no place here any more. Deleted groups go first: until then, their names are
 /// not free.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Gone {
+pub(super) enum RemovalReason {
     Deleted,
     Moved,
 }
@@ -29,16 +29,16 @@ impl Placement {
 
     /// Group numbers are never reused. So even a replica of the catalog that lags behind cannot
     /// mistake a new group for a deleted one.
-    pub(super) fn gone(&self, id: GroupId) -> Option<Gone> {
+    pub(super) fn gone(&self, id: GroupId) -> Option<RemovalReason> {
         if id == GroupId::CATALOG {
             return None;
         }
         self.catalog.read(|catalog| {
             if catalog.was_deleted(id) {
-                return Some(Gone::Deleted);
+                return Some(RemovalReason::Deleted);
             }
             let is_member = catalog.group(id)?.members.contains(&self.groups.me().0);
-            (!is_member && self.is_current).then_some(Gone::Moved)
+            (!is_member && self.is_current).then_some(RemovalReason::Moved)
         })
     }
 
@@ -52,22 +52,22 @@ impl Placement {
             self.remove(id, gone).await?;
         }
         let next = self.to_remove.first().map(|(gone, _)| *gone);
-        if queued_as == Gone::Deleted && next != Some(Gone::Deleted) {
+        if queued_as == RemovalReason::Deleted && next != Some(RemovalReason::Deleted) {
             self.report_closed();
         }
         Ok(())
     }
 
-    async fn remove(&mut self, id: GroupId, gone: Gone) -> anyhow::Result<()> {
+    async fn remove(&mut self, id: GroupId, gone: RemovalReason) -> anyhow::Result<()> {
         let is_unused = !self.left.contains(&id) && self.groups.is_parked(id);
         match gone {
             // It has nothing on disk.
             _ if is_unused => self.groups.unpark(id),
-            Gone::Deleted => {
+            RemovalReason::Deleted => {
                 self.groups.remove(id).await?;
                 tracing::debug!(group = %id, "closed the replica of a deleted queue");
             }
-            Gone::Moved => {
+            RemovalReason::Moved => {
                 self.groups.leave(id).await?;
                 tracing::info!(group = %id, "a group has moved to other nodes; removing the local replica");
             }

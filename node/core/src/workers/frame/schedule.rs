@@ -7,13 +7,13 @@ use tokio::time::Instant;
 
 /// Groups to look at, each at one time. A group that has a turn waits until the turn has ended.
 #[derive(Default)]
-pub(super) struct Agenda {
+pub(super) struct Schedule {
     times: BTreeMap<GroupId, Instant>,
     in_order: BTreeSet<(Instant, GroupId)>,
     in_turn: BTreeSet<GroupId>,
 }
 
-impl Agenda {
+impl Schedule {
     /// Plans a look. If one is planned already, the earlier counts.
     pub(super) fn look_at(&mut self, id: GroupId, at: Instant) {
         let planned = self.times.get(&id).copied();
@@ -67,7 +67,7 @@ mod tests {
 
     #[test]
     fn groups_are_looked_at_in_time_and_not_during_their_turn() {
-        let (mut agenda, begin) = (Agenda::default(), Instant::now());
+        let (mut agenda, begin) = (Schedule::default(), Instant::now());
         let at = |seconds| begin + Duration::from_secs(seconds);
         agenda.look_at(GroupId(1), at(9));
         agenda.look_at(GroupId(2), at(2));

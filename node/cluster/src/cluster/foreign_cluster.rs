@@ -11,7 +11,7 @@ use raft::peers::Peers;
 use tokio::time::MissedTickBehavior;
 use tokio_util::sync::CancellationToken;
 
-use super::greeting::greet_all;
+use super::handshake_client::greet_all;
 use super::readiness::Readiness;
 
 /// How often seeds are asked.

@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 
 /// The mistakes found so far.
 #[derive(Debug, Default)]
-pub struct Mistakes(Vec<String>);
+pub struct ConfigErrors(Vec<String>);
 
 /// Settings that cannot be used, and why.
 #[derive(Debug, thiserror::Error)]
@@ -26,7 +26,7 @@ impl Display for BadSettings {
     }
 }
 
-impl Mistakes {
+impl ConfigErrors {
     /// Notes a mistake.
     pub fn add(&mut self, mistake: impl Into<String>) {
         self.0.push(mistake.into());
@@ -121,7 +121,7 @@ mod tests {
 
     #[test]
     fn all_mistakes_are_told_at_once() {
-        let mut mistakes = Mistakes::default();
+        let mut mistakes = ConfigErrors::default();
         mistakes.within("--partitions", 0, 1..=64);
         mistakes.address("--seeds", "host1");
         mistakes.at_least("--max-polls", 5, 1);
@@ -132,7 +132,7 @@ mod tests {
             "3 settings are invalid:\n  --partitions must be from 1 to 64, not 0\n  --seeds \"host1\" has no \
              port; expected host:port\n  --node-id is missing"
         );
-        assert!(Mistakes::default().end().is_ok());
+        assert!(ConfigErrors::default().end().is_ok());
     }
 
     #[test]

@@ -9,7 +9,7 @@ use node_cluster::admin::{pb, status};
 use raft::env::Env;
 use tokio::time::Instant;
 
-use super::asker::{Asker, check_address};
+use super::admin_client::{AdminClient, check_address};
 use super::progress::Progress;
 use super::show::show;
 use crate::Output;
@@ -84,7 +84,7 @@ pub(super) async fn look(
 }
 
 async fn ask(env: &Env, server: &str) -> anyhow::Result<pb::ClusterStatus> {
-    Asker::connect(env, server).await?.status().await
+    AdminClient::connect(env, server).await?.status().await
 }
 
 fn conclude(status: &pb::ClusterStatus, output: Output) -> anyhow::Result<()> {

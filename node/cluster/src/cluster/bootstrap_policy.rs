@@ -4,10 +4,10 @@
 //! cluster, and look healthy. So a node with seeds joins, unless it was told how many nodes found a
 //! cluster together.
 
-use node_core::config::mistakes::{Mistakes, host_and_port};
+use node_core::config::errors::{ConfigErrors, host_and_port};
 
 /// What the settings say about it.
-pub struct Founding<'a> {
+pub struct BootstrapPolicy<'a> {
     /// `--join`.
     pub join: bool,
     /// `--bootstrap-expect`.
@@ -20,9 +20,9 @@ pub struct Founding<'a> {
     pub peer_listen: &'a str,
 }
 
-impl Founding<'_> {
+impl BootstrapPolicy<'_> {
     /// How many nodes found a cluster together, this one among them. Nothing if it only joins one.
-    pub fn expected(&self, wrong: &mut Mistakes) -> Option<usize> {
+    pub fn expected(&self, wrong: &mut ConfigErrors) -> Option<usize> {
         let has_others = self.seeds.iter().any(|seed| !self.is_itself(seed));
         let has_itself = self.seeds.iter().any(|seed| self.is_itself(seed));
         if self.join {
@@ -64,14 +64,14 @@ mod tests {
         seeds: &[&str],
     ) -> Result<Option<usize>, String> {
         let seeds: Vec<String> = seeds.iter().map(ToString::to_string).collect();
-        let founding = Founding {
+        let founding = BootstrapPolicy {
             join,
             expect,
             seeds: &seeds,
             advertise: "host1",
             peer_listen: "0.0.0.0:4567",
         };
-        let mut wrong = Mistakes::default();
+        let mut wrong = ConfigErrors::default();
         let expected = founding.expected(&mut wrong);
         wrong.end().map(|()| expected).map_err(|e| e.to_string())
     }

@@ -10,14 +10,14 @@ use raft::env::tls::{SecureNet, Side};
 
 /// The flag for an operator's certificate.
 #[derive(Args, Clone, Debug, Default)]
-pub struct Proof {
+pub struct OperatorTls {
     /// Directory with an operator certificate (ca.crt, tls.crt and tls.key), as created by
     /// `millrace certs operator`. Not needed if the nodes do not require TLS.
     #[arg(long, env = "MILLRACE_TLS_DIR", global = true)]
     pub tls_dir: Option<PathBuf>,
 }
 
-impl Proof {
+impl OperatorTls {
     /// The outside world, where nodes are shown the certificate.
     ///
     /// # Errors

@@ -9,7 +9,7 @@ const NAMED_MAX: usize = 10;
 
 /// How much is left to do. It is empty on a node that does not lead the catalog.
 #[derive(Default)]
-pub struct Outlook(Mutex<Found>);
+pub struct PlannerStatus(Mutex<Found>);
 
 #[derive(Default)]
 struct Found {
@@ -17,7 +17,7 @@ struct Found {
     stuck: BTreeMap<u64, String>,
 }
 
-impl Outlook {
+impl PlannerStatus {
     /// How many groups should change next, those aside that are on their way. None says a node that
     /// does not lead the catalog, or has not heard yet how large all groups are.
     pub(crate) fn planned(&self) -> Option<u64> {

@@ -115,12 +115,12 @@ impl Local {
             && sleeps_until(end).await)
     }
 
-    /// Asks until a majority answers, within `patience`: nodes hear of a new queue one by one.
-    async fn is_empty(&self, id: GroupId, patience: Duration) -> bool {
+    /// Asks until a majority answers, within `timeout`: nodes hear of a new queue one by one.
+    async fn is_empty(&self, id: GroupId, timeout: Duration) -> bool {
         let begun = Instant::now();
         loop {
             match self.all(id).await {
-                All::Unknown if begun.elapsed() < patience => tokio::time::sleep(NEWS_PAUSE).await,
+                All::Unknown if begun.elapsed() < timeout => tokio::time::sleep(NEWS_PAUSE).await,
                 all => return all == All::Empty,
             }
         }

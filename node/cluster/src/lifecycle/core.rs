@@ -22,11 +22,11 @@ use raft::peers::Peers;
 use raft::store::{FileStore, FileStoreOptions, Store, StoreError};
 
 use crate::admin::scrape::Live;
+use crate::cluster::feature_levels;
 use crate::cluster::identity::Identity;
-use crate::cluster::levels;
 use crate::cluster::peer_handler::PeerHandler;
 use crate::cluster::readiness::Readiness;
-use crate::placement::planner::Outlook;
+use crate::placement::planner::PlannerStatus;
 use crate::placement::stalls::Stalls;
 
 /// The parts of a node. Clones share them.
@@ -46,7 +46,7 @@ pub(super) struct Core {
     pub(super) watched: Watched,
     pub(super) router: Arc<Router>,
     pub(super) stalls: Arc<Stalls>,
-    pub(super) outlook: Arc<Outlook>,
+    pub(super) outlook: Arc<PlannerStatus>,
     pub(super) peer_handler: Arc<PeerHandler>,
     pub(super) readiness: Readiness,
     pub(super) live: Arc<Live>,
@@ -178,6 +178,6 @@ fn record(config: &Config, identity: &Identity, level: Level) -> NodeRecord {
         api_address: at(&config.listen),
         admin_address: at(&config.admin_listen),
         zone: config.zone.clone(),
-        version: levels::own_version(level),
+        version: feature_levels::own_version(level),
     }
 }

@@ -19,7 +19,7 @@ const SELF_SIGNED_DAYS: u32 = 3_650;
 const AUTHORITY: &str = "ca";
 
 /// An authority and its key.
-pub(super) struct Authority {
+pub(super) struct Ca {
     cluster: String,
     certificate: String,
     issuer: Issuer<'static, KeyPair>,
@@ -35,12 +35,12 @@ pub(super) struct Leaf<'a> {
     pub(super) days: u32,
 }
 
-impl Authority {
+impl Ca {
     /// For a new cluster.
     ///
     /// # Errors
     /// If the cluster's name cannot stand in a DNS name.
-    pub(super) fn new(cluster: &str, days: u32) -> anyhow::Result<Authority> {
+    pub(super) fn new(cluster: &str, days: u32) -> anyhow::Result<Ca> {
         let is_label = |label: &str| {
             let is_good = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
             !label.is_empty() && label.len() <= 63 && label.chars().all(is_good)
@@ -57,7 +57,7 @@ impl Authority {
         params.distinguished_name.push(DnType::CommonName, name);
         let key = KeyPair::generate()?;
         let certificate = params.self_signed(&key)?.pem();
-        Ok(Authority {
+        Ok(Ca {
             cluster: cluster.to_owned(),
             certificate,
             issuer: Issuer::new(params, key),
@@ -67,13 +67,13 @@ impl Authority {
     /// As it was written.
     ///
     /// # Errors
-    /// If it was not made by [`Authority::new`].
-    pub(super) fn read(certificate: String, key: &str) -> anyhow::Result<Authority> {
+    /// If it was not made by [`Ca::new`].
+    pub(super) fn read(certificate: String, key: &str) -> anyhow::Result<Ca> {
         let cluster = cluster_of(&certificate).context(
             "ca.crt was not created by `millrace certs ca`; ask that CA to sign your certificates",
         )?;
         let key = KeyPair::from_pem(key).context("ca.key contains no key")?;
-        Ok(Authority {
+        Ok(Ca {
             cluster,
             issuer: Issuer::from_ca_cert_pem(&certificate, key)?,
             certificate,

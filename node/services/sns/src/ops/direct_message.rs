@@ -15,7 +15,7 @@ use super::{Context, Result, unexpected_reply};
 use crate::view::Deliveries;
 
 /// A message to one endpoint.
-pub(super) struct Alone {
+pub(super) struct DirectMessage {
     /// Messages to the same one are not many at a time.
     pub(super) endpoint: String,
     pub(super) text: Bytes,
@@ -30,7 +30,7 @@ pub(super) async fn send<S: Resource>(
     context: &Context<'_>,
     invocation: Bytes,
     sender: &View<S>,
-    message: Alone,
+    message: DirectMessage,
 ) -> Result<MessageId> {
     let key = sender.record.key.clone().unwrap_or_default();
     let key = key.with_type(Deliveries::<S>::TYPE);

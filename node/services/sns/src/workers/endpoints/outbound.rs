@@ -17,14 +17,14 @@ use crate::signing::Signing;
 use crate::workers::topics::attributes_of;
 
 /// A message on its way.
-pub(super) struct Parcel {
+pub(super) struct Outbound {
     /// What the endpoint gets, and a dead letter has.
     pub(super) body: Bytes,
-    pub(super) way: Way,
+    pub(super) way: Transport,
 }
 
 /// The way to an endpoint, with what is needed on it beside the message.
-pub(super) enum Way {
+pub(super) enum Transport {
     Http { url: String, headers: HeaderMap },
     Function { arn: String },
     Mail(Letter),
@@ -47,24 +47,24 @@ impl Contents<'_> {
     ///
     /// # Errors
     /// If it cannot be signed now, or makes no request.
-    pub(super) async fn pack(&self, signing: &Signing) -> anyhow::Result<Parcel> {
+    pub(super) async fn pack(&self, signing: &Signing) -> anyhow::Result<Outbound> {
         let (body, way) = match &self.target.to {
             Recipient::Url(url) => {
                 let notice = self.notice()?;
-                let way = Way::Http {
+                let way = Transport::Http {
                     url: url.clone(),
                     headers: notice.headers()?,
                 };
                 (notice.body(signing).await?, way)
             }
             Recipient::Function(arn) => {
-                let way = Way::Function { arn: arn.clone() };
+                let way = Transport::Function { arn: arn.clone() };
                 (self.notice()?.event(signing).await?, way)
             }
             Recipient::Mailbox { address, is_json } => {
                 let (subject, body) = self.notice()?.mail(signing, *is_json).await?;
                 let to = address.clone();
-                (body, Way::Mail(Letter { to, subject }))
+                (body, Transport::Mail(Letter { to, subject }))
             }
             Recipient::Phone { number, account } => {
                 let (attributes, _) = attributes_of(&self.fields.attributes);
@@ -75,7 +75,7 @@ impl Contents<'_> {
                     settings,
                     message_id: self.message_id(),
                 };
-                (self.text.clone(), Way::Text(text))
+                (self.text.clone(), Transport::Text(text))
             }
             Recipient::Device(device) => {
                 let push = Push {
@@ -84,10 +84,10 @@ impl Contents<'_> {
                     attributes: attributes_of(&self.fields.attributes).0,
                     published_ms: self.fields.published_ms,
                 };
-                (self.text.clone(), Way::Push(push))
+                (self.text.clone(), Transport::Push(push))
             }
         };
-        Ok(Parcel { body, way })
+        Ok(Outbound { body, way })
     }
 
     fn notice(&self) -> anyhow::Result<Notice<'_>> {

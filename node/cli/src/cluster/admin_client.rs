@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use anyhow::{Context, bail};
 use node_cluster::admin::pb;
-use node_cluster::admin::pb::admin_client::AdminClient;
-use node_cluster::cluster::greeting;
-use node_core::config::mistakes::host_and_port;
+use node_cluster::admin::pb::admin_client::AdminClient as Stub;
+use node_cluster::cluster::handshake_client;
+use node_core::config::errors::host_and_port;
 use raft::env::Env;
 use tonic::transport::Channel;
 
@@ -18,17 +18,20 @@ const ASK_TIMEOUT: Duration = Duration::from_secs(30);
 const STATUS_BYTES_MAX: usize = 256 << 20;
 
 /// A connection to a node that answers for its cluster.
-pub(super) struct Asker(pub(super) AdminClient<Channel>);
+pub(super) struct AdminClient(pub(super) Stub<Channel>);
 
-impl Asker {
-    pub(super) async fn connect(env: &Env, server: &str) -> anyhow::Result<Asker> {
+impl AdminClient {
+    pub(super) async fn connect(env: &Env, server: &str) -> anyhow::Result<AdminClient> {
         check_address(server)?;
         let channel = raft::peers::connect(env.net.clone(), server).await;
         let channel = channel.map_err(|error| {
-            anyhow::anyhow!("cannot reach a node at {server}: {}", greeting::plain(&error))
+            anyhow::anyhow!(
+                "cannot reach a node at {server}: {}",
+                handshake_client::plain(&error)
+            )
         })?;
-        let client = AdminClient::new(channel).max_decoding_message_size(STATUS_BYTES_MAX);
-        Ok(Asker(client))
+        let client = Stub::new(channel).max_decoding_message_size(STATUS_BYTES_MAX);
+        Ok(AdminClient(client))
     }
 
     pub(super) async fn remove(&mut self, node: u64) -> anyhow::Result<()> {
@@ -65,5 +68,5 @@ pub(super) fn check_address(server: &str) -> anyhow::Result<()> {
 
 /// What the cluster has said.
 pub(super) fn said(status: tonic::Status) -> anyhow::Error {
-    anyhow::anyhow!(greeting::refused(&status))
+    anyhow::anyhow!(handshake_client::rejected(&status))
 }

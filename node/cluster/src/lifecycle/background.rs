@@ -16,10 +16,10 @@ use super::tasks::Tasks;
 use crate::admin::scrape::{self, Sources};
 use crate::admin::service::Service;
 use crate::admin::{self, Admin};
-use crate::cluster::levels::{self, Levels};
+use crate::cluster::feature_levels::{self, Levels};
 use crate::cluster::readiness::Starting;
 use crate::cluster::recorder::Recorder;
-use crate::cluster::{membership, notices, quorum, states, strangers};
+use crate::cluster::{foreign_cluster, membership, notices, quorum, states};
 use crate::placement;
 use crate::placement::moves::{self, Moves};
 use crate::placement::planner::{self, Planner, Policy};
@@ -157,7 +157,7 @@ impl Member {
             peers: core.peers.clone(),
             identity: core.identity.clone(),
         };
-        tasks.spawn(levels::run(levels, end.clone()));
+        tasks.spawn(feature_levels::run(levels, end.clone()));
         let mut workers = Workers::new(Frame {
             panics: core.live.panics.clone(),
             stop: end.clone(),
@@ -199,7 +199,7 @@ impl Member {
             recorder,
             end.clone(),
         ));
-        tasks.spawn_safe(strangers::watch(
+        tasks.spawn_safe(foreign_cluster::watch(
             core.env.clone(),
             core.config.seeds.clone(),
             core.me.clone(),

@@ -17,24 +17,24 @@ const STRIKES_KEPT: Duration = Duration::from_secs(600);
 
 /// The memory of each group.
 #[derive(Default)]
-pub(super) struct Memories(Mutex<All>);
+pub(super) struct EndpointStates(Mutex<All>);
 
 #[derive(Default)]
 struct All {
-    by_group: BTreeMap<GroupId, Arc<Memory>>,
+    by_group: BTreeMap<GroupId, Arc<EndpointState>>,
     swept: Option<Instant>,
 }
 
 /// The memory of one group.
 #[derive(Default)]
-pub(super) struct Memory {
+pub(super) struct EndpointState {
     pub(super) lanes: Lanes,
     /// By a message's sequence: how many, and when the latest was.
     strikes: Mutex<BTreeMap<u64, (u32, Instant)>>,
 }
 
-impl Memories {
-    pub(super) fn of(&self, group: GroupId) -> Arc<Memory> {
+impl EndpointStates {
+    pub(super) fn of(&self, group: GroupId) -> Arc<EndpointState> {
         let (mut all, now) = (self.0.lock(), Instant::now());
         if all
             .swept
@@ -49,7 +49,7 @@ impl Memories {
     }
 }
 
-impl Memory {
+impl EndpointState {
     /// Counts a failure that the message itself has caused. Returns how many it has caused.
     pub(super) fn strike(&self, sequence: u64) -> u32 {
         let (mut strikes, now) = (self.strikes.lock(), Instant::now());
