@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What must hold in what the chart renders, and what it must refuse: chart_rules.py CHART, with HELM and KUBE_VERSION."""
+"""What must hold in what the chart renders, and what it must reject: chart_rules.py CHART, with HELM and KUBE_VERSION."""
 
 import base64
 import os
@@ -12,7 +12,7 @@ CHART = sys.argv[1]
 NOTHING = []
 
 # Settings that must not install, and a word of the reason.
-REFUSED = [
+REJECTED = [
     (["--set", "replica=3"], "replica"),
     (["--set", "replicas=-1"], "replicas"),
     (["--set", "replicas=three"], "replicas"),
@@ -68,11 +68,11 @@ def one(objects, kind):
     return found[0]
 
 
-def refusals():
-    for flags, reason in REFUSED:
+def rejections():
+    for flags, reason in REJECTED:
         done = template(*flags)
         assert done.returncode != 0, f"{flags} was rendered"
-        assert reason in done.stderr, f"{flags} was refused for another reason: {done.stderr}"
+        assert reason in done.stderr, f"{flags} was rejected for another reason: {done.stderr}"
 
 
 def scale_is_only_a_number():
@@ -196,20 +196,20 @@ def clients_see_the_certificate_that_was_given():
     def look(*flags):
         pod = one(render(*flags), "StatefulSet")["spec"]["template"]["spec"]
         variables = {variable["name"]: variable.get("value") for variable in pod["containers"][0]["env"]}
-        folders = {mount["name"]: mount["mountPath"] for mount in pod["containers"][0]["volumeMounts"]}
+        directories = {mount["name"]: mount["mountPath"] for mount in pod["containers"][0]["volumeMounts"]}
         secrets = {volume["name"]: volume["secret"]["secretName"] for volume in pod.get("volumes", NOTHING)}
         name = "api-certificate"
-        return secrets.get(name), folders.get(name), variables.get("MILLRACE_API_TLS_DIR")
+        return secrets.get(name), directories.get(name), variables.get("MILLRACE_API_TLS_DIR")
 
-    folder = "/etc/millrace/api-certificate"
+    directory = "/etc/millrace/api-certificate"
     assert look() == (None, None, None)
-    assert look("--set", "apiTls.secret=ours", "--set", "peerTls.enabled=false") == ("ours", folder, folder)
+    assert look("--set", "apiTls.secret=ours", "--set", "peerTls.enabled=false") == ("ours", directory, directory)
 
 
 RULES = [
     clients_see_the_certificate_that_was_given,
     nodes_show_certificates,
-    refusals,
+    rejections,
     scale_is_only_a_number,
     chart_version_restarts_nobody,
     pods_are_restricted,
@@ -220,4 +220,4 @@ RULES = [
 ]
 for rule in RULES:
     rule()
-print(f"{len(RULES)} rules hold, {len(REFUSED)} senseless settings are refused")
+print(f"{len(RULES)} rules hold, {len(REJECTED)} senseless settings are rejected")

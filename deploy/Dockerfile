@@ -27,7 +27,7 @@ LABEL org.opencontainers.image.title="millrace" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.revision="${REVISION}"
 COPY --from=build /rootfs /
-# A number, so that Kubernetes can see that it is not root's. The data folder is this user's.
+# A number, so that Kubernetes can see that it is not root's. The data directory is this user's.
 USER 65532:65532
 ENV MILLRACE_DATA_DIR=/var/lib/millrace
 WORKDIR /var/lib/millrace

@@ -8,19 +8,19 @@ from pathlib import Path
 
 LINK = re.compile(r"\]\(([^)#:]+)\)")
 SPAN = re.compile(r"`([a-z0-9_.-]+(?:/[a-z0-9_.-]+)+)`")
-# Folders that exist once something ran.
+# Directories that exist once something ran.
 MADE = ("target/", "millrace-dev")
 
 
 def named(path):
-    """The paths that a file names, each with the folders that it may start from."""
+    """The paths that a file names, each with the directories that it may start from."""
     text = path.read_text()
     if path.suffix == ".md":
         for link in LINK.findall(text):
             yield link, [path.parent]
     else:
         text = "\n".join(re.findall(r"//.*", text))
-    crate = next((folder for folder in path.parents if (folder / "Cargo.toml").is_file()), path.parent)
+    crate = next((directory for directory in path.parents if (directory / "Cargo.toml").is_file()), path.parent)
     for span in SPAN.findall(text):
         first = span.split("/")[0]
         # Others are not paths of this repository: media types, rates, image names.

@@ -15,7 +15,7 @@ use crate::disk::{Files, MemoryDisk, Work, env};
 use crate::recipe::Recipe;
 
 /// Where the log is.
-pub const FOLDER: &str = "/log";
+pub const DIRECTORY: &str = "/log";
 const OPERATIONS_MAX: usize = 32;
 const GROUPS: u64 = 3;
 
@@ -63,7 +63,7 @@ impl Log {
             node_cache_bytes: 6_000,
             ..WalOptions::default()
         };
-        let wal = Wal::open(&env(disk, &work), Path::new(FOLDER), options)?;
+        let wal = Wal::open(&env(disk, &work), Path::new(DIRECTORY), options)?;
         Ok(Log { wal, work })
     }
 
@@ -154,7 +154,7 @@ impl Log {
 /// A log as it lies on disk, and all that it may have said, from before the first operation on.
 pub fn write(recipe: &mut Recipe) -> (Files, Vec<State>) {
     let disk = MemoryDisk::default();
-    let log = Log::open(&disk).expect("an empty folder becomes a log");
+    let log = Log::open(&disk).expect("an empty directory becomes a log");
     let mut states = vec![State::new()];
     for _ in 0..recipe.below(OPERATIONS_MAX) {
         log.operation(recipe);

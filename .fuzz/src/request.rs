@@ -12,7 +12,7 @@ use crate::{bounds, memory, serve, xml};
 /// What AWS answers to a request that names no operation: an element without a declaration.
 const NAMELESS: &str = "<UnknownOperationException/>\n";
 
-/// Reads a request; none if an HTTP server would have refused it.
+/// Reads a request; none if an HTTP server would have rejected it.
 pub fn read(text: &[u8]) -> Option<(Parts, Bytes)> {
     let end = text.windows(2).position(|pair| pair == b"\n\n");
     let (head, body) = end.map_or((text, &[][..]), |end| (&text[..end], &text[end + 2..]));
@@ -60,7 +60,7 @@ pub fn check(text: &[u8], is_query: bool) -> bool {
 }
 
 fn check_call(call: &Call) {
-    // What is refused is refused for good: the answer does not depend on the try.
+    // What is rejected is rejected for good: the answer does not depend on the try.
     let Operation::Sqs(operation) = call.operation else {
         // `serve` decodes those of SNS.
         return;

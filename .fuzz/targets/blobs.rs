@@ -19,7 +19,7 @@ use raft::store::{BlobOptions, BlobStore, MemoryStore, Store};
 use raft::types::GroupId;
 
 const GROUP: GroupId = GroupId(7);
-const FOLDER: &str = "/letters";
+const DIRECTORY: &str = "/letters";
 const BATCHES_MAX: usize = 16;
 /// So small that chunks and files come and go all the time.
 const OPTIONS: BlobOptions = BlobOptions {
@@ -59,8 +59,8 @@ fuzz_target!(|data: &[u8]| {
 
 fn open(rows: &Arc<MemoryStore>, disk: &MemoryDisk) -> BlobStore {
     let rows: Arc<dyn Store> = rows.clone();
-    BlobStore::open(rows, Arc::new(disk.clone()), Path::new(FOLDER), OPTIONS)
-        .expect("the folder can be read")
+    BlobStore::open(rows, Arc::new(disk.clone()), Path::new(DIRECTORY), OPTIONS)
+        .expect("the directory can be read")
 }
 
 /// A queue as a checkpoint has it.

@@ -1,4 +1,4 @@
-//! A machine from rows that were damaged, or that no machine ever had: they are refused, or make a
+//! A machine from rows that were damaged, or that no machine ever had: they are rejected, or make a
 //! machine that works and whose own rows can be loaded.
 
 #![no_main]

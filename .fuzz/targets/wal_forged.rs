@@ -7,7 +7,7 @@ use std::path::PathBuf;
 
 use fuzz::disk::{FIRST_RANDOM, Files, MemoryDisk};
 use fuzz::forge;
-use fuzz::log::{FOLDER, Log};
+use fuzz::log::{DIRECTORY, Log};
 use fuzz::recipe::Recipe;
 use libfuzzer_sys::fuzz_target;
 use raft::types::GroupId;
@@ -17,13 +17,13 @@ const SEGMENTS_MAX: usize = 3;
 fuzz_target!(|data: &[u8]| {
     let mut recipe = Recipe(data);
     let mut files = Files::new();
-    let folder = PathBuf::from(FOLDER);
-    files.insert(folder.join("wal.id"), forge::identity(FIRST_RANDOM));
+    let directory = PathBuf::from(DIRECTORY);
+    files.insert(directory.join("wal.id"), forge::identity(FIRST_RANDOM));
     let mut sequence = recipe.number();
     let mut batch = recipe.number();
     for name in 0..=recipe.below(SEGMENTS_MAX) {
         let segment = forge::segment(FIRST_RANDOM, sequence, &mut batch, &mut recipe);
-        files.insert(folder.join(format!("{name:08}.wal")), segment);
+        files.insert(directory.join(format!("{name:08}.wal")), segment);
         sequence = sequence.wrapping_add(if recipe.chance(90) { 1 } else { recipe.number() });
     }
     let disk = MemoryDisk::with(files);

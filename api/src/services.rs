@@ -4,7 +4,7 @@
 //! `AddPermission` would run as that of SQS, because the query protocol has one name for both. The
 //! services that are known and not served are those that Millrace is to serve, and those that their
 //! client libraries call, too: one variable, `AWS_ENDPOINT_URL`, sends them all here. Each of them
-//! refuses every operation in its own protocol.
+//! rejects every operation in its own protocol.
 
 use bytes::Bytes;
 use http::request::Parts;
@@ -12,7 +12,7 @@ use http::request::Parts;
 #[cfg(feature = "counter")]
 use crate::counter;
 use crate::protocol::Codec::{AwsJson11, Query, RestJson};
-use crate::protocol::{self, Entry, Framing, OperationSpec, Recognised, Refused, Service};
+use crate::protocol::{self, Entry, Framing, OperationSpec, Recognised, Rejected, Service};
 use crate::{cloudwatch, dynamodb, kinesis, sns, sqs, sts};
 
 /// An operation of any service that is served.
@@ -58,7 +58,7 @@ pub type Call = protocol::Call<Operation>;
 ///
 /// # Errors
 /// If it cannot be unpacked, or is longer than `bytes_max` then.
-pub fn decompress(head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Refused> {
+pub fn decompress(head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Rejected> {
     protocol::decompress(SERVICES, head, body, bytes_max)
 }
 
@@ -69,7 +69,7 @@ pub fn decompress(head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, 
 pub fn recognise<'a>(
     head: &'a Parts,
     body: &'a Bytes,
-) -> Result<Recognised<'a, Operation>, Refused> {
+) -> Result<Recognised<'a, Operation>, Rejected> {
     protocol::recognise(SERVICES, head, body)
 }
 

@@ -60,7 +60,7 @@ fn plain(service: &str, encoding: &str, body: &[u8]) -> Result<Bytes, u16> {
     let request = request.header("content-encoding", encoding);
     let (head, ()) = request.body(()).unwrap().into_parts();
     let plain = decompress(&head, Bytes::copy_from_slice(body), 100);
-    plain.map_err(|refused| refused.respond("an-id").status().as_u16())
+    plain.map_err(|rejected| rejected.respond("an-id").status().as_u16())
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn bodies_are_unpacked_where_clients_may_compress_them() {
     assert_eq!(plain("monitoring", "gzip", &packed(101)), Err(413));
     assert_eq!(plain("monitoring", "gzip", &packed(50_000_000)), Err(413));
     assert_eq!(plain("monitoring", "gzip", b"no gzip"), Err(400));
-    // What others send stays as it is, and is refused once the operation is known.
+    // What others send stays as it is, and is rejected once the operation is known.
     assert_eq!(plain("sqs", "gzip", &body), Ok(body.clone().into()));
     assert_eq!(plain("monitoring", "br", &body), Ok(body.clone().into()));
     let (head, ()) = http::Request::post("/")
@@ -84,8 +84,8 @@ fn bodies_are_unpacked_where_clients_may_compress_them() {
         .body(())
         .unwrap()
         .into_parts();
-    let refused = recognise(&head, &body.into()).unwrap_err();
-    assert_eq!(refused.error.spec().shape, "UnsupportedMediaTypeException");
+    let rejected = recognise(&head, &body.into()).unwrap_err();
+    assert_eq!(rejected.error.spec().shape, "UnsupportedMediaTypeException");
 }
 
 #[test]

@@ -32,8 +32,8 @@ def main():
     for label in arguments.label:
         key, _, value = label.partition("=")
         config["Labels"][key] = value
-    with tempfile.TemporaryDirectory() as folder:
-        root = pathlib.Path(folder) / "rootfs"
+    with tempfile.TemporaryDirectory() as directory:
+        root = pathlib.Path(directory) / "rootfs"
         subprocess.run([HERE / "rootfs", arguments.binary, root], check=True)
         write_archive(arguments.out, arguments.tag, root, config)
     print(f"{arguments.out}: {arguments.tag}, {arguments.out.stat().st_size / 1e6:.1f} MB")

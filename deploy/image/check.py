@@ -17,8 +17,8 @@ PROGRAMS = re.compile(r"millrace|lib(64)?/([\w-]+/)?(ld-linux[\w.-]*|lib(c|m|gcc
 def main():
     path = pathlib.Path(sys.argv[1])
     assert path.stat().st_size < SIZE_MAX, f"{path.stat().st_size} bytes; less than {SIZE_MAX} are allowed"
-    with tempfile.TemporaryDirectory() as folder:
-        root = pathlib.Path(folder)
+    with tempfile.TemporaryDirectory() as directory:
+        root = pathlib.Path(directory)
         config = unpack(path, root)
         check_config(config)
         check_files(root)

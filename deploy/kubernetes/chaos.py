@@ -10,9 +10,9 @@ from release import NAME
 
 def run_chaos(release, options):
     """Plays faults that are drawn from a seed; the row for the table."""
-    with tempfile.TemporaryDirectory() as folder:
-        run = pathlib.Path(folder) / "run"
-        words = [options.chaos.resolve(), "run", "--target", "kubernetes", "--folder", run, "--seed", options.chaos_seed]
+    with tempfile.TemporaryDirectory() as directory:
+        run = pathlib.Path(directory) / "run"
+        words = [options.chaos.resolve(), "run", "--target", "kubernetes", "--directory", run, "--seed", options.chaos_seed]
         words += ["--release", NAME, "--namespace", release.namespace, "--minutes", options.chaos_minutes]
         words += ["--image-after", options.next_image]
         begun = time.monotonic()

@@ -20,9 +20,9 @@ import uuid
 ATTEMPT_SECONDS = 2
 RETRY_SECONDS = 0.05
 # A send that has not succeeded by then is given up: nobody knows whether it took effect.
-SEND_PATIENCE_SECONDS = 60
+SEND_TIMEOUT_SECONDS = 60
 # A receive is repeated for as long as its repetition gives what the lost answer gave.
-RECEIVE_PATIENCE_SECONDS = 90
+RECEIVE_TIMEOUT_SECONDS = 90
 WAIT_SECONDS = 1
 # Longer than any fault, so that a message that comes twice was handed out twice.
 VISIBILITY_SECONDS = 240
@@ -95,7 +95,7 @@ class Queue:
             number += 1
             body = f"{self.name}:{number}"
             begun = time.monotonic()
-            sent = self.sending.call("SendMessage", SEND_PATIENCE_SECONDS, QueueUrl=self.url, MessageBody=body, **group)
+            sent = self.sending.call("SendMessage", SEND_TIMEOUT_SECONDS, QueueUrl=self.url, MessageBody=body, **group)
             if sent is None:
                 self.unknown.append(body)
             else:
@@ -107,7 +107,7 @@ class Queue:
     def receive(self, stop):
         while not stop.is_set():
             answer = self.receiving.call(
-                "ReceiveMessage", RECEIVE_PATIENCE_SECONDS, QueueUrl=self.url, MaxNumberOfMessages=10, WaitTimeSeconds=WAIT_SECONDS
+                "ReceiveMessage", RECEIVE_TIMEOUT_SECONDS, QueueUrl=self.url, MaxNumberOfMessages=10, WaitTimeSeconds=WAIT_SECONDS
             )
             messages = (answer or {}).get("Messages") or []
             self.received.update(message["Body"] for message in messages)
@@ -115,7 +115,7 @@ class Queue:
                 entries = [
                     {"Id": str(i), "ReceiptHandle": message["ReceiptHandle"]} for i, message in enumerate(messages)
                 ]
-                self.receiving.call("DeleteMessageBatch", RECEIVE_PATIENCE_SECONDS, QueueUrl=self.url, Entries=entries)
+                self.receiving.call("DeleteMessageBatch", RECEIVE_TIMEOUT_SECONDS, QueueUrl=self.url, Entries=entries)
 
     def missing(self):
         return [body for body in self.acknowledged if not self.received[body]]

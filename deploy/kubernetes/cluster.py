@@ -1,4 +1,4 @@
-"""The Kubernetes under test, by kubectl and helm alone; and one that scripts in a folder start on this machine."""
+"""The Kubernetes under test, by kubectl and helm alone; and one that scripts in a directory start on this machine."""
 
 import json
 import os
@@ -43,22 +43,22 @@ class Cluster:
 
 
 class LocalCluster(Cluster):
-    """A cluster that `k8s-up.sh` in a folder starts on this machine, and `k8s-down.sh` ends."""
+    """A cluster that `k8s-up.sh` in a directory starts on this machine, and `k8s-down.sh` ends."""
 
-    def __init__(self, folder):
-        self.folder = pathlib.Path(folder).resolve()
+    def __init__(self, directory):
+        self.directory = pathlib.Path(directory).resolve()
         self.ours = False
-        config = self.folder / "run/pki/admin.conf"
+        config = self.directory / "run/pki/admin.conf"
         inside = ["nsenter", "--net=/run/netns/kcp"]
-        path = f"PATH={self.folder}/bin:{os.environ['PATH']}"
+        path = f"PATH={self.directory}/bin:{os.environ['PATH']}"
         self.inside = [*inside, "env", f"KUBECONFIG={config}", path]
-        self.kubectl_command = [*inside, self.folder / "bin/kubectl", f"--kubeconfig={config}"]
-        homes = [f"HELM_{kind}_HOME={self.folder}/run/helm" for kind in ("CACHE", "CONFIG", "DATA")]
-        self.helm_command = [*inside, "env", f"KUBECONFIG={config}", *homes, self.folder / "bin/helm"]
+        self.kubectl_command = [*inside, self.directory / "bin/kubectl", f"--kubeconfig={config}"]
+        homes = [f"HELM_{kind}_HOME={self.directory}/run/helm" for kind in ("CACHE", "CONFIG", "DATA")]
+        self.helm_command = [*inside, "env", f"KUBECONFIG={config}", *homes, self.directory / "bin/helm"]
 
     def script(self, name, *arguments, seconds):
-        environment = os.environ | {"K8S_DIR": str(self.folder)}
-        return run([self.folder / name, *arguments], None, True, seconds, environment)
+        environment = os.environ | {"K8S_DIR": str(self.directory)}
+        return run([self.directory / name, *arguments], None, True, seconds, environment)
 
     def start(self):
         if not pathlib.Path("/run/netns/kcp").exists():

@@ -15,8 +15,8 @@ def load(cluster, options):
     options.client_image = "docker.io/library/millrace-test-python:1"
     # The scripts' own image with busybox.
     options.hand_image = "docker.io/local/busybox:1"
-    with tempfile.TemporaryDirectory() as folder:
-        archive = pathlib.Path(folder) / "image.tar"
+    with tempfile.TemporaryDirectory() as directory:
+        archive = pathlib.Path(directory) / "image.tar"
         for image, generation in [(options.image, 1), (options.next_image, 2)]:
             label = f"millrace.test/generation={generation}"
             subprocess.run([ASSEMBLE, options.binary, archive, "--tag", image, "--label", label], check=True)

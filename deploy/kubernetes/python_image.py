@@ -18,8 +18,8 @@ LEFT_OUT = shutil.ignore_patterns("test", "tests", "idlelib", "ensurepip", "site
 
 def make(out, tag):
     """Writes the archive `out`. In the image, Python is /python3."""
-    with tempfile.TemporaryDirectory() as folder:
-        root = pathlib.Path(folder)
+    with tempfile.TemporaryDirectory() as directory:
+        root = pathlib.Path(directory)
         binary = pathlib.Path(sys.executable).resolve()
         library = pathlib.Path(sysconfig.get_paths()["stdlib"])
         shutil.copytree(library, root / str(library).lstrip("/"), ignore=LEFT_OUT)

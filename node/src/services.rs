@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use api::protocol::{Framing, Operation as _, Refused};
+use api::protocol::{Framing, Operation as _, Rejected};
 use bytes::Bytes;
 use http::request::Parts;
 use node_core::metrics::Declaration;
@@ -54,7 +54,7 @@ impl Registry for ServicesConfig {
         &ALL
     }
 
-    fn recognise(&self, head: &Parts, body: &Bytes) -> Result<Call, Refused> {
+    fn recognise(&self, head: &Parts, body: &Bytes) -> Result<Call, Rejected> {
         let call = api::services::recognise(head, body)?.authenticate()?;
         let operation = Operation(call.operation.spec());
         Ok(call.with_operation(operation))
@@ -64,7 +64,7 @@ impl Registry for ServicesConfig {
         api::services::framing_of(head)
     }
 
-    fn decompress(&self, head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Refused> {
+    fn decompress(&self, head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Rejected> {
         api::services::decompress(head, body, bytes_max)
     }
 

@@ -141,8 +141,8 @@ fn putting(criterion: &mut Criterion) {
 }
 
 fn appending(criterion: &mut Criterion) {
-    let folder = tempfile::tempdir().unwrap();
-    let wal = Wal::open(&Env::real().unwrap(), folder.path(), WalOptions::default()).unwrap();
+    let directory = tempfile::tempdir().unwrap();
+    let wal = Wal::open(&Env::real().unwrap(), directory.path(), WalOptions::default()).unwrap();
     let log = wal.group(GroupId(1));
     let mut index = 0;
     let body = encode_entry(&entry(1));

@@ -30,7 +30,7 @@ async fn main() {
     let mut numbers = std::env::args().skip(1).filter_map(|word| word.parse().ok());
     let replicas: u64 = numbers.next().unwrap_or(50);
     let commands: u64 = numbers.next().unwrap_or(10_000);
-    let dir = tempfile::tempdir().expect("a folder");
+    let dir = tempfile::tempdir().expect("a directory");
     let env = Env::real().expect("randomness");
     let peers = Peers::new(env.clone(), ME);
     let options = GroupsOptions {

@@ -30,9 +30,9 @@ fn main() {
     let row_bytes: u64 = arguments.next().unwrap_or(1024);
     let delta_rows = (arguments.next().unwrap_or(256 << 10) << 10) / row_bytes;
 
-    let folder = tempfile::tempdir().expect("a folder");
+    let directory = tempfile::tempdir().expect("a directory");
     let bench = Bench {
-        store: open(folder.path()),
+        store: open(directory.path()),
         bodies: noise(row_bytes as usize + 65_536),
         row_bytes: row_bytes as usize,
         delta_rows,
@@ -66,13 +66,13 @@ fn main() {
         started.elapsed().as_secs_f64(),
         memory()
     );
-    println!("on disk: {} MiB", disk_bytes(folder.path()) >> 20);
+    println!("on disk: {} MiB", disk_bytes(directory.path()) >> 20);
 }
 
-fn open(folder: &std::path::Path) -> FileStore {
+fn open(directory: &std::path::Path) -> FileStore {
     let env = Env::real().expect("the system's randomness");
     let options = FileStoreOptions::default();
-    FileStore::open(env.disk, env.random, folder, options).expect("a store")
+    FileStore::open(env.disk, env.random, directory, options).expect("a store")
 }
 
 struct Bench {
@@ -184,7 +184,7 @@ fn reset_peak() {
 }
 
 fn disk_bytes(path: &std::path::Path) -> u64 {
-    let entries = fs::read_dir(path).expect("a folder");
+    let entries = fs::read_dir(path).expect("a directory");
     entries
         .map(|entry| entry.expect("an entry"))
         .map(|entry| match entry.metadata() {

@@ -158,7 +158,7 @@ fn every_tag_has_a_level() {
         }
         for tag in known.difference(found) {
             faults.push(format!(
-                "{name} has no tag {tag} any more: tags stay for ever, as unused ones"
+                "{name} has no tag {tag} any more: tags stay forever, as unused ones"
             ));
         }
     }

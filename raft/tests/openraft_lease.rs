@@ -38,8 +38,8 @@ mod applied;
 
 use applied::Applied;
 
-/// A failed test ends instead of waiting for ever.
-const PATIENCE: Duration = Duration::from_secs(30);
+/// A failed test ends instead of waiting forever.
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 const LEADER: NodeId = NodeId(1);
 const FOLLOWERS: [NodeId; 2] = [NodeId(2), NodeId(3)];
@@ -148,7 +148,7 @@ impl RaftNetworkV2<TypeConfig> for Network {
 }
 
 async fn in_time<T>(future: impl Future<Output = T>) -> T {
-    tokio::time::timeout(PATIENCE, future).await.unwrap()
+    tokio::time::timeout(TIMEOUT, future).await.unwrap()
 }
 
 /// A leader that everybody follows.
@@ -168,7 +168,7 @@ async fn leader(dir: &std::path::Path, network: Network) -> Raft<TypeConfig, App
     let members = FOLLOWERS.into_iter().chain([LEADER]);
     let members: BTreeMap<_, _> = members.map(|node| (node, EmptyNode {})).collect();
     raft.initialize(members).await.unwrap();
-    let wait = raft.wait(Some(PATIENCE));
+    let wait = raft.wait(Some(TIMEOUT));
     wait.state(ServerState::Leader, "elected").await.unwrap();
     wait.applied_index_at_least(Some(1), "the first entry of the term")
         .await

@@ -86,8 +86,8 @@ pub(crate) fn regressions(options: &Options) -> anyhow::Result<bool> {
     // Cargo tells where the package is now; without cargo, it is where it was built.
     let package = std::env::var_os("CARGO_MANIFEST_DIR");
     let package = package.unwrap_or_else(|| env!("CARGO_MANIFEST_DIR").into());
-    let folder = Path::new(&package).join("regressions");
-    let mut paths: Vec<_> = std::fs::read_dir(&folder)?
+    let directory = Path::new(&package).join("regressions");
+    let mut paths: Vec<_> = std::fs::read_dir(&directory)?
         .map(|entry| entry.map(|entry| entry.path()))
         .collect::<Result<_, _>>()?;
     paths.retain(|path| path.extension().is_some_and(|end| end == "toml"));

@@ -64,8 +64,8 @@ fn trace(scenario: &Scenario) -> Vec<u8> {
 }
 
 fn trace_in_another_process(scenario: &Scenario) -> Vec<u8> {
-    let folder = tempfile::tempdir().unwrap();
-    let (case, trace) = (folder.path().join("case.toml"), folder.path().join("trace"));
+    let directory = tempfile::tempdir().unwrap();
+    let (case, trace) = (directory.path().join("case.toml"), directory.path().join("trace"));
     let whole = Case {
         found: String::new(),
         rule: String::new(),

@@ -152,7 +152,7 @@ fn cbor() {
 }
 
 #[test]
-fn cbor_that_is_none_is_refused() {
+fn cbor_that_is_none_is_rejected() {
     for body in [&b"{}"[..], b"\xa1", b"\xa1\x64Name\x5f", &[0x81; 100_000]] {
         let error = call("POST /", CBOR, body).decode::<Note>().unwrap_err();
         assert!(error.is(&api::error::SERIALIZATION), "{error}");

@@ -48,9 +48,9 @@ fn transcripts() {
     assert!(different.is_empty(), "answers differ from {different:#?}");
 }
 
-/// The files of a folder. Cargo runs tests in their package's folder.
-fn files(folder: &str) -> Vec<PathBuf> {
-    let files = std::fs::read_dir(folder).unwrap();
+/// The files of a directory. Cargo runs tests in their package's directory.
+fn files(directory: &str) -> Vec<PathBuf> {
+    let files = std::fs::read_dir(directory).unwrap();
     let mut files: Vec<PathBuf> = files.map(|file| file.unwrap().path()).collect();
     files.sort();
     files

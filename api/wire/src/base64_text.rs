@@ -1,6 +1,6 @@
 //! Base64 in requests, read as AWS reads it: what is no digit is skipped, so that line breaks and
 //! missing padding do no harm, and bits that make no whole byte are dropped. Both alphabets are
-//! known. No text is refused; one without two digits is empty.
+//! known. No text is rejected; one without two digits is empty.
 
 use base64::Engine;
 use base64::alphabet::STANDARD;

@@ -146,7 +146,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hosts_are_read_or_refused() {
+    fn hosts_are_read_or_rejected() {
         let parts = |text| Host::parse(text).map(|host| (host.name, host.port));
         for (text, name, port) in [
             ("localhost", "localhost", None),

@@ -47,7 +47,7 @@ impl<'de> Deserialize<'de> for Integer {
     }
 }
 
-/// A number between two others, or absent. Refused with the number that does not fit.
+/// A number between two others, or absent. Rejected with the number that does not fit.
 #[inline]
 pub fn in_range(value: Option<Integer>, min: u32, max: u32) -> Result<Option<u32>, i64> {
     let Some(Integer(Some(number))) = value else {

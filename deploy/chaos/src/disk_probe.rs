@@ -16,12 +16,12 @@ const PAUSE: Duration = Duration::from_millis(100);
 /// What a healthy disk never takes.
 const LONG: Duration = Duration::from_millis(400);
 
-/// Feels the disk under a folder until the harness ends.
+/// Feels the disk under a directory until the harness ends.
 ///
 /// # Errors
 /// If no file can be made there.
-pub fn watch(folder: &Path, journal: Rc<Journal>) -> anyhow::Result<()> {
-    let mut file = File::create(folder.join("disk-probe"))?;
+pub fn watch(directory: &Path, journal: Rc<Journal>) -> anyhow::Result<()> {
+    let mut file = File::create(directory.join("disk-probe"))?;
     let (tell, mut told) = unbounded_channel();
     // A thread of its own: a sync blocks, and so may the machine.
     std::thread::spawn(move || {

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::record::unix_ms;
 
-/// The file in a run's folder.
+/// The file in a run's directory.
 pub const FILE: &str = "events.jsonl";
 
 /// One line.
@@ -89,8 +89,8 @@ impl Journal {
     ///
     /// # Errors
     /// If the file cannot be made.
-    pub fn create(folder: &Path) -> anyhow::Result<Journal> {
-        let path = folder.join(FILE);
+    pub fn create(directory: &Path) -> anyhow::Result<Journal> {
+        let path = directory.join(FILE);
         let file = OpenOptions::new().create_new(true).append(true).open(&path);
         let file = RefCell::new(file.with_context(|| path.display().to_string())?);
         Ok(Journal {
@@ -148,12 +148,12 @@ impl std::fmt::Display for Event {
     }
 }
 
-/// The lines of a folder. A torn last one is left out.
+/// The lines of a directory. A torn last one is left out.
 ///
 /// # Errors
 /// If there is no journal.
-pub fn read(folder: &Path) -> anyhow::Result<Vec<Entry>> {
-    let path = folder.join(FILE);
+pub fn read(directory: &Path) -> anyhow::Result<Vec<Entry>> {
+    let path = directory.join(FILE);
     let text = std::fs::read_to_string(&path).with_context(|| path.display().to_string())?;
     Ok(text
         .lines()

@@ -4,8 +4,8 @@
 //! [`plan`] says what a run is, [`workloads`] what its clients do, [`schedule`] when which of the
 //! [`faults`] happens. [`run`] begins the [`clients`] and has [`play`] do to a [`target`] what the
 //! schedule says; [`record`] holds what clients saw, [`journal`] what was done. [`judge`] and
-//! [`report`] work on the folder that a run leaves, also on one that was interrupted. [`sandbox`]
-//! is why nothing is left behind, and [`disk_probe`] feels the machine itself.
+//! [`report`] work on the directory that a run leaves, also on one that was interrupted.
+//! [`sandbox`] is why nothing is left behind, and [`disk_probe`] feels the machine itself.
 
 pub mod clients;
 pub mod disk_probe;

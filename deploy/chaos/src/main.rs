@@ -47,8 +47,8 @@ fn execute(command: Command) -> anyhow::Result<ExitCode> {
             runtime.shutdown_background();
             code
         }
-        Command::Judge { folder } => verdict(&folder),
-        Command::Clients { folder } => clients::run(&folder).map(|()| ExitCode::SUCCESS),
+        Command::Judge { directory } => verdict(&directory),
+        Command::Clients { directory } => clients::run(&directory).map(|()| ExitCode::SUCCESS),
         Command::Faults => {
             for fault in faults::FAULTS {
                 println!("{:<16} {}", fault.name, fault.about);
@@ -61,13 +61,13 @@ fn execute(command: Command) -> anyhow::Result<ExitCode> {
 async fn whole_run(options: &Run) -> anyhow::Result<ExitCode> {
     let interrupted = sandbox::interrupted()?;
     let mut plan = plan(options)?;
-    let folder = options.folder.clone();
-    let folder = folder
+    let directory = options.directory.clone();
+    let directory = directory
         .unwrap_or_else(|| format!("chaos-run-{}-{}", plan.seed, record::unix_ms() / 1000).into());
-    std::fs::create_dir(&folder).with_context(|| folder.display().to_string())?;
-    let folder = folder.canonicalize()?;
-    let journal = Rc::new(Journal::create(&folder)?);
-    journal.note(format!("seed {}, folder {}", plan.seed, folder.display()));
+    std::fs::create_dir(&directory).with_context(|| directory.display().to_string())?;
+    let directory = directory.canonicalize()?;
+    let journal = Rc::new(Journal::create(&directory)?);
+    journal.note(format!("seed {}, directory {}", plan.seed, directory.display()));
     let target = match options.target {
         Where::Local => {
             sandbox::hide_namespaces()?;
@@ -78,11 +78,11 @@ async fn whole_run(options: &Run) -> anyhow::Result<ExitCode> {
                 .chain([&binary])
                 .map(|path| version(path))
                 .collect::<Result<_, _>>()?;
-            plan.write(&folder)?;
-            disk_probe::watch(&folder, journal.clone())?;
+            plan.write(&directory)?;
+            disk_probe::watch(&directory, journal.clone())?;
             let flags = &options.server_flag;
             let local =
-                Local::launch(&plan, folder.clone(), journal.clone(), binary, before, flags)
+                Local::launch(&plan, directory.clone(), journal.clone(), binary, before, flags)
                     .await?;
             Target::Local(Box::new(local))
         }
@@ -102,16 +102,16 @@ async fn whole_run(options: &Run) -> anyhow::Result<ExitCode> {
                 }
                 plan.versions = kubernetes.versions().await;
             }
-            plan.write(&folder)?;
+            plan.write(&directory)?;
             target
         }
     };
-    run::run(&plan, &folder, target, journal, interrupted).await?;
-    let code = verdict(&folder)?;
+    run::run(&plan, &directory, target, journal, interrupted).await?;
+    let code = verdict(&directory)?;
     if code == ExitCode::SUCCESS && !options.keep_data {
         // The disk of the last founder is a mount, which goes with us.
         for node in 1..=plan.nodes + plan.schedule.len() as u64 {
-            let _ = std::fs::remove_dir_all(folder.join(format!("node-{node}")));
+            let _ = std::fs::remove_dir_all(directory.join(format!("node-{node}")));
         }
     }
     Ok(code)
@@ -205,10 +205,10 @@ fn version(binary: &Path) -> anyhow::Result<String> {
     Ok(format!("{text} ({})", binary.display()))
 }
 
-fn verdict(folder: &Path) -> anyhow::Result<ExitCode> {
-    let judged = judge::judge(folder)?;
-    print!("{}", report::write(folder, &judged)?);
-    println!("\nThe report is {}", folder.join("report.html").display());
+fn verdict(directory: &Path) -> anyhow::Result<ExitCode> {
+    let judged = judge::judge(directory)?;
+    print!("{}", report::write(directory, &judged)?);
+    println!("\nThe report is {}", directory.join("report.html").display());
     Ok(match (judged.violations.is_empty(), judged.interrupted) {
         (true, false) => ExitCode::SUCCESS,
         (true, true) => ExitCode::from(UNFINISHED),

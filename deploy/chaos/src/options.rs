@@ -23,7 +23,7 @@ pub enum Command {
     /// Check a recorded run again, even one that was interrupted.
     Judge {
         /// The run's directory.
-        folder: PathBuf,
+        directory: PathBuf,
     },
     /// List the available faults.
     Faults,
@@ -31,7 +31,7 @@ pub enum Command {
     #[command(hide = true)]
     Clients {
         /// The run's directory.
-        folder: PathBuf,
+        directory: PathBuf,
     },
 }
 
@@ -64,7 +64,7 @@ pub struct Run {
     pub faults: Option<Vec<String>>,
     /// Directory for the run, which must not exist yet [default: chaos-run-SEED-TIME].
     #[arg(long)]
-    pub folder: Option<PathBuf>,
+    pub directory: Option<PathBuf>,
     /// The `millrace` binary [default: the one next to this program].
     #[arg(long)]
     pub binary: Option<PathBuf>,

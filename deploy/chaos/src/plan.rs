@@ -1,4 +1,4 @@
-//! What a run is: written to its folder before it begins, so that its clients, its judge and its
+//! What a run is: written to its directory before it begins, so that its clients, its judge and its
 //! reader know it.
 
 use std::path::Path;
@@ -74,7 +74,7 @@ pub struct Occurrence {
     pub seed: u64,
 }
 
-/// The file in a run's folder.
+/// The file in a run's directory.
 pub const FILE: &str = "plan.json";
 
 impl Plan {
@@ -88,22 +88,22 @@ impl Plan {
         self.checkpoint_bytes = *rng.child("checkpoints").pick(&[256 << 10, 1 << 20, 16 << 20]);
     }
 
-    /// The plan of the run in this folder.
+    /// The plan of the run in this directory.
     ///
     /// # Errors
     /// If there is none.
-    pub fn read(folder: &Path) -> anyhow::Result<Plan> {
-        let path = folder.join(FILE);
+    pub fn read(directory: &Path) -> anyhow::Result<Plan> {
+        let path = directory.join(FILE);
         let text = std::fs::read_to_string(&path).with_context(|| path.display().to_string())?;
         serde_json::from_str(&text).with_context(|| path.display().to_string())
     }
 
-    /// Writes it to its folder.
+    /// Writes it to its directory.
     ///
     /// # Errors
     /// If that is not possible.
-    pub fn write(&self, folder: &Path) -> anyhow::Result<()> {
-        std::fs::write(folder.join(FILE), serde_json::to_string_pretty(self)?)?;
+    pub fn write(&self, directory: &Path) -> anyhow::Result<()> {
+        std::fs::write(directory.join(FILE), serde_json::to_string_pretty(self)?)?;
         Ok(())
     }
 }

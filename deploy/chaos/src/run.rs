@@ -24,13 +24,13 @@ const END_LIMIT: Duration = Duration::from_secs(5);
 /// Queues must be made within this time.
 const BEGIN_LIMIT: Duration = Duration::from_secs(20);
 
-/// Plays a plan on a cluster that is up. What it finds is in the folder.
+/// Plays a plan on a cluster that is up. What it finds is in the directory.
 ///
 /// # Errors
 /// If the harness itself fails; a cluster that fails is an event.
 pub async fn run(
     plan: &Plan,
-    folder: &Path,
+    directory: &Path,
     target: Target,
     journal: Rc<Journal>,
     interrupted: CancellationToken,
@@ -43,7 +43,7 @@ pub async fn run(
         steady: plan.steady.clone(),
         interrupted: interrupted.clone(),
     });
-    let (mut clients, mut pipe) = begin_clients(folder, &interrupted).await?;
+    let (mut clients, mut pipe) = begin_clients(directory, &interrupted).await?;
     stage
         .clients
         .set(clients.id().and_then(|id| Pid::from_raw(id.try_into().ok()?)));
@@ -88,14 +88,14 @@ pub async fn run(
 /// Starts the clients and waits until they have begun. They end when the pipe does, which a wait
 /// would close.
 async fn begin_clients(
-    folder: &Path,
+    directory: &Path,
     interrupted: &CancellationToken,
 ) -> anyhow::Result<(Child, Option<ChildStdin>)> {
     let own = own_program()?;
     let mut command = Command::new(own);
     command
         .arg("clients")
-        .arg(folder)
+        .arg(directory)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .kill_on_drop(true);

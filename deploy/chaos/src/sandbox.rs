@@ -25,7 +25,7 @@ pub fn is_inside() -> bool {
 /// Runs this program with the same arguments inside, and waits for it.
 ///
 /// # Errors
-/// If there is no `unshare`, or the kernel refuses the namespaces.
+/// If there is no `unshare`, or the kernel rejects the namespaces.
 pub async fn enter() -> anyhow::Result<ExitCode> {
     let mut command = Command::new("setpriv");
     command.args(["--pdeathsig", "KILL", "unshare"]);
@@ -106,7 +106,7 @@ pub fn interrupted() -> anyhow::Result<CancellationToken> {
 }
 
 /// A place for the names of network namespaces that nobody else sees. It hides all of the usual
-/// place's parent, because whoever is not root cannot make a folder there.
+/// place's parent, because whoever is not root cannot make a directory there.
 ///
 /// # Errors
 /// If it cannot be mounted.

@@ -15,7 +15,7 @@ fn chaos(words: &[&str]) -> Output {
 
 /// A run of one second in which one message was sent and acknowledged, and received if nothing is
 /// wrong.
-fn write_run(folder: &Path, received: bool) {
+fn write_run(directory: &Path, received: bool) {
     let plan = json!({
         "seed": 1, "nodes": 3, "load_ms": 1000, "calm_ms": 100, "drain_ms": 1000, "endpoints": [],
         "steady": ["steady-1"], "rate": 20, "workloads": [], "partitions": 1, "partitions_max": 1,
@@ -59,42 +59,44 @@ fn write_run(folder: &Path, received: bool) {
         ("history.jsonl", lines(&history)),
         ("events.jsonl", lines(&events)),
     ] {
-        std::fs::write(folder.join(name), text).expect("the folder is writable");
+        std::fs::write(directory.join(name), text).expect("the directory is writable");
     }
 }
 
 #[test]
 fn a_good_run_is_judged_good_and_a_report_is_written() {
-    let folder = tempfile::tempdir().unwrap();
-    write_run(folder.path(), true);
-    let output = chaos(&["judge", folder.path().to_str().unwrap()]);
+    let directory = tempfile::tempdir().unwrap();
+    write_run(directory.path(), true);
+    let output = chaos(&["judge", directory.path().to_str().unwrap()]);
     assert_eq!(output.status.code(), Some(0), "{output:?}");
-    let text = std::fs::read_to_string(folder.path().join("report.md")).unwrap();
+    let text = std::fs::read_to_string(directory.path().join("report.md")).unwrap();
     assert!(text.contains("PASSED") && text.contains("| kill | 1 |"), "{text}");
-    let page = std::fs::read_to_string(folder.path().join("report.html")).unwrap();
+    let page = std::fs::read_to_string(directory.path().join("report.html")).unwrap();
     assert!(page.contains("<svg") && page.contains("PASSED"));
 }
 
 #[test]
 fn a_lost_message_fails_the_run() {
-    let folder = tempfile::tempdir().unwrap();
-    write_run(folder.path(), false);
-    let output = chaos(&["judge", folder.path().to_str().unwrap()]);
+    let directory = tempfile::tempdir().unwrap();
+    write_run(directory.path(), false);
+    let output = chaos(&["judge", directory.path().to_str().unwrap()]);
     assert_eq!(output.status.code(), Some(1), "{output:?}");
-    let text = std::fs::read_to_string(folder.path().join("report.md")).unwrap();
+    let text = std::fs::read_to_string(directory.path().join("report.md")).unwrap();
     assert!(
         text.contains("FAILED: 1 violation") && text.contains("lost"),
         "{text}"
     );
-    let page = std::fs::read_to_string(folder.path().join("report.html")).unwrap();
+    let page = std::fs::read_to_string(directory.path().join("report.html")).unwrap();
     assert!(page.contains("a &lt;b&gt;"), "what clients sent is no markup");
 }
 
 #[test]
-fn a_folder_without_a_run_is_an_error() {
-    let folder = tempfile::tempdir().unwrap();
+fn a_directory_without_a_run_is_an_error() {
+    let directory = tempfile::tempdir().unwrap();
     assert_eq!(
-        chaos(&["judge", folder.path().to_str().unwrap()]).status.code(),
+        chaos(&["judge", directory.path().to_str().unwrap()])
+            .status
+            .code(),
         Some(1)
     );
     assert_eq!(

@@ -56,7 +56,7 @@ class Cluster:
     def start(self, node):
         """Starts a node, also again on what it has on disk."""
         command = [self.stage.millrace, "server", "--node-id", node.number]
-        command += ["--data-dir", self.stage.folder / f"node-{node.number}", "--advertise", "127.0.0.1"]
+        command += ["--data-dir", self.stage.directory / f"node-{node.number}", "--advertise", "127.0.0.1"]
         command += ["--listen", node.api, "--peer-listen", node.peer, "--admin-listen", node.admin]
         command += ["--seeds", ",".join(each.peer for each in self.nodes), "--bootstrap-expect", SIZE, "--insecure-peers"]
         node.process = self.stage.process(f"node-{node.number}", command)

@@ -19,10 +19,10 @@ REQUIREMENTS = pathlib.Path(__file__).resolve().parent.parent / "requirements.tx
 
 def enter():
     """Goes on in the virtual environment: begins this program anew with its Python, unless it runs there already."""
-    folder = environment()
-    if pathlib.Path(sys.prefix).resolve() == folder.resolve():
+    directory = environment()
+    if pathlib.Path(sys.prefix).resolve() == directory.resolve():
         return
-    python = folder / "bin/python"
+    python = directory / "bin/python"
     os.environ["PYTHONDONTWRITEBYTECODE"] = "1"
     os.execv(python, [str(python), *sys.argv])
 
@@ -34,28 +34,28 @@ def environment():
     name = f"python-{version}-{hashlib.sha256(wanted.encode()).hexdigest()[:12]}"
     cache = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "millrace-examples"
     cache.mkdir(parents=True, exist_ok=True)
-    folder = cache / name
+    directory = cache / name
     # Written last, so that a half-finished installation never counts.
-    stamp = folder / "installed.txt"
+    stamp = directory / "installed.txt"
     with (cache / f"{name}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         # The environment's Python is a link to the machine's, which may be gone by now.
-        if not (stamp.exists() and (folder / "bin/python").exists()):
-            make(folder)
+        if not (stamp.exists() and (directory / "bin/python").exists()):
+            make(directory)
             stamp.write_text(wanted)
-    return folder
+    return directory
 
 
-def make(folder):
-    shutil.rmtree(folder, ignore_errors=True)
-    print(f"installing the packages of {REQUIREMENTS.name} into {folder}", flush=True)
-    create = [sys.executable, "-m", "venv", str(folder)]
+def make(directory):
+    shutil.rmtree(directory, ignore_errors=True)
+    print(f"installing the packages of {REQUIREMENTS.name} into {directory}", flush=True)
+    create = [sys.executable, "-m", "venv", str(directory)]
     if run(create).returncode != 0:
         # Debian has what makes virtual environments in a package of its own.
-        shutil.rmtree(folder, ignore_errors=True)
+        shutil.rmtree(directory, ignore_errors=True)
         debian.install("Python cannot make virtual environments", "python3-venv")
         demand(create)
-    pip = [str(folder / "bin/python"), "-m", "pip", "install", "--quiet", "--disable-pip-version-check"]
+    pip = [str(directory / "bin/python"), "-m", "pip", "install", "--quiet", "--disable-pip-version-check"]
     demand([*pip, "--requirement", str(REQUIREMENTS)])
 
 

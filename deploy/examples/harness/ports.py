@@ -22,11 +22,11 @@ class Ports:
     """A block of ports, handed out one after the other. They are free for others when the process ends."""
 
     def __init__(self):
-        folder = lock_folder()
+        directory = lock_directory()
         blocks = (max(ephemeral_start(), LOWEST + BLOCK) - LOWEST) // BLOCK
         for i in range(blocks):
             first = LOWEST + (os.getpid() + i) % blocks * BLOCK
-            self.lock = lock(folder / f"{first}.lock")
+            self.lock = lock(directory / f"{first}.lock")
             if self.lock and all(is_free(port) for port in range(first, first + BLOCK)):
                 self.left = iter(range(first, first + BLOCK))
                 return
@@ -36,14 +36,14 @@ class Ports:
         return next(self.left)
 
 
-def lock_folder():
-    """Where the locked files are. If another user made the folder, we have one of our own."""
+def lock_directory():
+    """Where the locked files are. If another user made the directory, we have one of our own."""
     shared = pathlib.Path(tempfile.gettempdir()) / "millrace-test-ports"
-    for folder in (shared, shared.with_name(f"{shared.name}-{os.getuid()}")):
-        folder.mkdir(exist_ok=True)
-        if os.access(folder, os.W_OK):
-            return folder
-    raise Trouble(f"{folder} belongs to somebody else")
+    for directory in (shared, shared.with_name(f"{shared.name}-{os.getuid()}")):
+        directory.mkdir(exist_ok=True)
+        if os.access(directory, os.W_OK):
+            return directory
+    raise Trouble(f"{directory} belongs to somebody else")
 
 
 def lock(path):

@@ -1,6 +1,6 @@
 """A process that an example started: what it says, and how it ends.
 
-Its standard output goes to NAME.out and its standard error to NAME.err in the run's folder. The applications write one JSON
+Its standard output goes to NAME.out and its standard error to NAME.err in the run's directory. The applications write one JSON
 object a line to standard output for each thing that happened; `events` reads them.
 """
 
@@ -18,9 +18,9 @@ STOP_SECONDS = 30
 class Process:
     """Runs in a session of its own, so that its number is also that of the group of all that it starts."""
 
-    def __init__(self, name, command, folder, environment=None, user=None, ending=signal.SIGKILL):
+    def __init__(self, name, command, directory, environment=None, user=None, ending=signal.SIGKILL):
         self.name, self.ending = name, ending
-        self.out, self.err = folder / f"{name}.out", folder / f"{name}.err"
+        self.out, self.err = directory / f"{name}.out", directory / f"{name}.err"
         self.read_bytes = 0
         rights = {"user": user.pw_uid, "group": user.pw_gid, "extra_groups": []} if user else {}
         with self.out.open("ab") as out, self.err.open("ab") as err:

@@ -1,4 +1,4 @@
-"""One run of an example: its options, its folder, its processes, and their end, whatever ends the run.
+"""One run of an example: its options, its directory, its processes, and their end, whatever ends the run.
 
 Exit codes: 0 the example proved what it claims, 1 it did not, 2 it could not be played, 128 and the signal's number if interrupted.
 """
@@ -40,34 +40,34 @@ def parse(description, breakages):
     parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--binary", help="this program `millrace` instead of one that cargo builds")
     parser.add_argument("--break", dest="breakage", choices=breakages, help="make this mistake, so that the claims fail")
-    parser.add_argument("--keep", action="store_true", help="keep the folder with data and logs")
+    parser.add_argument("--keep", action="store_true", help="keep the directory with data and logs")
     return parser.parse_args()
 
 
 class Stage:
     def __init__(self, options):
         self.breakage, self.keep = options.breakage, options.keep
-        self.folder = pathlib.Path(tempfile.mkdtemp(prefix="millrace-example-"))
-        self.folders, self.processes = [self.folder], []
+        self.directory = pathlib.Path(tempfile.mkdtemp(prefix="millrace-example-"))
+        self.directories, self.processes = [self.directory], []
 
     def cluster(self):
         return Cluster(self)
 
     def process(self, name, command, environment=None, **more):
         """Starts a process that ends with the run."""
-        process = Process(name, command, self.folder, environment, **more)
+        process = Process(name, command, self.directory, environment, **more)
         self.processes.append(process)
         return process
 
-    def own_folder(self, name, user=None):
-        """A folder that goes with the run; another user's if there is one."""
+    def own_directory(self, name, user=None):
+        """A directory that goes with the run; another user's if there is one."""
         if user is None:
-            path = self.folder / name
+            path = self.directory / name
             path.mkdir()
             return path
-        # The run's own folder is closed to others.
+        # The run's own directory is closed to others.
         path = pathlib.Path(tempfile.mkdtemp(prefix=f"millrace-example-{name}-"))
-        self.folders.append(path)
+        self.directories.append(path)
         os.chown(path, user.pw_uid, user.pw_gid)
         return path
 
@@ -84,9 +84,9 @@ class Stage:
         for process in reversed(self.processes):
             process.end()
         if self.keep:
-            print(f"data and logs are in {', '.join(map(str, self.folders))}", flush=True)
+            print(f"data and logs are in {', '.join(map(str, self.directories))}", flush=True)
             return
-        for folder in self.folders:
-            shutil.rmtree(folder, ignore_errors=True)
-            if folder.exists():
-                print(f"could not delete {folder}", flush=True)
+        for directory in self.directories:
+            shutil.rmtree(directory, ignore_errors=True)
+            if directory.exists():
+                print(f"could not delete {directory}", flush=True)

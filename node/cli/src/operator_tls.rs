@@ -21,17 +21,19 @@ impl OperatorTls {
     /// The outside world, where nodes are shown the certificate.
     ///
     /// # Errors
-    /// If there is a folder, and its certificate cannot be used.
+    /// If there is a directory, and its certificate cannot be used.
     pub(crate) fn bring(&self, env: &Env) -> anyhow::Result<Env> {
-        let folder = self
+        let directory = self
             .tls_dir
             .as_ref()
-            .filter(|folder| !folder.as_os_str().is_empty());
-        let Some(folder) = folder else {
+            .filter(|directory| !directory.as_os_str().is_empty());
+        let Some(directory) = directory else {
             return Ok(env.clone());
         };
-        let net = SecureNet::open(env.net.clone(), folder.clone(), Side::Operator)
-            .with_context(|| format!("the certificate in {} cannot be used", folder.display()))?;
+        let net = SecureNet::open(env.net.clone(), directory.clone(), Side::Operator)
+            .with_context(|| {
+                format!("the certificate in {} cannot be used", directory.display())
+            })?;
         Ok(Env {
             net: Arc::new(net),
             ..env.clone()

@@ -82,8 +82,8 @@ func batchesAreSplit(ctx context.Context) {
 	batch.Entries[3].DelaySeconds = 901
 	sent := must(node(0).SendMessageBatch(ctx, batch))
 	equal(len(sent.Successful), 9, "messages sent")
-	equal(len(sent.Failed), 1, "messages refused")
-	equal(*sent.Failed[0].Id, "3", "entry refused")
+	equal(len(sent.Failed), 1, "messages rejected")
+	equal(*sent.Failed[0].Id, "3", "entry rejected")
 	equal(sent.Failed[0].SenderFault, true, "sender's fault")
 
 	deletion := &sqs.DeleteMessageBatchInput{QueueUrl: &url}

@@ -50,7 +50,7 @@ final class CamelRoutes {
             try (var producer = camel.createProducerTemplate()) {
                 for (int i = 0; i < MESSAGES; i++) {
                     var reply = producer.request(at("first", in), blue("m" + i));
-                    Nodes.check(reply.getException() == null, "refused: " + reply.getException());
+                    Nodes.check(reply.getException() == null, "rejected: " + reply.getException());
                     Nodes.check(
                         reply.getMessage().getHeader(Sqs2Constants.MESSAGE_ID) != null,
                         "no message id"

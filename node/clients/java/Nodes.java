@@ -98,7 +98,7 @@ final class Nodes {
     }
 
     /** Demands that this fails in this way. */
-    static void refused(Class<? extends Exception> how, Supplier<?> call) {
+    static void rejected(Class<? extends Exception> how, Supplier<?> call) {
         Object reply;
         try {
             reply = call.get();

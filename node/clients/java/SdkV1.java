@@ -69,7 +69,7 @@ final class SdkV1 {
         Nodes.equal(message.getMessageAttributes(), attributes, "attributes");
         receives.deleteMessage(url, message.getReceiptHandle());
         sends.deleteQueue(url);
-        Nodes.refused(QueueDoesNotExistException.class, () -> receives.receiveMessage(url));
+        Nodes.rejected(QueueDoesNotExistException.class, () -> receives.receiveMessage(url));
     }
 
     private static void aBufferMakesBatches(Nodes nodes) throws Exception {

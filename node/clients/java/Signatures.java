@@ -106,7 +106,7 @@ final class Signatures {
         for (String member : SIGNED) {
             if (text.contains("\"" + member + "\"")) {
                 String changed = text.replaceFirst("\"" + member + "\" : \"", "$0x");
-                Nodes.refused(SdkClientException.class, () -> manager.parseMessage(changed));
+                Nodes.rejected(SdkClientException.class, () -> manager.parseMessage(changed));
             }
         }
         return type.cast(message);

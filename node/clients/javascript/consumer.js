@@ -14,7 +14,7 @@ const { Consumer } = require("sqs-consumer");
 const { bodies, clean, node, none, one, queue } = require("./cluster");
 
 const LIMIT_MS = 60_000;
-/** Twice the timeout. It ends between two heartbeats: one after the deletion would be refused. */
+/** Twice the timeout. It ends between two heartbeats: one after the deletion would be rejected. */
 const SLOW_MS = 4_500;
 const HEARTBEATS = { visibilityTimeout: 2, heartbeatInterval: 1 };
 

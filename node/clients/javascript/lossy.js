@@ -10,7 +10,7 @@ const http = require("node:http");
 const loseReply = (response) => response.socket.destroy();
 
 /** The node is not asked. */
-const refuse = (status, type) => (response) => {
+const reject = (status, type) => (response) => {
   response.writeHead(status, { "content-type": "application/x-amz-json-1.0" });
   response.end(JSON.stringify({ __type: type, message: "an accident" }));
 };
@@ -47,4 +47,4 @@ async function lossy(endpoint, accidents) {
   return proxy;
 }
 
-module.exports = { lossy, loseReply, refuse };
+module.exports = { lossy, loseReply, reject };

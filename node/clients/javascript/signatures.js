@@ -10,7 +10,7 @@
  * node, whatever the host.
  *
  * UnsubscribeConfirmation is left to `Signatures.java`. Version 0.3.5 of the validator forgets that
- * its token is signed, and so refuses those of AWS, too.
+ * its token is signed, and so rejects those of AWS, too.
  */
 
 const assert = require("node:assert/strict");

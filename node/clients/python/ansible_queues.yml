@@ -65,15 +65,15 @@
         tags: {team: billing}
       register: changed
 
-    # The module's documentation takes the policy away like this. AWS refuses it, in these words.
-    - name: An empty redrive policy is refused
+    # The module's documentation takes the policy away like this. AWS rejects it, in these words.
+    - name: An empty redrive policy is rejected
       community.aws.sqs_queue:
         name: "{{ orders }}"
         redrive_policy: {}
-      register: refused
+      register: rejected
       failed_when: >-
         'Value {} for parameter RedrivePolicy is invalid. Reason: Redrive policy does not contain
-        mandatory attribute: maxReceiveCount.' not in refused.msg
+        mandatory attribute: maxReceiveCount.' not in rejected.msg
 
     - name: A FIFO queue of high throughput
       community.aws.sqs_queue: &fifo

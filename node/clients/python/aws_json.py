@@ -10,7 +10,7 @@ from query import AUTHORIZATION
 CONTENT_TYPE = "application/x-amz-json-1.0"
 
 
-class Refused(Exception):
+class Rejected(Exception):
     """An error, with the code that it has in the query protocol."""
 
     def __init__(self, status, shape, query_error, message):
@@ -39,7 +39,7 @@ class AwsJson:
             body = json.loads(_read(error))
             assert set(body) == {"__type", "message"}, body
             query_error = error.headers["x-amzn-query-error"]
-            raise Refused(error.code, body["__type"], query_error, body["message"]) from None
+            raise Rejected(error.code, body["__type"], query_error, body["message"]) from None
 
 
 def _read(reply):

@@ -17,7 +17,7 @@ AUTHORIZATION = re.compile(r"Credential=(\S+), SignedHeaders=(\S+), Signature=(\
 requests = []
 
 
-class Refusing(BaseHTTPRequestHandler):
+class Rejecting(BaseHTTPRequestHandler):
     def do_POST(self):
         requests.append((self.headers, self.rfile.read(int(self.headers["content-length"]))))
         self.send_error(400)
@@ -37,7 +37,7 @@ def check(service, headers, body):
     assert signature == auth.signature(text, request), text
 
 
-server = HTTPServer(("127.0.0.1", 0), Refusing)
+server = HTTPServer(("127.0.0.1", 0), Rejecting)
 threading.Thread(target=server.serve_forever, daemon=True).start()
 environment = os.environ | {
     "AWS_ACCESS_KEY_ID": CREDENTIALS.access_key,

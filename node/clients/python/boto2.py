@@ -86,11 +86,11 @@ def all_of(queue, count):
     return messages
 
 
-def refused(status, code, call, *arguments):
+def rejected(status, code, call, *arguments):
     try:
         reply = call(*arguments)
     except SQSError as error:
-        nodes.equal((error.status, error.error_code), (status, code), "refusal")
+        nodes.equal((error.status, error.error_code), (status, code), "rejection")
     else:
         raise AssertionError(f"accepted, where {code} was due: {reply}")
 
@@ -136,13 +136,13 @@ def batches(cluster):
             sorted(result["id"] for result in sent.results), [f"id-{i}" for i in range(9)], "sent"
         )
         [failed] = sent.errors
-        nodes.equal((failed["id"], failed["sender_fault"]), ("late", "true"), "refused entry")
+        nodes.equal((failed["id"], failed["sender_fault"]), ("late", "true"), "rejected entry")
 
         # boto reads only the errors of this batch, so that its effect tells the rest.
         given_back = queue.change_message_visibility_batch(
             [(message, 0) for message in all_of(there, 9)]
         )
-        nodes.equal(given_back.errors, [], "refused timeouts")
+        nodes.equal(given_back.errors, [], "rejected timeouts")
         got = all_of(there, 9)
         nodes.equal(sorted(m.get_body() for m in got), [f"body {i}" for i in range(9)], "bodies")
         deleted = queue.delete_message_batch(got)
@@ -191,8 +191,8 @@ def queues(cluster):
 
         assert other.delete_queue(queue)
         nodes.equal(sqs.get_queue(queue.name), None, "deleted queue")
-        refused(400, "AWS.SimpleQueueService.NonExistentQueue", queue.read)
-        refused(400, "InvalidParameterValue", sqs.create_queue, "no spaces allowed")
+        rejected(400, "AWS.SimpleQueueService.NonExistentQueue", queue.read)
+        rejected(400, "InvalidParameterValue", sqs.create_queue, "no spaces allowed")
 
 
 if __name__ == "__main__":

@@ -32,8 +32,8 @@ def broker(endpoint):
 class Worker:
     """A worker in a process group of its own, killed at the end at the latest."""
 
-    def __init__(self, folder, endpoint, queue, *flags):
-        self._log = folder / f"worker-{uuid.uuid4().hex[:6]}.log"
+    def __init__(self, directory, endpoint, queue, *flags):
+        self._log = directory / f"worker-{uuid.uuid4().hex[:6]}.log"
         celery = [sys.executable, "-m", "celery", "--app", "celery_tasks", "worker", "--queues", queue]
         quiet = ["--without-gossip", "--without-mingle", "--without-heartbeat", "--loglevel", "INFO"]
         with self._log.open("wb") as log:
@@ -162,16 +162,16 @@ def nothing_is_left(sqs, queues):
 def main(endpoints):
     node = lambda n: endpoints[n % len(endpoints)]  # noqa: E731
     with tempfile.TemporaryDirectory() as name:
-        folder = Path(name)
-        (folder / "results").mkdir()
+        directory = Path(name)
+        (directory / "results").mkdir()
         queue = f"celery-{uuid.uuid4().hex[:8]}"
-        settings = {"BROKER": broker(node(0)), "QUEUE": queue, "FIFO_QUEUE": f"{queue}.fifo", "FOLDER": name}
+        settings = {"BROKER": broker(node(0)), "QUEUE": queue, "FIFO_QUEUE": f"{queue}.fifo", "DIRECTORY": name}
         # Read when the tasks are imported, here and in the workers.
         os.environ.update(settings, AWS_DEFAULT_REGION="us-east-1")
         import celery_tasks as tasks
 
-        heir = lambda: Worker(folder, node(2), f"{queue},{queue}.fifo", "--pool", "solo")  # noqa: E731
-        with Worker(folder, node(1), queue, "--pool", "prefork", "--concurrency", "2") as worker:
+        heir = lambda: Worker(directory, node(2), f"{queue},{queue}.fifo", "--pool", "solo")  # noqa: E731
+        with Worker(directory, node(1), queue, "--pool", "prefork", "--concurrency", "2") as worker:
             run(values_come_back, tasks)
             run(failures_come_back, tasks)
             run(retries_wait_their_countdown, tasks)

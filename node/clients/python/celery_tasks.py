@@ -1,7 +1,7 @@
 """The application that Celery's workers and their caller share.
 
 The environment says where: `BROKER` is the node's URL for this process, `QUEUE` and `FIFO_QUEUE` are names,
-`FOLDER` holds results and the journal, in which tasks write down what happens to them.
+`DIRECTORY` holds results and the journal, in which tasks write down what happens to them.
 """
 
 import json
@@ -11,13 +11,13 @@ from pathlib import Path
 
 from celery import Celery
 
-FOLDER = Path(os.environ["FOLDER"])
-JOURNAL = FOLDER / "journal"
+DIRECTORY = Path(os.environ["DIRECTORY"])
+JOURNAL = DIRECTORY / "journal"
 # Far longer than any countdown: a worker holds a message until its time has come, also on a busy machine.
 VISIBILITY_S = 15
 STUCK_S = 600
 
-app = Celery("checks", broker=os.environ["BROKER"], backend=(FOLDER / "results").as_uri())
+app = Celery("checks", broker=os.environ["BROKER"], backend=(DIRECTORY / "results").as_uri())
 app.conf.update(
     task_default_queue=os.environ["QUEUE"],
     broker_transport_options={

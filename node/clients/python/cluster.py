@@ -96,7 +96,7 @@ def code(error):
     return error.response["Error"]["Code"]
 
 
-def refused(expected, call, query_code=None, status=400, **arguments):
+def rejected(expected, call, query_code=None, status=400, **arguments):
     """Calls, and demands this error, or one of a tuple of them; returns its message."""
     expected = expected if isinstance(expected, tuple) else (expected,)
     try:
@@ -113,8 +113,8 @@ def refused(expected, call, query_code=None, status=400, **arguments):
 
 
 def invalid(call, **arguments):
-    """The commonest refusal."""
-    return refused("InvalidParameterValue", call, "InvalidParameterValueException", **arguments)
+    """The commonest rejection."""
+    return rejected("InvalidParameterValue", call, "InvalidParameterValueException", **arguments)
 
 
 def receive(sqs, url, most=10, wait=5, **arguments):

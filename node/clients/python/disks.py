@@ -12,14 +12,14 @@ from botocore.exceptions import ClientError
 from cluster import client, code
 
 # Seconds. One wait may be for filling or draining a whole disk on an overloaded machine.
-PATIENCE = 300
+TIMEOUT = 300
 
 
 def until(what, is_so):
     """Polls until `is_so` gives a true value, and returns that."""
-    end = time.monotonic() + PATIENCE
+    end = time.monotonic() + TIMEOUT
     while not (value := is_so()):
-        assert time.monotonic() < end, f"waited {PATIENCE} s for {what}"
+        assert time.monotonic() < end, f"waited {TIMEOUT} s for {what}"
         time.sleep(0.02)
     return value
 
@@ -46,7 +46,7 @@ class Node:
 
     def get(self, path):
         try:
-            with urllib.request.urlopen(f"http://{self.admin}{path}", timeout=PATIENCE) as reply:
+            with urllib.request.urlopen(f"http://{self.admin}{path}", timeout=TIMEOUT) as reply:
                 return reply.read().decode()
         except urllib.error.HTTPError as error:
             return error.read().decode()

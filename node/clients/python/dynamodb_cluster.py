@@ -1,6 +1,6 @@
 """A cluster's nodes as clients of DynamoDB see them, with tables that exist for one check only."""
 
-from cluster import Cluster, client, refused
+from cluster import Cluster, client, rejected
 
 
 class Tables(Cluster):
@@ -46,13 +46,13 @@ class Tables(Cluster):
 
 
 def invalid(call, **arguments):
-    """Demands the commonest refusal; returns its message."""
-    return refused("ValidationException", call, **arguments)
+    """Demands the commonest rejection; returns its message."""
+    return rejected("ValidationException", call, **arguments)
 
 
 def failed(call, **arguments):
     """Demands that a condition does not hold."""
-    return refused("ConditionalCheckFailedException", call, **arguments)
+    return rejected("ConditionalCheckFailedException", call, **arguments)
 
 
 def text(value):

@@ -176,7 +176,7 @@ def _tasks(at):
 
 
 def _values(at):
-    """The refusals that the model does not have, with the texts that tools look for."""
+    """The rejections that the model does not have, with the texts that tools look for."""
 
     def row(operation, message, **arguments):
         return Row(operation, "InvalidParameterValueException", message, arguments)

@@ -13,7 +13,7 @@ from types import SimpleNamespace
 
 import query
 from aws_json import AwsJson
-from aws_json import Refused as RefusedInJson
+from aws_json import Rejected as RejectedInJson
 from botocore import xform_name
 from botocore.exceptions import ClientError
 from cluster import Cluster, client, equal, one
@@ -63,8 +63,8 @@ def in_json(endpoint, row):
     error = ERRORS[row.error]
     try:
         AwsJson(endpoint)(row.operation, **row.arguments)
-    except RefusedInJson as refused:
-        found = (refused.status, refused.shape, refused.query_error, refused.message)
+    except RejectedInJson as rejected:
+        found = (rejected.status, rejected.shape, rejected.query_error, rejected.message)
         expected = (error.json_status, f"{error.namespace}#{row.error}", f"{error.code};Sender", row.message)
         return equal(found, expected, "error in JSON")
     raise AssertionError("accepted in JSON")
@@ -74,8 +74,8 @@ def in_query(endpoint, row):
     error = ERRORS[row.error]
     try:
         query.Query(endpoint)(row.operation, **query.form(row.operation, row.arguments))
-    except query.Refused as refused:
-        found = (refused.status, refused.kind, refused.code, refused.message)
+    except query.Rejected as rejected:
+        found = (rejected.status, rejected.kind, rejected.code, rejected.message)
         expected = (error.query_status, "Sender", error.code, row.query_message or row.message)
         return equal(found, expected, "error in XML")
     raise AssertionError("accepted in a query")
@@ -86,12 +86,12 @@ def in_boto3(endpoint, row):
     sqs = client(endpoint, parameter_validation=False)
     try:
         getattr(sqs, xform_name(row.operation))(**row.arguments)
-    except ClientError as refused:
-        status, found = refused.response["ResponseMetadata"]["HTTPStatusCode"], refused.response["Error"]
+    except ClientError as rejected:
+        status, found = rejected.response["ResponseMetadata"]["HTTPStatusCode"], rejected.response["Error"]
         expected = {"Code": error.code, "QueryErrorCode": row.error, "Type": "Sender", "Message": row.message}
         equal((status, found), (error.json_status, expected), "error in boto3")
         if error.namespace == MODEL:
-            assert isinstance(refused, getattr(sqs.exceptions, row.error)), type(refused)
+            assert isinstance(rejected, getattr(sqs.exceptions, row.error)), type(rejected)
         return None
     raise AssertionError("accepted in boto3")
 
@@ -119,11 +119,11 @@ def unknown_operations(endpoint):
     for call, arguments in calls:
         try:
             call(*arguments)
-        except RefusedInJson as refused:
-            found = (refused.status, refused.shape.split("#")[1], refused.query_error)
+        except RejectedInJson as rejected:
+            found = (rejected.status, rejected.shape.split("#")[1], rejected.query_error)
             equal(found, (400, "UnknownOperationException", "InvalidAction;Sender"), "error in JSON")
-        except query.Refused as refused:
-            equal((refused.status, refused.kind, refused.code), (400, "Sender", "InvalidAction"), "error in XML")
+        except query.Rejected as rejected:
+            equal((rejected.status, rejected.kind, rejected.code), (400, "Sender", "InvalidAction"), "error in XML")
         else:
             raise AssertionError(f"{arguments} was accepted")
 

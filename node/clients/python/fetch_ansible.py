@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Puts Ansible's collections for AWS into a folder.
+"""Puts Ansible's collections for AWS into a directory.
 
-    fetch_ansible.py FOLDER
+    fetch_ansible.py DIRECTORY
 
 They come from the package `ansible` on PyPI, which has a hundred others that are not unpacked.
 """
@@ -15,14 +15,14 @@ PACKAGE = "ansible==12.3.0"
 WANTED = ("ansible_collections/amazon/aws/", "ansible_collections/community/aws/")
 
 
-def main(folder):
+def main(directory):
     pip = [sys.executable, "-m", "pip", "download", "--quiet", "--disable-pip-version-check"]
     subprocess.run(
-        [*pip, "--no-deps", "--only-binary", ":all:", "--dest", folder, PACKAGE], check=True
+        [*pip, "--no-deps", "--only-binary", ":all:", "--dest", directory, PACKAGE], check=True
     )
-    [package] = Path(folder).glob("*.whl")
+    [package] = Path(directory).glob("*.whl")
     with zipfile.ZipFile(package) as files:
-        files.extractall(folder, [name for name in files.namelist() if name.startswith(WANTED)])
+        files.extractall(directory, [name for name in files.namelist() if name.startswith(WANTED)])
     package.unlink()
 
 

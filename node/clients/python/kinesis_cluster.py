@@ -7,7 +7,7 @@ import urllib.request
 
 from cluster import Cluster, client
 
-PATIENCE = 30
+TIMEOUT = 30
 
 
 class Streams(Cluster):
@@ -54,7 +54,7 @@ class Streams(Cluster):
 
     def until_active(self, name):
         """Gives the stream's summary once its shards do not change any more."""
-        for _ in range(PATIENCE * 20):
+        for _ in range(TIMEOUT * 20):
             summary = self[1].describe_stream_summary(StreamName=name)["StreamDescriptionSummary"]
             if summary["StreamStatus"] == "ACTIVE":
                 return summary

@@ -1,4 +1,4 @@
-"""Reads the metrics of nodes with the parser of Prometheus' own client library, which refuses what OpenMetrics does not allow.
+"""Reads the metrics of nodes with the parser of Prometheus' own client library, which rejects what OpenMetrics does not allow.
 
     metrics_format.py HOST:PORT...      the nodes' admin listeners
 """

@@ -17,7 +17,7 @@ AUTHORIZATION = (
 )
 
 
-class Refused(Exception):
+class Rejected(Exception):
     """An ErrorResponse."""
 
     def __init__(self, status, kind, code, message):
@@ -51,7 +51,7 @@ class Query:
             with urllib.request.urlopen(request, timeout=60) as reply:
                 return _result(action, reply.headers.get_content_type(), reply.read())
         except urllib.error.HTTPError as error:
-            raise _refused(error.code, error.read()) from None
+            raise _rejected(error.code, error.read()) from None
 
 
 def _result(action, content_type, body):
@@ -62,11 +62,11 @@ def _result(action, content_type, body):
     return root.find(f"{action}Result")
 
 
-def _refused(status, body):
+def _rejected(status, body):
     root = _parse(body, "ErrorResponse")
     assert root.findtext("RequestId"), "no request id"
     error = root.find("Error")
-    return Refused(status, error.findtext("Type"), error.findtext("Code"), error.findtext("Message"))
+    return Rejected(status, error.findtext("Type"), error.findtext("Code"), error.findtext("Message"))
 
 
 def _parse(body, name):

@@ -13,7 +13,7 @@ import json
 
 from cluster import Cluster, check, equal, main
 from digest import digest
-from query import Query, Refused, named, numbered, pairs
+from query import Query, Rejected, named, numbered, pairs
 
 
 class QueryCluster(Cluster):
@@ -27,10 +27,10 @@ class QueryCluster(Cluster):
         return self._queries[n % len(self._queries)]
 
 
-def refused(code, query, *arguments, status=400, **parameters):
+def rejected(code, query, *arguments, status=400, **parameters):
     try:
         query(*arguments, **parameters)
-    except Refused as error:
+    except Rejected as error:
         equal((error.status, error.kind, error.code), (status, "Sender", code), "error")
         assert error.message, "an error without a message"
         return error.message
@@ -63,7 +63,7 @@ def query_queues(cluster):
     equal((len(page.findall("QueueUrl")), page.findtext("NextToken")), (1, None), "the last page")
     equal(cluster.query(2)("ListQueues", QueueNamePrefix=name + "-none").findall("QueueUrl"), [], "no queues")
     cluster.query(0)("DeleteQueue", QueueUrl=url)
-    refused("AWS.SimpleQueueService.NonExistentQueue", cluster.query(1), "GetQueueUrl", QueueName=name)
+    rejected("AWS.SimpleQueueService.NonExistentQueue", cluster.query(1), "GetQueueUrl", QueueName=name)
 
 
 @check
@@ -109,7 +109,7 @@ def query_dead_letter_sources(cluster):
         token = {"NextToken": next_token} if next_token else None
     equal(found, [url.rsplit("/", 1)[1] for url in urls], "sources")
     bad = {"QueueUrl": dead, "NextToken": "made up"}
-    refused("InvalidParameterValue", cluster.query(1), "ListDeadLetterSourceQueues", **bad)
+    rejected("InvalidParameterValue", cluster.query(1), "ListDeadLetterSourceQueues", **bad)
 
 
 @check
@@ -123,14 +123,14 @@ def query_move_tasks(cluster):
         cluster.query(n)("SendMessage", QueueUrl=dead, MessageBody=n)
     arguments = {"SourceArn": arns[0], "DestinationArn": arns[1], "MaxNumberOfMessagesPerSecond": 1}
     handle = cluster.query(0)("StartMessageMoveTask", **arguments).findtext("TaskHandle")
-    refused("InvalidParameterValue", cluster.query(1), "StartMessageMoveTask", **arguments)
+    rejected("InvalidParameterValue", cluster.query(1), "StartMessageMoveTask", **arguments)
     tasks = cluster.query(1)("ListMessageMoveTasks", SourceArn=arns[0], MaxResults=10)
     (task,) = tasks.findall("ListMessageMoveTasksResultEntry")
     equal([task.findtext(name) for name in ("Status", "TaskHandle")], ["RUNNING", handle], "task")
     moved = cluster.query(2)("CancelMessageMoveTask", TaskHandle=handle)
     assert int(moved.findtext("ApproximateNumberOfMessagesMoved")) <= 3
     absent = arns[0] + "-absent"
-    refused("ResourceNotFoundException", cluster.query(0), "ListMessageMoveTasks", status=404, SourceArn=absent)
+    rejected("ResourceNotFoundException", cluster.query(0), "ListMessageMoveTasks", status=404, SourceArn=absent)
 
 
 @check
@@ -146,10 +146,10 @@ def query_permissions(cluster):
     equal(statement["Action"], ["SQS:SendMessage", "SQS:ReceiveMessage"], "actions")
     equal(len(statement["Principal"]["AWS"]), 2, "principals")
     more = {"QueueUrl": url, "Label": "l", **numbered("AWSAccountId", ["1" * 12])}
-    refused("OverLimit", cluster.query(2), "AddPermission", status=403, **more, **numbered("ActionName", ["*"] * 8))
-    refused("InvalidParameterValue", cluster.query(2), "AddPermission", **more, **numbered("ActionName", ["*"]))
+    rejected("OverLimit", cluster.query(2), "AddPermission", status=403, **more, **numbered("ActionName", ["*"] * 8))
+    rejected("InvalidParameterValue", cluster.query(2), "AddPermission", **more, **numbered("ActionName", ["*"]))
     cluster.query(2)("RemovePermission", QueueUrl=url, Label="l")
-    refused("InvalidParameterValue", cluster.query(0), "RemovePermission", QueueUrl=url, Label="l")
+    rejected("InvalidParameterValue", cluster.query(0), "RemovePermission", QueueUrl=url, Label="l")
 
 
 @check
@@ -251,21 +251,21 @@ def query_errors(cluster):
     """the codes of this protocol"""
     url, query = cluster.queue("query-errors"), cluster.query(0)
     prefix = "AWS.SimpleQueueService."
-    refused("InvalidAction", query, "MakeCoffee")
-    refused("MissingParameter", query, "SendMessage", QueueUrl=url)
-    refused(prefix + "NonExistentQueue", query, "SendMessage", QueueUrl=url + "-never", MessageBody="m")
-    refused("InvalidParameterValue", query, "ReceiveMessage", QueueUrl=url, MaxNumberOfMessages=11)
-    refused("ReceiptHandleIsInvalid", query, "DeleteMessage", status=404, QueueUrl=url, ReceiptHandle="nonsense")
-    refused("InvalidMessageContents", query, "SendMessage", QueueUrl=url, MessageBody="\x07")
-    refused("InvalidAttributeName", query, "SetQueueAttributes", QueueUrl=url, **named("Attribute", {"Colour": "blue"}))
-    refused("InvalidAttributeValue", query, "SetQueueAttributes", QueueUrl=url, **named("Attribute", {"DelaySeconds": "901"}))
-    refused(prefix + "EmptyBatchRequest", query, "SendMessageBatch", QueueUrl=url)
+    rejected("InvalidAction", query, "MakeCoffee")
+    rejected("MissingParameter", query, "SendMessage", QueueUrl=url)
+    rejected(prefix + "NonExistentQueue", query, "SendMessage", QueueUrl=url + "-never", MessageBody="m")
+    rejected("InvalidParameterValue", query, "ReceiveMessage", QueueUrl=url, MaxNumberOfMessages=11)
+    rejected("ReceiptHandleIsInvalid", query, "DeleteMessage", status=404, QueueUrl=url, ReceiptHandle="nonsense")
+    rejected("InvalidMessageContents", query, "SendMessage", QueueUrl=url, MessageBody="\x07")
+    rejected("InvalidAttributeName", query, "SetQueueAttributes", QueueUrl=url, **named("Attribute", {"Colour": "blue"}))
+    rejected("InvalidAttributeValue", query, "SetQueueAttributes", QueueUrl=url, **named("Attribute", {"DelaySeconds": "901"}))
+    rejected(prefix + "EmptyBatchRequest", query, "SendMessageBatch", QueueUrl=url)
     name = url.rsplit("/", 1)[1]
-    refused("QueueAlreadyExists", query, "CreateQueue", QueueName=name, **named("Attribute", {"DelaySeconds": "9"}))
+    rejected("QueueAlreadyExists", query, "CreateQueue", QueueName=name, **named("Attribute", {"DelaySeconds": "9"}))
     query("PurgeQueue", QueueUrl=url)
-    refused(prefix + "PurgeQueueInProgress", query, "PurgeQueue", QueueUrl=url, status=403)
+    rejected(prefix + "PurgeQueueInProgress", query, "PurgeQueue", QueueUrl=url, status=403)
     cluster.query(1)("DeleteQueue", QueueUrl=url)
-    refused(prefix + "QueueDeletedRecently", query, "CreateQueue", QueueName=name)
+    rejected(prefix + "QueueDeletedRecently", query, "CreateQueue", QueueName=name)
 
 
 if __name__ == "__main__":

@@ -5,7 +5,7 @@ import json
 import time
 
 from botocore.exceptions import ClientError
-from cluster import check, client, code, equal, main, refused
+from cluster import check, client, code, equal, main, rejected
 from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
@@ -120,18 +120,18 @@ def streams_and_shards(cluster):
         raise AssertionError(f"{name} is not active")
 
     kinesis.create_stream(StreamName="fixed", ShardCount=4)
-    message = refused(exceeded, kinesis.create_stream, StreamName="wide", ShardCount=3)
+    message = rejected(exceeded, kinesis.create_stream, StreamName="wide", ShardCount=3)
     assert "count for the account: 4. Limit: 6. " in message and message.endswith(": 3."), message
     kinesis.create_stream(StreamName="elastic")
     equal(limits(), (4, 1), "usage")
-    message = refused(exceeded, kinesis.create_stream, StreamName="third", ShardCount=1)
+    message = rejected(exceeded, kinesis.create_stream, StreamName="third", ShardCount=1)
     assert "2 streams" in message, message
     for name, mode, said in [("fixed", "ON_DEMAND", "on-demand"), ("elastic", "PROVISIONED", "shard")]:
         until_active(name)
         change = {"StreamARN": summary(name)["StreamARN"], "StreamModeDetails": {"StreamMode": mode}}
-        assert said in refused(exceeded, kinesis.update_stream_mode, **change)
+        assert said in rejected(exceeded, kinesis.update_stream_mode, **change)
     scale = {"StreamName": "fixed", "ScalingType": "UNIFORM_SCALING"}
-    refused(exceeded, kinesis.update_shard_count, TargetShardCount=8, **scale)
+    rejected(exceeded, kinesis.update_shard_count, TargetShardCount=8, **scale)
     kinesis.update_shard_count(TargetShardCount=6, **scale)
     until_active("fixed")
     equal(limits(), (6, 1), "usage")
@@ -144,9 +144,9 @@ def permissions_do_not_grow_a_policy_without_end(cluster):
     topic = sns.create_topic(Name="open")["TopicArn"]
     accounts = [f"{number:012}" for number in range(500)]
     grant = {"TopicArn": topic, "ActionName": ["Publish"], "AWSAccountId": accounts}
-    assert "Label" in refused("InvalidParameter", sns.add_permission, Label="x" * 101, **grant)
+    assert "Label" in rejected("InvalidParameter", sns.add_permission, Label="x" * 101, **grant)
     sns.add_permission(Label="x" * 100, **grant)
-    refused("InvalidParameter", sns.add_permission, Label="second", **grant)
+    rejected("InvalidParameter", sns.add_permission, Label="second", **grant)
     policy = json.loads(sns.get_topic_attributes(TopicArn=topic)["Attributes"]["Policy"])
     equal(len(policy["Statement"]), 2, "statements")
 
@@ -156,7 +156,7 @@ def a_record_has_a_bound(cluster):
     """An attribute without a bound of its own meets that of the catalog."""
     sns = clients(cluster, "sns", 8)[0]
     large = application(padding=1 << 20)
-    message = refused("InvalidParameter", sns.create_platform_application, Name="large", **large)
+    message = rejected("InvalidParameter", sns.create_platform_application, Name="large", **large)
     assert "1048576 bytes" in message, message
 
 

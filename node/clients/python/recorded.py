@@ -8,7 +8,7 @@ A file holds cases with an empty line between them:
     ! InvalidMessageContents Invalid binary character ...
 
 The first line names the operation and the member that the case is about. `aws:` says how the answers are known:
-`recorded`, with a record that the folder's README names and the place in it; `reference`, which is AWS's documentation; or
+`recorded`, with a record that the directory's README names and the place in it; `reference`, which is AWS's documentation; or
 `inferred`, with the reason.
 Then come calls, each with its answer: `<` and members of the reply, or `!` and an error with its text.
 
@@ -26,7 +26,7 @@ import re
 from dataclasses import dataclass, field
 from pathlib import Path
 
-FOLDER = Path(__file__).resolve().parents[3] / "api/testdata/conformance"
+DIRECTORY = Path(__file__).resolve().parents[3] / "api/testdata/conformance"
 _CALL = re.compile(r"(json|query)?> (\w+) (\{.*\})$")
 _KNOWN = re.compile(r"recorded, (suite|localstack|understudy|fanferro|reports:) \S|reference$|inferred: .")
 
@@ -53,7 +53,7 @@ class Case:
 
 def cases():
     """All of them, in the files' order."""
-    return [case for path in sorted(FOLDER.glob("*.txt")) for case in _of_file(path)]
+    return [case for path in sorted(DIRECTORY.glob("*.txt")) for case in _of_file(path)]
 
 
 def _of_file(path):

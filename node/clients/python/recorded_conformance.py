@@ -16,7 +16,7 @@ from urllib.parse import urlsplit
 
 import query
 from aws_json import AwsJson
-from aws_json import Refused as RefusedInJson
+from aws_json import Rejected as RejectedInJson
 from cluster import client
 from error_table import ERRORS
 from recorded import cases, members
@@ -49,12 +49,12 @@ class Player:
                 return AwsJson(endpoint)(operation, **arguments), None
             result = query.Query(endpoint)(operation, **query.form(operation, arguments))
             return query.document(operation, result), None
-        except RefusedInJson as refused:
-            return None, (refused.shape.split("#")[1], refused.message)
-        except query.Refused as refused:
-            shapes = [shape for shape, error in ERRORS.items() if error.code == refused.code]
-            text = "The specified queue does not exist." if refused.message == _NO_QUEUE_IN_QUERY else refused.message
-            return None, ((shapes or [refused.code])[0], text)
+        except RejectedInJson as rejected:
+            return None, (rejected.shape.split("#")[1], rejected.message)
+        except query.Rejected as rejected:
+            shapes = [shape for shape, error in ERRORS.items() if error.code == rejected.code]
+            text = "The specified queue does not exist." if rejected.message == _NO_QUEUE_IN_QUERY else rejected.message
+            return None, ((shapes or [rejected.code])[0], text)
 
     def _value(self, name, part):
         if name in _QUEUES and name not in self.values:

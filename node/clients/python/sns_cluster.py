@@ -8,7 +8,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import padding
 
-from cluster import Cluster, client, equal, refused
+from cluster import Cluster, client, equal, rejected
 
 
 class Topics(Cluster):
@@ -66,8 +66,8 @@ class Topics(Cluster):
 
 
 def wrong(call, text, **arguments):
-    """Demands the commonest refusal of SNS, with this text."""
-    equal(refused("InvalidParameter", call, **arguments), f"Invalid parameter: {text}", "message")
+    """Demands the commonest rejection of SNS, with this text."""
+    equal(rejected("InvalidParameter", call, **arguments), f"Invalid parameter: {text}", "message")
 
 
 def pages(call, member, **arguments):

@@ -4,7 +4,7 @@ import json
 import time
 from types import SimpleNamespace
 
-from stand_ins import PATIENCE
+from stand_ins import TIMEOUT
 
 # AWS: a sandbox has no more numbers.
 SANDBOX_MAX = 10
@@ -74,7 +74,7 @@ class Fixture(SimpleNamespace):
         gateway.answers["/sms"] = answer
         self.opted_out, self.stranger = OPTED_OUT, "+15550008888"
         sns.publish(PhoneNumber=self.opted_out, Message="unwanted")
-        deadline = time.monotonic() + PATIENCE
+        deadline = time.monotonic() + TIMEOUT
         while not sns.check_if_phone_number_is_opted_out(phoneNumber=self.opted_out)["isOptedOut"]:
             assert time.monotonic() < deadline, "the number was not opted out"
         self.sandbox = [f"+1555000{number:04}" for number in range(SANDBOX_MAX)]

@@ -64,8 +64,8 @@ def ask(sns, row):
     shape = sns.meta.service_model.shape_for(row.error)
     try:
         getattr(sns, xform_name(row.operation))(**row.arguments)
-    except ClientError as refused:
-        status, error = refused.response["ResponseMetadata"]["HTTPStatusCode"], refused.response["Error"]
+    except ClientError as rejected:
+        status, error = rejected.response["ResponseMetadata"]["HTTPStatusCode"], rejected.response["Error"]
         found = (status, error["Type"], error["Code"], error["Message"])
         code = CODES.get(row.error, shape.error_code)
         # The model does not say it of all.

@@ -43,15 +43,15 @@ def _phones(at):
 
 
 def _settings(at):
-    def refused(name, value, message, error=INVALID):
+    def rejected(name, value, message, error=INVALID):
         return Row("SetSMSAttributes", error, message, {"attributes": {name: value}})
 
     yield not_null("SetSMSAttributes", "attributes")
-    yield refused("Colour", "blue", "Colour is not a valid attribute")
-    yield refused("DefaultSMSType", "Secret", "DefaultSMSType is invalid")
+    yield rejected("Colour", "blue", "Colour is not a valid attribute")
+    yield rejected("DefaultSMSType", "Secret", "DefaultSMSType is invalid")
     role = "arn:aws:iam::111122223333:role/logs"
     message = "Cross-account pass role is not allowed."
-    yield refused("DeliveryStatusIAMRole", role, message, "AuthorizationErrorException")
+    yield rejected("DeliveryStatusIAMRole", role, message, "AuthorizationErrorException")
 
 
 def _lists(at):

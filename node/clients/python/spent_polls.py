@@ -4,7 +4,7 @@ import concurrent.futures
 import contextlib
 import time
 
-from aws_json import AwsJson, Refused
+from aws_json import AwsJson, Rejected
 
 # What nodes are started with.
 POLLS_MAX = 2
@@ -20,7 +20,7 @@ def _insistent_poll(endpoint, url):
     while True:
         try:
             return _poll(endpoint, url, 20)
-        except Refused:
+        except Rejected:
             time.sleep(PAUSE_S)
 
 
@@ -35,7 +35,7 @@ def spent_polls(endpoint, url):
                 # Its place is for those who insist.
                 time.sleep(10 * PAUSE_S)
             raise AssertionError("there is always room for one more poll")
-        except Refused:
+        except Rejected:
             yield
         finally:
             for _ in polls:

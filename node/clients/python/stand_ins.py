@@ -12,14 +12,14 @@ import h2.connection
 import h2.events
 from aiosmtpd.controller import Controller
 
-PATIENCE = 40
+TIMEOUT = 40
 
 
 def until(is_so, what):
     """Asks again until it is so."""
-    end = time.monotonic() + PATIENCE
+    end = time.monotonic() + TIMEOUT
     while not is_so():
-        assert time.monotonic() < end, f"not within {PATIENCE} s: {what}"
+        assert time.monotonic() < end, f"not within {TIMEOUT} s: {what}"
         time.sleep(0.1)
 
 
@@ -42,7 +42,7 @@ class Notes:
             return next((one for one in self._all if is_wanted(one)), None)
 
         with self._came:
-            found = self._came.wait_for(wanted, timeout=PATIENCE)
+            found = self._came.wait_for(wanted, timeout=TIMEOUT)
             assert found is not None, f"{what} did not come; there were {self._all}"
             self._all.remove(found)
             return found

@@ -28,8 +28,8 @@ fn the_printed_commands_work() {
     Load::Busy.reserve();
     let programs = venv::programs();
     let ports = Ports::reserve().unwrap();
-    let folder = tempfile::tempdir().unwrap();
-    let (dev, all) = Dev::start(folder.path(), ports.address(0).port(), &["--ephemeral"]);
+    let directory = tempfile::tempdir().unwrap();
+    let (dev, all) = Dev::start(directory.path(), ports.address(0).port(), &["--ephemeral"]);
     let commands: Vec<&str> = all.lines().filter_map(|line| line.strip_prefix("    ")).collect();
     assert!(commands.len() >= 5, "{commands:#?}");
     let out = paste(&commands, &programs);
@@ -75,9 +75,9 @@ fn the_printed_commands_work() {
 #[test]
 fn topics_reach_an_inbox_and_may_leave_out_signatures() {
     let ports = Ports::reserve().unwrap();
-    let folder = tempfile::tempdir().unwrap();
+    let directory = tempfile::tempdir().unwrap();
     let flags = ["--ephemeral", "--unsigned-queue-notifications"];
-    let (dev, said) = Dev::start(folder.path(), ports.address(0).port(), &flags);
+    let (dev, said) = Dev::start(directory.path(), ports.address(0).port(), &flags);
     let endpoint = format!("http://{}", ports.address(0));
     assert!(said.contains("/_millrace/inbox"), "{said}");
     run(venv::script("sns_dev.py").arg(endpoint)).unwrap();
@@ -87,10 +87,10 @@ fn topics_reach_an_inbox_and_may_leave_out_signatures() {
 #[test]
 fn boto3_accepts_its_certificate() {
     let ports = Ports::reserve().unwrap();
-    let folder = tempfile::tempdir().unwrap();
-    let (dev, _) = Dev::start(folder.path(), ports.address(0).port(), &[]);
+    let directory = tempfile::tempdir().unwrap();
+    let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), &[]);
     let mut secure = venv::script("https.py");
     secure.arg(ports.address(0).to_string());
-    run(secure.arg(folder.path().join("millrace-dev/tls.crt"))).unwrap();
+    run(secure.arg(directory.path().join("millrace-dev/tls.crt"))).unwrap();
     dev.stop();
 }

@@ -15,12 +15,12 @@ use crate::tools::venv;
 const DISK_BYTES: u64 = 256 << 20;
 const BODY_BYTES: usize = 200_000;
 const LIMIT: Duration = Duration::from_secs(60);
-/// Sends refused in a row after which the disks count as full: one refusal may come of a burst.
-const REFUSED_IN_A_ROW: u32 = 20;
+/// Sends rejected in a row after which the disks count as full: one rejection may come of a burst.
+const REJECTED_IN_A_ROW: u32 = 20;
 /// More messages than would fit on the disk.
 const SENDS_MAX: usize = 2_000;
 
-/// A client that repeats nothing, so that the test sees each refusal.
+/// A client that repeats nothing, so that the test sees each rejection.
 fn client(cluster: &Cluster, node: usize) -> Client {
     let patient = client_within(&cluster.endpoint(node), LIMIT, LIMIT);
     let config = patient.config().to_builder();
@@ -44,17 +44,17 @@ async fn send(client: &Client, url: &str, body: &str) -> Option<String> {
 /// Sends until nothing more is taken.
 async fn fill(client: &Client, url: &str, round: &str) -> BTreeMap<String, String> {
     let mut sent = BTreeMap::new();
-    let (mut refused, mut number) = (0, 0);
-    while refused < REFUSED_IN_A_ROW {
+    let (mut rejected, mut number) = (0, 0);
+    while rejected < REJECTED_IN_A_ROW {
         assert!(number < SENDS_MAX, "the disks were never full");
         let name = format!("{round} {number}");
         let body = format!("{name} {}", "x".repeat(BODY_BYTES));
         match send(client, url, &body).await {
             Some(id) => {
                 sent.insert(name, id);
-                refused = 0;
+                rejected = 0;
             }
-            None => refused += 1,
+            None => rejected += 1,
         }
         number += 1;
     }
@@ -110,7 +110,7 @@ async fn await_room(
 ) -> BTreeMap<String, String> {
     let begun = std::time::Instant::now();
     loop {
-        assert!(begun.elapsed() < LIMIT, "sends are still refused");
+        assert!(begun.elapsed() < LIMIT, "sends are still rejected");
         poll::until(LIMIT, "the disks to have room", || {
             let status = tokio::task::block_in_place(|| cluster.status(0));
             let mut nodes = status["nodes"].as_array()?.iter();

@@ -19,11 +19,11 @@ fn boto3_connects_with_and_without_checks() {
     let cluster = Cluster::start(1);
     run(&mut boto3(cluster.addresses()[0])).unwrap();
     drop(cluster);
-    let folder = tempfile::tempdir().unwrap();
-    let authority = Authority::new(&folder.path().join("made"), "orders");
+    let directory = tempfile::tempdir().unwrap();
+    let authority = Authority::new(&directory.path().join("made"), "orders");
     let certificate = authority.api("127.0.0.1");
     let cluster = Cluster::start_with(1, &["--api-tls-dir", certificate.to_str().unwrap()]);
-    let trusted = authority.folder().join("ca.crt");
+    let trusted = authority.directory().join("ca.crt");
     run(boto3(cluster.addresses()[0]).arg(trusted)).unwrap();
 }
 
@@ -33,7 +33,7 @@ async fn behind_a_tls_proxy() {
     Load::Busy.reserve();
     let cluster = Cluster::start_with(1, &["--trust-forwarded"]);
     let (listen, node) = (cluster.spare_address(), cluster.addresses()[0]);
-    let proxy = TlsProxy::start(listen, node, cluster.folder()).await;
+    let proxy = TlsProxy::start(listen, node, cluster.directory()).await;
     let java = |class| {
         let mut client = compiled::java(class);
         compiled::trust_in_java(&mut client, proxy.authority());

@@ -26,7 +26,7 @@ fn query_protocol() {
 
 #[test]
 fn errors() {
-    // So few that a script can have one refused.
+    // So few that a script can have one rejected.
     pass_with(&["--max-polls", "2"], [venv::script("errors_conformance.py")]);
 }
 

@@ -16,7 +16,7 @@ pub struct AccessRequest<'a> {
     pub source: Option<&'a str>,
 }
 
-/// Decides. Those who are refused get `AccessDenied`, and a queue that does not admit a topic gets
+/// Decides. Those who are rejected get `AccessDenied`, and a queue that does not admit a topic gets
 /// none of its messages.
 pub fn is_allowed(question: &AccessRequest<'_>) -> bool {
     tracing::trace!(

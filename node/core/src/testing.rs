@@ -28,8 +28,8 @@ use raft::wal::WalOptions;
 const ME: NodeId = NodeId(1);
 /// How long messages live.
 pub const RETENTION_MS: u64 = 60_000;
-/// A failed test ends instead of waiting for ever.
-pub const PATIENCE: Duration = Duration::from_secs(20);
+/// A failed test ends instead of waiting forever.
+pub const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A clock that is moved by hand. Begins at 1 s.
 pub struct Hand(AtomicU64);
@@ -92,7 +92,7 @@ pub async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
             tokio::task::yield_now().await;
         }
     };
-    tokio::time::timeout(PATIENCE, leads).await.unwrap();
+    tokio::time::timeout(TIMEOUT, leads).await.unwrap();
     let to = raft::feature_level::Level::LATEST.0;
     propose(&group, QueueOp::SetLevel(SetLevel { to })).await;
     let configure = Configure {

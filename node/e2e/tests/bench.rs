@@ -36,8 +36,8 @@ fn publish_works_with_each_kind_of_topic_and_leaves_none_behind() {
 
 #[test]
 fn https_needs_a_certificate_that_is_trusted() {
-    let folder = tempfile::tempdir().unwrap();
-    let authority = Authority::new(&folder.path().join("made"), "orders");
+    let directory = tempfile::tempdir().unwrap();
+    let authority = Authority::new(&directory.path().join("made"), "orders");
     let certificate = authority.api("127.0.0.1");
     let flags = [
         "--api-tls-required",
@@ -48,7 +48,7 @@ fn https_needs_a_certificate_that_is_trusted() {
     let mut bench = millrace_command();
     bench.args("bench receive --messages 10 --connections 2 --seconds 120".split(' '));
     bench.args(["--endpoint", &format!("https://{}", cluster.addresses()[0])]);
-    let refused = run(bench.env("AWS_CA_BUNDLE", "")).unwrap_err();
-    assert!(refused.contains("--ca-bundle"), "{refused}");
-    run(bench.arg("--ca-bundle").arg(authority.folder().join("ca.crt"))).unwrap();
+    let rejected = run(bench.env("AWS_CA_BUNDLE", "")).unwrap_err();
+    assert!(rejected.contains("--ca-bundle"), "{rejected}");
+    run(bench.arg("--ca-bundle").arg(authority.directory().join("ca.crt"))).unwrap();
 }

@@ -24,7 +24,7 @@ fn topic(cluster: &Cluster, variables: &[(&str, &str)], words: &[&str]) -> Resul
         command.env_remove(name);
     }
     command
-        .env("HOME", cluster.folder())
+        .env("HOME", cluster.directory())
         .envs(variables.iter().copied());
     run(command.arg("topic").args(words))
 }
@@ -37,7 +37,7 @@ async fn commands_follow_the_settings_of_aws_and_show_a_whole_topic() {
     create_topic(&cluster, "test", "eu-west-1", "ireland");
     create_topic(&cluster, "test", "eu-west-3", "paris");
     create_topic(&cluster, "111111111111", "eu-west-3", "shop");
-    let aws = cluster.folder().join(".aws");
+    let aws = cluster.directory().join(".aws");
     fs::create_dir(&aws).unwrap();
     let config = format!(
         "[default]\nendpoint_url = {endpoint}\n\n\

@@ -29,8 +29,8 @@ async fn it_starts_and_ends_without_an_alarm() {
 /// Returns the log.
 async fn start_and_stop() -> String {
     let ports = Ports::reserve().unwrap();
-    let folder = tempfile::tempdir().unwrap();
-    let (dev, said) = Dev::start(folder.path(), ports.address(0).port(), &[]);
+    let directory = tempfile::tempdir().unwrap();
+    let (dev, said) = Dev::start(directory.path(), ports.address(0).port(), &[]);
     assert!(said.contains("Data: millrace-dev"), "{said}");
     let certificate = "millrace-dev/tls.crt";
     assert!(
@@ -40,17 +40,17 @@ async fn start_and_stop() -> String {
     // A second one on the same ports neither claims to be ready nor replaces the certificate.
     let mut second = millrace_command();
     second.args(["dev", "--port", &ports.address(0).port().to_string()]);
-    let second = second.current_dir(folder.path()).output().unwrap();
+    let second = second.current_dir(directory.path()).output().unwrap();
     let errors = String::from_utf8_lossy(&second.stderr);
     assert!(!second.status.success() && errors.contains("--port"), "{errors}");
     assert_eq!(String::from_utf8_lossy(&second.stdout), "");
-    let trusted = folder.path().join(certificate);
+    let trusted = directory.path().join(certificate);
     let mut secure = Http2::connect(ports.address(0), &trusted).await.unwrap();
     let answer = secure.get("/?Action=CreateQueue&QueueName=secure").await.unwrap();
     assert!(answer.contains("<QueueUrl>https://"), "{answer}");
     drop(secure);
     dev.stop();
-    let log = fs::read_to_string(folder.path().join("log")).unwrap();
+    let log = fs::read_to_string(directory.path().join("log")).unwrap();
     assert!(!log.contains('\u{1b}'), "colours in a file: {log}");
     for node in 1..=3 {
         let ready = format!("ready node={node}");
@@ -64,12 +64,12 @@ async fn start_and_stop() -> String {
 #[tokio::test(flavor = "multi_thread")]
 async fn the_data_comes_up_on_any_port() {
     let blocks = [Ports::reserve().unwrap(), Ports::reserve().unwrap()];
-    let folder = tempfile::tempdir().unwrap();
+    let directory = tempfile::tempdir().unwrap();
     let mut sent = BTreeMap::new();
     for round in 0..rounds() + 1 {
         // To and fro, and in between to where another port of the same node was.
         let port = blocks[usize::from(round % 2)].address(round / 2 % 3).port();
-        let (dev, _) = Dev::start(folder.path(), port, &[]);
+        let (dev, _) = Dev::start(directory.path(), port, &[]);
         let client = client(&format!("http://127.0.0.1:{port}"));
         let url = create(&client, "kept", 30).await;
         sent.append(&mut send_each(&client, &url, std::iter::once(format!("round {round}"))).await);
@@ -78,6 +78,6 @@ async fn the_data_comes_up_on_any_port() {
         }
         dev.stop();
     }
-    let ignored = fs::read_to_string(folder.path().join("millrace-dev/.gitignore")).unwrap();
+    let ignored = fs::read_to_string(directory.path().join("millrace-dev/.gitignore")).unwrap();
     assert_eq!(ignored, "*\n");
 }

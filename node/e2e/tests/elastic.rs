@@ -119,7 +119,7 @@ async fn who_lost_its_disk_or_was_taken_out_joins_under_another_number() {
     cluster.restart(&[2]);
     progress(&traffic).await;
 
-    // Taken out while it is away, it empties its folder and begins anew.
+    // Taken out while it is away, it empties its directory and begins anew.
     cluster.kill(1);
     let new = cluster.add(&["--renumber"]);
     cluster.restart(&[new]);
@@ -164,10 +164,10 @@ async fn a_dead_node_is_replaced() {
         is_there.then_some(())
     })
     .unwrap();
-    let refused = cluster
+    let rejected = cluster
         .operate(0, &["transfer", "1", &dead.to_string()])
         .unwrap_err();
-    assert!(refused.contains("has no replica"), "{refused}");
+    assert!(rejected.contains("has no replica"), "{rejected}");
     cluster
         .operate(0, &["remove", &dead.to_string(), "--lost"])
         .unwrap();
@@ -187,8 +187,8 @@ async fn a_node_that_nobody_can_replace_keeps_what_it_has() {
     let client = client_within(&cluster.endpoint(0), ATTEMPT_LIMIT, CALL_LIMIT);
     Queue::create(&client, "kept", VISIBILITY).await;
     cluster.leader_of("kept");
-    let refused = cluster.operate(0, &["remove", "2"]).unwrap_err();
-    assert!(refused.contains("still has 1 replicas"), "{refused}");
+    let rejected = cluster.operate(0, &["remove", "2"]).unwrap_err();
+    assert!(rejected.contains("still has 1 replicas"), "{rejected}");
     let stuck = cluster.operate(0, &["drain", "2", "--wait"]).unwrap_err();
     assert!(stuck.contains("too few other nodes"), "{stuck}");
     let status = cluster.operate(0, &["drain", "2", "--undo"]).unwrap();

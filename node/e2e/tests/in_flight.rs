@@ -43,12 +43,12 @@ async fn no_more_than_120_000_messages_are_in_flight() {
 
     let sqs = client(&cluster.endpoint((leader + 1) % 3));
     let short = sqs.receive_message().queue_url(&url).wait_time_seconds(0);
-    let refused = short.send().await.unwrap_err().into_service_error();
-    assert!(refused.is_over_limit(), "{refused:?}");
+    let rejected = short.send().await.unwrap_err().into_service_error();
+    assert!(rejected.is_over_limit(), "{rejected:?}");
     assert_eq!(
         receive(&sqs, &url, 1).await,
         [""; 0],
-        "a long poll is not refused"
+        "a long poll is not rejected"
     );
     let mut waiting = Box::pin(receive(&sqs, &url, 20));
     let early = tokio::time::timeout(Duration::from_millis(300), &mut waiting).await;

@@ -20,8 +20,8 @@ use crate::failover::{
 const BEFORE: u32 = 8;
 /// How long levels may take to be everywhere.
 const LEVEL_LIMIT: Duration = Duration::from_secs(60);
-/// How long a node may take to find out that it is refused.
-const REFUSED_LIMIT: Duration = Duration::from_secs(60);
+/// How long a node may take to find out that it is rejected.
+const REJECTED_LIMIT: Duration = Duration::from_secs(60);
 
 /// `millrace cluster upgrade`, asked of node `i`.
 fn levels(cluster: &Cluster, i: usize, flags: &[&str]) -> Value {
@@ -113,7 +113,7 @@ async fn nodes_are_upgraded_and_rolled_back_under_load() {
     progress(&traffic).await;
     lead_in_turn(&cluster, &queues, &traffic).await;
 
-    the_version_before_refuses(&mut cluster, 2);
+    the_version_before_rejects(&mut cluster, 2);
     progress(&traffic).await;
     cluster.run_as(2, Release::Current);
     cluster.restart(&[2]);
@@ -126,14 +126,14 @@ async fn nodes_are_upgraded_and_rolled_back_under_load() {
 }
 
 /// The version before does not start on what this version wrote, and leaves it as it is.
-fn the_version_before_refuses(cluster: &mut Cluster, node: usize) {
+fn the_version_before_rejects(cluster: &mut Cluster, node: usize) {
     cluster.terminate(node);
     cluster.run_as(node, Release::Before);
     cluster.launch(node);
-    let ended = cluster.await_end(node, REFUSED_LIMIT);
+    let ended = cluster.await_end(node, REJECTED_LIMIT);
     assert!(
         !ended.success(),
-        "a version that cannot read the folder has started"
+        "a version that cannot read the directory has started"
     );
     let log = cluster.log(node);
     let own = format!(
@@ -165,26 +165,26 @@ fn is_served_well(history: &History, queue: &Queue) {
 }
 
 /// Made by `make` in it, with a binary of the level before.
-const FOLDER_BEFORE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../.ci/level-before");
+const DIRECTORY_BEFORE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../.ci/level-before");
 
 /// Unpacks a stored data directory.
-fn unpack(archive: &str, folder: &Path) {
-    let archive = std::fs::File::open(format!("{FOLDER_BEFORE}/{archive}.tar.gz")).unwrap();
+fn unpack(archive: &str, directory: &Path) {
+    let archive = std::fs::File::open(format!("{DIRECTORY_BEFORE}/{archive}.tar.gz")).unwrap();
     let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(archive));
     for entry in archive.entries().unwrap() {
         let mut entry = entry.unwrap();
         // The first component is the directory's old name.
-        let path = folder.join(entry.path().unwrap().iter().skip(1).collect::<PathBuf>());
+        let path = directory.join(entry.path().unwrap().iter().skip(1).collect::<PathBuf>());
         std::fs::create_dir_all(path.parent().unwrap()).unwrap();
         entry.unpack(path).unwrap();
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_data_folder_of_the_level_before_is_read_and_takes_the_level() {
+async fn the_data_directory_of_the_level_before_is_read_and_takes_the_level() {
     let mut cluster = Cluster::describe_only(1);
     unpack("data", cluster.data(0));
-    let made = std::fs::read(format!("{FOLDER_BEFORE}/data.json")).unwrap();
+    let made = std::fs::read(format!("{DIRECTORY_BEFORE}/data.json")).unwrap();
     let made: Value = serde_json::from_slice(&made).unwrap();
     cluster.restart(&[0]);
     await_level(&cluster, Level::LATEST.0);
@@ -229,7 +229,7 @@ fn a_data_directory_below_the_oldest_level_is_rejected_and_left_untouched() {
     let before = contents(cluster.data(0));
     assert!(before.keys().any(|path| path.ends_with("wal/00000001.wal")));
     cluster.launch(0);
-    assert!(!cluster.await_end(0, REFUSED_LIMIT).success());
+    assert!(!cluster.await_end(0, REJECTED_LIMIT).success());
     let log = cluster.log(0);
     let error = "has level 6, and this version of Millrace reads level 8 and later";
     assert!(log.contains(error), "{log}");

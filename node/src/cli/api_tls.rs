@@ -12,16 +12,16 @@ use raft::env::tls::ServerTls;
 /// At these hosts clients reach a node on their own machine.
 const LOCAL: [&str; 3] = ["localhost", "127.0.0.1", "::1"];
 
-/// Uses the certificate in a folder, and follows its files.
+/// Uses the certificate in a directory, and follows its files.
 ///
 /// # Errors
 /// If it cannot be used.
-pub(super) fn open(env: &Env, folder: &Path) -> anyhow::Result<Arc<ServerTls>> {
-    let tls = ServerTls::open(folder);
+pub(super) fn open(env: &Env, directory: &Path) -> anyhow::Result<Arc<ServerTls>> {
+    let tls = ServerTls::open(directory);
     let tls =
-        tls.with_context(|| format!("the certificate in {} cannot be used", folder.display()))?;
+        tls.with_context(|| format!("the certificate in {} cannot be used", directory.display()))?;
     let tls = Arc::new(tls);
-    tokio::spawn(tls.clone().follow_files(folder.to_owned(), env.io.clone()));
+    tokio::spawn(tls.clone().follow_files(directory.to_owned(), env.io.clone()));
     Ok(tls)
 }
 
@@ -43,7 +43,7 @@ pub(super) fn make(host: Option<&str>) -> anyhow::Result<(Arc<ServerTls>, String
 /// If the certificate cannot be used.
 pub fn secure_clients(env: &Env, config: &mut Config) -> anyhow::Result<()> {
     let tls = match &config.http.tls.dir {
-        Some(folder) => open(env, folder)?,
+        Some(directory) => open(env, directory)?,
         None => {
             tracing::info!(
                 "using a self-signed certificate for HTTPS, which clients that verify \

@@ -14,7 +14,7 @@ pub trait Host: Send + Sync {
     /// The memory limit in bytes: the lower of the control group's and the machine's.
     fn memory_limit(&self) -> Option<u64>;
     /// The disk usage of a directory tree, in bytes. Blocks.
-    fn occupied(&self, folder: &Path) -> Option<u64>;
+    fn occupied(&self, directory: &Path) -> Option<u64>;
     /// Stalls of runtime threads, if a watchdog is running.
     fn standstills(&self) -> Option<StallStats> {
         None

@@ -97,17 +97,17 @@ pub fn is_no_space(error: &std::io::Error) -> bool {
 pub trait Disk: Send + Sync {
     /// Opens a file for reading and writing. With `create`, a missing file is created.
     fn open(&self, path: &Path, create: bool) -> std::io::Result<Arc<dyn DiskFile>>;
-    /// Creates a folder and its parents.
+    /// Creates a directory and its parents.
     fn create_dir_all(&self, path: &Path) -> std::io::Result<()>;
-    /// The entries of a folder, sorted by path.
+    /// The entries of a directory, sorted by path.
     fn list(&self, path: &Path) -> std::io::Result<Vec<PathBuf>>;
     /// Renames a file over another one, atomically.
     fn rename(&self, from: &Path, to: &Path) -> std::io::Result<()>;
     /// Removes a file.
     fn remove_file(&self, path: &Path) -> std::io::Result<()>;
-    /// Removes a folder with all that is in it.
+    /// Removes a directory with all that is in it.
     fn remove_dir_all(&self, path: &Path) -> std::io::Result<()>;
-    /// Makes creations, renames and removals in this folder durable.
+    /// Makes creations, renames and removals in this directory durable.
     fn sync_dir(&self, path: &Path) -> std::io::Result<()>;
     /// Takes an exclusive lock that lasts as long as the value lives; an error if another process
     /// holds it.

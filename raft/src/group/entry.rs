@@ -274,7 +274,7 @@ impl TryFrom<MembershipRecord> for Membership<NodeId, EmptyNode> {
             .into_iter()
             .map(|config| config.voters.into_iter().map(NodeId).collect())
             .collect();
-        // An empty membership is that of a group before its initialisation, which `new` refuses.
+        // An empty membership is that of a group before its initialisation, which `new` rejects.
         if configs.is_empty() && nodes.is_empty() {
             return Ok(Membership::default());
         }
@@ -358,13 +358,13 @@ mod tests {
     }
 
     #[test]
-    fn newer_versions_and_nonsense_are_refused() {
+    fn newer_versions_and_nonsense_are_rejected() {
         let newer = EntryRecord {
             version: 3,
             ..EntryRecord::default()
         };
-        let refused = decode_entry(Bytes::from(newer.encode_to_vec())).unwrap_err();
-        assert!(refused.to_string().contains("version 3"), "{refused}");
+        let rejected = decode_entry(Bytes::from(newer.encode_to_vec())).unwrap_err();
+        assert!(rejected.to_string().contains("version 3"), "{rejected}");
         assert!(decode_entry(Bytes::from_static(b"\xff\xff")).is_err());
     }
 

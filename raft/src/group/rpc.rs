@@ -97,7 +97,7 @@ impl Group {
         self.check_epoch(ballot.vote.as_ref().map(|vote| vote.term))?;
         let request = wire::ballot_from(ballot)?;
         let Some(_ballot) = self.begin_ballot(&request) else {
-            return Ok(self.refusal());
+            return Ok(self.rejection());
         };
         self.has_had_election.store(true, Ordering::Release);
         let response = self.raft.vote(request).await.map_err(io::Error::other)?;
@@ -111,15 +111,15 @@ impl Group {
         self.check_epoch(ballot.vote.as_ref().map(|vote| vote.term))?;
         let request = wire::ballot_from(ballot)?;
         let Some(_ballot) = self.begin_ballot(&request) else {
-            return Ok(self.refusal());
+            return Ok(self.rejection());
         };
         let response = self.raft.pre_vote(request).await.map_err(io::Error::other)?;
         Ok(Body::BallotReply(wire::ballot_reply_to(&response)))
     }
 
-    fn refusal(&self) -> Body {
-        let refused = VoteResponse::new(self.current_vote(), None, false);
-        Body::BallotReply(wire::ballot_reply_to(&refused))
+    fn rejection(&self) -> Body {
+        let rejected = VoteResponse::new(self.current_vote(), None, false);
+        Body::BallotReply(wire::ballot_reply_to(&rejected))
     }
 
     async fn transfer(&self, transfer: pb::Transfer) -> io::Result<Body> {

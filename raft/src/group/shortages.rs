@@ -10,7 +10,7 @@ use tokio::time::Instant;
 
 use crate::types::{GroupId, NodeId};
 
-/// A report is dropped after this time, so that a removed node does not count for ever.
+/// A report is dropped after this time, so that a removed node does not count forever.
 const FRESH: Duration = Duration::from_secs(5);
 
 /// The severity of a node's shortage.

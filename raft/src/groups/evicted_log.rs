@@ -42,7 +42,7 @@ const NEW_EXTENSION: &str = "log.new";
 pub(super) struct EvictedLogs {
     disk: Arc<dyn Disk>,
     io: Io,
-    folder: PathBuf,
+    directory: PathBuf,
     known: Mutex<BTreeSet<GroupId>>,
     /// Replicas that are being opened. Their logs are not to be moved.
     opening: tokio::sync::Mutex<BTreeSet<GroupId>>,
@@ -52,13 +52,13 @@ pub(super) struct EvictedLogs {
 
 impl EvictedLogs {
     /// Lists the evicted logs in the quarantine directory, which must exist.
-    pub(super) fn open(disk: Arc<dyn Disk>, io: Io, folder: &Path) -> io::Result<EvictedLogs> {
-        let files = disk.list(folder)?;
+    pub(super) fn open(disk: Arc<dyn Disk>, io: Io, directory: &Path) -> io::Result<EvictedLogs> {
+        let files = disk.list(directory)?;
         let known = files.iter().filter_map(|path| group_of(path)).collect();
         Ok(EvictedLogs {
             disk,
             io,
-            folder: folder.to_owned(),
+            directory: directory.to_owned(),
             known: Mutex::new(known),
             opening: tokio::sync::Mutex::default(),
             paused_until: Mutex::default(),
@@ -105,10 +105,10 @@ impl EvictedLogs {
             return Ok(false);
         }
         let bytes = log.bytes_since_purge();
-        let (disk, folder, place) = (self.disk.clone(), self.folder.clone(), self.path(id));
+        let (disk, directory, place) = (self.disk.clone(), self.directory.clone(), self.path(id));
         *self.paused_until.lock() = Some(now + PAUSE);
         self.io
-            .run(move || write(&*disk, &folder, &place, &log))
+            .run(move || write(&*disk, &directory, &place, &log))
             .await??;
         *self.paused_until.lock() = None;
         self.known.lock().insert(id);
@@ -168,14 +168,14 @@ impl EvictedLogs {
     pub(super) fn remove(&self, id: GroupId) -> io::Result<()> {
         if self.known.lock().contains(&id) {
             self.disk.remove_file(&self.path(id))?;
-            self.disk.sync_dir(&self.folder)?;
+            self.disk.sync_dir(&self.directory)?;
             self.known.lock().remove(&id);
         }
         Ok(())
     }
 
     fn path(&self, id: GroupId) -> PathBuf {
-        self.folder.join(id.0.to_string()).with_extension(EXTENSION)
+        self.directory.join(id.0.to_string()).with_extension(EXTENSION)
     }
 }
 
@@ -212,7 +212,7 @@ struct Chunk {
 }
 
 /// A failed attempt removes its file, because the disk may need the space.
-fn write(disk: &dyn Disk, folder: &Path, place: &Path, log: &GroupLog) -> io::Result<()> {
+fn write(disk: &dyn Disk, directory: &Path, place: &Path, log: &GroupLog) -> io::Result<()> {
     let fresh = place.with_extension(NEW_EXTENSION);
     // Left over from an interrupted attempt.
     remove_if_there(disk, &fresh)?;
@@ -221,7 +221,7 @@ fn write(disk: &dyn Disk, folder: &Path, place: &Path, log: &GroupLog) -> io::Re
         return Err(error);
     }
     disk.rename(&fresh, place)?;
-    disk.sync_dir(folder)
+    disk.sync_dir(directory)
 }
 
 fn remove_if_there(disk: &dyn Disk, path: &Path) -> io::Result<()> {

@@ -50,7 +50,7 @@ pub use parked::ReplicaRequest;
 use quarantined::Quarantined;
 pub use updates::{UpdateBatch, Updates};
 
-/// Why the data folder cannot be used.
+/// Why the data directory cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
     /// The log.
@@ -115,7 +115,7 @@ impl Groups {
     /// so it comes first.
     ///
     /// # Errors
-    /// If the folder cannot be read or written, is in use, is damaged, or is of a newer version.
+    /// If the directory cannot be read or written, is in use, is damaged, or is of a newer version.
     pub fn start(
         env: Env,
         data_dir: &Path,
@@ -135,8 +135,8 @@ impl Groups {
         let evicted_logs =
             EvictedLogs::open(env.disk.clone(), env.io.clone(), &data_dir.join("quarantine"))
                 .map_err(StartError::Quarantine)?;
-        let (disk, folder) = (env.disk.clone(), data_dir.join("letters"));
-        let store = BlobStore::open(open_store()?, disk, &folder, blobs)?;
+        let (disk, directory) = (env.disk.clone(), data_dir.join("letters"));
+        let store = BlobStore::open(open_store()?, disk, &directory, blobs)?;
         let checkpointer = Checkpointer::start(&env, store);
         let liveness = NodeLiveness::new(&env, Duration::from_millis(timing.election_max_ms));
         let deps = GroupDeps {

@@ -66,7 +66,7 @@ fn an_epoch_lasts_as_long_as_the_node_is_heard() {
 }
 
 #[test]
-fn a_pledge_refuses_votes_until_its_epoch_ends() {
+fn a_pledge_rejects_votes_until_its_epoch_ends() {
     let (liveness, time) = liveness();
     liveness.hear(LEADER, 5);
     let grant = granted(&liveness, 3);

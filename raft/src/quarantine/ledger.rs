@@ -18,10 +18,10 @@ const MAGIC: &[u8; 8] = b"MLRQUAR\0";
 const VERSION: u32 = 1;
 const HEAD_BYTES: usize = 16;
 
-/// The folder of a node's quarantines.
+/// The directory of a node's quarantines.
 pub(crate) struct Ledger {
     disk: Arc<dyn Disk>,
-    folder: PathBuf,
+    directory: PathBuf,
 }
 
 /// The body of a file. Tags are permanent.
@@ -41,22 +41,22 @@ struct Record {
 }
 
 impl Ledger {
-    /// Makes the folder if need be, and reads what is in it. A file that cannot be read is a
+    /// Makes the directory if need be, and reads what is in it. A file that cannot be read is a
     /// quarantine, too: its group stays closed until an operator retries.
     ///
     /// # Errors
-    /// If the folder cannot be made or listed.
+    /// If the directory cannot be made or listed.
     pub(crate) fn open(
         disk: Arc<dyn Disk>,
-        folder: &Path,
+        directory: &Path,
     ) -> io::Result<(Ledger, BTreeMap<GroupId, Quarantine>)> {
-        disk.create_dir_all(folder)?;
+        disk.create_dir_all(directory)?;
         let ledger = Ledger {
             disk,
-            folder: folder.to_owned(),
+            directory: directory.to_owned(),
         };
         let mut known = BTreeMap::new();
-        for path in ledger.disk.list(folder)? {
+        for path in ledger.disk.list(directory)? {
             // Left over from an interrupted write.
             let Some(group) = number(&path) else { continue };
             let quarantine = ledger.read(group, &path).unwrap_or_else(|error| Quarantine {
@@ -87,7 +87,7 @@ impl Ledger {
         file.write_all_at(&bytes, 0)?;
         file.sync_data()?;
         self.disk.rename(&fresh, &place)?;
-        self.disk.sync_dir(&self.folder)
+        self.disk.sync_dir(&self.directory)
     }
 
     /// Removes a group's quarantine, durably, if it has one.
@@ -99,13 +99,13 @@ impl Ledger {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
             removed => {
                 removed?;
-                self.disk.sync_dir(&self.folder)
+                self.disk.sync_dir(&self.directory)
             }
         }
     }
 
     fn path(&self, group: GroupId) -> PathBuf {
-        self.folder.join(group.0.to_string())
+        self.directory.join(group.0.to_string())
     }
 
     fn read(&self, group: GroupId, path: &Path) -> io::Result<Quarantine> {
@@ -198,8 +198,8 @@ mod tests {
     #[test]
     fn quarantines_outlive_the_process_and_a_damaged_file_counts() {
         let dir = tempfile::tempdir().unwrap();
-        let (disk, folder) = (Env::real().unwrap().disk, dir.path().join("quarantine"));
-        let open = || Ledger::open(disk.clone(), &folder).unwrap();
+        let (disk, directory) = (Env::real().unwrap().disk, dir.path().join("quarantine"));
+        let open = || Ledger::open(disk.clone(), &directory).unwrap();
         let (ledger, known) = open();
         assert!(known.is_empty());
         for noted in [
@@ -210,10 +210,10 @@ mod tests {
             ledger.write(&noted).unwrap();
             assert_eq!(open().1[&noted.group], noted);
         }
-        std::fs::write(folder.join("5.new"), b"cut short").unwrap();
-        let mut bytes = std::fs::read(folder.join("4")).unwrap();
+        std::fs::write(directory.join("5.new"), b"cut short").unwrap();
+        let mut bytes = std::fs::read(directory.join("4")).unwrap();
         *bytes.last_mut().unwrap() ^= 1;
-        std::fs::write(folder.join("4"), bytes).unwrap();
+        std::fs::write(directory.join("4"), bytes).unwrap();
         let (_, known) = open();
         assert_eq!(known.keys().map(|group| group.0).collect::<Vec<_>>(), [3, 4, 6]);
         let damaged = &known[&GroupId(4)].broken;

@@ -10,10 +10,10 @@ use crate::types::GroupId;
 /// An error of the checkpoint store. A damaged checkpoint is set aside and reported as missing.
 #[derive(Clone, Debug, thiserror::Error)]
 pub enum StoreError {
-    /// The folder cannot be used: not writable, or in use by another process.
+    /// The directory cannot be used: not writable, or in use by another process.
     #[error("cannot open the checkpoints in {}: {reason}", path.display())]
     Open {
-        /// The folder.
+        /// The directory.
         path: PathBuf,
         /// The cause.
         reason: String,

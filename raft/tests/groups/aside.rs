@@ -116,10 +116,10 @@ async fn a_damaged_file_keeps_the_replica_closed_and_says_why() {
         damaged[at] ^= 1;
         std::fs::write(file(dir.path()), damaged).unwrap();
         groups.retry(BROKEN, false);
-        let refused = try_open(&groups).await;
+        let rejected = try_open(&groups).await;
         assert!(
-            refused.contains("the file of a quarantined replica's log"),
-            "{refused}"
+            rejected.contains("the file of a quarantined replica's log"),
+            "{rejected}"
         );
         // What came back of it is no log.
         groups.limit_log().await;
@@ -139,6 +139,6 @@ async fn try_open(groups: &Arc<Groups>) -> String {
     let origin = raft::groups::Origin::Learns;
     let replicas = [groups.me()];
     let opened = groups.open(BROKEN, MachineKind::Queue, &replicas, None, origin);
-    let refused = opened.await.err();
-    refused.map(|error| error.to_string()).unwrap_or_default()
+    let rejected = opened.await.err();
+    rejected.map(|error| error.to_string()).unwrap_or_default()
 }

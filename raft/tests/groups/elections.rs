@@ -13,7 +13,7 @@ use raft::store::MemoryStore;
 use raft::types::GroupId;
 
 use crate::cluster::{NODES, Node, introduce, start, stop};
-use crate::node::{PATIENCE, until};
+use crate::node::{TIMEOUT, until};
 use crate::quiet::make_lead;
 
 /// More than have an election under way at a time.
@@ -91,6 +91,6 @@ async fn a_command_begins_no_election_against_the_candidate_that_its_replica_vot
 
     voted.lead_or_follow(Duration::ZERO).await.unwrap_err();
     // An election that began before this one would have raised its term by the end.
-    free.lead_or_follow(PATIENCE).await.unwrap();
+    free.lead_or_follow(TIMEOUT).await.unwrap();
     assert_eq!(voted.leadership().term, 1);
 }

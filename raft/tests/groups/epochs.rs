@@ -10,7 +10,7 @@ use raft::machine::MachineKind;
 use raft::store::MemoryStore;
 
 use crate::cluster::{GROUP, NODES, Node, caught_up, introduce, open, open_led, start, stop};
-use crate::node::{PATIENCE, configure, messages, send};
+use crate::node::{TIMEOUT, configure, messages, send};
 
 /// Waits until this replica leads.
 async fn leads(group: &Group) {
@@ -28,7 +28,7 @@ async fn leads(group: &Group) {
             }
         }
     };
-    tokio::time::timeout(2 * PATIENCE, leads).await.unwrap();
+    tokio::time::timeout(2 * TIMEOUT, leads).await.unwrap();
 }
 
 async fn again(at: usize, dir: &Path) -> Node {
@@ -132,7 +132,7 @@ async fn one_replica_goes_on_and_those_of_the_old_epoch_are_fenced() {
     // somebody speaks to it.
     third.add_learner(NODES[1]).await.unwrap();
     let second = two.groups.get(GROUP).unwrap();
-    let epoch = tokio::time::timeout(PATIENCE, second.superseded()).await;
+    let epoch = tokio::time::timeout(TIMEOUT, second.superseded()).await;
     assert_eq!(epoch.unwrap(), 1);
     assert_eq!(messages(&second), 6);
     assert!(third.is_ready_leader());

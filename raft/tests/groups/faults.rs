@@ -11,7 +11,7 @@ use raft::store::{MemoryStore, Store};
 use raft::types::GroupId;
 use tokio_util::sync::CancellationToken;
 
-use crate::node::{PATIENCE, configure, open, send, start};
+use crate::node::{TIMEOUT, configure, open, send, start};
 use crate::store::Scripted;
 
 #[tokio::test]
@@ -28,7 +28,7 @@ async fn a_failed_checkpoint_ends_the_node() {
     }
     let applied = failing.progress().applied;
     let maintained = groups.maintain(CancellationToken::new());
-    let fault = tokio::time::timeout(PATIENCE, maintained)
+    let fault = tokio::time::timeout(TIMEOUT, maintained)
         .await
         .unwrap()
         .unwrap_err();
@@ -52,7 +52,7 @@ async fn who_waits_for_another_leader_hears_of_the_end_of_this_one() {
     let groups = start(dir.path(), Arc::new(MemoryStore::default()));
     let group = open(&groups, 1).await;
     let seen = group.leadership();
-    let (removed, ()) = tokio::time::timeout(PATIENCE, async {
+    let (removed, ()) = tokio::time::timeout(TIMEOUT, async {
         tokio::join!(groups.remove(group.id()), group.leadership_changed(seen))
     })
     .await

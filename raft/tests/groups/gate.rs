@@ -9,7 +9,7 @@ use parking_lot::{Condvar, Mutex};
 use raft::env::real::StdDisk;
 use raft::env::{Disk, DiskFile};
 
-use crate::node::PATIENCE;
+use crate::node::TIMEOUT;
 
 /// Stops reads of some files.
 #[derive(Default)]
@@ -20,7 +20,7 @@ pub(crate) struct Gate {
 
 #[derive(Default)]
 struct State {
-    /// The folder whose files cannot be read now.
+    /// The directory whose files cannot be read now.
     closed: Option<&'static str>,
     /// Reads that stand before the gate.
     waiting: usize,
@@ -29,9 +29,9 @@ struct State {
 }
 
 impl Gate {
-    /// Reads of files in a folder of that name wait from now on.
-    pub(crate) fn close(&self, folder: &'static str) {
-        self.state.lock().closed = Some(folder);
+    /// Reads of files in a directory of that name wait from now on.
+    pub(crate) fn close(&self, directory: &'static str) {
+        self.state.lock().closed = Some(directory);
     }
 
     /// They all go on.
@@ -45,13 +45,13 @@ impl Gate {
         self.state.lock().waiting
     }
 
-    /// Whether the page cache was told to drop something of a folder of that name.
-    pub(crate) fn has_uncached(&self, folder: &str) -> bool {
+    /// Whether the page cache was told to drop something of a directory of that name.
+    pub(crate) fn has_uncached(&self, directory: &str) -> bool {
         self.state
             .lock()
             .uncached
             .iter()
-            .any(|path| is_within(path, folder))
+            .any(|path| is_within(path, directory))
     }
 
     /// Fails after a while, because a test whose only thread stands here could not open the gate.
@@ -59,7 +59,7 @@ impl Gate {
         let is_closed = |state: &mut State| state.closed.is_some_and(|f| is_within(path, f));
         let mut state = self.state.lock();
         state.waiting += 1;
-        let waited = self.changed.wait_while_for(&mut state, is_closed, PATIENCE);
+        let waited = self.changed.wait_while_for(&mut state, is_closed, TIMEOUT);
         state.waiting -= 1;
         match waited.timed_out() {
             true => Err(io::Error::from(io::ErrorKind::TimedOut)),
@@ -68,8 +68,8 @@ impl Gate {
     }
 }
 
-fn is_within(path: &Path, folder: &str) -> bool {
-    path.components().any(|part| part.as_os_str() == folder)
+fn is_within(path: &Path, directory: &str) -> bool {
+    path.components().any(|part| part.as_os_str() == directory)
 }
 
 /// The disk behind the gate.

@@ -10,7 +10,7 @@ use raft::group::Group;
 use raft::store::MemoryStore;
 
 use crate::cluster::{NODES, Node, introduce, open, open_led, start, start_in, stop};
-use crate::node::{PATIENCE, configure, options, send};
+use crate::node::{TIMEOUT, configure, options, send};
 use crate::simulated;
 
 /// Opens the group on three nodes and gives it messages. The first node leads it.
@@ -54,7 +54,7 @@ async fn followers_that_restart_elect_nobody_while_their_leader_counts_on_them()
             }
         }
     };
-    tokio::time::timeout(PATIENCE, elected).await.unwrap();
+    tokio::time::timeout(TIMEOUT, elected).await.unwrap();
     assert!(!leader.leads_with_lease(), "two lead at the same time");
 }
 
@@ -82,9 +82,9 @@ async fn a_leader_answers_readers_by_its_lease_and_without_it_only_with_a_majori
 
     // Nobody is left who could answer a round of heartbeats.
     tokio::join!(stop(two), stop(three));
-    let by_lease = tokio::time::timeout(PATIENCE, leader.read_index_by_lease()).await;
+    let by_lease = tokio::time::timeout(TIMEOUT, leader.read_index_by_lease()).await;
     assert_eq!(by_lease.unwrap(), Ok(leader.progress().applied));
     uptime.0.fetch_add(3_600, Ordering::SeqCst);
-    let asked = tokio::time::timeout(PATIENCE, leader.read_index_by_lease()).await;
+    let asked = tokio::time::timeout(TIMEOUT, leader.read_index_by_lease()).await;
     assert!(!matches!(asked, Ok(Ok(_))), "{asked:?}");
 }

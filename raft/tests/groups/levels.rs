@@ -13,7 +13,7 @@ use raft::store::MemoryStore;
 use crate::cluster::{
     GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_in, stop,
 };
-use crate::node::{PATIENCE, configure, options, propose, send};
+use crate::node::{TIMEOUT, configure, options, propose, send};
 use crate::proxy::Proxy;
 use crate::simulated;
 
@@ -41,7 +41,7 @@ async fn a_replica_stops_before_an_entry_that_its_node_does_not_know() {
     configure(&leader).await;
     send(&leader, 100).await;
     let caught_up_to = leader.progress().applied;
-    let follows = tokio::time::timeout(PATIENCE, third.wait_applied(caught_up_to));
+    let follows = tokio::time::timeout(TIMEOUT, third.wait_applied(caught_up_to));
     follows.await.unwrap().unwrap();
     assert_eq!(third.replica().read(Machine::level), Level::EIGHT);
 
@@ -52,7 +52,7 @@ async fn a_replica_stops_before_an_entry_that_its_node_does_not_know() {
             let _ = third.wait_applied(u64::MAX).await;
         }
     };
-    tokio::time::timeout(PATIENCE, stops).await.unwrap();
+    tokio::time::timeout(TIMEOUT, stops).await.unwrap();
     three.groups.handle_faults().await.unwrap();
     let broken = three.groups.quarantine_of(GROUP).unwrap().broken;
     assert_eq!((broken.cause, broken.index), (Cause::Level, Some(caught_up_to)));

@@ -6,7 +6,7 @@ use std::time::Duration;
 use raft::store::MemoryStore;
 
 use crate::cluster::{NODES, caught_up, fill, introduce, open, open_led, start, stop};
-use crate::node::{PATIENCE, TICK, configure, send};
+use crate::node::{TICK, TIMEOUT, configure, send};
 use crate::simulated;
 
 /// No process ends, and so nothing but the node itself closes the connections of its former life.
@@ -32,7 +32,7 @@ async fn a_follower_that_comes_back_at_another_address_is_reached_there() {
             }
         };
         // The log stays in use as long as anybody serves the groups of the former life.
-        tokio::time::timeout(PATIENCE, discard_log).await.unwrap();
+        tokio::time::timeout(TIMEOUT, discard_log).await.unwrap();
         three = start(NODES[2], dirs[2].path(), stores[2].clone()).await;
         introduce(&[&one, &two, &three]);
         third = open(&three).await.unwrap();
@@ -94,5 +94,5 @@ async fn a_link_gives_up_an_address_where_nobody_answers() {
             tokio::time::sleep(Duration::from_millis(10)).await;
         }
     };
-    tokio::time::timeout(PATIENCE, connected).await.unwrap();
+    tokio::time::timeout(TIMEOUT, connected).await.unwrap();
 }

@@ -22,7 +22,7 @@ use raft::wal::{GroupLog, LogSpace};
 use crate::cluster::{
     GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_in, stop,
 };
-use crate::node::{PATIENCE, TICK, configure, options, send};
+use crate::node::{TICK, TIMEOUT, configure, options, send};
 use crate::simulated;
 
 const OTHER: GroupId = GroupId(6);
@@ -107,7 +107,7 @@ async fn open_other(groups: &Arc<Groups>) -> Arc<Group> {
             seen = group.leadership();
         }
     };
-    tokio::time::timeout(PATIENCE, leads).await.unwrap();
+    tokio::time::timeout(TIMEOUT, leads).await.unwrap();
     configure(&group).await;
     group
 }
@@ -124,12 +124,12 @@ async fn makes_way(third: &Node, log: &GroupLog, other: &Group) {
             tokio::time::sleep(TICK).await;
         }
     };
-    tokio::time::timeout(PATIENCE, discard_log)
+    tokio::time::timeout(TIMEOUT, discard_log)
         .await
         .expect("the log is kept");
     for _ in 0..SENDS {
         let sends = send(other, 1_000);
-        tokio::time::timeout(PATIENCE, sends)
+        tokio::time::timeout(TIMEOUT, sends)
             .await
             .expect("the log is full");
         third.groups.limit_log().await;
@@ -142,10 +142,10 @@ async fn comes_back(three: &Three, others: [&Node; 2], vote: Option<Bytes>, lead
     let third = three.third().await;
     assert_eq!(third.groups.wal().group(GROUP).vote(), vote);
     assert!(third.groups.retry(GROUP, false).is_some());
-    let refused = open(&third).await.err();
+    let rejected = open(&third).await.err();
     assert!(
-        matches!(refused, Some(raft::group::OpenError::NoState(GROUP))),
-        "{refused:?}"
+        matches!(rejected, Some(raft::group::OpenError::NoState(GROUP))),
+        "{rejected:?}"
     );
     introduce(&[others[0], others[1], &third]);
     let replica = open(&third).await.unwrap();
@@ -211,10 +211,10 @@ async fn a_disk_without_space_costs_a_quarantined_replica_its_log_once_others_we
         .groups
         .begin_epoch(GROUP, MachineKind::Queue, 1, &BTreeSet::new())
         .await;
-    let refused = alone.unwrap_err().to_string();
+    let rejected = alone.unwrap_err().to_string();
     assert!(
-        refused.contains("no state that its log goes on from"),
-        "{refused}"
+        rejected.contains("no state that its log goes on from"),
+        "{rejected}"
     );
     assert_eq!(third.groups.log_on_disk(GROUP).await.unwrap(), had);
 

@@ -1,4 +1,4 @@
-//! A node's groups over a folder of their own.
+//! A node's groups over a directory of their own.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -23,8 +23,8 @@ use raft::wal::WalOptions;
 
 pub(crate) const ME: NodeId = NodeId(1);
 
-/// A failed test ends instead of waiting for ever.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(20);
+/// A failed test ends instead of waiting forever.
+pub(crate) const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The pause between two looks at something that has no event.
 pub(crate) const TICK: Duration = Duration::from_millis(5);
@@ -87,7 +87,7 @@ pub(crate) async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
             group.leadership_changed(seen).await;
         }
     };
-    tokio::time::timeout(PATIENCE, leads).await.unwrap();
+    tokio::time::timeout(TIMEOUT, leads).await.unwrap();
     group
 }
 
@@ -141,7 +141,7 @@ pub(crate) async fn send_body(group: &Group, body: &'static [u8]) -> Result<(), 
         })),
     };
     let command = group.propose(command.encode_to_vec().into());
-    tokio::time::timeout(PATIENCE, command).await.unwrap().map(drop)
+    tokio::time::timeout(TIMEOUT, command).await.unwrap().map(drop)
 }
 
 /// How many messages it has.
@@ -163,6 +163,6 @@ pub(crate) async fn until(failure: &str, is_so: impl Fn() -> bool) {
             tokio::time::sleep(TICK).await;
         }
     };
-    let waited = tokio::time::timeout(2 * PATIENCE, waiting).await;
+    let waited = tokio::time::timeout(2 * TIMEOUT, waiting).await;
     assert!(waited.is_ok(), "{failure}");
 }

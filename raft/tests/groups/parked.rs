@@ -10,7 +10,7 @@ use raft::group::LastEntry;
 use raft::store::MemoryStore;
 use raft::types::Millis;
 
-use crate::node::{PATIENCE, configure, open, options, propose, start_in};
+use crate::node::{TIMEOUT, configure, open, options, propose, start_in};
 
 const BEGIN_MS: u64 = 1_000_000;
 const DELAY_MS: u64 = 900_000;
@@ -62,7 +62,7 @@ async fn a_node_without_the_time_does_not_say_whether_a_delay_has_ended() {
             tokio::task::yield_now().await;
         }
     };
-    tokio::time::timeout(PATIENCE, parked).await.unwrap();
+    tokio::time::timeout(TIMEOUT, parked).await.unwrap();
     let has_due = |now_ms| {
         clock.0.store(now_ms, Ordering::Relaxed);
         groups.has_due(group.id())

@@ -9,7 +9,7 @@ use raft::peers::pb::{self, frame::Body};
 use raft::store::MemoryStore;
 
 use crate::cluster::{GROUP, NODES, Node, start_in};
-use crate::node::{PATIENCE, options, until};
+use crate::node::{TIMEOUT, options, until};
 use crate::proxy::Proxy;
 use crate::simulated;
 
@@ -41,7 +41,7 @@ async fn links_are_direct_between_all_levels() {
         peers.set_address(NODES[1], &proxy.address);
         let link = peers.link(NODES[1]).unwrap();
         until("no connection", || link.is_connected()).await;
-        let reply = link.call(GROUP, Body::Counts(pb::Counts {}), PATIENCE).await;
+        let reply = link.call(GROUP, Body::Counts(pb::Counts {}), TIMEOUT).await;
         assert!(matches!(reply, Ok(Body::CountsReply(_))), "{reply:?}");
         assert_eq!(proxy.first_bytes(), b"M", "from {from} to {to}");
     }

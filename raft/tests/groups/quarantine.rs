@@ -20,7 +20,7 @@ use raft::wal::WalOptions;
 use crate::cluster::{
     GROUP, NODES, Node, caught_up, introduce, open, open_led, start, start_with, stop,
 };
-use crate::node::{PATIENCE, TICK, configure, messages, options, send};
+use crate::node::{TICK, TIMEOUT, configure, messages, options, send};
 
 const OTHER: GroupId = GroupId(6);
 
@@ -52,7 +52,7 @@ async fn leader_of(replicas: [&Arc<Group>; 3]) -> Arc<Group> {
             select_all(changes.map(|(group, seen)| Box::pin(group.leadership_changed(seen)))).await;
         }
     };
-    tokio::time::timeout(PATIENCE, leads).await.unwrap()
+    tokio::time::timeout(TIMEOUT, leads).await.unwrap()
 }
 
 async fn poison(leader: &Group, entry: SendEntry) -> Result<(), ProposeError> {
@@ -63,7 +63,7 @@ async fn poison(leader: &Group, entry: SendEntry) -> Result<(), ProposeError> {
         })),
     };
     let command = leader.propose(command.encode_to_vec().into());
-    tokio::time::timeout(PATIENCE, command).await.unwrap().map(drop)
+    tokio::time::timeout(TIMEOUT, command).await.unwrap().map(drop)
 }
 
 /// Looks after the faults of the nodes until `enough`: again whenever a replica applies something,
@@ -83,7 +83,7 @@ async fn tend_until(nodes: &[&Node], enough: impl Fn() -> bool) {
             let _ = select_all(applied.iter_mut().map(|applied| Box::pin(applied.changed()))).await;
         }
     };
-    tokio::time::timeout(PATIENCE, tended).await.unwrap();
+    tokio::time::timeout(TIMEOUT, tended).await.unwrap();
 }
 
 /// Waits until a majority has quarantined the group because of the entry at index `at`. The last
@@ -151,8 +151,11 @@ async fn a_poisoned_entry_stops_one_group_everywhere_and_nothing_else() {
     for (node, was_quarantined) in [&one, &two, &three].into_iter().zip(quarantined) {
         assert!(node.groups.on_disk().await.unwrap().contains(&GROUP));
         if was_quarantined {
-            let refused = open(node).await.err();
-            assert!(matches!(refused, Some(OpenError::Quarantined(_))), "{refused:?}");
+            let rejected = open(node).await.err();
+            assert!(
+                matches!(rejected, Some(OpenError::Quarantined(_))),
+                "{rejected:?}"
+            );
         }
     }
     let (other, second, third) =

@@ -8,7 +8,7 @@ use raft::group::Group;
 use raft::store::MemoryStore;
 
 use crate::cluster::{NODES, Node, introduce, open, start, stop};
-use crate::node::{PATIENCE, configure, send, until};
+use crate::node::{TIMEOUT, configure, send, until};
 use crate::proxy::Proxy;
 
 fn leader(groups: &[Arc<Group>]) -> Option<&Arc<Group>> {
@@ -65,13 +65,13 @@ pub(crate) async fn make_lead(group: &Group, others: &[Arc<Group>]) {
     let led = async {
         while !group.leads_with_lease() {
             if let Some(elected) = leader(others) {
-                // Where it is refused, the next round asks again.
+                // Where it is rejected, the next round asks again.
                 drop(elected.hand_over(group.me()).await);
             }
             tokio::time::sleep(Duration::from_millis(5)).await;
         }
     };
-    let led = tokio::time::timeout(PATIENCE, led).await;
+    let led = tokio::time::timeout(TIMEOUT, led).await;
     assert!(led.is_ok(), "the first node does not lead");
 }
 
@@ -106,7 +106,7 @@ async fn old_leader_has_a_lease() -> bool {
             return true;
         }
         assert!(
-            begun.elapsed() < PATIENCE,
+            begun.elapsed() < TIMEOUT,
             "the old leader has not heard of the new one"
         );
         tokio::time::sleep(Duration::from_millis(1)).await;

@@ -16,7 +16,7 @@ use raft::types::{GroupId, LogIndex};
 use raft::wal::{Wal, WalOptions};
 
 use crate::gate::{Gate, GatedDisk};
-use crate::node::{PATIENCE, configure, open, options, propose, send, start_in, until};
+use crate::node::{TIMEOUT, configure, open, options, propose, send, start_in, until};
 
 /// Every payload of a checkpoint goes into a file, and leaves memory.
 fn all_in_files() -> GroupsOptions {
@@ -31,7 +31,7 @@ fn all_in_files() -> GroupsOptions {
 }
 
 async fn in_time<T>(future: impl Future<Output = T>) -> T {
-    tokio::time::timeout(PATIENCE, future).await.unwrap()
+    tokio::time::timeout(TIMEOUT, future).await.unwrap()
 }
 
 /// Sends messages, and has a checkpoint put their payloads into files.

@@ -8,7 +8,7 @@ use raft::group::Group;
 use raft::store::MemoryStore;
 
 use crate::cluster::{NODES, caught_up, introduce, open, start, stop};
-use crate::node::{PATIENCE, configure, send};
+use crate::node::{TIMEOUT, configure, send};
 use crate::quiet::make_lead;
 
 const BATCHES: u64 = 50;
@@ -19,7 +19,7 @@ const IDLE: Duration = Duration::from_millis(50);
 async fn keep_busy(leader: &Group, callers: u64) -> u64 {
     for _ in 0..BATCHES {
         let batch = join_all((0..callers).map(|_| send(leader, 100)));
-        tokio::time::timeout(PATIENCE, batch).await.unwrap();
+        tokio::time::timeout(TIMEOUT, batch).await.unwrap();
     }
     BATCHES * callers
 }

@@ -8,7 +8,7 @@ use raft::group::{Group, Pass};
 use raft::store::MemoryStore;
 
 use crate::cluster::{NODES, Node, caught_up, introduce, open_led, start};
-use crate::node::{PATIENCE, configure, send};
+use crate::node::{TIMEOUT, configure, send};
 
 /// Of at most four slices: a replica whose disk is slow leaves out the fifth that waits.
 const MESSAGES: u64 = 90;
@@ -19,7 +19,7 @@ async fn compared(group: &Group, pass: Pass) -> Option<String> {
     let compared = group.wait_for_verification(|seen| {
         seen.pass == pass.pass && seen.equal + seen.unequal == pass.slices
     });
-    let compared = tokio::time::timeout(PATIENCE, compared).await;
+    let compared = tokio::time::timeout(TIMEOUT, compared).await;
     compared.map(|seen| seen.divergence).unwrap_or_else(|_| {
         panic!(
             "{pass:?}, but {:?}",

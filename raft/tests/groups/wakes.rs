@@ -12,11 +12,11 @@ use raft::store::MemoryStore;
 use raft::types::GroupId;
 
 use crate::cluster::{self, GROUP, NODES};
-use crate::node::{PATIENCE, configure, open, propose, send, start, until};
+use crate::node::{TIMEOUT, configure, open, propose, send, start, until};
 use crate::quiet::make_lead;
 
 async fn next(listener: &mut Listener) -> Vec<GroupId> {
-    let next = tokio::time::timeout(PATIENCE, listener.next()).await;
+    let next = tokio::time::timeout(TIMEOUT, listener.next()).await;
     next.unwrap().into_iter().collect()
 }
 
@@ -74,7 +74,7 @@ async fn a_node_hears_that_it_leads() {
     };
     make_lead(first, &groups[1..]).await;
     let applied = second.wait_applied(first.progress().applied);
-    tokio::time::timeout(PATIENCE, applied).await.unwrap().unwrap();
+    tokio::time::timeout(TIMEOUT, applied).await.unwrap().unwrap();
     let mut listener = nodes[1].groups.listen(|wake| wake == Wake::NewLeader);
     assert_eq!(next(&mut listener).await, [GROUP], "all groups at first");
     assert_eq!(second.is_leader_now(), Some(false));

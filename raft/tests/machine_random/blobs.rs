@@ -25,9 +25,9 @@ const OPTIONS: BlobOptions = BlobOptions {
     front: 2,
 };
 
-fn open(rows: &Arc<MemoryStore>, folder: &Path) -> BlobStore {
+fn open(rows: &Arc<MemoryStore>, directory: &Path) -> BlobStore {
     let rows: Arc<dyn Store> = rows.clone();
-    BlobStore::open(rows, Arc::new(StdDisk), folder, OPTIONS).expect("the folder can be read")
+    BlobStore::open(rows, Arc::new(StdDisk), directory, OPTIONS).expect("the directory can be read")
 }
 
 fn load(store: &BlobStore) -> Machine {
@@ -95,8 +95,8 @@ fn encoded(machine: &Machine) -> Vec<(Bytes, Bytes)> {
     rows.map(|row| (row.key, row.value.encode())).collect()
 }
 
-fn files(folder: &Path) -> usize {
-    StdDisk.list(&folder.join("7")).map_or(0, |files| files.len())
+fn files(directory: &Path) -> usize {
+    StdDisk.list(&directory.join("7")).map_or(0, |files| files.len())
 }
 
 #[test]

@@ -41,13 +41,13 @@ fn documents_say_what_was_done() {
     assert!(granted > 1_000 && sources > 1_000, "the histories are too tame");
 }
 
-/// What a command that was not refused comes to.
+/// What a command that was not rejected comes to.
 fn note(labels: &mut Labels, op: CatalogOp, reply: Reply) {
     let answer = reply
         .message::<CatalogReply>()
         .and_then(|reply| reply.answer.as_ref());
     let answer = answer.unwrap_or_else(|| panic!("{op:?}: {reply:?}"));
-    if matches!(answer, CatalogAnswer::Refused(_)) {
+    if matches!(answer, CatalogAnswer::Rejected(_)) {
         return;
     }
     match op {

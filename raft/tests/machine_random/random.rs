@@ -1,4 +1,4 @@
-//! A small generator, so that a seed means the same history for ever.
+//! A small generator, so that a seed means the same history forever.
 
 /// splitmix64.
 pub(crate) struct Random(pub(crate) u64);

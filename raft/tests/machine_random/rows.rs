@@ -226,7 +226,7 @@ fn a_delta_is_as_small_as_the_changes() {
 }
 
 #[test]
-fn damaged_rows_are_refused() {
+fn damaged_rows_are_rejected() {
     let mut history = queue_history::History::new(1);
     let mut machine = Machine::new(MachineKind::Queue);
     let answers = |rows: &Rows| rows.keys().filter(|key| key[0] == 2).count();

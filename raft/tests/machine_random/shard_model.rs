@@ -10,7 +10,7 @@ use prost::Message;
 use raft::command::Batch;
 use raft::command::shard::{
     Configure, Placed, PutRecords, ReadRecords, Record, Records, ShardAnswer, ShardCommand,
-    ShardOp, ShardRefusal, ShardReply, Span,
+    ShardOp, ShardRejection, ShardReply, Span,
 };
 use raft::env::real::StdDisk;
 use raft::machine::{FromFiles, Machine, MachineKind};
@@ -103,7 +103,7 @@ impl Model {
             return ShardAnswer::Placed(first);
         }
         if self.is_closed {
-            return ShardAnswer::Refused(ShardRefusal::Closed.into());
+            return ShardAnswer::Rejected(ShardRejection::Closed.into());
         }
         let placed = Placed {
             first: self.records.len() as u64,
@@ -187,21 +187,21 @@ struct Replica {
     stored_end: u64,
 }
 
-fn open(rows: &Arc<MemoryStore>, folder: &Path) -> BlobStore {
+fn open(rows: &Arc<MemoryStore>, directory: &Path) -> BlobStore {
     let rows: Arc<dyn Store> = rows.clone();
     let options = BlobOptions {
         file_bytes: 1 << 20,
         ..BlobOptions::default()
     };
-    BlobStore::open(rows, Arc::new(StdDisk), folder, options).expect("the folder can be read")
+    BlobStore::open(rows, Arc::new(StdDisk), directory, options).expect("the directory can be read")
 }
 
 impl Replica {
-    fn new(folder: &Path) -> Replica {
+    fn new(directory: &Path) -> Replica {
         let rows = Arc::new(MemoryStore::default());
         Replica {
             machine: Machine::new(MachineKind::Shard),
-            store: open(&rows, folder),
+            store: open(&rows, directory),
             rows,
             log: Vec::new(),
             stored_end: 0,
@@ -223,9 +223,9 @@ impl Replica {
         self.log.clear();
     }
 
-    fn restart(&mut self, folder: &Path) {
+    fn restart(&mut self, directory: &Path) {
         let digest = self.machine.digest();
-        self.store = open(&self.rows, folder);
+        self.store = open(&self.rows, directory);
         let loaded = self.store.load_machine(GROUP, MachineKind::Shard);
         (_, self.machine) = loaded.expect("the store works").expect("there is a checkpoint");
         for batch in &self.log {

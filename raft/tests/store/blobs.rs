@@ -53,8 +53,8 @@ fn receive(machine: &mut Machine) -> Reply {
 }
 
 /// A queue whose payloads are all in files, and its checkpoint.
-fn backlog(folder: &Path, rows: &Arc<MemoryStore>) -> (Machine, BlobStore) {
-    let store = BlobStore::open(rows.clone(), Arc::new(StdDisk), folder, OPTIONS).unwrap();
+fn backlog(directory: &Path, rows: &Arc<MemoryStore>) -> (Machine, BlobStore) {
+    let store = BlobStore::open(rows.clone(), Arc::new(StdDisk), directory, OPTIONS).unwrap();
     let mut machine = Machine::new(MachineKind::Queue);
     let entries = (0..MESSAGES).map(|number| SendEntry {
         body: format!("message {number}").into(),
@@ -70,8 +70,8 @@ fn backlog(folder: &Path, rows: &Arc<MemoryStore>) -> (Machine, BlobStore) {
     (machine, store)
 }
 
-fn files(folder: &Path) -> Vec<PathBuf> {
-    StdDisk.list(&folder.join("7")).unwrap()
+fn files(directory: &Path) -> Vec<PathBuf> {
+    StdDisk.list(&directory.join("7")).unwrap()
 }
 
 fn flip(file: &Path, at: usize) {
@@ -198,7 +198,7 @@ fn without_its_first_delta_there_is_nothing_to_build_on() {
 }
 
 #[test]
-fn a_list_that_names_less_than_a_payload_is_refused() {
+fn a_list_that_names_less_than_a_payload_is_rejected() {
     let dir = tempfile::tempdir().unwrap();
     let (machine, _store) = backlog(dir.path(), &Arc::default());
     let meta = machine.rows().into_iter().filter(|row| row.key[0] == 1);
@@ -325,7 +325,7 @@ fn many_files_take_few_descriptors() {
     }
     let descriptors = std::fs::read_dir("/proc/self/fd").unwrap();
     let paths = descriptors.filter_map(|entry| std::fs::read_link(entry.ok()?.path()).ok());
-    let folder = dir.path().canonicalize().unwrap();
-    let open = paths.filter(|path| path.starts_with(&folder)).count();
+    let directory = dir.path().canonicalize().unwrap();
+    let open = paths.filter(|path| path.starts_with(&directory)).count();
     assert!((1..=128).contains(&open), "{open} descriptors");
 }

@@ -33,8 +33,9 @@ async fn a_thousand_groups_grow_and_shrink_and_nothing_stands_still() {
         warm_groups_max: 64,
         ..FileStoreOptions::default()
     };
-    let folder = dir.path().join("checkpoints");
-    let open = || FileStore::open(env.disk.clone(), env.random.clone(), &folder, options).unwrap();
+    let directory = dir.path().join("checkpoints");
+    let open =
+        || FileStore::open(env.disk.clone(), env.random.clone(), &directory, options).unwrap();
     let rows = Arc::new(open());
     let payloads = dir.path().join("letters");
     let store = BlobStore::open(rows.clone(), env.disk.clone(), &payloads, BlobOptions::default());

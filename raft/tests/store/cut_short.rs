@@ -5,7 +5,7 @@
 use super::disk::{CrashDisk, End};
 use super::*;
 
-const FOLDER: &str = "/checkpoints";
+const DIRECTORY: &str = "/checkpoints";
 pub(crate) const ENDS: [End; 8] = [
     End::Killed,
     End::Bare,
@@ -19,7 +19,7 @@ pub(crate) const ENDS: [End; 8] = [
 
 pub(crate) fn open_on(disk: &CrashDisk) -> Result<FileStore, StoreError> {
     let random = Env::real().unwrap().random;
-    FileStore::open(Arc::new(disk.clone()), random, Path::new(FOLDER), SMALL)
+    FileStore::open(Arc::new(disk.clone()), random, Path::new(DIRECTORY), SMALL)
 }
 
 pub(crate) fn row(number: u32, value: &str) -> Row {

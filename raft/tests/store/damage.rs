@@ -1,5 +1,5 @@
 //! Files that are not what was written, or of another version: the first are put aside and kept,
-//! the others refused.
+//! the others rejected.
 
 use std::path::PathBuf;
 
@@ -137,7 +137,7 @@ fn a_file_in_the_wrong_place_is_noticed() {
 }
 
 #[test]
-fn another_version_is_refused_and_nothing_is_touched() {
+fn another_version_is_rejected_and_nothing_is_touched() {
     let set_version = |version: u32| {
         move |bytes: &mut Vec<u8>| {
             bytes[8..12].copy_from_slice(&version.to_le_bytes());
@@ -150,21 +150,21 @@ fn another_version_is_refused_and_nothing_is_touched() {
     for (version, is_newer) in [(2, true), (0, false)] {
         let (store, disk) = damaged(&disk, &path, set_version(version));
         let before = disk.read(&path);
-        let refused = store.load(GROUP).unwrap_err();
-        match &refused {
+        let rejected = store.load(GROUP).unwrap_err();
+        match &rejected {
             StoreError::TooNew(_) => assert!(is_newer),
             StoreError::TooOld(_) => assert!(!is_newer),
             other => panic!("{other}"),
         }
-        let text = refused.to_string();
+        let text = rejected.to_string();
         assert!(
             text.contains("1-1.rows") && text.contains(&format!("format {version}")),
             "{text}"
         );
         // Not by a delta either.
-        let refused = store.write(GROUP, Bytes::new(), Delta::default());
+        let rejected = store.write(GROUP, Bytes::new(), Delta::default());
         assert!(matches!(
-            refused,
+            rejected,
             Err(StoreError::TooNew(_) | StoreError::TooOld(_))
         ));
         assert_eq!(disk.read(&path), before);

@@ -144,8 +144,8 @@ fn both_stores_hold_the_same_after_any_sequence() {
 fn a_delta_needs_something_to_change() {
     let dir = tempfile::tempdir().unwrap();
     for store in [&open(dir.path()) as &dyn Store, &MemoryStore::default()] {
-        let refused = store.write(GroupId(1), Bytes::new(), Delta::default());
-        assert!(matches!(refused, Err(StoreError::NoBase(GroupId(1)))));
+        let rejected = store.write(GroupId(1), Bytes::new(), Delta::default());
+        assert!(matches!(rejected, Err(StoreError::NoBase(GroupId(1)))));
         let whole = Delta {
             clear: true,
             ..Delta::default()
@@ -188,16 +188,16 @@ async fn the_checkpointer_serves_many_callers_in_order() {
     assert!(loaded.unwrap().is_none());
 }
 
-const CHILD_FOLDER: &str = "MILLRACE_TEST_STORE_CHILD";
+const CHILD_DIRECTORY: &str = "MILLRACE_TEST_STORE_CHILD";
 const CHILD_START: &str = "MILLRACE_TEST_STORE_START";
 
-/// The test binary starts itself: the child writes checkpoints for ever and says which it was told
+/// The test binary starts itself: the child writes checkpoints forever and says which it was told
 /// are durable; the parent kills it without warning.
 #[test]
 fn acknowledged_checkpoints_survive_sigkill() {
-    if let Ok(folder) = std::env::var(CHILD_FOLDER) {
+    if let Ok(directory) = std::env::var(CHILD_DIRECTORY) {
         // Many writes make a new file, so that many kills come between two steps of that.
-        let store = open_small(Path::new(&folder));
+        let store = open_small(Path::new(&directory));
         let start = std::env::var(CHILD_START).unwrap().parse().unwrap();
         for number in start.. {
             apply(&store, number).unwrap();
@@ -213,7 +213,7 @@ fn acknowledged_checkpoints_survive_sigkill() {
         let mut child = Command::new(std::env::current_exe().unwrap())
             .args(["--exact", "acknowledged_checkpoints_survive_sigkill"])
             .arg("--nocapture")
-            .env(CHILD_FOLDER, dir.path())
+            .env(CHILD_DIRECTORY, dir.path())
             .env(CHILD_START, next.to_string())
             .stdout(Stdio::piped())
             .spawn()

@@ -2,7 +2,7 @@
 
 use super::*;
 
-const CHILD_FOLDER: &str = "MILLRACE_TEST_STORE_MEMORY";
+const CHILD_DIRECTORY: &str = "MILLRACE_TEST_STORE_MEMORY";
 const ROWS: u64 = 200 * 1024;
 const ROW_BYTES: usize = 1024;
 /// Twice what the rows have. It was 80 MiB, because all rows share one body here, and 5 GiB with
@@ -12,8 +12,8 @@ const PEAK_KIB_MAX: u64 = ROWS * ROW_BYTES as u64 / 1024 * 2;
 /// The test binary starts itself, so that the peak is the delta's.
 #[test]
 fn a_large_delta_takes_little_memory() {
-    if let Ok(folder) = std::env::var(CHILD_FOLDER) {
-        return write(Path::new(&folder));
+    if let Ok(directory) = std::env::var(CHILD_DIRECTORY) {
+        return write(Path::new(&directory));
     }
     let dir = tempfile::tempdir().unwrap();
     let child = Command::new(std::env::current_exe().unwrap())
@@ -22,7 +22,7 @@ fn a_large_delta_takes_little_memory() {
             "memory::a_large_delta_takes_little_memory",
             "--nocapture",
         ])
-        .env(CHILD_FOLDER, dir.path())
+        .env(CHILD_DIRECTORY, dir.path())
         .output()
         .unwrap();
     assert!(child.status.success());
@@ -35,8 +35,8 @@ fn a_large_delta_takes_little_memory() {
     assert!(peak[0] < PEAK_KIB_MAX, "{peak:?} KiB");
 }
 
-fn write(folder: &Path) {
-    let store = open(folder);
+fn write(directory: &Path) {
+    let store = open(directory);
     for round in 0..3u64 {
         let body = Bytes::from(vec![round as u8; ROW_BYTES]);
         let puts = (0..ROWS).map(|number| Row {

@@ -60,7 +60,7 @@ fn a_round_may_end_at_any_operation() {
 }
 
 #[test]
-fn new_checkpoints_of_a_round_share_the_sync_of_their_folder() {
+fn new_checkpoints_of_a_round_share_the_sync_of_their_directory() {
     let operations = |together: bool| {
         let disk = CrashDisk::default();
         let store = open_on(&disk).unwrap();

@@ -16,8 +16,8 @@ use raft::store::{
 };
 use raft::types::GroupId;
 
-/// A failed test ends instead of waiting for ever.
-const PATIENCE: Duration = Duration::from_secs(30);
+/// A failed test ends instead of waiting forever.
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The group whose checkpoint does not get done.
 const SLOW: GroupId = GroupId(1);
@@ -126,7 +126,7 @@ fn ask(
             asked.await;
         });
     });
-    let waited = is_queued.recv_timeout(PATIENCE);
+    let waited = is_queued.recv_timeout(TIMEOUT);
     waited.expect("a question waits in the queue, not for a lock");
     asking
 }
@@ -143,7 +143,7 @@ fn who_asks_for_a_checkpoint_never_stands_behind_one_that_is_being_written() {
     let slow = ask(&checkpoints, async |checkpoints| {
         checkpoints.write(SLOW, Bytes::new(), whole()).await.unwrap();
     });
-    has_begun.recv_timeout(PATIENCE).unwrap();
+    has_begun.recv_timeout(TIMEOUT).unwrap();
     let write = |group| {
         ask(&checkpoints, async move |checkpoints| {
             let written = checkpoints.write(GroupId(group), Bytes::new(), whole());

@@ -1,6 +1,6 @@
-//! States of other versions of this program are refused and left as they are; damaged ones are kept
-//! until there is another state. What a rolled-back upgrade, an upgrade without a reader for the
-//! old format, and one bad sector did before was to delete the state.
+//! States of other versions of this program are rejected and left as they are; damaged ones are
+//! kept until there is another state. What a rolled-back upgrade, an upgrade without a reader for
+//! the old format, and one bad sector did before was to delete the state.
 
 use std::path::PathBuf;
 
@@ -15,39 +15,39 @@ use super::*;
 const GROUP: GroupId = GroupId(7);
 
 struct Node {
-    folder: tempfile::TempDir,
+    directory: tempfile::TempDir,
     env: Env,
 }
 
 impl Node {
     fn new() -> Node {
         Node {
-            folder: tempfile::tempdir().unwrap(),
+            directory: tempfile::tempdir().unwrap(),
             env: Env::real().unwrap(),
         }
     }
 
     /// What a start of the node opens.
     fn start(&self) -> BlobStore {
-        let rows = Arc::new(open(&self.folder.path().join("checkpoints")));
+        let rows = Arc::new(open(&self.directory.path().join("checkpoints")));
         let options = BlobOptions {
             bytes_min: 1,
             chunk_span: 8,
             file_bytes: 1_000,
             front: 0,
         };
-        let payloads = self.folder.path().join("letters");
+        let payloads = self.directory.path().join("letters");
         BlobStore::open(rows, self.env.disk.clone(), &payloads, options).unwrap()
     }
 
     /// All files, with their contents.
     fn files(&self) -> Vec<(PathBuf, Vec<u8>)> {
-        let mut folders = vec![self.folder.path().to_owned()];
+        let mut directories = vec![self.directory.path().to_owned()];
         let mut files = Vec::new();
-        while let Some(folder) = folders.pop() {
-            for path in StdDisk.list(&folder).unwrap() {
+        while let Some(directory) = directories.pop() {
+            for path in StdDisk.list(&directory).unwrap() {
                 match path.is_dir() {
-                    true => folders.push(path),
+                    true => directories.push(path),
                     false => files.push((path.clone(), std::fs::read(path).unwrap())),
                 }
             }
@@ -138,7 +138,7 @@ fn unknown_answer() -> Row {
 }
 
 #[test]
-fn a_state_of_a_newer_version_is_refused_and_nothing_is_touched() {
+fn a_state_of_a_newer_version_is_rejected_and_nothing_is_touched() {
     for (kind, edit, said) in NEWER {
         let node = Node::new();
         let machine = match kind {
@@ -153,9 +153,9 @@ fn a_state_of_a_newer_version_is_refused_and_nothing_is_touched() {
         let before = node.files();
         // The version before is started, once and again.
         for _ in 0..2 {
-            let refused = node.start().load_machine(GROUP, kind).err().unwrap();
-            let text = refused.to_string();
-            assert!(matches!(refused, StoreError::TooNew(_)), "{text}");
+            let rejected = node.start().load_machine(GROUP, kind).err().unwrap();
+            let text = rejected.to_string();
+            assert!(matches!(rejected, StoreError::TooNew(_)), "{text}");
             assert!(text.contains(said) && text.contains("g7"), "{text}");
         }
         assert!(node.files() == before, "{said}");
@@ -163,7 +163,7 @@ fn a_state_of_a_newer_version_is_refused_and_nothing_is_touched() {
 }
 
 #[test]
-fn a_state_of_a_format_that_is_not_read_any_more_is_refused_and_nothing_is_touched() {
+fn a_state_of_a_format_that_is_not_read_any_more_is_rejected_and_nothing_is_touched() {
     let node = Node::new();
     let store = node.start();
     store
@@ -174,11 +174,11 @@ fn a_state_of_a_format_that_is_not_read_any_more_is_refused_and_nothing_is_touch
     let mut rows = queue().rows();
     edit(&mut rows, 0x01, &[0x08, 2]);
     store.stage(GROUP, Delta::whole(rows)).unwrap();
-    let refused = store
+    let rejected = store
         .commit(GROUP, Bytes::from("theirs"), MachineKind::Queue)
         .err()
         .unwrap();
-    assert!(matches!(refused, StoreError::TooNew(_)), "{refused}");
+    assert!(matches!(rejected, StoreError::TooNew(_)), "{rejected}");
     store.unstage(GROUP).unwrap();
     assert!(node.files() == before);
     let (header, _) = node
@@ -210,7 +210,7 @@ fn a_damaged_state_is_kept_with_its_payloads_until_another_one_is_durable() {
             .write(GROUP, Bytes::from("header"), Delta::whole(queue().rows()))
             .unwrap();
         drop(store);
-        damage(&node.folder.path().join("checkpoints"));
+        damage(&node.directory.path().join("checkpoints"));
         let before = node.files();
         let store = node.start();
         assert!(store.load_machine(GROUP, MachineKind::Queue).unwrap().is_none());

@@ -2,7 +2,7 @@
 //! it is told) in 16 groups, each waiting for its append before the next. Run it in release:
 //!
 //! ```text
-//! cargo run --release -p raft-wal --example wal_bench -- [folder] [seconds] [writers]
+//! cargo run --release -p raft-wal --example wal_bench -- [directory] [seconds] [writers]
 //! ```
 
 use std::path::PathBuf;
@@ -25,14 +25,14 @@ const SECONDS_MAX: u64 = 60;
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     let mut args = std::env::args().skip(1);
-    let folder = args.next().map_or_else(
+    let directory = args.next().map_or_else(
         || std::env::temp_dir().join(format!("wal-bench-{}", std::process::id())),
         PathBuf::from,
     );
     let seconds = args.next().map_or(Ok(5), |text| text.parse())?.min(SECONDS_MAX);
     let writers = args.next().map_or(Ok(WRITERS), |text| text.parse())?;
     let runtime = tokio::runtime::Builder::new_multi_thread().build()?;
-    let wal = Wal::open(&Env::real()?, &folder, WalOptions::default())?;
+    let wal = Wal::open(&Env::real()?, &directory, WalOptions::default())?;
     for round in ["first use of the files", "recycled files"] {
         let before = wal.stats();
         let started = Instant::now();
@@ -49,7 +49,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         );
     }
     runtime.block_on(wal.close())?;
-    std::fs::remove_dir_all(&folder)?;
+    std::fs::remove_dir_all(&directory)?;
     Ok(())
 }
 

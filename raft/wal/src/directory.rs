@@ -37,7 +37,7 @@ pub(super) enum Need {
     Now,
 }
 
-/// The folder.
+/// The directory.
 pub(super) struct Directory {
     disk: Arc<dyn Disk>,
     path: PathBuf,
@@ -48,12 +48,12 @@ pub(super) struct Directory {
     /// Recycled files, oldest first.
     free: VecDeque<FreeFile>,
     spares: Arc<Spares>,
-    /// Dropped with the folder, which lets another process in.
+    /// Dropped with the directory, which lets another process in.
     _lock: Box<dyn Any + Send + Sync>,
 }
 
 impl Directory {
-    /// Takes the folder and finds its segments, in order.
+    /// Takes the directory and finds its segments, in order.
     pub(super) fn open(
         env: &Env,
         path: &Path,
@@ -61,7 +61,7 @@ impl Directory {
     ) -> Result<(Directory, Vec<Segment>), WalError> {
         let disk = env.disk.clone();
         disk.create_dir_all(path)
-            .map_err(|error| WalError::io("create the folder", path, error))?;
+            .map_err(|error| WalError::io("create the directory", path, error))?;
         let lock = disk.lock(&path.join(LOCK_NAME)).map_err(|error| {
             if error.kind() == io::ErrorKind::WouldBlock {
                 WalError::Locked(path.to_owned())
@@ -80,7 +80,7 @@ impl Directory {
         let manifest = match Manifest::read(&*disk, path, log)? {
             Some(manifest) if newest < manifest.prepared() => {
                 return Err(WalError::Missing {
-                    folder: path.to_owned(),
+                    directory: path.to_owned(),
                     prepared: manifest.prepared(),
                     found: newest,
                 });
@@ -88,7 +88,7 @@ impl Directory {
             Some(manifest) => manifest,
             None => Manifest::create(&*disk, path, log, newest)?,
         };
-        let folder = Directory {
+        let directory = Directory {
             disk,
             path: path.to_owned(),
             log,
@@ -99,10 +99,10 @@ impl Directory {
             spares: Arc::new(find_spares(&*env.disk, &names, segment_bytes)?),
             _lock: lock,
         };
-        folder.spares.set_recycled(folder.free.len());
+        directory.spares.set_recycled(directory.free.len());
         // The names that were found may be in memory only.
-        folder.sync()?;
-        Ok((folder, found.segments))
+        directory.sync()?;
+        Ok((directory, found.segments))
     }
 
     /// The newest batch that is known to be durable; 0 before the first.
@@ -371,9 +371,9 @@ fn number(path: &Path) -> Option<u64> {
     path.file_stem()?.to_str()?.parse().ok()
 }
 
-/// The folder's random number; written if the folder is new.
-fn identify(env: &Env, folder: &Path, is_new: bool) -> Result<u64, WalError> {
-    let path = folder.join(IDENTITY_NAME);
+/// The directory's random number; written if the directory is new.
+fn identify(env: &Env, directory: &Path, is_new: bool) -> Result<u64, WalError> {
+    let path = directory.join(IDENTITY_NAME);
     let file = env
         .disk
         .open(&path, true)
@@ -403,7 +403,7 @@ fn identify(env: &Env, folder: &Path, is_new: bool) -> Result<u64, WalError> {
     let log = env.random.next_u64();
     write_durably(&*file, &path, &encode_identity(log), 0)?;
     env.disk
-        .sync_dir(folder)
-        .map_err(|error| WalError::io("sync", folder, error))?;
+        .sync_dir(directory)
+        .map_err(|error| WalError::io("sync", directory, error))?;
     Ok(log)
 }

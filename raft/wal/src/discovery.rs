@@ -129,7 +129,7 @@ impl Found {
         let candidates_max = self.segments.len() + self.free.len() + 2;
         for free in std::mem::take(&mut self.free) {
             let Some((oldest, newest)) = range else {
-                refuse_contents(&free)?;
+                reject_contents(&free)?;
                 self.free.push_back(free);
                 continue;
             };
@@ -148,7 +148,7 @@ impl Found {
                         .push(free.into_segment(self.log, sequence, capacity)?);
                 }
                 None => {
-                    self.refuse_batches(&free, [oldest.saturating_sub(1), newest + 1])?;
+                    self.reject_batches(&free, [oldest.saturating_sub(1), newest + 1])?;
                     self.free.push_back(free);
                 }
             }
@@ -158,7 +158,7 @@ impl Found {
 
     /// A file that lost its header and first batch looks free, and at either end of the log it
     /// leaves no gap. Its later batches reveal it.
-    fn refuse_batches(&self, free: &FreeFile, sequences: [u64; 2]) -> Result<(), WalError> {
+    fn reject_batches(&self, free: &FreeFile, sequences: [u64; 2]) -> Result<(), WalError> {
         for sequence in sequences {
             let segment = Segment {
                 sequence,
@@ -181,7 +181,7 @@ impl Found {
 
 /// With no other segment to identify it, a file without a header is free only if it was never
 /// written.
-fn refuse_contents(free: &FreeFile) -> Result<(), WalError> {
+fn reject_contents(free: &FreeFile) -> Result<(), WalError> {
     const WINDOW_BYTES: u64 = 1024 * 1024;
     let mut at = SEGMENT_HEADER_BYTES;
     while at < free.bytes {

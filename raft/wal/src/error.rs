@@ -14,7 +14,7 @@ pub enum WalError {
     /// Another process has locked the directory.
     #[error("the write-ahead log in {} is in use by another process", .0.display())]
     Locked(PathBuf),
-    /// A file or folder could not be used while opening or reading.
+    /// A file or directory could not be used while opening or reading.
     #[error("cannot {action} {}: {source}", path.display())]
     Io {
         /// The failed action.
@@ -59,12 +59,12 @@ pub enum WalError {
     /// The newest segments are gone, and with them votes and entries that were acknowledged.
     #[error(
         "the newest files of the write-ahead log in {} are missing: segment {prepared} was made, and \
-         the newest one there is {found}: put the files back, or give the node an empty data folder \
-         and a new number", folder.display()
+         the newest one there is {found}: put the files back, or give the node an empty data directory \
+         and a new number", directory.display()
     )]
     Missing {
-        /// The log's folder.
-        folder: PathBuf,
+        /// The log's directory.
+        directory: PathBuf,
         /// The newest segment according to the manifest.
         prepared: u64,
         /// The newest segment found; 0 if there is none.

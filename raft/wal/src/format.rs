@@ -1,7 +1,7 @@
 //! The on-disk format of the log. All numbers are little-endian.
 //!
 //! ```text
-//! folder    wal.id            identity: magic, format version, the folder's random number, CRC
+//! directory    wal.id            identity: magic, format version, the directory's random number, CRC
 //!           wal.manifest      how far the log has come: see `manifest.rs`
 //!           00000001.wal …    segments, each a header block and then batches
 //! batch     crc u32, tag u32, number u64, body length u32, records u32, then its records; starts at a multiple of 8
@@ -320,7 +320,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn headers_come_back_and_refuse_what_they_do_not_know() {
+    fn headers_come_back_and_reject_what_they_do_not_know() {
         let header = SegmentHeader {
             log: 7,
             sequence: 9,

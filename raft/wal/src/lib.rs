@@ -76,8 +76,8 @@ impl Wal {
             .segment_bytes
             .next_multiple_of(SEGMENT_HEADER_BYTES)
             .clamp(*allowed.start(), *allowed.end());
-        let (mut folder, segments) = Directory::open(env, path, options.segment_bytes)?;
-        let recovered = replay::replay(&mut folder, segments)?;
+        let (mut directory, segments) = Directory::open(env, path, options.segment_bytes)?;
+        let recovered = replay::replay(&mut directory, segments)?;
         let groups = recovered.groups.into_iter();
         let groups = groups.map(|(id, state)| (id, GroupIndex::new(id, state)));
         let segments = recovered.segments.into_iter();
@@ -86,15 +86,15 @@ impl Wal {
             options,
             groups.collect(),
             segments.collect(),
-            folder.spares().clone(),
+            directory.spares().clone(),
         ));
-        shared.seals.sealed(folder.sealed());
-        let mut allocator = folder.allocator();
+        shared.seals.sealed(directory.sealed());
+        let mut allocator = directory.allocator();
         let allocator = env.workers.run("wal-spares", Box::new(move || allocator.step()));
         allocator.wake();
         let mut writer = Writer::new(
             shared.clone(),
-            folder,
+            directory,
             recovered.live,
             recovered.tail,
             allocator.clone(),

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! wal.manifest   two slots of 4,096 bytes, written in turn: magic, format version, CRC,
-//!                the folder's number, count u64, prepared u64, sealed u64
+//!                the directory's number, count u64, prepared u64, sealed u64
 //! ```
 //!
 //! *Prepared* is the newest segment. Without it, a log that lost its newest files would look like a
@@ -36,13 +36,13 @@ pub(super) struct Manifest {
 }
 
 impl Manifest {
-    /// Reads the manifest of `folder`, if there is one.
+    /// Reads the manifest of `directory`, if there is one.
     pub(super) fn read(
         disk: &dyn Disk,
-        folder: &Path,
+        directory: &Path,
         log: u64,
     ) -> Result<Option<Manifest>, WalError> {
-        let path = folder.join(NAME);
+        let path = directory.join(NAME);
         let file = match disk.open(&path, false) {
             Ok(file) => file,
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
@@ -70,14 +70,14 @@ impl Manifest {
         }
     }
 
-    /// Makes the manifest of a folder that has none. A crash leaves a whole one, or none.
+    /// Makes the manifest of a directory that has none. A crash leaves a whole one, or none.
     pub(super) fn create(
         disk: &dyn Disk,
-        folder: &Path,
+        directory: &Path,
         log: u64,
         prepared: u64,
     ) -> Result<Manifest, WalError> {
-        let (path, new) = (folder.join(NAME), folder.join(NEW_NAME));
+        let (path, new) = (directory.join(NAME), directory.join(NEW_NAME));
         let slot = ManifestSlot {
             log,
             count: 0,
@@ -98,8 +98,8 @@ impl Manifest {
         let slot = manifest.slot;
         disk.rename(&new, &path)
             .map_err(|error| WalError::io("rename", &new, error))?;
-        disk.sync_dir(folder)
-            .map_err(|error| WalError::io("sync", folder, error))?;
+        disk.sync_dir(directory)
+            .map_err(|error| WalError::io("sync", directory, error))?;
         // A handle need not follow its file to another name: the simulated disk's do not.
         let file = disk
             .open(&path, false)

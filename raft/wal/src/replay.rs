@@ -31,19 +31,19 @@ pub(super) struct Recovered {
 
 /// Reads all segments and leaves the last one ready to be written.
 pub(super) fn replay(
-    folder: &mut Directory,
+    directory: &mut Directory,
     mut segments: Vec<Segment>,
 ) -> Result<Recovered, WalError> {
     if let [only] = segments.as_slice()
-        && folder.sealed() == 0
-        && !folder.has_current_size(only)
+        && directory.sealed() == 0
+        && !directory.has_current_size(only)
         && is_empty(only)?
     {
-        folder.discard(only)?;
-        segments = vec![folder.prepare_first(only.sequence)?];
+        directory.discard(only)?;
+        segments = vec![directory.prepare_first(only.sequence)?];
     }
     if segments.is_empty() {
-        segments.push(folder.prepare_first(1)?);
+        segments.push(directory.prepare_first(1)?);
     }
     let mut segments = segments.into_iter().map(Arc::new);
     let first = segments.next();
@@ -71,13 +71,13 @@ pub(super) fn replay(
             next = Arc::into_inner(segment);
         }
     }
-    if let Some(unfit) = next.take_if(|next| !folder.has_current_size(next)) {
-        folder.discard(&unfit)?;
+    if let Some(unfit) = next.take_if(|next| !directory.has_current_size(next)) {
+        directory.discard(&unfit)?;
     }
-    replay.refuse_gaps(&used[0])?;
-    refuse_lost_batches(folder, &end)?;
-    clean_tail(folder, replay.live.active(), next.as_ref(), &end)?;
-    folder.seal(end.next_batch - 1)?;
+    replay.reject_gaps(&used[0])?;
+    reject_lost_batches(directory, &end)?;
+    clean_tail(directory, replay.live.active(), next.as_ref(), &end)?;
+    directory.seal(end.next_batch - 1)?;
     Ok(Recovered {
         groups: replay.groups,
         segments: used,
@@ -98,8 +98,8 @@ fn is_empty(segment: &Segment) -> Result<bool, WalError> {
 }
 
 /// A sealed batch was durable, so a log that ends before it is corrupt, not torn.
-fn refuse_lost_batches(folder: &Directory, end: &End) -> Result<(), WalError> {
-    let sealed = folder.sealed();
+fn reject_lost_batches(directory: &Directory, end: &End) -> Result<(), WalError> {
+    let sealed = directory.sealed();
     if end.next_batch > sealed || planted(Bug::RotAsTornTail) {
         return Ok(());
     }
@@ -115,21 +115,21 @@ fn refuse_lost_batches(folder: &Directory, end: &End) -> Result<(), WalError> {
 /// headers: after a failed sync they may be only in the page cache. All earlier batches were
 /// synced.
 fn clean_tail(
-    folder: &Directory,
+    directory: &Directory,
     active: &Segment,
     next: Option<&Segment>,
     end: &End,
 ) -> Result<(), WalError> {
     let is_trusted = planted(Bug::CacheTrusted);
     if !is_trusted {
-        active.write_again(folder.log(), end.last_batch.clone())?;
+        active.write_again(directory.log(), end.last_batch.clone())?;
     }
     if end.position + BATCH_HEADER_BYTES as u64 <= active.capacity {
         active.wipe_batch(end.position)?;
     }
     if let Some(next) = next {
         if !is_trusted {
-            next.write_again(folder.log(), 0..0)?;
+            next.write_again(directory.log(), 0..0)?;
         }
         next.wipe_batch(SEGMENT_HEADER_BYTES)?;
     }
@@ -255,7 +255,7 @@ impl Replay {
 
     /// Purge marks outlive the segments they were written to, so that entries that begin later
     /// than just after one were lost with their file.
-    fn refuse_gaps(&self, oldest: &Segment) -> Result<(), WalError> {
+    fn reject_gaps(&self, oldest: &Segment) -> Result<(), WalError> {
         for (group, state) in &self.groups {
             let (Some((purged, _)), false) = (&state.purged, state.entries.is_empty()) else {
                 continue;

@@ -99,7 +99,7 @@ impl Spares {
 pub(super) struct SpareAllocator {
     spares: Arc<Spares>,
     disk: Arc<dyn Disk>,
-    folder: PathBuf,
+    directory: PathBuf,
     segment_bytes: u64,
     /// The number in the next file name, higher than all existing ones.
     next_name: u64,
@@ -109,14 +109,14 @@ impl SpareAllocator {
     pub(super) fn new(
         spares: Arc<Spares>,
         disk: Arc<dyn Disk>,
-        folder: PathBuf,
+        directory: PathBuf,
         segment_bytes: u64,
         next_name: u64,
     ) -> SpareAllocator {
         SpareAllocator {
             spares,
             disk,
-            folder,
+            directory,
             segment_bytes,
             next_name,
         }
@@ -144,7 +144,7 @@ impl SpareAllocator {
     }
 
     fn make(&mut self) -> Result<FreeFile, WalError> {
-        let new = self.folder.join(format!("{:08}.{NEW_SUFFIX}", self.next_name));
+        let new = self.directory.join(format!("{:08}.{NEW_SUFFIX}", self.next_name));
         self.next_name += 1;
         let (path, bytes) = (new.with_extension(SPARE_SUFFIX), self.segment_bytes);
         let file = self.disk.open(&new, true);

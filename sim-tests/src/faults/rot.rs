@@ -1,4 +1,4 @@
-//! A sector in the used part of the victim's log is spoilt while it is down. The node must refuse
+//! A sector in the used part of the victim's log is spoilt while it is down. The node must reject
 //! to start rather than go on with what it has left, unless what is spoilt is not needed any more.
 
 use std::time::Duration;

@@ -1,5 +1,5 @@
 //! All nodes but one lose their disks. What is left is no majority of any group, so that the
-//! cluster must refuse everybody from now on, whatever the others come back as: to go on would be
+//! cluster must reject everybody from now on, whatever the others come back as: to go on would be
 //! to lie.
 
 use std::time::Duration;

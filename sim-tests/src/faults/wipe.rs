@@ -1,5 +1,5 @@
 //! The victim comes back with an empty disk under its old number. It has lost votes and promises,
-//! so that the cluster must refuse it.
+//! so that the cluster must reject it.
 
 use std::time::Duration;
 

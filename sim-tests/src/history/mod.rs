@@ -22,7 +22,7 @@ pub enum Outcome {
     /// With success, and this reply.
     Done(Value),
     /// With this error: it did nothing.
-    Refused(Value),
+    Rejected(Value),
     /// The client gave up, for this reason last: it may have been done, or still be done later.
     Unknown(String),
 }
@@ -32,7 +32,7 @@ impl Outcome {
     pub fn done(&self) -> Option<&Value> {
         match self {
             Outcome::Done(reply) => Some(reply),
-            Outcome::Refused(_) | Outcome::Unknown(_) => None,
+            Outcome::Rejected(_) | Outcome::Unknown(_) => None,
         }
     }
 }
@@ -96,7 +96,7 @@ impl std::fmt::Display for Call {
         write!(f, " {} -> ", self.input)?;
         match &self.outcome {
             Outcome::Done(reply) => write!(f, "{reply}"),
-            Outcome::Refused(error) => write!(f, "refused: {error}"),
+            Outcome::Rejected(error) => write!(f, "rejected: {error}"),
             Outcome::Unknown(why) => write!(f, "unknown: {why}"),
         }
     }

@@ -79,7 +79,7 @@ pub async fn conclude(
 ) -> Result<Outcome, String> {
     match tokio::time::timeout(limit, attempt).await {
         Ok(Ok((200, reply))) => Ok(Outcome::Done(reply)),
-        Ok(Ok((status, reply))) if is_final(status, &reply) => Ok(Outcome::Refused(reply)),
+        Ok(Ok((status, reply))) if is_final(status, &reply) => Ok(Outcome::Rejected(reply)),
         Ok(Ok((status, reply))) => Err(format!("{status} {reply}")),
         Ok(Err(error)) => Err(format!("{error:#}")),
         Err(_) => Err("no answer in time".to_owned()),

@@ -130,7 +130,8 @@ mod tests {
         let done = r#"{"DoResponse": {"DoResult": {"A": 1}, "ResponseMetadata": {}}}"#;
         assert_eq!(said(done), json!({"A": 1}));
         assert_eq!(said(r#"{"DoResponse": {"ResponseMetadata": {}}}"#), Value::Null);
-        let refused = said(r#"{"Error": {"Code": "Throttled", "Message": "m", "Type": "Sender"}}"#);
-        assert_eq!(refused, json!({"__type": "Throttled", "message": "m"}));
+        let rejected =
+            said(r#"{"Error": {"Code": "Throttled", "Message": "m", "Type": "Sender"}}"#);
+        assert_eq!(rejected, json!({"__type": "Throttled", "message": "m"}));
     }
 }

@@ -11,7 +11,7 @@ use crate::scenario::{Case, Scenario};
 
 /// Simulated time that has stood still for so long will not go on: the slowest steps there are take
 /// less than a second.
-const PATIENCE: Duration = Duration::from_secs(90);
+const TIMEOUT: Duration = Duration::from_secs(90);
 const LOOK_EVERY: Duration = Duration::from_millis(500);
 
 /// Plays a scenario on a thread of its own. A run that stands still is left alone: its thread
@@ -31,7 +31,7 @@ pub fn play(scenario: Scenario) -> Outcome {
         panic!("a thread cannot be started: {error}");
     }
     let (mut last, mut since) = (progress.get(), Instant::now());
-    while since.elapsed() < PATIENCE {
+    while since.elapsed() < TIMEOUT {
         if let Ok(outcome) = outcome.recv_timeout(LOOK_EVERY) {
             return outcome;
         }
@@ -41,7 +41,7 @@ pub fn play(scenario: Scenario) -> Outcome {
     }
     let mut outcome = Outcome::nothing(whole);
     outcome.simulated = last;
-    outcome.violations = vec![endings::of_standstill(PATIENCE, last)];
+    outcome.violations = vec![endings::of_standstill(TIMEOUT, last)];
     outcome
 }
 

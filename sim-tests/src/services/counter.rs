@@ -34,7 +34,7 @@ async fn count(mut context: Context) -> anyhow::Result<()> {
     done(&context, "CreateCounter", 0).await?;
     while context.loading() {
         let added = call(&context, "AddToCounter", 1).await;
-        is_not_refused(&added)?;
+        is_not_rejected(&added)?;
         pause(&mut context.rng, 200).await;
     }
     context.phase("reads the counter");
@@ -46,17 +46,17 @@ async fn count(mut context: Context) -> anyhow::Result<()> {
 async fn done(context: &Context, operation: &'static str, by: u64) -> anyhow::Result<()> {
     loop {
         let outcome = call(context, operation, by).await;
-        is_not_refused(&outcome)?;
+        is_not_rejected(&outcome)?;
         if outcome.done().is_some() {
             return Ok(());
         }
     }
 }
 
-/// A counter that was created is never refused.
-fn is_not_refused(outcome: &Outcome) -> anyhow::Result<()> {
+/// A counter that was created is never rejected.
+fn is_not_rejected(outcome: &Outcome) -> anyhow::Result<()> {
     match outcome {
-        Outcome::Refused(error) => anyhow::bail!("refused: {error}"),
+        Outcome::Rejected(error) => anyhow::bail!("rejected: {error}"),
         Outcome::Done(_) | Outcome::Unknown(_) => Ok(()),
     }
 }

@@ -1,5 +1,5 @@
-//! What clients do, and what they must see: a folder for each service, and a line in [`SERVICES`].
-//! What all services share stands beside the folders.
+//! What clients do, and what they must see: a directory for each service, and a line in
+//! [`SERVICES`]. What all services share stands beside the directories.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -106,8 +106,8 @@ mod tests {
     use super::*;
     use crate::history::{Call, Outcome};
 
-    /// A refusal without a reason, of a service that calls something `x`.
-    fn refused(service: &str) -> History {
+    /// A rejection without a reason, of a service that calls something `x`.
+    fn rejected(service: &str) -> History {
         let resource = Resource {
             service: service.to_owned(),
             label: "x".to_owned(),
@@ -121,20 +121,23 @@ mod tests {
             ended: Duration::ZERO,
             attempts: 1,
             input: json!({"MessageBody": "a"}),
-            outcome: Outcome::Refused(json!({"__type": "AccessDenied"})),
+            outcome: Outcome::Rejected(json!({"__type": "AccessDenied"})),
         }])
     }
 
     #[test]
     fn rules_look_at_calls_of_their_service() {
-        let found = judge(&refused("sqs"), &Allowance::default());
-        assert_eq!(found[0].to_string(), "refused: sqs/x: refused with AccessDenied");
-        assert_eq!(judge(&refused("another"), &Allowance::default()), []);
+        let found = judge(&rejected("sqs"), &Allowance::default());
+        assert_eq!(
+            found[0].to_string(),
+            "rejected: sqs/x: rejected with AccessDenied"
+        );
+        assert_eq!(judge(&rejected("another"), &Allowance::default()), []);
     }
 
     #[test]
     fn a_violation_is_explained_by_its_service() {
-        let history = refused("sqs");
+        let history = rejected("sqs");
         let around = Duration::ZERO..=Duration::ZERO;
         let mut violation = judge(&history, &Allowance::default()).remove(0);
         assert_eq!(tell(&history, &violation, &around).len(), 1);

@@ -25,7 +25,7 @@ pub(super) const OPERATOR: Workload = Workload {
 /// How long one call may take.
 pub(super) const CALL_MAX: Duration = Duration::from_secs(4);
 /// A node keeps what it has by then.
-const PATIENCE: Duration = Duration::from_secs(15);
+const TIMEOUT: Duration = Duration::from_secs(15);
 /// At the end it is told for so long that it may have replicas again, or another one is.
 const TRIES_MAX: usize = 40;
 
@@ -47,7 +47,7 @@ async fn drain(context: &mut Context, node: u64) {
     if !order(context, node, true).await {
         return;
     }
-    let until = now() + PATIENCE;
+    let until = now() + TIMEOUT;
     while now() < until && context.loading() && !is_empty(context, node).await {
         pause(&mut context.rng, 1_000).await;
     }

@@ -38,7 +38,7 @@ pub struct Host {
     /// The node has ended, and its host waits to be started anew.
     ended: AtomicBool,
     before_next_life: Mutex<Vec<Harm>>,
-    /// What is on the disk is not what was written. An empty one is refused by the cluster.
+    /// What is on the disk is not what was written. An empty one is rejected by the cluster.
     is_spoilt: AtomicBool,
 }
 

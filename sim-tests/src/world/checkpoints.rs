@@ -10,9 +10,9 @@ use turmoil::fs::shim::std::fs::{self, OpenOptions};
 use crate::rng::Rng;
 
 /// The files of a group that count, in order.
-fn files(folder: &Path, group: GroupId) -> io::Result<Vec<PathBuf>> {
+fn files(directory: &Path, group: GroupId) -> io::Result<Vec<PathBuf>> {
     let prefix = format!("{}-", group.0);
-    let mut files: Vec<PathBuf> = match fs::read_dir(folder) {
+    let mut files: Vec<PathBuf> = match fs::read_dir(directory) {
         Ok(entries) => entries
             .map(|entry| entry.map(|e| e.path()))
             .collect::<io::Result<_>>()?,
@@ -28,20 +28,24 @@ fn files(folder: &Path, group: GroupId) -> io::Result<Vec<PathBuf>> {
 }
 
 /// Removes a group's checkpoint. Says what was done.
-pub(crate) fn lose_checkpoint(folder: &Path, group: GroupId) -> io::Result<String> {
-    let files = files(folder, group)?;
+pub(crate) fn lose_checkpoint(directory: &Path, group: GroupId) -> io::Result<String> {
+    let files = files(directory, group)?;
     for file in &files {
         fs::remove_file(file)?;
     }
     if !files.is_empty() {
-        fs::sync_dir(folder)?;
+        fs::sync_dir(directory)?;
     }
     Ok(format!("{} checkpoint files of {group} are gone", files.len()))
 }
 
 /// Spoils a byte of a group's checkpoint, or has its end cut off. Says what was done.
-pub(crate) fn spoil_checkpoint(folder: &Path, group: GroupId, rng: &mut Rng) -> io::Result<String> {
-    let Some(path) = files(folder, group)?.pop() else {
+pub(crate) fn spoil_checkpoint(
+    directory: &Path,
+    group: GroupId,
+    rng: &mut Rng,
+) -> io::Result<String> {
+    let Some(path) = files(directory, group)?.pop() else {
         return Ok(format!("{group} has no checkpoint to spoil"));
     };
     let bytes = fs::read(&path)?;

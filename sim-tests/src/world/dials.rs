@@ -39,7 +39,7 @@ pub struct Dials {
     ending: Mutex<Option<Ending>>,
     /// The process has ended within a call of its disk, and all that comes after it fails.
     has_ended: AtomicBool,
-    /// The disk has refused something in this life, in a way that ends a process.
+    /// The disk has rejected something in this life, in a way that ends a process.
     has_failed: AtomicBool,
     pub(super) pages: Mutex<Pages>,
 }

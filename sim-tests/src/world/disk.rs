@@ -48,12 +48,12 @@ impl SimDisk {
 impl Disk for SimDisk {
     fn open(&self, path: &Path, create: bool) -> io::Result<Arc<dyn DiskFile>> {
         // turmoil takes the new file's data for the old one's, and removes it with the next sync of
-        // the folder. So the old one is removed durably first.
+        // the directory. So the old one is removed durably first.
         if create
             && self.dials.pages.lock().create(path)
-            && let Some(folder) = path.parent()
+            && let Some(directory) = path.parent()
         {
-            fs::sync_dir(folder)?;
+            fs::sync_dir(directory)?;
         }
         let file = Arc::new(SimFile {
             named: Mutex::new(Named::open(path, create)?),
@@ -146,7 +146,9 @@ impl Named {
     }
 
     fn is_of_log(&self) -> bool {
-        self.path.parent().is_some_and(|folder| folder.ends_with("wal"))
+        self.path
+            .parent()
+            .is_some_and(|directory| directory.ends_with("wal"))
     }
 
     fn len(&self) -> io::Result<u64> {
@@ -232,9 +234,9 @@ const BATCH_MARK: &[u8] = b"MRba";
 
 /// Spoils a sector somewhere in the used part of one of the current host's files, durably. Says
 /// what. Not in the last batch of a file: that one could as well be torn, and nobody can tell.
-pub(crate) fn damage(folder: &Path, rng: &mut Rng) -> io::Result<String> {
+pub(crate) fn damage(directory: &Path, rng: &mut Rng) -> io::Result<String> {
     const SECTOR: usize = 512;
-    let mut files: Vec<PathBuf> = fs::read_dir(folder)?
+    let mut files: Vec<PathBuf> = fs::read_dir(directory)?
         .map(|entry| entry.map(|e| e.path()))
         .collect::<io::Result<_>>()?;
     files.sort();
@@ -260,9 +262,9 @@ pub(crate) fn damage(folder: &Path, rng: &mut Rng) -> io::Result<String> {
     Ok(format!("bytes {at}..{end} of {}", path.display()))
 }
 
-/// Empties a folder of the current host's disk, durably.
-pub(crate) fn wipe(folder: &Path) -> io::Result<()> {
-    for entry in fs::read_dir(folder)? {
+/// Empties a directory of the current host's disk, durably.
+pub(crate) fn wipe(directory: &Path) -> io::Result<()> {
+    for entry in fs::read_dir(directory)? {
         let path = entry?.path();
         if fs::metadata(&path)?.is_dir() {
             wipe(&path)?;
@@ -270,5 +272,5 @@ pub(crate) fn wipe(folder: &Path) -> io::Result<()> {
             fs::remove_file(&path)?;
         }
     }
-    fs::sync_dir(folder)
+    fs::sync_dir(directory)
 }

@@ -90,7 +90,7 @@ impl FromRequest for ListStreamConsumers {
 }
 
 impl ListStreamConsumers {
-    /// Refuses a request for an earlier or later stream of the same name.
+    /// Rejects a request for an earlier or later stream of the same name.
     ///
     /// # Errors
     /// `ResourceNotFoundException`.
@@ -125,7 +125,7 @@ mod tests {
 
     use super::*;
     use crate::OnStream;
-    use crate::example::{input, refusal, stream};
+    use crate::example::{input, rejection, stream};
 
     #[test]
     fn a_consumer_is_registered_for_a_stream() {
@@ -136,7 +136,7 @@ mod tests {
             (stream("s"), "c")
         );
         assert_eq!(input.request.tags.unwrap()["a"], "b");
-        let message = refusal::<OnStream<RegisterStreamConsumerInput>>(json!({}));
+        let message = rejection::<OnStream<RegisterStreamConsumerInput>>(json!({}));
         for text in ["null at 'consumerName'", "null at 'streamARN'"] {
             assert!(message.contains(text), "{message}");
         }
@@ -215,10 +215,10 @@ mod tests {
             "StreamCreationTimestamp": 7,
         });
         let both = errors::not_together("NextToken", "StreamCreationTimestamp");
-        assert_eq!(refusal::<ListStreamConsumers>(wire), both.to_string());
+        assert_eq!(rejection::<ListStreamConsumers>(wire), both.to_string());
         let wire = json!({ "StreamARN": stream("other"), "NextToken": token });
         assert_eq!(
-            refusal::<ListStreamConsumers>(wire),
+            rejection::<ListStreamConsumers>(wire),
             errors::invalid_next_token().to_string()
         );
     }

@@ -37,8 +37,8 @@ pub(super) fn input<I: Input>(wire: serde_json::Value) -> Result<I, ApiError> {
     I::check(serde_json::from_value(wire).unwrap(), &caller())
 }
 
-/// What a refusal says, after the shape of its error.
-pub(super) fn refusal<I: Input>(wire: serde_json::Value) -> String {
+/// What a rejection says, after the shape of its error.
+pub(super) fn rejection<I: Input>(wire: serde_json::Value) -> String {
     input::<I>(wire)
         .err()
         .map(|error| error.to_string())

@@ -56,7 +56,7 @@ impl HashRange {
     }
 
     /// The two ranges of a split, of which the second one begins with `new_starting`. None if AWS
-    /// refuses that: the key must be greater than one plus the first key, and less than the last.
+    /// rejects that: the key must be greater than one plus the first key, and less than the last.
     pub fn split_at(&self, new_starting: HashKey) -> Option<(HashRange, HashRange)> {
         let is_behind = self.first.0.checked_add(1) < Some(new_starting.0);
         (is_behind && new_starting < self.last).then(|| self.cut(new_starting))

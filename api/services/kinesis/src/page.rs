@@ -36,7 +36,7 @@ impl Token {
         list.token(&format!("{now_ms} {place}"))
     }
 
-    /// Refuses a token that is too old.
+    /// Rejects a token that is too old.
     pub(super) fn check_age(&self, now_ms: u64) -> Result<(), ApiError> {
         if now_ms.saturating_sub(self.issued_ms) <= TOKEN_AGE_MS_MAX {
             return Ok(());

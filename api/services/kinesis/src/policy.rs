@@ -44,7 +44,7 @@ mod tests {
 
     use super::*;
     use crate::OnResource;
-    use crate::example::{input, refusal, stream};
+    use crate::example::{input, rejection, stream};
 
     #[test]
     fn a_policy_is_an_object_with_statements() {
@@ -67,14 +67,14 @@ mod tests {
             r#"{"Statement":[1]}"#,
             &long,
         ] {
-            let refused = errors::invalid_policy().to_string();
+            let rejected = errors::invalid_policy().to_string();
             assert_eq!(
-                refusal::<OnResource<PutResourcePolicyInput>>(put(text)),
-                refused,
+                rejection::<OnResource<PutResourcePolicyInput>>(put(text)),
+                rejected,
                 "{text}"
             );
         }
-        let message = refusal::<OnResource<PutResourcePolicyInput>>(json!({}));
+        let message = rejection::<OnResource<PutResourcePolicyInput>>(json!({}));
         for text in ["null at 'policy'", "null at 'resourceARN'"] {
             assert!(message.contains(text), "{message}");
         }

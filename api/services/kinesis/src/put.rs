@@ -96,7 +96,7 @@ impl FromRequest for PutRecord {
 }
 
 impl PutRecord {
-    /// Refuses a record that is to come after one that is yet to arrive.
+    /// Rejects a record that is to come after one that is yet to arrive.
     ///
     /// # Errors
     /// `InvalidArgumentException`.
@@ -200,7 +200,7 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
-    use crate::example::{caller, input, refusal, stream};
+    use crate::example::{caller, input, rejection, stream};
     use crate::generated::unchecked;
 
     fn put(members: Value) -> Value {
@@ -245,7 +245,7 @@ mod tests {
                  range: [0, 2^128-1]. Specified value was 999",
             ),
         ] {
-            let message = refusal::<PutRecord>(wire);
+            let message = rejection::<PutRecord>(wire);
             assert!(message.contains(part), "{message}");
         }
         assert!(input::<PutRecord>(put(json!({ "PartitionKey": "é".repeat(256) }))).is_ok());
@@ -293,7 +293,7 @@ mod tests {
         let future = input.check_order(1_699_999_999_999).unwrap_err();
         assert_eq!(future.to_string(), text(&earlier.to_string()));
         let foreign = "9".repeat(56);
-        assert_eq!(refusal::<PutRecord>(order(foreign.clone())), text(&foreign));
+        assert_eq!(rejection::<PutRecord>(order(foreign.clone())), text(&foreign));
     }
 
     #[test]
@@ -312,7 +312,7 @@ mod tests {
         assert_eq!(hash_keys, [Some(HashKey::of("a")), None]);
         let records = json!([{ "Data": "" }, { "PartitionKey": "" }]);
         assert_eq!(
-            refusal::<PutRecords>(json!({ "StreamName": "s", "Records": records })),
+            rejection::<PutRecords>(json!({ "StreamName": "s", "Records": records })),
             "ValidationException: 2 validation errors detected: Value null at \
              'records.2.member.data' failed to satisfy constraint: Member must not be null; Value \
              '' at 'records.2.member.partitionKey' failed to satisfy constraint: Member must have \

@@ -193,7 +193,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::example::{input, iterator, record, refusal, stream};
+    use crate::example::{input, iterator, record, rejection, stream};
     use crate::hash_range::HashRange;
 
     #[test]
@@ -218,7 +218,7 @@ mod tests {
     #[test]
     fn get_shard_iterator_keeps_the_bounds_of_the_model() {
         assert_eq!(
-            refusal::<GetShardIterator>(json!({ "StreamName": "s" })),
+            rejection::<GetShardIterator>(json!({ "StreamName": "s" })),
             "ValidationException: 2 validation errors detected: Value null at 'shardId' failed to \
              satisfy constraint: Member must not be null; Value null at 'shardIteratorType' failed \
              to satisfy constraint: Member must not be null"
@@ -229,7 +229,7 @@ mod tests {
             "ShardId": "",
             "StartingSequenceNumber": "",
         });
-        let message = refusal::<GetShardIterator>(wire);
+        let message = rejection::<GetShardIterator>(wire);
         assert!(
             message.starts_with("ValidationException: 6 validation errors"),
             "{message}"
@@ -244,16 +244,16 @@ mod tests {
         let wire = json!({ "ShardIterator": text, "StreamARN": stream("s"), "Limit": 7 });
         assert_eq!(input::<GetRecords>(wire).unwrap().limit, 7);
         let wire = json!({ "ShardIterator": text, "StreamARN": stream("other") });
-        let refused = "InvalidArgumentException: Invalid ShardIterator.";
-        assert_eq!(refusal::<GetRecords>(wire), refused);
-        assert_eq!(refusal::<GetRecords>(json!({ "ShardIterator": "x" })), refused);
+        let rejected = "InvalidArgumentException: Invalid ShardIterator.";
+        assert_eq!(rejection::<GetRecords>(wire), rejected);
+        assert_eq!(rejection::<GetRecords>(json!({ "ShardIterator": "x" })), rejected);
     }
 
     /// What kinesalite recorded of AWS.
     #[test]
     fn get_records_keeps_the_bounds_of_the_model() {
         assert_eq!(
-            refusal::<GetRecords>(json!({ "ShardIterator": "", "Limit": 0 })),
+            rejection::<GetRecords>(json!({ "ShardIterator": "", "Limit": 0 })),
             "ValidationException: 2 validation errors detected: Value '0' at 'limit' failed to \
              satisfy constraint: Member must have value greater than or equal to 1; Value '' at \
              'shardIterator' failed to satisfy constraint: Member must have length greater than or \
@@ -321,7 +321,7 @@ mod tests {
 
     #[test]
     fn subscribe_to_shard_keeps_the_bounds_of_the_model() {
-        let message = refusal::<SubscribeToShard>(json!({ "StartingPosition": { "Type": "X" } }));
+        let message = rejection::<SubscribeToShard>(json!({ "StartingPosition": { "Type": "X" } }));
         for text in [
             "null at 'consumerARN'",
             "null at 'shardId'",

@@ -50,11 +50,11 @@ impl SplitShard {
     /// # Errors
     /// `InvalidArgumentException` if the shard cannot be split at this key.
     pub fn split(&self, range: &HashRange) -> Result<(HashRange, HashRange), ApiError> {
-        let refuse = || {
+        let reject = || {
             let (key, shard) = (self.new_starting, self.shard);
             errors::invalid_new_starting_hash_key(key, shard, range, &self.stream)
         };
-        range.split_at(self.new_starting).ok_or_else(refuse)
+        range.split_at(self.new_starting).ok_or_else(reject)
     }
 }
 
@@ -92,8 +92,8 @@ impl MergeShards {
     /// # Errors
     /// `InvalidArgumentException` if they are not next to each other.
     pub fn merge(&self, range: &HashRange, adjacent: &HashRange) -> Result<HashRange, ApiError> {
-        let refuse = || errors::shards_not_adjacent(self.shard, self.adjacent, &self.stream);
-        range.merge(adjacent).ok_or_else(refuse)
+        let reject = || errors::shards_not_adjacent(self.shard, self.adjacent, &self.stream);
+        range.merge(adjacent).ok_or_else(reject)
     }
 }
 
@@ -102,7 +102,7 @@ addressed! {
 }
 
 impl UpdateShardCountInput {
-    /// Refuses a number that is too far from that of the shards that are open.
+    /// Rejects a number that is too far from that of the shards that are open.
     ///
     /// # Errors
     /// `InvalidArgumentException`.
@@ -132,7 +132,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::example::{input, refusal};
+    use crate::example::{input, rejection};
 
     fn split(key: &str) -> SplitShard {
         let wire = json!({ "StreamName": "s", "ShardToSplit": "x-1", "NewStartingHashKey": key });
@@ -157,7 +157,7 @@ mod tests {
 
     #[test]
     fn split_shard_keeps_the_bounds_of_the_model() {
-        let message = refusal::<SplitShard>(json!({ "StreamName": "s" }));
+        let message = rejection::<SplitShard>(json!({ "StreamName": "s" }));
         for text in ["null at 'newStartingHashKey'", "null at 'shardToSplit'"] {
             assert!(message.contains(text), "{message}");
         }
@@ -180,7 +180,7 @@ mod tests {
              stream s under account 000000000000 are not an adjacent pair of shards eligible for \
              merging"
         );
-        let message = refusal::<MergeShards>(json!({ "StreamName": "s" }));
+        let message = rejection::<MergeShards>(json!({ "StreamName": "s" }));
         assert!(message.contains("null at 'adjacentShardToMerge'"), "{message}");
     }
 
@@ -226,7 +226,7 @@ mod tests {
             expected
         );
         let wire = json!({ "StreamName": "s", "ScalingType": "X", "TargetShardCount": 0 });
-        let message = refusal::<OnStream<UpdateShardCountInput>>(wire);
+        let message = rejection::<OnStream<UpdateShardCountInput>>(wire);
         for text in ["enum value set: [UNIFORM_SCALING]", "'0' at 'targetShardCount'"] {
             assert!(message.contains(text), "{message}");
         }

@@ -249,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_of_another_form_are_refused() {
+    fn numbers_of_another_form_are_rejected() {
         let number = SequenceNumber::first(ShardId(3), 1_700_000_000).to_string();
         let next = format!("{}{}", &number[..55], (number.as_bytes()[55] - b'0' + 1) % 10);
         for text in [

@@ -172,12 +172,12 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
-    use crate::example::{input, refusal, stream};
+    use crate::example::{input, rejection, stream};
 
     #[test]
     fn records_are_kept_from_a_day_to_a_year() {
         let of = |hours: i64| {
-            refusal::<OnStream<IncreaseStreamRetentionPeriodInput>>(
+            rejection::<OnStream<IncreaseStreamRetentionPeriodInput>>(
                 json!({ "StreamName": "s", "RetentionPeriodHours": hours }),
             )
         };
@@ -196,7 +196,7 @@ mod tests {
             );
         }
         let message =
-            refusal::<OnStream<IncreaseStreamRetentionPeriodInput>>(json!({ "StreamName": "s" }));
+            rejection::<OnStream<IncreaseStreamRetentionPeriodInput>>(json!({ "StreamName": "s" }));
         assert!(message.contains("null at 'retentionPeriodHours'"), "{message}");
     }
 
@@ -247,10 +247,10 @@ mod tests {
         );
         let wire = json!({ "StreamName": "s", "EncryptionType": "NONE", "KeyId": key });
         assert_eq!(
-            refusal::<OnStream<StartStreamEncryptionInput>>(wire),
+            rejection::<OnStream<StartStreamEncryptionInput>>(wire),
             errors::no_encryption_type().to_string()
         );
-        let message = refusal::<OnStream<StartStreamEncryptionInput>>(
+        let message = rejection::<OnStream<StartStreamEncryptionInput>>(
             json!({ "StreamName": "s", "EncryptionType": "X" }),
         );
         for text in ["enum value set: [NONE, KMS]", "null at 'keyId'"] {
@@ -281,13 +281,13 @@ mod tests {
     }
 
     #[test]
-    fn other_metrics_are_refused() {
+    fn other_metrics_are_rejected() {
         for (metrics, text) in [
             (Value::Null, "null at 'shardLevelMetrics'"),
             (json!([]), "'[]' at 'shardLevelMetrics'"),
             (json!(["X"]), "ReadProvisionedThroughputExceeded, ALL]]"),
         ] {
-            let message = refusal::<OnStream<EnableEnhancedMonitoringInput>>(of(metrics));
+            let message = rejection::<OnStream<EnableEnhancedMonitoringInput>>(of(metrics));
             assert!(
                 message.starts_with("ValidationException: 1 validation error"),
                 "{message}"
@@ -307,7 +307,7 @@ mod tests {
             10_240
         );
         for (size, bound) in [(1023, "greater than or equal to 1024"), (10_241, "less than")] {
-            let message = refusal::<OnStream<UpdateMaxRecordSizeInput>>(of(size));
+            let message = rejection::<OnStream<UpdateMaxRecordSizeInput>>(of(size));
             assert!(message.contains(bound), "{message}");
         }
     }
@@ -330,13 +330,13 @@ mod tests {
             "StreamModeDetails": { "StreamMode": "PROVISIONED" },
             "WarmThroughputMiBps": 7,
         });
-        let refused = errors::not_in_mode("WarmThroughputMiBps", StreamMode::Provisioned);
+        let rejected = errors::not_in_mode("WarmThroughputMiBps", StreamMode::Provisioned);
         assert_eq!(
-            refusal::<OnStream<UpdateStreamModeInput>>(wire),
-            refused.to_string()
+            rejection::<OnStream<UpdateStreamModeInput>>(wire),
+            rejected.to_string()
         );
         let message =
-            refusal::<OnStream<UpdateStreamModeInput>>(json!({ "StreamModeDetails": {} }));
+            rejection::<OnStream<UpdateStreamModeInput>>(json!({ "StreamModeDetails": {} }));
         for text in ["null at 'streamARN'", "null at 'streamModeDetails.streamMode'"] {
             assert!(message.contains(text), "{message}");
         }
@@ -353,7 +353,7 @@ mod tests {
             RecordDistributionStrategy::Auto
         );
         let message =
-            refusal::<OnStream<UpdateStreamRecordDistributionStrategyInput>>(of("RANDOM"));
+            rejection::<OnStream<UpdateStreamRecordDistributionStrategyInput>>(of("RANDOM"));
         assert!(
             message.ends_with("enum value set: [AUTO, USER_PARTITION_KEY]"),
             "{message}"
@@ -373,7 +373,7 @@ mod tests {
         });
         assert_eq!(serde_json::to_value(output).unwrap(), expected);
         let message =
-            refusal::<OnStream<UpdateStreamWarmThroughputInput>>(json!({ "StreamName": "s" }));
+            rejection::<OnStream<UpdateStreamWarmThroughputInput>>(json!({ "StreamName": "s" }));
         assert!(message.contains("null at 'warmThroughputMiBps'"), "{message}");
     }
 
@@ -385,12 +385,12 @@ mod tests {
             enable.minimum_throughput_billing_commitment.status,
             CommitmentStatus::Enabled
         );
-        let message = refusal::<UpdateAccountSettingsInput>(of("X"));
+        let message = rejection::<UpdateAccountSettingsInput>(of("X"));
         assert!(
             message.contains("'X' at 'minimumThroughputBillingCommitment.status'"),
             "{message}"
         );
-        let message = refusal::<UpdateAccountSettingsInput>(json!({}));
+        let message = rejection::<UpdateAccountSettingsInput>(json!({}));
         assert!(
             message.contains("null at 'minimumThroughputBillingCommitment'"),
             "{message}"

@@ -55,7 +55,7 @@ impl ShardIterator {
         decode(text.trim_matches('"')).ok_or_else(errors::invalid_iterator)
     }
 
-    /// Refuses an iterator that was given out more than five minutes ago.
+    /// Rejects an iterator that was given out more than five minutes ago.
     ///
     /// # Errors
     /// `ExpiredIteratorException`.

@@ -96,7 +96,7 @@ impl ListShards {
         Ok(input)
     }
 
-    /// Refuses a request for an earlier or later stream of the same name.
+    /// Rejects a request for an earlier or later stream of the same name.
     ///
     /// # Errors
     /// `ResourceNotFoundException`.
@@ -145,7 +145,7 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
-    use crate::example::{input, refusal, shard, stream};
+    use crate::example::{input, rejection, shard, stream};
 
     const NOW_MS: u64 = 1_700_000_000_000;
 
@@ -190,18 +190,18 @@ mod tests {
             ("StreamCreationTimestamp", json!(1_700_000_000)),
         ] {
             assert_eq!(
-                refusal::<ListShards>(json!({ "NextToken": token, member: value })),
+                rejection::<ListShards>(json!({ "NextToken": token, member: value })),
                 format!(
                     "InvalidArgumentException: NextToken and {member} cannot be provided together."
                 )
             );
         }
         assert_eq!(
-            refusal::<ListShards>(json!({})),
+            rejection::<ListShards>(json!({})),
             "InvalidArgumentException: Either NextToken or StreamName should be provided."
         );
-        let refused = errors::invalid_next_token().to_string();
-        assert_eq!(refusal::<ListShards>(json!({ "NextToken": "x" })), refused);
+        let rejected = errors::invalid_next_token().to_string();
+        assert_eq!(rejection::<ListShards>(json!({ "NextToken": "x" })), rejected);
     }
 
     #[test]
@@ -225,7 +225,7 @@ mod tests {
                 "Timestamp must be specified for a ShardFilter of type AT_TIMESTAMP.",
             ),
         ] {
-            let message = refusal::<ListShards>(with(filter));
+            let message = rejection::<ListShards>(with(filter));
             assert!(message.contains(part), "{message}");
         }
     }

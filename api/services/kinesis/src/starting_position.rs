@@ -61,7 +61,7 @@ impl StartingPosition {
         Ok(position)
     }
 
-    /// Refuses a time that is yet to come.
+    /// Rejects a time that is yet to come.
     ///
     /// # Errors
     /// `InvalidArgumentException`.
@@ -122,12 +122,12 @@ mod tests {
     }
 
     #[test]
-    fn positions_are_refused_in_the_words_of_aws() {
+    fn positions_are_rejected_in_the_words_of_aws() {
         let either = "Must either specify (1) AT_SEQUENCE_NUMBER or AFTER_SEQUENCE_NUMBER and \
              StartingSequenceNumber or (2) TRIM_HORIZON or LATEST and no StartingSequenceNumber. \
              Request specified";
         let other = SequenceNumber::first(ShardId(5), 1_700_000_000).to_string();
-        for (kind, number, refusal) in [
+        for (kind, number, rejection) in [
             (
                 ShardIteratorType::AtSequenceNumber,
                 None,
@@ -160,7 +160,7 @@ mod tests {
                     .to_owned(),
             ),
         ] {
-            assert_eq!(check(kind, number, None), Err(refusal));
+            assert_eq!(check(kind, number, None), Err(rejection));
         }
     }
 

@@ -272,7 +272,7 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
-    use crate::example::{input, refusal, shard, state, stream};
+    use crate::example::{input, rejection, shard, state, stream};
 
     #[test]
     fn the_mode_follows_from_the_number_of_shards() {
@@ -318,7 +318,7 @@ mod tests {
             "StreamModeDetails": { "StreamMode": "x" },
             "MaxRecordSizeInKiB": 1023,
         });
-        let message = refusal::<CreateStream>(wire);
+        let message = rejection::<CreateStream>(wire);
         assert!(
             message.starts_with("ValidationException: 4 validation errors"),
             "{message}"
@@ -376,14 +376,14 @@ mod tests {
     #[test]
     fn describe_stream_keeps_the_bounds_of_the_model() {
         let wire = json!({ "StreamName": "", "Limit": 0, "ExclusiveStartShardId": "" });
-        let message = refusal::<DescribeStream>(wire);
+        let message = rejection::<DescribeStream>(wire);
         assert!(
             message.starts_with("ValidationException: 5 validation errors"),
             "{message}"
         );
         let wire = json!({ "StreamName": "s", "ExclusiveStartShardId": "nope" });
         assert_eq!(
-            refusal::<DescribeStream>(wire),
+            rejection::<DescribeStream>(wire),
             "ResourceNotFoundException: Could not find shard nope in stream s under account \
              000000000000."
         );

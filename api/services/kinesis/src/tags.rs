@@ -97,7 +97,7 @@ mod tests {
 
     use super::*;
     use crate::OnStream;
-    use crate::example::{input, refusal};
+    use crate::example::{input, rejection};
 
     fn tags(pairs: &[(&str, &str)]) -> Tags {
         let pairs = pairs
@@ -109,11 +109,11 @@ mod tests {
     #[test]
     fn lengths_are_bounds_of_the_model() {
         let add = |tags: Value| {
-            refusal::<OnStream<AddTagsToStreamInput>>(json!({ "StreamName": "s", "Tags": tags }))
+            rejection::<OnStream<AddTagsToStreamInput>>(json!({ "StreamName": "s", "Tags": tags }))
         };
         let remove = |keys: Value| {
             let wire = json!({ "StreamName": "s", "TagKeys": keys });
-            refusal::<OnStream<RemoveTagsFromStreamInput>>(wire)
+            rejection::<OnStream<RemoveTagsFromStreamInput>>(wire)
         };
         let length = "Member must have length";
         let within =
@@ -172,7 +172,7 @@ mod tests {
                 .tags["a"],
             "b"
         );
-        let message = refusal::<OnStream<AddTagsToStreamInput>>(json!({ "StreamName": "s" }));
+        let message = rejection::<OnStream<AddTagsToStreamInput>>(json!({ "StreamName": "s" }));
         assert!(message.contains("null at 'tags'"), "{message}");
     }
 
@@ -186,7 +186,8 @@ mod tests {
                 .tag_keys,
             ["a", "b"]
         );
-        let message = refusal::<OnStream<RemoveTagsFromStreamInput>>(json!({ "StreamName": "s" }));
+        let message =
+            rejection::<OnStream<RemoveTagsFromStreamInput>>(json!({ "StreamName": "s" }));
         assert!(message.contains("null at 'tagKeys'"), "{message}");
     }
 

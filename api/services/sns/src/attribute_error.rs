@@ -1,4 +1,4 @@
-//! Why an attribute of a topic or a subscription is refused. AWS words it in one way when the
+//! Why an attribute of a topic or a subscription is rejected. AWS words it in one way when the
 //! attribute comes with others for something new, and in another when it is set alone.
 
 use api_wire::error::ApiError;
@@ -12,7 +12,7 @@ pub(super) enum AttributeError {
     Unknown(String),
     /// Its value is not allowed, for this reason.
     Value(String),
-    /// It is refused in the same words everywhere.
+    /// It is rejected in the same words everywhere.
     Same(ApiError),
 }
 

@@ -174,10 +174,10 @@ pub fn hide_password(address: &str) -> String {
 
 /// An address as it is kept. Phone numbers lose what only people need.
 fn check_address(protocol: Protocol, address: String) -> Result<String, ApiError> {
-    let (fits, refusal) = match protocol {
+    let (fits, rejection) = match protocol {
         Protocol::Application => {
-            let refusal = format!("Application endpoint arn invalid:{address}");
-            (EndpointRef::read(&address).is_some(), refusal)
+            let rejection = format!("Application endpoint arn invalid:{address}");
+            (EndpointRef::read(&address).is_some(), rejection)
         }
         Protocol::Email | Protocol::EmailJson => (is_email(&address), "Email address".to_owned()),
         Protocol::Firehose => (
@@ -205,7 +205,11 @@ fn check_address(protocol: Protocol, address: String) -> Result<String, ApiError
         }
         Protocol::Sqs => (QueueArn::read(&address).is_some(), "SQS endpoint ARN".to_owned()),
     };
-    if fits { Ok(address) } else { Err(invalid(refusal)) }
+    if fits {
+        Ok(address)
+    } else {
+        Err(invalid(rejection))
+    }
 }
 
 fn is_email(address: &str) -> bool {
@@ -297,8 +301,8 @@ mod tests {
     }
 
     #[test]
-    fn other_addresses_are_refused_in_the_words_of_aws() {
-        for (protocol, address, refusal) in [
+    fn other_addresses_are_rejected_in_the_words_of_aws() {
+        for (protocol, address, rejection) in [
             ("sqs", "http://localhost/queue", "SQS endpoint ARN"),
             ("lambda", "f", "Lambda endpoint ARN"),
             ("http", "https://a", "Endpoint must match the specified protocol"),
@@ -319,7 +323,7 @@ mod tests {
                  standard SNS topics",
             ),
         ] {
-            assert_eq!(check("news", protocol, address), Err(refusal.to_owned()));
+            assert_eq!(check("news", protocol, address), Err(rejection.to_owned()));
         }
     }
 
@@ -329,7 +333,7 @@ mod tests {
             let arn = format!("arn:aws:sqs:us-east-1:000000000000:{queue}");
             assert!(check("news.fifo", "sqs", &arn).is_ok());
         }
-        let refused = check("news.fifo", "email", "a@example.com");
-        assert_eq!(refused, Err("Invalid protocol type: email".to_owned()));
+        let rejected = check("news.fifo", "email", "a@example.com");
+        assert_eq!(rejected, Err("Invalid protocol type: email".to_owned()));
     }
 }

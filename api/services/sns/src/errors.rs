@@ -37,7 +37,7 @@ specs! {
         .receiver(500);
     /// The id of a batch entry has other characters, or too many.
     INVALID_BATCH_ENTRY_ID = exception!("InvalidBatchEntryId");
-    /// A parameter is wrong. Most refusals are this one.
+    /// A parameter is wrong. Most rejections are this one.
     INVALID_PARAMETER = exception!("InvalidParameter");
     /// An attribute of a message is wrong.
     INVALID_PARAMETER_VALUE = ErrorSpec::sender("InvalidParameterValueException")

@@ -18,7 +18,7 @@ pub(super) fn percent(name: &str, value: &str) -> Result<String, AttributeError>
     })
 }
 
-/// Roles are not looked up. Those of other accounts are refused as on AWS.
+/// Roles are not looked up. Those of other accounts are rejected as on AWS.
 pub(super) fn role(
     name: &str,
     value: String,

@@ -49,7 +49,7 @@ pub struct Published {
     pub message_group_id: Option<String>,
 }
 
-/// The refusal of a subject. It is the one with which AWS fails a batch's entry alone.
+/// The rejection of a subject. It is the one with which AWS fails a batch's entry alone.
 pub(super) fn invalid_subject() -> ApiError {
     invalid("Subject")
 }

@@ -10,7 +10,7 @@ use api_wire::types::Blob;
 use bytes::Bytes;
 use serde::Deserialize;
 
-use super::errors::{invalid, invalid_message_attribute as refuse, missing};
+use super::errors::{invalid, invalid_message_attribute as reject, missing};
 
 pub use api_sqs::message_attributes::MessageAttribute;
 
@@ -52,7 +52,7 @@ fn check_name(name: &str) -> Result<(), ApiError> {
         begin.is_some_and(|begin| begin.eq_ignore_ascii_case(prefix))
     };
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.');
-    let refusal = if name.is_empty() {
+    let rejection = if name.is_empty() {
         "The request must contain non-empty message attribute name.".to_owned()
     } else if name.len() > NAME_BYTES_MAX {
         format!("Length of message attribute name must be less than {NAME_BYTES_MAX} bytes.")
@@ -74,7 +74,7 @@ fn check_name(name: &str) -> Result<(), ApiError> {
     } else {
         return Ok(());
     };
-    Err(refuse(refusal))
+    Err(reject(rejection))
 }
 
 /// Whether a reserved name is one of those that say how push notifications and text messages are
@@ -92,7 +92,7 @@ fn check_value(
     let (base, custom) = data_type.split_once('.').unwrap_or((&data_type, "custom"));
     let is_label = !custom.is_empty() && bad_character(custom.as_bytes()).is_none();
     if !matches!(base, "Binary" | "Number" | "String") || !is_label {
-        return Err(refuse(format!(
+        return Err(reject(format!(
             "The message attribute '{name}' has an invalid message attribute type, the set of \
              supported type prefixes is Binary, Number, and String."
         )));
@@ -110,7 +110,7 @@ fn check_value(
         _ => (text, binary, "String"),
     };
     let value = value.ok_or_else(|| {
-        refuse(match other {
+        reject(match other {
             Some(_) => format!(
                 "The message attribute '{name}' with type '{data_type}' must use field '{field}'."
             ),
@@ -133,7 +133,7 @@ fn check_value(
     })
 }
 
-/// Beside what XML cannot carry, AWS refuses characters beyond the Basic Multilingual Plane.
+/// Beside what XML cannot carry, AWS rejects characters beyond the Basic Multilingual Plane.
 fn check_text(name: &str, value: &[u8]) -> Result<(), ApiError> {
     let text = std::str::from_utf8(value).unwrap_or_default();
     let beyond = text.chars().find(|c| u32::from(*c) > 0xffff);
@@ -151,16 +151,16 @@ fn check_number(name: &str, value: &[u8]) -> Result<(), ApiError> {
     let text = std::str::from_utf8(value).unwrap_or_default();
     let Some(scale) = number::scale(text) else {
         let message = format!("Could not cast message attribute '{name}' value to number.");
-        return Err(refuse(message));
+        return Err(reject(message));
     };
     if number::digits(text) > NUMBER_DIGITS_MAX {
-        return Err(refuse(format!(
+        return Err(reject(format!(
             "Message attribute '{name}' number value [{text}] must have less than \
              {NUMBER_DIGITS_MAX} precision digits."
         )));
     }
     if !(SCALE_MIN..SCALE_END).contains(&scale) {
-        return Err(refuse(format!(
+        return Err(reject(format!(
             "Message attribute '{name}' number value [{text}] scale must be 10^{SCALE_MIN} and \
              10^{SCALE_END}."
         )));
@@ -185,7 +185,7 @@ mod tests {
     #[test]
     fn names_follow_the_rules() {
         let long = "n".repeat(257);
-        for (name, refusal) in [
+        for (name, rejection) in [
             (
                 long.as_str(),
                 "Length of message attribute name must be less than 256 bytes.",
@@ -213,8 +213,8 @@ mod tests {
                  Amazon.",
             ),
         ] {
-            let refused = of(name, "String", "v", b"");
-            assert_eq!(refused, Some(format!("ParameterValueInvalid: {refusal}")));
+            let rejected = of(name, "String", "v", b"");
+            assert_eq!(rejected, Some(format!("ParameterValueInvalid: {rejection}")));
         }
         assert_eq!(of(&long[1..], "String", "v", b""), None);
         assert_eq!(of("a.b-c_d", "String", "v", b""), None);
@@ -231,7 +231,7 @@ mod tests {
     fn values_fit_their_types() {
         let invalid_type = "The message attribute 'a' has an invalid message attribute type, the \
                             set of supported type prefixes is Binary, Number, and String.";
-        for (data_type, text, binary, refusal) in [
+        for (data_type, text, binary, rejection) in [
             (
                 "String",
                 "",
@@ -273,8 +273,8 @@ mod tests {
                  have less than 38 precision digits.",
             ),
         ] {
-            let refused = of("a", data_type, text, binary);
-            assert_eq!(refused, Some(format!("ParameterValueInvalid: {refusal}")));
+            let rejected = of("a", data_type, text, binary);
+            assert_eq!(rejected, Some(format!("ParameterValueInvalid: {rejection}")));
         }
         for number in [
             "12345678901234567890123456789012345678",

@@ -26,9 +26,9 @@ impl ByProtocol {
     /// texts do not. A message for a single endpoint needs no default if it has a text of the
     /// endpoint's own key, `only_key`.
     pub(super) fn read(message: &[u8], only_key: Option<&str>) -> Result<ByProtocol, ApiError> {
-        let refuse = |reason: &str| invalid(format_args!("Message Structure - {reason}"));
+        let reject = |reason: &str| invalid(format_args!("Message Structure - {reason}"));
         let members: BTreeMap<String, Value> =
-            parsing::json(message).map_err(|_| refuse("JSON message body failed to parse"))?;
+            parsing::json(message).map_err(|_| reject("JSON message body failed to parse"))?;
         let text = |(name, value): (String, Value)| match value {
             Value::String(text) => Some((name, Bytes::from(text))),
             _ => None,
@@ -40,7 +40,7 @@ impl ByProtocol {
             Some(key) => invalid(format_args!(
                 "JSON must contain an entry for 'default' or '{key}'."
             )),
-            None => refuse("No default entry in JSON message body"),
+            None => reject("No default entry in JSON message body"),
         });
         Ok(ByProtocol {
             default: default?,
@@ -91,13 +91,13 @@ mod tests {
     use super::*;
 
     fn read(message: &str) -> Result<ByProtocol, String> {
-        let refusal = |error: ApiError| {
+        let rejection = |error: ApiError| {
             let text = error
                 .message()
                 .strip_prefix("Invalid parameter: Message Structure - ");
             text.unwrap_or_default().to_owned()
         };
-        ByProtocol::read(message.as_bytes(), None).map_err(refusal)
+        ByProtocol::read(message.as_bytes(), None).map_err(rejection)
     }
 
     #[test]
@@ -122,8 +122,8 @@ mod tests {
         let read = |key| ByProtocol::read(br#"{"GCM":"{}"}"#, Some(key));
         let texts = read("GCM").unwrap();
         assert_eq!(texts.for_platform(Platform::Gcm), (&Bytes::from("{}"), true));
-        let refusal = "JSON must contain an entry for 'default' or 'APNS'.";
-        assert_eq!(read("APNS"), Err(invalid(refusal)));
+        let rejection = "JSON must contain an entry for 'default' or 'APNS'.";
+        assert_eq!(read("APNS"), Err(invalid(rejection)));
     }
 
     #[test]

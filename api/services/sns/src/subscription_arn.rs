@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_subscription_is_refused_in_the_words_of_aws() {
+    fn what_is_no_subscription_is_rejected_in_the_words_of_aws() {
         let caller = Caller {
             account: AccountId::default_account(),
             region: Region::default_region(),
@@ -107,7 +107,7 @@ mod tests {
         };
         let few = "SubscriptionArn Reason: An ARN must have at least 6 elements, not 1";
         let none = "SubscriptionArn Reason: no value for required parameter";
-        for (text, refusal) in [
+        for (text, rejection) in [
             (None, none),
             (Some("PendingConfirmation"), few),
             (Some("arn:aws:sns:us-east-1:000000000000:news"), "SubscriptionId"),
@@ -117,7 +117,7 @@ mod tests {
             ),
         ] {
             let error = SubscriptionRef::parse(text, &caller).unwrap_err();
-            assert_eq!(error, invalid(refusal), "{text:?}");
+            assert_eq!(error, invalid(rejection), "{text:?}");
         }
     }
 }

@@ -101,7 +101,7 @@ mod tests {
     fn keys_have_up_to_128_characters_and_are_distinct() {
         assert_eq!(of(&[("b", "1"), ("a", "")]).unwrap().len(), 2);
         assert!(of(&[(&"é".repeat(128), "v")]).is_ok());
-        for (tags, refusal) in [
+        for (tags, rejection) in [
             (
                 [("k", "1"), ("k", "2")],
                 "InvalidParameter: Invalid parameter: Duplicated keys are not allowed.".to_owned(),
@@ -122,7 +122,7 @@ mod tests {
                 ),
             ),
         ] {
-            assert_eq!(of(&tags).unwrap_err().to_string(), refusal);
+            assert_eq!(of(&tags).unwrap_err().to_string(), rejection);
         }
     }
 

@@ -141,10 +141,10 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_topic_is_refused_in_the_words_of_aws() {
+    fn what_is_no_topic_is_rejected_in_the_words_of_aws() {
         let few =
             |parts| format!("TopicArn Reason: An ARN must have at least 6 elements, not {parts}");
-        for (text, refusal) in [
+        for (text, rejection) in [
             (
                 None,
                 "TopicArn Reason: no value for required parameter".to_owned(),
@@ -166,7 +166,7 @@ mod tests {
             ),
         ] {
             let error = TopicRef::parse(text, "TopicArn", &caller()).unwrap_err();
-            assert_eq!(error, invalid(&refusal), "{text:?}");
+            assert_eq!(error, invalid(&rejection), "{text:?}");
         }
     }
 

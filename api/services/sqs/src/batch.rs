@@ -33,7 +33,7 @@ impl EntryId {
 
 text!(EntryId);
 
-/// An entry whose id is good, and whose content is good or refused alone.
+/// An entry whose id is good, and whose content is good or rejected alone.
 #[derive(Debug)]
 pub struct Entry<T> {
     /// Its id.

@@ -16,7 +16,7 @@ impl fmt::Display for BadCharacter {
 
 /// The first character of a text in UTF-8 that no message may have.
 ///
-/// UTF-8 has no surrogates, so what is left to refuse are control characters and the two
+/// UTF-8 has no surrogates, so what is left to reject are control characters and the two
 /// non-characters U+FFFE and U+FFFF, whose UTF-8 is `EF BF BE` and `EF BF BF`.
 pub fn bad_character(text: &[u8]) -> Option<BadCharacter> {
     let is_bad = |at: &usize| match text[*at] {

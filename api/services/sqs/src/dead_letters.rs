@@ -5,7 +5,7 @@ use api_wire::error::{ApiError, invalid_value};
 
 use super::attributes::{REDRIVE_POLICY, Redrive};
 
-macro_rules! refusals {
+macro_rules! rejections {
     ($($(#[$doc:meta])* $name:ident = $reason:literal;)*) => {
         $($(#[$doc])* pub fn $name(redrive_policy: &str) -> ApiError {
             invalid_value(redrive_policy, REDRIVE_POLICY, $reason)
@@ -13,7 +13,7 @@ macro_rules! refusals {
     };
 }
 
-refusals! {
+rejections! {
     /// There is no such queue.
     target_does_not_exist = "Dead letter target does not exist.";
     /// It is somebody else's.

@@ -177,7 +177,7 @@ pub(crate) fn empty_value(entry: &str, place: usize, member: &str) -> ApiError {
     )
 }
 
-/// What a batch as a whole is refused with if one of its entries is at fault.
+/// What a batch as a whole is rejected with if one of its entries is at fault.
 pub(crate) fn as_batch_error(entry: ApiError) -> ApiError {
     if entry.is(&EMPTY_VALUE) {
         ApiError::new(&INVALID_PARAMETER_VALUE, entry.message().to_owned())

@@ -79,7 +79,7 @@ pub struct Digests {
     pub system_attributes: Option<Md5Hex>,
 }
 
-/// How a message came: some refusals have other codes in a batch.
+/// How a message came: some rejections have other codes in a batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SentBy {
     /// `SendMessage`.

@@ -153,7 +153,7 @@ fn check_name(name: &str) -> Result<(), ApiError> {
             .is_some_and(|p| p.eq_ignore_ascii_case(prefix))
     };
     let is_allowed = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-' | '.');
-    let refusal = if name.is_empty() {
+    let rejection = if name.is_empty() {
         "The request must contain non-empty message attribute name.".to_owned()
     } else if begins("AWS.") || begins("Amazon.") {
         "You can't use message attribute names beginning with 'AWS.' or 'Amazon'. These strings are reserved for internal use."
@@ -175,7 +175,7 @@ fn check_name(name: &str) -> Result<(), ApiError> {
     } else {
         return Ok(());
     };
-    Err(invalid(refusal))
+    Err(invalid(rejection))
 }
 
 /// What a type begins with.

@@ -38,12 +38,12 @@ impl PageRequest {
         Ok(Page {
             list,
             results_max: self.results_max,
-            after: after.transpose().map_err(refuse)?,
+            after: after.transpose().map_err(reject)?,
         })
     }
 }
 
-fn refuse(token: BadToken) -> ApiError {
+fn reject(token: BadToken) -> ApiError {
     let message = match token {
         BadToken::Unknown => "Invalid or expired next token.",
         BadToken::WrongList => {

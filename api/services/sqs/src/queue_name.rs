@@ -27,13 +27,13 @@ impl QueueName {
     /// The name of a new queue, whose type its attributes say.
     pub fn of_new_queue(text: &str, fifo: bool) -> Result<QueueName, ApiError> {
         let name = QueueName::parse(text).filter(|name| name.is_fifo() == fifo);
-        let refusal = if fifo {
+        let rejection = if fifo {
             "The name of a FIFO queue can only include alphanumeric characters, hyphens, or underscores, \
              must end with .fifo suffix and be 1 to 80 in length."
         } else {
             "Can only include alphanumeric characters, hyphens, or underscores. 1 to 80 in length"
         };
-        name.ok_or_else(|| ApiError::new(&INVALID_PARAMETER_VALUE, refusal))
+        name.ok_or_else(|| ApiError::new(&INVALID_PARAMETER_VALUE, rejection))
     }
 
     /// Whether it names a FIFO queue.

@@ -34,6 +34,6 @@ pub(super) fn ranged(
     max: u32,
     reason: &str,
 ) -> Result<Option<u32>, ApiError> {
-    let refuse = |number| error::invalid_value(number, member, reason);
-    in_range(value, min, max).map_err(refuse)
+    let reject = |number| error::invalid_value(number, member, reason);
+    in_range(value, min, max).map_err(reject)
 }

@@ -70,9 +70,9 @@ pub(crate) fn serve(head: &Parts, body: &Bytes) -> Served {
                 response,
             }
         }
-        Err(refused) => Served {
+        Err(rejected) => Served {
             decoded: Vec::new(),
-            response: refused.respond(REQUEST_ID),
+            response: rejected.respond(REQUEST_ID),
         },
     }
 }

@@ -51,14 +51,14 @@ pub struct Call<O> {
 
 /// A request that is answered without being dispatched.
 #[derive(Debug)]
-pub struct Refused {
+pub struct Rejected {
     /// How to answer.
     pub framing: Framing,
     /// What to answer.
     pub error: ApiError,
 }
 
-impl Refused {
+impl Rejected {
     /// The response.
     pub fn respond(&self, request_id: &str) -> Response<Body> {
         self.framing.fail(&self.error, request_id)
@@ -71,9 +71,9 @@ impl<O: Operation> Recognised<'_, O> {
     ///
     /// # Errors
     /// If the request has credentials that cannot be read.
-    pub fn authenticate(self) -> Result<Call<O>, Refused> {
+    pub fn authenticate(self) -> Result<Call<O>, Rejected> {
         let framing = self.framing;
-        let caller = Caller::of(&self.signature).map_err(|error| Refused { framing, error })?;
+        let caller = Caller::of(&self.signature).map_err(|error| Rejected { framing, error })?;
         Ok(Call {
             operation: self.operation,
             caller,

@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_event_stream_is_refused() {
+    fn what_is_no_event_stream_is_rejected() {
         let mut reader = EventReader::default();
         reader.add(b"HTTP/1.1 200 OK\r\n");
         assert_eq!(

@@ -6,7 +6,7 @@ use bytes::Bytes;
 use flate2::read::MultiGzDecoder;
 use http::request::Parts;
 
-use super::call::Refused;
+use super::call::Rejected;
 use super::recognise::framing_and_encoding;
 use super::service::Entry;
 use crate::error::{self, ApiError};
@@ -26,7 +26,7 @@ pub fn decompress<O>(
     head: &Parts,
     body: Bytes,
     bytes_max: usize,
-) -> Result<Bytes, Refused> {
+) -> Result<Bytes, Rejected> {
     if !head.headers.contains_key(http::header::CONTENT_ENCODING) {
         return Ok(body);
     }
@@ -35,7 +35,7 @@ pub fn decompress<O>(
         return Ok(body);
     }
     let bytes_max = bytes_max.min(UNPACKED_BASE_BYTES + 2 * body.len());
-    unpack(&body, bytes_max).map_err(|error| Refused { framing, error })
+    unpack(&body, bytes_max).map_err(|error| Rejected { framing, error })
 }
 
 fn unpack(body: &[u8], bytes_max: usize) -> Result<Bytes, ApiError> {

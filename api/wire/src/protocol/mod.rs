@@ -24,7 +24,7 @@ mod service;
 mod xml;
 
 pub use body::Body;
-pub use call::{Call, Input, Recognised, Refused};
+pub use call::{Call, Input, Recognised, Rejected};
 pub use codec::Codec;
 pub use event_reader::{EventMessage, EventReader};
 pub use event_stream::Event;

@@ -18,7 +18,7 @@ use bytes::Bytes;
 use http::request::Parts;
 use http::{HeaderMap, Method};
 
-use super::call::{Recognised, Refused};
+use super::call::{Recognised, Rejected};
 use super::codec::Codec;
 use super::framing::{Framing, RPC_V2_CBOR};
 use super::gzip::GZIP;
@@ -55,21 +55,21 @@ pub fn recognise<'a, O: Operation>(
     table: &'static [Entry<O>],
     head: &'a Parts,
     body: &'a Bytes,
-) -> Result<Recognised<'a, O>, Refused> {
+) -> Result<Recognised<'a, O>, Rejected> {
     let request = Request::of(head, body);
     let may_be_form = request.target.is_none() || request.media_type().eq_ignore_ascii_case(FORM);
     let action = may_be_form.then(|| request.parameter("Action")).flatten();
     let signature = request.signature();
     let (entry, framing) = choose(table, &request, action.as_deref(), &signature);
-    let refuse = |error| Refused { framing, error };
-    check_encoding(&request, framing.service).map_err(refuse)?;
+    let reject = |error| Rejected { framing, error };
+    check_encoding(&request, framing.service).map_err(reject)?;
     let found = match framing.codec {
         Codec::AwsJson10 | Codec::AwsJson11 | Codec::Cbor => target_operation(entry, &request),
         Codec::Query | Codec::QueryInJson => query_operation(entry, &request, action.as_deref()),
         Codec::RestJson => rest_operation(entry, &request),
         Codec::RpcCbor => rpc_operation(entry, &request),
     };
-    let (operation, outside_body) = found.map_err(refuse)?;
+    let (operation, outside_body) = found.map_err(reject)?;
     Ok(Recognised {
         operation,
         framing,
@@ -248,7 +248,7 @@ fn rest_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O
     })
 }
 
-/// What the refusal of an operation adds if all of its service is missing here.
+/// What the rejection of an operation adds if all of its service is missing here.
 fn not_served<O>(entry: Option<&Entry<O>>) -> String {
     let absent = entry.filter(|entry| entry.operation.is_none());
     let text = absent.map(|entry| format!(" {} is not served here.", entry.service.title));

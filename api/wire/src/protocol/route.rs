@@ -97,7 +97,7 @@ impl Route {
 }
 
 impl Scalar {
-    /// A text that has no such meaning stays a text, which the operation's input then refuses.
+    /// A text that has no such meaning stays a text, which the operation's input then rejects.
     fn value(self, text: &str) -> Value {
         let value = match self {
             Scalar::Text => None,

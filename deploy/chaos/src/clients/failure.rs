@@ -8,7 +8,7 @@ use aws_sdk_sqs::error::{DisplayErrorContext, ProvideErrorMetadata, SdkError};
 use serde_json::json;
 use sim_tests::history::Outcome;
 
-/// Refused is what the service answered with a client's error other than throttling, and what the
+/// Rejected is what the service answered with a client's error other than throttling, and what the
 /// SDK did not even send. Of everything else nobody knows what it did: some attempt of the call may
 /// have reached the cluster.
 pub(super) fn outcome<E>(error: SdkError<E, HttpResponse>) -> Outcome
@@ -16,13 +16,13 @@ where
     E: ProvideErrorMetadata + Error + Debug + Send + Sync + 'static,
 {
     if let SdkError::ConstructionFailure(failure) = &error {
-        return Outcome::Refused(json!({"__type": "not sent", "message": format!("{failure:?}")}));
+        return Outcome::Rejected(json!({"__type": "not sent", "message": format!("{failure:?}")}));
     }
     let status = error.raw_response().map(|response| response.status().as_u16());
     let (code, message) = (error.code(), error.message());
     match (code, status) {
         (Some(code), Some(400..=499)) if !code.contains("Throttl") => {
-            Outcome::Refused(json!({"__type": code, "message": message}))
+            Outcome::Rejected(json!({"__type": code, "message": message}))
         }
         _ => Outcome::Unknown(DisplayErrorContext(&error).to_string()),
     }
@@ -42,8 +42,8 @@ mod tests {
     }
 
     #[test]
-    fn only_a_clients_error_is_a_refusal() {
-        assert!(matches!(answered(400, "QueueDoesNotExist"), Outcome::Refused(_)));
+    fn only_a_clients_error_is_a_rejection() {
+        assert!(matches!(answered(400, "QueueDoesNotExist"), Outcome::Rejected(_)));
         assert!(matches!(
             answered(400, "ThrottlingException"),
             Outcome::Unknown(_)

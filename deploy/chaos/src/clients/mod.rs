@@ -30,13 +30,13 @@ mod terms;
 /// How long a client of a queue that is seldom used does nothing, at most.
 const SELDOM: Duration = Duration::from_secs(180);
 
-/// Runs the clients of the plan in this folder.
+/// Runs the clients of the plan in this directory.
 ///
 /// # Errors
 /// If there is no plan, or no history can be written.
-pub fn run(folder: &Path) -> anyhow::Result<()> {
-    let plan = Rc::new(Plan::read(folder)?);
-    let record = Arc::new(Record::create(folder)?);
+pub fn run(directory: &Path) -> anyhow::Result<()> {
+    let plan = Rc::new(Plan::read(directory)?);
+    let record = Arc::new(Record::create(directory)?);
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()?;

@@ -101,7 +101,7 @@ impl Sdk {
                 attempts,
                 reply,
             },
-            Outcome::Refused(error) => Line::Refused {
+            Outcome::Rejected(error) => Line::Rejected {
                 n,
                 at,
                 attempts,

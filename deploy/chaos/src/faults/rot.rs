@@ -1,6 +1,6 @@
 //! The disk of a node is bad: bits flip in its log, its checkpoints or its bodies, or a file loses
 //! its end. The node may go on if it can repair the damage from others, or refuse to start. If it
-//! refuses, an operator gives it an empty disk and a new number, and takes the old number out of
+//! rejects, an operator gives it an empty disk and a new number, and takes the old number out of
 //! the cluster.
 //!
 //! One node at a time: what is on a majority must survive it.
@@ -12,7 +12,7 @@ use super::{Fault, Run};
 use crate::stage::{Occasion, Stage};
 
 /// A node that is not ready so long after its start does not come back with this disk.
-const PATIENCE: Duration = Duration::from_secs(15);
+const TIMEOUT: Duration = Duration::from_secs(15);
 
 pub(super) const ROT: Fault = Fault {
     name: "rot",
@@ -32,10 +32,10 @@ async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
     occasion.over().await;
     stage.target.start(node).await?;
     let back = stage.target.await_ready(node);
-    if tokio::time::timeout(PATIENCE, back).await.is_err() {
-        let refusal = stage.target.replace_disk(node).await?;
+    if tokio::time::timeout(TIMEOUT, back).await.is_err() {
+        let rejection = stage.target.replace_disk(node).await?;
         stage.journal.note(format!(
-            "node {node} gets an empty disk and a new number; it said: {refusal}"
+            "node {node} gets an empty disk and a new number; it said: {rejection}"
         ));
     }
     stage.target.is_sound(node)?;

@@ -50,7 +50,7 @@ async fn run(stage: Rc<Stage>, mut occasion: Occasion) -> anyhow::Result<()> {
     let (left, troubled) = tokio::join!(leaving, trouble);
     troubled?;
     if let Err(error) = left {
-        // Without a majority a drain may have been refused: ask for it again.
+        // Without a majority a drain may have been rejected: ask for it again.
         stage
             .journal
             .note(format!("node {leaver} could not leave at once: {error:#}"));

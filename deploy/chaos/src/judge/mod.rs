@@ -18,7 +18,7 @@ mod pauses;
 
 pub use pauses::successes;
 
-/// A run as its folder tells it.
+/// A run as its directory tells it.
 pub struct Judged {
     /// What it was to be.
     pub plan: Plan,
@@ -36,14 +36,14 @@ pub struct Judged {
 /// their grain.
 const GRAIN: Duration = Duration::from_millis(10);
 
-/// Judges the run in a folder.
+/// Judges the run in a directory.
 ///
 /// # Errors
-/// If the folder holds no run.
-pub fn judge(folder: &Path) -> anyhow::Result<Judged> {
-    let plan = Plan::read(folder)?;
-    let seen = record::read(folder)?;
-    let events = journal::read(folder)?;
+/// If the directory holds no run.
+pub fn judge(directory: &Path) -> anyhow::Result<Judged> {
+    let plan = Plan::read(directory)?;
+    let seen = record::read(directory)?;
+    let events = journal::read(directory)?;
     Ok(of(plan, seen, events))
 }
 

@@ -8,18 +8,18 @@ use crate::record::{Line, Record};
 
 /// A run's record, call by call, each a millisecond long and a millisecond after the one before.
 struct Story {
-    folder: tempfile::TempDir,
+    directory: tempfile::TempDir,
     record: Record,
     at: u64,
 }
 
 impl Story {
     fn new() -> Story {
-        let folder = tempfile::tempdir().unwrap();
-        let record = Record::create(folder.path()).unwrap();
+        let directory = tempfile::tempdir().unwrap();
+        let record = Record::create(directory.path()).unwrap();
         record.add(&Line::Clock(1_000));
         let mut story = Story {
-            folder,
+            directory,
             record,
             at: 0,
         };
@@ -110,7 +110,7 @@ impl Story {
         if emptied {
             self.record.add(&Line::Emptied);
         }
-        let seen = record::read(self.folder.path()).unwrap();
+        let seen = record::read(self.directory.path()).unwrap();
         let entry = |event: &Event| Entry {
             unix_ms: 2_000,
             event: event.clone(),
@@ -323,7 +323,7 @@ fn pauses(sends: &[u64], faults: &[(&str, u64, u64)], pause_ms_max: u64) -> Vec<
         pause_ms_max,
         ..plan()
     };
-    let judged = of(plan, record::read(story.folder.path()).unwrap(), events);
+    let judged = of(plan, record::read(story.directory.path()).unwrap(), events);
     judged
         .violations
         .into_iter()

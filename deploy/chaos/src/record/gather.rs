@@ -94,12 +94,12 @@ impl Gathered {
                 attempts,
                 reply,
             } => self.ended(n, at, attempts, Outcome::Done(reply)),
-            Line::Refused {
+            Line::Rejected {
                 n,
                 at,
                 attempts,
                 error,
-            } => self.ended(n, at, attempts, Outcome::Refused(error)),
+            } => self.ended(n, at, attempts, Outcome::Rejected(error)),
             Line::Unknown {
                 n,
                 at,

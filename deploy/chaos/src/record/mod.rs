@@ -20,7 +20,7 @@ mod read;
 pub use gather::OPERATIONS;
 pub use read::{Read, read};
 
-/// The file in a run's folder.
+/// The file in a run's directory.
 pub const FILE: &str = "history.jsonl";
 
 /// One line. Times are microseconds since the clients began.
@@ -55,8 +55,8 @@ pub enum Line {
         /// The reply.
         reply: Value,
     },
-    /// A call was refused.
-    Refused {
+    /// A call was rejected.
+    Rejected {
         /// Its number.
         n: usize,
         /// When.
@@ -103,8 +103,8 @@ impl Record {
     ///
     /// # Errors
     /// If the file cannot be made.
-    pub fn create(folder: &Path) -> anyhow::Result<Record> {
-        let path = folder.join(FILE);
+    pub fn create(directory: &Path) -> anyhow::Result<Record> {
+        let path = directory.join(FILE);
         let file = OpenOptions::new().create_new(true).append(true).open(&path);
         Ok(Record {
             file: Mutex::new(file.with_context(|| path.display().to_string())?),
@@ -148,8 +148,8 @@ mod tests {
 
     #[test]
     fn a_torn_history_is_read_up_to_its_end() {
-        let folder = tempfile::tempdir().unwrap();
-        let record = Record::create(folder.path()).unwrap();
+        let directory = tempfile::tempdir().unwrap();
+        let record = Record::create(directory.path()).unwrap();
         record.add(&Line::Clock(5));
         let resource = Resource {
             service: "sqs".to_owned(),
@@ -173,7 +173,7 @@ mod tests {
             reply,
         });
         record.file.lock().write_all(b"{\"done\":{\"n\":0,").unwrap();
-        let read = read(folder.path()).unwrap();
+        let read = read(directory.path()).unwrap();
         assert_eq!(read.began_unix_ms, 5);
         assert_eq!(read.history.0.len(), 2);
         assert_eq!(read.history.0[0].input["MessageBody"], "b");

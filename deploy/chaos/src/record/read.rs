@@ -10,7 +10,7 @@ use sim_tests::history::History;
 use super::gather::gather;
 use super::{FILE, Line};
 
-/// What a folder's file says.
+/// What a directory's file says.
 #[derive(Default)]
 pub struct Read {
     /// When the clients began, as milliseconds of Unix time.
@@ -31,8 +31,8 @@ pub struct Read {
 ///
 /// # Errors
 /// If the file is missing or is no history. Its last line may be torn.
-pub fn read(folder: &Path) -> anyhow::Result<Read> {
-    let path = folder.join(FILE);
+pub fn read(directory: &Path) -> anyhow::Result<Read> {
+    let path = directory.join(FILE);
     let file = File::open(&path).with_context(|| path.display().to_string())?;
     let mut lines = Vec::new();
     let mut torn = None;

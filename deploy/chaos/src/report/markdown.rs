@@ -153,7 +153,7 @@ pub(super) fn left_out(judged: &Judged) -> Vec<String> {
 
 /// Calls by operation.
 pub(super) fn calls(numbers: &Numbers) -> Table {
-    let head = ["operation", "calls", "refused", "given up"].map(str::to_owned);
+    let head = ["operation", "calls", "rejected", "given up"].map(str::to_owned);
     let rows = numbers.calls.iter().map(|(operation, counts)| {
         let counts = counts.iter().map(ToString::to_string);
         std::iter::once((*operation).to_owned()).chain(counts).collect()

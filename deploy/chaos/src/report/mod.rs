@@ -11,15 +11,15 @@ mod plot;
 
 pub use numbers::Numbers;
 
-/// Writes both into the run's folder, and gives the text.
+/// Writes both into the run's directory, and gives the text.
 ///
 /// # Errors
 /// If they cannot be written.
-pub fn write(folder: &Path, judged: &Judged) -> anyhow::Result<String> {
+pub fn write(directory: &Path, judged: &Judged) -> anyhow::Result<String> {
     let numbers = Numbers::of(judged);
     let text = markdown::of(judged, &numbers);
-    std::fs::write(folder.join("report.md"), &text)?;
-    std::fs::write(folder.join("report.html"), html::of(judged, &numbers))?;
+    std::fs::write(directory.join("report.md"), &text)?;
+    std::fs::write(directory.join("report.html"), html::of(judged, &numbers))?;
     Ok(text)
 }
 

@@ -23,7 +23,7 @@ pub struct Numbers {
     pub quiet_gap: f64,
     /// When the load ended.
     pub load_end: f64,
-    /// Calls by operation: how many were made, refused, and given up.
+    /// Calls by operation: how many were made, rejected, and given up.
     pub calls: BTreeMap<&'static str, [usize; 3]>,
 }
 
@@ -227,7 +227,7 @@ fn seconds(judged: &Judged) -> Vec<Second> {
         match call.outcome {
             Outcome::Done(_) => seconds[at].done += 1,
             Outcome::Unknown(_) => seconds[at].failed += 1,
-            Outcome::Refused(_) => {}
+            Outcome::Rejected(_) => {}
         }
         let is_steady =
             call.operation == "SendMessage" && judged.plan.steady.contains(&call.resource.label);
@@ -252,9 +252,9 @@ pub(super) fn percentile(sorted: &[f64], percent: usize) -> f64 {
 fn calls(judged: &Judged) -> BTreeMap<&'static str, [usize; 3]> {
     let mut calls: BTreeMap<&'static str, [usize; 3]> = BTreeMap::new();
     for call in &judged.seen.history.0 {
-        let [made, refused, failed] = calls.entry(call.operation).or_default();
+        let [made, rejected, failed] = calls.entry(call.operation).or_default();
         *made += 1;
-        *refused += usize::from(matches!(call.outcome, Outcome::Refused(_)));
+        *rejected += usize::from(matches!(call.outcome, Outcome::Rejected(_)));
         *failed += usize::from(is_failed(call));
     }
     calls

@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_is_read_and_strange_ones_are_refused() {
+    fn a_file_is_read_and_strange_ones_are_rejected() {
         let text = "nodes = 3\n[[fault]]\nkind = \"pause\"\nat_s = 9\n[[fault]]\nkind = \"kill\"\nat_s = 5\nnode = 2\n";
         let file = File::parse(text).unwrap();
         assert_eq!(file.fault[0].kind, "kill");

@@ -38,7 +38,7 @@ def write(dynamodb, lease, counted=None, **changes):
     """Changes a lease, and adds to the counts of pages what was `counted`. Gives the lease as it is then.
 
     It is one transaction: all of it happens, or nothing does. It demands the counter that the writer has seen, so of two workers
-    that take the lease to be theirs, one is refused.
+    that take the lease to be theirs, one is rejected.
     """
     new = lease | changes | {"leaseCounter": lease["leaseCounter"] + 1}
     put = {

@@ -19,8 +19,8 @@ def judge(run):
     verdict.none("no click was read before an earlier one on its page", early)
     ended = [lease for lease in run.leases if lease["checkpoint"] == tables.END]
     verdict.equal("the split shard and the two merged ones were read to their end", len(ended), 3)
-    refused = [event for event in run.told if event["event"] == "failed" and event["worker"] == run.workers[1].name]
-    verdict.claim("the worker that hung was refused when it went on to count", refused, "it was not")
+    rejected = [event for event in run.told if event["event"] == "failed" and event["worker"] == run.workers[1].name]
+    verdict.claim("the worker that hung was rejected when it went on to count", rejected, "it was not")
     verdict.equal("the workers ended when they were asked to", run.codes, [0] * len(run.codes))
 
     total = sum(run.accepted.values())

@@ -90,12 +90,12 @@ class Worker:
                 tell("malformed", message=message["MessageId"], error=str(error))
                 malformed.append(message)
         try:
-            refused = self.store(connection, list(good.values()))
+            rejected = self.store(connection, list(good.values()))
         except psycopg.OperationalError:
             self.show_again(messages, GIVE_BACK_S)
             raise
-        self.delete([message for _, message in good.values() if message not in refused])
-        self.show_again(malformed + refused, MALFORMED_S)
+        self.delete([message for _, message in good.values() if message not in rejected])
+        self.show_again(malformed + rejected, MALFORMED_S)
 
     def store(self, connection, pairs):
         """Writes all orders in one transaction; if one of them is impossible, each in its own. The messages of impossible ones."""

@@ -29,7 +29,7 @@ def place(sqs, queue_url, order):
     try:
         reply = sqs.send_message(QueueUrl=queue_url, MessageBody=order.encode())
     except (BotoCoreError, ClientError) as error:
-        tell("refused", order=order.encode(), error=str(error))
+        tell("rejected", order=order.encode(), error=str(error))
         return
     took_ms = round((time.monotonic() - begun) * 1000, 1)
     tell("accepted", order=order.encode(), took_ms=took_ms, retries=reply["ResponseMetadata"]["RetryAttempts"])

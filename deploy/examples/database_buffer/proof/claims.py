@@ -22,7 +22,7 @@ def judge(run):
     verdict.none("every accepted order is in the table, as it was sent", accepted.keys() - rows.keys())
     verdict.none("no order is in the table twice", [order for order, times in rows.items() if times > 1])
     verdict.none("nothing else is in the table", rows.keys() - accepted.keys())
-    verdict.none("no customer was refused", records.refused)
+    verdict.none("no customer was rejected", records.rejected)
     verdict.equal("the writer came to its end", run.writer.wait(1), 0)
     verdict.equal("the queue is empty", queues.depth(run.sqs, run.queue), 0)
     verdict.equal("the malformed orders, and nothing else, are dead letters", sorted(letters), sorted(run.malformed))

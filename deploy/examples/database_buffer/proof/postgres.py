@@ -25,7 +25,7 @@ CREATE_SERVER = pathlib.Path("/etc/postgresql-common/createcluster.conf")
 class Postgres:
     def __init__(self, stage, port):
         self.stage, self.programs, self.user = stage, programs(), other_user()
-        self.folder = stage.own_folder("postgres", self.user)
+        self.directory = stage.own_directory("postgres", self.user)
         self.environment = {"PGHOST": "127.0.0.1", "PGPORT": str(port), "PGUSER": "shop", "PGPASSWORD": secrets.token_hex(16)}
         self.environment["PGDATABASE"] = "postgres"
         # For the connections of this program.
@@ -34,9 +34,9 @@ class Postgres:
         self.start()
 
     def make(self):
-        password = self.folder / "password"
+        password = self.directory / "password"
         password.write_text(self.environment["PGPASSWORD"])
-        command = [self.programs / "initdb", "--pgdata", self.folder / "data", "--username", "shop", "--auth", "scram-sha-256"]
+        command = [self.programs / "initdb", "--pgdata", self.directory / "data", "--username", "shop", "--auth", "scram-sha-256"]
         initdb = self.stage.process("initdb", [*command, "--pwfile", password, "--encoding", "UTF8"], plain(), user=self.user)
         if initdb.wait(START_SECONDS) != 0:
             raise Trouble("initdb could not make a database")
@@ -45,7 +45,7 @@ class Postgres:
         """Starts it and waits until it takes connections, after a crash that is once it has recovered."""
         settings = {"listen_addresses": "127.0.0.1", "port": self.environment["PGPORT"], "unix_socket_directories": ""}
         flags = [word for name, value in settings.items() for word in ("-c", f"{name}={value}")]
-        command = [self.programs / "postgres", "-D", self.folder / "data", *flags]
+        command = [self.programs / "postgres", "-D", self.directory / "data", *flags]
         self.process = self.stage.process("postgres", command, plain(), user=self.user, ending=signal.SIGQUIT)
         until("PostgreSQL takes connections", self.answers, START_SECONDS)
 
@@ -68,7 +68,7 @@ class Postgres:
 
 
 def programs():
-    """The folder with `initdb` and `postgres`."""
+    """The directory with `initdb` and `postgres`."""
     found = find_programs()
     if found is None:
         install()

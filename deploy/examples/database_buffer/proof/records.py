@@ -5,7 +5,7 @@ import collections
 
 class Records:
     def __init__(self):
-        self.accepted, self.refused, self.retries = {}, [], 0
+        self.accepted, self.rejected, self.retries = {}, [], 0
         self.stored, self.again, self.killed = 0, collections.Counter(), []
         self.receives_max = 0
         self.took_ms = []
@@ -17,8 +17,8 @@ class Records:
                 self.accepted[event["order"]] = event["at"]
                 self.retries += event["retries"]
                 self.took_ms.append(event["took_ms"])
-            case "refused":
-                self.refused.append(event["error"])
+            case "rejected":
+                self.rejected.append(event["error"])
             case "committed":
                 self.stored += event["new"]
                 self.again.update(event["again"])

@@ -24,7 +24,7 @@ DRAIN_S_MAX = 90
 # A worker ends after the long poll that it is at.
 STOP_S_MAX = 30
 TICK_S, ROW_S = 0.5, 5
-# Not JSON; an order that the database refuses.
+# Not JSON; an order that the database rejects.
 MALFORMED = ['{"id": "cut off', '{"id": "00000000-0000-4000-8000-000000000000", "customer": "c", "item": "air", "quantity": 0}']
 
 
@@ -64,7 +64,7 @@ class Run:
         return [
             (5, "a malformed order is sent", lambda: self.send(MALFORMED[0])),
             (20, "the database crashes", self.crash),
-            (30, "an order is sent that the database will refuse", lambda: self.send(MALFORMED[1])),
+            (30, "an order is sent that the database will reject", lambda: self.send(MALFORMED[1])),
             (40, "the node that leads the queue is killed", self.kill_leader),
             (60, "the killed node is started again", self.restart_node),
             (81, "the database is started again", self.restart_database),

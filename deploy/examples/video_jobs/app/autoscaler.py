@@ -19,7 +19,7 @@ from events import tell
 
 LOOK_S = 1
 # A worker too many is kept for so many looks: a queue that empties for a moment is no reason to stop it.
-PATIENCE_LOOKS = 5
+TIMEOUT_LOOKS = 5
 # What waits, and what is being worked on.
 DEPTH = ["ApproximateNumberOfMessages", "ApproximateNumberOfMessagesNotVisible"]
 CONFIG = Config(retries={"mode": "standard", "total_max_attempts": 5}, read_timeout=20)
@@ -38,7 +38,7 @@ class Fleet:
         while len(self.workers) < wanted:
             self.workers.append(subprocess.Popen(self.options.command))
             self.tell("started", depth)
-        if self.idle_looks > PATIENCE_LOOKS:
+        if self.idle_looks > TIMEOUT_LOOKS:
             self.leave(self.workers.pop())
             self.tell("stopped", depth)
 

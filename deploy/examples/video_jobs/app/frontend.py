@@ -1,6 +1,6 @@
 """Takes videos from users and says how their jobs are getting on. It never waits for a worker.
 
-    frontend.py PORT STORAGE_FOLDER JOBS_QUEUE_URL REPORTS_QUEUE_URL DEAD_LETTERS_QUEUE_URL
+    frontend.py PORT STORAGE_DIRECTORY JOBS_QUEUE_URL REPORTS_QUEUE_URL DEAD_LETTERS_QUEUE_URL
 
     POST /videos     takes a video, and answers 202 with {"id": ..., "state": "queued"} once it and its job are safe
     GET /jobs/ID     the state of a job: queued, working, done (with the result) or failed (with the reason)
@@ -29,7 +29,7 @@ CONFIG = Config(
 )
 
 
-class Refusal(Exception):
+class Rejection(Exception):
     def __init__(self, status, reason):
         super().__init__(reason)
         self.status = status
@@ -43,7 +43,7 @@ class FrontEnd:
     def accept(self, stream, length):
         """The video first, the job after it: a worker must find what its job is about."""
         if not self.places.acquire(blocking=False):
-            raise Refusal(503, "too many uploads at the same time")
+            raise Rejection(503, "too many uploads at the same time")
         job = str(uuid.uuid4())
         try:
             self.storage.put_upload(job, stream, length)
@@ -51,11 +51,11 @@ class FrontEnd:
             self.sqs.send_message(QueueUrl=self.jobs_url, MessageBody=json.dumps({"job": job}))
             return record
         except (Incomplete, TimeoutError, ConnectionError) as error:
-            raise Refusal(400, f"the upload stopped: {error}") from None
+            raise Rejection(400, f"the upload stopped: {error}") from None
         except (BotoCoreError, ClientError, OSError) as error:
             self.forget(job)
-            tell("refused", error=str(error))
-            raise Refusal(503, "the job could not be queued; try again") from None
+            tell("rejected", error=str(error))
+            raise Rejection(503, "the job could not be queued; try again") from None
         finally:
             self.places.release()
 
@@ -66,7 +66,7 @@ class FrontEnd:
 
     def state(self, job):
         if (record := self.jobs.get(job)) is None:
-            raise Refusal(404, "there is no such job")
+            raise Rejection(404, "there is no such job")
         return record
 
 
@@ -85,28 +85,28 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     def upload(self):
         if self.path != "/videos":
-            raise Refusal(404, "videos are posted to /videos")
+            raise Rejection(404, "videos are posted to /videos")
         return self.front_end.accept(self.rfile, self.length())
 
     def job(self):
-        folder, _, job = self.path.rpartition("/")
-        if folder != "/jobs":
-            raise Refusal(404, "there is nothing but /jobs/ID")
+        directory, _, job = self.path.rpartition("/")
+        if directory != "/jobs":
+            raise Rejection(404, "there is nothing but /jobs/ID")
         return self.front_end.state(job)
 
     def length(self):
         length = self.headers.get("content-length", "")
         if not (length.isascii() and length.isdigit()):
-            raise Refusal(411, "an upload says its length")
+            raise Rejection(411, "an upload says its length")
         if not 0 < int(length) <= UPLOAD_BYTES_MAX:
-            raise Refusal(413 if int(length) else 400, f"a video has 1 to {UPLOAD_BYTES_MAX} bytes")
+            raise Rejection(413 if int(length) else 400, f"a video has 1 to {UPLOAD_BYTES_MAX} bytes")
         return int(length)
 
     def answer(self, status, make):
         try:
             body = make()
-        except Refusal as refusal:
-            status, body = refusal.status, {"error": str(refusal)}
+        except Rejection as rejection:
+            status, body = rejection.status, {"error": str(rejection)}
             # Of what was sent, something may not have been read.
             self.close_connection = True
         data = json.dumps(body).encode()
@@ -132,9 +132,9 @@ class Server(http.server.ThreadingHTTPServer):
 
 
 def main():
-    port, folder, jobs_url, reports_url, dead_url = sys.argv[1:]
-    sqs, storage = boto3.client("sqs", config=CONFIG), Storage(folder)
-    jobs = Jobs(storage.folder / "jobs")
+    port, directory, jobs_url, reports_url, dead_url = sys.argv[1:]
+    sqs, storage = boto3.client("sqs", config=CONFIG), Storage(directory)
+    jobs = Jobs(storage.directory / "jobs")
     reports.listen(sqs, reports_url, reports.take_report(jobs))
     reports.listen(sqs, dead_url, reports.take_dead_letter(jobs))
     Handler.front_end = FrontEnd(sqs, jobs_url, jobs, storage)

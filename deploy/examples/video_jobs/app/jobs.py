@@ -15,9 +15,9 @@ NAME = re.compile(r"[0-9a-f-]{36}")
 
 
 class Jobs:
-    def __init__(self, folder):
-        self.folder, self.lock = pathlib.Path(folder), threading.Lock()
-        self.folder.mkdir(parents=True, exist_ok=True)
+    def __init__(self, directory):
+        self.directory, self.lock = pathlib.Path(directory), threading.Lock()
+        self.directory.mkdir(parents=True, exist_ok=True)
 
     def add(self, job):
         with self.lock:
@@ -52,4 +52,4 @@ class Jobs:
         return record
 
     def path(self, job):
-        return self.folder / f"{job}.json"
+        return self.directory / f"{job}.json"

@@ -6,22 +6,22 @@ import json
 import video
 
 
-def process(upload, folder, check):
-    """Reads a video and writes small.y4m, thumbnail.png and result.json into a folder. `check` is called before each picture."""
+def process(upload, directory, check):
+    """Reads a video and writes small.y4m, thumbnail.png and result.json into a directory. `check` is called before each picture."""
     try:
         file = upload.open("rb")
     except FileNotFoundError:
         raise video.Broken("the upload is gone") from None
-    with file, (folder / "small.y4m").open("wb") as small:
+    with file, (directory / "small.y4m").open("wb") as small:
         format = video.read_format(file)
         frames, digest = 0, hashlib.sha256()
-        for data in halved(file, format, folder / "thumbnail.png", check):
+        for data in halved(file, format, directory / "thumbnail.png", check):
             frames += data.startswith(b"FRAME")
             small.write(data)
             digest.update(data)
     size = format.half()
     result = {"width": size.width, "height": size.height, "frames": frames, "sha256": digest.hexdigest()}
-    (folder / "result.json").write_text(json.dumps(result))
+    (directory / "result.json").write_text(json.dumps(result))
 
 
 def halved(file, format, thumbnail, check):

@@ -1,4 +1,4 @@
-"""A folder in the place of object storage: what is in it is whole, and stays as it is.
+"""A directory in the place of object storage: what is in it is whole, and stays as it is.
 
 Both ends use it: the front end puts uploads in, workers read them and put results in. What a killed process leaves behind has a
 name that begins with a dot; nobody reads it, and in earnest something would sweep it away by its age.
@@ -18,9 +18,9 @@ class Incomplete(Exception):
 
 
 class Storage:
-    def __init__(self, folder):
-        self.folder = pathlib.Path(folder)
-        self.uploads, self.results = self.folder / "uploads", self.folder / "results"
+    def __init__(self, directory):
+        self.directory = pathlib.Path(directory)
+        self.uploads, self.results = self.directory / "uploads", self.directory / "results"
         for part in (self.uploads, self.results):
             part.mkdir(parents=True, exist_ok=True)
 
@@ -37,35 +37,35 @@ class Storage:
             except BaseException:
                 os.unlink(file.name)
                 raise
-        sync_folder(self.uploads)
+        sync_directory(self.uploads)
 
     def upload(self, job):
         return self.uploads / f"{job}.y4m"
 
     def result(self, job):
-        """The folder with a job's result, or None."""
+        """The directory with a job's result, or None."""
         path = self.results / job
         return path if path.is_dir() else None
 
     @contextlib.contextmanager
     def new_result(self, job):
-        """A folder to be filled, which becomes the result if nothing goes wrong, and is deleted otherwise."""
-        folder = pathlib.Path(tempfile.mkdtemp(dir=self.results, prefix="."))
+        """A directory to be filled, which becomes the result if nothing goes wrong, and is deleted otherwise."""
+        directory = pathlib.Path(tempfile.mkdtemp(dir=self.results, prefix="."))
         try:
-            yield folder
-            for path in folder.iterdir():
+            yield directory
+            for path in directory.iterdir():
                 with path.open("rb") as file:
                     os.fsync(file.fileno())
-            sync_folder(folder)
-            self.publish(folder, job)
-            sync_folder(self.results)
+            sync_directory(directory)
+            self.publish(directory, job)
+            sync_directory(self.results)
         finally:
-            shutil.rmtree(folder, ignore_errors=True)
+            shutil.rmtree(directory, ignore_errors=True)
 
-    def publish(self, folder, job):
+    def publish(self, directory, job):
         """Gives it its name. If another worker was faster, its result stays: it is the same."""
         try:
-            os.rename(folder, self.results / job)
+            os.rename(directory, self.results / job)
         except OSError:
             if self.result(job) is None:
                 raise
@@ -76,9 +76,9 @@ def sync(file):
     os.fsync(file.fileno())
 
 
-def sync_folder(path):
-    folder = os.open(path, os.O_RDONLY)
+def sync_directory(path):
+    directory = os.open(path, os.O_RDONLY)
     try:
-        os.fsync(folder)
+        os.fsync(directory)
     finally:
-        os.close(folder)
+        os.close(directory)

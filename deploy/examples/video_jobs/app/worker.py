@@ -1,6 +1,6 @@
 """Takes one job after the other from the queue, processes its video and reports what came of it.
 
-    worker.py JOBS_QUEUE_URL REPORTS_QUEUE_URL STORAGE_FOLDER
+    worker.py JOBS_QUEUE_URL REPORTS_QUEUE_URL STORAGE_DIRECTORY
 
 A job may be delivered twice, as when this process ends between its result and the delete. Its result is there already then, and is
 reported again. A video that cannot be processed is left in the queue, which makes it a dead letter after some receives: so is one
@@ -80,13 +80,13 @@ class Worker:
 
     def result(self, job, heartbeat):
         """Makes the job's result, unless it is there."""
-        if (folder := self.storage.result(job)) is None:
+        if (directory := self.storage.result(job)) is None:
             begun = time.monotonic()
-            with self.storage.new_result(job) as folder:
-                process(self.storage.upload(job), folder, heartbeat.check)
+            with self.storage.new_result(job) as directory:
+                process(self.storage.upload(job), directory, heartbeat.check)
             tell("made", job=job, took_s=round(time.monotonic() - begun, 2), beats=heartbeat.beats)
-            folder = self.storage.result(job)
-        return json.loads((folder / "result.json").read_text())
+            directory = self.storage.result(job)
+        return json.loads((directory / "result.json").read_text())
 
     def report(self, job, state, **more):
         self.sqs.send_message(QueueUrl=self.reports_url, MessageBody=json.dumps({"job": job, "state": state, **more}))
@@ -97,8 +97,8 @@ class Worker:
 
 
 def main(make=Worker):
-    jobs_url, reports_url, folder = sys.argv[1:]
-    worker = make(boto3.client("sqs", config=CONFIG), jobs_url, reports_url, Storage(folder))
+    jobs_url, reports_url, directory = sys.argv[1:]
+    worker = make(boto3.client("sqs", config=CONFIG), jobs_url, reports_url, Storage(directory))
     signal.signal(signal.SIGTERM, worker.stop)
     worker.run()
 

@@ -27,7 +27,7 @@ def judge(run):
     verdict.none("its result is right: size, pictures, every byte", filter(None, wrong))
     times = {job: len(records.made[job]) for job in good}
     verdict.none("its result was made once", [f"{job}: {made} times" for job, made in times.items() if made != 1])
-    there = {path.name for path in (run.folder / "results").glob("[!.]*")}
+    there = {path.name for path in (run.directory / "results").glob("[!.]*")}
     verdict.equal("there are no other results", sorted(there - good.keys()), [])
     judge_long(run, verdict)
     judge_victim(run, verdict)
@@ -49,11 +49,11 @@ def judge(run):
 def what_is_wrong(run, job, record):
     """A reason to call a result wrong, or None."""
     expected, grey = run.clips[job].expected()
-    folder = run.folder / "results" / job
+    directory = run.directory / "results" / job
     try:
-        described = json.loads((folder / "result.json").read_text())
-        digest = hashlib.sha256((folder / "small.y4m").read_bytes()).hexdigest()
-        thumbnail = read_png((folder / "thumbnail.png").read_bytes())
+        described = json.loads((directory / "result.json").read_text())
+        digest = hashlib.sha256((directory / "small.y4m").read_bytes()).hexdigest()
+        thumbnail = read_png((directory / "thumbnail.png").read_bytes())
     except (OSError, ValueError, zlib.error, struct.error) as error:
         return f"{job}: {error}"
     if not expected == described == record.get("result") or digest != expected["sha256"]:

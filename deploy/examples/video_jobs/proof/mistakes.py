@@ -24,9 +24,9 @@ def result_in_place():
 
     @contextlib.contextmanager
     def new_result(self, job):
-        folder = self.results / job
-        folder.mkdir()
-        yield folder
+        directory = self.results / job
+        directory.mkdir()
+        yield directory
 
     storage.Storage.new_result = new_result
 

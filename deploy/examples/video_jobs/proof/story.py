@@ -47,7 +47,7 @@ class Run:
         self.sqs = queues.client(self.cluster)
         self.jobs, self.dead = queues.create_with_dead_letters(self.sqs, "jobs", VISIBILITY_S, RECEIVES_MAX)
         self.reports = queues.create(self.sqs, "reports")
-        self.folder, self.port = stage.own_folder("storage"), self.cluster.ports.take()
+        self.directory, self.port = stage.own_directory("storage"), self.cluster.ports.take()
         self.front_end = self.start_front_end()
         self.back_end = self.start_back_end(stage.breakage)
         # The clips by their jobs; how long uploads took without and with much to do.
@@ -56,14 +56,14 @@ class Run:
         self.short, self.begun, self.next_row = frames_for(SHORT_S), time.monotonic(), 0
 
     def start_front_end(self):
-        command = [sys.executable, APP / "frontend.py", self.port, self.folder, self.jobs, self.reports, self.dead]
+        command = [sys.executable, APP / "frontend.py", self.port, self.directory, self.jobs, self.reports, self.dead]
         process = self.stage.process("front-end", command, self.cluster.environment())
         until("the front end answers", lambda: answers(process, self.port), READY_S)
         return process
 
     def start_back_end(self, mistake):
         script = [mistakes.__file__, mistake] if mistake else [APP / "worker.py"]
-        worker = [*end_with_us(), sys.executable, *script, self.jobs, self.reports, self.folder]
+        worker = [*end_with_us(), sys.executable, *script, self.jobs, self.reports, self.directory]
         bounds = ["--min", WORKERS_MIN, "--max", WORKERS_MAX, "--jobs-per-worker", JOBS_PER_WORKER]
         command = [sys.executable, APP / "autoscaler.py", self.jobs, *bounds, "--", *worker]
         return self.stage.process("back-end", command, self.cluster.environment())
@@ -71,7 +71,7 @@ class Run:
     def upload(self, user, clip):
         job = user.upload(clip.video)
         if job is None:
-            raise Trouble("the front end refused a video")
+            raise Trouble("the front end rejected a video")
         if job in self.clips:
             raise Trouble(f"two videos got the id {job}")
         self.clips[job] = clip

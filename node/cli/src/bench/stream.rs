@@ -24,7 +24,7 @@ use crate::client::Connection;
 pub(super) const KEY_BYTES: usize = 20;
 const CONSUMER: &str = "bench";
 /// How long a stream may take to become active, or to be filled.
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 const PAUSE: Duration = Duration::from_millis(50);
 
 /// What the times in records count from.
@@ -59,7 +59,7 @@ pub(super) async fn create(env: &Env, flags: &Flags, name: &str) -> anyhow::Resu
 }
 
 async fn until_active(connection: &mut Connection, name: &str) -> anyhow::Result<Value> {
-    let end = Instant::now() + PATIENCE;
+    let end = Instant::now() + TIMEOUT;
     while Instant::now() < end {
         let input = json!({ "StreamName": name });
         let mut answer = connection.stream("DescribeStreamSummary", &input).await?;
@@ -98,12 +98,12 @@ fn putting(stream: &str, data: &str, batch: usize, number: usize) -> Bytes {
     input.to_string().into()
 }
 
-/// Whether no record of a batch was refused.
+/// Whether no record of a batch was rejected.
 fn all_put(answer: &[u8]) -> anyhow::Result<()> {
     let answer: Value = serde_json::from_slice(answer)?;
     let mut records = answer["Records"].as_array().into_iter().flatten();
     match records.find(|record| record["ErrorCode"].is_string()) {
-        Some(refused) => anyhow::bail!("a record was rejected: {}", refused["ErrorMessage"]),
+        Some(rejected) => anyhow::bail!("a record was rejected: {}", rejected["ErrorMessage"]),
         None => Ok(()),
     }
 }

@@ -7,11 +7,11 @@ use std::path::Path;
 
 use anyhow::{Context, bail};
 
-/// Makes a folder for its owner alone, unless it exists.
-pub(super) fn create_folder(path: &Path) -> anyhow::Result<()> {
-    let mut folder = DirBuilder::new();
-    folder.recursive(true).mode(0o700);
-    folder
+/// Makes a directory for its owner alone, unless it exists.
+pub(super) fn create_directory(path: &Path) -> anyhow::Result<()> {
+    let mut directory = DirBuilder::new();
+    directory.recursive(true).mode(0o700);
+    directory
         .create(path)
         .with_context(|| format!("cannot create {}", path.display()))
 }

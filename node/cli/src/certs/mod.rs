@@ -12,7 +12,7 @@ mod files;
 
 pub use ca::self_signed;
 use ca::{Ca, Leaf};
-use files::{create, create_folder};
+use files::{create, create_directory};
 
 /// Longer than any certificate should be valid.
 const DAYS_MAX: u32 = 36_500;
@@ -77,63 +77,63 @@ pub fn run(certs: &Certs) -> anyhow::Result<()> {
             make_authority(dir, cluster, certs.days.unwrap_or(AUTHORITY_DAYS))
         }
         CertKind::Node { hosts, operator } => {
-            let folder = dir.join(file_name(&hosts[0]));
+            let directory = dir.join(file_name(&hosts[0]));
             let leaf = Leaf {
                 hosts,
                 node: true,
                 operator: *operator,
                 days,
             };
-            issue(dir, &folder, &leaf)?;
+            issue(dir, &directory, &leaf)?;
             println!(
                 "Copy {0} to the node's machine, and start the node with --peer-tls-dir.",
-                folder.display()
+                directory.display()
             );
             Ok(())
         }
         CertKind::Api { hosts } => {
-            let folder = dir.join(format!("api-{}", file_name(&hosts[0])));
+            let directory = dir.join(format!("api-{}", file_name(&hosts[0])));
             let leaf = Leaf {
                 hosts,
                 node: false,
                 operator: false,
                 days,
             };
-            issue(dir, &folder, &leaf)?;
+            issue(dir, &directory, &leaf)?;
             println!(
                 "Copy {} to each node's machine, and start the nodes with --api-tls-dir. \
                  Configure clients to trust {}.",
-                folder.display(),
+                directory.display(),
                 dir.join("ca.crt").display()
             );
             Ok(())
         }
         CertKind::Operator => {
-            let folder = dir.join("operator");
+            let directory = dir.join("operator");
             let leaf = Leaf {
                 hosts: &[],
                 node: false,
                 operator: true,
                 days,
             };
-            issue(dir, &folder, &leaf)?;
+            issue(dir, &directory, &leaf)?;
             println!(
                 "Use it with `millrace status --tls-dir {0}`, or set MILLRACE_TLS_DIR.",
-                folder.display()
+                directory.display()
             );
             Ok(())
         }
     }
 }
 
-/// A host as a folder can be called.
+/// A host as a directory can be called.
 fn file_name(host: &str) -> String {
     host.replace(['*', '/', ':'], "_")
 }
 
 fn make_authority(dir: &Path, cluster: &str, days: u32) -> anyhow::Result<()> {
     let authority = Ca::new(cluster, days)?;
-    create_folder(dir)?;
+    create_directory(dir)?;
     create(&dir.join("ca.key"), &authority.key(), true)?;
     create(&dir.join("ca.crt"), authority.certificate(), false)?;
     let dir = dir.display();
@@ -145,7 +145,7 @@ fn make_authority(dir: &Path, cluster: &str, days: u32) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn issue(dir: &Path, folder: &Path, leaf: &Leaf<'_>) -> anyhow::Result<()> {
+fn issue(dir: &Path, directory: &Path, leaf: &Leaf<'_>) -> anyhow::Result<()> {
     let read = |name| {
         let path = dir.join(name);
         std::fs::read_to_string(&path).with_context(|| {
@@ -157,8 +157,8 @@ fn issue(dir: &Path, folder: &Path, leaf: &Leaf<'_>) -> anyhow::Result<()> {
     };
     let authority = Ca::read(read("ca.crt")?, &read("ca.key")?)?;
     let (certificate, key) = authority.issue(leaf)?;
-    create_folder(folder)?;
-    create(&folder.join("tls.key"), &key, true)?;
-    create(&folder.join("tls.crt"), &certificate, false)?;
-    create(&folder.join("ca.crt"), authority.certificate(), false)
+    create_directory(directory)?;
+    create(&directory.join("tls.key"), &key, true)?;
+    create(&directory.join("tls.crt"), &certificate, false)?;
+    create(&directory.join("ca.crt"), authority.certificate(), false)
 }

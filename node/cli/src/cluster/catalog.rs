@@ -1,7 +1,7 @@
-//! Recovers a catalog that lost its majority for good, in the data folder of a survivor.
+//! Recovers a catalog that lost its majority for good, in the data directory of a survivor.
 //!
 //! On a node that is stopped: its log then has one writer, nothing of it is on its way, and the
-//! folder's lock proves that. The node begins a new epoch of the catalog as its only member
+//! directory's lock proves that. The node begins a new epoch of the catalog as its only member
 //! (`raft/src/group/epoch.rs`). When it runs again, it adds the other nodes as learners; each of
 //! them forgets its replica of the old epoch and joins.
 
@@ -28,12 +28,12 @@ use super::recover::Flags;
 /// Does it, if the operator wants it.
 ///
 /// # Errors
-/// If the folder cannot be used, its node runs, or it has no catalog.
+/// If the directory cannot be used, its node runs, or it has no catalog.
 pub(super) async fn recover(env: &Env, flags: &Flags) -> anyhow::Result<()> {
-    let folder = flags.data_dir.as_ref().context(
+    let directory = flags.data_dir.as_ref().context(
         "to recover the catalog, stop the node and pass its data directory with --data-dir",
     )?;
-    let mut identity = Identity::of_folder(env, folder)?;
+    let mut identity = Identity::of_directory(env, directory)?;
     ensure!(
         !identity.cluster().is_empty(),
         "the node in this data directory has not joined a cluster"
@@ -46,8 +46,14 @@ pub(super) async fn recover(env: &Env, flags: &Flags) -> anyhow::Result<()> {
         blobs: BlobOptions::default(),
         snapshots: SnapshotOptions::default(),
     };
-    let groups = Groups::start(env.clone(), folder, || open_store(folder, env), peers, options)
-        .context("cannot open the data directory; is the node stopped?")?;
+    let groups = Groups::start(
+        env.clone(),
+        directory,
+        || open_store(directory, env),
+        peers,
+        options,
+    )
+    .context("cannot open the data directory; is the node stopped?")?;
     let had = groups.log_on_disk(GroupId::CATALOG).await?;
     let had = had.context("this node has no replica of the catalog")?;
     let epoch = had.epoch().max(identity.catalog_epoch()) + 1;

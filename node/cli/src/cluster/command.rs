@@ -119,7 +119,7 @@ pub enum Action {
 /// Does it.
 ///
 /// # Errors
-/// If the cluster refuses, or no node answers.
+/// If the cluster rejects, or no node answers.
 pub fn run(env: &Env, cluster: Cluster) -> BoxFuture<'_, anyhow::Result<()>> {
     Box::pin(execute(env, cluster))
 }
@@ -189,7 +189,7 @@ async fn execute(env: &Env, cluster: Cluster) -> anyhow::Result<()> {
 /// Has a node give away all that it has, waits for that, and takes it out of the cluster.
 ///
 /// # Errors
-/// If the cluster refuses, or no node answers.
+/// If the cluster rejects, or no node answers.
 pub async fn leave(env: &Env, server: &str, node: u64) -> anyhow::Result<()> {
     let mut asker = AdminClient::connect(env, server).await?;
     asker.drain(node, true).await?;

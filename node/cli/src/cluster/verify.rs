@@ -15,7 +15,7 @@ use super::admin_client::{AdminClient, said};
 use crate::Output;
 
 /// How long a replica may be behind its leader.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 /// How often the replicas are asked.
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
 /// Groups that are compared at the same time.
@@ -111,7 +111,7 @@ async fn await_equal(
                 }
             }
         }
-        if waiting.is_empty() || begun.elapsed() > PATIENCE {
+        if waiting.is_empty() || begun.elapsed() > TIMEOUT {
             wrong.extend(waiting);
             return Ok(wrong);
         }

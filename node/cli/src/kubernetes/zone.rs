@@ -12,9 +12,9 @@ use tokio::time::Instant;
 use super::api::ApiServer;
 
 /// How long a starting node tries to learn its zone.
-const PATIENCE: Duration = Duration::from_secs(15);
+const TIMEOUT: Duration = Duration::from_secs(15);
 const RETRY_PAUSE: Duration = Duration::from_secs(1);
-/// In the data folder: the zone that was found last.
+/// In the data directory: the zone that was found last.
 const REMEMBERED: &str = "kubernetes-zone";
 
 /// As much of a Node as says where it is.
@@ -40,7 +40,7 @@ struct Labels {
 /// zone, so that the remembered one is right unless somebody moved the volume.
 pub async fn find(env: &Env, machine: &str, data_dir: &Path, configured: String) -> String {
     let found = match ApiServer::of_this_pod(env) {
-        Ok(api) => ask_with_retries(&api, machine, PATIENCE).await,
+        Ok(api) => ask_with_retries(&api, machine, TIMEOUT).await,
         Err(error) => Err(error),
     };
     settle(env, found, data_dir, configured)
@@ -111,8 +111,8 @@ mod tests {
     #[test]
     fn what_was_found_is_remembered_until_something_else_is_found() {
         let env = Env::real().unwrap();
-        let folder = tempfile::tempdir().unwrap();
-        let data = folder.path().join("not-there-yet");
+        let directory = tempfile::tempdir().unwrap();
+        let data = directory.path().join("not-there-yet");
         let settle = |found| settle(&env, found, &data, "configured".to_owned());
         let unknown = || Err(anyhow::anyhow!("no answer"));
         assert_eq!(settle(unknown()), "configured");

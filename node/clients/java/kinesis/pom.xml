@@ -13,7 +13,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- The producer library refuses the older one that the client library asks for. -->
+      <!-- The producer library rejects the older one that the client library asks for. -->
       <dependency>
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-java</artifactId>

@@ -4,7 +4,7 @@
 const assert = require("node:assert/strict");
 const { test } = require("node:test");
 const { bodies, client, endpoints, node, none, one, queue, receiveExactly } = require("../cluster");
-const { lossy, loseReply, refuse } = require("../lossy");
+const { lossy, loseReply, reject } = require("../lossy");
 
 /** Runs with a client whose first tries meet these accidents; gives what `run` gave and how often the node was asked. */
 async function unlucky(accidents, run, options = {}) {
@@ -55,7 +55,7 @@ test("a purge and a delete whose replies are lost succeed", async () => {
 
 test("throttling and unavailability are waited out, in both of the SDK's modes", async () => {
   const url = await queue("throttled");
-  const accidents = [refuse(400, "com.amazonaws.sqs#RequestThrottled"), refuse(503, "com.amazon.coral.service#ServiceUnavailable")];
+  const accidents = [reject(400, "com.amazonaws.sqs#RequestThrottled"), reject(503, "com.amazon.coral.service#ServiceUnavailable")];
   for (const retryMode of ["standard", "adaptive"]) {
     const send = (sqs) => sqs.sendMessage({ QueueUrl: url, MessageBody: "m" });
     const { reply } = await unlucky(accidents, send, { retryMode });

@@ -2,7 +2,7 @@
 
 import time
 
-from cluster import check, equal, one, refused
+from cluster import check, equal, one, rejected
 
 DEFAULTS = {
     "ApproximateNumberOfMessages": "0",
@@ -50,11 +50,11 @@ def fifo_defaults(cluster):
 
 @check
 def get_some(cluster):
-    """only what was asked for; nothing if nothing was; unknown names are refused"""
+    """only what was asked for; nothing if nothing was; unknown names are rejected"""
     sqs, url = cluster.node(2), cluster.queue("some")
     equal(set(_all(sqs, url, ["QueueArn", "DelaySeconds"])), {"QueueArn", "DelaySeconds"}, "names")
     assert not sqs.get_queue_attributes(QueueUrl=url).get("Attributes"), "attributes without being asked"
-    refused(
+    rejected(
         "InvalidAttributeName", sqs.get_queue_attributes, "InvalidAttributeName",
         QueueUrl=url, AttributeNames=["Colour"],
     )
@@ -81,7 +81,7 @@ def set_and_get(cluster):
 
 @check
 def values_have_ranges(cluster):
-    """values outside of the documented ranges are refused, on both ways in"""
+    """values outside of the documented ranges are rejected, on both ways in"""
     sqs, url = cluster.node(0), cluster.queue("ranges")
     bad = {
         "DelaySeconds": ["-1", "901", "x"],
@@ -93,37 +93,37 @@ def values_have_ranges(cluster):
     for name, values in bad.items():
         for value in values:
             attributes = {name: value}
-            refused(
+            rejected(
                 "InvalidAttributeValue", sqs.set_queue_attributes, "InvalidAttributeValue",
                 QueueUrl=url, Attributes=attributes,
             )
-            refused(
+            rejected(
                 "InvalidAttributeValue", sqs.create_queue, "InvalidAttributeValue",
                 QueueName=cluster.name("never"), Attributes=attributes,
             )
     found = _all(sqs, url)
-    equal({key: found.get(key) for key in DEFAULTS}, DEFAULTS, "attributes after refusals")
+    equal({key: found.get(key) for key in DEFAULTS}, DEFAULTS, "attributes after rejections")
 
 
 @check
 def names_are_known(cluster):
-    """unknown names are refused, FIFO names on a standard queue too, and the type never changes"""
+    """unknown names are rejected, FIFO names on a standard queue too, and the type never changes"""
     sqs = cluster.node(1)
     standard, fifo = cluster.queue("known"), cluster.queue("known", fifo=True)
-    refuse = lambda url, attributes: refused(  # noqa: E731
+    reject = lambda url, attributes: rejected(  # noqa: E731
         "InvalidAttributeName", sqs.set_queue_attributes, "InvalidAttributeName",
         QueueUrl=url, Attributes=attributes,
     )
-    refuse(standard, {"Colour": "blue"})
-    refuse(standard, {"QueueArn": "arn:aws:sqs:us-east-1:000000000000:x"})
-    equal(refuse(standard, {"FifoQueue": "true"}), "Unknown Attribute FifoQueue.", "message")
-    refuse(standard, {"ContentBasedDeduplication": "true"})
-    message = refused(
+    reject(standard, {"Colour": "blue"})
+    reject(standard, {"QueueArn": "arn:aws:sqs:us-east-1:000000000000:x"})
+    equal(reject(standard, {"FifoQueue": "true"}), "Unknown Attribute FifoQueue.", "message")
+    reject(standard, {"ContentBasedDeduplication": "true"})
+    message = rejected(
         "InvalidAttributeValue", sqs.set_queue_attributes, "InvalidAttributeValue",
         QueueUrl=fifo, Attributes={"FifoQueue": "false"},
     )
     assert "Modifying queue type is not supported" in message, message
-    refused(
+    rejected(
         "InvalidAttributeName", sqs.create_queue, "InvalidAttributeName",
         QueueName=cluster.name("never"), Attributes={"Colour": "blue"},
     )
@@ -164,8 +164,8 @@ def encryption(cluster):
     sqs.set_queue_attributes(QueueUrl=url, Attributes={"KmsMasterKeyId": ""})
     equal(shown(), ["false", None, None], "encryption without a key")
     both = {"KmsMasterKeyId": "k", "SqsManagedSseEnabled": "true"}
-    refused("InvalidAttributeName", sqs.set_queue_attributes, QueueUrl=url, Attributes=both)
-    refused("InvalidAttributeName", sqs.create_queue, QueueName=cluster.name("never"), Attributes=both)
+    rejected("InvalidAttributeName", sqs.set_queue_attributes, QueueUrl=url, Attributes=both)
+    rejected("InvalidAttributeName", sqs.create_queue, QueueName=cluster.name("never"), Attributes=both)
 
 
 @check
@@ -173,14 +173,14 @@ def throughput_by_group(cluster):
     """FifoThroughputLimit=perMessageGroupId demands DeduplicationScope=messageGroup, now and later"""
     sqs, url = cluster.node(0), cluster.queue("throughput", fifo=True)
     limit, scope = {"FifoThroughputLimit": "perMessageGroupId"}, {"DeduplicationScope": "messageGroup"}
-    refuse = lambda attributes: refused(  # noqa: E731
+    reject = lambda attributes: rejected(  # noqa: E731
         "InvalidAttributeValue", sqs.set_queue_attributes, QueueUrl=url, Attributes=attributes
     )
-    refuse(limit)
+    reject(limit)
     sqs.set_queue_attributes(QueueUrl=url, Attributes=scope)
     sqs.set_queue_attributes(QueueUrl=url, Attributes=limit)
-    refuse({"DeduplicationScope": "queue"})
+    reject({"DeduplicationScope": "queue"})
     sqs.set_queue_attributes(QueueUrl=url, Attributes={"DeduplicationScope": "queue", "FifoThroughputLimit": "perQueue"})
     cluster.queue("throughput", fifo=True, **limit, **scope)
     attributes = {"FifoQueue": "true", **limit}
-    refused("InvalidAttributeValue", sqs.create_queue, QueueName=cluster.name("never", True), Attributes=attributes)
+    rejected("InvalidAttributeValue", sqs.create_queue, QueueName=cluster.name("never", True), Attributes=attributes)

@@ -1,7 +1,7 @@
 """Batches: ten entries, each with a fate of its own."""
 
 from checks.messages import ATTRIBUTES
-from cluster import check, equal, invalid, none, receive_exactly, refused
+from cluster import check, equal, invalid, none, receive_exactly, rejected
 from digest import digest
 
 ERROR = "AWS.SimpleQueueService."
@@ -86,7 +86,7 @@ def change_batch_in_part(cluster):
 
 @check
 def batches_are_checked(cluster):
-    """too many, none, equal or bad ids: the whole request is refused, for every kind of batch"""
+    """too many, none, equal or bad ids: the whole request is rejected, for every kind of batch"""
     url, sqs = cluster.queue("checked"), cluster.node(0)
     kinds = [
         (sqs.send_message_batch, {"MessageBody": "m"}),
@@ -104,7 +104,7 @@ def batches_are_checked(cluster):
     for call, rest in kinds:
         for ids, name in cases:
             entries = [{"Id": id, **rest} for id in ids]
-            message = refused(ERROR + name, call, name, QueueUrl=url, Entries=entries)
+            message = rejected(ERROR + name, call, name, QueueUrl=url, Entries=entries)
             if len(ids) == 11:
                 equal(message, "Maximum number of entries per request are 10. You have sent 11.", "message")
     none(sqs, url)
@@ -117,7 +117,7 @@ def a_batch_has_a_length(cluster):
     half = "x" * (512 * 1024)
     reply = _send(sqs, url, [{"Id": "a", "MessageBody": half}, {"Id": "b", "MessageBody": half}])
     equal(len(reply["Successful"]), 2, "successful")
-    refused(
+    rejected(
         ERROR + "BatchRequestTooLong", sqs.send_message_batch, "BatchRequestTooLong",
         QueueUrl=url, Entries=[{"Id": "a", "MessageBody": half}, {"Id": "b", "MessageBody": half + "x"}],
     )
@@ -125,7 +125,7 @@ def a_batch_has_a_length(cluster):
 
 @check
 def fifo_batch(cluster):
-    """a batch keeps its order; without group or deduplication id it is refused as a whole"""
+    """a batch keeps its order; without group or deduplication id it is rejected as a whole"""
     url, sqs = cluster.queue("batch", fifo=True), cluster.node(1)
     entries = [
         {"Id": str(i), "MessageBody": str(i), "MessageGroupId": "g", "MessageDeduplicationId": f"d{i}"}

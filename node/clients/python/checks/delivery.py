@@ -89,7 +89,7 @@ def delay_of_the_queue(cluster):
 
 @check
 def numbers_have_ranges(cluster):
-    """numbers outside of the documented ranges are refused"""
+    """numbers outside of the documented ranges are rejected"""
     url, sqs = cluster.queue("numbers"), cluster.node(0)
     for most in [0, 11, -1]:
         message = invalid(sqs.receive_message, QueueUrl=url, MaxNumberOfMessages=most)

@@ -4,7 +4,7 @@ import concurrent.futures
 import hashlib
 import time
 
-from cluster import check, equal, invalid, none, one, receive, receive_exactly, refused
+from cluster import check, equal, invalid, none, one, receive, receive_exactly, rejected
 
 
 def _send(sqs, url, body, group="g", **more):
@@ -235,7 +235,7 @@ def purge_forgets_ids(cluster):
 def fifo_sends_are_checked(cluster):
     """group and deduplication id are needed and well formed; a message has no delay of its own"""
     url, sqs = cluster.queue("sends", fifo=True), cluster.node(0)
-    message = refused(
+    message = rejected(
         "MissingParameter", sqs.send_message, "MissingRequiredParameterException",
         QueueUrl=url, MessageBody="m", MessageDeduplicationId="d",
     )
@@ -264,7 +264,7 @@ def throughput_needs_scope(cluster):
     url, sqs = cluster.queue("limit", fifo=True), cluster.node(0)
     limit, scope = {"FifoThroughputLimit": "perMessageGroupId"}, {"DeduplicationScope": "messageGroup"}
     # The reference demands it and leaves the code open between these two.
-    refused(("InvalidAttributeValue", "InvalidParameterValue"), sqs.set_queue_attributes, QueueUrl=url, Attributes=limit)
+    rejected(("InvalidAttributeValue", "InvalidParameterValue"), sqs.set_queue_attributes, QueueUrl=url, Attributes=limit)
     sqs.set_queue_attributes(QueueUrl=url, Attributes={**limit, **scope})
 
 

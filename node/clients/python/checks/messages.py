@@ -4,7 +4,7 @@ import hashlib
 import time
 import uuid
 
-from cluster import check, equal, invalid, one, receive, refused
+from cluster import check, equal, invalid, one, receive, rejected
 from digest import digest
 
 ATTRIBUTES = {
@@ -59,11 +59,11 @@ def bodies_survive(cluster):
 
 @check
 def bodies_are_checked(cluster):
-    """empty bodies and forbidden characters are refused"""
+    """empty bodies and forbidden characters are rejected"""
     url, sqs = cluster.queue("forbidden"), cluster.node(0)
-    refused("MissingParameter", sqs.send_message, "MissingRequiredParameterException", QueueUrl=url, MessageBody="")
+    rejected("MissingParameter", sqs.send_message, "MissingRequiredParameterException", QueueUrl=url, MessageBody="")
     for body in ["nul\x00", "bell\x07", "\ufffe", "\uffff"]:
-        refused(
+        rejected(
             "InvalidMessageContents", sqs.send_message, "InvalidMessageContents",
             QueueUrl=url, MessageBody=body,
         )
@@ -120,7 +120,7 @@ def system_attributes_by_name(cluster):
 
 @check
 def message_attributes_are_checked(cluster):
-    """bad attributes are refused"""
+    """bad attributes are rejected"""
     url, sqs = cluster.queue("bad-attributes"), cluster.node(0)
     string = {"DataType": "String", "StringValue": "v"}
     bad = [
@@ -136,7 +136,7 @@ def message_attributes_are_checked(cluster):
     ]
     for attributes in bad:
         invalid(sqs.send_message, QueueUrl=url, MessageBody="m", MessageAttributes=attributes)
-    equal(receive(sqs, url, wait=0), [], "messages after refusals")
+    equal(receive(sqs, url, wait=0), [], "messages after rejections")
 
 
 @check

@@ -4,7 +4,7 @@ import base64
 import json
 import time
 
-from cluster import check, equal, invalid, none, one, receive_exactly, refused
+from cluster import check, equal, invalid, none, one, receive_exactly, rejected
 
 LIMIT_S = 60
 
@@ -180,24 +180,24 @@ def the_order_of_a_group_is_kept_by_moves(cluster):
 @check
 def what_cannot_be_moved(cluster):
     """sources that are for no dead letters, destinations that do not fit, and what does not exist"""
-    source, dead, arn = _pair(cluster, "refused")
+    source, dead, arn = _pair(cluster, "rejected")
     sqs = cluster.node(0)
     start = sqs.start_message_move_task
     absent = arn.rsplit(":", 1)[0] + ":" + cluster.name("absent")
     missing = ("ResourceNotFoundException", 404)
-    message = refused(missing[0], start, status=missing[1], SourceArn=absent)
+    message = rejected(missing[0], start, status=missing[1], SourceArn=absent)
     assert "SourceArn" in message, message
-    message = refused(missing[0], start, status=missing[1], SourceArn=arn, DestinationArn=absent)
+    message = rejected(missing[0], start, status=missing[1], SourceArn=arn, DestinationArn=absent)
     assert "DestinationArn" in message, message
-    refused(missing[0], sqs.list_message_move_tasks, status=missing[1], SourceArn=absent)
+    rejected(missing[0], sqs.list_message_move_tasks, status=missing[1], SourceArn=absent)
     message = invalid(start, SourceArn=_arn(cluster, source))
     equal(message, "Source queue must be configured as a Dead Letter Queue.", "message")
     invalid(start, SourceArn=arn, DestinationArn=arn)
-    fifo = cluster.queue("refused", fifo=True)
+    fifo = cluster.queue("rejected", fifo=True)
     invalid(start, SourceArn=arn, DestinationArn=_arn(cluster, fifo))
     invalid(start, SourceArn=arn, MaxNumberOfMessagesPerSecond=501)
     invalid(sqs.cancel_message_move_task, TaskHandle="nonsense")
     document = {"taskId": "01234567-89ab-4def-8123-456789abcdef", "sourceArn": arn}
     handle = base64.b64encode(json.dumps(document).encode()).decode()
-    refused(missing[0], sqs.cancel_message_move_task, status=missing[1], TaskHandle=handle)
+    rejected(missing[0], sqs.cancel_message_move_task, status=missing[1], TaskHandle=handle)
     equal(_tasks(cluster, arn), [], "tasks")

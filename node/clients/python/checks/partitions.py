@@ -2,7 +2,7 @@
 
 import json
 
-from cluster import check, client, equal, none, one, refused
+from cluster import check, client, equal, none, one, rejected
 
 ACCOUNT = "000000000000"
 PARTITIONS = {
@@ -74,7 +74,7 @@ def messages_travel_by_arns_of_another_partition(cluster):
         for partition in (PARTITION, "aws")
     }
     equal([arn.rpartition(":")[0] for arn in subscriptions], [topic], "subscriptions")
-    refused("InvalidParameter", sns.publish, TopicArn=_arn("sns", name, "aws-cn"), Message="m")
+    rejected("InvalidParameter", sns.publish, TopicArn=_arn("sns", name, "aws-cn"), Message="m")
     sns.publish(TopicArn=_arn("sns", name, "aws"), Message="m")
     message = one(sqs, url)
     equal(json.loads(message["Body"])["TopicArn"], topic)

@@ -3,7 +3,7 @@
 import concurrent.futures
 import json
 
-from cluster import check, equal, invalid, refused
+from cluster import check, equal, invalid, rejected
 
 ALICE, BOB = "111111111111", "222222222222"
 
@@ -92,10 +92,10 @@ def permissions_are_checked(cluster):
     message = invalid(sqs.add_permission, **{**good, "Actions": ["SendMessage", "DeleteQueue"]})
     equal(message, value("SQS:DeleteQueue", "ActionName", owner), "message")
     invalid(sqs.add_permission, **{**good, "Actions": ["MakeCoffee"]})
-    refused("MissingParameter", sqs.add_permission, **{**good, "Actions": []})
-    message = refused("OverLimit", sqs.add_permission, status=403, **{**good, "Actions": ["SendMessage"] * 8})
+    rejected("MissingParameter", sqs.add_permission, **{**good, "Actions": []})
+    message = rejected("OverLimit", sqs.add_permission, status=403, **{**good, "Actions": ["SendMessage"] * 8})
     equal(message, "8 Actions were found, maximum allowed is 7. ", "message")
-    equal(len(_policy(sqs, url)["Statement"]), 1, "statements after refusals")
+    equal(len(_policy(sqs, url)["Statement"]), 1, "statements after rejections")
 
 
 @check
@@ -108,7 +108,7 @@ def permissions_at_once(cluster):
         found = _policy(cluster.node(0), url)["Statement"]
         equal(sorted(statement["Sid"] for statement in found), sorted(labels), "labels")
         one_more = {"Label": "more", "AWSAccountIds": [ALICE], "Actions": ["SendMessage"]}
-        refused("OverLimit", cluster.node(1).add_permission, status=403, QueueUrl=url, **one_more)
+        rejected("OverLimit", cluster.node(1).add_permission, status=403, QueueUrl=url, **one_more)
         remove = lambda n: cluster.node(n).remove_permission(QueueUrl=url, Label=labels[n])  # noqa: E731
         list(pool.map(remove, range(1, 20)))
     equal([statement["Sid"] for statement in _policy(cluster.node(2), url)["Statement"]], ["l0"], "labels")

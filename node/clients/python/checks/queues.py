@@ -1,6 +1,6 @@
 """Queues: create, find, list, purge, delete."""
 
-from cluster import check, client, equal, invalid, none, one, receive, refused
+from cluster import check, client, equal, invalid, none, one, receive, rejected
 
 NOT_THERE = "AWS.SimpleQueueService.NonExistentQueue"
 
@@ -20,11 +20,11 @@ def create_is_idempotent(cluster):
 
 @check
 def create_with_other_attributes_conflicts(cluster):
-    """an existing queue with other attributes is refused"""
+    """an existing queue with other attributes is rejected"""
     name = cluster.name("other")
     url = cluster.node(0).create_queue(QueueName=name, Attributes={"DelaySeconds": "1"})["QueueUrl"]
     cluster.remember(url)
-    message = refused(
+    message = rejected(
         "QueueAlreadyExists", cluster.node(1).create_queue, "QueueNameExists",
         QueueName=name, Attributes={"DelaySeconds": "2"},
     )
@@ -57,7 +57,7 @@ def get_queue_url(cluster):
         # A node may name itself in the URL; the path is what identifies the queue.
         equal(found.rsplit("/", 2)[1:], url.rsplit("/", 2)[1:], "account and name")
         sqs.get_queue_attributes(QueueUrl=found, AttributeNames=["QueueArn"])
-    message = refused(NOT_THERE, cluster.node(0).get_queue_url, "QueueDoesNotExist", QueueName=name + "x")
+    message = rejected(NOT_THERE, cluster.node(0).get_queue_url, "QueueDoesNotExist", QueueName=name + "x")
     assert message.startswith("The specified queue does not exist"), message
 
 
@@ -116,7 +116,7 @@ def _names(reply):
 
 @check
 def purge(cluster):
-    """removes visible, delayed and in-flight messages; again within 60 s is refused"""
+    """removes visible, delayed and in-flight messages; again within 60 s is rejected"""
     url = cluster.queue("purge")
     sqs = cluster.node(1)
     sqs.send_message(QueueUrl=url, MessageBody="in flight")
@@ -125,7 +125,7 @@ def purge(cluster):
     sqs.send_message(QueueUrl=url, MessageBody="delayed", DelaySeconds=1)
     cluster.node(2).purge_queue(QueueUrl=url)
     none(cluster.node(0), url, wait=2)
-    message = refused(
+    message = rejected(
         "AWS.SimpleQueueService.PurgeQueueInProgress", sqs.purge_queue, "PurgeQueueInProgress",
         status=403, QueueUrl=url,
     )
@@ -143,9 +143,9 @@ def delete_queue(cluster):
     cluster.node(1).send_message(QueueUrl=url, MessageBody="lost with it")
     cluster.node(1).delete_queue(QueueUrl=url)
     for sqs in cluster.nodes:
-        refused(NOT_THERE, sqs.send_message, "QueueDoesNotExist", QueueUrl=url, MessageBody="m")
-        refused(NOT_THERE, sqs.get_queue_url, "QueueDoesNotExist", QueueName=name)
-    refused(
+        rejected(NOT_THERE, sqs.send_message, "QueueDoesNotExist", QueueUrl=url, MessageBody="m")
+        rejected(NOT_THERE, sqs.get_queue_url, "QueueDoesNotExist", QueueName=name)
+    rejected(
         "AWS.SimpleQueueService.QueueDeletedRecently", cluster.node(2).create_queue,
         "QueueDeletedRecently", QueueName=name,
     )
@@ -180,7 +180,7 @@ def every_operation_misses_a_queue(cluster):
         ),
     ]
     for call, arguments in calls:
-        refused(NOT_THERE, call, "QueueDoesNotExist", QueueUrl=url, **arguments)
+        rejected(NOT_THERE, call, "QueueDoesNotExist", QueueUrl=url, **arguments)
 
 
 @check
@@ -202,9 +202,9 @@ def urls_name_an_account_and_a_queue(cluster):
     for host in ["http://elsewhere:1", "https://sqs.us-east-1.amazonaws.com", ""]:
         cluster.node(1).send_message(QueueUrl=f"{host}/000000000000/{name}", MessageBody="m")
     other = f"http://elsewhere:1/111111111111/{name}"
-    refused(NOT_THERE, cluster.node(1).send_message, "QueueDoesNotExist", QueueUrl=other, MessageBody="m")
+    rejected(NOT_THERE, cluster.node(1).send_message, "QueueDoesNotExist", QueueUrl=other, MessageBody="m")
     guest = client(cluster.endpoints[0], account="222222222222")
     guest.tag_queue(QueueUrl=f"http://elsewhere:1/000000000000/{name}", Tags={"guest": ""})
-    refused(NOT_THERE, guest.get_queue_url, "QueueDoesNotExist", QueueName=name)
+    rejected(NOT_THERE, guest.get_queue_url, "QueueDoesNotExist", QueueName=name)
     found = guest.get_queue_url(QueueName=name, QueueOwnerAWSAccountId="000000000000")["QueueUrl"]
     equal(guest.list_queue_tags(QueueUrl=found)["Tags"], {"guest": ""}, "tags")

@@ -1,18 +1,18 @@
 """Receipt handles: which ones delete and change what."""
 
-from cluster import check, equal, invalid, none, one, refused
+from cluster import check, equal, invalid, none, one, rejected
 
 
 @check
-def nonsense_is_refused(cluster):
-    """what is no receipt handle is refused"""
+def nonsense_is_rejected(cluster):
+    """what is no receipt handle is rejected"""
     url, sqs = cluster.queue("nonsense"), cluster.node(0)
     for handle in ["nonsense", "AQEBwJnKyrHigUMZj6rYigCgxlaS3SLy0a=="]:
         for call, more in [
             (sqs.delete_message, {}),
             (sqs.change_message_visibility, {"VisibilityTimeout": 0}),
         ]:
-            message = refused(
+            message = rejected(
                 "ReceiptHandleIsInvalid", call, "ReceiptHandleIsInvalid", status=404,
                 QueueUrl=url, ReceiptHandle=handle, **more,
             )
@@ -83,7 +83,7 @@ def change_what_is_not_in_flight(cluster):
     handle = one(sqs, url)["ReceiptHandle"]
     change = {"QueueUrl": url, "ReceiptHandle": handle, "VisibilityTimeout": 10}
     sqs.change_message_visibility(**{**change, "VisibilityTimeout": 0})
-    refused(
+    rejected(
         "AWS.SimpleQueueService.MessageNotInflight", cluster.node(1).change_message_visibility,
         "MessageNotInflight", **change,
     )

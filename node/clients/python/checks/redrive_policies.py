@@ -2,7 +2,7 @@
 
 import json
 
-from cluster import check, equal, invalid, refused
+from cluster import check, equal, invalid, rejected
 
 
 def _arn(sqs, url):
@@ -34,7 +34,7 @@ def redrive_policy(cluster):
     # The same queue with the same policy, however the number is spelt, is the same queue.
     name = url.rsplit("/", 1)[1]
     sqs.create_queue(QueueName=name, Attributes={"RedrivePolicy": _policy(target, 1000)})
-    refused("QueueAlreadyExists", sqs.create_queue, QueueName=name, Attributes={"RedrivePolicy": _policy(target, 9)})
+    rejected("QueueAlreadyExists", sqs.create_queue, QueueName=name, Attributes={"RedrivePolicy": _policy(target, 9)})
     _set(cluster.node(2), url, RedrivePolicy="")
     equal(_shown(cluster.node(0), url, "RedrivePolicy"), None, "policy")
 
@@ -58,7 +58,7 @@ def dead_letter_targets(cluster):
         arguments = {"Attributes": {"RedrivePolicy": policy}}
         equal(invalid(sqs.set_queue_attributes, QueueUrl=url, **arguments), expected, "message")
         equal(invalid(sqs.create_queue, QueueName=cluster.name("never"), **arguments), expected, "message")
-    equal(_shown(sqs, url, "RedrivePolicy"), None, "policy after refusals")
+    equal(_shown(sqs, url, "RedrivePolicy"), None, "policy after rejections")
     for count in [0, 1001, "0", "many", -1, 1.5]:
         invalid(sqs.set_queue_attributes, QueueUrl=url, Attributes={"RedrivePolicy": _policy(target, count)})
     cluster.queue("source", fifo=True, RedrivePolicy=_policy(fifo))
@@ -86,7 +86,7 @@ def redrive_allow_policy(cluster):
         {"redrivePermission": "allowAll", "sourceQueueArns": [target]},
     ]:
         invalid(sqs.set_queue_attributes, QueueUrl=dead, Attributes={"RedriveAllowPolicy": json.dumps(bad)})
-    refused(
+    rejected(
         "InvalidAttributeValue", sqs.set_queue_attributes, "InvalidAttributeValue",
         QueueUrl=dead, Attributes={"RedriveAllowPolicy": '{"redrivePermission": "some"}'},
     )

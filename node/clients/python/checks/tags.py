@@ -2,7 +2,7 @@
 
 import concurrent.futures
 
-from cluster import check, equal, invalid, refused
+from cluster import check, equal, invalid, rejected
 
 
 def _tags(sqs, url):
@@ -32,7 +32,7 @@ def tags_of_a_new_queue(cluster):
     name = cluster.name("tagged")
     cluster.remember(cluster.node(0).create_queue(QueueName=name, tags={"a": "1"})["QueueUrl"])
     cluster.node(1).create_queue(QueueName=name, tags={"a": "1"})
-    refused("QueueAlreadyExists", cluster.node(2).create_queue, QueueName=name, tags={"a": "2"})
+    rejected("QueueAlreadyExists", cluster.node(2).create_queue, QueueName=name, tags={"a": "2"})
     url = cluster.node(0).get_queue_url(QueueName=name)["QueueUrl"]
     equal(_tags(cluster.node(0), url), {"a": "1"}, "tags")
 
@@ -50,9 +50,9 @@ def tags_have_limits(cluster):
     for bad in [{"": ""}, {"k" * 129: ""}, {"k0": "v" * 257}, {"aws:k": ""}, {"k#": ""}, {"k0": "v!"}]:
         invalid(sqs.tag_queue, QueueUrl=url, Tags=bad)
         invalid(sqs.create_queue, QueueName=cluster.name("never"), tags=bad)
-    refused("MissingParameter", sqs.tag_queue, QueueUrl=url, Tags={})
-    refused("MissingParameter", sqs.untag_queue, QueueUrl=url, TagKeys=[])
-    equal(_tags(sqs, url)["k0"], "new", "value after refusals")
+    rejected("MissingParameter", sqs.tag_queue, QueueUrl=url, Tags={})
+    rejected("MissingParameter", sqs.untag_queue, QueueUrl=url, TagKeys=[])
+    equal(_tags(sqs, url)["k0"], "new", "value after rejections")
 
 
 @check

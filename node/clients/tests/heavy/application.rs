@@ -30,7 +30,7 @@ pub(super) struct Application {
     endpoint: String,
     /// The certificate that it trusts.
     trusted: PathBuf,
-    folder: PathBuf,
+    directory: PathBuf,
     workers: Vec<Program>,
     history: History,
 }
@@ -56,7 +56,7 @@ impl Application {
             mode,
             endpoint: format!("{scheme}://{}", stage.address),
             trusted: stage.trusted.clone(),
-            folder: stage.folder().to_owned(),
+            directory: stage.directory().to_owned(),
             workers: Vec::new(),
             history: History::default(),
         };
@@ -77,7 +77,7 @@ impl Application {
             SECONDS,
             &name,
         ]);
-        self.workers.push(Program::start(command, &self.folder, &name));
+        self.workers.push(Program::start(command, &self.directory, &name));
     }
 
     fn worker(&self, number: usize) -> String {

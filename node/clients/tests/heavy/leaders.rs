@@ -17,7 +17,7 @@ async fn readers_get_all_records_while_leaders_die() {
     let mut stage = Stage::new(1).await;
     let mut traffic = venv::script("kinesis_traffic.py");
     traffic.args([&format!("http://{}", stage.address), STREAM]);
-    let mut traffic = Producer::start(traffic, stage.folder());
+    let mut traffic = Producer::start(traffic, stage.directory());
     let mut application = Application::start(&stage, "subscribes", "fan-out");
     application.until_reading(&stage.open_shards());
 

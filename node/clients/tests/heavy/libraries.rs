@@ -14,8 +14,8 @@ const LIMIT_SECONDS: &str = "240";
 #[test]
 fn the_client_library_reads_what_the_producer_library_writes() {
     Load::Heavy.reserve();
-    let folder = tempfile::tempdir().unwrap();
-    let authority = Authority::new(&folder.path().join("made"), "orders");
+    let directory = tempfile::tempdir().unwrap();
+    let authority = Authority::new(&directory.path().join("made"), "orders");
     let certificate = authority.api("127.0.0.1");
     let cluster = Cluster::start_with(3, &["--api-tls-dir", certificate.to_str().unwrap()]);
     let [first, second, _] = cluster.addresses()[..] else {
@@ -33,7 +33,7 @@ fn the_client_library_reads_what_the_producer_library_writes() {
         ("subscribes", "fan-out", format!("https://{second}")),
     ] {
         let mut consumer = compiled::kinesis("Consumer");
-        compiled::trust_in_java(&mut consumer, &authority.folder().join("ca.crt"));
+        compiled::trust_in_java(&mut consumer, &authority.directory().join("ca.crt"));
         consumer.args([&endpoint, STREAM, application, mode]);
         consumer.args([&RECORDS.to_string(), LIMIT_SECONDS]);
         assert_eq!(records(&mut consumer), written, "{mode}");

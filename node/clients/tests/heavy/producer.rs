@@ -20,9 +20,9 @@ pub(super) struct Producer {
 }
 
 impl Producer {
-    pub(super) fn start(command: Command, folder: &Path) -> Self {
+    pub(super) fn start(command: Command, directory: &Path) -> Self {
         Self {
-            program: Program::start(command, folder, "producer"),
+            program: Program::start(command, directory, "producer"),
             last: BTreeMap::new(),
         }
     }

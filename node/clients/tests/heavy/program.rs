@@ -23,9 +23,9 @@ pub(super) struct Program {
 
 impl Program {
     /// Starts a program, with files of this name for what it prints.
-    pub(super) fn start(mut command: Command, folder: &Path, name: &str) -> Self {
-        let printed = folder.join(format!("{name}.out"));
-        let errors = folder.join(format!("{name}.err"));
+    pub(super) fn start(mut command: Command, directory: &Path, name: &str) -> Self {
+        let printed = directory.join(format!("{name}.out"));
+        let errors = directory.join(format!("{name}.err"));
         command
             .stdin(Stdio::piped())
             .stdout(File::create(&printed).unwrap())

@@ -11,7 +11,7 @@ use tempfile::TempDir;
 
 pub(super) struct Stage {
     pub(super) cluster: Cluster,
-    folder: TempDir,
+    directory: TempDir,
     /// The balancer's.
     pub(super) address: SocketAddr,
     /// The certificate that clients trust.
@@ -22,8 +22,8 @@ pub(super) struct Stage {
 impl Stage {
     pub(super) async fn new(shards: usize) -> Self {
         Load::Heavy.reserve();
-        let folder = tempfile::tempdir().unwrap();
-        let authority = Authority::new(&folder.path().join("made"), "orders");
+        let directory = tempfile::tempdir().unwrap();
+        let authority = Authority::new(&directory.path().join("made"), "orders");
         let certificate = authority.api("127.0.0.1");
         let cluster = Cluster::start_with(3, &["--api-tls-dir", certificate.to_str().unwrap()]);
         let address = cluster.spare_address();
@@ -31,15 +31,15 @@ impl Stage {
         Self {
             _balancer: Balancer::start(address, cluster.addresses()).await,
             cluster,
-            folder,
+            directory,
             address,
-            trusted: authority.folder().join("ca.crt"),
+            trusted: authority.directory().join("ca.crt"),
         }
     }
 
     /// Where programs leave what they print.
-    pub(super) fn folder(&self) -> &Path {
-        self.folder.path()
+    pub(super) fn directory(&self) -> &Path {
+        self.directory.path()
     }
 
     /// The first node.

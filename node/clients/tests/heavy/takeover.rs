@@ -20,7 +20,7 @@ const PRODUCER_SECONDS: &str = "600";
 async fn consumers_go_on_while_shards_change_and_workers_die() {
     let mut stage = Stage::new(4).await;
     let node = stage.node();
-    let producer = Producer::start(endless(stage.address), stage.folder());
+    let producer = Producer::start(endless(stage.address), stage.directory());
     let mut applications = [("polls", "polling"), ("subscribes", "fan-out")]
         .map(|(name, mode)| Application::start(&stage, name, mode));
     applications.iter_mut().for_each(|all| all.add_worker(node));

@@ -25,26 +25,26 @@ pub(crate) fn kinesis(class: &str) -> Command {
     java_of(KINESIS, "kinesis-clients", "kinesis-programs", class)
 }
 
-/// Runs a program of a folder with the libraries of its project. Both are installed under these
+/// Runs a program of a directory with the libraries of its project. Both are installed under these
 /// names.
-fn java_of(folder: &str, libraries: &str, programs: &str, class: &str) -> Command {
-    let project = Path::new(folder).join("pom.xml");
+fn java_of(directory: &str, libraries: &str, programs: &str, class: &str) -> Command {
+    let project = Path::new(directory).join("pom.xml");
     let libraries = java_libraries(libraries, &project).join("*");
-    let files = fs::read_dir(folder).expect("the programs are in the repository");
-    let files = files.map(|file| file.expect("a folder in the repository can be read").path());
+    let files = fs::read_dir(directory).expect("the programs are in the repository");
+    let files = files.map(|file| file.expect("a directory in the repository can be read").path());
     let files = files.filter(|file| file.extension().is_some_and(|end| end == "java"));
     let mut sources: Vec<PathBuf> = files.collect();
     sources.sort();
     let wanted = sources.iter().fold(text(&project), |all, file| all + &text(file));
-    let classes = once(programs, &wanted, &format!("{class}.class"), |folder| {
+    let classes = once(programs, &wanted, &format!("{class}.class"), |directory| {
         let mut javac = Command::new("javac");
         // Spring looks at the names of parameters.
         javac.args(["-parameters", "-encoding", "UTF-8", "-cp"]);
-        run(javac.arg(&libraries).arg("-d").arg(folder).args(&sources));
+        run(javac.arg(&libraries).arg("-d").arg(directory).args(&sources));
     });
     let mut command = Command::new("java");
-    let path = [classes, PathBuf::from(folder), libraries];
-    let path = std::env::join_paths(path).expect("no colon in the target folder's name");
+    let path = [classes, PathBuf::from(directory), libraries];
+    let path = std::env::join_paths(path).expect("no colon in the target directory's name");
     // It runs for seconds: the slow compiler would take more than it gives.
     command
         .args(["-XX:TieredStopAtLevel=1", "-Dfile.encoding=UTF-8"])
@@ -69,7 +69,7 @@ pub(crate) fn trust_in_java(client: &mut Command, authority: &Path) {
 
 /// The libraries that a project of Maven names. They are installed under this name.
 pub(super) fn java_libraries(name: &str, project: &Path) -> PathBuf {
-    let folder = once(name, &text(project), "lib", |folder| {
+    let directory = once(name, &text(project), "lib", |directory| {
         let mut maven = Command::new("mvn");
         maven.args([
             "--batch-mode",
@@ -78,21 +78,21 @@ pub(super) fn java_libraries(name: &str, project: &Path) -> PathBuf {
             "--file",
         ]);
         maven.arg(project);
-        run(maven.arg(format!("-DoutputDirectory={}", folder.join("lib").display())));
+        run(maven.arg(format!("-DoutputDirectory={}", directory.join("lib").display())));
     });
-    folder.join("lib")
+    directory.join("lib")
 }
 
 /// A program in Go, built with exactly the modules of `go.sum`. Its path starts at the module.
 pub(crate) fn go(name: &str, source: &str) -> PathBuf {
     let wanted = [source, "go.mod", "go.sum"].map(|file| text(&Path::new(GO).join(file)));
-    let folder = once(name, &wanted.concat(), "program", |folder| {
+    let directory = once(name, &wanted.concat(), "program", |directory| {
         let mut go = Command::new(venv::programs().join("go"));
         go.args(["build", "-mod=readonly", "-o"])
-            .arg(folder.join("program"));
+            .arg(directory.join("program"));
         run(go.arg(source).current_dir(GO));
     });
-    folder.join("program")
+    directory.join("program")
 }
 
 fn text(file: &Path) -> String {

@@ -29,6 +29,6 @@ pub(crate) fn programs() -> Vec<(Command, &'static str)> {
 }
 
 fn at(name: &str) -> PathBuf {
-    let folder = fs::canonicalize(SCRIPTS);
-    folder.expect("the programs are in the repository").join(name)
+    let directory = fs::canonicalize(SCRIPTS);
+    directory.expect("the programs are in the repository").join(name)
 }

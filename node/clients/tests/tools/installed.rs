@@ -1,12 +1,12 @@
-//! Clients under test that come from package registries, installed once under the target folder and
-//! shared by all runs.
+//! Clients under test that come from package registries, installed once under the target directory
+//! and shared by all runs.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The folder `name` with what `install` puts into it, which is called unless it was, for the same
-/// `wanted` (the text that pins what is to be installed), and `witness` is still there.
+/// The directory `name` with what `install` puts into it, which is called unless it was, for the
+/// same `wanted` (the text that pins what is to be installed), and `witness` is still there.
 ///
 /// # Panics
 /// If it cannot be installed: the tests that need it are not optional.
@@ -18,23 +18,24 @@ pub(super) fn once(
 ) -> PathBuf {
     let target = Path::new(env!("CARGO_TARGET_TMPDIR"));
     // Another test process may be installing right now; the lock ends with this function.
-    let lock =
-        File::create(target.join(format!("{name}.lock"))).expect("the target folder is writable");
+    let lock = File::create(target.join(format!("{name}.lock")))
+        .expect("the target directory is writable");
     lock.lock().expect("a fresh file can be locked");
 
-    let folder = target.join(name);
+    let directory = target.join(name);
     // Written last, so that a half-finished installation never counts.
-    let stamp = folder.join("installed.txt");
-    if fs::read_to_string(&stamp).is_ok_and(|has| has == wanted) && folder.join(witness).exists() {
-        return folder;
+    let stamp = directory.join("installed.txt");
+    if fs::read_to_string(&stamp).is_ok_and(|has| has == wanted) && directory.join(witness).exists()
+    {
+        return directory;
     }
-    if folder.exists() {
-        fs::remove_dir_all(&folder).expect("the target folder is writable");
+    if directory.exists() {
+        fs::remove_dir_all(&directory).expect("the target directory is writable");
     }
-    fs::create_dir(&folder).expect("the target folder is writable");
-    install(&folder);
-    fs::write(&stamp, wanted).expect("the target folder is writable");
-    folder
+    fs::create_dir(&directory).expect("the target directory is writable");
+    install(&directory);
+    fs::write(&stamp, wanted).expect("the target directory is writable");
+    directory
 }
 
 /// Runs an installer.

@@ -6,12 +6,12 @@ use std::process::Command;
 
 use super::installed::{once, run};
 
-/// Where the scripts and their requirements are: cargo runs tests in their package's folder.
+/// Where the scripts and their requirements are: cargo runs tests in their package's directory.
 const SCRIPTS: &str = "clients/python";
 
 /// Where the clients' programs are.
 pub(crate) fn programs() -> PathBuf {
-    folder().join("bin")
+    directory().join("bin")
 }
 
 /// A command that runs one of our scripts with the installed clients.
@@ -29,8 +29,8 @@ pub(crate) fn ansible() -> Command {
     let fetch = "fetch_ansible.py";
     let wanted = fs::read_to_string(Path::new(SCRIPTS).join(fetch));
     let wanted = wanted.expect("the scripts are in the repository");
-    let collections = once("ansible", &wanted, "ansible_collections", |folder| {
-        run(script(fetch).arg(folder));
+    let collections = once("ansible", &wanted, "ansible_collections", |directory| {
+        run(script(fetch).arg(directory));
     });
     let mut command = script("ansible_queues.py");
     command.env("ANSIBLE_COLLECTIONS_PATH", collections);
@@ -38,7 +38,7 @@ pub(crate) fn ansible() -> Command {
 }
 
 /// The virtual environment with exactly the packages of the requirements.
-fn folder() -> PathBuf {
+fn directory() -> PathBuf {
     let requirements = Path::new(SCRIPTS).join("requirements.txt");
     let wanted = fs::read_to_string(&requirements).expect("the requirements are in the repository");
     // It is a link to the machine's Python, which may have been replaced.

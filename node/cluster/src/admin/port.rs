@@ -38,7 +38,7 @@ impl Port {
         let accepted = match stop.end.run_until_cancelled(identifying).await {
             Some(Ok(accepted)) => accepted,
             Some(Err(error)) => {
-                tracing::debug!(%error, "a connection to the admin listener was refused");
+                tracing::debug!(%error, "a connection to the admin listener was rejected");
                 return;
             }
             None => return,
@@ -52,7 +52,7 @@ impl Port {
             async move {
                 match answer {
                     Some(answer) => answer.await.unwrap_or_else(|never| match never {}),
-                    None => refusal(),
+                    None => rejection(),
                 }
             }
         };
@@ -66,8 +66,8 @@ impl Port {
     }
 }
 
-fn refusal() -> Response<Body> {
-    let mut refusal = Response::new(Body::from(CERTIFICATE_NEEDED));
-    *refusal.status_mut() = StatusCode::FORBIDDEN;
-    refusal
+fn rejection() -> Response<Body> {
+    let mut rejection = Response::new(Body::from(CERTIFICATE_NEEDED));
+    *rejection.status_mut() = StatusCode::FORBIDDEN;
+    rejection
 }

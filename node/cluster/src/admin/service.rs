@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use node_core::journal::Journal;
 use node_core::routing::internal_client::InternalClient;
-use raft::command::catalog::{CatalogAnswer, CatalogOp, CatalogRefusal, RefusalReason};
+use raft::command::catalog::{CatalogAnswer, CatalogOp, CatalogRejection, RejectionReason};
 use raft::command::cluster::{DrainNode, RecoverGroup, RemoveNode};
 use raft::env::Env;
 use raft::peers::server::caller_of;
@@ -25,7 +25,7 @@ use crate::cluster::peer_handler::PeerHandler;
 use crate::cluster::readiness::Readiness;
 
 /// How long a change waits until this node has it, too.
-const CATCH_UP_PATIENCE: Duration = Duration::from_secs(2);
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The service of one node.
 pub struct Service {
@@ -63,14 +63,14 @@ impl Service {
     pub(super) async fn order(&self, op: CatalogOp) -> Result<Response<pb::Done>, Status> {
         let internal = self.internal()?;
         let answer = internal.catalog(op).await;
-        if let CatalogAnswer::Refused(refusal) =
+        if let CatalogAnswer::Rejected(rejection) =
             answer.map_err(|e| Status::unavailable(e.to_string()))?
         {
-            return Err(refused(&refusal));
+            return Err(rejected(&rejection));
         }
         // The operator's next question is answered from this node's own state. The change is made,
         // whether or not this node hears of it in time.
-        drop(internal.catalog.catch_up(CATCH_UP_PATIENCE).await);
+        drop(internal.catalog.catch_up(CATCH_UP_TIMEOUT).await);
         Ok(Response::new(pb::Done {}))
     }
 }
@@ -160,7 +160,7 @@ impl pb::admin_server::Admin for Service {
         let hold = request.into_inner().hold;
         match feature_levels::hold(&self.internal()?, hold).await {
             Ok(()) => Ok(Response::new(pb::Done {})),
-            Err(HoldError::Refused(refusal)) => Err(refused(&refusal)),
+            Err(HoldError::Rejected(rejection)) => Err(rejected(&rejection)),
             Err(error) => Err(Status::unavailable(error.to_string())),
         }
     }
@@ -217,25 +217,25 @@ fn operator_or_node<T>(request: &Request<T>, for_nodes: bool) -> Result<(), Stat
     ))
 }
 
-pub(super) fn refused(refusal: &CatalogRefusal) -> Status {
-    let subject = &refusal.subject;
-    match refusal.reason() {
-        RefusalReason::NoSuchNode => Status::not_found(format!("there is no node {subject}")),
-        RefusalReason::NodeRemoved => {
+pub(super) fn rejected(rejection: &CatalogRejection) -> Status {
+    let subject = &rejection.subject;
+    match rejection.reason() {
+        RejectionReason::NoSuchNode => Status::not_found(format!("there is no node {subject}")),
+        RejectionReason::NodeRemoved => {
             Status::failed_precondition(format!("node {subject} was removed from the cluster"))
         }
-        RefusalReason::NodeHasReplicas => Status::failed_precondition(format!(
+        RejectionReason::NodeHasReplicas => Status::failed_precondition(format!(
             "the node still has {subject} replicas; drain it first (millrace cluster drain NODE \
              --wait), or remove it as lost (remove NODE --lost)"
         )),
-        RefusalReason::NodeBelowLevel => Status::failed_precondition(format!(
+        RejectionReason::NodeBelowLevel => Status::failed_precondition(format!(
             "the cluster is at feature level {subject}, which that node does not support"
         )),
-        RefusalReason::BadPlacement => {
+        RejectionReason::BadPlacement => {
             Status::failed_precondition(format!("that node has no replica of group {subject}"))
         }
-        RefusalReason::NoSuchGroup => Status::not_found(format!("there is no group {subject}")),
-        RefusalReason::GroupChanged => {
+        RejectionReason::NoSuchGroup => Status::not_found(format!("there is no group {subject}")),
+        RejectionReason::GroupChanged => {
             Status::aborted(format!("group {subject} was moved concurrently; try again"))
         }
         other => Status::internal(format!("{other:?} {subject}")),

@@ -1,6 +1,6 @@
 //! How a node comes to belong to a cluster.
 //!
-//! A cluster is born once, when the expected number of nodes with empty folders have found each
+//! A cluster is born once, when the expected number of nodes with empty directories have found each
 //! other through the seeds. The one with the smallest number founds it, after each of the others
 //! promised, durably, to found with no other. A node that finds a living cluster joins it instead.
 //! An empty node never founds a second cluster as long as any seed that it reaches belongs to one.
@@ -9,9 +9,9 @@
 //!
 //! Nodes may find each other in any order, so that several may set out to found. None can count on
 //! the same node as another: a promise is exclusive, and the founder's own is asked for once more
-//! at the moment of founding. They do not block each other for ever either: a founder gives way to
+//! at the moment of founding. They do not block each other forever either: a founder gives way to
 //! a smaller number, and a node takes its promise back when it hears, from the very node it
-//! promised to, that this one gave way or has a new data folder.
+//! promised to, that this one gave way or has a new data directory.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -37,7 +37,7 @@ const ROUND_PAUSE: Duration = Duration::from_millis(100);
 /// Returns once this node belongs to a cluster. `waits` says meanwhile what is missing.
 ///
 /// # Errors
-/// If a living cluster refuses this node for good, or the identity cannot be written.
+/// If a living cluster rejects this node for good, or the identity cannot be written.
 pub(crate) async fn belong(
     env: &Env,
     config: &Config,
@@ -277,8 +277,8 @@ async fn join(
     let Ok((answer, _)) = greet(env, seed, request).await else {
         return Ok(());
     };
-    if !answer.refusal.is_empty() {
-        anyhow::bail!("the cluster rejected this node: {}", answer.refusal);
+    if !answer.rejection.is_empty() {
+        anyhow::bail!("the cluster rejected this node: {}", answer.rejection);
     }
     if answer.joined && answer.number != 0 && answer.number != me.node_id {
         let number = NodeId(answer.number);
@@ -295,7 +295,7 @@ async fn join(
 
 /// Whether a promise is void after this reply, which was asked for when the promise stood already:
 /// the promised founder, without a cluster, is not promised to itself any more, or has lost the
-/// folder in which it was. Should it set out to found again, it will ask for a new promise.
+/// directory in which it was. Should it set out to found again, it will ask for a new promise.
 fn founds_no_more(promised: &Founder, speaker: &Founder, reply: &HelloReply) -> bool {
     if speaker.node_id != promised.node_id || !reply.cluster.is_empty() {
         return false;
@@ -345,7 +345,7 @@ mod tests {
             "it gave way"
         );
         assert!(!stands(&founder, promised_to(&[])), "it was released itself");
-        assert!(!stands(&reborn, promised_to(&[])), "its folder was lost");
+        assert!(!stands(&reborn, promised_to(&[])), "its directory was lost");
         let founded = HelloReply {
             cluster: "cluster".to_owned(),
             ..Default::default()

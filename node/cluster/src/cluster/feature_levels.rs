@@ -18,7 +18,7 @@ use node_core::routing::catalog::CatalogView;
 use node_core::routing::internal_client::InternalClient;
 use node_core::routing::router::RouteError;
 use parking_lot::Mutex;
-use raft::command::catalog::{CatalogAnswer, CatalogOp, CatalogRefusal, NodeRecord};
+use raft::command::catalog::{CatalogAnswer, CatalogOp, CatalogRejection, NodeRecord};
 use raft::command::cluster::RaiseLevel;
 use raft::command::set_level;
 use raft::feature_level::{Level, NodeVersion};
@@ -39,7 +39,7 @@ const INTERVAL: Duration = Duration::from_secs(1);
 const TOLD_MAX: usize = 16;
 
 /// How long the catalog may take to be up to date.
-const PATIENCE: Duration = Duration::from_secs(5);
+const TIMEOUT: Duration = Duration::from_secs(5);
 /// Rounds through the nodes. A node that registers at the same time may come back with the mark of
 /// before.
 const ROUNDS_MAX: usize = 5;
@@ -77,14 +77,14 @@ pub struct Levels {
     pub groups: Arc<Groups>,
     /// The other nodes.
     pub peers: Arc<Peers>,
-    /// The file that says what the data folder has.
+    /// The file that says what the data directory has.
     pub identity: Arc<Mutex<Identity>>,
 }
 
 /// Raises levels until `stop`.
 ///
 /// # Errors
-/// If the data folder's level cannot be written.
+/// If the data directory's level cannot be written.
 pub async fn run(levels: Levels, stop: CancellationToken) -> anyhow::Result<()> {
     let mut interval = levels.internal.catalog.group().cadence().every(INTERVAL);
     let mut spread = Spread::new(&levels.groups);
@@ -202,9 +202,9 @@ pub enum HoldError {
     /// The catalog has no leader, or changed too often.
     #[error("the catalog is unreachable: {0}")]
     Unavailable(#[from] RouteError),
-    /// The catalog refused a node's record.
+    /// The catalog rejected a node's record.
     #[error("the catalog rejected the update of a node: {0:?}")]
-    Refused(CatalogRefusal),
+    Rejected(CatalogRejection),
     /// Nodes registered again and again meanwhile.
     #[error("nodes registered concurrently; try again")]
     Restless,
@@ -226,7 +226,7 @@ pub(crate) fn marked(record: &NodeRecord, held: bool) -> NodeRecord {
 pub async fn hold(internal: &InternalClient, held: bool) -> Result<(), HoldError> {
     let catalog = &internal.catalog;
     for _ in 0..ROUNDS_MAX {
-        let caught_up = catalog.catch_up(PATIENCE).await;
+        let caught_up = catalog.catch_up(TIMEOUT).await;
         caught_up.map_err(|_| RouteError::Unavailable(raft::types::GroupId::CATALOG))?;
         let nodes = catalog.nodes();
         let changes: Vec<NodeRecord> = nodes
@@ -239,8 +239,8 @@ pub async fn hold(internal: &InternalClient, held: bool) -> Result<(), HoldError
         }
         for change in changes {
             let answer = internal.catalog(CatalogOp::RegisterNode(change)).await?;
-            if let CatalogAnswer::Refused(refusal) = answer {
-                return Err(HoldError::Refused(refusal));
+            if let CatalogAnswer::Rejected(rejection) = answer {
+                return Err(HoldError::Rejected(rejection));
             }
         }
     }

@@ -34,7 +34,7 @@ pub(crate) async fn greet(env: &Env, address: &str, hello: HelloRequest) -> Resu
     let greeting = async {
         let channel = connect(env.net.clone(), address).await.map_err(|e| plain(&e))?;
         let answer = PeersClient::new(channel).hello(hello).await;
-        let reply = answer.map_err(|status| refused(&status))?.into_inner();
+        let reply = answer.map_err(|status| rejected(&status))?.into_inner();
         let record = NodeRecord::decode(reply.node.clone()).map_err(|_| no_peer())?;
         Ok((reply, record))
     };
@@ -78,7 +78,7 @@ pub fn plain(error: &(dyn std::error::Error + 'static)) -> String {
 }
 
 /// Why a call failed, in words for an operator, who may have named another port than he meant.
-pub fn refused(status: &tonic::Status) -> String {
+pub fn rejected(status: &tonic::Status) -> String {
     if ANSWERS_OF_OTHERS
         .iter()
         .any(|words| status.message().contains(words))

@@ -25,7 +25,7 @@ impl PeerHandler {
         let mut reply = self.introduce(&asker, hello.found);
         let is_removed = self.is_removed(NodeId(asker.node_id));
         if !reply.cluster.is_empty() && is_removed && !hello.renumber {
-            reply.refusal = removed(asker.node_id);
+            reply.rejection = removed(asker.node_id);
             return std::future::ready(reply).boxed();
         }
         let admission = self.admission(&asker);
@@ -53,8 +53,8 @@ impl PeerHandler {
                 Some(internal) if hello.join && !reply.cluster.is_empty() => match admission {
                     Admission::Ask => take_in(&internal.router, asker, reply).await,
                     Admission::Unknown => reply,
-                    Admission::Refused => pb::HelloReply {
-                        refusal: number_taken(asker.node_id),
+                    Admission::Rejected => pb::HelloReply {
+                        rejection: number_taken(asker.node_id),
                         ..reply
                     },
                 },
@@ -65,7 +65,7 @@ impl PeerHandler {
     }
 
     /// The catalog does not know founders before they registered, but they vote already: a node
-    /// with the number of one and an empty folder must not take its place and vote again.
+    /// with the number of one and an empty directory must not take its place and vote again.
     fn admission(&self, asker: &NodeRecord) -> Admission {
         let founders = self.identity.lock().founders().to_vec();
         let node = NodeId(asker.node_id);
@@ -79,8 +79,8 @@ impl PeerHandler {
         admission(&founders, votes_unknown, &Founder::of(asker))
     }
 
-    /// The node that has the same data folder, as the catalog knows it.
-    pub(super) fn same_folder(&self, asker: &NodeRecord) -> Option<NodeRecord> {
+    /// The node that has the same data directory, as the catalog knows it.
+    pub(super) fn same_directory(&self, asker: &NodeRecord) -> Option<NodeRecord> {
         let catalog = self.groups.get(GroupId::CATALOG)?;
         catalog.replica().read(|machine| {
             let mut nodes = machine.as_catalog()?.nodes();
@@ -158,22 +158,22 @@ enum Admission {
     /// Another node must answer: this one does not know the founders.
     Unknown,
     /// No.
-    Refused,
+    Rejected,
 }
 
 /// `founders` is empty in a node that joined later; `votes_unknown` says whether a node with the
 /// asker's number votes in the catalog without being registered there.
 fn admission(founders: &[Founder], votes_unknown: bool, asker: &Founder) -> Admission {
     match founders.iter().find(|f| f.node_id == asker.node_id) {
-        Some(founder) if founder.incarnation != asker.incarnation => Admission::Refused,
+        Some(founder) if founder.incarnation != asker.incarnation => Admission::Rejected,
         Some(_) => Admission::Ask,
         None if votes_unknown && founders.is_empty() => Admission::Unknown,
         None => Admission::Ask,
     }
 }
 
-/// Refuses a node whose certificate is not for the host where it says it is. `known` is the node of
-/// the same number and data folder, as the cluster has it: only its own certificate may move it.
+/// Rejects a node whose certificate is not for the host where it says it is. `known` is the node of
+/// the same number and data directory, as the cluster has it: only its own certificate may move it.
 pub(super) fn check(
     caller: &Caller,
     asker: &NodeRecord,
@@ -208,8 +208,8 @@ mod tests {
         let founders = [node(1, "a"), node(2, "b"), node(3, "c")];
         let admission = super::admission;
         assert_eq!(admission(&founders, true, &node(2, "b")), Admission::Ask);
-        assert_eq!(admission(&founders, true, &node(2, "x")), Admission::Refused);
-        assert_eq!(admission(&founders, false, &node(2, "x")), Admission::Refused);
+        assert_eq!(admission(&founders, true, &node(2, "x")), Admission::Rejected);
+        assert_eq!(admission(&founders, false, &node(2, "x")), Admission::Rejected);
         assert_eq!(admission(&founders, false, &node(4, "d")), Admission::Ask);
         assert_eq!(admission(&[], true, &node(2, "x")), Admission::Unknown);
         assert_eq!(admission(&[], false, &node(4, "d")), Admission::Ask);

@@ -105,10 +105,10 @@ impl PeerService for PeerHandler {
             .boxed();
         };
         let too_old = |error: anyhow::Error| Status::failed_precondition(error.to_string());
-        let claimed = handshake_server::check(caller, &asker, self.same_folder(&asker).as_ref());
+        let claimed = handshake_server::check(caller, &asker, self.same_directory(&asker).as_ref());
         match claimed.and_then(|()| super::feature_levels::check_peer(&asker).map_err(too_old)) {
             Ok(()) => self.greeted(hello, asker).map(Ok).boxed(),
-            Err(refusal) => ready(Err(refusal)).boxed(),
+            Err(rejection) => ready(Err(rejection)).boxed(),
         }
     }
 }

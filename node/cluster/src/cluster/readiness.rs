@@ -162,7 +162,7 @@ impl Starting {
     /// Works until this node is ready, then checks until `end` that it still is.
     ///
     /// # Errors
-    /// If the cluster refuses this node.
+    /// If the cluster rejects this node.
     pub(crate) async fn achieve(self, end: CancellationToken) -> anyhow::Result<()> {
         match end.run_until_cancelled(self.become_known()).await {
             Some(known) => known?,
@@ -181,7 +181,7 @@ impl Starting {
                 // Once it has caught up, nobody has to be looked for.
                 biased;
                 caught_up = self.catalog.catch_up(Duration::MAX) => caught_up,
-                refused = self.look_for_members() => return Err(refused),
+                rejected = self.look_for_members() => return Err(rejected),
             };
             if caught_up.is_ok() {
                 match self.missing().await? {
@@ -195,12 +195,12 @@ impl Starting {
         }
     }
 
-    /// Greets the seeds until one refuses this node: addresses may have changed since it last ran,
+    /// Greets the seeds until one rejects this node: addresses may have changed since it last ran,
     /// all of them at once, too.
     async fn look_for_members(&self) -> anyhow::Error {
         loop {
-            if let Err(refused) = self.find_members().await {
-                return refused;
+            if let Err(rejected) = self.find_members().await {
+                return rejected;
             }
             let reason = leaderless(&self.catalog, &self.peers);
             self.readiness.waits().wait(reason);
@@ -233,7 +233,7 @@ impl Starting {
         {
             Ok(()) => Ok(Missing::Look),
             Err(Registration::Removed(reason)) => Err(Removed(reason).into()),
-            Err(Registration::Refused(reason)) => {
+            Err(Registration::Rejected(reason)) => {
                 anyhow::bail!("the cluster rejected this node: {reason}")
             }
             Err(Registration::NotNow(reason)) => Ok(Missing::Others(format!(
@@ -338,8 +338,8 @@ pub(crate) async fn find_members(
             && reply.cluster == peers.cluster()
             && record.node_id != me.node_id
         {
-            if !reply.refusal.is_empty() {
-                return Err(Removed(reply.refusal).into());
+            if !reply.rejection.is_empty() {
+                return Err(Removed(reply.rejection).into());
             }
             peers.told_address(NodeId(record.node_id), &record.peer_address);
             if let Some(catalog) = catalog {

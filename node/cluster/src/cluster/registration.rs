@@ -7,7 +7,7 @@ use node_core::routing::internal_client::InternalClient;
 use node_core::routing::router::{Command, Router};
 use prost::Message;
 use raft::command::catalog::{
-    CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, NodeRecord, RefusalReason,
+    CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, NodeRecord, RejectionReason,
 };
 use raft::command::cluster::AdmitNode;
 use raft::peers::pb;
@@ -16,7 +16,7 @@ use raft::types::{GroupId, NodeId};
 /// Why a node is not registered.
 pub(super) enum Registration {
     /// For good.
-    Refused(String),
+    Rejected(String),
     /// It was taken out of the cluster.
     Removed(String),
     /// It may work later.
@@ -43,13 +43,13 @@ pub(super) async fn register(router: &Router, record: NodeRecord) -> Result<(), 
     let reply = reply.map_err(|error| Registration::NotNow(error.to_string()))?;
     match reply.into_message().and_then(|reply: CatalogReply| reply.answer) {
         Some(CatalogAnswer::Done(_)) => Ok(()),
-        Some(CatalogAnswer::Refused(refusal)) => Err(match refusal.reason() {
-            RefusalReason::NodeIsAnother => Registration::Refused(number_taken(node_id)),
-            RefusalReason::NodeRemoved => Registration::Removed(removed(node_id)),
-            RefusalReason::NodeBelowLevel => {
-                Registration::Refused(below_level(node_id, &refusal.subject))
+        Some(CatalogAnswer::Rejected(rejection)) => Err(match rejection.reason() {
+            RejectionReason::NodeIsAnother => Registration::Rejected(number_taken(node_id)),
+            RejectionReason::NodeRemoved => Registration::Removed(removed(node_id)),
+            RejectionReason::NodeBelowLevel => {
+                Registration::Rejected(below_level(node_id, &rejection.subject))
             }
-            other => Registration::Refused(format!("{other:?}")),
+            other => Registration::Rejected(format!("{other:?}")),
         }),
         other => Err(Registration::NotNow(format!("unexpected reply {other:?}"))),
     }
@@ -63,8 +63,8 @@ pub(super) async fn take_in(
 ) -> pb::HelloReply {
     match register(router, asker).await {
         Ok(()) => reply.joined = true,
-        Err(Registration::Refused(reason) | Registration::Removed(reason)) => {
-            reply.refusal = reason
+        Err(Registration::Rejected(reason) | Registration::Removed(reason)) => {
+            reply.rejection = reason
         }
         Err(Registration::NotNow(reason)) => tracing::debug!(reason, "a node could not join yet"),
     }
@@ -88,10 +88,10 @@ pub(super) async fn admit(
             reply.joined = true;
             reply.number = node.node_id;
         }
-        Ok(CatalogAnswer::Refused(refusal))
-            if refusal.reason() == RefusalReason::NodeBelowLevel =>
+        Ok(CatalogAnswer::Rejected(rejection))
+            if rejection.reason() == RejectionReason::NodeBelowLevel =>
         {
-            reply.refusal = below_level(node_id, &refusal.subject);
+            reply.rejection = below_level(node_id, &rejection.subject);
         }
         Ok(answer) => tracing::warn!(?answer, "could not assign a node id"),
         Err(error) => tracing::debug!(%error, "a node could not join yet"),

@@ -60,10 +60,10 @@ pub(super) struct Ports {
 }
 
 impl Core {
-    /// Opens the data folder.
+    /// Opens the data directory.
     ///
     /// # Errors
-    /// If another process uses the folder, or what is in it cannot be read.
+    /// If another process uses the directory, or what is in it cannot be read.
     pub(super) fn open(
         mut config: Config,
         registry: Arc<dyn Registry>,
@@ -158,11 +158,11 @@ fn open_groups(config: &Config, env: &Env, peers: &Arc<Peers>) -> anyhow::Result
     )?)
 }
 
-/// Opens the checkpoints in a data folder.
+/// Opens the checkpoints in a data directory.
 pub fn open_store(data_dir: &Path, env: &Env) -> Result<Arc<dyn Store>, StoreError> {
-    let folder = data_dir.join("checkpoints");
+    let directory = data_dir.join("checkpoints");
     let options = FileStoreOptions::default();
-    let store = FileStore::open(env.disk.clone(), env.random.clone(), &folder, options)?;
+    let store = FileStore::open(env.disk.clone(), env.random.clone(), &directory, options)?;
     Ok(Arc::new(store))
 }
 

@@ -29,7 +29,7 @@ impl Core {
     /// Founds a cluster, joins one, or goes on in the one that the node belongs to.
     ///
     /// # Errors
-    /// If the cluster refuses the node, or the catalog's files cannot be read.
+    /// If the cluster rejects the node, or the catalog's files cannot be read.
     pub(super) async fn join(&self) -> anyhow::Result<Member> {
         let waits = self.readiness.waits();
         bootstrap::belong(
@@ -82,7 +82,7 @@ impl Core {
                     members: founders.iter().copied().collect(),
                     first: *first == peers.me(),
                 }),
-                // A number belongs to one data folder for ever: under this one, nobody had a
+                // A number belongs to one data directory forever: under this one, nobody had a
                 // replica before.
                 None => Origin::Learns,
             };

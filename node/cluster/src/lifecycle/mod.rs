@@ -1,5 +1,5 @@
-//! The life of a node: it opens its data folder, joins its cluster, serves, and hands over what it
-//! leads before it ends.
+//! The life of a node: it opens its data directory, joins its cluster, serves, and hands over what
+//! it leads before it ends.
 //!
 //! A node may live several times in one process. A life ends, for instance, when the node gets
 //! another number, or when the catalog goes on without this node's replica.
@@ -46,7 +46,7 @@ const JOURNAL_CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 /// Runs a node until `stop`, then hands over what it leads and ends.
 ///
 /// # Errors
-/// If it cannot start, is refused by its cluster, or its disk fails: then it must not go on.
+/// If it cannot start, is rejected by its cluster, or its disk fails: then it must not go on.
 ///
 /// The future is boxed so that a node is compiled once. The compiler makes the code of an `async
 /// fn` again in each crate that awaits it, with all that it calls.
@@ -139,7 +139,7 @@ async fn live(
         biased;
         () = stop.cancelled() => return Ok(()),
         member = core.join() => member?,
-        () = not_ready::refuse(&core.env, &core.registry, &api, &core.config.http.origins) => {
+        () = not_ready::reject(&core.env, &core.registry, &api, &core.config.http.origins) => {
             anyhow::bail!("the API listener stopped unexpectedly")
         }
     };

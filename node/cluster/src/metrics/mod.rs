@@ -58,7 +58,7 @@ node_core::declare_metrics! {
         "Batches of commands that this node proposed as leader. Each is one log entry.";
     COMMANDS: Counter One [] "millrace_raft_commands_total"
         "Commands that this node proposed as leader.";
-    COMMANDS_REFUSED: Counter One [] "millrace_raft_commands_refused_total"
+    COMMANDS_REJECTED: Counter One [] "millrace_raft_commands_refused_total"
         "Commands rejected because their group's queue of commands was full.";
     COMMANDS_WAITING: Gauge One [] "millrace_raft_commands_waiting"
         "Commands waiting for a batch.";
@@ -131,7 +131,7 @@ node_core::declare_metrics! {
     // Room for more.
     ADMISSION_FULL: Gauge One ["resource"] "millrace_admission_full"
         "Whether this node's disk or memory is above its high watermark. If so, its largest resources cannot grow. Above the hard watermark, none can.";
-    ADMISSION_REFUSED: Counter One [] "millrace_admission_refused_total"
+    ADMISSION_REJECTED: Counter One [] "millrace_admission_refused_total"
         "Commands that this node throttled as leader because they add data and no majority of their group has space.";
     MEMORY_STORED: Gauge Bytes [] "millrace_memory_stored_bytes"
         "Estimated memory used by the catalog and by open replicas, including their messages.";

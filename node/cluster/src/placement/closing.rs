@@ -1,4 +1,4 @@
-//! Tells the catalog that replicas of deleted groups are closed here for ever: see
+//! Tells the catalog that replicas of deleted groups are closed here forever: see
 //! `raft/machine/src/catalog/cluster/closings.rs`.
 
 use node_core::routing::internal_client::InternalClient;

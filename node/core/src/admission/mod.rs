@@ -55,7 +55,7 @@ impl Full {
 #[derive(Default)]
 pub struct Admission {
     own: Mutex<Full>,
-    refused: AtomicU64,
+    rejected: AtomicU64,
 }
 
 impl Admission {
@@ -75,8 +75,8 @@ impl Admission {
     }
 
     /// Commands that were throttled for lack of room, since this node started.
-    pub fn refused(&self) -> u64 {
-        self.refused.load(Ordering::Relaxed)
+    pub fn rejected(&self) -> u64 {
+        self.rejected.load(Ordering::Relaxed)
     }
 
     /// Checks that there is room for a command to a group that this node leads.
@@ -99,7 +99,7 @@ impl Admission {
         if growth == Growth::UnderAnotherLeader || !is_settled {
             return Err(ProposeError::NotLeader(None));
         }
-        self.refused.fetch_add(1, Ordering::Relaxed);
+        self.rejected.fetch_add(1, Ordering::Relaxed);
         Err(ProposeError::Busy)
     }
 }

@@ -18,7 +18,7 @@
 //! voters decide after a minute: a cluster that has lost most of its nodes goes on.
 //!
 //! A cluster of one node has nobody to compare with. Its clock counts as it is at the start; a jump
-//! later is refused as long as the process runs.
+//! later is rejected as long as the process runs.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

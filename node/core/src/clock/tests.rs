@@ -80,7 +80,7 @@ async fn a_clock_that_is_right_is_used_as_it_is() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_jump_of_the_own_clock_is_refused_at_once() {
+async fn a_jump_of_the_own_clock_is_rejected_at_once() {
     for jump in [YEAR as i64, -(YEAR as i64), 1_500, -1_500] {
         let case = Case::new(3, NOW);
         case.hears(&[0, 0]);
@@ -265,7 +265,7 @@ async fn a_clock_that_is_some_seconds_off_counts_no_more_when_another_node_dies(
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_node_alone_takes_its_clock_as_it_is_at_the_start_and_refuses_jumps() {
+async fn a_node_alone_takes_its_clock_as_it_is_at_the_start_and_rejects_jumps() {
     let case = Case::new(1, NOW);
     case.hears(&[]);
     assert_eq!(case.off(), Some(0));

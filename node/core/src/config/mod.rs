@@ -44,8 +44,8 @@ pub struct Config {
     pub advertise: String,
     /// `host:port` of peer listeners where a cluster may be found.
     pub seeds: Vec<String>,
-    /// How many nodes with empty folders found a cluster together, this one among them. Without it
-    /// the node founds none: it joins the one that its seeds belong to.
+    /// How many nodes with empty directories found a cluster together, this one among them. Without
+    /// it the node founds none: it joins the one that its seeds belong to.
     pub bootstrap_expect: Option<usize>,
     /// The failure zone, or empty.
     pub zone: String,
@@ -81,7 +81,7 @@ pub struct Config {
 /// How nodes and operators prove who they are. The binary makes the node's network of this.
 #[derive(Clone, Debug, Default)]
 pub struct PeerSecurity {
-    /// The folder of the node's certificates, if it has any.
+    /// The directory of the node's certificates, if it has any.
     pub tls_dir: Option<PathBuf>,
     /// Whether the node also talks to those without certificates.
     pub insecure: bool,
@@ -106,17 +106,17 @@ pub struct HttpOptions {
 /// TLS for clients of the AWS API. They show no certificates.
 #[derive(Clone, Debug, Default)]
 pub struct ApiTls {
-    /// The folder of the node's certificate for clients, if it was given one.
+    /// The directory of the node's certificate for clients, if it was given one.
     pub dir: Option<PathBuf>,
-    /// Whether plain HTTP is refused.
+    /// Whether plain HTTP is rejected.
     pub required: bool,
-    /// What the binary made of the folder, or else by itself. Nodes without it, as in simulations,
-    /// speak plain HTTP only.
+    /// What the binary made of the directory, or else by itself. Nodes without it, as in
+    /// simulations, speak plain HTTP only.
     pub server: Option<Arc<ServerTls>>,
 }
 
 impl ApiTls {
-    /// When the certificate in the folder expires. Nobody relies on one that the node has made.
+    /// When the certificate in the directory expires. Nobody relies on one that the node has made.
     pub fn given_expiry(&self) -> Option<Millis> {
         self.dir.as_ref().and(self.server.as_ref())?.expiry()
     }

@@ -15,8 +15,8 @@ use super::http::{Port, Stop, cors, early, serve};
 use crate::config::Origins;
 use crate::service::{Registry, random_id};
 
-/// Refuses every request that comes in by `port`, as long as it is polled.
-pub async fn refuse(env: &Env, registry: &Arc<dyn Registry>, port: &Port, origins: &Origins) {
+/// Rejects every request that comes in by `port`, as long as it is polled.
+pub async fn reject(env: &Env, registry: &Arc<dyn Registry>, port: &Port, origins: &Origins) {
     let end = CancellationToken::new();
     let _end_with_this_future = end.clone().drop_guard();
     let stop = Stop {

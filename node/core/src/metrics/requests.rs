@@ -14,7 +14,7 @@ use raft::histogram::Histogram;
 use super::page::Page;
 use super::{
     CONNECTIONS, CONNECTIONS_MAX, POLLS_MAX, RECEIVE_WAIT, REQUEST_DURATION, REQUESTS,
-    REQUESTS_IN_FLIGHT, REQUESTS_REFUSED,
+    REQUESTS_IN_FLIGHT, REQUESTS_REJECTED,
 };
 use crate::config::Limits;
 
@@ -34,7 +34,7 @@ type Waits = Histogram<1_000_000, 17>;
 pub struct Requests {
     operations: RwLock<BTreeMap<&'static str, Arc<Operation>>>,
     waits: Waits,
-    refused: AtomicU64,
+    rejected: AtomicU64,
     /// Throttled requests by operation since [`Requests::take_throttled`] was last called.
     throttled: parking_lot::Mutex<BTreeMap<&'static str, u64>>,
     connections: AtomicI64,
@@ -103,9 +103,9 @@ impl Requests {
         operations.entry(name).or_default().clone()
     }
 
-    /// A request was refused because the node had too much to do.
-    pub fn refused(&self) {
-        self.refused.fetch_add(1, Ordering::Relaxed);
+    /// A request was rejected because the node had too much to do.
+    pub fn rejected(&self) {
+        self.rejected.fetch_add(1, Ordering::Relaxed);
     }
 
     /// A client's connection opened or closed.
@@ -134,7 +134,7 @@ impl Requests {
             );
         }
         page.histogram(&RECEIVE_WAIT, [], &self.waits.counted());
-        page.counter(&REQUESTS_REFUSED, [], self.refused.load(Ordering::Relaxed));
+        page.counter(&REQUESTS_REJECTED, [], self.rejected.load(Ordering::Relaxed));
         page.gauge(&REQUESTS_IN_FLIGHT, [], self.in_flight());
         let connections = self.connections.load(Ordering::Relaxed);
         page.gauge(&CONNECTIONS, [], u64::try_from(connections).unwrap_or(0));
@@ -251,11 +251,11 @@ mod tests {
         let started = (requests.started(), requests.started());
         requests.connections_changed(2);
         requests.connections_changed(-1);
-        requests.refused();
+        requests.rejected();
         let lines = |metric| page(&requests).lines(metric);
         assert_eq!(lines(&REQUESTS_IN_FLIGHT), ["2"]);
         assert_eq!(lines(&CONNECTIONS)[0], "1");
-        assert_eq!(page(&requests).lines(&REQUESTS_REFUSED), ["1"]);
+        assert_eq!(page(&requests).lines(&REQUESTS_REJECTED), ["1"]);
         drop(started);
         assert_eq!(requests.in_flight(), 0);
     }

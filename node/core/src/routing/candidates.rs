@@ -38,7 +38,7 @@ pub async fn name(catalog: &Group, command: Bytes) -> Result<Bytes, ProposeError
 }
 
 /// The command's invocation and operation, if that places groups. One that cannot be decoded goes
-/// into the log as it is, and is refused there.
+/// into the log as it is, and is rejected there.
 fn placing(command: &Bytes) -> Option<(Bytes, CatalogOp)> {
     let command = CatalogCommand::decode(command.clone()).ok()?;
     let (invocation, op) = (command.invocation.clone(), command.into_op()?);

@@ -10,7 +10,7 @@ use raft::command::catalog::{CatalogAnswer, CatalogCommand, CatalogOp, CatalogRe
 use raft::command::items::{ItemsAnswer, ItemsCommand, ItemsOp, ItemsReply};
 use raft::command::queue::{QueueCommand, QueueOp};
 use raft::command::shard::{
-    ReadRecords, Records, ShardAnswer, ShardCommand, ShardOp, ShardRefusal, ShardReply,
+    ReadRecords, Records, ShardAnswer, ShardCommand, ShardOp, ShardRejection, ShardReply,
 };
 use raft::command::topic::{List, Listed, TopicAnswer, TopicCommand, TopicOp, TopicReply};
 use raft::machine::Reply;
@@ -100,7 +100,7 @@ impl InternalClient {
         answer.ok_or(RouteError::Unavailable(group))
     }
 
-    /// Reads records of a shard, and waits up to `wait` for the first one. The shard may refuse.
+    /// Reads records of a shard, and waits up to `wait` for the first one. The shard may reject.
     ///
     /// # Errors
     /// As for [`InternalClient::queue`]; [`RouteError::NoSuchGroup`] if the shard is gone.
@@ -109,7 +109,7 @@ impl InternalClient {
         shard: &Partition,
         question: ReadRecords,
         wait: Duration,
-    ) -> Result<Result<Records, ShardRefusal>, RouteError> {
+    ) -> Result<Result<Records, ShardRejection>, RouteError> {
         let command = Command {
             group: shard.group,
             replicas: shard.replicas.clone(),
@@ -119,8 +119,8 @@ impl InternalClient {
         let reply = self.router.command(command).await?;
         match reply.into_message().and_then(|reply: ShardReply| reply.answer) {
             Some(ShardAnswer::Records(records)) => Ok(Ok(records)),
-            Some(ShardAnswer::Refused(refusal)) => {
-                Ok(Err(ShardRefusal::try_from(refusal).unwrap_or_default()))
+            Some(ShardAnswer::Rejected(rejection)) => {
+                Ok(Err(ShardRejection::try_from(rejection).unwrap_or_default()))
             }
             _ => Err(RouteError::Unavailable(shard.group)),
         }
@@ -132,7 +132,7 @@ impl InternalClient {
         self.give(group, replicas.into(), command).await
     }
 
-    /// Gets a command done by the catalog, or refused by it.
+    /// Gets a command done by the catalog, or rejected by it.
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].

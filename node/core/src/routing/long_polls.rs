@@ -146,7 +146,7 @@ impl Polls {
                 if Instant::now() >= deadline {
                     return Ok(self.nothing(&group, wait));
                 }
-                if is_refused(&reply) && knows_attempt(&group, &receive) {
+                if is_rejected(&reply) && knows_attempt(&group, &receive) {
                     // It needs room for all that the attempt had. There may be some, and it would
                     // ask again and again.
                     return Ok(self.nothing(&group, wait));
@@ -156,7 +156,7 @@ impl Polls {
             keep_open_for_messages(&group);
             if !wait.is_zero() && partitions_of(&group) > receive.partitions {
                 // Messages may be in the new ones, and nobody else would tell of them.
-                return Ok(refused(Outcome::QueueGrew));
+                return Ok(rejected(Outcome::QueueGrew));
             }
             let seen = group.leadership();
             if !seen.leads || !is_current || !group.leads_with_lease() {
@@ -220,18 +220,18 @@ impl Polls {
     }
 
     /// The answer to a receive for which there is nothing. SQS: if that is because too many
-    /// messages are in flight, a receive that does not wait is refused on a standard queue; one
+    /// messages are in flight, a receive that does not wait is rejected on a standard queue; one
     /// that waited is not, nor is any on a FIFO queue.
     fn nothing(&self, group: &Group, wait: Duration) -> Reply {
-        let refuses = wait.is_zero()
+        let rejects = wait.is_zero()
             && group.replica().read(|machine| {
                 let (queue, now) = (machine.as_queue(), group.time(machine));
                 queue.is_some_and(|queue| {
                     !queue.is_fifo() && queue.is_full(now) && queue.has_visible(now)
                 })
             });
-        if refuses {
-            refused(Outcome::TooManyInFlight)
+        if rejects {
+            rejected(Outcome::TooManyInFlight)
         } else {
             nothing()
         }
@@ -363,9 +363,9 @@ pub(super) fn nothing() -> Reply {
     })
 }
 
-fn refused(outcome: Outcome) -> Reply {
+fn rejected(outcome: Outcome) -> Reply {
     Reply::of(QueueReply {
-        answer: Some(QueueAnswer::Refused(outcome.into())),
+        answer: Some(QueueAnswer::Rejected(outcome.into())),
     })
 }
 
@@ -396,14 +396,14 @@ fn knows_attempt(group: &Group, receive: &Receive) -> bool {
     })
 }
 
-fn is_refused(reply: &Reply) -> bool {
-    matches!(answer_of(reply), Some(QueueAnswer::Refused(_)))
+fn is_rejected(reply: &Reply) -> bool {
+    matches!(answer_of(reply), Some(QueueAnswer::Rejected(_)))
 }
 
 fn is_empty(reply: &Reply) -> bool {
     match answer_of(reply) {
         Some(QueueAnswer::Received(received)) => received.messages.is_empty(),
-        Some(QueueAnswer::Refused(outcome)) => *outcome == i32::from(Outcome::TooManyInFlight),
+        Some(QueueAnswer::Rejected(outcome)) => *outcome == i32::from(Outcome::TooManyInFlight),
         _ => false,
     }
 }

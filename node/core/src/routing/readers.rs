@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use parking_lot::Mutex;
-use raft::command::shard::{ReadRecords, Records, ShardRefusal, Subscription};
+use raft::command::shard::{ReadRecords, Records, ShardRejection, Subscription};
 use raft::env::RateLimiter;
 use raft::types::GroupId;
 use tokio::time::Instant;
@@ -42,7 +42,11 @@ pub fn of_bytes(bytes: u64) -> Duration {
 
 impl Readers {
     /// Whether somebody may read now.
-    pub(super) fn admit(&self, shard: GroupId, question: &ReadRecords) -> Result<(), ShardRefusal> {
+    pub(super) fn admit(
+        &self,
+        shard: GroupId,
+        question: &ReadRecords,
+    ) -> Result<(), ShardRejection> {
         if question.subscription.is_none() && !question.is_limited {
             return Ok(());
         }
@@ -52,21 +56,21 @@ impl Readers {
             }
             let now = Instant::now();
             if readers.calls.backlog(now).max(readers.bytes.backlog(now)) >= BURST {
-                return Err(ShardRefusal::Throttled);
+                return Err(ShardRejection::Throttled);
             }
             readers.calls.charge(now, Duration::from_secs(1) / CALLS);
             Ok(())
         })
     }
 
-    /// Notes what somebody was given. Refuses it to a subscription whose place another one has
+    /// Notes what somebody was given. Rejects it to a subscription whose place another one has
     /// taken meanwhile.
     pub(super) fn give(
         &self,
         shard: GroupId,
         question: &ReadRecords,
         records: &Records,
-    ) -> Result<(), ShardRefusal> {
+    ) -> Result<(), ShardRejection> {
         if let Some(subscription) = question.subscription {
             return self.with(shard, |readers| readers.subscribe(subscription));
         }
@@ -97,7 +101,7 @@ impl Readers {
 impl OfShard {
     /// Whether a subscription counts. It does so until a later one of its consumer comes; that may
     /// not come at once.
-    fn subscribe(&mut self, new: Subscription) -> Result<(), ShardRefusal> {
+    fn subscribe(&mut self, new: Subscription) -> Result<(), ShardRejection> {
         let now = Instant::now();
         let others = &mut self.subscriptions;
         others.retain(|(_, heard)| *heard + FORGOTTEN_AFTER > now);
@@ -113,7 +117,7 @@ impl OfShard {
                 others.push((known, heard));
                 return match new.has_ended {
                     true => Ok(()),
-                    false => Err(ShardRefusal::Subscribed),
+                    false => Err(ShardRejection::Subscribed),
                 };
             }
         }
@@ -157,7 +161,7 @@ mod tests {
         }
     }
 
-    fn admit(readers: &Readers, subscription: Subscription) -> Result<(), ShardRefusal> {
+    fn admit(readers: &Readers, subscription: Subscription) -> Result<(), ShardRejection> {
         let question = ReadRecords {
             subscription: Some(subscription),
             ..ReadRecords::default()
@@ -171,12 +175,12 @@ mod tests {
         for _ in 0..CALLS {
             assert_eq!(readers.admit(SHARD, &limited()), Ok(()));
         }
-        assert_eq!(readers.admit(SHARD, &limited()), Err(ShardRefusal::Throttled));
+        assert_eq!(readers.admit(SHARD, &limited()), Err(ShardRejection::Throttled));
         assert_eq!(readers.admit(GroupId(8), &limited()), Ok(()), "another shard");
         assert_eq!(readers.admit(SHARD, &ReadRecords::default()), Ok(()), "no limit");
         tokio::time::advance(Duration::from_millis(200)).await;
         assert_eq!(readers.admit(SHARD, &limited()), Ok(()));
-        assert_eq!(readers.admit(SHARD, &limited()), Err(ShardRefusal::Throttled));
+        assert_eq!(readers.admit(SHARD, &limited()), Err(ShardRejection::Throttled));
     }
 
     #[tokio::test(start_paused = true)]
@@ -192,7 +196,7 @@ mod tests {
         assert_eq!(readers.admit(SHARD, &limited()), Ok(()));
         assert_eq!(readers.give(SHARD, &limited(), &long), Ok(()));
         tokio::time::advance(Duration::from_millis(3_900)).await;
-        assert_eq!(readers.admit(SHARD, &limited()), Err(ShardRefusal::Throttled));
+        assert_eq!(readers.admit(SHARD, &limited()), Err(ShardRejection::Throttled));
         tokio::time::advance(Duration::from_millis(200)).await;
         assert_eq!(readers.admit(SHARD, &limited()), Ok(()));
     }
@@ -205,14 +209,14 @@ mod tests {
         assert_eq!(admit(&readers, of(2, 20, 1_000)), Ok(()), "another consumer");
         assert_eq!(
             admit(&readers, of(1, 12, 5_999)),
-            Err(ShardRefusal::Subscribed),
+            Err(ShardRejection::Subscribed),
             "too early"
         );
         assert_eq!(admit(&readers, first), Ok(()));
         assert_eq!(admit(&readers, second), Ok(()));
         assert_eq!(
             admit(&readers, first),
-            Err(ShardRefusal::Subscribed),
+            Err(ShardRejection::Subscribed),
             "taken over"
         );
         // An ended subscription blocks no other. To end one that was replaced changes nothing.
@@ -221,7 +225,7 @@ mod tests {
             ..subscription
         };
         assert_eq!(admit(&readers, ended(first)), Ok(()));
-        assert_eq!(admit(&readers, of(1, 13, 6_100)), Err(ShardRefusal::Subscribed));
+        assert_eq!(admit(&readers, of(1, 13, 6_100)), Err(ShardRejection::Subscribed));
         assert_eq!(admit(&readers, ended(second)), Ok(()));
         assert_eq!(admit(&readers, of(1, 13, 6_100)), Ok(()));
         // Nor is one that is not heard of any more.

@@ -50,9 +50,9 @@ impl Local {
                 }
             };
             if group.leadership().leads
-                && let Err(refusal) = local.readers.admit(id, &question)
+                && let Err(rejection) = local.readers.admit(id, &question)
             {
-                return Ok(Done::at_once(reply(ShardAnswer::Refused(refusal.into()))));
+                return Ok(Done::at_once(reply(ShardAnswer::Rejected(rejection.into()))));
             }
             if !group.leads_with_lease() {
                 // A leader that was just elected may not have applied its old settings yet.
@@ -67,7 +67,7 @@ impl Local {
             let (records, waited) = read_soon(&group, &question, begun + wait).await?;
             let answer = match local.readers.give(id, &question, &records) {
                 Ok(()) => ShardAnswer::Records(records),
-                Err(refusal) => ShardAnswer::Refused(refusal.into()),
+                Err(rejection) => ShardAnswer::Rejected(rejection.into()),
             };
             let reply = reply(answer);
             Ok(Done { reply, waited })

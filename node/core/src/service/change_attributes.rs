@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use api_wire::error::{self, ApiError};
-use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason, ResourceKey, SetAttributes};
+use raft::command::catalog::{
+    CatalogAnswer, CatalogOp, RejectionReason, ResourceKey, SetAttributes,
+};
 
 use super::Request;
 use super::client::unexpected_reply;
@@ -39,10 +41,10 @@ pub async fn change<R: Resource>(
         };
         match request.catalog_answer(CatalogOp::SetAttributes(command)).await? {
             CatalogAnswer::Resource(_) => return Ok(()),
-            CatalogAnswer::Refused(refusal) => match refusal.reason() {
-                RefusalReason::ResourceChanged => {}
-                RefusalReason::NoSuchResource => return Err(missing()),
-                _ => return Err(unexpected_reply(&refusal)),
+            CatalogAnswer::Rejected(rejection) => match rejection.reason() {
+                RejectionReason::ResourceChanged => {}
+                RejectionReason::NoSuchResource => return Err(missing()),
+                _ => return Err(unexpected_reply(&rejection)),
             },
             other => return Err(unexpected_reply(&other)),
         }

@@ -9,7 +9,7 @@ use api_wire::error::{self, ApiError};
 use bytes::Bytes;
 use prost::Message;
 use raft::command::catalog::{
-    CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, RECORD_BYTES_MAX, RefusalReason,
+    CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, RECORD_BYTES_MAX, RejectionReason,
     ResourceKey,
 };
 use raft::command::items::{ItemsAnswer, ItemsCommand, ItemsOp, ItemsReply};
@@ -39,13 +39,13 @@ impl Request<'_> {
         caught_up.map_err(|_| error::service_unavailable())
     }
 
-    /// Gets a command done by the catalog, or refused by it.
+    /// Gets a command done by the catalog, or rejected by it.
     pub async fn catalog_answer(&self, op: CatalogOp) -> Result<CatalogAnswer, ApiError> {
         self.catalog_answer_to(self.invocation.clone(), op).await
     }
 
-    /// The same under another idempotency key than the call's: the catalog remembers its refusals,
-    /// too.
+    /// The same under another idempotency key than the call's: the catalog remembers its
+    /// rejections, too.
     pub async fn catalog_answer_to(
         &self,
         invocation: Bytes,
@@ -152,14 +152,14 @@ impl Request<'_> {
         key: &ResourceKey,
         answer: CatalogAnswer,
     ) -> Result<CatalogAnswer, ApiError> {
-        let CatalogAnswer::Refused(refusal) = &answer else {
+        let CatalogAnswer::Rejected(rejection) = &answer else {
             return Ok(answer);
         };
-        if refusal.reason() == RefusalReason::RecordTooLarge {
+        if rejection.reason() == RejectionReason::RecordTooLarge {
             let what = "attributes and tags of the resource";
             return Err(self.call.framing.too_large(what, RECORD_BYTES_MAX));
         }
-        match refusal.exceeded {
+        match rejection.exceeded {
             Some(exceeded) => Err(self.addressee.over_quota(key, exceeded)),
             None => Ok(answer),
         }

@@ -3,7 +3,7 @@
 use api_wire::error::{self, ApiError};
 use bytes::Bytes;
 use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, CreateResource, RefusalReason, ResourceRecord,
+    CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceRecord,
 };
 use raft::machine::catalog::Catalog;
 use tokio::time::Instant;
@@ -33,18 +33,18 @@ pub async fn create_once_free(
         let op = CatalogOp::CreateResource(command.clone());
         match request.catalog_answer_to(invocation, op).await? {
             CatalogAnswer::Resource(record) => return Ok(record),
-            CatalogAnswer::Refused(refusal) => match refusal.reason() {
-                RefusalReason::ResourceDiffers => return Err(differs()),
-                // This node has not heard of the deletion, or an earlier attempt was refused.
-                RefusalReason::DeletedRecently if Instant::now() < until => {
+            CatalogAnswer::Rejected(rejection) => match rejection.reason() {
+                RejectionReason::ResourceDiffers => return Err(differs()),
+                // This node has not heard of the deletion, or an earlier attempt was rejected.
+                RejectionReason::DeletedRecently if Instant::now() < until => {
                     request.catch_up().await?;
                     invocation = fresh_invocation(&request.backend.env);
                 }
-                RefusalReason::DeletedRecently | RefusalReason::NoNodes => {
+                RejectionReason::DeletedRecently | RejectionReason::NoNodes => {
                     return Err(error::service_unavailable());
                 }
-                RefusalReason::NoSuchResource => return Err(missing()),
-                _ => return Err(unexpected_reply(&refusal)),
+                RejectionReason::NoSuchResource => return Err(missing()),
+                _ => return Err(unexpected_reply(&rejection)),
             },
             other => return Err(unexpected_reply(&other)),
         }

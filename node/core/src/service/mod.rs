@@ -8,7 +8,7 @@
 use std::sync::Arc;
 
 use api_wire::error::ApiError;
-use api_wire::protocol::{self, Body, Framing, Refused};
+use api_wire::protocol::{self, Body, Framing, Rejected};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::Response;
@@ -96,7 +96,7 @@ pub trait Registry: Send + Sync {
     ///
     /// # Errors
     /// If it names no operation that is served, or its credentials are malformed.
-    fn recognise(&self, head: &Parts, body: &Bytes) -> Result<Call, Refused>;
+    fn recognise(&self, head: &Parts, body: &Bytes) -> Result<Call, Rejected>;
 
     /// See [`protocol::framing_of`].
     fn framing_of(&self, head: &Parts) -> Framing;
@@ -105,7 +105,7 @@ pub trait Registry: Send + Sync {
     ///
     /// # Errors
     /// If the body cannot be decompressed, or is longer than `bytes_max` then.
-    fn decompress(&self, head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Refused>;
+    fn decompress(&self, head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Rejected>;
 
     /// Whether a request puts records, and so may have a larger body than others.
     fn puts_records(&self, head: &Parts) -> bool;

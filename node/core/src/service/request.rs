@@ -116,7 +116,7 @@ impl Waited {
 }
 
 /// The idempotency key of an SDK's call: the same for its repetitions, another for any other call,
-/// even if a client should send one invocation id for ever. SDKs send random UUIDs, whose 128 bits
+/// even if a client should send one invocation id forever. SDKs send random UUIDs, whose 128 bits
 /// are the key; the operation and the body are mixed in.
 pub(crate) fn invocation(id: [u8; 16], operation: &str, body: &[u8]) -> Bytes {
     let content = crc32c::crc32c_append(crc32c::crc32c(operation.as_bytes()), body);

@@ -9,45 +9,45 @@ use super::process::millrace_command;
 
 /// The authority of a cluster, as `millrace certs` makes it.
 pub struct Authority {
-    folder: PathBuf,
+    directory: PathBuf,
 }
 
 impl Authority {
-    /// Makes one in a new folder.
-    pub fn new(folder: &Path, cluster: &str) -> Self {
-        let folder = folder.to_owned();
-        certs(&folder, &["ca", cluster]).unwrap();
-        Self { folder }
+    /// Makes one in a new directory.
+    pub fn new(directory: &Path, cluster: &str) -> Self {
+        let directory = directory.to_owned();
+        certs(&directory, &["ca", cluster]).unwrap();
+        Self { directory }
     }
 
-    /// The folder that it is in, with its key.
-    pub fn folder(&self) -> &Path {
-        &self.folder
+    /// The directory that it is in, with its key.
+    pub fn directory(&self) -> &Path {
+        &self.directory
     }
 
-    /// Makes a certificate for a node. Gives the folder.
+    /// Makes a certificate for a node. Gives the directory.
     pub fn node(&self, host: &str) -> PathBuf {
-        certs(&self.folder, &["node", host]).unwrap();
-        self.folder.join(host)
+        certs(&self.directory, &["node", host]).unwrap();
+        self.directory.join(host)
     }
 
-    /// Makes a certificate for clients of the AWS API. Gives the folder.
+    /// Makes a certificate for clients of the AWS API. Gives the directory.
     pub fn api(&self, host: &str) -> PathBuf {
-        certs(&self.folder, &["api", host]).unwrap();
-        self.folder.join(format!("api-{host}"))
+        certs(&self.directory, &["api", host]).unwrap();
+        self.directory.join(format!("api-{host}"))
     }
 
     /// Makes a certificate for an operator.
     pub fn operator(&self) -> PathBuf {
-        certs(&self.folder, &["operator"]).unwrap();
-        self.folder.join("operator")
+        certs(&self.directory, &["operator"]).unwrap();
+        self.directory.join("operator")
     }
 }
 
 /// `millrace certs`: what it prints, or why it fails.
-pub fn certs(folder: &Path, arguments: &[&str]) -> Result<String, String> {
+pub fn certs(directory: &Path, arguments: &[&str]) -> Result<String, String> {
     let mut command = millrace_command();
-    command.arg("certs").args(arguments).arg("--dir").arg(folder);
+    command.arg("certs").args(arguments).arg("--dir").arg(directory);
     run(&mut command)
 }
 
@@ -81,8 +81,8 @@ impl Cluster {
         cluster
     }
 
-    /// From its next start on, node `i` shows the certificate in this folder.
-    pub fn certify(&mut self, i: usize, folder: &Path) {
-        self.nodes[i].certify(folder);
+    /// From its next start on, node `i` shows the certificate in this directory.
+    pub fn certify(&mut self, i: usize, directory: &Path) {
+        self.nodes[i].certify(directory);
     }
 }

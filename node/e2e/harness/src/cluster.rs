@@ -1,4 +1,4 @@
-//! Nodes that form one cluster, in a folder of their own.
+//! Nodes that form one cluster, in a directory of their own.
 
 use std::net::SocketAddr;
 use std::path::Path;
@@ -21,12 +21,12 @@ const LOG_LINES: usize = 60;
 const PORTS_PER_NODE: usize = 3;
 
 /// A cluster of real processes. Dropping it kills them; if the test is failing, it prints the ends
-/// of their logs and leaves their folder in place.
+/// of their logs and leaves their directory in place.
 pub struct Cluster {
     pub(super) nodes: Vec<Process>,
     /// The peer listeners of those that founded it.
     pub(super) founders: Vec<SocketAddr>,
-    folder: Option<TempDir>,
+    directory: Option<TempDir>,
     ports: Ports,
 }
 
@@ -76,10 +76,10 @@ impl Cluster {
     fn describe(size: usize, flags: &[&str]) -> Self {
         Load::Light.reserve();
         let ports = Ports::reserve().expect("loopback has free ports");
-        let folder = tempfile::Builder::new()
+        let directory = tempfile::Builder::new()
             .prefix("cluster-")
             .tempdir_in(target::tmp())
-            .expect("the target folder is writable");
+            .expect("the target directory is writable");
         let address = |node: usize, nth: usize| {
             ports.address(u16::try_from(node * PORTS_PER_NODE + nth).expect("a small number"))
         };
@@ -87,13 +87,13 @@ impl Cluster {
         let nodes = (0..size)
             .map(|i| {
                 let addresses = [address(i, 0), address(i, 1), address(i, 2)];
-                Process::new(i + 1, folder.path(), addresses, &peers).with(flags)
+                Process::new(i + 1, directory.path(), addresses, &peers).with(flags)
             })
             .collect();
         Self {
             nodes,
             founders: peers,
-            folder: Some(folder),
+            directory: Some(directory),
             ports,
         }
     }
@@ -109,9 +109,9 @@ impl Cluster {
     pub fn add(&mut self, flags: &[&str]) -> usize {
         let i = self.nodes.len();
         let addresses = self.addresses_of(i, 0);
-        let folder = self.folder.as_ref().expect("it goes last").path();
+        let directory = self.directory.as_ref().expect("it goes last").path();
         self.nodes
-            .push(Process::new(i + 1, folder, addresses, &self.founders).with(flags));
+            .push(Process::new(i + 1, directory, addresses, &self.founders).with(flags));
         i
     }
 
@@ -145,9 +145,9 @@ impl Cluster {
             .any(|node| node.log_tail(LOG_LINES).contains("ddress already in use"))
     }
 
-    /// The folder that the nodes' own are in.
-    pub fn folder(&self) -> &Path {
-        self.folder.as_ref().expect("it goes last").path()
+    /// The directory that the nodes' own are in.
+    pub fn directory(&self) -> &Path {
+        self.directory.as_ref().expect("it goes last").path()
     }
 
     /// The admin listener of node `i`.
@@ -215,7 +215,7 @@ impl Cluster {
         assert!(status.success(), "node {} answered SIGTERM with {status}", i + 1);
     }
 
-    /// Starts nodes again on their old folders and addresses and waits until they are ready.
+    /// Starts nodes again on their old directories and addresses and waits until they are ready.
     pub fn restart(&mut self, which: &[usize]) {
         for &i in which {
             self.nodes[i].start().expect("the binary can be started");
@@ -234,8 +234,8 @@ impl Drop for Cluster {
         }
         if std::thread::panicking() {
             self.print_logs();
-            if let Some(folder) = self.folder.take() {
-                eprintln!("--- data and logs are kept in {} ---", folder.keep().display());
+            if let Some(directory) = self.directory.take() {
+                eprintln!("--- data and logs are kept in {} ---", directory.keep().display());
             }
         }
     }

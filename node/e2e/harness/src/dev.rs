@@ -18,15 +18,18 @@ pub struct Dev {
 }
 
 impl Dev {
-    /// Starts it on a port, its output in `folder`, and waits until it says that it is ready.
-    pub fn start(folder: &Path, port: u16, arguments: &[&str]) -> (Dev, String) {
+    /// Starts it on a port, its output in `directory`, and waits until it says that it is ready.
+    pub fn start(directory: &Path, port: u16, arguments: &[&str]) -> (Dev, String) {
         Load::Light.reserve();
-        let printed = folder.join("printed");
-        let log = File::options().create(true).append(true).open(folder.join("log"));
+        let printed = directory.join("printed");
+        let log = File::options()
+            .create(true)
+            .append(true)
+            .open(directory.join("log"));
         let child = millrace_command()
             .args(["dev", "--port", &port.to_string()])
             .args(arguments)
-            .current_dir(folder)
+            .current_dir(directory)
             .stdin(Stdio::null())
             .stdout(File::create(&printed).unwrap())
             .stderr(log.unwrap())
@@ -38,7 +41,7 @@ impl Dev {
             text.contains("receive-message").then_some(text)
         });
         let text = text.unwrap_or_else(|reason| {
-            let log = fs::read_to_string(folder.join("log")).unwrap_or_default();
+            let log = fs::read_to_string(directory.join("log")).unwrap_or_default();
             panic!("{reason} on port {port}:\n{log}")
         });
         (dev, text)

@@ -19,7 +19,7 @@ const CATCH_UP_LIMIT: Duration = Duration::from_secs(60);
 const LEVEL_LIMIT: Duration = Duration::from_secs(60);
 
 impl Cluster {
-    /// The data folder of node `i`.
+    /// The data directory of node `i`.
     pub fn data(&self, i: usize) -> &Path {
         &self.nodes[i].data
     }
@@ -29,7 +29,7 @@ impl Cluster {
         self.nodes[i].disk()
     }
 
-    /// Waits until the cluster has its level, and node `i` has noted that in its data folder.
+    /// Waits until the cluster has its level, and node `i` has noted that in its data directory.
     pub fn await_level(&self, i: usize) {
         let identity = self.data(i).join("node.json");
         let risen = poll::until(LEVEL_LIMIT, "the level to rise", || {
@@ -167,7 +167,7 @@ impl Cluster {
     pub fn shift_clock(&self, i: usize, offset_ms: i64) {
         self.nodes[i]
             .shift_clock(offset_ms)
-            .expect("the folder is writable");
+            .expect("the directory is writable");
     }
 
     /// Asks node `i` with `millrace cluster`. What the command prints, or says why it failed.

@@ -28,14 +28,14 @@ pub struct Ports {
 impl Ports {
     /// Takes a block in which nobody listens.
     pub fn reserve() -> std::io::Result<Self> {
-        let folder = std::env::temp_dir().join("millrace-test-ports");
-        std::fs::create_dir_all(&folder)?;
+        let directory = std::env::temp_dir().join("millrace-test-ports");
+        std::fs::create_dir_all(&directory)?;
         let blocks = (ephemeral_start().max(LOWEST + BLOCK) - LOWEST) / BLOCK;
         let start = std::process::id() + SEARCHES.fetch_add(1, Ordering::Relaxed);
         let offset = u16::try_from(start % u32::from(blocks)).unwrap_or(0);
         for i in 0..blocks {
             let first = LOWEST + (offset + i) % blocks * BLOCK;
-            if let Some(lock) = lock(&folder, first)? {
+            if let Some(lock) = lock(&directory, first)? {
                 let nobody_listens = (first..first + BLOCK)
                     .all(|port| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok());
                 if nobody_listens {
@@ -53,8 +53,8 @@ impl Ports {
     }
 }
 
-fn lock(folder: &Path, first: u16) -> std::io::Result<Option<File>> {
-    let path = folder.join(format!("{first}.lock"));
+fn lock(directory: &Path, first: u16) -> std::io::Result<Option<File>> {
+    let path = directory.join(format!("{first}.lock"));
     let file = OpenOptions::new()
         .create(true)
         .truncate(false)

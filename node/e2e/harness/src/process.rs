@@ -1,4 +1,4 @@
-//! One node: a child process, its addresses, its folder and its log.
+//! One node: a child process, its addresses, its directory and its log.
 
 use std::ffi::{OsStr, OsString};
 use std::fs::OpenOptions;
@@ -72,12 +72,12 @@ pub(crate) struct Process {
     pub(crate) api: SocketAddr,
     pub(crate) peer: SocketAddr,
     pub(crate) admin: SocketAddr,
-    /// The data folder.
+    /// The data directory.
     pub(crate) data: PathBuf,
     arguments: Vec<String>,
     /// Variables of its environment beside ours.
     pub(super) environment: Vec<(&'static str, &'static str)>,
-    /// The folder of its certificates; without one it takes everybody.
+    /// The directory of its certificates; without one it takes everybody.
     certificates: Option<PathBuf>,
     log: PathBuf,
     disk_bytes: Option<u64>,
@@ -89,12 +89,12 @@ impl Process {
     /// Describes a node; it does not run yet.
     pub(crate) fn new(
         id: usize,
-        folder: &Path,
+        directory: &Path,
         [api, peer, admin]: [SocketAddr; 3],
         peers: &[SocketAddr],
     ) -> Self {
         let seeds: Vec<_> = peers.iter().map(ToString::to_string).collect();
-        let data = folder.join(format!("node-{id}"));
+        let data = directory.join(format!("node-{id}"));
         let arguments = [
             ("--node-id", id.to_string()),
             ("--data-dir", data.display().to_string()),
@@ -116,7 +116,7 @@ impl Process {
             arguments: std::iter::once("server".to_owned()).chain(arguments).collect(),
             environment: Vec::new(),
             certificates: None,
-            log: folder.join(format!("node-{id}.log")),
+            log: directory.join(format!("node-{id}.log")),
             disk_bytes: None,
             release: Release::Current,
             child: None,
@@ -190,14 +190,14 @@ impl Process {
     fn security(&self) -> (&'static str, OsString) {
         let (insecure, yes) = INSECURE;
         match &self.certificates {
-            Some(folder) => ("MILLRACE_PEER_TLS_DIR", folder.into()),
+            Some(directory) => ("MILLRACE_PEER_TLS_DIR", directory.into()),
             None => (insecure, yes.into()),
         }
     }
 
     /// From its next start on it has these certificates.
-    pub(crate) fn certify(&mut self, folder: &Path) {
-        self.certificates = Some(folder.to_owned());
+    pub(crate) fn certify(&mut self, directory: &Path) {
+        self.certificates = Some(directory.to_owned());
     }
 
     /// A shell, in a mount namespace of its own if the node has a disk of its own. Who is not root

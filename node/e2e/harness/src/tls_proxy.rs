@@ -30,11 +30,11 @@ pub struct TlsProxy {
 }
 
 impl TlsProxy {
-    /// Serves `node` at `listen`. The certificate of its authority goes into `folder`.
-    pub async fn start(listen: SocketAddr, node: SocketAddr, folder: &Path) -> Self {
+    /// Serves `node` at `listen`. The certificate of its authority goes into `directory`.
+    pub async fn start(listen: SocketAddr, node: SocketAddr, directory: &Path) -> Self {
         let (authority, config) = certify(listen);
-        let path = folder.join("authority.pem");
-        std::fs::write(&path, authority).expect("the folder is writable");
+        let path = directory.join("authority.pem");
+        std::fs::write(&path, authority).expect("the directory is writable");
         let listener = TcpListener::bind(listen).await.expect("the port is reserved");
         let tls = TlsAcceptor::from(Arc::new(config));
         let accepting = tokio::spawn(async move {

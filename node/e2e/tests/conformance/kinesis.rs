@@ -40,8 +40,8 @@ fn client(endpoint: &str) -> Client {
 async fn create([a, b, c]: &[Client; 3]) -> String {
     let create = || a.create_stream().stream_name(STREAM).shard_count(1);
     create().send().await.unwrap();
-    let refused = create().send().await.unwrap_err();
-    assert_eq!(refused.code(), Some("ResourceInUseException"));
+    let rejected = create().send().await.unwrap_err();
+    assert_eq!(rejected.code(), Some("ResourceInUseException"));
     let begun = Instant::now();
     loop {
         let summary = b.describe_stream_summary().stream_name(STREAM).send().await;

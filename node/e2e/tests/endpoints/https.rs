@@ -7,13 +7,13 @@ use super::{LIMIT, element, publish, sns, visit};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn https_endpoints_show_a_certificate() {
-    let (ports, folder) = (Ports::reserve().unwrap(), tempfile::tempdir().unwrap());
+    let (ports, directory) = (Ports::reserve().unwrap(), tempfile::tempdir().unwrap());
     let receiver = Receiver::start();
     let (trusted, other) = (ports.address(0), ports.address(1));
-    let _other = TlsProxy::start(other, receiver.address(), folder.path()).await;
+    let _other = TlsProxy::start(other, receiver.address(), directory.path()).await;
     // Its authority takes the place of the other one's.
-    let _trusted = TlsProxy::start(trusted, receiver.address(), folder.path()).await;
-    let authority = folder.path().join("authority.pem").display().to_string();
+    let _trusted = TlsProxy::start(trusted, receiver.address(), directory.path()).await;
+    let authority = directory.path().join("authority.pem").display().to_string();
     let mut cluster = Cluster::describe_only(3);
     cluster.set_environment(&[
         ("MILLRACE_PRIVATE_ENDPOINTS", "true"),

@@ -113,7 +113,7 @@ async fn http_endpoints_subscribe_to_topics() {
     let post = receiver.next("/hook", "Notification");
     arrives_signed(&post);
     all_arrive_after_an_outage(&cluster, topic, &receiver);
-    what_is_refused_becomes_a_dead_letter(&cluster, &receiver).await;
+    what_is_rejected_becomes_a_dead_letter(&cluster, &receiver).await;
     hostile::challenges_are_answered(&cluster, &receiver);
     ends_by_its_url(&cluster, topic, &receiver, &post);
     its_name_is_free_at_once(&cluster, topic, &receiver);
@@ -143,18 +143,18 @@ fn all_arrive_after_an_outage(cluster: &Cluster, topic: &str, receiver: &Receive
     all.unwrap_or_else(|reason| panic!("{reason}: {:?}", receiver.taken("/hook")));
 }
 
-async fn what_is_refused_becomes_a_dead_letter(cluster: &Cluster, receiver: &Receiver) {
+async fn what_is_rejected_becomes_a_dead_letter(cluster: &Cluster, receiver: &Receiver) {
     let sqs = client(&cluster.endpoint(0));
     let letters = sqs.create_queue().queue_name("letters").send().await.unwrap();
-    let topic = sns(cluster, 0, "CreateTopic", &[("Name", "refused")]);
+    let topic = sns(cluster, 0, "CreateTopic", &[("Name", "rejected")]);
     let topic = element(&topic, "TopicArn");
     let redrive = r#"{"deadLetterTargetArn":"arn:aws:sqs:us-east-1:000000000000:letters"}"#;
     let redrive = [
         ("Attributes.entry.1.key", "RedrivePolicy"),
         ("Attributes.entry.1.value", redrive),
     ];
-    subscribe(cluster, topic, receiver, "/refuses", &redrive);
-    receiver.answer("/refuses", 403);
+    subscribe(cluster, topic, receiver, "/rejects", &redrive);
+    receiver.answer("/rejects", 403);
     publish(cluster, topic, "unwanted");
     let receive = sqs.receive_message().wait_time_seconds(20);
     let received = receive

@@ -23,7 +23,7 @@ fn deliveries_are_logged_as_the_topic_wants() {
     publish(&cluster, topic, "taken");
     receiver.next("/logged", "Notification");
     receiver.answer("/logged", 403);
-    publish(&cluster, topic, "refused");
+    publish(&cluster, topic, "rejected");
     let found = poll::until(LIMIT, "both outcomes in the logs", || {
         let lines = lines(&cluster);
         let has = |status| lines.iter().any(|line| line["status"] == status);
@@ -46,7 +46,7 @@ fn deliveries_are_logged_as_the_topic_wants() {
 
 /// What all nodes have logged of deliveries.
 fn lines(cluster: &Cluster) -> Vec<serde_json::Value> {
-    let logs = (1..=3).map(|node| cluster.folder().join(format!("node-{node}.log")));
+    let logs = (1..=3).map(|node| cluster.directory().join(format!("node-{node}.log")));
     let logs = logs.map(|log| std::fs::read_to_string(log).unwrap());
     let lines = logs.flat_map(|log| log.lines().map(str::to_owned).collect::<Vec<_>>());
     let json = lines.filter_map(|line| {

@@ -3,7 +3,7 @@
 use harness::{Cluster, raw, send_raw};
 
 #[test]
-fn hosts_are_completed_or_refused() {
+fn hosts_are_completed_or_rejected() {
     let cluster = Cluster::start(1);
     let node = cluster.addresses()[0];
     let form = ("content-type", "application/x-www-form-urlencoded");

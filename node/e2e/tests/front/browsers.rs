@@ -55,9 +55,9 @@ fn origins_can_be_named() {
     let allowed = "access-control-allow-origin: https://app.example.com\r\n";
     assert!(own.head.contains(allowed), "{own:?}");
     let stranger = [("origin", "https://evil.example.com")];
-    let refused = raw(node, "OPTIONS", "/", &stranger, b"").unwrap();
+    let rejected = raw(node, "OPTIONS", "/", &stranger, b"").unwrap();
     assert!(
-        !refused.head.contains("access-control-allow-origin"),
-        "{refused:?}"
+        !rejected.head.contains("access-control-allow-origin"),
+        "{rejected:?}"
     );
 }

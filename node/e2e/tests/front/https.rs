@@ -59,9 +59,9 @@ impl Http2 {
 
 /// A node with a certificate of this authority, and further flags.
 fn start(authority: &Authority, flags: &[&str]) -> Cluster {
-    let folder = authority.api(HOST);
-    let folder = folder.to_str().unwrap();
-    Cluster::start_with(1, &[&["--api-tls-dir", folder], flags].concat())
+    let directory = authority.api(HOST);
+    let directory = directory.to_str().unwrap();
+    Cluster::start_with(1, &[&["--api-tls-dir", directory], flags].concat())
 }
 
 fn create_queue(node: SocketAddr) {
@@ -73,10 +73,10 @@ fn create_queue(node: SocketAddr) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_new_certificate_is_shown_while_the_node_runs() {
-    let folder = tempfile::tempdir().unwrap();
+    let directory = tempfile::tempdir().unwrap();
     let [before, after] =
-        ["before", "after"].map(|name| Authority::new(&folder.path().join(name), name));
-    let [old, new] = [&before, &after].map(|authority| authority.folder().join("ca.crt"));
+        ["before", "after"].map(|name| Authority::new(&directory.path().join(name), name));
+    let [old, new] = [&before, &after].map(|authority| authority.directory().join("ca.crt"));
     let cluster = start(&before, &[]);
     let node = cluster.addresses()[0];
     create_queue(node);
@@ -91,7 +91,7 @@ async fn a_new_certificate_is_shown_while_the_node_runs() {
 
     let renewed = after.api(HOST);
     for file in ["tls.key", "tls.crt"] {
-        let there = before.folder().join(format!("api-{HOST}")).join(file);
+        let there = before.directory().join(format!("api-{HOST}")).join(file);
         fs::copy(renewed.join(file), there).unwrap();
     }
     let runtime = tokio::runtime::Handle::current();
@@ -105,8 +105,8 @@ async fn a_new_certificate_is_shown_while_the_node_runs() {
 /// Half of the places are taken by clients that say nothing, half by handshakes that go no further.
 #[tokio::test(flavor = "multi_thread")]
 async fn silent_clients_and_broken_handshakes_lock_nobody_out() {
-    let folder = tempfile::tempdir().unwrap();
-    let authority = Authority::new(&folder.path().join("made"), "orders");
+    let directory = tempfile::tempdir().unwrap();
+    let authority = Authority::new(&directory.path().join("made"), "orders");
     let cluster = start(&authority, &["--max-connections", "8"]);
     let node = cluster.addresses()[0];
     create_queue(node);
@@ -115,7 +115,7 @@ async fn silent_clients_and_broken_handshakes_lock_nobody_out() {
         // The first ones may have had to leave already.
         let _ = stream.write_all(b"\x16\x03\x01");
     }
-    let trusted = authority.folder().join("ca.crt");
+    let trusted = authority.directory().join("ca.crt");
     let mut secure = Http2::connect(node, &trusted).await.unwrap();
     assert!(secure.get(ASK).await.unwrap().contains("<QueueUrl>https://"));
     assert!(
@@ -139,25 +139,25 @@ async fn silent_clients_and_broken_handshakes_lock_nobody_out() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn plain_http_can_be_refused() {
+async fn plain_http_can_be_rejected() {
     let mut server = millrace_command();
     server
         .envs([INSECURE])
         .args(["server", "--node-id", "1", "--data-dir", "/nowhere"]);
-    let refused = run(server.arg("--api-tls-required")).unwrap_err();
+    let rejected = run(server.arg("--api-tls-required")).unwrap_err();
     assert!(
-        refused.contains("--api-tls-required needs --api-tls-dir"),
-        "{refused}"
+        rejected.contains("--api-tls-required needs --api-tls-dir"),
+        "{rejected}"
     );
 
-    let folder = tempfile::tempdir().unwrap();
-    let authority = Authority::new(&folder.path().join("made"), "orders");
+    let directory = tempfile::tempdir().unwrap();
+    let authority = Authority::new(&directory.path().join("made"), "orders");
     let cluster = start(&authority, &["--api-tls-required"]);
     let node = cluster.addresses()[0];
     let answer = raw(node, "GET", ASK, &[], b"").unwrap();
     assert_eq!(answer.status, 403, "{answer:?}");
     assert!(answer.body.contains("<Code>InvalidSecurity</Code>"), "{answer:?}");
-    let mut secure = Http2::connect(node, &authority.folder().join("ca.crt"))
+    let mut secure = Http2::connect(node, &authority.directory().join("ca.crt"))
         .await
         .unwrap();
     let answer = secure.get("/?Action=CreateQueue&QueueName=secure").await.unwrap();

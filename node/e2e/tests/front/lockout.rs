@@ -45,7 +45,7 @@ async fn strangers_lock_nobody_out() {
         .await
         .unwrap();
     // They were there all the time.
-    assert!(slow.try_join_next().is_none(), "a slow body was refused");
+    assert!(slow.try_join_next().is_none(), "a slow body was rejected");
     for stream in &silent {
         let early = stream.try_read(&mut [0; 1024]);
         assert!(early.is_err(), "a silent client was answered: {early:?}");

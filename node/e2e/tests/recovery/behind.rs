@@ -80,7 +80,7 @@ async fn lost_and_damaged_checkpoints_are_fetched_from_a_peer() {
     }
 
     let wrecks: [(usize, Wreck); 3] = [
-        (0, |folder| fs::remove_dir_all(folder).unwrap()),
+        (0, |directory| fs::remove_dir_all(directory).unwrap()),
         (1, flip_bytes),
         (2, cut_short),
     ];
@@ -110,9 +110,9 @@ async fn lost_and_damaged_checkpoints_are_fetched_from_a_peer() {
 }
 
 /// Flips a byte in each page of every file.
-fn flip_bytes(folder: &Path) {
+fn flip_bytes(directory: &Path) {
     let mut flipped = 0;
-    for file in files(folder) {
+    for file in files(directory) {
         let mut bytes = fs::read(&file).unwrap();
         for page in bytes
             .chunks_mut(4096)
@@ -124,20 +124,20 @@ fn flip_bytes(folder: &Path) {
         }
         fs::write(&file, bytes).unwrap();
     }
-    assert!(flipped > 0, "there was nothing in {}", folder.display());
+    assert!(flipped > 0, "there was nothing in {}", directory.display());
 }
 
 /// Cuts every file in half.
-fn cut_short(folder: &Path) {
-    for file in files(folder) {
+fn cut_short(directory: &Path) {
+    for file in files(directory) {
         let bytes = fs::read(&file).unwrap();
         fs::write(&file, &bytes[..bytes.len() / 2]).unwrap();
     }
 }
 
-fn files(folder: &Path) -> Vec<PathBuf> {
+fn files(directory: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
-    for entry in fs::read_dir(folder).unwrap() {
+    for entry in fs::read_dir(directory).unwrap() {
         let path = entry.unwrap().path();
         if path.is_dir() {
             found.extend(files(&path));

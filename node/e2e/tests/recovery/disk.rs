@@ -1,4 +1,4 @@
-//! A disk that takes no more, as far as that can be had without privileges: the kernel refuses a
+//! A disk that takes no more, as far as that can be had without privileges: the kernel rejects a
 //! process to write beyond a file size, which it is told while the node runs.
 
 use std::time::Duration;

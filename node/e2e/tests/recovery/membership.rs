@@ -10,10 +10,10 @@ use super::{create, receive_exactly, send_each};
 
 /// Longer than the nodes of a cluster need to find each other.
 const LONELY: Duration = Duration::from_secs(3);
-const REFUSAL_LIMIT: Duration = Duration::from_secs(20);
+const REJECTION_LIMIT: Duration = Duration::from_secs(20);
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_wiped_node_is_refused_and_a_new_one_joins() {
+async fn a_wiped_node_is_rejected_and_a_new_one_joins() {
     let mut cluster = Cluster::start(3);
     let url = create(&client(&cluster.endpoint(0)), "membership.fifo", 30).await;
     let mut sent =
@@ -22,7 +22,7 @@ async fn a_wiped_node_is_refused_and_a_new_one_joins() {
     cluster.kill(2);
     fs::remove_dir_all(cluster.data(2)).unwrap();
     cluster.launch(2);
-    let status = cluster.await_end(2, REFUSAL_LIMIT);
+    let status = cluster.await_end(2, REJECTION_LIMIT);
     assert_eq!(status.code(), Some(1));
     let log = cluster.log(2);
     let last = log.lines().last().unwrap();

@@ -1,11 +1,11 @@
-//! What a cluster survives besides the death of a leader, and what a node refuses.
+//! What a cluster survives besides the death of a leader, and what a node rejects.
 //!
 //! - `addresses`: nodes whose ports all change at each start
 //! - `seeds`: seeds that are silent, late, wrong, or another cluster's
 //! - `behind`: a follower that the log cannot help any more, lost and damaged checkpoints
 //! - `blackout`: all nodes die at once, after checkpoints
 //! - `disk`: a disk that takes no more
-//! - `startup`: folders and settings with which a node must not run
+//! - `startup`: directories and settings with which a node must not run
 //! - `membership`: wiped nodes, new nodes, lonely nodes
 //! - `numbers`: a survivor that has missed writes reuses none of their numbers
 //! - `paused`: a node that has missed that a resource was deleted and created again

@@ -89,7 +89,7 @@ fn status_waits_for_a_cluster_that_only_starts() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn groups_have_names_and_refusals_say_what_to_do() {
+async fn groups_have_names_and_rejections_say_what_to_do() {
     let mut cluster = Cluster::start(3);
     create(&client(&cluster.endpoint(0)), "orders", 30).await;
     let server = cluster.peer(0).to_string();

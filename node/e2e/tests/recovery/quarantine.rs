@@ -28,10 +28,10 @@ async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
     begin_anew(&mut cluster, &PLANTED);
 
     for i in ALL {
-        refused(&cluster, i, &poisoned).await;
+        rejected(&cluster, i, &poisoned).await;
         serves(&cluster, i, &healthy).await;
     }
-    // The leader refuses the call before a follower has applied the entry. The last replica may
+    // The leader rejects the call before a follower has applied the entry. The last replica may
     // never hear that the entry is committed: the other two are out of service by then.
     let told = poll::until(TOLD_LIMIT, "a majority to be quarantined", || {
         Some(quarantined(&cluster, 1)).filter(|told| told.len() > ALL.len() / 2)
@@ -48,10 +48,10 @@ async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
     let recovered = tokio::task::block_in_place(|| {
         cluster.operate(0, &["unsafe-recover", "poisoned", "--yes"])
     });
-    let refused_with = recovered.unwrap_err();
+    let rejected_with = recovered.unwrap_err();
     assert!(
-        refused_with.contains(", not lost") && refused_with.contains("cluster retry"),
-        "{refused_with}"
+        rejected_with.contains(", not lost") && rejected_with.contains("cluster retry"),
+        "{rejected_with}"
     );
     for i in ALL {
         assert!(cluster.runs(i), "node {} ended", i + 1);
@@ -61,11 +61,11 @@ async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
     begin_anew(&mut cluster, &PLANTED);
     for i in ALL {
         serves(&cluster, i, &healthy).await;
-        refused(&cluster, i, &poisoned).await;
+        rejected(&cluster, i, &poisoned).await;
     }
     let retried = tokio::task::block_in_place(|| cluster.operate(2, &["retry", "poisoned"]));
     assert!(retried.is_err(), "{retried:?}");
-    refused(&cluster, 0, &poisoned).await;
+    rejected(&cluster, 0, &poisoned).await;
 
     begin_anew(&mut cluster, &[]);
     let still = quarantined(&cluster, 0).len();
@@ -94,7 +94,7 @@ async fn a_retry_opens_a_queue_that_was_created_in_this_run() {
     let any = client(&cluster.endpoint(0));
     let poisoned = create(&any, "poisoned", 30).await;
     send(&any, &poisoned, "before").await;
-    refused(&cluster, 0, &poisoned).await;
+    rejected(&cluster, 0, &poisoned).await;
     let is_quarantined = || quarantined(&cluster, 0).pop();
     poll::until(TOLD_LIMIT, "the quarantine", is_quarantined).unwrap();
 
@@ -104,7 +104,8 @@ async fn a_retry_opens_a_queue_that_was_created_in_this_run() {
     poll::until(TOLD_LIMIT, "the next quarantine", is_quarantined).unwrap();
 }
 
-/// The quarantine of the catalog lies in the node's folder. A file that cannot be read counts, too.
+/// The quarantine of the catalog lies in the node's directory. A file that cannot be read counts,
+/// too.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_quarantined_catalog_keeps_its_node_out_of_service_until_a_retry() {
     let mut cluster = Cluster::start(3);
@@ -163,7 +164,7 @@ async fn a_catalog_that_panics_on_one_node_is_quarantined_there_and_the_cluster_
     serves(&cluster, 2, &queue).await;
     let poison = create(&any, POISON_QUEUE, 0).await;
 
-    // The node begins a new life, and refuses connections for a moment.
+    // The node begins a new life, and rejects connections for a moment.
     let told = poll::until(TOLD_LIMIT, "another node to say what is quarantined", || {
         quarantined(&cluster, 0).into_iter().next()
     });
@@ -223,7 +224,7 @@ fn begin_anew(cluster: &mut Cluster, environment: &[(&'static str, &'static str)
 }
 
 /// Sends the poisoned message by a node, and expects the service's error, by name.
-async fn refused(cluster: &Cluster, i: usize, url: &str) {
+async fn rejected(cluster: &Cluster, i: usize, url: &str) {
     let client = client(&cluster.endpoint(i));
     let sent = client.send_message().queue_url(url).message_body(POISON);
     let error = sent.send().await.unwrap_err();

@@ -14,7 +14,7 @@ use super::{create, delete, receive, receive_exactly, send, send_each};
 const WAIT_MIN: Duration = Duration::from_secs(5);
 
 #[tokio::test(flavor = "multi_thread")]
-async fn without_a_quorum_sends_are_refused_and_repeated() {
+async fn without_a_quorum_sends_are_rejected_and_repeated() {
     Load::Idle.reserve();
     let mut cluster = Cluster::start(3);
     let url = create(&client(&cluster.endpoint(0)), "quorum", 30).await;
@@ -28,19 +28,19 @@ async fn without_a_quorum_sends_are_refused_and_repeated() {
     let others: Vec<usize> = (0..3).filter(|i| *i != alone).collect();
     others.iter().for_each(|i| cluster.kill(*i));
 
-    // This client repeats what is refused until there is a quorum again.
+    // This client repeats what is rejected until there is a quorum again.
     let often = RetryConfig::standard().with_max_attempts(20);
     let stubborn = Client::from_conf(here.config().to_builder().retry_config(often).build());
     let sdk = tokio::spawn({
         let url = url.clone();
         async move { send(&stubborn, &url, "repeated").await }
     });
-    are_refused(cluster.addresses()[alone], &url).await;
+    are_rejected(cluster.addresses()[alone], &url).await;
     assert!(cluster.runs(alone));
 
     cluster.restart(&others);
     sent.insert("repeated".to_owned(), sdk.await.unwrap());
-    // What was refused may have been stored all the same, each at most once: no two sends that
+    // What was rejected may have been stored all the same, each at most once: no two sends that
     // are not attempts of one call have the same body.
     let mut came = BTreeMap::new();
     while sent.keys().any(|body| !came.contains_key(body)) {
@@ -57,25 +57,25 @@ async fn without_a_quorum_sends_are_refused_and_repeated() {
     }
 }
 
-/// Sends are refused in both protocols after a while, and further ones sooner.
-async fn are_refused(api: SocketAddr, url: &str) {
-    let refusals = [send_json, send_query].map(|send| {
+/// Sends are rejected in both protocols after a while, and further ones sooner.
+async fn are_rejected(api: SocketAddr, url: &str) {
+    let rejections = [send_json, send_query].map(|send| {
         let url = url.to_owned();
         tokio::task::spawn_blocking(move || {
             let began = Instant::now();
-            (send(api, &url, "refused after a while"), began.elapsed())
+            (send(api, &url, "rejected after a while"), began.elapsed())
         })
     });
-    let [json, query] = refusals;
+    let [json, query] = rejections;
     let mut first = Duration::MAX;
-    for (refused, shape) in [
+    for (rejected, shape) in [
         (json, "#ServiceUnavailable\""),
         (query, "<Code>ServiceUnavailable</Code>"),
     ] {
-        let (answer, after) = refused.await.unwrap();
+        let (answer, after) = rejected.await.unwrap();
         assert_eq!(answer.status, 503, "{answer:?}");
         assert!(answer.body.contains(shape), "{answer:?}");
-        assert!(after >= WAIT_MIN, "refused after {after:?}");
+        assert!(after >= WAIT_MIN, "rejected after {after:?}");
         first = first.min(after);
     }
     // What the first ones waited for in vain, the next one need not wait for again.
@@ -83,14 +83,14 @@ async fn are_refused(api: SocketAddr, url: &str) {
         let url = url.to_owned();
         move || {
             let began = Instant::now();
-            (send_json(api, &url, "refused sooner"), began.elapsed())
+            (send_json(api, &url, "rejected sooner"), began.elapsed())
         }
     });
     let (answer, after) = later.await.unwrap();
     assert_eq!(answer.status, 503, "{answer:?}");
     assert!(
         after < first / 2,
-        "refused after {after:?}, the first after {first:?}"
+        "rejected after {after:?}, the first after {first:?}"
     );
 }
 
@@ -125,7 +125,7 @@ async fn a_queue_without_a_leader_leaves_room_for_others() {
     }
 }
 
-/// Three requests at once are one too many for the node: it refuses any of them with 400 then.
+/// Three requests at once are one too many for the node: it rejects any of them with 400 then.
 fn send_until_taken(api: SocketAddr, url: &str) -> Answer {
     loop {
         let answer = send_json(api, url, "until taken");

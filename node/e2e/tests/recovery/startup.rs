@@ -1,5 +1,5 @@
-//! Folders and settings with which a node must not run: it ends soon, says why on standard error,
-//! and leaves the folder as it was.
+//! Directories and settings with which a node must not run: it ends soon, says why on standard
+//! error, and leaves the directory as it was.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -8,23 +8,23 @@ use std::time::{Duration, Instant};
 
 use harness::{Cluster, INSECURE, millrace_command};
 
-const REFUSAL_LIMIT: Duration = Duration::from_secs(60);
+const REJECTION_LIMIT: Duration = Duration::from_secs(60);
 
 #[test]
 fn a_node_does_not_start_with_senseless_settings() {
-    let folder = tempfile::tempdir().unwrap();
-    let data = folder.path().join("data");
+    let directory = tempfile::tempdir().unwrap();
+    let data = directory.path().join("data");
     let data = data.to_str().unwrap();
     assert_says(
-        &refused(&["server", "--data-dir", data]),
+        &rejected(&["server", "--data-dir", data]),
         &["--node-id is missing"],
     );
     assert_says(
-        &refused(&["server", "--node-id", "1"]),
+        &rejected(&["server", "--node-id", "1"]),
         &["--data-dir is missing"],
     );
     let zero = ["server", "--node-id", "0", "--data-dir", data];
-    assert_says(&refused(&zero), &["--node-id must be at least 1"]);
+    assert_says(&rejected(&zero), &["--node-id must be at least 1"]);
     let alone = [
         "server",
         "--node-id",
@@ -34,7 +34,7 @@ fn a_node_does_not_start_with_senseless_settings() {
         "--seeds",
         "127.0.0.1:1",
     ];
-    assert_says(&refused(&alone), &["--advertise is missing"]);
+    assert_says(&rejected(&alone), &["--advertise is missing"]);
     let election = [
         "server",
         "--node-id",
@@ -44,15 +44,18 @@ fn a_node_does_not_start_with_senseless_settings() {
         "--election-min-ms",
         "10",
     ];
-    assert_says(&refused(&election), &["--election-min-ms"]);
-    assert!(!Path::new(data).exists(), "a refused node has made its folder");
+    assert_says(&rejected(&election), &["--election-min-ms"]);
+    assert!(
+        !Path::new(data).exists(),
+        "a rejected node has made its directory"
+    );
 }
 
 /// Each of these was taken once: a number wrapped, was raised to the least that works, or a second
 /// cluster was founded.
 #[test]
 fn all_senseless_settings_are_told_at_once() {
-    let says = refused(&[
+    let says = rejected(&[
         "server",
         "--worker-threads=0",
         "--node-id=0",
@@ -81,45 +84,51 @@ fn all_senseless_settings_are_told_at_once() {
         assert!(says.contains(words), "no {words:?} in: {says}");
     }
     assert_says(
-        &refused(&["dev", "--port", "65530"]),
+        &rejected(&["dev", "--port", "65530"]),
         &["--port must be from 1 to 65513, not 65530"],
     );
 }
 
 #[test]
-fn a_node_does_not_start_in_a_folder_that_is_none() {
+fn a_node_does_not_start_in_a_directory_that_is_none() {
     let cluster = Cluster::describe_only(1);
     let data = cluster.data(0);
     fs::write(data, "a file").unwrap();
     assert_says(
-        &refused_in_place(&cluster),
+        &rejected_in_place(&cluster),
         &["data directory", data.to_str().unwrap()],
     );
     let below = data.join("below");
     let arguments = replaced(&cluster, "--data-dir", below.to_str().unwrap());
-    assert_says(&refused(&arguments), &["data directory", below.to_str().unwrap()]);
+    assert_says(
+        &rejected(&arguments),
+        &["data directory", below.to_str().unwrap()],
+    );
     assert_eq!(fs::read_to_string(data).unwrap(), "a file");
 }
 
 #[test]
-fn a_node_does_not_start_in_a_folder_of_another() {
+fn a_node_does_not_start_in_a_directory_of_another() {
     let mut cluster = Cluster::start(1);
-    let in_use = refused_in_place(&cluster);
+    let in_use = rejected_in_place(&cluster);
     assert_says(&in_use, &["in use by another process"]);
-    assert!(cluster.is_ready(0), "the node that has the folder was disturbed");
+    assert!(
+        cluster.is_ready(0),
+        "the node that has the directory was disturbed"
+    );
 
-    // Its ports are taken as well, which only shows if the folder is free.
+    // Its ports are taken as well, which only shows if the directory is free.
     let elsewhere = tempfile::tempdir().unwrap();
     let moved = replaced(&cluster, "--data-dir", elsewhere.path().to_str().unwrap());
     let port = cluster.addresses()[0].to_string();
     assert_says(
-        &refused(&moved),
+        &rejected(&moved),
         &["cannot listen on", &port, "ddress already in use"],
     );
 
     cluster.terminate(0);
     let another = replaced(&cluster, "--node-id", "7");
-    assert_says(&refused(&another), &["belongs to node 1, not to node 7"]);
+    assert_says(&rejected(&another), &["belongs to node 1, not to node 7"]);
     cluster.restart(&[0]);
 }
 
@@ -172,13 +181,13 @@ async fn a_node_does_not_start_with_a_damaged_log() {
     super::receive_exactly(&client, &url, &sent).await;
 }
 
-/// Starts the node with this file changed, which it refuses, and puts the file back.
+/// Starts the node with this file changed, which it rejects, and puts the file back.
 fn changed(cluster: &Cluster, file: &Path, bytes: &[u8], says: &[&str]) {
     let good = fs::read(file).unwrap();
     assert_ne!(good, bytes);
     fs::write(file, bytes).unwrap();
-    assert_says(&refused_in_place(cluster), says);
-    assert_eq!(fs::read(file).unwrap(), bytes, "a refused file was changed");
+    assert_says(&rejected_in_place(cluster), says);
+    assert_eq!(fs::read(file).unwrap(), bytes, "a rejected file was changed");
     fs::write(file, good).unwrap();
 }
 
@@ -191,8 +200,11 @@ fn newer_version(file: &Path) -> Vec<u8> {
 }
 
 fn first_segment(cluster: &Cluster) -> PathBuf {
-    let folder = cluster.data(0).join("wal");
-    let mut files: Vec<_> = fs::read_dir(folder).unwrap().map(|e| e.unwrap().path()).collect();
+    let directory = cluster.data(0).join("wal");
+    let mut files: Vec<_> = fs::read_dir(directory)
+        .unwrap()
+        .map(|e| e.unwrap().path())
+        .collect();
     files.sort();
     files
         .into_iter()
@@ -208,12 +220,12 @@ fn replaced(cluster: &Cluster, flag: &str, value: &str) -> Vec<String> {
     arguments
 }
 
-fn refused_in_place(cluster: &Cluster) -> String {
-    refused(cluster.arguments(0))
+fn rejected_in_place(cluster: &Cluster) -> String {
+    rejected(cluster.arguments(0))
 }
 
 /// Runs the binary, which must end with a failure; gives what it says on standard error.
-fn refused<S: AsRef<std::ffi::OsStr>>(arguments: &[S]) -> String {
+fn rejected<S: AsRef<std::ffi::OsStr>>(arguments: &[S]) -> String {
     let mut child = millrace_command()
         .args(arguments)
         .envs([INSECURE])
@@ -224,7 +236,7 @@ fn refused<S: AsRef<std::ffi::OsStr>>(arguments: &[S]) -> String {
         .unwrap();
     let began = Instant::now();
     while child.try_wait().unwrap().is_none() {
-        if began.elapsed() > REFUSAL_LIMIT {
+        if began.elapsed() > REJECTION_LIMIT {
             child.kill().unwrap();
             let out = child.wait_with_output().unwrap();
             panic!("it runs: {}", String::from_utf8_lossy(&out.stderr));

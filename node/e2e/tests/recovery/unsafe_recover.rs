@@ -54,10 +54,10 @@ async fn a_queue_goes_on_with_the_only_replica_that_is_left() {
     let sent = send_each(&client(&cluster.endpoint(0)), &url, bodies("before")).await;
     cluster.await_caught_up();
     cluster.await_level(0);
-    let refused = cluster.operate(0, &["unsafe-recover", "bereft", "--yes"]);
+    let rejected = cluster.operate(0, &["unsafe-recover", "bereft", "--yes"]);
     assert!(
-        refused.as_ref().is_err_and(|e| e.contains("has a majority")),
-        "{refused:?}"
+        rejected.as_ref().is_err_and(|e| e.contains("has a majority")),
+        "{rejected:?}"
     );
 
     let had = replicas(&group(&cluster, 0, "bereft"));
@@ -108,7 +108,7 @@ pub(super) fn recover_catalog(cluster: &Cluster, node: usize, flag: &str) -> (bo
 }
 
 /// The lost nodes are a majority of the old catalog, and no members of the new one: nobody speaks
-/// to them. They speak to the survivor, and learn from its refusals that they are to give up.
+/// to them. They speak to the survivor, and learn from its rejections that they are to give up.
 #[tokio::test(flavor = "multi_thread")]
 async fn lost_nodes_that_were_taken_out_do_not_go_on_by_themselves() {
     let mut cluster = Cluster::start(3);
@@ -142,7 +142,7 @@ async fn lost_nodes_that_were_taken_out_do_not_go_on_by_themselves() {
 }
 
 /// The catalog first takes all groups for unsettled: an order that was decided on before that is
-/// refused.
+/// rejected.
 pub(super) fn recover_all(cluster: &Cluster, asked: usize) {
     let recover = || cluster.operate(asked, &["unsafe-recover", "all", "--yes"]).ok();
     poll::until(WHOLE_LIMIT, "the queue to be recovered", recover).unwrap();
@@ -166,12 +166,12 @@ async fn a_cluster_goes_on_with_the_only_node_that_is_left() {
     let (running, said) = recover_catalog(&cluster, 0, "--yes");
     assert!(!running && said.contains("is the node stopped?"), "{said}");
     recover_all(&cluster, 0);
-    let refused = cluster.operate(0, &["unsafe-recover", "never-used", "--yes"]);
+    let rejected = cluster.operate(0, &["unsafe-recover", "never-used", "--yes"]);
     assert!(
-        refused
+        rejected
             .as_ref()
             .is_err_and(|said| said.contains("nothing to recover from")),
-        "{refused:?}"
+        "{rejected:?}"
     );
     cluster
         .operate(0, &["unsafe-recover", "all", "--empty", "--yes"])

@@ -32,8 +32,8 @@ async fn a_replica_with_another_state_is_named() {
     let odd = (cluster.leader_of("compared.fifo") + 1) % 3;
     let replica = cluster.replica(odd, "compared.fifo").unwrap();
     cluster.kill(odd);
-    let folder = cluster.data(odd).join("checkpoints");
-    spoil(&folder, GroupId(replica["group"].as_u64().unwrap()));
+    let directory = cluster.data(odd).join("checkpoints");
+    spoil(&directory, GroupId(replica["group"].as_u64().unwrap()));
     cluster.restart(&[odd]);
     cluster.await_caught_up();
 
@@ -50,10 +50,10 @@ async fn a_replica_with_another_state_is_named() {
 }
 
 /// Another letter in the body of a message, in a checkpoint whose checksums are right.
-fn spoil(folder: &Path, group: GroupId) {
+fn spoil(directory: &Path, group: GroupId) {
     let env = Env::real().unwrap();
     let options = FileStoreOptions::default();
-    let store = FileStore::open(env.disk, env.random, folder, options).unwrap();
+    let store = FileStore::open(env.disk, env.random, directory, options).unwrap();
     let checkpoint = store.load(group).unwrap().unwrap();
     let mut rows = checkpoint.rows;
     let message = rows.iter_mut().find(|(_, value)| value.len() > BODY);

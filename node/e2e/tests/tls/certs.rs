@@ -8,8 +8,8 @@ use super::NAME;
 
 #[test]
 fn keys_are_secret_and_nothing_is_overwritten() {
-    let folder = tempfile::tempdir().unwrap();
-    let dir = folder.path().join("made");
+    let directory = tempfile::tempdir().unwrap();
+    let dir = directory.path().join("made");
     let early = certs(&dir, &["node", "host"]).unwrap_err();
     assert!(early.contains("millrace certs ca"), "{early}");
     let said = certs(&dir, &["ca", NAME]).unwrap();
@@ -31,18 +31,18 @@ fn keys_are_secret_and_nothing_is_overwritten() {
     }
     let before = std::fs::read(dir.join("ca.key")).unwrap();
     for again in [&["ca", NAME][..], &["node", "host"], &["operator"]] {
-        let refused = certs(&dir, again).unwrap_err();
-        assert!(refused.contains("already exists"), "{refused}");
+        let rejected = certs(&dir, again).unwrap_err();
+        assert!(rejected.contains("already exists"), "{rejected}");
     }
     assert_eq!(std::fs::read(dir.join("ca.key")).unwrap(), before);
-    let refused = certs(&folder.path().join("other"), &["ca", "My Cluster"]).unwrap_err();
-    assert!(refused.contains("lower-case letters"), "{refused}");
+    let rejected = certs(&directory.path().join("other"), &["ca", "My Cluster"]).unwrap_err();
+    assert!(rejected.contains("lower-case letters"), "{rejected}");
 }
 
 #[test]
 fn a_server_needs_certificates_or_the_word_that_it_does_without() {
-    let folder = tempfile::tempdir().unwrap();
-    let data = folder.path().join("data");
+    let directory = tempfile::tempdir().unwrap();
+    let data = directory.path().join("data");
     let server = || {
         let mut command = millrace_command();
         command
@@ -50,14 +50,14 @@ fn a_server_needs_certificates_or_the_word_that_it_does_without() {
             .arg(&data);
         command
     };
-    let refused = run(&mut server()).unwrap_err();
+    let rejected = run(&mut server()).unwrap_err();
     for words in ["--peer-tls-dir is missing", "millrace certs", "--insecure-peers"] {
-        assert!(refused.contains(words), "no {words} in {refused}");
+        assert!(rejected.contains(words), "no {words} in {rejected}");
     }
-    let dir = folder.path().join("made");
+    let dir = directory.path().join("made");
     certs(&dir, &["ca", NAME]).unwrap();
     certs(&dir, &["node", "elsewhere"]).unwrap();
-    let refused = run(server().arg("--peer-tls-dir").arg(dir.join("elsewhere"))).unwrap_err();
-    assert!(refused.contains("is not for 127.0.0.1"), "{refused}");
-    assert!(!data.exists(), "a refused node has made its folder");
+    let rejected = run(server().arg("--peer-tls-dir").arg(dir.join("elsewhere"))).unwrap_err();
+    assert!(rejected.contains("is not for 127.0.0.1"), "{rejected}");
+    assert!(!data.exists(), "a rejected node has made its directory");
 }

@@ -23,13 +23,13 @@ fn a_running_cluster_changes_over_to_certificates() {
     } = Secure::describe();
     cluster.restart(&[0, 1, 2]);
     smoke(&cluster, 0);
-    let folders: Vec<_> = (0..3).map(|i| authority.node(&Cluster::host(i))).collect();
+    let directories: Vec<_> = (0..3).map(|i| authority.node(&Cluster::host(i))).collect();
     // The first round allows both TLS and plain connections, the second one TLS only.
     for variables in [&[INSECURE][..], &[]] {
         cluster.set_environment(variables);
-        for (i, folder) in folders.iter().enumerate() {
+        for (i, directory) in directories.iter().enumerate() {
             cluster.terminate(i);
-            cluster.certify(i, folder);
+            cluster.certify(i, directory);
             cluster.restart(&[i]);
             smoke(&cluster, (i + 1) % 3);
         }
@@ -53,10 +53,10 @@ async fn new_certificates_take_effect_without_a_restart() {
         operator,
     } = Secure::start();
     let expiry = expiry(&cluster, &operator).await;
-    let next = Authority::new(&cluster.folder().join("next"), super::NAME);
+    let next = Authority::new(&cluster.directory().join("next"), super::NAME);
     let new = next.node(&Cluster::host(2));
-    let certificates = cluster.folder().join("certificates");
-    let both = [certificates.join("ca.crt"), next.folder().join("ca.crt")]
+    let certificates = cluster.directory().join("certificates");
+    let both = [certificates.join("ca.crt"), next.directory().join("ca.crt")]
         .map(|path| std::fs::read_to_string(path).unwrap())
         .concat();
     cluster.terminate(2);
@@ -66,12 +66,12 @@ async fn new_certificates_take_effect_without_a_restart() {
     cluster.launch(2);
     cluster.await_listening(2);
     // The others do not know its authority.
-    let refused = || {
+    let rejected = || {
         let log = cluster.log(2);
         let since = log.get(logged..).unwrap_or_default();
         since.contains("no connection to node").then_some(())
     };
-    poll::until(RELOAD_LIMIT, "the node to be refused", refused).unwrap();
+    poll::until(RELOAD_LIMIT, "the node to be rejected", rejected).unwrap();
     assert!(!cluster.is_ready(2));
     for i in 0..2 {
         std::fs::write(certificates.join(Cluster::host(i)).join("ca.crt"), &both).unwrap();
@@ -83,7 +83,7 @@ async fn new_certificates_take_effect_without_a_restart() {
     let first = certificates.join(Cluster::host(0));
     std::fs::write(first.join("tls.key"), "no key").unwrap();
     let told = || cluster.log(0).contains("the old ones stay in use").then_some(());
-    poll::until(RELOAD_LIMIT, "the node to refuse the files", told).unwrap();
+    poll::until(RELOAD_LIMIT, "the node to reject the files", told).unwrap();
     assert_eq!(self::expiry(&cluster, &operator).await, expiry);
 }
 

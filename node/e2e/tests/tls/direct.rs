@@ -8,11 +8,11 @@ use raft::peers::pb::{Frame, Frames, Open, Opened};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
 const PREFACE: &[u8; 24] = b"MILLRACE PEER FRAMES 1\r\n";
-const PATIENCE: Duration = Duration::from_secs(10);
+const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The node's answer. None if the connection ends without a byte of one.
 pub(super) async fn open(net: &dyn Net, server: &str, open: &Open) -> Option<Opened> {
-    let answered = tokio::time::timeout(PATIENCE, connect(net, server, open)).await;
+    let answered = tokio::time::timeout(TIMEOUT, connect(net, server, open)).await;
     answered.expect("an answer in time").map(|(_, opened)| opened)
 }
 
@@ -20,7 +20,7 @@ pub(super) async fn open(net: &dyn Net, server: &str, open: &Open) -> Option<Ope
 pub(super) async fn call(net: &dyn Net, server: &str, open: &Open, frame: Frame) -> Option<Frame> {
     let asking = async {
         let (mut stream, opened) = connect(net, server, open).await.unwrap();
-        assert_eq!(opened.refusal, "");
+        assert_eq!(opened.rejection, "");
         write(
             &mut stream,
             &Frames {
@@ -36,7 +36,7 @@ pub(super) async fn call(net: &dyn Net, server: &str, open: &Open, frame: Frame)
             }
         }
     };
-    tokio::time::timeout(PATIENCE, asking)
+    tokio::time::timeout(TIMEOUT, asking)
         .await
         .expect("an answer in time")
 }

@@ -21,14 +21,14 @@ struct Third {
     /// Where the second node and the third one are.
     second: String,
     third: String,
-    /// What tells the second node's data folder from others.
+    /// What tells the second node's data directory from others.
     mark_of_second: String,
 }
 
 impl Third {
     async fn start() -> Third {
         let secure = Secure::start();
-        let net = Stranger::showing(&secure.node_folder(2));
+        let net = Stranger::showing(&secure.node_directory(2));
         let server = secure.cluster.peer(0).to_string();
         let identity = std::fs::read(secure.cluster.data(1).join("node.json")).unwrap();
         let identity: serde_json::Value = serde_json::from_slice(&identity).unwrap();
@@ -45,15 +45,15 @@ impl Third {
 
     /// Opens a stream with this node id and address. Returns the rejection, or an empty string.
     async fn open(&self, number: &str, address: &str) -> String {
-        let net = Stranger::showing(&self.secure.node_folder(2));
+        let net = Stranger::showing(&self.secure.node_directory(2));
         let server = self.secure.cluster.peer(0).to_string();
         let open = self.opening(number, address);
-        direct::open(&*net, &server, &open).await.unwrap().refusal
+        direct::open(&*net, &server, &open).await.unwrap().rejection
     }
 
     /// Whether a call about a group that does not exist is answered, on the node's own stream.
     async fn is_answered(&self, body: Body) -> bool {
-        let net = Stranger::showing(&self.secure.node_folder(2));
+        let net = Stranger::showing(&self.secure.node_directory(2));
         let server = self.secure.cluster.peer(0).to_string();
         let frame = Frame {
             call: 1,
@@ -114,8 +114,8 @@ async fn a_node_cannot_pass_for_another_one() {
     let (second, third) = (&node.second, &node.third);
     assert_eq!(node.open("3", third).await, "");
     for (number, address) in [("3", second), ("2", second), ("2", third), ("1", third)] {
-        let refusal = node.open(number, address).await;
-        assert!(refusal.starts_with("the certificate is not for"), "{refusal}");
+        let rejection = node.open(number, address).await;
+        assert!(rejection.starts_with("the certificate is not for"), "{rejection}");
     }
 
     let at = |address: &String, incarnation: &str| NodeRecord {
@@ -126,21 +126,21 @@ async fn a_node_cannot_pass_for_another_one() {
         ..Default::default()
     };
     node.hello(at(third, "new")).await.unwrap();
-    refused(node.hello(at(second, "new")).await);
+    rejected(node.hello(at(second, "new")).await);
     // With the second node's own mark, this would move the second node.
-    refused(node.hello(at(third, &node.mark_of_second)).await);
+    rejected(node.hello(at(third, &node.mark_of_second)).await);
 
     // There is no such group, which only those hear who may ask.
     assert_ne!(
         node.offer_snapshot(3).await.unwrap_err().code(),
         Code::PermissionDenied
     );
-    refused(node.offer_snapshot(2).await);
+    rejected(node.offer_snapshot(2).await);
     assert_ne!(
         node.read_snapshot(3).await.unwrap_err().code(),
         Code::PermissionDenied
     );
-    refused(node.read_snapshot(2).await);
+    rejected(node.read_snapshot(2).await);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -195,11 +195,11 @@ async fn a_node_cannot_speak_for_another_one_on_its_own_stream() {
     }
 }
 
-fn refused(answer: Result<(), Status>) {
-    let refusal = answer.unwrap_err();
-    assert_eq!(refusal.code(), Code::PermissionDenied, "{refusal:?}");
+fn rejected(answer: Result<(), Status>) {
+    let rejection = answer.unwrap_err();
+    assert_eq!(rejection.code(), Code::PermissionDenied, "{rejection:?}");
     assert!(
-        refusal.message().contains("the certificate is not for"),
-        "{refusal:?}"
+        rejection.message().contains("the certificate is not for"),
+        "{rejection:?}"
     );
 }

@@ -17,7 +17,7 @@ mod stranger;
 const NAME: &str = "orders";
 const LIMIT: Duration = Duration::from_secs(60);
 
-/// Three nodes with certificates, an authority, and the folder of an operator's certificate.
+/// Three nodes with certificates, an authority, and the directory of an operator's certificate.
 struct Secure {
     cluster: Cluster,
     authority: Authority,
@@ -28,8 +28,8 @@ impl Secure {
     fn start() -> Secure {
         let mut secure = Secure::describe();
         for i in 0..3 {
-            let folder = secure.authority.node(&Cluster::host(i));
-            secure.cluster.certify(i, &folder);
+            let directory = secure.authority.node(&Cluster::host(i));
+            secure.cluster.certify(i, &directory);
         }
         secure.cluster.restart(&[0, 1, 2]);
         secure
@@ -38,7 +38,7 @@ impl Secure {
     /// The nodes have no certificates yet, and do not run.
     fn describe() -> Secure {
         let cluster = Cluster::describe_apart(3);
-        let authority = Authority::new(&cluster.folder().join("certificates"), NAME);
+        let authority = Authority::new(&cluster.directory().join("certificates"), NAME);
         let operator = authority.operator();
         Secure {
             cluster,
@@ -47,9 +47,9 @@ impl Secure {
         }
     }
 
-    /// The folder of node `i`'s certificate.
-    fn node_folder(&self, i: usize) -> PathBuf {
-        self.authority.folder().join(Cluster::host(i))
+    /// The directory of node `i`'s certificate.
+    fn node_directory(&self, i: usize) -> PathBuf {
+        self.authority.directory().join(Cluster::host(i))
     }
 
     /// `millrace status` of node `i`, as JSON.
@@ -109,10 +109,10 @@ fn a_cluster_with_certificates_works_and_obeys_operators() {
     millrace(&["status", "--admin", &admin], &secure.operator).unwrap();
 
     // Without a certificate there is no answer, and the reason helps.
-    let refused = run(millrace_command().args(["status", "--server", &server])).unwrap_err();
-    assert!(refused.contains("--tls-dir"), "{refused}");
-    let refused = run(millrace_command().args(["status", "--admin", &admin])).unwrap_err();
-    assert!(refused.contains("--tls-dir"), "{refused}");
+    let rejected = run(millrace_command().args(["status", "--server", &server])).unwrap_err();
+    assert!(rejected.contains("--tls-dir"), "{rejected}");
+    let rejected = run(millrace_command().args(["status", "--admin", &admin])).unwrap_err();
+    assert!(rejected.contains("--tls-dir"), "{rejected}");
 
     secure.cluster.kill(2);
     smoke(&secure.cluster, 1);

@@ -22,7 +22,7 @@ const PEERS: &str = include_str!("../../../../raft/proto/peer.proto");
 const ADMIN: &str = include_str!("../../../cluster/proto/admin.proto");
 const PAGES: &str = include_str!("../../../cluster/src/admin/mod.rs");
 
-const PATIENCE: Duration = Duration::from_secs(10);
+const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The paths of a protocol's operations.
 fn operations(protocol: &str) -> Vec<String> {
@@ -51,25 +51,25 @@ async fn call(net: Arc<dyn Net>, server: &str, path: &str) -> Result<(), Status>
         let codec = ProstCodec::<(), ()>::default();
         client.unary(Request::new(()), path, codec).await.map(drop)
     };
-    tokio::time::timeout(PATIENCE, calling)
+    tokio::time::timeout(TIMEOUT, calling)
         .await
         .expect("an answer in time")
 }
 
 /// A certificate of the cluster that has expired.
 fn expired(authority: &Authority) -> tempfile::TempDir {
-    let read = |name| std::fs::read_to_string(authority.folder().join(name)).unwrap();
+    let read = |name| std::fs::read_to_string(authority.directory().join(name)).unwrap();
     let key = KeyPair::from_pem(&read("ca.key")).unwrap();
     let issuer = Issuer::from_ca_cert_pem(&read("ca.crt"), key).unwrap();
     let names = ["127.0.0.1", "node.orders.millrace", "operator.orders.millrace"];
     let mut params = CertificateParams::new(names.map(str::to_owned)).unwrap();
     params.not_after = (SystemTime::now() - Duration::from_secs(60)).into();
     let key = KeyPair::generate().unwrap();
-    let folder = tempfile::tempdir().unwrap();
+    let directory = tempfile::tempdir().unwrap();
     let certificate = params.signed_by(&key, &issuer).unwrap().pem();
-    std::fs::write(folder.path().join("tls.crt"), certificate).unwrap();
-    std::fs::write(folder.path().join("tls.key"), key.serialize_pem()).unwrap();
-    folder
+    std::fs::write(directory.path().join("tls.crt"), certificate).unwrap();
+    std::fs::write(directory.path().join("tls.key"), key.serialize_pem()).unwrap();
+    directory
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -77,7 +77,7 @@ async fn without_a_certificate_of_the_cluster_nothing_is_learned() {
     let secure = Secure::start();
     let id = secure.status(0)["cluster"].as_str().unwrap().to_owned();
     assert_eq!(id.len(), 32);
-    let foreign = Authority::new(&secure.cluster.folder().join("foreign"), super::NAME);
+    let foreign = Authority::new(&secure.cluster.directory().join("foreign"), super::NAME);
     let strangers = [
         ("plain HTTP", Stranger::plain()),
         ("no certificate", Stranger::anonymous()),
@@ -101,15 +101,15 @@ async fn without_a_certificate_of_the_cluster_nothing_is_learned() {
     for (who, net) in strangers {
         assert_eq!(direct::open(&*net, &peer, &Open::default()).await, None, "{who}");
         for path in operations(PEERS).into_iter().chain(operations(ADMIN)) {
-            let refused = call(net.clone(), &peer, &path).await.unwrap_err();
-            // The connection ends: there is no answer of the service, not even a refusal.
+            let rejected = call(net.clone(), &peer, &path).await.unwrap_err();
+            // The connection ends: there is no answer of the service, not even a rejection.
             assert!(
-                std::error::Error::source(&refused).is_some(),
-                "{who}, {path}: {refused:?}"
+                std::error::Error::source(&rejected).is_some(),
+                "{who}, {path}: {rejected:?}"
             );
             assert!(
-                !format!("{refused:?}").contains(&id),
-                "{who}, {path}: {refused:?}"
+                !format!("{rejected:?}").contains(&id),
+                "{who}, {path}: {rejected:?}"
             );
         }
         for page in &pages {
@@ -134,20 +134,20 @@ async fn operators_and_nodes_have_their_own_operations() {
     let secure = Secure::start();
     let server = secure.cluster.peer(0).to_string();
     let operator = Stranger::showing(&secure.operator);
-    let node = Stranger::showing(&secure.node_folder(1));
+    let node = Stranger::showing(&secure.node_directory(1));
     let code = async |net: &Arc<Stranger>, path: &str| {
         let answer = call(net.clone(), &server, path).await;
-        answer.err().map_or(Code::Ok, |refused| refused.code())
+        answer.err().map_or(Code::Ok, |rejected| rejected.code())
     };
     for path in operations(PEERS) {
         assert_eq!(code(&operator, &path).await, Code::PermissionDenied, "{path}");
     }
     let opened = direct::open(&*operator, &server, &Open::default()).await;
-    assert_eq!(opened.unwrap().refusal, "this takes the certificate of a node");
+    assert_eq!(opened.unwrap().rejection, "this takes the certificate of a node");
     for path in operations(ADMIN) {
         let is_of_nodes = OF_NODES.iter().any(|name| path.ends_with(name));
-        let is_refused = code(&node, &path).await == Code::PermissionDenied;
-        assert_eq!(is_refused, !is_of_nodes, "{path}");
+        let is_rejected = code(&node, &path).await == Code::PermissionDenied;
+        assert_eq!(is_rejected, !is_of_nodes, "{path}");
         assert_ne!(code(&operator, &path).await, Code::PermissionDenied, "{path}");
     }
 }
@@ -156,9 +156,9 @@ async fn operators_and_nodes_have_their_own_operations() {
 async fn a_node_may_ask_only_for_what_nodes_pass_on() {
     let secure = Secure::start();
     let server = secure.cluster.peer(0).to_string();
-    let net = Stranger::showing(&secure.node_folder(1));
+    let net = Stranger::showing(&secure.node_directory(1));
     let mut admin = AdminClient::new(raft::peers::connect(net, &server).await.unwrap());
-    let is_denied = |refused: Status| refused.code() == Code::PermissionDenied;
+    let is_denied = |rejected: Status| rejected.code() == Code::PermissionDenied;
     let of_a_queue = TransferRequest { group: 77, node: 2 };
     assert!(admin.transfer(of_a_queue).await.is_err_and(is_denied));
     for here in [false, true] {

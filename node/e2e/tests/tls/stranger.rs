@@ -32,9 +32,9 @@ impl Stranger {
         Stranger::with(|config| Ok(config.with_no_client_auth()))
     }
 
-    /// Shows the certificate in a folder, whatever it is worth.
-    pub(super) fn showing(folder: &Path) -> Arc<Stranger> {
-        let read = |name| std::fs::read(folder.join(name)).unwrap();
+    /// Shows the certificate in a directory, whatever it is worth.
+    pub(super) fn showing(directory: &Path) -> Arc<Stranger> {
+        let read = |name| std::fs::read(directory.join(name)).unwrap();
         let chain = CertificateDer::pem_slice_iter(&read("tls.crt")).collect::<Result<_, _>>();
         let key = PrivateKeyDer::from_pem_slice(&read("tls.key")).unwrap();
         Stranger::with(|config| config.with_client_auth_cert(chain.unwrap(), key))

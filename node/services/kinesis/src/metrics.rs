@@ -48,9 +48,9 @@ pub(crate) struct ShardTotals {
     pub(crate) records_out: u64,
     /// The bytes of their data and partition keys.
     pub(crate) bytes_out: u64,
-    /// Records that were refused for want of throughput.
+    /// Records that were rejected for want of throughput.
     pub(crate) writes_throttled: u64,
-    /// Reads that were refused for want of throughput.
+    /// Reads that were rejected for want of throughput.
     pub(crate) reads_throttled: u64,
     age: Age,
 }

@@ -185,7 +185,7 @@ fn config(data_dir: &Path, port: u16, index: u16, limits: Limits) -> Config {
     }
 }
 
-/// The folder is made where people try things out: often a repository of theirs.
+/// The directory is made where people try things out: often a repository of theirs.
 fn keep_out_of_git(data_dir: &Path) -> anyhow::Result<()> {
     let file = data_dir.join(".gitignore");
     if !file.exists() {
@@ -196,16 +196,16 @@ fn keep_out_of_git(data_dir: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// The certificate in the folder that was given, or else a new one, with its file: clients can be
-/// told to trust that.
+/// The certificate in the directory that was given, or else a new one, with its file: clients can
+/// be told to trust that.
 fn certify(
     env: &Env,
     given: Option<PathBuf>,
     data_dir: &Path,
 ) -> anyhow::Result<(Arc<ServerTls>, PathBuf)> {
     // An empty text is how a variable says that there is none.
-    if let Some(folder) = given.filter(|folder| !folder.as_os_str().is_empty()) {
-        return Ok((api_tls::open(env, &folder)?, folder.join(CERTIFICATE)));
+    if let Some(directory) = given.filter(|directory| !directory.as_os_str().is_empty()) {
+        return Ok((api_tls::open(env, &directory)?, directory.join(CERTIFICATE)));
     }
     let (tls, certificate) = api_tls::make(None)?;
     let file = data_dir.join(CERTIFICATE);
@@ -259,7 +259,7 @@ The SDKs for Python, JavaScript, Java and Go need nothing else. To try it with t
     );
 }
 
-/// A folder that is removed when dropped.
+/// A directory that is removed when dropped.
 struct Temporary(PathBuf);
 
 impl Temporary {
@@ -273,7 +273,7 @@ impl Temporary {
 impl Drop for Temporary {
     fn drop(&mut self) {
         if let Err(error) = std::fs::remove_dir_all(&self.0) {
-            tracing::warn!(folder = %self.0.display(), %error, "could not delete the temporary directory");
+            tracing::warn!(directory = %self.0.display(), %error, "could not delete the temporary directory");
         }
     }
 }

@@ -45,15 +45,15 @@ pub fn secure(env: &mut Env, config: &Config) -> anyhow::Result<()> {
              change everything"
         );
     }
-    let Some(folder) = tls_dir else {
+    let Some(directory) = tls_dir else {
         return Ok(());
     };
     let side = Side::Node {
         host: config.advertise.clone(),
         or_plain: *insecure,
     };
-    let net = SecureNet::open(env.net.clone(), folder.clone(), side)
-        .with_context(|| format!("the certificates in {} cannot be used", folder.display()))?;
+    let net = SecureNet::open(env.net.clone(), directory.clone(), side)
+        .with_context(|| format!("the certificates in {} cannot be used", directory.display()))?;
     let net = Arc::new(net);
     tokio::spawn(net.clone().follow_files(env.io.clone()));
     env.net = net;

@@ -189,7 +189,7 @@ fn timing(given: &Server, wrong: &mut ConfigErrors) -> Timing {
     timing
 }
 
-/// Above the first, sends are refused. Below the second, they are taken again.
+/// Above the first, sends are rejected. Below the second, they are taken again.
 fn disk_percents(given: &Server, wrong: &mut ConfigErrors) -> (u64, u64) {
     let high = given
         .disk_high_percent

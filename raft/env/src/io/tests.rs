@@ -7,8 +7,8 @@ use parking_lot::Mutex;
 use super::*;
 use crate::real::ThreadReaders;
 
-/// A failed test ends instead of waiting for ever.
-const PATIENCE: Duration = Duration::from_secs(30);
+/// A failed test ends instead of waiting forever.
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Makes reads that tell when they have begun, and last until they are let go on.
 struct Slow {
@@ -37,13 +37,13 @@ impl Slow {
 
     fn await_begun(&self, reads: usize) {
         for _ in 0..reads {
-            self.begun.1.recv_timeout(PATIENCE).unwrap();
+            self.begun.1.recv_timeout(TIMEOUT).unwrap();
         }
     }
 }
 
 async fn in_time<T>(future: impl Future<Output = T>) -> T {
-    tokio::time::timeout(PATIENCE, future).await.unwrap()
+    tokio::time::timeout(TIMEOUT, future).await.unwrap()
 }
 
 /// Until every task had its turn on the only thread of a test's runtime.
@@ -138,8 +138,8 @@ fn threads_end_with_their_pool() {
         ran.send(()).unwrap();
     };
     pool.run(Box::new(job)).unwrap();
-    has_run.recv_timeout(PATIENCE).unwrap();
+    has_run.recv_timeout(TIMEOUT).unwrap();
     assert!(has_ended.try_recv().is_err());
     drop(pool);
-    has_ended.recv_timeout(PATIENCE).unwrap();
+    has_ended.recv_timeout(TIMEOUT).unwrap();
 }

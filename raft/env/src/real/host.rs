@@ -59,11 +59,11 @@ impl Host for LinuxHost {
         groups.chain(machine).min()
     }
 
-    fn occupied(&self, folder: &Path) -> Option<u64> {
-        let own = fs::symlink_metadata(folder).ok()?;
+    fn occupied(&self, directory: &Path) -> Option<u64> {
+        let own = fs::symlink_metadata(directory).ok()?;
         let mut bytes = own.blocks() * BLOCK_BYTES;
         // Files deleted during the walk are skipped.
-        for entry in fs::read_dir(folder).ok()?.flatten() {
+        for entry in fs::read_dir(directory).ok()?.flatten() {
             bytes += match entry.metadata() {
                 Ok(file) if file.is_dir() => self.occupied(&entry.path()).unwrap_or(0),
                 Ok(file) => file.blocks() * BLOCK_BYTES,
@@ -94,7 +94,7 @@ fn limit_files(text: &str) -> Vec<String> {
         let (Some(controllers), Some(path)) = (fields.next(), fields.next()) else {
             continue;
         };
-        let (folder, file) = match controllers {
+        let (directory, file) = match controllers {
             "" => ("/sys/fs/cgroup", "memory.max"),
             "memory" => ("/sys/fs/cgroup/memory", "memory.limit_in_bytes"),
             _ => continue,
@@ -102,7 +102,7 @@ fn limit_files(text: &str) -> Vec<String> {
         let mut path = Path::new(path);
         loop {
             let within = path.strip_prefix("/").unwrap_or(path);
-            files.push(Path::new(folder).join(within).join(file).display().to_string());
+            files.push(Path::new(directory).join(within).join(file).display().to_string());
             match path.parent() {
                 Some(parent) => path = parent,
                 None => break,

@@ -145,19 +145,19 @@ pub(super) struct Files {
 
 impl Files {
     /// Reads all three files.
-    pub(super) fn read(folder: &Path) -> Result<Files, CredentialsError> {
+    pub(super) fn read(directory: &Path) -> Result<Files, CredentialsError> {
         Ok(Files {
-            authority: read(folder, AUTHORITY)?,
-            ..Files::read_own(folder)?
+            authority: read(directory, AUTHORITY)?,
+            ..Files::read_own(directory)?
         })
     }
 
     /// The certificate and its key.
-    pub(super) fn read_own(folder: &Path) -> Result<Files, CredentialsError> {
+    pub(super) fn read_own(directory: &Path) -> Result<Files, CredentialsError> {
         Ok(Files {
             authority: Vec::new(),
-            certificate: read(folder, CERTIFICATE)?,
-            key: read(folder, KEY)?,
+            certificate: read(directory, CERTIFICATE)?,
+            key: read(directory, KEY)?,
         })
     }
 
@@ -184,8 +184,8 @@ impl Files {
 
 /// Through `std::fs`: a node's own files are opened for writing, too, and these may be on a
 /// read-only file system.
-fn read(folder: &Path, name: &str) -> Result<Vec<u8>, CredentialsError> {
-    let path = folder.join(name);
+fn read(directory: &Path, name: &str) -> Result<Vec<u8>, CredentialsError> {
+    let path = directory.join(name);
     std::fs::read(&path).map_err(|error| CredentialsError::File(path, error))
 }
 

@@ -38,27 +38,27 @@ pub enum Side {
 /// Another network, with TLS between nodes.
 pub struct SecureNet {
     net: Arc<dyn Net>,
-    folder: PathBuf,
+    directory: PathBuf,
     side: Side,
     current: Arc<Current<Credentials>>,
 }
 
 impl SecureNet {
-    /// Uses the certificates in `folder`: see [`FILES`](super::FILES).
+    /// Uses the certificates in `directory`: see [`FILES`](super::FILES).
     ///
     /// # Errors
     /// If they cannot be used.
     pub fn open(
         net: Arc<dyn Net>,
-        folder: PathBuf,
+        directory: PathBuf,
         side: Side,
     ) -> Result<SecureNet, CredentialsError> {
-        let files = Files::read(&folder)?;
+        let files = Files::read(&directory)?;
         let own_side = side.clone();
         let current = Current::new(files, move |files| Credentials::new(files, &own_side))?;
         Ok(SecureNet {
             net,
-            folder,
+            directory,
             side,
             current: Arc::new(current),
         })
@@ -67,14 +67,14 @@ impl SecureNet {
     /// Reloads the files once they are consistent. Open connections keep the old ones. Never
     /// returns.
     pub async fn follow_files(self: Arc<Self>, io: Io) {
-        let (current, folder) = (self.current.clone(), self.folder.clone());
-        current.follow(folder, Files::read, io).await;
+        let (current, directory) = (self.current.clone(), self.directory.clone());
+        current.follow(directory, Files::read, io).await;
     }
 
     /// Checks the files once.
     #[cfg(test)]
     pub(super) fn look(&self) -> Result<(), String> {
-        self.current.look(&self.folder, Files::read)
+        self.current.look(&self.directory, Files::read)
     }
 
     fn credentials(&self) -> Arc<Credentials> {

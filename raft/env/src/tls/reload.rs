@@ -11,8 +11,8 @@ use super::CredentialsError;
 use super::credentials::Files;
 use crate::Io;
 
-/// How often the files are read. Kubernetes replaces a link to their folder, which tools that watch
-/// files do not notice everywhere.
+/// How often the files are read. Kubernetes replaces a link to their directory, which tools that
+/// watch files do not notice everywhere.
 const INTERVAL: Duration = Duration::from_secs(5);
 
 type Result<T> = std::result::Result<T, CredentialsError>;
@@ -50,43 +50,43 @@ impl<T: Send + Sync + 'static> Current<T> {
     /// returns.
     pub(super) async fn follow(
         self: Arc<Self>,
-        folder: PathBuf,
+        directory: PathBuf,
         read: fn(&Path) -> Result<Files>,
         io: Io,
     ) {
         // Each state of the files is logged once.
-        let mut refused: Option<String> = None;
+        let mut rejected: Option<String> = None;
         loop {
             tokio::time::sleep(INTERVAL).await;
-            let (current, from) = (self.clone(), folder.clone());
+            let (current, from) = (self.clone(), directory.clone());
             let looked = io.run(move || current.look(&from, read)).await;
             let outcome = looked.unwrap_or_else(|error| Err(error.to_string()));
             if let Err(reason) = &outcome
-                && refused.as_ref() != Some(reason)
+                && rejected.as_ref() != Some(reason)
             {
                 tracing::error!(
-                    folder = %folder.display(), reason,
+                    directory = %directory.display(), reason,
                     "the new certificates cannot be used; the old ones stay in use"
                 );
             }
-            refused = outcome.err();
+            rejected = outcome.err();
         }
     }
 
     /// Checks the files once.
     pub(super) fn look(
         &self,
-        folder: &Path,
+        directory: &Path,
         read: fn(&Path) -> Result<Files>,
     ) -> std::result::Result<(), String> {
-        let files = read(folder).map_err(|error| error.to_string())?;
+        let files = read(directory).map_err(|error| error.to_string())?;
         if self.made.read().0 == files {
             return Ok(());
         }
         let made = (self.make)(&files).map_err(|error| error.to_string())?;
         let expiry = files.expiry().map_err(|error| error.to_string())?;
         *self.made.write() = (files, Arc::new(made));
-        tracing::info!(%expiry, folder = %folder.display(), "new certificates are in use");
+        tracing::info!(%expiry, directory = %directory.display(), "new certificates are in use");
         Ok(())
     }
 }

@@ -34,12 +34,12 @@ pub struct ServerTls {
 }
 
 impl ServerTls {
-    /// Uses `tls.crt` and `tls.key` in `folder`.
+    /// Uses `tls.crt` and `tls.key` in `directory`.
     ///
     /// # Errors
     /// If they cannot be read, or do not fit together.
-    pub fn open(folder: &Path) -> Result<ServerTls, CredentialsError> {
-        ServerTls::of(Files::read_own(folder)?)
+    pub fn open(directory: &Path) -> Result<ServerTls, CredentialsError> {
+        ServerTls::of(Files::read_own(directory)?)
     }
 
     /// Uses a certificate and its key, both as PEM.
@@ -63,9 +63,9 @@ impl ServerTls {
 
     /// Reloads the files once they are consistent. Open connections keep the old ones. Never
     /// returns.
-    pub async fn follow_files(self: Arc<Self>, folder: PathBuf, io: Io) {
+    pub async fn follow_files(self: Arc<Self>, directory: PathBuf, io: Io) {
         let current = self.current.clone();
-        current.follow(folder, Files::read_own, io).await;
+        current.follow(directory, Files::read_own, io).await;
     }
 
     /// When the certificate expires.
@@ -186,13 +186,13 @@ mod tests {
 
     #[tokio::test]
     async fn new_files_are_shown_once_they_fit_together() {
-        let folder = tempfile::tempdir().unwrap();
-        let write = |name, text: &str| std::fs::write(folder.path().join(name), text).unwrap();
+        let directory = tempfile::tempdir().unwrap();
+        let write = |name, text: &str| std::fs::write(directory.path().join(name), text).unwrap();
         let (before, after) = (certificate(), certificate());
         write("tls.crt", &before.0);
         write("tls.key", &before.1);
-        let tls = ServerTls::open(folder.path()).unwrap();
-        let look = || tls.current.look(folder.path(), Files::read_own);
+        let tls = ServerTls::open(directory.path()).unwrap();
+        let look = || tls.current.look(directory.path(), Files::read_own);
         write("tls.crt", &after.0);
         look().unwrap_err();
         meet(&tls, &before.0, &[], &TLS13).await.unwrap();

@@ -11,7 +11,7 @@ use crate::{Caller, Net, Stream};
 
 const HOST: &str = "127.0.0.1";
 const HOUR: Duration = Duration::from_secs(3_600);
-const PATIENCE: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 
 type Authority = CertifiedIssuer<'static, KeyPair>;
 
@@ -23,19 +23,19 @@ fn authority() -> Authority {
 }
 
 /// Writes a certificate with these names, which expires in an hour.
-fn certify(folder: &Path, authority: &Authority, names: &[&str]) {
-    certify_until(folder, authority, names, SystemTime::now() + HOUR);
+fn certify(directory: &Path, authority: &Authority, names: &[&str]) {
+    certify_until(directory, authority, names, SystemTime::now() + HOUR);
 }
 
-fn certify_until(folder: &Path, authority: &Authority, names: &[&str], end: SystemTime) {
+fn certify_until(directory: &Path, authority: &Authority, names: &[&str], end: SystemTime) {
     let names: Vec<String> = names.iter().map(ToString::to_string).collect();
     let mut params = CertificateParams::new(names).unwrap();
     params.not_after = end.into();
     let key = KeyPair::generate().unwrap();
     let certificate = params.signed_by(&key, authority).unwrap();
-    std::fs::write(folder.join("ca.crt"), authority.pem()).unwrap();
-    std::fs::write(folder.join("tls.crt"), certificate.pem()).unwrap();
-    std::fs::write(folder.join("tls.key"), key.serialize_pem()).unwrap();
+    std::fs::write(directory.join("ca.crt"), authority.pem()).unwrap();
+    std::fs::write(directory.join("tls.crt"), certificate.pem()).unwrap();
+    std::fs::write(directory.join("tls.key"), key.serialize_pem()).unwrap();
 }
 
 fn node(or_plain: bool) -> Side {
@@ -45,18 +45,18 @@ fn node(or_plain: bool) -> Side {
     }
 }
 
-fn open(folder: &TempDir, side: Side) -> Result<SecureNet, CredentialsError> {
-    SecureNet::open(std::sync::Arc::new(TokioNet), folder.path().to_owned(), side)
+fn open(directory: &TempDir, side: Side) -> Result<SecureNet, CredentialsError> {
+    SecureNet::open(std::sync::Arc::new(TokioNet), directory.path().to_owned(), side)
 }
 
 fn secure(authority: &Authority, names: &[&str], side: Side) -> (SecureNet, TempDir) {
-    let folder = tempfile::tempdir().unwrap();
-    certify(folder.path(), authority, names);
-    (open(&folder, side).unwrap(), folder)
+    let directory = tempfile::tempdir().unwrap();
+    certify(directory.path(), authority, names);
+    (open(&directory, side).unwrap(), directory)
 }
 
 /// Connects, and has both ends exchange a byte. TLS 1.3 tells a client only then that its
-/// certificate was refused.
+/// certificate was rejected.
 async fn meet(client: &dyn Net, server: &dyn Net) -> Result<Caller, String> {
     let listener = server.bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_address().unwrap();
@@ -78,7 +78,7 @@ async fn meet(client: &dyn Net, server: &dyn Net) -> Result<Caller, String> {
         Ok(())
     };
     let both = async { tokio::join!(accepting, connecting) };
-    let (caller, connected) = tokio::time::timeout(PATIENCE, both).await.unwrap();
+    let (caller, connected) = tokio::time::timeout(TIMEOUT, both).await.unwrap();
     connected.and(caller)
 }
 
@@ -96,7 +96,7 @@ async fn nodes_and_operators_know_each_other() {
 }
 
 #[tokio::test]
-async fn certificates_of_others_are_refused_on_both_sides() {
+async fn certificates_of_others_are_rejected_on_both_sides() {
     let authority = authority();
     let (one, _one) = secure(&authority, &[HOST, "node.a.millrace"], node(false));
     let (foreign, _foreign) = secure(&self::authority(), &[HOST, "node.a.millrace"], node(false));
@@ -138,43 +138,43 @@ async fn who_knows_no_tls_is_a_stranger_unless_all_are_welcome() {
 }
 
 #[test]
-fn certificates_that_others_would_refuse_are_not_used() {
-    let (authority, folder) = (authority(), tempfile::tempdir().unwrap());
-    let refusal = |side| open(&folder, side).err().unwrap().to_string();
-    assert!(refusal(node(false)).contains("cannot read"));
-    certify(folder.path(), &authority, &[HOST]);
-    assert!(refusal(node(false)).contains("gives no role"));
-    certify(folder.path(), &authority, &["elsewhere", "node.a.millrace"]);
-    assert!(refusal(node(false)).contains("is not for 127.0.0.1"));
-    certify(folder.path(), &authority, &[HOST, "operator.a.millrace"]);
-    assert!(refusal(node(false)).contains("not a node certificate"));
+fn certificates_that_others_would_reject_are_not_used() {
+    let (authority, directory) = (authority(), tempfile::tempdir().unwrap());
+    let rejection = |side| open(&directory, side).err().unwrap().to_string();
+    assert!(rejection(node(false)).contains("cannot read"));
+    certify(directory.path(), &authority, &[HOST]);
+    assert!(rejection(node(false)).contains("gives no role"));
+    certify(directory.path(), &authority, &["elsewhere", "node.a.millrace"]);
+    assert!(rejection(node(false)).contains("is not for 127.0.0.1"));
+    certify(directory.path(), &authority, &[HOST, "operator.a.millrace"]);
+    assert!(rejection(node(false)).contains("not a node certificate"));
     certify(
-        folder.path(),
+        directory.path(),
         &authority,
         &["node.a.millrace", "operator.b.millrace"],
     );
-    assert!(refusal(Side::Operator).contains("several clusters"));
+    assert!(rejection(Side::Operator).contains("several clusters"));
     let past = SystemTime::now() - HOUR;
-    certify_until(folder.path(), &authority, &[HOST, "node.a.millrace"], past);
-    assert!(refusal(node(false)).contains("expired"));
+    certify_until(directory.path(), &authority, &[HOST, "node.a.millrace"], past);
+    assert!(rejection(node(false)).contains("expired"));
 }
 
 #[tokio::test]
 async fn new_files_are_used_once_they_fit_together() {
     let (before, after) = (authority(), authority());
     let names = [HOST, "node.a.millrace"];
-    let (one, folder) = secure(&before, &names, node(false));
+    let (one, directory) = secure(&before, &names, node(false));
     let (two, _two) = secure(&after, &names, node(false));
     meet(&two, &one).await.unwrap_err();
-    let key = std::fs::read(folder.path().join("tls.key")).unwrap();
+    let key = std::fs::read(directory.path().join("tls.key")).unwrap();
     let expiry = one.certificate_expiry();
     let end = SystemTime::now() + 3 * HOUR;
-    certify_until(folder.path(), &after, &names, end);
-    let new_key = std::fs::read(folder.path().join("tls.key")).unwrap();
-    std::fs::write(folder.path().join("tls.key"), key).unwrap();
+    certify_until(directory.path(), &after, &names, end);
+    let new_key = std::fs::read(directory.path().join("tls.key")).unwrap();
+    std::fs::write(directory.path().join("tls.key"), key).unwrap();
     assert!(one.look().unwrap_err().contains("do not match"));
     assert_eq!(one.certificate_expiry(), expiry);
-    std::fs::write(folder.path().join("tls.key"), new_key).unwrap();
+    std::fs::write(directory.path().join("tls.key"), new_key).unwrap();
     one.look().unwrap();
     assert!(one.certificate_expiry() > expiry);
     meet(&two, &one).await.unwrap();

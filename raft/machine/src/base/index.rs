@@ -64,7 +64,7 @@ impl Index {
         }
         part.remove(key);
         self.len -= 1;
-        // A burst must not hold its memory for ever.
+        // A burst must not hold its memory forever.
         if self.len == 0 {
             *self = Index::new();
         } else if part.len() * 4 < part.capacity() && part.capacity() > 64 {

@@ -90,7 +90,7 @@ impl<T: Clone> Ring<T> {
         let entry = block.pop_front()?;
         if block.is_empty() {
             self.blocks.pop_front();
-            // A burst must not hold its memory for ever.
+            // A burst must not hold its memory forever.
             if self.blocks.is_empty() {
                 self.blocks = VecDeque::new();
             }
@@ -245,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn a_ring_that_could_not_go_on_is_refused() {
+    fn a_ring_that_could_not_go_on_is_rejected() {
         assert!(Ring::<u64>::load(Vec::new(), 7).is_ok());
         assert!(Ring::<u64>::load(Vec::new(), u64::MAX).is_err());
         let last = u64::MAX - 1;

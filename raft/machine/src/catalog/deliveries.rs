@@ -3,9 +3,9 @@
 //! Each may have a companion resource, which queues its deliveries to endpoints other than SQS. The
 //! companion is created later and deleted with it.
 
-use super::refusal;
+use super::rejection;
 use super::resources::{Attributes, Records, Rules};
-use crate::command::catalog::{CatalogRefusal, RefusalReason, ResourceKey};
+use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey};
 use crate::feature_level::Level;
 
 /// The rules for resources that deliver, and for their deliveries.
@@ -24,11 +24,11 @@ impl Rules for Deliveries {
         records: &Records,
         key: &ResourceKey,
         _attributes: &Attributes,
-    ) -> Result<(), CatalogRefusal> {
+    ) -> Result<(), CatalogRejection> {
         let sender = key.resource_type().sender();
         match sender.is_none_or(|sender| records.contains_key(&key.with_type(sender))) {
             true => Ok(()),
-            false => Err(refusal(RefusalReason::NoSuchResource, &key.name)),
+            false => Err(rejection(RejectionReason::NoSuchResource, &key.name)),
         }
     }
 }
@@ -109,8 +109,8 @@ mod tests {
         assert!(!keeps_name(&catalog));
         apply(&mut catalog, CatalogOp::DeleteResource(key.clone()));
         assert!(keeps_name(&catalog));
-        let refused = create(&mut catalog, ResourceType::Topic);
-        assert!(matches!(refused, CatalogAnswer::Refused(_)), "{refused:?}");
+        let rejected = create(&mut catalog, ResourceType::Topic);
+        assert!(matches!(rejected, CatalogAnswer::Rejected(_)), "{rejected:?}");
         let close = CloseReplicas {
             node_id: 1,
             groups: topic.partitions,
@@ -124,8 +124,8 @@ mod tests {
     #[test]
     fn deliveries_come_after_their_sender_and_go_with_it() {
         let mut catalog = catalog();
-        let refused = create(&mut catalog, ResourceType::Deliveries);
-        assert!(matches!(refused, CatalogAnswer::Refused(_)), "{refused:?}");
+        let rejected = create(&mut catalog, ResourceType::Deliveries);
+        assert!(matches!(rejected, CatalogAnswer::Rejected(_)), "{rejected:?}");
         for resource_type in [
             ResourceType::Topic,
             ResourceType::Deliveries,

@@ -17,7 +17,7 @@ use crate::base::clock::Clock;
 use crate::base::idempotency;
 use crate::base::window::Window;
 use crate::command::catalog::{
-    CatalogAnswer, CatalogCommand, CatalogOp, CatalogRefusal, CatalogReply, RefusalReason,
+    CatalogAnswer, CatalogCommand, CatalogOp, CatalogRejection, CatalogReply, RejectionReason,
     ResourceKey,
 };
 use crate::command::{Batch, required_level};
@@ -59,7 +59,7 @@ pub struct Catalog {
 }
 
 /// The result of a catalog command.
-type Answer = Result<CatalogAnswer, CatalogRefusal>;
+type Answer = Result<CatalogAnswer, CatalogRejection>;
 
 impl Catalog {
     /// An empty catalog.
@@ -128,9 +128,9 @@ impl Catalog {
     /// Performs an operation unless it exceeds a bound, and keeps the totals in step.
     fn within_bounds(&mut self, now: Millis, op: CatalogOp) -> CatalogAnswer {
         if self.cluster.level >= Level::NINE
-            && let Err(refusal) = self.resources.admit(&op)
+            && let Err(rejection) = self.resources.admit(&op)
         {
-            return CatalogAnswer::Refused(refusal);
+            return CatalogAnswer::Rejected(rejection);
         }
         let touched = self.resources.touched_by(&op);
         self.resources.count(&touched, u64::saturating_sub);
@@ -168,12 +168,12 @@ impl Catalog {
             CatalogOp::ReportMoveTask(report) => resources.report_move_task(cluster, report),
             CatalogOp::OfType(_) => unreachable!("`into_op` gives what is inside"),
         };
-        answer.unwrap_or_else(CatalogAnswer::Refused)
+        answer.unwrap_or_else(CatalogAnswer::Rejected)
     }
 }
 
-fn refusal(reason: RefusalReason, subject: impl Into<String>) -> CatalogRefusal {
-    CatalogRefusal {
+fn rejection(reason: RejectionReason, subject: impl Into<String>) -> CatalogRejection {
+    CatalogRejection {
         reason: reason.into(),
         subject: subject.into(),
         exceeded: None,
@@ -248,18 +248,18 @@ impl StateMachine for Catalog {
 
 /// Whether a reply may be different a moment later. Such replies are not cached.
 fn is_transient(answer: &CatalogAnswer) -> bool {
-    let CatalogAnswer::Refused(refusal) = answer else {
+    let CatalogAnswer::Rejected(rejection) = answer else {
         return false;
     };
     matches!(
-        refusal.reason(),
-        RefusalReason::ResourceChanged
-            | RefusalReason::TooManyMoveTasks
-            | RefusalReason::OverQuota
-            | RefusalReason::RecordTooLarge
-            | RefusalReason::NoNodes
-            | RefusalReason::GroupChanged
-            | RefusalReason::NodeHasReplicas
+        rejection.reason(),
+        RejectionReason::ResourceChanged
+            | RejectionReason::TooManyMoveTasks
+            | RejectionReason::OverQuota
+            | RejectionReason::RecordTooLarge
+            | RejectionReason::NoNodes
+            | RejectionReason::GroupChanged
+            | RejectionReason::NodeHasReplicas
     )
 }
 

@@ -17,7 +17,7 @@ impl NodeRecord {
 }
 
 /// Raises the cluster's level, which never falls. Rejected unless every node supports it and none
-/// is held. Replies `Done` or a refusal.
+/// is held. Replies `Done` or a rejection.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct RaiseLevel {
     /// The level.
@@ -25,7 +25,7 @@ pub struct RaiseLevel {
     pub to: u32,
 }
 
-/// Starts or stops draining a node. Replies `Done` or a refusal.
+/// Starts or stops draining a node. Replies `Done` or a rejection.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct DrainNode {
     /// The node.
@@ -36,7 +36,7 @@ pub struct DrainNode {
     pub drain: bool,
 }
 
-/// Removes a node permanently. It must have no replicas. Replies `Done` or a refusal.
+/// Removes a node permanently. It must have no replicas. Replies `Done` or a rejection.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct RemoveNode {
     /// The node.
@@ -45,7 +45,7 @@ pub struct RemoveNode {
 }
 
 /// Admits a node that has never voted. It gets its requested id, or a new one if that is taken.
-/// Replies `Node` or a refusal; a retry gets the same id.
+/// Replies `Node` or a rejection; a retry gets the same id.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct AdmitNode {
     /// The node.
@@ -57,7 +57,7 @@ pub struct AdmitNode {
 }
 
 /// Changes a group's wanted replicas or preferred leader. A former member keeps its replica until
-/// the leader reports [`SettleGroup`]. Replies `Done` or a refusal.
+/// the leader reports [`SettleGroup`]. Replies `Done` or a rejection.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct MoveGroup {
     /// The group.
@@ -71,7 +71,7 @@ pub struct MoveGroup {
     pub replicas: Vec<u64>,
 }
 
-/// A leader reports that its group has exactly the wanted members. Replies `Done` or a refusal.
+/// A leader reports that its group has exactly the wanted members. Replies `Done` or a rejection.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct SettleGroup {
     /// The group.
@@ -83,7 +83,7 @@ pub struct SettleGroup {
 }
 
 /// Continues a group from one node's replica in a new epoch, and discards all others. Replies
-/// `Done` or a refusal.
+/// `Done` or a rejection.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct RecoverGroup {
     /// The group.

@@ -6,7 +6,7 @@ use bytes::Bytes;
 
 use super::catalog::ResourceKey;
 
-/// Begins a move task. Replies `MoveTask` or a refusal.
+/// Begins a move task. Replies `MoveTask` or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct StartMoveTask {
     /// The task's id, 16 random bytes.
@@ -26,7 +26,7 @@ pub struct StartMoveTask {
     pub tasks_max: u32,
 }
 
-/// Cancels a task. Messages in transit still arrive. Replies `MoveTask` or a refusal.
+/// Cancels a task. Messages in transit still arrive. Replies `MoveTask` or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct CancelMoveTask {
     /// The task's id.

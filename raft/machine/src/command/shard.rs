@@ -92,7 +92,7 @@ pub struct Configure {
     pub kept_since_ms: u64,
 }
 
-/// Appends records. Replies `Placed`, or `Refused` if the shard is closed. Each record over the
+/// Appends records. Replies `Placed`, or `Rejected` if the shard is closed. Each record over the
 /// throughput limit is skipped.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct PutRecords {
@@ -240,9 +240,9 @@ pub enum ShardAnswer {
     /// Where records were put.
     #[prost(message, tag = "2")]
     Placed(Placed),
-    /// Refused.
-    #[prost(enumeration = "ShardRefusal", tag = "3")]
-    Refused(i32),
+    /// Rejected.
+    #[prost(enumeration = "ShardRejection", tag = "3")]
+    Rejected(i32),
     /// The shard's range.
     #[prost(message, tag = "4")]
     Span(Span),
@@ -272,7 +272,7 @@ pub struct Placed {
 /// Reasons why a shard rejects a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
-pub enum ShardRefusal {
+pub enum ShardRejection {
     /// Never sent by this version.
     Unspecified = 0,
     /// It is closed: its records belong to its children.

@@ -109,7 +109,7 @@ fn a_key_has_16_bytes() {
 }
 
 #[test]
-fn rows_that_contradict_each_other_are_refused() {
+fn rows_that_contradict_each_other_are_rejected() {
     let mut items = Machine::new(MachineKind::Items);
     for key in 1..4 {
         put(&mut items, key, key + 10, 0).unwrap();

@@ -80,12 +80,12 @@ impl Queue {
             .iter()
             .all(|receipt| self.is_untouched(receipt, &receipts))
         {
-            return Some(QueueAnswer::Refused(Outcome::AttemptNotRetryable.into()));
+            return Some(QueueAnswer::Rejected(Outcome::AttemptNotRetryable.into()));
         }
         let visible = receipts.iter().filter(|receipt| !self.is_held_by(receipt));
         let visible = visible.count();
         if visibility > Millis(0) && self.exceeds(visible) {
-            return Some(QueueAnswer::Refused(Outcome::TooManyInFlight.into()));
+            return Some(QueueAnswer::Rejected(Outcome::TooManyInFlight.into()));
         }
         let messages = receipts.iter().filter_map(|receipt| {
             let message = self.backlog.get(receipt.sequence)?;

@@ -46,8 +46,8 @@ impl CachedReply {
                 Some(CachedReply::Outcomes(answer.outcomes.clone().into()))
             }
             QueueAnswer::Claimed(_) => None,
-            refused @ QueueAnswer::Refused(_) => {
-                send::is_fenced(refused).then_some(CachedReply::Fenced)
+            rejected @ QueueAnswer::Rejected(_) => {
+                send::is_fenced(rejected).then_some(CachedReply::Fenced)
             }
         }
     }
@@ -71,7 +71,7 @@ impl CachedReply {
                 }))
             }
             (CachedReply::Fenced, QueueOp::Send(_) | QueueOp::Fence(_)) => {
-                Some(QueueAnswer::Refused(Outcome::Fenced.into()))
+                Some(QueueAnswer::Rejected(Outcome::Fenced.into()))
             }
             (CachedReply::Received(receipts), QueueOp::Receive(_)) => {
                 let messages: Vec<_> = receipts.iter().filter_map(held).collect();

@@ -45,7 +45,7 @@ impl Queue {
         let mut picked = self.backlog.pick_except(&command.passed_over, max);
         picked.retain(|sequence| self.may_be_given(*sequence, &command));
         if room == 0 && !picked.is_empty() {
-            return QueueAnswer::Refused(Outcome::TooManyInFlight.into());
+            return QueueAnswer::Rejected(Outcome::TooManyInFlight.into());
         }
         let until = context.now.after(visibility);
         let picked = picked.into_iter().take(room);

@@ -87,7 +87,7 @@ impl Queue {
 
     /// The send is unknown here. Caching this reply keeps it from ever taking effect.
     pub(super) fn fence(&self) -> QueueAnswer {
-        QueueAnswer::Refused(Outcome::Fenced.into())
+        QueueAnswer::Rejected(Outcome::Fenced.into())
     }
 
     /// A claim lives in the window of deduplication ids, so it expires and is purged with them. It
@@ -184,5 +184,5 @@ impl Queue {
 
 /// Whether an answer says that a send never takes effect.
 pub(super) fn is_fenced(answer: &QueueAnswer) -> bool {
-    *answer == QueueAnswer::Refused(Outcome::Fenced.into())
+    *answer == QueueAnswer::Rejected(Outcome::Fenced.into())
 }

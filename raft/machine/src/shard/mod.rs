@@ -24,7 +24,7 @@ use super::{MachineKind, Reply};
 use crate::base::payload::Stored;
 use crate::command::shard::{
     Configure, Done, Placed, PutRecords, RecordEntry, ShardAnswer, ShardCommand, ShardOp,
-    ShardRefusal, ShardReply,
+    ShardRejection, ShardReply,
 };
 use crate::command::{Batch, required_level};
 use crate::feature_level::Level;
@@ -159,7 +159,7 @@ impl Shard {
             return Some(ShardAnswer::Placed(first));
         }
         if self.is_closed {
-            return Some(ShardAnswer::Refused(ShardRefusal::Closed.into()));
+            return Some(ShardAnswer::Rejected(ShardRejection::Closed.into()));
         }
         let placed = self.put(now, command);
         // A call that found no room may find some when it is repeated.

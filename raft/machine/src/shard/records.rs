@@ -242,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_record_is_refused() {
+    fn what_is_no_record_is_rejected() {
         let bytes = encoded(Millis(7), &[&entry("key", b"data"), &entry("key", b"data")]);
         let one = bytes.len() / 2;
         for end in (1..bytes.len()).filter(|end| *end != one) {

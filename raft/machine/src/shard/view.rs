@@ -42,7 +42,7 @@ impl Shard {
         }
     }
 
-    /// Whether the throughput of this second is used up at `now`: a record put now is refused.
+    /// Whether the throughput of this second is used up at `now`: a record put now is rejected.
     pub fn is_throttled(&self, now: Millis) -> bool {
         let throughput = self.throughput.at(self.clock.clamp(now), &self.settings);
         throughput.is_full(&self.settings)

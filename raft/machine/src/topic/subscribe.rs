@@ -19,7 +19,7 @@ use crate::base::message_id::message_id;
 use crate::base::{arn_partition, idempotency};
 use crate::command::topic::{
     Confirm, Done, List, Listed, Replay, SUBSCRIPTION_BYTES_MAX, SetSubscription, Subscribe,
-    Subscription, TopicAnswer, TopicRefusal, Unsubscribe,
+    Subscription, TopicAnswer, TopicRejection, Unsubscribe,
 };
 use crate::feature_level::Level;
 
@@ -45,16 +45,16 @@ impl Topic {
             };
             return match command.given.iter().all(same) {
                 true => self.subscribe_again(context.now, (**existing).clone()),
-                false => refused(TopicRefusal::SubscriptionDiffers),
+                false => rejected(TopicRejection::SubscriptionDiffers),
             };
         }
         let quota = command.quota.filter(|_| self.level >= Level::NINE);
         let is_full = quota.is_some_and(|quota| self.subscriptions.count() >= u64::from(quota));
         if is_full || self.subscriptions.last >= NUMBER_MAX {
-            return refused(TopicRefusal::TooManySubscriptions);
+            return rejected(TopicRejection::TooManySubscriptions);
         }
         if self.is_too_large(&wanted, 0) {
-            return refused(TopicRefusal::SubscriptionTooLarge);
+            return rejected(TopicRejection::SubscriptionTooLarge);
         }
         self.subscriptions.last += 1;
         let number = self.subscriptions.last;
@@ -85,7 +85,7 @@ impl Topic {
     /// From now on the subscriber gets messages. To confirm again changes nothing.
     pub(super) fn confirm(&mut self, command: &Confirm) -> TopicAnswer {
         let Some(found) = self.subscriptions.of_token(&command.token).cloned() else {
-            return refused(TopicRefusal::NoSuchToken);
+            return rejected(TopicRejection::NoSuchToken);
         };
         if !found.is_pending() {
             return TopicAnswer::Subscription((*found).clone());
@@ -118,7 +118,7 @@ impl Topic {
 
     pub(super) fn set_subscription(&mut self, command: SetSubscription) -> TopicAnswer {
         let Some(subscription) = self.subscriptions.of_id(&command.id) else {
-            return refused(TopicRefusal::NoSuchSubscription);
+            return rejected(TopicRejection::NoSuchSubscription);
         };
         let bytes_before = subscription.encoded_len();
         let mut subscription = (**subscription).clone();
@@ -129,7 +129,7 @@ impl Topic {
             };
         }
         if self.is_too_large(&subscription, bytes_before) {
-            return refused(TopicRefusal::SubscriptionTooLarge);
+            return rejected(TopicRejection::SubscriptionTooLarge);
         }
         let version = self.subscriptions.version;
         let answer = match command.replay {
@@ -231,7 +231,7 @@ impl Topic {
         }
         let waited_ms = now.0.saturating_sub(found.waits_since_ms);
         if found.reminders >= FREE_REMINDERS + waited_ms / REMINDER_INTERVAL.0 {
-            return refused(TopicRefusal::TooManyReminders);
+            return rejected(TopicRejection::TooManyReminders);
         }
         self.subscriptions.put(Subscription {
             reminders: found.reminders + 1,
@@ -243,7 +243,7 @@ impl Topic {
     /// Begins a replay.
     pub(super) fn replay(&mut self, subscription: Subscription, replay: Replay) -> TopicAnswer {
         if self.subscriptions.last >= NUMBER_MAX {
-            return refused(TopicRefusal::TooManySubscriptions);
+            return rejected(TopicRejection::TooManySubscriptions);
         }
         self.remove(subscription.number);
         self.subscriptions.last += 1;
@@ -275,8 +275,8 @@ impl Topic {
     }
 }
 
-pub(super) fn refused(why: TopicRefusal) -> TopicAnswer {
-    TopicAnswer::Refused(why.into())
+pub(super) fn rejected(why: TopicRejection) -> TopicAnswer {
+    TopicAnswer::Rejected(why.into())
 }
 
 #[cfg(test)]
@@ -299,7 +299,7 @@ mod tests {
             apply(&mut topic, 1_000, b"", TopicOp::SetSubscription(set))
         };
         assert!(matches!(set("First"), TopicAnswer::Subscription(_)));
-        assert!(set("Second") == refused(TopicRefusal::SubscriptionTooLarge));
+        assert!(set("Second") == rejected(TopicRejection::SubscriptionTooLarge));
     }
 
     #[test]
@@ -375,7 +375,7 @@ mod tests {
             ..Subscribe::default()
         });
         let answers = (0..20).map(|_| apply(topic, now_ms, b"", subscribe.clone()));
-        let too_many = refused(TopicRefusal::TooManyReminders);
+        let too_many = rejected(TopicRejection::TooManyReminders);
         answers.filter(|answer| *answer != too_many).count()
     }
 

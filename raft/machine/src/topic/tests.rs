@@ -2,7 +2,7 @@ use super::*;
 use crate::command::set_level;
 use crate::command::topic::{
     Advance, Behind, Confirm, List, Publish, PublishEntry, Replay, SetSubscription, Subscribe,
-    Subscription, TopicRefusal, Unsubscribe,
+    Subscription, TopicRejection, Unsubscribe,
 };
 use crate::{FromFiles, Machine};
 
@@ -193,8 +193,8 @@ fn an_endpoint_subscribes_once_and_with_one_set_of_attributes() {
         ..Subscribe::default()
     };
     let answer = apply(&mut topic, 1_000, b"", TopicOp::Subscribe(other));
-    let differs = TopicRefusal::SubscriptionDiffers.into();
-    assert_eq!(answer, TopicAnswer::Refused(differs));
+    let differs = TopicRejection::SubscriptionDiffers.into();
+    assert_eq!(answer, TopicAnswer::Rejected(differs));
 }
 
 #[test]
@@ -352,6 +352,6 @@ fn a_subscription_is_confirmed_ended_and_restored_by_tokens() {
     let restored = confirm(&mut topic, 1_000 + 48 * HOURS, "4");
     assert!(matches!(&restored, TopicAnswer::Subscription(same) if same.id == subscription.id));
     assert_eq!(counts(&mut topic, 99 * HOURS), (1, 0, 1));
-    let unknown = TopicAnswer::Refused(TopicRefusal::NoSuchToken.into());
+    let unknown = TopicAnswer::Rejected(TopicRejection::NoSuchToken.into());
     assert_eq!(confirm(&mut topic, 99 * HOURS, "3"), unknown);
 }

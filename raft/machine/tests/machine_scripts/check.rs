@@ -9,14 +9,14 @@ pub(crate) trait Interpreter {
     fn obey(&mut self, line: &str) -> Vec<String>;
 }
 
-/// Checks every story of a folder below `testscripts/`, each with an interpreter of its own.
-pub(crate) fn folder<I: Interpreter>(name: &str, interpreter: impl Fn() -> I) {
-    // Cargo runs tests in their package's folder.
-    let folder = Path::new("testscripts").join(name);
-    let entries = fs::read_dir(&folder).expect("the folder of stories can be read");
+/// Checks every story of a directory below `testscripts/`, each with an interpreter of its own.
+pub(crate) fn directory<I: Interpreter>(name: &str, interpreter: impl Fn() -> I) {
+    // Cargo runs tests in their package's directory.
+    let directory = Path::new("testscripts").join(name);
+    let entries = fs::read_dir(&directory).expect("the directory of stories can be read");
     let mut paths: Vec<_> = entries.map(|entry| entry.expect("an entry").path()).collect();
     paths.sort();
-    assert!(!paths.is_empty(), "no stories in {}", folder.display());
+    assert!(!paths.is_empty(), "no stories in {}", directory.display());
     let wrong: Vec<String> = paths
         .iter()
         .filter_map(|path| check(path, &mut interpreter()).err())

@@ -13,15 +13,15 @@ mod words;
 
 #[test]
 fn queue_stories() {
-    check::folder("queue", queue::Script::new);
+    check::directory("queue", queue::Script::new);
 }
 
 #[test]
 fn shard_stories() {
-    check::folder("shard", shard::Script::new);
+    check::directory("shard", shard::Script::new);
 }
 
 #[test]
 fn catalog_stories() {
-    check::folder("catalog", catalog::Script::new);
+    check::directory("catalog", catalog::Script::new);
 }

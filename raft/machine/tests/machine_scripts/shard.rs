@@ -13,7 +13,7 @@ use bytes::Bytes;
 use prost::Message;
 use raft_machine::command::shard::{
     CloseShard, Configure, Expire, Placed, PutRecords, ReadRecords, Recall, RecordEntry,
-    ShardAnswer, ShardCommand, ShardOp, ShardRefusal, ShardReply, Span,
+    ShardAnswer, ShardCommand, ShardOp, ShardRejection, ShardReply, Span,
 };
 use raft_machine::shard::Shard;
 use raft_machine::{FromFiles, Machine, MachineKind};
@@ -100,8 +100,11 @@ impl Interpreter for Script {
         vec![match answer.and_then(|reply| reply.answer.as_ref()) {
             Some(ShardAnswer::Done(_)) => "ok".to_owned(),
             Some(ShardAnswer::Placed(placed)) => tell_placed(placed),
-            Some(ShardAnswer::Refused(why)) => {
-                format!("refused: {:?}", ShardRefusal::try_from(*why).expect("a reason"))
+            Some(ShardAnswer::Rejected(why)) => {
+                format!(
+                    "rejected: {:?}",
+                    ShardRejection::try_from(*why).expect("a reason")
+                )
             }
             Some(ShardAnswer::Span(span)) => tell_span(span),
             _ => format!("{reply:?}"),

@@ -138,7 +138,7 @@ impl Proposer {
         }
         self.queue.try_send(proposal).map_err(|error| match error {
             mpsc::error::TrySendError::Full(_) => {
-                self.of_node.refuse();
+                self.of_node.reject();
                 ProposeError::Busy
             }
             mpsc::error::TrySendError::Closed(_) => ProposeError::Stopped,
@@ -206,7 +206,7 @@ struct OfNode {
     in_flight: AtomicUsize,
     batches: AtomicU64,
     commands: AtomicU64,
-    refused: AtomicU64,
+    rejected: AtomicU64,
 }
 
 /// The proposals of all groups since the node started.
@@ -218,8 +218,8 @@ pub struct Proposals {
     pub batches: u64,
     /// Commands in them.
     pub commands: u64,
-    /// Commands that were refused because too many waited.
-    pub refused: u64,
+    /// Commands that were rejected because too many waited.
+    pub rejected: u64,
 }
 
 impl InFlight {
@@ -235,8 +235,8 @@ impl InFlight {
         InFlightGuard(self.0.clone())
     }
 
-    fn refuse(&self) {
-        self.0.refused.fetch_add(1, Ordering::Relaxed);
+    fn reject(&self) {
+        self.0.rejected.fetch_add(1, Ordering::Relaxed);
     }
 
     /// The totals, for metrics.
@@ -245,7 +245,7 @@ impl InFlight {
             in_flight: self.count(),
             batches: self.0.batches.load(Ordering::Relaxed),
             commands: self.0.commands.load(Ordering::Relaxed),
-            refused: self.0.refused.load(Ordering::Relaxed),
+            rejected: self.0.rejected.load(Ordering::Relaxed),
         }
     }
 }

@@ -88,7 +88,7 @@ impl StateMachine {
 
     /// Handles an unreadable entry. If the entry is at fault and not the disk, this replica stops
     /// before it.
-    fn refuse(&self, error: &io::Error) {
+    fn reject(&self, error: &io::Error) {
         if let Some(BadEntry { index, .. }) = BadEntry::of(error) {
             self.replica
                 .break_off(Cause::Entry, Some(*index), &error.to_string());
@@ -109,7 +109,7 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
         S: Stream<Item = Result<EntryResponder<TypeConfig>, io::Error>> + Unpin + OptionalSend,
     {
         while let Some(item) = entries.next().await {
-            let (entry, responder) = item.inspect_err(|error| self.refuse(error))?;
+            let (entry, responder) = item.inspect_err(|error| self.reject(error))?;
             let log_id = entry.log_id;
             let mark = self.probe.as_ref().map(|_| mark(&log_id, &encode_entry(&entry)));
             let level = match &entry.payload {

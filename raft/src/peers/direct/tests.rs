@@ -136,10 +136,10 @@ async fn another_protocol_is_told_from_a_broken_stream() {
 }
 
 #[tokio::test]
-async fn a_length_beyond_the_bound_is_refused_before_its_message_is_read() {
+async fn a_length_beyond_the_bound_is_rejected_before_its_message_is_read() {
     let beyond = |bound: usize| (bound as u32 + 1).to_be_bytes();
     let open = [&PREFACE[..], &beyond(OPENING_BYTES_MAX)].concat();
     assert_eq!(opening(&open).await, Err(ErrorKind::InvalidData));
-    let refused = Reader::new(&beyond(MESSAGE_BYTES_MAX)[..]).frames().await;
-    assert_eq!(refused.unwrap_err().kind(), ErrorKind::InvalidData);
+    let rejected = Reader::new(&beyond(MESSAGE_BYTES_MAX)[..]).frames().await;
+    assert_eq!(rejected.unwrap_err().kind(), ErrorKind::InvalidData);
 }

@@ -183,8 +183,8 @@ async fn exchange(
     };
     let opened = timeout(OPEN_TIMEOUT, opening).await??;
     let opened = opened.ok_or("the listener speaks another protocol, or its version is too old")?;
-    if !opened.refusal.is_empty() {
-        return Err(opened.refusal.into());
+    if !opened.rejection.is_empty() {
+        return Err(opened.rejection.into());
     }
     shared.opened(ends, Level(opened.level))?;
     let reading = async {

@@ -38,9 +38,9 @@ pub(super) fn incoming(
     sorted
         .buffer_unordered(CONNECTIONS_MAX + 1)
         .filter_map(async |sorted| {
-            let refused = |error: &io::Error| tracing::debug!(%error, "rejected a connection");
+            let rejected = |error: &io::Error| tracing::debug!(%error, "rejected a connection");
             sorted
-                .inspect_err(refused)
+                .inspect_err(rejected)
                 .ok()
                 .flatten()
                 .map(GrpcConnection)
@@ -76,11 +76,11 @@ impl Service {
             return Ok(());
         };
         let admitted = self.admit(&certified, &open);
-        let (level, refusal) = match &admitted {
+        let (level, rejection) = match &admitted {
             Ok(_) => (self.peers.env().level.0, String::new()),
-            Err(refusal) => (0, refusal.message().to_owned()),
+            Err(rejection) => (0, rejection.message().to_owned()),
         };
-        writer.open(pb::Opened { level, refusal }).await?;
+        writer.open(pb::Opened { level, rejection }).await?;
         let Ok(caller) = admitted else { return Ok(()) };
         let frames = stream::unfold(&mut reader, |reader| async move {
             let frames = reader.frames().await;

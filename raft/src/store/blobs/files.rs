@@ -17,34 +17,34 @@ const VERSION: u32 = 1;
 /// Where the first chunk begins.
 pub(super) const START: u64 = 16;
 
-/// The folder of a group.
-pub(super) fn folder(folder: &Path, group: GroupId) -> PathBuf {
-    folder.join(group.0.to_string())
+/// The directory of a group.
+pub(super) fn directory(directory: &Path, group: GroupId) -> PathBuf {
+    directory.join(group.0.to_string())
 }
 
 /// The path of a file.
-pub(super) fn path(folder: &Path, number: u64) -> PathBuf {
-    folder.join(number.to_string())
+pub(super) fn path(directory: &Path, number: u64) -> PathBuf {
+    directory.join(number.to_string())
 }
 
-/// Makes a new file in a folder. None if there is one of that number after all: a file whose folder
-/// was not synced before the power went may be there without having been listed.
+/// Makes a new file in a directory. None if there is one of that number after all: a file whose
+/// directory was not synced before the power went may be there without having been listed.
 pub(super) fn create(
     files: &Arc<OpenFiles>,
-    folder: &Path,
+    directory: &Path,
     number: u64,
 ) -> Result<Option<Arc<dyn DiskFile>>, StoreError> {
     let disk = &files.disk;
     let made = || {
-        disk.create_dir_all(folder)?;
-        let file = files.open(&path(folder, number), true)?;
+        disk.create_dir_all(directory)?;
+        let file = files.open(&path(directory, number), true)?;
         if !file.is_empty()? {
             return Ok(None);
         }
         file.write_all_at(&head(), 0)?;
         file.sync_data()?;
-        disk.sync_dir(folder)?;
-        if let Some(parent) = folder.parent() {
+        disk.sync_dir(directory)?;
+        if let Some(parent) = directory.parent() {
             disk.sync_dir(parent)?;
         }
         Ok(Some(file))
@@ -64,10 +64,10 @@ fn head() -> [u8; START as usize] {
 /// Opens a file that a row names.
 pub(super) fn open(
     files: &Arc<OpenFiles>,
-    folder: &Path,
+    directory: &Path,
     number: u64,
 ) -> Result<Arc<dyn DiskFile>, StoreError> {
-    let path = path(folder, number);
+    let path = path(directory, number);
     let file = files.open(&path, false).map_err(unreadable)?;
     let mut head = [0; START as usize];
     file.read_exact_at(&mut head, 0).map_err(unreadable)?;
@@ -92,15 +92,15 @@ pub(super) fn open(
     Ok(file)
 }
 
-/// The numbers of the files in a folder; none if there is no folder.
-pub(super) fn numbers(disk: &dyn Disk, folder: &Path) -> Result<Vec<u64>, StoreError> {
-    let paths = list(disk, folder)?;
+/// The numbers of the files in a directory; none if there is no directory.
+pub(super) fn numbers(disk: &dyn Disk, directory: &Path) -> Result<Vec<u64>, StoreError> {
+    let paths = list(disk, directory)?;
     let numbers = paths.iter().filter_map(|path| number(path));
     Ok(numbers.collect())
 }
 
-fn list(disk: &dyn Disk, folder: &Path) -> Result<Vec<PathBuf>, StoreError> {
-    match disk.list(folder) {
+fn list(disk: &dyn Disk, directory: &Path) -> Result<Vec<PathBuf>, StoreError> {
+    match disk.list(directory) {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(Vec::new()),
         listed => listed.map_err(failed),
     }
@@ -109,22 +109,22 @@ fn list(disk: &dyn Disk, folder: &Path) -> Result<Vec<PathBuf>, StoreError> {
 /// Removes a file; one that is not there is no error.
 pub(super) fn remove(
     files: &OpenFiles,
-    folder: &Path,
+    directory: &Path,
     number: u64,
     in_use: InUse,
 ) -> Result<(), StoreError> {
-    match files.remove(&path(folder, number), in_use) {
+    match files.remove(&path(directory, number), in_use) {
         Err(error) if error.kind() != ErrorKind::NotFound => Err(failed(error)),
         _ => Ok(()),
     }
 }
 
-/// Removes all files of a folder.
-pub(super) fn remove_all(files: &OpenFiles, folder: &Path) -> Result<(), StoreError> {
-    let numbers = numbers(&*files.disk, folder)?;
+/// Removes all files of a directory.
+pub(super) fn remove_all(files: &OpenFiles, directory: &Path) -> Result<(), StoreError> {
+    let numbers = numbers(&*files.disk, directory)?;
     numbers
         .into_iter()
-        .try_for_each(|number| remove(files, folder, number, InUse::Remove))
+        .try_for_each(|number| remove(files, directory, number, InUse::Remove))
 }
 
 /// Removes the files of all other groups.
@@ -141,10 +141,10 @@ pub(super) fn remove_orphans(
     Ok(())
 }
 
-/// Makes the folder of all groups, durably.
-pub(super) fn prepare(disk: &dyn Disk, folder: &Path) -> Result<(), StoreError> {
-    disk.create_dir_all(folder).map_err(failed)?;
-    match folder.parent() {
+/// Makes the directory of all groups, durably.
+pub(super) fn prepare(disk: &dyn Disk, directory: &Path) -> Result<(), StoreError> {
+    disk.create_dir_all(directory).map_err(failed)?;
+    match directory.parent() {
         Some(parent) => disk.sync_dir(parent).map_err(failed),
         None => Ok(()),
     }

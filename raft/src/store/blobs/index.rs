@@ -22,7 +22,7 @@ pub(super) type Placed = Vec<(u64, Stored)>;
 /// The index of a group's payload files.
 pub(super) struct BlobIndex {
     pub(super) files: Arc<OpenFiles>,
-    pub(super) folder: PathBuf,
+    pub(super) directory: PathBuf,
     pub(super) options: BlobOptions,
     pub(super) chunks: Chunks,
     /// Sequences below have been written, here or as rows.
@@ -39,15 +39,15 @@ impl BlobIndex {
     /// An empty index.
     pub(super) fn new(
         files: Arc<OpenFiles>,
-        folder: &Path,
+        directory: &Path,
         group: GroupId,
         options: BlobOptions,
     ) -> Result<BlobIndex, StoreError> {
-        let folder = files::folder(folder, group);
-        let next_file = files::numbers(&*files.disk, &folder)?.into_iter().max();
+        let directory = files::directory(directory, group);
+        let next_file = files::numbers(&*files.disk, &directory)?.into_iter().max();
         Ok(BlobIndex {
             files,
-            folder,
+            directory,
             options,
             chunks: Chunks::default(),
             end: 0,
@@ -92,7 +92,7 @@ impl BlobIndex {
             }
         }
         for number in self.chunks.files().into_keys() {
-            let file = files::open(&self.files, &self.folder, number)?;
+            let file = files::open(&self.files, &self.directory, number)?;
             self.open.insert(number, file);
         }
         let mut chunks = Vec::new();
@@ -133,17 +133,17 @@ impl BlobIndex {
     pub(super) fn remove_from(&self, first: u64) -> Result<(), StoreError> {
         let mut made = self.open.range(first..);
         made.try_for_each(|(number, _)| {
-            files::remove(&self.files, &self.folder, *number, InUse::Remove)
+            files::remove(&self.files, &self.directory, *number, InUse::Remove)
         })
     }
 
     /// Removes the files that are neither open here nor one of the `others`.
     pub(super) fn remove_orphans(&self, others: &BTreeSet<u64>) -> Result<(), StoreError> {
-        let numbers = files::numbers(&*self.files.disk, &self.folder)?.into_iter();
+        let numbers = files::numbers(&*self.files.disk, &self.directory)?.into_iter();
         for number in
             numbers.filter(|number| !self.open.contains_key(number) && !others.contains(number))
         {
-            files::remove(&self.files, &self.folder, number, InUse::Keep)?;
+            files::remove(&self.files, &self.directory, number, InUse::Keep)?;
         }
         Ok(())
     }

@@ -78,7 +78,7 @@ pub struct Loaded {
 pub struct BlobStore {
     rows: Arc<dyn Store>,
     files: Arc<OpenFiles>,
-    folder: PathBuf,
+    directory: PathBuf,
     options: BlobOptions,
     pub(super) budget: Budget,
     indexes: Mutex<BTreeMap<GroupId, BlobIndex>>,
@@ -91,22 +91,22 @@ impl BlobStore {
     /// damaged one.
     ///
     /// # Errors
-    /// If the folder cannot be read.
+    /// If the directory cannot be read.
     pub fn open(
         rows: Arc<dyn Store>,
         disk: Arc<dyn Disk>,
-        folder: &Path,
+        directory: &Path,
         options: BlobOptions,
     ) -> Result<BlobStore, StoreError> {
-        files::prepare(&*disk, folder)?;
+        files::prepare(&*disk, directory)?;
         let mut known = rows.groups()?;
         known.extend(rows.aside().iter().map(|aside| aside.group));
         let files = OpenFiles::new(disk, OPEN_FILES_MAX);
-        files::remove_orphans(&files, folder, &known)?;
+        files::remove_orphans(&files, directory, &known)?;
         Ok(BlobStore {
             rows,
             files,
-            folder: folder.to_owned(),
+            directory: directory.to_owned(),
             options,
             budget: Budget::default(),
             indexes: Mutex::default(),
@@ -175,7 +175,7 @@ impl BlobStore {
         self.indexes.lock().remove(&group);
         self.staged.lock().remove(&group);
         self.rows.forget(group)?;
-        files::remove_all(&self.files, &files::folder(&self.folder, group))
+        files::remove_all(&self.files, &files::directory(&self.directory, group))
     }
 
     /// See [`Store::groups`].
@@ -195,6 +195,6 @@ impl BlobStore {
     }
 
     fn new_index(&self, group: GroupId) -> Result<BlobIndex, StoreError> {
-        BlobIndex::new(self.files.clone(), &self.folder, group, self.options)
+        BlobIndex::new(self.files.clone(), &self.directory, group, self.options)
     }
 }

@@ -89,7 +89,7 @@ impl BlobStore {
         match indexes.get(&group) {
             Some(index) => index.remove_orphans(&BTreeSet::new()),
             None if self.rows.groups()?.contains(&group) => Ok(()),
-            None => files::remove_all(&self.files, &files::folder(&self.folder, group)),
+            None => files::remove_all(&self.files, &files::directory(&self.directory, group)),
         }
     }
 

@@ -136,7 +136,7 @@ impl BlobIndex {
         let (number, file) = loop {
             let number = self.next_file;
             self.next_file += 1;
-            if let Some(file) = files::create(&self.files, &self.folder, number)? {
+            if let Some(file) = files::create(&self.files, &self.directory, number)? {
                 break (number, file);
             }
         };

@@ -32,7 +32,7 @@ impl Place {
         old: &Open,
         generation: u64,
     ) -> Result<Open, StoreError> {
-        let path = files::rows(&self.folder, group, old.commit.generation);
+        let path = files::rows(&self.directory, group, old.commit.generation);
         let mut draft = Draft::begin(self, group)?;
         let copied = (|| {
             let mut records = Records::open(&path, Arc::clone(old.tail.file()), group)?;
@@ -54,7 +54,7 @@ impl Place {
         })();
         match copied {
             Ok(()) => draft.finish(self, generation, &old.commit.header),
-            Err(ReadError::Refused(error)) => Err(draft.given_up(self, error)),
+            Err(ReadError::Rejected(error)) => Err(draft.given_up(self, error)),
             // Data that was just written is missing, so the disk cannot be trusted.
             Err(ReadError::Damaged(reason)) => Err(StoreError::Failed(reason)),
         }

@@ -22,8 +22,8 @@ impl FileStore {
             return Ok(());
         };
         let place = &self.place;
-        let from = files::rows(&place.folder, group, generation);
-        let to = files::damaged(&place.folder, group, generation);
+        let from = files::rows(&place.directory, group, generation);
+        let to = files::damaged(&place.directory, group, generation);
         match place.disk.rename(&from, &to) {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => {}
             Err(error) => return Err(place.failed("cannot be set aside", &from, &error)),
@@ -56,7 +56,7 @@ impl FileStore {
             return Ok(());
         };
         for old in entry.generations.drain(..entry.generations.len() - 1) {
-            place.remove(&files::rows(&place.folder, group, old))?;
+            place.remove(&files::rows(&place.directory, group, old))?;
         }
         if entry.aside == 0 || entry.aside > newest {
             return Ok(());
@@ -84,7 +84,7 @@ impl FileStore {
                 place.remove(&put_aside.path)?;
             }
             for generation in &entry.generations {
-                place.remove(&files::rows(&place.folder, group, *generation))?;
+                place.remove(&files::rows(&place.directory, group, *generation))?;
             }
             groups.remove(group);
             if is_unknown { Ok(()) } else { place.sync() }

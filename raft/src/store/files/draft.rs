@@ -37,7 +37,7 @@ pub(super) struct Open {
 impl Draft {
     pub(super) fn begin(place: &Place, group: GroupId) -> Result<Draft, StoreError> {
         let id = place.random.next_u64();
-        let path = files::part(&place.folder, group, id);
+        let path = files::part(&place.directory, group, id);
         let file = place.disk.open(&path, true);
         let file = file.map_err(|error| {
             StoreError::of_write(&format!("{} cannot be created", path.display()), &error)
@@ -151,17 +151,17 @@ impl Closed {
     }
 
     /// Reads the file back and gives it its name. The file must be durable. The name is durable
-    /// after the folder's next sync.
+    /// after the directory's next sync.
     pub(super) fn rename(self, place: &Place) -> Result<Open, StoreError> {
         let Closed(draft, generation) = self;
         let read = draft.source(place).read(None);
         let found = read.map_err(|error| match error {
-            ReadError::Refused(error) => error,
+            ReadError::Rejected(error) => error,
             ReadError::Damaged(reason) => {
                 StoreError::Failed(format!("verification after writing: {reason}"))
             }
         })?;
-        let path = files::rows(&place.folder, draft.group, generation);
+        let path = files::rows(&place.directory, draft.group, generation);
         let renamed = place.disk.rename(&draft.path, &path);
         renamed.map_err(|error| place.failed("cannot be renamed", &path, &error))?;
         Ok(Open {

@@ -90,7 +90,7 @@ pub struct FileStore {
 struct Place {
     disk: Arc<dyn Disk>,
     random: Arc<dyn Random>,
-    folder: PathBuf,
+    directory: PathBuf,
     options: FileStoreOptions,
     fingerprints: Fingerprints,
 }
@@ -106,22 +106,22 @@ impl FileStore {
     /// ones.
     ///
     /// # Errors
-    /// If the folder cannot be read or written.
+    /// If the directory cannot be read or written.
     pub fn open(
         disk: Arc<dyn Disk>,
         random: Arc<dyn Random>,
-        folder: &Path,
+        directory: &Path,
         options: FileStoreOptions,
     ) -> Result<FileStore, StoreError> {
         let place = Place {
             disk,
             random,
-            folder: folder.to_owned(),
+            directory: directory.to_owned(),
             options,
             fingerprints: Fingerprints::default(),
         };
         let (groups, aside) = place.open().map_err(|error| StoreError::Open {
-            path: folder.to_owned(),
+            path: directory.to_owned(),
             reason: error.to_string(),
         })?;
         let failed = None;
@@ -156,12 +156,12 @@ impl Place {
     /// Lists the directory.
     #[allow(clippy::type_complexity)]
     fn open(&self) -> io::Result<(Groups, BTreeMap<GroupId, Vec<DamagedCheckpoint>>)> {
-        self.disk.create_dir_all(&self.folder)?;
-        if let Some(parent) = self.folder.parent() {
+        self.disk.create_dir_all(&self.directory)?;
+        if let Some(parent) = self.directory.parent() {
             self.disk.sync_dir(parent)?;
         }
         let (mut groups, mut aside) = (Groups::default(), BTreeMap::<_, Vec<_>>::new());
-        for path in self.disk.list(&self.folder)? {
+        for path in self.disk.list(&self.directory)? {
             match read(&path) {
                 Some(Name::Rows(group, generation)) => groups.add(group, generation),
                 Some(Name::Damaged(group, generation)) => {
@@ -192,8 +192,8 @@ impl Place {
 
     /// Makes removals and new names durable.
     fn sync(&self) -> Result<(), StoreError> {
-        let synced = self.disk.sync_dir(&self.folder);
-        synced.map_err(|error| self.failed("cannot be synced", &self.folder, &error))
+        let synced = self.disk.sync_dir(&self.directory);
+        synced.map_err(|error| self.failed("cannot be synced", &self.directory, &error))
     }
 }
 
@@ -327,16 +327,16 @@ enum Name {
     Damaged(GroupId, u64),
 }
 
-fn rows(folder: &Path, group: GroupId, generation: u64) -> PathBuf {
-    folder.join(format!("{}-{generation}.{ROWS}", group.0))
+fn rows(directory: &Path, group: GroupId, generation: u64) -> PathBuf {
+    directory.join(format!("{}-{generation}.{ROWS}", group.0))
 }
 
-fn part(folder: &Path, group: GroupId, id: u64) -> PathBuf {
-    folder.join(format!("{}-{id:016x}.{PART}", group.0))
+fn part(directory: &Path, group: GroupId, id: u64) -> PathBuf {
+    directory.join(format!("{}-{id:016x}.{PART}", group.0))
 }
 
-fn damaged(folder: &Path, group: GroupId, generation: u64) -> PathBuf {
-    folder.join(format!("{}-{generation}.{DAMAGED}", group.0))
+fn damaged(directory: &Path, group: GroupId, generation: u64) -> PathBuf {
+    directory.join(format!("{}-{generation}.{DAMAGED}", group.0))
 }
 
 /// `None` if it is not a checkpoint file.

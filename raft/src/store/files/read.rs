@@ -184,7 +184,7 @@ pub(super) enum ReadError {
     /// The file is corrupt, and is set aside.
     Damaged(String),
     /// The file is left untouched, and the caller gets this error.
-    Refused(StoreError),
+    Rejected(StoreError),
 }
 
 impl ReadError {
@@ -194,10 +194,10 @@ impl ReadError {
         match error {
             FormatError::Damaged => ReadError::Damaged(format!("{at}: the checksum is wrong")),
             FormatError::TooNew(what) => {
-                ReadError::Refused(StoreError::TooNew(format!("{at} has {what}")))
+                ReadError::Rejected(StoreError::TooNew(format!("{at} has {what}")))
             }
             FormatError::TooOld(what) => {
-                ReadError::Refused(StoreError::TooOld(format!("{at} has {what}")))
+                ReadError::Rejected(StoreError::TooOld(format!("{at} has {what}")))
             }
         }
     }
@@ -209,13 +209,13 @@ impl ReadError {
             io::ErrorKind::NotFound | io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof => {
                 ReadError::Damaged(reason)
             }
-            _ => ReadError::Refused(StoreError::Reading(reason)),
+            _ => ReadError::Rejected(StoreError::Reading(reason)),
         }
     }
 }
 
 impl From<StoreError> for ReadError {
     fn from(error: StoreError) -> ReadError {
-        ReadError::Refused(error)
+        ReadError::Rejected(error)
     }
 }

@@ -38,7 +38,7 @@ impl FileStore {
                     let rows = rows.into_iter().collect();
                     return Ok(Some(Checkpoint { header, rows }));
                 }
-                Err(ReadError::Refused(error)) => return Err(error),
+                Err(ReadError::Rejected(error)) => return Err(error),
                 Err(ReadError::Damaged(reason)) => {
                     self.aside_locked(&mut state.groups, group, &reason)?
                 }
@@ -123,7 +123,7 @@ impl FileStore {
         };
         match self.place.read(group, generation, None) {
             Ok(open) => Ok(Some(open)),
-            Err(ReadError::Refused(error)) => Err(error),
+            Err(ReadError::Rejected(error)) => Err(error),
             Err(ReadError::Damaged(reason)) => {
                 self.aside_locked(groups, group, &reason)?;
                 Ok(None)
@@ -182,7 +182,7 @@ impl FileStore {
             let rows = draft.as_mut().ok_or(StoreError::NotStaged(group))?.rows(place);
             match rows {
                 Ok(rows) => Ok(rows.into_iter().collect()),
-                Err(ReadError::Refused(error)) => Err(error),
+                Err(ReadError::Rejected(error)) => Err(error),
                 Err(ReadError::Damaged(reason)) => {
                     tracing::warn!(%group, reason, "a snapshot that is being received is damaged");
                     draft.take().map_or(Ok(()), |draft| draft.abandon(place))?;
@@ -284,7 +284,7 @@ impl Place {
         generation: u64,
         rows: Option<&mut Rows>,
     ) -> Result<Open, ReadError> {
-        let path = files::rows(&self.folder, group, generation);
+        let path = files::rows(&self.directory, group, generation);
         let file = self.disk.open(&path, false);
         let source = Source {
             file: file.map_err(|error| ReadError::reading(&error, &path))?,

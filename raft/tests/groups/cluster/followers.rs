@@ -12,7 +12,7 @@ use raft::wal::WalOptions;
 use super::{
     GROUP, NODES, Node, caught_up, fill, introduce, open, open_led, start, start_with, stop,
 };
-use crate::node::{PATIENCE, TICK, configure, options, send};
+use crate::node::{TICK, TIMEOUT, configure, options, send};
 use crate::proxy::Proxy;
 
 #[tokio::test(start_paused = true)]
@@ -52,7 +52,7 @@ async fn a_follower_gets_its_state_back_after_its_loss_and_after_a_long_absence(
     }
 }
 
-/// A copy of a folder whose files nobody writes.
+/// A copy of a directory whose files nobody writes.
 fn copy(from: &Path) -> tempfile::TempDir {
     fn into(from: &Path, to: &Path) {
         std::fs::create_dir_all(to).unwrap();
@@ -104,7 +104,7 @@ async fn a_follower_that_lost_what_it_had_acknowledged_is_told_of_and_gets_it_ag
             tokio::time::sleep(TICK).await;
         }
     };
-    tokio::time::timeout(PATIENCE, acknowledged).await.unwrap();
+    tokio::time::timeout(TIMEOUT, acknowledged).await.unwrap();
     drop(third);
     stop(three).await;
     // As the end of its process would do.
@@ -195,7 +195,7 @@ async fn a_state_is_sent_slowly_and_goes_on_where_it_broke_off_while_the_group_w
     let mut meanwhile = 0;
     let mut cuts = vec![STATE_BYTES / 2, STATE_BYTES / 4];
     while third.progress().applied + 10 < leader.progress().applied {
-        assert!(begun.elapsed() < PATIENCE, "only {} bytes came", proxy.came());
+        assert!(begun.elapsed() < TIMEOUT, "only {} bytes came", proxy.came());
         if cuts.pop_if(|at| *at < proxy.came()).is_some() {
             proxy.cut();
         }

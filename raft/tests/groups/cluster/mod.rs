@@ -15,7 +15,7 @@ use raft::store::Store;
 use raft::types::{GroupId, NodeId};
 use tokio_util::sync::{CancellationToken, DropGuard};
 
-use crate::node::{PATIENCE, messages, options, send};
+use crate::node::{TIMEOUT, messages, options, send};
 use crate::quiet::make_lead;
 use crate::simulated;
 
@@ -169,7 +169,7 @@ pub(crate) async fn open_led(nodes: [&Node; 3]) -> [Arc<Group>; 3] {
     groups
 }
 
-/// Ends a node as a crash would, but in order, so that its folder can be opened again.
+/// Ends a node as a crash would, but in order, so that its directory can be opened again.
 pub(crate) async fn stop(node: Node) {
     node.groups.shutdown().await;
     node.groups.wal().close().await.unwrap();
@@ -191,6 +191,6 @@ pub(crate) async fn fill(leader: &Group, nodes: &[&Node], purged: impl Fn() -> b
 
 pub(crate) async fn caught_up(group: &Group, leader: &Group, sent: u64) {
     let caught_up = group.wait_applied(leader.progress().applied);
-    tokio::time::timeout(PATIENCE, caught_up).await.unwrap().unwrap();
+    tokio::time::timeout(TIMEOUT, caught_up).await.unwrap().unwrap();
     assert_eq!(messages(group), sent);
 }

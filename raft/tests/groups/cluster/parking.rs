@@ -5,7 +5,7 @@ use std::sync::Arc;
 use raft::store::MemoryStore;
 
 use super::{NODES, introduce, open_led, start};
-use crate::node::{PATIENCE, configure, until};
+use crate::node::{TIMEOUT, configure, until};
 
 #[tokio::test(start_paused = true)]
 async fn a_leader_that_waits_to_be_parked_does_not_seem_to_lack_a_majority() {
@@ -31,7 +31,7 @@ async fn a_leader_that_waits_to_be_parked_does_not_seem_to_lack_a_majority() {
     tokio::select! {
         // The wait ends the test.
         biased;
-        waited = tokio::time::timeout(3 * PATIENCE, waiting) => waited.unwrap(),
+        waited = tokio::time::timeout(3 * TIMEOUT, waiting) => waited.unwrap(),
         () = parking => panic!("the group was parked, but its wish was never granted"),
     }
 }

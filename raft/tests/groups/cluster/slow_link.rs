@@ -10,7 +10,7 @@ use raft::store::MemoryStore;
 use raft::types::GroupId;
 
 use super::{NODES, caught_up, introduce, open_led, start};
-use crate::node::{PATIENCE, configure, send, until};
+use crate::node::{TIMEOUT, configure, send, until};
 use crate::proxy::Proxy;
 
 const ENTRY_BYTES: usize = 9 << 20;
@@ -50,7 +50,7 @@ async fn a_large_entry_is_sent_once_over_a_slow_link() {
 #[tokio::test(start_paused = true)]
 async fn heartbeats_of_a_group_do_not_wait_behind_the_entries_of_another() {
     // Longer than a test waits for anything.
-    let byte_time = 4 * PATIENCE / ENTRY_BYTES as u32;
+    let byte_time = 4 * TIMEOUT / ENTRY_BYTES as u32;
     let dirs = NODES.map(|_| tempfile::tempdir().unwrap());
     let node = |at: usize| start(NODES[at], dirs[at].path(), Arc::new(MemoryStore::default()));
     let (one, two, three) = tokio::join!(node(0), node(1), node(2));

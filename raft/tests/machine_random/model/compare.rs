@@ -33,7 +33,7 @@ pub(super) fn told(reply: &Reply) -> Told {
                 .map(|o| Outcome::try_from(*o).expect("an outcome"));
             Told::Outcomes(outcomes.collect())
         }
-        QueueAnswer::Refused(why) => Told::Refused(Outcome::try_from(*why).expect("an outcome")),
+        QueueAnswer::Rejected(why) => Told::Rejected(Outcome::try_from(*why).expect("an outcome")),
     }
 }
 

@@ -44,7 +44,7 @@ enum Told {
     Sent(Vec<u64>),
     Received(Vec<(u64, u32, Bytes)>),
     Outcomes(Vec<Outcome>),
-    Refused(Outcome),
+    Rejected(Outcome),
 }
 
 #[derive(Clone, Copy)]

@@ -31,8 +31,8 @@ impl Model {
             QueueOp::Delete(_) | QueueOp::Configure(_) | QueueOp::SetLevel(_)
         );
         let nothing = matches!(&told, Told::Received(none) if none.is_empty());
-        let refused = matches!(&told, Told::Refused(outcome) if *outcome != Outcome::Fenced);
-        if !command.invocation.is_empty() && !again && !nothing && !refused {
+        let rejected = matches!(&told, Told::Rejected(outcome) if *outcome != Outcome::Fenced);
+        if !command.invocation.is_empty() && !again && !nothing && !rejected {
             self.calls
                 .insert(command.invocation.clone(), (self.now, told.clone()));
         }
@@ -64,7 +64,7 @@ impl Model {
                 Told::Outcomes(Vec::new())
             }
             QueueOp::Expire(_) => Told::Outcomes(Vec::new()),
-            QueueOp::Fence(_) => Told::Refused(Outcome::Fenced),
+            QueueOp::Fence(_) => Told::Rejected(Outcome::Fenced),
             QueueOp::Delete(delete) => Told::Outcomes(
                 delete
                     .receipts

@@ -116,7 +116,7 @@ impl Model {
         if !first.iter().all(is_same)
             || !(held || first.iter().all(in_place) && first.iter().all(leads))
         {
-            return Told::Refused(Outcome::AttemptNotRetryable);
+            return Told::Rejected(Outcome::AttemptNotRetryable);
         }
         let until = self.now + receive.visibility_ms;
         let mut told = Vec::new();

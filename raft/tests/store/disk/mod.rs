@@ -228,7 +228,7 @@ impl Disk for CrashDisk {
     }
 
     fn remove_dir_all(&self, _: &Path) -> io::Result<()> {
-        unreachable!("checkpoints are in one folder")
+        unreachable!("checkpoints are in one directory")
     }
 
     fn sync_dir(&self, _: &Path) -> io::Result<()> {

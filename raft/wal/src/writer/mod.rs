@@ -49,7 +49,7 @@ pub(super) struct Tail {
 pub(super) struct Writer {
     shared: Arc<Shared>,
     /// `None` once the log is closed, which unlocks the directory.
-    folder: Option<Directory>,
+    directory: Option<Directory>,
     pub(super) live: Live,
     pub(super) tail: Tail,
     /// Taken from the queue, not written.
@@ -73,7 +73,7 @@ pub(super) struct Writer {
 impl Writer {
     pub(super) fn new(
         shared: Arc<Shared>,
-        folder: Directory,
+        directory: Directory,
         live: Live,
         tail: Tail,
         allocator: Waker,
@@ -81,7 +81,7 @@ impl Writer {
         let window = CacheWindow::new(shared.options.node_cache_bytes);
         let writer = Writer {
             shared,
-            folder: Some(folder),
+            directory: Some(directory),
             live,
             tail,
             waiting: VecDeque::new(),
@@ -101,7 +101,7 @@ impl Writer {
 
     /// Writes everything that is queued.
     pub(super) fn step(&mut self) {
-        while self.folder.is_some() {
+        while self.directory.is_some() {
             self.waiting.append(&mut self.shared.take_queue());
             if self.waiting.is_empty() {
                 return;
@@ -168,7 +168,7 @@ impl Writer {
         self.placed = placed;
         self.shared.release(bytes);
         // After the answers: no commit waits for this.
-        if self.folder.is_some() {
+        if self.directory.is_some() {
             self.uncached.advance(self.live.active(), self.tail.position);
         }
         Ok(has_written)
@@ -329,19 +329,19 @@ impl Writer {
     }
 
     fn close(&mut self) {
-        self.folder = None;
-        self.refuse(&WalError::Closed);
+        self.directory = None;
+        self.reject(&WalError::Closed);
     }
 
     fn fail(&mut self, error: WalError) {
         tracing::error!(%error, "the write-ahead log has failed and accepts no more writes");
         let reason = error.to_string();
-        self.folder = None;
-        self.refuse(&WalError::Failed(reason.into()));
+        self.directory = None;
+        self.reject(&WalError::Failed(reason.into()));
     }
 
     /// Ends the log and fails all waiters, in order.
-    fn refuse(&mut self, reason: &WalError) {
+    fn reject(&mut self, reason: &WalError) {
         let queued = self.shared.end(reason.clone());
         let mut bytes = 0;
         for op in self
@@ -376,8 +376,8 @@ pub(crate) fn aligned(bytes: usize) -> usize {
 impl Drop for Writer {
     /// The last handle is gone, or the thread is panicking: no waiter may hang.
     fn drop(&mut self) {
-        if self.folder.is_some() {
-            self.refuse(&WalError::Failed("its writer has stopped".into()));
+        if self.directory.is_some() {
+            self.reject(&WalError::Failed("its writer has stopped".into()));
         }
     }
 }

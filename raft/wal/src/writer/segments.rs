@@ -14,10 +14,10 @@ impl Writer {
         let durable = self.tail.next_batch - 1;
         self.shared.seals.durable(durable);
         if std::mem::take(&mut self.seal_asked)
-            && let Some(folder) = &mut self.folder
-            && folder.sealed() < durable
+            && let Some(directory) = &mut self.directory
+            && directory.sealed() < durable
         {
-            folder.seal(durable)?;
+            directory.seal(durable)?;
             self.shared.seals.sealed(durable);
         }
         Ok(())
@@ -43,18 +43,18 @@ impl Writer {
 
     pub(crate) fn prepare(&mut self, need: Need) -> Result<(), WalError> {
         if self.tail.next.is_none()
-            && let Some(folder) = &mut self.folder
+            && let Some(directory) = &mut self.directory
         {
             let sequence = self.live.active().sequence + 1;
-            self.tail.next = folder.prepare(sequence, need)?;
+            self.tail.next = directory.prepare(sequence, need)?;
         }
         Ok(())
     }
 
     /// Grows the prepared segment to `bytes`, if the disk has space.
     pub(crate) fn enlarge_next(&mut self, bytes: u64) -> Result<(), WalError> {
-        match (&mut self.folder, &mut self.tail.next) {
-            (Some(folder), Some(next)) => folder.enlarge(next, bytes),
+        match (&mut self.directory, &mut self.tail.next) {
+            (Some(directory), Some(next)) => directory.enlarge(next, bytes),
             _ => Ok(()),
         }
     }
@@ -66,7 +66,7 @@ impl Writer {
         self.recycle()?;
         // With nothing else to write, marks would hold their segments for as long as the log is
         // idle.
-        while self.folder.is_some() && self.live.is_held_by_marks() {
+        while self.directory.is_some() && self.live.is_held_by_marks() {
             if self.waiting.is_empty() {
                 self.waiting = self.shared.take_queue();
             }
@@ -87,12 +87,12 @@ impl Writer {
     }
 
     fn recycle(&mut self) -> Result<(), WalError> {
-        let Some(folder) = &mut self.folder else {
+        let Some(directory) = &mut self.directory else {
             return Ok(());
         };
         while let Some(unneeded) = self.live.take_unneeded() {
             self.shared.segments.write().remove(&unneeded.sequence);
-            folder.recycle(&unneeded)?;
+            directory.recycle(&unneeded)?;
         }
         Ok(())
     }

@@ -1,5 +1,5 @@
-//! The real disk with switches for faults, and a lock that makes a copy of the folder a moment in
-//! time.
+//! The real disk with switches for faults, and a lock that makes a copy of the directory a moment
+//! in time.
 
 use std::any::Any;
 use std::io;

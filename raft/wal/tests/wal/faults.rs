@@ -20,7 +20,7 @@ async fn fails_for_good(switch: fn(&mut Faults, bool), says: &str, tries: u64) {
     let (first, first_result) = done();
     let (second, second_result) = done();
     log.append(LogIndex(2), vec![Bytes::from("lost")], first).unwrap();
-    // Queued before or after the failure is known: refused either way.
+    // Queued before or after the failure is known: rejected either way.
     let queued = log.append(LogIndex(3), vec![Bytes::from("lost")], second);
     let error = first_result.recv().unwrap().unwrap_err();
     assert!(

@@ -36,8 +36,8 @@ async fn purged_segments_are_reused_and_quiet_marks_survive() {
         // A crash at any time finds everything that is needed and nothing that is not.
         if index % 97 == 0 {
             vote(&busy, "all before this is durable");
-            let folder = disk.crash(dir.path());
-            let crashed = open(folder.path());
+            let directory = disk.crash(dir.path());
+            let crashed = open(directory.path());
             assert!(entries(&crashed, 2) == entries(&wal, 2));
             assert_eq!(crashed.group(GroupId(1)).vote().unwrap(), "quiet vote");
             assert_eq!(
@@ -125,7 +125,7 @@ async fn old_entries_are_read_from_disk_and_bounded_in_bytes() {
 }
 
 #[tokio::test]
-async fn what_cannot_be_appended_is_refused() {
+async fn what_cannot_be_appended_is_rejected() {
     let dir = tempfile::tempdir().unwrap();
     let wal = open(dir.path());
     let log = wal.group(GroupId(1));

@@ -69,7 +69,7 @@ pub(crate) fn segments(dir: &Path) -> Vec<PathBuf> {
     files
 }
 
-/// A copy of the folder as it is now: what a crash would leave.
+/// A copy of the directory as it is now: what a crash would leave.
 pub(crate) fn copy(dir: &Path) -> tempfile::TempDir {
     let copy = tempfile::tempdir().unwrap();
     for file in std::fs::read_dir(dir).unwrap() {

@@ -53,8 +53,8 @@ async fn create(context: &Context) -> anyhow::Result<()> {
         match call(context, Manner::PATIENT, "CreateTable", input.clone()).await {
             Outcome::Done(_) => return Ok(()),
             // The call before this one was done after all.
-            Outcome::Refused(error) if may_exist && is(&error, "ResourceInUse") => return Ok(()),
-            Outcome::Refused(error) => anyhow::bail!("CreateTable: {error}"),
+            Outcome::Rejected(error) if may_exist && is(&error, "ResourceInUse") => return Ok(()),
+            Outcome::Rejected(error) => anyhow::bail!("CreateTable: {error}"),
             Outcome::Unknown(_) => {
                 may_exist = true;
                 tokio::time::sleep(PAUSE).await;

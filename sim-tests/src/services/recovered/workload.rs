@@ -24,7 +24,7 @@ pub(super) const RECOVERY: Workload = Workload {
 
 const PAUSE: Duration = Duration::from_millis(300);
 /// How long a queue may take to get its messages once the faults have ended.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 struct Story {
     context: Context,
@@ -169,7 +169,7 @@ impl Story {
 
     /// Receives until all these messages have come, or it is too late. The rule reports the rest.
     async fn receive(&self, queue: &Queue, mut expected: BTreeSet<String>) {
-        let until = now() + PATIENCE;
+        let until = now() + TIMEOUT;
         while !expected.is_empty() && now() < until {
             let input =
                 json!({"QueueUrl": queue.url, "MaxNumberOfMessages": 10, "WaitTimeSeconds": 5});
@@ -195,7 +195,7 @@ impl Story {
         loop {
             match self.call(service, label, operation, input.clone()).await {
                 Outcome::Done(reply) => return Ok(reply),
-                Outcome::Refused(error) => anyhow::bail!("{operation} {label}: {error}"),
+                Outcome::Rejected(error) => anyhow::bail!("{operation} {label}: {error}"),
                 Outcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
             }
         }

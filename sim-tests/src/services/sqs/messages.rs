@@ -78,7 +78,7 @@ pub(in crate::services) fn add(lines: &mut Lines, history: &History, number: usi
 pub(in crate::services) fn fate(fate: Fate) -> &'static str {
     match fate {
         Fate::Done => "done",
-        Fate::Refused => "refused",
+        Fate::Rejected => "rejected",
         Fate::Unknown => "nobody knows",
     }
 }

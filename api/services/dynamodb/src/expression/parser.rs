@@ -9,7 +9,7 @@ use super::token::{Kind, Token, tokens};
 use crate::errors::invalid;
 use crate::value::AttributeValue;
 
-/// Longer expressions are refused, as on AWS.
+/// Longer expressions are rejected, as on AWS.
 const BYTES_MAX: usize = 4 << 10;
 /// How deep brackets, functions and `NOT` may be nested.
 const DEPTH_MAX: usize = 32;

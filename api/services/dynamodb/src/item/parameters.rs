@@ -89,7 +89,7 @@ impl Parameters {
     }
 }
 
-/// Refuses a request that speaks both languages.
+/// Rejects a request that speaks both languages.
 pub(crate) fn check_mix(older: &[(&str, bool)], newer: &[(&str, bool)]) -> Result<(), ApiError> {
     let used = |members: &[(&str, bool)]| {
         let used = members.iter().filter(|(_, is_used)| *is_used);

@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn wrong_keys_are_refused_in_aws_words() {
+    fn wrong_keys_are_rejected_in_aws_words() {
         let keys = keys(&[("a", "HASH")]).unwrap();
         for (text, message) in [
             (

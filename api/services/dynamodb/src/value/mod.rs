@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn wrong_values_are_refused_in_aws_words() {
+    fn wrong_values_are_rejected_in_aws_words() {
         for (value, message) in [
             (
                 "{}",

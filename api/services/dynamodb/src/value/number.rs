@@ -13,7 +13,7 @@ const DIGITS_MAX: usize = 38;
 const EXPONENT_MAX: i64 = 126;
 /// The least positive number is 10 to the power before this one.
 const EXPONENT_MIN: i64 = -129;
-/// No number needs a longer text; one with thousands of zeros is refused.
+/// No number needs a longer text; one with thousands of zeros is rejected.
 const TEXT_BYTES_MAX: usize = 512;
 
 /// A number. Equal ones are the same, however they were written.
@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_number_or_too_great_is_refused() {
+    fn what_is_no_number_or_too_great_is_rejected() {
         for (text, message) in [
             ("", "numeric value: "),
             ("abc", "numeric value: abc"),

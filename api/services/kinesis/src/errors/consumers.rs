@@ -1,4 +1,4 @@
-//! Refusals that are about consumers with enhanced fan-out.
+//! Rejections that are about consumers with enhanced fan-out.
 
 use std::fmt::Display;
 

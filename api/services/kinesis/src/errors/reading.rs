@@ -1,4 +1,4 @@
-//! Refusals of places to read from: iterators, positions and the tokens of lists.
+//! Rejections of places to read from: iterators, positions and the tokens of lists.
 
 use api_wire::error::ApiError;
 

@@ -1,4 +1,4 @@
-//! Refusals of records that are put.
+//! Rejections of records that are put.
 
 use api_wire::error::ApiError;
 

@@ -1,4 +1,4 @@
-//! Refusals of resources by their ARN, and of policies.
+//! Rejections of resources by their ARN, and of policies.
 
 use api_wire::error::ApiError;
 

@@ -1,4 +1,4 @@
-//! Refusals of numbers of shards.
+//! Rejections of numbers of shards.
 
 use api_wire::error::ApiError;
 

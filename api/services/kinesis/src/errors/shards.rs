@@ -1,4 +1,4 @@
-//! Refusals that are about shards.
+//! Rejections that are about shards.
 
 use api_wire::error::ApiError;
 

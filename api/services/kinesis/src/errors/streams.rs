@@ -1,4 +1,4 @@
-//! Refusals that are about a stream.
+//! Rejections that are about a stream.
 
 use api_wire::error::ApiError;
 

@@ -1,4 +1,4 @@
-//! Refusals of tags.
+//! Rejections of tags.
 
 use api_wire::error::ApiError;
 

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::finder::{Finder, Form, Pattern, compile};
 use super::metered::Metered;
-use super::{Refused, identifiers};
+use super::{Rejected, identifiers};
 
 const IDENTIFIERS_MAX: usize = 10;
 const NAME_LENGTH_MAX: usize = 128;
@@ -23,7 +23,7 @@ const REGEX_SYMBOLS: &str = r"_#=@/;,- ^$?[]{}|\*+.";
 pub(super) struct CustomIdentifiers(Vec<Arc<Finder>>);
 
 impl CustomIdentifiers {
-    pub(super) fn read(configuration: Option<&Value>) -> Refused<CustomIdentifiers> {
+    pub(super) fn read(configuration: Option<&Value>) -> Rejected<CustomIdentifiers> {
         let Some(configuration) = configuration else {
             return Ok(CustomIdentifiers(Vec::new()));
         };
@@ -53,7 +53,7 @@ impl CustomIdentifiers {
     }
 }
 
-fn finder(identifier: &Value) -> Refused<Finder> {
+fn finder(identifier: &Value) -> Rejected<Finder> {
     let text = |member: &str| identifier.get(member).and_then(Value::as_str).unwrap_or_default();
     let (name, regex) = (text("Name"), text("Regex"));
     let is_name = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
@@ -65,24 +65,24 @@ fn finder(identifier: &Value) -> Refused<Finder> {
         let reason = "must not have the name of a managed data identifier";
         return Err(format!("Custom data identifier {name} {reason}"));
     }
-    let refuse = |reason: &str| Err(format!("Custom data identifier {name} Regex {reason}"));
+    let reject = |reason: &str| Err(format!("Custom data identifier {name} Regex {reason}"));
     if !(1..=REGEX_LENGTH_MAX).contains(&regex.len()) {
-        return refuse("must have 1 to 200 characters");
+        return reject("must have 1 to 200 characters");
     }
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || REGEX_SYMBOLS.contains(c);
     if !regex.chars().all(is_allowed) {
-        return refuse("has characters that are not supported");
+        return reject("has characters that are not supported");
     }
     let pattern = match compile(regex, false, REGEX_BYTES_MAX) {
         Ok(pattern) => pattern,
-        Err(regex::Error::CompiledTooBig(_)) => return refuse("is too complex"),
-        Err(_) => return refuse("is not a valid regular expression"),
+        Err(regex::Error::CompiledTooBig(_)) => return reject("is too complex"),
+        Err(_) => return reject("is not a valid regular expression"),
     };
     if pattern.is_match(b"") {
-        return refuse("must not match an empty text");
+        return reject("must not match an empty text");
     }
     let Some(pattern) = Metered::new(regex) else {
-        return refuse("is too complex");
+        return reject("is too complex");
     };
     let form = Form {
         pattern: Pattern::Custom(pattern),

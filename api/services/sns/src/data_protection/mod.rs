@@ -32,8 +32,8 @@ pub const ATTRIBUTE: &str = "DataProtectionPolicy";
 /// A policy is at most this long.
 pub(crate) const POLICY_BYTES_MAX: usize = 30_720;
 
-/// Why a policy is refused.
-type Refused<T> = Result<T, String>;
+/// Why a policy is rejected.
+type Rejected<T> = Result<T, String>;
 
 /// Checks a policy. An empty one removes the topic's.
 pub(super) fn check(policy: String) -> Result<String, ApiError> {

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::Refused;
+use super::Rejected;
 use super::deidentify::Method;
 
 /// What a statement does with the data that it finds.
@@ -28,7 +28,7 @@ pub(super) struct AuditRule {
 }
 
 impl Operation {
-    pub(super) fn read(value: Option<&Value>) -> Refused<Operation> {
+    pub(super) fn read(value: Option<&Value>) -> Rejected<Operation> {
         let reason = "Statement Operation must be one of Audit, Deidentify, or Deny";
         let (name, value) = only_member(value).ok_or(reason)?;
         match name {
@@ -45,7 +45,7 @@ impl Operation {
 
 impl AuditRule {
     /// Destinations are not read: what is found goes to the node's log.
-    fn read(value: &Value) -> Refused<AuditRule> {
+    fn read(value: &Value) -> Rejected<AuditRule> {
         let rate = value.get("SampleRate");
         let number = rate.and_then(|rate| match rate {
             Value::String(text) => text.parse().ok(),
@@ -68,7 +68,7 @@ impl AuditRule {
     }
 }
 
-fn method(value: &Value) -> Refused<Method> {
+fn method(value: &Value) -> Rejected<Method> {
     let reason = "Deidentify must have either a MaskConfig or a RedactConfig";
     match only_member(Some(value)).ok_or(reason)? {
         ("RedactConfig", Value::Object(_)) => Ok(Method::Redact),

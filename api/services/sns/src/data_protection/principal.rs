@@ -3,7 +3,7 @@
 use api_wire::types::AccountId;
 use serde_json::Value;
 
-use super::Refused;
+use super::Rejected;
 use super::statement::strings;
 
 /// For whom a statement holds.
@@ -14,7 +14,7 @@ pub(super) enum Principals {
 }
 
 impl Principals {
-    pub(super) fn read(value: Option<&Value>) -> Refused<Principals> {
+    pub(super) fn read(value: Option<&Value>) -> Rejected<Principals> {
         let names = strings(value).ok_or("Statement Principal must be a list of strings")?;
         if names.contains(&"*") {
             return Ok(Principals::Everybody);
@@ -25,7 +25,7 @@ impl Principals {
             });
             account.map(str::to_owned)
         });
-        Ok(Principals::Accounts(accounts.collect::<Refused<_>>()?))
+        Ok(Principals::Accounts(accounts.collect::<Rejected<_>>()?))
     }
 
     pub(super) fn have(&self, account: &str) -> bool {

@@ -10,7 +10,7 @@ use super::deidentify::{self, Method};
 use super::finder::{Finder, MATCHES_MAX};
 use super::operation::Operation;
 use super::statement::{Direction, Statement, statements};
-use super::{Refused, identifiers};
+use super::{Rejected, identifiers};
 
 /// The only version of the policy language.
 const VERSION: &str = "2021-06-01";
@@ -41,7 +41,7 @@ pub enum Verdict {
 }
 
 impl Protection {
-    pub(super) fn read(document: &Object) -> Refused<Protection> {
+    pub(super) fn read(document: &Object) -> Rejected<Protection> {
         // AWS was seen to name a wrong direction before anything else.
         let statements = statements(document)?;
         let text = |name: &str| document.get(name).and_then(Value::as_str);
@@ -68,7 +68,7 @@ impl Protection {
             }))
         };
         let statements = statements.into_iter();
-        let statements: Refused<Vec<Statement>> = statements
+        let statements: Rejected<Vec<Statement>> = statements
             .map(|(direction, members)| Statement::read(direction, members, &mut find))
             .collect();
         let statements = statements?;

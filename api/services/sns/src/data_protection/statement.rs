@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::Refused;
+use super::Rejected;
 use super::operation::{AuditRule, Operation};
 use super::principal::Principals;
 
@@ -30,7 +30,7 @@ pub(super) struct Statement {
 }
 
 /// The members of a policy's statements, with their direction.
-pub(super) fn statements(document: &Object) -> Refused<Vec<(Direction, &Object)>> {
+pub(super) fn statements(document: &Object) -> Rejected<Vec<(Direction, &Object)>> {
     let statements = document.get("Statement").and_then(Value::as_array);
     let statements = statements.filter(|statements| !statements.is_empty());
     let statements = statements.ok_or("Policy must have a Statement")?;
@@ -52,19 +52,19 @@ impl Statement {
     pub(super) fn read(
         direction: Direction,
         members: &Object,
-        find: &mut impl FnMut(&str) -> Refused<usize>,
-    ) -> Refused<Statement> {
+        find: &mut impl FnMut(&str) -> Rejected<usize>,
+    ) -> Rejected<Statement> {
         if members.get("Sid").is_some_and(|sid| !sid.is_string()) {
             return Err("Statement Sid must be a string".to_owned());
         }
         let identifiers = strings(members.get("DataIdentifier"));
         let identifiers =
             identifiers.ok_or("Statement DataIdentifier must be a list of strings")?;
-        let identifiers: Refused<Vec<usize>> = identifiers.into_iter().map(find).collect();
+        let identifiers: Rejected<Vec<usize>> = identifiers.into_iter().map(find).collect();
         // A repeated identifier would be searched for again.
         let mut seen = BTreeSet::new();
         let unique = |all: Vec<usize>| all.into_iter().filter(|one| seen.insert(*one)).collect();
-        let identifiers: Refused<Vec<usize>> = identifiers.map(unique);
+        let identifiers: Rejected<Vec<usize>> = identifiers.map(unique);
         let operation = Operation::read(members.get("Operation"))?;
         if direction == Direction::Outbound && matches!(operation, Operation::Audit(_)) {
             return Err("Audit is supported for Inbound statements only".to_owned());

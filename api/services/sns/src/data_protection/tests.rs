@@ -1,4 +1,4 @@
-//! Policies: which are refused, for whom they hold, and what becomes of messages.
+//! Policies: which are rejected, for whom they hold, and what becomes of messages.
 
 use std::collections::BTreeMap;
 
@@ -46,7 +46,7 @@ fn changed(text: &str) -> Verdict {
     Verdict::Changed(text.as_bytes().to_vec())
 }
 
-fn refusal(policy: &Value) -> String {
+fn rejection(policy: &Value) -> String {
     let error = check(policy.to_string()).unwrap_err();
     let reason = "Invalid parameter: DataProtectionPolicy Reason: ";
     error.message().strip_prefix(reason).unwrap().to_owned()
@@ -56,14 +56,17 @@ fn refusal(policy: &Value) -> String {
 fn a_direction_is_looked_at_first() {
     let reason = "Statement DataDirection must be either Inbound or Outbound";
     assert_eq!(
-        refusal(&json!({"Statement": [{"DataDirection": "Inbxound"}]})),
+        rejection(&json!({"Statement": [{"DataDirection": "Inbxound"}]})),
         reason
     );
-    assert_eq!(refusal(&json!({"Statement": [1]})), reason);
-    assert_eq!(refusal(&json!({})), "Policy must have a Statement");
-    assert_eq!(refusal(&json!([])), "Policy is not valid JSON");
+    assert_eq!(rejection(&json!({"Statement": [1]})), reason);
+    assert_eq!(rejection(&json!({})), "Policy must have a Statement");
+    assert_eq!(rejection(&json!([])), "Policy is not valid JSON");
     let long = json!({"Name": "n".repeat(30_720)});
-    assert_eq!(refusal(&long), "Policy must not be longer than 30720 characters");
+    assert_eq!(
+        rejection(&long),
+        "Policy must not be longer than 30720 characters"
+    );
     assert_eq!(check(String::new()).as_deref(), Ok(""));
 }
 
@@ -80,7 +83,7 @@ fn with(place: &str, value: Value) -> Value {
 }
 
 #[test]
-fn what_breaks_a_rule_is_refused() {
+fn what_breaks_a_rule_is_rejected() {
     let good = policy([statement("Inbound", &[EMAIL], json!({"Deny": {}}))]).to_string();
     assert_eq!(check(good.clone()), Ok(good));
     let operation = "/Statement/0/Operation";
@@ -139,7 +142,7 @@ fn what_breaks_a_rule_is_refused() {
             "Audit must have a FindingsDestination or a NoFindingsDestination",
         ),
     ] {
-        assert_eq!(refusal(&with(place, value)), reason);
+        assert_eq!(rejection(&with(place, value)), reason);
     }
 }
 
@@ -149,12 +152,12 @@ fn a_policy_has_one_audit_of_what_comes_in() {
     let inbound = statement("Inbound", &[EMAIL], audit.clone());
     let two = policy([inbound.clone(), inbound]);
     assert_eq!(
-        refusal(&two),
+        rejection(&two),
         "Policy must not have more than one Audit statement"
     );
     let outbound = policy([statement("Outbound", &[EMAIL], audit)]);
     assert_eq!(
-        refusal(&outbound),
+        rejection(&outbound),
         "Audit is supported for Inbound statements only"
     );
 }
@@ -239,7 +242,7 @@ fn custom_identifiers_have_limits() {
         (one("a", "a*"), regex("must not match an empty text")),
         (one("a", r"[^a]{1000}{1000}"), regex("is too complex")),
     ] {
-        assert_eq!(refusal(&with_custom(identifiers)), reason);
+        assert_eq!(rejection(&with_custom(identifiers)), reason);
     }
 }
 

@@ -44,11 +44,11 @@ impl Default for RequestPolicy {
 }
 
 impl RequestPolicy {
-    /// `refusal` is the error text for a type that is not allowed.
+    /// `rejection` is the error text for a type that is not allowed.
     pub(super) fn read(
         mut members: Members,
         framing: Framing,
-        refusal: &str,
+        rejection: &str,
     ) -> Result<RequestPolicy, InvalidPolicy> {
         let name = "headerContentType";
         let text = members.text(name)?.ok_or_else(|| members.missing(name))?;
@@ -57,7 +57,7 @@ impl RequestPolicy {
         let is_one_of = |types: &[&str]| types.iter().any(|t| t.eq_ignore_ascii_case(essence));
         let is_known = is_one_of(&ANY_FRAMING) || framing == Framing::Raw && is_one_of(&RAW_ONLY);
         if !is_known || text.bytes().any(|byte| !matches!(byte, b' '..=b'~')) {
-            return Err(members.refuse(refusal));
+            return Err(members.reject(rejection));
         }
         members.finish()?;
         Ok(RequestPolicy {

@@ -45,7 +45,7 @@ impl ThrottlePolicy {
         let name = "maxReceivesPerSecond";
         let rate = members.integer(name)?.ok_or_else(|| members.missing(name))?;
         if rate.value < 1 {
-            return Err(rate.refuse("must be >= 1"));
+            return Err(rate.reject("must be >= 1"));
         }
         members.finish()?;
         Ok(ThrottlePolicy {

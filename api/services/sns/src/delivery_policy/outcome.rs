@@ -9,7 +9,7 @@ pub enum Outcome {
     /// The failure may be temporary. Follow the retry policy.
     Retry,
     /// The failure is permanent. Send the message to the dead-letter queue, if there is one.
-    Refused,
+    Rejected,
 }
 
 impl Outcome {
@@ -20,7 +20,7 @@ impl Outcome {
         match status.as_u16() {
             200..=299 => Outcome::Delivered,
             429 | 500..=599 => Outcome::Retry,
-            _ => Outcome::Refused,
+            _ => Outcome::Rejected,
         }
     }
 }

@@ -5,7 +5,7 @@ use std::fmt::{self, Display};
 use api_wire::parsing;
 use serde_json::{Map, Value};
 
-/// Why a policy is refused. AWS puts `Invalid parameter: ` before the text, and
+/// Why a policy is rejected. AWS puts `Invalid parameter: ` before the text, and
 /// `Invalid parameter: Attributes Reason: ` in `CreateTopic` and `Subscribe`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InvalidPolicy(String);
@@ -90,7 +90,7 @@ impl Members {
         }
     }
 
-    /// Refuses members that are still unread.
+    /// Rejects members that are still unread.
     pub(super) fn finish(self) -> Result<(), InvalidPolicy> {
         match self.map.keys().next() {
             None => Ok(()),
@@ -101,8 +101,8 @@ impl Members {
         }
     }
 
-    /// Refuses the object as a whole.
-    pub(super) fn refuse(&self, reason: &str) -> InvalidPolicy {
+    /// Rejects the object as a whole.
+    pub(super) fn reject(&self, reason: &str) -> InvalidPolicy {
         InvalidPolicy(format!("{}: {reason}", self.path))
     }
 
@@ -110,7 +110,7 @@ impl Members {
         InvalidPolicy(format!("{} must be specified", self.path_of(name)))
     }
 
-    /// Refuses the text of a member.
+    /// Rejects the text of a member.
     pub(super) fn bad_value(&self, name: &str, value: &str, reason: &str) -> InvalidPolicy {
         let path = self.path_of(name);
         let reason = format!("Invalid JSON member value [{path}]: the value [{value}] {reason}");
@@ -126,18 +126,18 @@ impl Members {
 }
 
 impl Integer {
-    /// Refuses the number. `reason` follows its path.
-    pub(super) fn refuse(&self, reason: impl Display) -> InvalidPolicy {
+    /// Rejects the number. `reason` follows its path.
+    pub(super) fn reject(&self, reason: impl Display) -> InvalidPolicy {
         InvalidPolicy(format!("{} {reason}", self.path))
     }
 
     /// The number, if it lies between two bounds.
     pub(super) fn within(self, min: u32, max: u32) -> Result<u32, InvalidPolicy> {
         if self.value < i64::from(min) {
-            return Err(self.refuse(format_args!("must be greater than or equal to {min}")));
+            return Err(self.reject(format_args!("must be greater than or equal to {min}")));
         }
         let value = u32::try_from(self.value).ok().filter(|value| *value <= max);
-        let too_large = || self.refuse(format_args!("must be less than or equal to {max}"));
+        let too_large = || self.reject(format_args!("must be less than or equal to {max}"));
         value.ok_or_else(too_large)
     }
 }

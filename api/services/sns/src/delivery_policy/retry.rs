@@ -141,7 +141,7 @@ impl RetryPolicy {
         };
         if policy.total() > TOTAL_MAX {
             return Err(
-                members.refuse("Total policy retry time cannot be greater than 3600 seconds")
+                members.reject("Total policy retry time cannot be greater than 3600 seconds")
             );
         }
         members.finish()?;

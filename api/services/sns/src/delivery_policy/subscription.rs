@@ -30,7 +30,7 @@ pub struct SubscriptionPolicy {
 impl SubscriptionPolicy {
     /// Reads and checks the attribute's value. Raw deliveries may use more content types.
     pub fn parse(text: &str, framing: Framing) -> Result<SubscriptionPolicy, InvalidPolicy> {
-        let refusal = match framing {
+        let rejection = match framing {
             Framing::Envelope => BAD_TYPE,
             Framing::Raw => BAD_RAW_TYPE,
         };
@@ -39,7 +39,7 @@ impl SubscriptionPolicy {
         let sickly = members.object("sicklyRetryPolicy")?;
         let throttle = members.object("throttlePolicy")?;
         let request = members.object("requestPolicy")?;
-        let request = request.map(|it| RequestPolicy::read(it, framing, refusal));
+        let request = request.map(|it| RequestPolicy::read(it, framing, rejection));
         let policy = SubscriptionPolicy {
             healthy_retry_policy: GivenRetryPolicy::read(healthy, AbsentStyle::Null)?,
             sickly_retry_policy: GivenRetryPolicy::read(sickly, AbsentStyle::Null)?,

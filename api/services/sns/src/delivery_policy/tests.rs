@@ -59,9 +59,9 @@ fn a_function_never_leaves_its_range() {
 }
 
 #[test]
-fn bad_policies_are_refused_in_the_words_of_aws() {
+fn bad_policies_are_rejected_in_the_words_of_aws() {
     let retry = |members: &str| format!(r#"{{"healthyRetryPolicy":{{{members}}}}}"#);
-    for (text, refusal) in [
+    for (text, rejection) in [
         (r#"{"nope":1}"#.to_owned(), "Unexpected JSON member: nope"),
         (
             retry(r#""minDelayTarget":0"#),
@@ -112,14 +112,14 @@ fn bad_policies_are_refused_in_the_words_of_aws() {
              application/json or text/plain.",
         ),
     ] {
-        let refused = subscription(&text).unwrap_err().to_string();
-        assert_eq!(refused, format!("DeliveryPolicy: {refusal}"), "{text}");
+        let rejected = subscription(&text).unwrap_err().to_string();
+        assert_eq!(rejected, format!("DeliveryPolicy: {rejection}"), "{text}");
     }
 }
 
 #[test]
 fn a_topic_names_the_whole_path() {
-    for (text, refusal) in [
+    for (text, rejection) in [
         (r#"{"http":{"nope":1}}"#, "Unexpected JSON member: http.nope"),
         (
             r#"{"http":{"defaultHealthyRetryPolicy":{"numRetries":5}}}"#,
@@ -131,11 +131,11 @@ fn a_topic_names_the_whole_path() {
              only be application/json or text/plain.",
         ),
     ] {
-        let refused = TopicPolicy::parse(text).unwrap_err().to_string();
-        assert_eq!(refused, format!("DeliveryPolicy: {refusal}"), "{text}");
+        let rejected = TopicPolicy::parse(text).unwrap_err().to_string();
+        assert_eq!(rejected, format!("DeliveryPolicy: {rejection}"), "{text}");
     }
-    let refused = TopicPolicy::parse("{bad").unwrap_err().to_string();
-    assert!(refused.starts_with("DeliveryPolicy: Invalid JSON: "));
+    let rejected = TopicPolicy::parse("{bad").unwrap_err().to_string();
+    assert!(rejected.starts_with("DeliveryPolicy: Invalid JSON: "));
 }
 
 #[test]
@@ -212,8 +212,8 @@ fn only_problems_that_may_pass_are_worth_a_retry() {
     for (status, outcome) in [
         (200, Outcome::Delivered),
         (204, Outcome::Delivered),
-        (302, Outcome::Refused),
-        (404, Outcome::Refused),
+        (302, Outcome::Rejected),
+        (404, Outcome::Rejected),
         (429, Outcome::Retry),
         (500, Outcome::Retry),
         (503, Outcome::Retry),

@@ -1,8 +1,8 @@
-//! Why a filter policy is refused.
+//! Why a filter policy is rejected.
 
 use std::fmt::{self, Display, Formatter};
 
-/// The reason why a policy is refused, as AWS words it.
+/// The reason why a policy is rejected, as AWS words it.
 ///
 /// It prints without what the operation puts in front: `Invalid parameter: ` and, for `Subscribe`,
 /// `Attributes Reason: `.

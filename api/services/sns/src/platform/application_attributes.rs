@@ -103,7 +103,7 @@ fn check(given: Map, account: &AccountId) -> Result<Map, ApiError> {
 }
 
 fn canonical(name: &str, value: String, account: &AccountId) -> Result<String, ApiError> {
-    let refuse = |reason: String| Err(invalid_because("Attributes", reason));
+    let reject = |reason: String| Err(invalid_because("Attributes", reason));
     let checked = match name {
         _ if CREDENTIALS.contains(&name) => return Ok(value),
         "EventDeliveryFailure"
@@ -113,7 +113,7 @@ fn canonical(name: &str, value: String, account: &AccountId) -> Result<String, A
             if value.is_empty() || TopicRef::read(&value).is_some() {
                 return Ok(value);
             }
-            return refuse(format!("Invalid Topic ARN: {value} for event attribute: {name}"));
+            return reject(format!("Invalid Topic ARN: {value} for event attribute: {name}"));
         }
         "FailureFeedbackRoleArn" | "SuccessFeedbackRoleArn" | "SuccessFeedbackSampleRate"
             if value.is_empty() =>
@@ -126,7 +126,7 @@ fn canonical(name: &str, value: String, account: &AccountId) -> Result<String, A
             value if value == "true" || value == "false" => Ok(value),
             _ => Err(AttributeError::Value(name.to_owned())),
         },
-        _ => return refuse(format!("Invalid attribute name: {name}")),
+        _ => return reject(format!("Invalid attribute name: {name}")),
     };
     checked.map_err(|error| match error {
         AttributeError::Value(reason) => {
@@ -219,13 +219,13 @@ mod tests {
         attributes.iter().map(own).collect()
     }
 
-    fn refusal(refused: Result<ApplicationAttributes, ApiError>) -> String {
-        let message = refused.unwrap_err().message().to_owned();
+    fn rejection(rejected: Result<ApplicationAttributes, ApiError>) -> String {
+        let message = rejected.unwrap_err().message().to_owned();
         message.replace("Invalid parameter: Attributes Reason: ", "")
     }
 
     #[test]
-    fn attributes_are_refused_in_the_words_of_aws() {
+    fn attributes_are_rejected_in_the_words_of_aws() {
         let apns = application("APNS");
         for (name, value, reason) in [
             ("Other", "1", "Invalid attribute name: Other"),
@@ -249,7 +249,7 @@ mod tests {
             ),
         ] {
             let given = map(&[(name, value)]);
-            assert_eq!(refusal(ApplicationAttributes::of_change(given, &apns)), reason);
+            assert_eq!(rejection(ApplicationAttributes::of_change(given, &apns)), reason);
         }
     }
 
@@ -279,8 +279,8 @@ mod tests {
             ("GCM", &[credential, principal], invalid),
             ("GCM", &[(CREDENTIAL, "AAAAold-server-key")], invalid),
         ] {
-            let refused = ApplicationAttributes::of_new(map(given), &application(platform));
-            assert_eq!(refusal(refused), reason);
+            let rejected = ApplicationAttributes::of_new(map(given), &application(platform));
+            assert_eq!(rejection(rejected), reason);
         }
     }
 

@@ -185,13 +185,13 @@ mod tests {
             ("arn:aws:sqs:us-east-1:000000000000:app/GCM/my.app", ""),
             ("arn:aws:sns:eu-west-1:000000000000:app/GCM/my.app", ""),
         ] {
-            let refusal = invalid(format_args!("PlatformApplicationArn{reason}"));
-            assert_eq!(parse(arn), Err(refusal), "{arn}");
+            let rejection = invalid(format_args!("PlatformApplicationArn{reason}"));
+            assert_eq!(parse(arn), Err(rejection), "{arn}");
         }
     }
 
     #[test]
-    fn a_name_is_refused_in_the_words_of_aws() {
+    fn a_name_is_rejected_in_the_words_of_aws() {
         let long = "a".repeat(257);
         for (name, reason) in [
             ("", "cannot be empty"),
@@ -201,9 +201,9 @@ mod tests {
                 "must contain only characters 'a'-'z', 'A'-'Z', '0'-'9', '_', '-', and '.'",
             ),
         ] {
-            let refusal = ApplicationName::check(name).unwrap_err();
+            let rejection = ApplicationName::check(name).unwrap_err();
             let message = format!("Invalid parameter: {name} Reason: {reason}");
-            assert_eq!(refusal.message(), message);
+            assert_eq!(rejection.message(), message);
         }
         assert!(ApplicationName::check(&long[1..]).is_ok());
     }

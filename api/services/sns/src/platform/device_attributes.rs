@@ -171,7 +171,7 @@ mod tests {
         let apple = "Token Reason: iOS device tokens must be no more than 400 hexadecimal \
                      characters";
         let (long, longer) = ("a".repeat(401), "a".repeat(8193));
-        for (platform, token, refusal) in [
+        for (platform, token, rejection) in [
             (Platform::Gcm, "", "Token Reason: cannot be empty"),
             (
                 Platform::Gcm,
@@ -181,7 +181,7 @@ mod tests {
             (Platform::Apns, &long, apple),
             (Platform::Apns, "../x", apple),
         ] {
-            assert_eq!(new(platform, token, ""), Err(refusal.to_owned()));
+            assert_eq!(new(platform, token, ""), Err(rejection.to_owned()));
         }
         assert_eq!(new(Platform::Apns, "0A1b", "").unwrap().token, "0a1b");
         assert_eq!(new(Platform::Gcm, "A:b-_", "").unwrap().token, "A:b-_");
@@ -193,8 +193,8 @@ mod tests {
     fn user_data_are_a_member_or_an_attribute() {
         let long = "é".repeat(1025);
         let reason = "must be at most 2048 bytes long in UTF-8 encoding";
-        let refusal = format!("CustomUserData Reason: {reason}");
-        assert_eq!(new(Platform::Gcm, "t", &long), Err(refusal));
+        let rejection = format!("CustomUserData Reason: {reason}");
+        assert_eq!(new(Platform::Gcm, "t", &long), Err(rejection));
         assert!(new(Platform::Gcm, "t", &long[2..]).is_ok());
         let both = DeviceAttributes::of_new(
             Platform::Gcm,
@@ -220,8 +220,8 @@ mod tests {
                  UTF-8 encoding",
             ),
         ] {
-            let refused = DeviceChange::check(Platform::Gcm, map(&[(name, value)]));
-            assert_eq!(refused, Err(invalid_because("Attributes", reason)));
+            let rejected = DeviceChange::check(Platform::Gcm, map(&[(name, value)]));
+            assert_eq!(rejected, Err(invalid_because("Attributes", reason)));
         }
         let none = DeviceChange::check(Platform::Gcm, Some(Map::new()));
         assert_eq!(none, Err(missing("attributes")));

@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_endpoint_is_refused_in_the_words_of_aws() {
+    fn what_is_no_endpoint_is_rejected_in_the_words_of_aws() {
         let caller = Caller {
             account: AccountId::default_account(),
             region: Region::default_region(),
@@ -148,8 +148,8 @@ mod tests {
             ),
         ] {
             let arn = format!("arn:aws:sns:us-east-1:000000000000:{resource}");
-            let refused = EndpointRef::parse(Some(&arn), "EndpointArn", &caller);
-            assert_eq!(refused, Err(invalid_because("EndpointArn", reason)));
+            let rejected = EndpointRef::parse(Some(&arn), "EndpointArn", &caller);
+            assert_eq!(rejected, Err(invalid_because("EndpointArn", reason)));
         }
     }
 }

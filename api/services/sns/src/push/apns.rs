@@ -124,7 +124,7 @@ pub fn outcome(status: u16, body: &[u8]) -> PushOutcome {
         // The next attempt has a new provider token.
         "ExpiredProviderToken" => PushOutcome::Retry(reason),
         _ if is_retryable(status) => PushOutcome::Retry(reason),
-        _ => PushOutcome::Refused(reason),
+        _ => PushOutcome::Rejected(reason),
     }
 }
 
@@ -255,7 +255,7 @@ mod tests {
             (413, "PayloadTooLarge"),
             (400, "BadTopic"),
         ] {
-            assert_eq!(of(status, reason), PushOutcome::Refused(reason.to_owned()));
+            assert_eq!(of(status, reason), PushOutcome::Rejected(reason.to_owned()));
         }
         assert_eq!(outcome(502, b""), PushOutcome::Retry("status 502".to_owned()));
     }

@@ -33,7 +33,7 @@ pub enum PushOutcome {
     /// The push service may take it later, for this reason.
     Retry(String),
     /// The push service will never take it. The endpoint is not to blame.
-    Refused(String),
+    Rejected(String),
     /// The device's token is no longer valid: the endpoint gets nothing until it has another one.
     Gone(String),
 }

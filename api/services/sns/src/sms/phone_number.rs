@@ -58,9 +58,9 @@ mod tests {
         ] {
             assert_eq!(PhoneNumber::parse(text), None, "{text}");
         }
-        let refused = PhoneNumber::check(Some("+44742LALALA".to_owned())).unwrap_err();
+        let rejected = PhoneNumber::check(Some("+44742LALALA".to_owned())).unwrap_err();
         let message = "Invalid parameter: PhoneNumber Reason: input incorrectly formatted";
-        assert_eq!(refused.message(), message);
+        assert_eq!(rejected.message(), message);
         assert_eq!(PhoneNumber::check(None), Err(missing("phoneNumber")));
     }
 }

@@ -124,8 +124,8 @@ mod tests {
         let check = |code: Option<&str>| LanguageCode::check(code.map(str::to_owned));
         assert_eq!(check(None).unwrap().as_str(), "en-US");
         assert_eq!(check(Some("pt-BR")).unwrap().as_str(), "pt-BR");
-        let refused = check(Some("nl-NL")).unwrap_err();
+        let rejected = check(Some("nl-NL")).unwrap_err();
         let values = "Member must satisfy enum value set: [en-US, en-GB, ";
-        assert!(refused.message().contains(values), "{refused}");
+        assert!(rejected.message().contains(values), "{rejected}");
     }
 }

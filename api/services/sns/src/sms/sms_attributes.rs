@@ -45,7 +45,7 @@ impl SmsAttributes {
 }
 
 fn canonical(name: &str, value: String, account: &AccountId) -> Result<String, ApiError> {
-    let refuse = |message: String| ApiError::new(&INVALID_PARAMETER, message);
+    let reject = |message: String| ApiError::new(&INVALID_PARAMETER, message);
     let checked = match name {
         SPEND_LIMIT | STATUS_ROLE | STATUS_RATE | SENDER_ID | SMS_TYPE | REPORT_BUCKET
             if value.is_empty() =>
@@ -58,9 +58,9 @@ fn canonical(name: &str, value: String, account: &AccountId) -> Result<String, A
         SENDER_ID => Some(value).filter(|value| is_sender_id(value)),
         SMS_TYPE => SmsType::named(&value).map(|_| value),
         REPORT_BUCKET => Some(value).filter(|value| is_bucket(value)),
-        _ => return Err(refuse(format!("{name} is not a valid attribute"))),
+        _ => return Err(reject(format!("{name} is not a valid attribute"))),
     };
-    checked.ok_or_else(|| refuse(format!("{name} is invalid")))
+    checked.ok_or_else(|| reject(format!("{name} is invalid")))
 }
 
 /// Whether phones can show a text as the sender of a message.
@@ -159,8 +159,8 @@ mod tests {
     }
 
     #[test]
-    fn other_attributes_and_values_are_refused() {
-        for (name, value, refusal) in [
+    fn other_attributes_and_values_are_rejected() {
+        for (name, value, rejection) in [
             ("Other", "1", "Other is not a valid attribute"),
             (SMS_TYPE, "Marketing", "DefaultSMSType is invalid"),
             (SENDER_ID, "123456789", "DefaultSenderID is invalid"),
@@ -181,7 +181,7 @@ mod tests {
                  write to Cloudwatch Logs",
             ),
         ] {
-            assert_eq!(check(name, value), Err(refusal.to_owned()));
+            assert_eq!(check(name, value), Err(rejection.to_owned()));
         }
     }
 

@@ -30,21 +30,21 @@ pub(super) fn check_delivery_policy(text: &str, raw: bool) -> Result<String, Att
 /// Checks the queue for messages that cannot be delivered. AWS keeps this text as it came.
 pub(super) fn check_redrive_policy(text: String) -> Result<String, AttributeError> {
     if text.is_empty() {
-        return refuse("RedrivePolicy: missing required value");
+        return reject("RedrivePolicy: missing required value");
     }
     let Some(document) = object(&text) else {
-        return refuse("RedrivePolicy: failed to parse JSON.");
+        return reject("RedrivePolicy: failed to parse JSON.");
     };
     check_members("RedrivePolicy", &document, &["deadLetterTargetArn"])?;
     let target = document.get("deadLetterTargetArn").and_then(Value::as_str);
     let Some(arn) = target.and_then(Arn::parse) else {
-        return refuse("RedrivePolicy: deadLetterTargetArn is an invalid arn");
+        return reject("RedrivePolicy: deadLetterTargetArn is an invalid arn");
     };
     if arn.service != "sqs" {
-        return refuse("RedrivePolicy: deadLetterTargetArn must be a SQS queue");
+        return reject("RedrivePolicy: deadLetterTargetArn must be a SQS queue");
     }
     if dead_letter_queue(&text).is_none() {
-        return refuse("RedrivePolicy: deadLetterTargetArn is an invalid arn");
+        return reject("RedrivePolicy: deadLetterTargetArn is an invalid arn");
     }
     Ok(text)
 }
@@ -58,14 +58,14 @@ pub(super) fn dead_letter_queue(policy: &str) -> Option<QueueArn> {
 /// Checks where in a topic's archive a replay begins. AWS keeps this text, too.
 pub(super) fn check_replay_policy(text: String) -> Result<String, AttributeError> {
     let Some(document) = object(&text) else {
-        return refuse("ReplayPolicy: Unable to parse JSON");
+        return reject("ReplayPolicy: Unable to parse JSON");
     };
     let known = ["PointType", "StartingPoint", "EndingPoint"];
     check_members("ReplayPolicy", &document, &known)?;
     let point_type = document.get("PointType").and_then(Value::as_str);
     match replay(&text) {
         Some(_) if point_type == Some("Timestamp") => Ok(text),
-        _ => refuse("ReplayPolicy: PointType must be Timestamp, with a StartingPoint"),
+        _ => reject("ReplayPolicy: PointType must be Timestamp, with a StartingPoint"),
     }
 }
 
@@ -90,13 +90,13 @@ fn check_members(
     known: &[&str],
 ) -> Result<(), AttributeError> {
     match document.keys().find(|name| !known.contains(&name.as_str())) {
-        Some(name) => refuse(&format!(
+        Some(name) => reject(&format!(
             "{attribute}: invalid JSON. Attribute {name} is unknown."
         )),
         None => Ok(()),
     }
 }
 
-fn refuse<T>(reason: &str) -> Result<T, AttributeError> {
+fn reject<T>(reason: &str) -> Result<T, AttributeError> {
     Err(AttributeError::Value(reason.to_owned()))
 }

@@ -122,7 +122,7 @@ impl Change {
 
 /// Checks a name, and a value by itself. An empty value removes the attribute.
 fn canonical(name: &str, value: String, fifo_topic: bool) -> Result<String, AttributeError> {
-    let refuse = |reason: String| Err(AttributeError::Value(reason));
+    let reject = |reason: String| Err(AttributeError::Value(reason));
     match name {
         FILTER_POLICY if object(&value).is_some_and(|policy| policy.is_empty()) => {
             Ok(String::new())
@@ -132,18 +132,18 @@ fn canonical(name: &str, value: String, fifo_topic: bool) -> Result<String, Attr
         FILTER_SCOPE => match value.parse::<Scope>() {
             Ok(scope) if scope == Scope::default() => Ok(String::new()),
             Ok(_) => Ok(value),
-            Err(error) => refuse(error.to_string()),
+            Err(error) => reject(error.to_string()),
         },
         RAW_DELIVERY => match value.to_ascii_lowercase() {
             value if value == "true" => Ok(value),
             value if value == "false" => Ok(String::new()),
-            _ => refuse(format!("{name}: Invalid value [{value}]. Must be true or false.")),
+            _ => reject(format!("{name}: Invalid value [{value}]. Must be true or false.")),
         },
         REDRIVE_POLICY => documents::check_redrive_policy(value),
         REPLAY_POLICY | ROLE if value.is_empty() => Ok(value),
         REPLAY_POLICY if fifo_topic => documents::check_replay_policy(value),
         ROLE if is_role(&value) => Ok(value),
-        ROLE => refuse(format!("{name}: {value} is not a valid role")),
+        ROLE => reject(format!("{name}: {value} is not a valid role")),
         _ => Err(AttributeError::Unknown(name.to_owned())),
     }
 }
@@ -160,11 +160,11 @@ fn check_together(
     endpoint: &Endpoint,
     fifo_topic: bool,
 ) -> Result<Map, AttributeError> {
-    let refuse = |reason: String| Err(AttributeError::Value(reason));
+    let reject = |reason: String| Err(AttributeError::Value(reason));
     let settings = SubscriptionSettings::of(&attributes);
     let protocol = endpoint.protocol;
     if settings.raw && !protocol.delivers_raw() {
-        return refuse(format!(
+        return reject(format!(
             "Delivery protocol [{protocol}] does not support raw message delivery."
         ));
     }
@@ -175,7 +175,7 @@ fn check_together(
     let dead_letters = settings.dead_letters.as_ref();
     let standard = dead_letters.is_some_and(|queue| !queue.0.name.is_fifo());
     if fifo_topic && endpoint.is_fifo_queue() && standard {
-        return refuse(format!(
+        return reject(format!(
             "{REDRIVE_POLICY}: must use a FIFO queue as DLQ for a FIFO Subscription to a FIFO \
              Topic."
         ));

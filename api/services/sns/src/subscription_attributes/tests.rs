@@ -31,8 +31,8 @@ fn set(name: &str, value: &str) -> Result<Map, String> {
 }
 
 #[test]
-fn refusals_are_those_of_aws() {
-    for (name, value, refusal) in [
+fn rejections_are_those_of_aws() {
+    for (name, value, rejection) in [
         ("FakeAttribute", "", "AttributeName"),
         (
             "RawMessageDelivery",
@@ -62,7 +62,7 @@ fn refusals_are_those_of_aws() {
              MessageAttributes",
         ),
     ] {
-        assert_eq!(set(name, value), Err(refusal.to_owned()), "{name}");
+        assert_eq!(set(name, value), Err(rejection.to_owned()), "{name}");
     }
 }
 
@@ -71,7 +71,7 @@ fn of_a_new_subscription_aws_says_that_it_is_an_attribute() {
     let email = endpoint(Protocol::Email, "a@example.com");
     let stream = "arn:aws:firehose:us-east-1:000000000000:deliverystream/s";
     let stream = endpoint(Protocol::Firehose, stream);
-    for (endpoint, attributes, refusal) in [
+    for (endpoint, attributes, rejection) in [
         (
             &email,
             map(&[("RawMessageDelivery", "true")]),
@@ -91,7 +91,7 @@ fn of_a_new_subscription_aws_says_that_it_is_an_attribute() {
         ),
     ] {
         let error = of_new_subscription(attributes, endpoint, false).unwrap_err();
-        assert_eq!(error.message(), refusal);
+        assert_eq!(error.message(), rejection);
     }
 }
 
@@ -148,9 +148,9 @@ fn a_replay_needs_an_archive() {
     assert_eq!(attributes, replay);
 
     let plain = TopicSettings::of(&map(&[("FifoTopic", "true")]));
-    let refused = check_with_topic(&attributes, &endpoint, &plain).unwrap_err();
+    let rejected = check_with_topic(&attributes, &endpoint, &plain).unwrap_err();
     assert_eq!(
-        refused.message(),
+        rejected.message(),
         "Invalid parameter: Attributes Reason: ReplayPolicy: Topic ArchivePolicy attribute is \
          missing"
     );

@@ -8,19 +8,19 @@ const DAYS_MAX: u64 = 365;
 
 /// The canonical form of a policy; an empty one removes the attribute.
 pub(super) fn canonical(text: &str) -> Result<String, AttributeError> {
-    let refuse = |reason: &str| Err(AttributeError::Value(format!("ArchivePolicy: {reason}")));
+    let reject = |reason: &str| Err(AttributeError::Value(format!("ArchivePolicy: {reason}")));
     if text.is_empty() {
         return Ok(String::new());
     }
     let Some(document) = object(text) else {
-        return refuse("Unable to parse JSON");
+        return reject("Unable to parse JSON");
     };
     if document.is_empty() {
         return Ok(String::new());
     }
     match days(text) {
         Some(1..=DAYS_MAX) if document.len() == 1 => Ok(compact(text)),
-        _ => refuse("MessageRetentionPeriod must be an integer between 1 and 365"),
+        _ => reject("MessageRetentionPeriod must be an integer between 1 and 365"),
     }
 }
 

@@ -34,7 +34,7 @@ pub(super) struct Row {
 #[derive(Debug)]
 enum Values {
     Bool,
-    /// Choices, and what comes before another value in the refusal.
+    /// Choices, and what comes before another value in the rejection.
     OneOf(&'static [&'static str], &'static str),
     SignatureVersion,
     MessageBytes,
@@ -121,18 +121,18 @@ impl Row {
         account: &AccountId,
     ) -> Result<String, AttributeError> {
         let name = self.name;
-        let refuse = |reason: String| Err(AttributeError::Value(reason));
+        let reject = |reason: String| Err(AttributeError::Value(reason));
         match &self.values {
             _ if value.is_empty() && self.clearable => Ok(value),
             Values::Bool => match value.to_ascii_lowercase() {
                 value if value == "true" || value == "false" => Ok(value),
-                _ => refuse(format!("{name}: Invalid value [{value}]. Must be true or false.")),
+                _ => reject(format!("{name}: Invalid value [{value}]. Must be true or false.")),
             },
             Values::OneOf(choices, _) if choices.contains(&value.as_str()) => Ok(value),
-            Values::OneOf(_, refusal) => refuse(format!("{refusal}: {value}")),
+            Values::OneOf(_, rejection) => reject(format!("{rejection}: {value}")),
             Values::SignatureVersion if value == "1" || value == "2" => Ok(value),
             Values::SignatureVersion => {
-                refuse(format!("{name}: Invalid value '[{value}]'. Must be 1 or 2."))
+                reject(format!("{name}: Invalid value '[{value}]'. Must be 1 or 2."))
             }
             Values::MessageBytes => {
                 let size = number(&value, MESSAGE_BYTES_MIN, MESSAGE_BYTES_MAX);
@@ -145,7 +145,7 @@ impl Row {
             }
             Values::Percent => feedback::percent(name, &value),
             Values::Text { length_max } if value.chars().count() <= *length_max => Ok(value),
-            Values::Text { .. } => refuse(name.to_owned()),
+            Values::Text { .. } => reject(name.to_owned()),
             Values::Role => feedback::role(name, value, account),
             Values::Document(check) => check(&value),
         }

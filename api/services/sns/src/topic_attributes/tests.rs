@@ -17,9 +17,9 @@ fn set(topic_name: &str, name: &str, value: &str) -> Result<Change, String> {
 }
 
 #[test]
-fn refusals_are_those_of_aws() {
+fn rejections_are_those_of_aws() {
     let long = "d".repeat(101);
-    for (name, value, refusal) in [
+    for (name, value, rejection) in [
         ("DisplayName", long.as_str(), "DisplayName"),
         ("FifoTopic", "true", "AttributeName"),
         ("Colour", "red", "AttributeName"),
@@ -57,7 +57,7 @@ fn refusals_are_those_of_aws() {
         ),
         ("Policy", "{not json", "Policy Error: null"),
     ] {
-        assert_eq!(set("news", name, value), Err(refusal.to_owned()), "{name}");
+        assert_eq!(set("news", name, value), Err(rejection.to_owned()), "{name}");
     }
     assert_eq!(
         set("news.fifo", "FifoThroughputScope", "Partition"),
@@ -68,7 +68,7 @@ fn refusals_are_those_of_aws() {
 #[test]
 fn of_a_new_topic_aws_says_that_it_is_an_attribute() {
     let account = AccountId::default_account();
-    for (name, value, refusal) in [
+    for (name, value, rejection) in [
         (
             "SQSSuccessFeedbackSampleRate",
             "500",
@@ -79,7 +79,7 @@ fn of_a_new_topic_aws_says_that_it_is_an_attribute() {
         ("Colour", "red", "Attributes Reason: Unknown attribute Colour"),
     ] {
         let error = of_new_topic(map(&[(name, value)]), false, &account).unwrap_err();
-        assert_eq!(error, invalid(refusal));
+        assert_eq!(error, invalid(rejection));
     }
 }
 

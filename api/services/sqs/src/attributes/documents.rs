@@ -21,33 +21,33 @@ pub(super) fn redrive_policy(text: &str) -> Result<String, ApiError> {
     const NAME: &str = "RedrivePolicy";
     const COUNT: &str = "maxReceiveCount";
     const TARGET: &str = "deadLetterTargetArn";
-    let refuse = |reason: String| Err(invalid_value(text, NAME, reason));
+    let reject = |reason: String| Err(invalid_value(text, NAME, reason));
     let Ok(Value::Object(document)) = parsing::json(text) else {
         let reason = "Redrive policy is not a valid JSON map.";
         return Err(invalid_attribute_value_because(NAME, reason));
     };
     for name in [COUNT, TARGET] {
         if !document.contains_key(name) {
-            return refuse(format!(
+            return reject(format!(
                 "Redrive policy does not contain mandatory attribute: {name}."
             ));
         }
     }
     if document.len() > 2 {
-        return refuse(format!(
+        return reject(format!(
             "Only following attributes are supported: [{COUNT}, {TARGET}]."
         ));
     }
     let (count, target) = (&document[COUNT], &document[TARGET]);
     if !target.as_str().is_some_and(is_arn) {
-        return refuse(format!("Invalid value for {TARGET}."));
+        return reject(format!("Invalid value for {TARGET}."));
     }
     let number = count.as_u64().or_else(|| count.as_str()?.trim().parse().ok());
     match number.filter(|number| (1..=RECEIVES_MAX).contains(number)) {
         Some(number) => Ok(format!("{{\"{TARGET}\":{target},\"{COUNT}\":{number}}}")),
         None => {
             let count = count.as_str().map_or_else(|| count.to_string(), str::to_owned);
-            refuse(format!(
+            reject(format!(
                 "Invalid value for {COUNT}: {count}, valid values are from 1 to {RECEIVES_MAX} both inclusive."
             ))
         }
@@ -80,7 +80,7 @@ enum RedrivePermission {
 
 /// The attribute that says who may use a queue for dead letters.
 pub(super) const ALLOW_POLICY: &str = "RedriveAllowPolicy";
-const REFUSED: &str = "Amazon SQS can't create the redrive allow policy";
+const REJECTED: &str = "Amazon SQS can't create the redrive allow policy";
 
 /// Checks that a redrive allow policy, which is right otherwise, names no queue of another region.
 pub(super) fn check_sources(text: &str, region: &Region) -> Result<(), ApiError> {
@@ -94,14 +94,14 @@ pub(super) fn check_sources(text: &str, region: &Region) -> Result<(), ApiError>
         return Ok(());
     }
     let wrong = "All source queue ARNs must be in the same region as the current SQS queue.";
-    Err(invalid_value(text, ALLOW_POLICY, format!("{REFUSED}. {wrong}")))
+    Err(invalid_value(text, ALLOW_POLICY, format!("{REJECTED}. {wrong}")))
 }
 
 /// Which queues may send messages here that were received too often.
 pub(super) fn redrive_allow_policy(text: &str) -> Result<String, ApiError> {
     let policy: Result<RedriveAllowPolicy, _> = parsing::json(text);
     let mut policy = policy.map_err(|_| {
-        let reason = format!("{REFUSED}, as it’s in an unsupported format.");
+        let reason = format!("{REJECTED}, as it’s in an unsupported format.");
         invalid_attribute_value_because(ALLOW_POLICY, reason)
     })?;
     let by_queue = policy.redrive_permission == RedrivePermission::ByQueue;
@@ -121,5 +121,5 @@ pub(super) fn redrive_allow_policy(text: &str) -> Result<String, ApiError> {
             return Ok(serde_json::to_string(&policy).expect("strings have a form in JSON"));
         }
     };
-    Err(invalid_value(text, ALLOW_POLICY, format!("{REFUSED}. {wrong}")))
+    Err(invalid_value(text, ALLOW_POLICY, format!("{REJECTED}. {wrong}")))
 }

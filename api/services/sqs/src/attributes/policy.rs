@@ -146,9 +146,9 @@ mod tests {
             "SendMessage",
             "",
         ] {
-            let refused = of_statement(&format!(r#""Action":["sqs:*","{bad}"]"#)).unwrap_err();
+            let rejected = of_statement(&format!(r#""Action":["sqs:*","{bad}"]"#)).unwrap_err();
             let value = format!("Value {bad} for parameter ActionName is invalid.");
-            assert!(refused.contains(&value), "{refused}");
+            assert!(rejected.contains(&value), "{rejected}");
         }
     }
 }

@@ -135,7 +135,7 @@ pub mod set_queue_attributes {
         pub queue: QueueRef,
         /// The attributes, yet to be [applied](Changes::apply_to) to the queue's present ones.
         pub changes: Changes,
-        /// The new redrive policy as the caller wrote it, which refusals quote.
+        /// The new redrive policy as the caller wrote it, which rejections quote.
         pub redrive_policy: Option<String>,
     }
 

@@ -26,7 +26,7 @@ pub mod create_queue {
     pub struct Input {
         pub name: QueueName,
         pub attributes: NewAttributes,
-        /// Its redrive policy as the caller wrote it, which refusals quote.
+        /// Its redrive policy as the caller wrote it, which rejections quote.
         pub redrive_policy: Option<String>,
         pub tags: Tags,
     }

@@ -30,7 +30,7 @@ pub struct Input {
     /// How long to wait for a message, 0 to 20; the queue's value if absent.
     pub wait_seconds: Option<u32>,
     /// The id under which the consumer makes this call again if it must. For FIFO queues; on others
-    /// SQS neither refuses it nor takes notice of it.
+    /// SQS neither rejects it nor takes notice of it.
     pub attempt_id: Option<String>,
     /// What to tell of each message.
     pub selection: Selection,

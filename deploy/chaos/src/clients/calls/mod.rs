@@ -58,7 +58,7 @@ struct How<'a, Client, Config> {
     config: Config,
 }
 
-/// Makes a call. One that the judge would not know is refused, too.
+/// Makes a call. One that the judge would not know is rejected, too.
 pub(super) async fn perform(clients: &Clients, terms: Terms, request: &Request<'_>) -> Outcome {
     let (operation, input) = (request.operation, &request.input);
     if !OPERATIONS.contains(&operation) {
@@ -78,9 +78,9 @@ pub(super) async fn perform(clients: &Clients, terms: Terms, request: &Request<'
     }
 }
 
-/// Nothing here can make this call. The rule that nobody is refused what is right says so.
+/// Nothing here can make this call. The rule that nobody is rejected what is right says so.
 fn not_sent(what: &str) -> Outcome {
-    Outcome::Refused(json!({"__type": "not sent", "message": what}))
+    Outcome::Rejected(json!({"__type": "not sent", "message": what}))
 }
 
 fn nothing<T>(_: T) -> Value {

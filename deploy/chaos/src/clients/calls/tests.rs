@@ -51,7 +51,7 @@ async fn a_call_of_another_service_is_not_sent_to_sqs() {
 }
 
 #[tokio::test]
-async fn an_operation_that_nobody_mapped_is_refused() {
+async fn an_operation_that_nobody_mapped_is_rejected() {
     assert_eq!(call(named("sns"), "PurgeQueue").await, not_sent("PurgeQueue"));
     assert_eq!(call(named("sns"), "ListTopics").await, not_sent("ListTopics"));
 }

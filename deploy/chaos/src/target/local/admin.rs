@@ -9,7 +9,7 @@ use super::{Local, net};
 use crate::target::Status;
 
 /// Who does not answer so soon does not answer.
-const PATIENCE: Duration = Duration::from_secs(1);
+const TIMEOUT: Duration = Duration::from_secs(1);
 /// Longest answer.
 const ANSWER_BYTES_MAX: u64 = 16 << 20;
 /// Between two looks whether a node is ready.
@@ -41,7 +41,7 @@ impl Local {
 
 /// The body of an answer with status 200, or nothing.
 async fn get(host: &str, path: &str) -> Option<String> {
-    tokio::time::timeout(PATIENCE, exchange(host, path))
+    tokio::time::timeout(TIMEOUT, exchange(host, path))
         .await
         .ok()?
         .ok()?

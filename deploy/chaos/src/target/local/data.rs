@@ -1,4 +1,4 @@
-//! What happens to the data of nodes: full disks, spoilt files, lost folders.
+//! What happens to the data of nodes: full disks, spoilt files, lost directories.
 
 use anyhow::Context;
 use sim_tests::rng::Rng;
@@ -38,7 +38,7 @@ impl Local {
 
     pub(in crate::target) async fn replace_disk(&self, node: u64) -> anyhow::Result<String> {
         let process = self.node(node)?;
-        let refusal = process.last_words();
+        let rejection = process.last_words();
         self.kill(node).await?;
         std::fs::remove_dir_all(process.data.join("data"))?;
         process.renumber();
@@ -52,7 +52,7 @@ impl Local {
         let number = process.number.get().to_string();
         self.cluster(at.unwrap_or(node), &["remove", &number, "--lost"])
             .await?;
-        Ok(refusal)
+        Ok(rejection)
     }
 
     pub(in crate::target) fn is_sound(&self, node: u64) -> anyhow::Result<()> {

@@ -12,12 +12,12 @@ use anyhow::{Context, ensure};
 const SIZE: &str = "1g";
 const BALLAST: &str = "ballast";
 
-/// Mounts it over a folder. The mount is gone with the harness's sandbox.
-pub(super) fn mount(folder: &Path) -> anyhow::Result<()> {
+/// Mounts it over a directory. The mount is gone with the harness's sandbox.
+pub(super) fn mount(directory: &Path) -> anyhow::Result<()> {
     let mut mount = Command::new("mount");
     mount
         .args(["-t", "tmpfs", "-o", &format!("size={SIZE}"), "chaos"])
-        .arg(folder);
+        .arg(directory);
     let output = mount.output().context("mount cannot be run")?;
     let error = String::from_utf8_lossy(&output.stderr);
     ensure!(output.status.success(), "mount: {}", error.trim());
@@ -25,8 +25,8 @@ pub(super) fn mount(folder: &Path) -> anyhow::Result<()> {
 }
 
 /// Fills it to the last byte.
-pub(super) fn fill(folder: &Path) -> anyhow::Result<()> {
-    let mut file = File::create(folder.join(BALLAST))?;
+pub(super) fn fill(directory: &Path) -> anyhow::Result<()> {
+    let mut file = File::create(directory.join(BALLAST))?;
     for size in [1 << 20, 4096, 1] {
         let zeros = vec![0; size];
         loop {
@@ -41,7 +41,7 @@ pub(super) fn fill(folder: &Path) -> anyhow::Result<()> {
 }
 
 /// Makes room again.
-pub(super) fn free(folder: &Path) -> anyhow::Result<()> {
-    std::fs::remove_file(folder.join(BALLAST))?;
+pub(super) fn free(directory: &Path) -> anyhow::Result<()> {
+    std::fs::remove_file(directory.join(BALLAST))?;
     Ok(())
 }

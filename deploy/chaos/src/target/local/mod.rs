@@ -32,7 +32,7 @@ const NODES_MAX: u64 = 200;
 pub struct Local {
     /// What connects the nodes.
     pub net: Net,
-    folder: PathBuf,
+    directory: PathBuf,
     journal: Rc<Journal>,
     nodes: RefCell<BTreeMap<u64, Rc<Process>>>,
     /// What new processes run.
@@ -54,7 +54,7 @@ impl Local {
     /// If that does not come about.
     pub async fn launch(
         plan: &Plan,
-        folder: PathBuf,
+        directory: PathBuf,
         journal: Rc<Journal>,
         binary: PathBuf,
         before: Option<PathBuf>,
@@ -78,7 +78,7 @@ impl Local {
         flags.extend_from_slice(more_flags);
         let local = Local {
             net,
-            folder,
+            directory,
             journal,
             nodes: RefCell::default(),
             upgrade: before.is_some().then(|| binary.clone()),
@@ -111,7 +111,7 @@ impl Local {
 
     fn found(&self, node: u64) -> anyhow::Result<()> {
         self.net.add(node)?;
-        let data = self.folder.join(format!("node-{node}"));
+        let data = self.directory.join(format!("node-{node}"));
         std::fs::create_dir_all(&data)?;
         if node == self.small {
             disk::mount(&data)?;
@@ -129,7 +129,7 @@ impl Local {
             arguments.extend([flag.to_owned(), value]);
         }
         arguments.extend_from_slice(&self.flags);
-        let log = self.folder.join(format!("node-{node}.log"));
+        let log = self.directory.join(format!("node-{node}.log"));
         let process = Process::new(node, arguments, data, log, self.journal.clone());
         if self.has_renumbered.get() {
             process.renumber();
@@ -175,7 +175,7 @@ impl Local {
         futures::future::try_join_all(self.members().into_iter().map(|node| self.stop(node)))
             .await?;
         for node in 1..self.next.get() {
-            let log = std::fs::read(self.folder.join(format!("node-{node}.log")))?;
+            let log = std::fs::read(self.directory.join(format!("node-{node}.log")))?;
             let log = String::from_utf8_lossy(&log);
             if let Some(line) = log.lines().find(|line| line.contains("panicked at")) {
                 self.journal.wrong("no panic", format!("node {node}: {line}"));

@@ -56,7 +56,7 @@ impl Net {
     /// The network without a node.
     ///
     /// # Errors
-    /// If the kernel refuses it.
+    /// If the kernel rejects it.
     pub fn create(journal: Rc<Journal>) -> anyhow::Result<Net> {
         ip("link set lo up")?;
         ip(&format!("link add br0 address {} type bridge", hardware(CLIENTS)))?;

@@ -83,7 +83,7 @@ impl Local {
     }
 
     /// The catalog first takes all groups for unsettled: an order that was decided on before that
-    /// is refused. So it is tried again for a while.
+    /// is rejected. So it is tried again for a while.
     pub(in crate::target) async fn recover_groups(&self, node: u64) -> anyhow::Result<()> {
         let recover = async {
             while let Err(error) = self.cluster(node, &["unsafe-recover", "all", "--yes"]).await {

@@ -26,7 +26,7 @@ const PAUSE_MAX: Duration = Duration::from_secs(16);
 pub(super) struct Process {
     node: u64,
     arguments: Vec<String>,
-    /// Where its data folder is.
+    /// Where its data directory is.
     pub(super) data: PathBuf,
     log: PathBuf,
     journal: Rc<Journal>,
@@ -139,7 +139,7 @@ impl Process {
         }
     }
 
-    /// It joins under a new number from now on, if its folder is empty.
+    /// It joins under a new number from now on, if its directory is empty.
     pub(super) fn renumber(&self) {
         self.renumber.set(true);
     }

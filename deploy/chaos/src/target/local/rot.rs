@@ -9,8 +9,8 @@ use std::path::{Path, PathBuf};
 use anyhow::ensure;
 use sim_tests::rng::Rng;
 
-/// The folders that may be harmed, within a node's data folder.
-const FOLDERS: [&str; 3] = ["wal", "checkpoints", "letters"];
+/// The directories that may be harmed, within a node's data directory.
+const DIRECTORIES: [&str; 3] = ["wal", "checkpoints", "letters"];
 /// Bits that flip at a time.
 const FLIPS: usize = 16;
 /// The end that a file loses is at most this.
@@ -19,22 +19,22 @@ const CUT_BYTES_MAX: u64 = 64 << 10;
 /// Flips some bits of one file, or cuts off its end. Returns what was done.
 pub(super) fn harm(data: &Path, rng: &mut Rng) -> anyhow::Result<String> {
     let mut files = Vec::new();
-    for folder in FOLDERS {
-        collect(&data.join(folder), &mut files)?;
+    for directory in DIRECTORIES {
+        collect(&data.join(directory), &mut files)?;
     }
     files.sort();
     ensure!(!files.is_empty(), "{} has no file to harm", data.display());
-    // Folders have as good a chance as others, however many files they have.
-    let mut folders: Vec<&PathBuf> = Vec::new();
-    for (folder, _) in &files {
-        if !folders.contains(&folder) {
-            folders.push(folder);
+    // Directories have as good a chance as others, however many files they have.
+    let mut directories: Vec<&PathBuf> = Vec::new();
+    for (directory, _) in &files {
+        if !directories.contains(&directory) {
+            directories.push(directory);
         }
     }
-    let folder = (*rng.pick(&folders)).clone();
+    let directory = (*rng.pick(&directories)).clone();
     let these: Vec<&PathBuf> = files
         .iter()
-        .filter(|(of, _)| *of == folder)
+        .filter(|(of, _)| *of == directory)
         .map(|(_, file)| file)
         .collect();
     let path = *rng.pick(&these);
@@ -54,9 +54,9 @@ pub(super) fn harm(data: &Path, rng: &mut Rng) -> anyhow::Result<String> {
     Ok(what)
 }
 
-/// All files below, with the folder that they are in. Empty files have nothing to lose.
-fn collect(folder: &Path, files: &mut Vec<(PathBuf, PathBuf)>) -> anyhow::Result<()> {
-    let entries = match std::fs::read_dir(folder) {
+/// All files below, with the directory that they are in. Empty files have nothing to lose.
+fn collect(directory: &Path, files: &mut Vec<(PathBuf, PathBuf)>) -> anyhow::Result<()> {
+    let entries = match std::fs::read_dir(directory) {
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(()),
         entries => entries?,
     };
@@ -65,7 +65,7 @@ fn collect(folder: &Path, files: &mut Vec<(PathBuf, PathBuf)>) -> anyhow::Result
         if entry?.is_dir() {
             collect(&path, files)?;
         } else if path.metadata()?.len() > 0 {
-            files.push((folder.to_owned(), path));
+            files.push((directory.to_owned(), path));
         }
     }
     Ok(())
@@ -102,25 +102,25 @@ fn flip(file: &File, length: u64, rng: &mut Rng) -> std::io::Result<u64> {
 mod tests {
     use super::*;
 
-    fn folder() -> tempfile::TempDir {
-        let folder = tempfile::tempdir().unwrap();
+    fn directory() -> tempfile::TempDir {
+        let directory = tempfile::tempdir().unwrap();
         for (name, bytes) in [
             ("wal/1.wal", 9_000),
             ("letters/4/1", 50),
             ("checkpoints/4/2", 5_000),
         ] {
-            let path = folder.path().join(name);
+            let path = directory.path().join(name);
             std::fs::create_dir_all(path.parent().unwrap()).unwrap();
             std::fs::write(path, vec![7; bytes]).unwrap();
         }
-        std::fs::write(folder.path().join("identity"), "mine").unwrap();
-        folder
+        std::fs::write(directory.path().join("identity"), "mine").unwrap();
+        directory
     }
 
     #[test]
     fn a_seed_harms_one_file_and_never_the_identity() {
         for seed in 0..60 {
-            let (one, other) = (folder(), folder());
+            let (one, other) = (directory(), directory());
             let said = harm(one.path(), &mut Rng::new(seed)).unwrap();
             assert_eq!(said, harm(other.path(), &mut Rng::new(seed)).unwrap());
             let mut files = Vec::new();

@@ -25,12 +25,12 @@ pub(super) struct ApiServer {
     env: Env,
     host: String,
     port: u16,
-    folder: PathBuf,
+    directory: PathBuf,
 }
 
 /// How the API server says no.
 #[derive(Default, Deserialize)]
-struct Refusal {
+struct Rejection {
     #[serde(default)]
     message: String,
 }
@@ -55,13 +55,13 @@ impl ApiServer {
         ))
     }
 
-    /// The one at this host and port, for the service account in this folder.
-    pub(super) fn new(env: &Env, host: &str, port: u16, folder: &Path) -> ApiServer {
+    /// The one at this host and port, for the service account in this directory.
+    pub(super) fn new(env: &Env, host: &str, port: u16, directory: &Path) -> ApiServer {
         ApiServer {
             env: env.clone(),
             host: host.to_owned(),
             port,
-            folder: folder.to_owned(),
+            directory: directory.to_owned(),
         }
     }
 
@@ -76,7 +76,7 @@ impl ApiServer {
     /// Reads the object at `path`, or nothing if there is none.
     ///
     /// # Errors
-    /// If the API server does not answer, cannot be trusted, or refuses.
+    /// If the API server does not answer, cannot be trusted, or rejects.
     pub(super) async fn get<T: DeserializeOwned>(&self, path: &str) -> anyhow::Result<Option<T>> {
         tokio::time::timeout(TIMEOUT, self.ask(path))
             .await
@@ -103,8 +103,9 @@ impl ApiServer {
             http::StatusCode::NOT_FOUND => Ok(None),
             status if status.is_success() => Ok(Some(serde_json::from_slice(answer.body())?)),
             status => {
-                let refusal: Refusal = serde_json::from_slice(answer.body()).unwrap_or_default();
-                anyhow::bail!("{status}: {}", refusal.message)
+                let rejection: Rejection =
+                    serde_json::from_slice(answer.body()).unwrap_or_default();
+                anyhow::bail!("{status}: {}", rejection.message)
             }
         }
     }
@@ -120,7 +121,7 @@ impl ApiServer {
     /// Through `std::fs`: the node's own files are opened for writing, too, and these are on a
     /// read-only file system.
     fn read(&self, file: &str) -> anyhow::Result<Vec<u8>> {
-        let path = self.folder.join(file);
+        let path = self.directory.join(file);
         std::fs::read(&path).with_context(|| format!("cannot read {}", path.display()))
     }
 }

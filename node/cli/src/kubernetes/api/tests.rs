@@ -15,7 +15,7 @@ use super::*;
 /// An API server that answers every request alike, and a pod's service account for it.
 pub(in crate::kubernetes) struct FakeApiServer {
     pub(in crate::kubernetes) api: ApiServer,
-    folder: tempfile::TempDir,
+    directory: tempfile::TempDir,
     serving: JoinHandle<Vec<String>>,
 }
 
@@ -52,14 +52,14 @@ impl FakeApiServer {
             }
             heads
         });
-        let folder = tempfile::tempdir().unwrap();
-        write(folder.path(), "ca.crt", &authority);
-        write(folder.path(), "token", "secret\n");
-        write(folder.path(), "namespace", "messages");
-        let api = ApiServer::new(&Env::real().unwrap(), "127.0.0.1", port, folder.path());
+        let directory = tempfile::tempdir().unwrap();
+        write(directory.path(), "ca.crt", &authority);
+        write(directory.path(), "token", "secret\n");
+        write(directory.path(), "namespace", "messages");
+        let api = ApiServer::new(&Env::real().unwrap(), "127.0.0.1", port, directory.path());
         FakeApiServer {
             api,
-            folder,
+            directory,
             serving,
         }
     }
@@ -70,8 +70,8 @@ impl FakeApiServer {
     }
 }
 
-fn write(folder: &Path, name: &str, text: &str) {
-    std::fs::write(folder.join(name), text).unwrap();
+fn write(directory: &Path, name: &str, text: &str) {
+    std::fs::write(directory.join(name), text).unwrap();
 }
 
 /// An authority's certificate, and a server on loopback that it vouches for.
@@ -108,7 +108,7 @@ async fn an_object_is_read_with_the_newest_token() {
         name: "a".to_owned(),
     };
     assert_eq!(get(&server.api).await, Ok(Some(a)));
-    write(server.folder.path(), "token", "another");
+    write(server.directory.path(), "token", "another");
     assert!(get(&server.api).await.is_ok());
     let heads = server.heads().await;
     assert!(
@@ -135,7 +135,7 @@ async fn nothing_there_is_no_error() {
 }
 
 #[tokio::test]
-async fn a_refusal_says_why() {
+async fn a_rejection_says_why() {
     let body = r#"{"kind": "Status", "message": "things is forbidden"}"#;
     let server = FakeApiServer::new("403 Forbidden", body, 1).await;
     let error = get(&server.api).await.unwrap_err();
@@ -145,7 +145,7 @@ async fn a_refusal_says_why() {
 #[tokio::test]
 async fn a_server_of_another_authority_gets_no_token() {
     let server = FakeApiServer::new("200 OK", r#"{"name": "a"}"#, 1).await;
-    write(server.folder.path(), "ca.crt", &certify().0);
+    write(server.directory.path(), "ca.crt", &certify().0);
     let error = get(&server.api).await.unwrap_err();
     assert!(error.contains("certificate"), "{error}");
     assert_eq!(server.heads().await, ["distrusted"]);

@@ -1,6 +1,6 @@
 """Errors, with the texts that programs and people know from AWS."""
 
-from cluster import check, equal, refused
+from cluster import check, equal, rejected
 from dynamodb_cluster import invalid, number, text
 
 
@@ -49,7 +49,7 @@ def wrong_requests_get_aws_texts(cluster):
 
 
 @check
-def what_does_not_exist_is_refused(cluster):
+def what_does_not_exist_is_rejected(cluster):
     """Tables that there are not."""
     name, dynamodb = cluster.name("missing"), cluster.dynamodb(0)
     key = {"leaseKey": text("x")}
@@ -58,7 +58,7 @@ def what_does_not_exist_is_refused(cluster):
         (dynamodb.put_item, {"Item": key}),
         (dynamodb.scan, {}),
     ]:
-        message = refused("ResourceNotFoundException", call, TableName=name, **arguments)
+        message = rejected("ResourceNotFoundException", call, TableName=name, **arguments)
         equal(message, "Requested resource not found")
-    message = refused("ResourceNotFoundException", dynamodb.delete_table, TableName=name)
+    message = rejected("ResourceNotFoundException", dynamodb.delete_table, TableName=name)
     equal(message, f"Requested resource not found: Table: {name} not found")

@@ -1,12 +1,12 @@
 """Tables: how they come, what is kept of them, and how they go."""
 
-from cluster import check, equal, refused
+from cluster import check, equal, rejected
 from dynamodb_cluster import text
 
 
 @check
 def a_table_is_there_at_once(cluster):
-    """A new table is active, at every node, and a second one of its name is refused."""
+    """A new table is active, at every node, and a second one of its name is rejected."""
     throughput = {"ReadCapacityUnits": 10, "WriteCapacityUnits": 5}
     table = cluster.table(BillingMode="PROVISIONED", ProvisionedThroughput=throughput)
     for n in range(3):
@@ -15,7 +15,7 @@ def a_table_is_there_at_once(cluster):
         equal(found["TableArn"], f"arn:aws:dynamodb:us-east-1:000000000000:table/{table}")
         equal(found["ProvisionedThroughput"]["ReadCapacityUnits"], 10)
         assert "BillingModeSummary" not in found, found
-    message = refused(
+    message = rejected(
         "ResourceInUseException",
         cluster.dynamodb(1).create_table,
         TableName=table,
@@ -33,12 +33,12 @@ def a_deleted_table_is_gone(cluster):
     """Its items go with it, and a new table of its name is empty."""
     table = cluster.table(DeletionProtectionEnabled=True)
     cluster.dynamodb(0).put_item(TableName=table, Item={"leaseKey": text("x")})
-    refused("ValidationException", cluster.dynamodb(0).delete_table, TableName=table)
+    rejected("ValidationException", cluster.dynamodb(0).delete_table, TableName=table)
     cluster.dynamodb(1).update_table(TableName=table, DeletionProtectionEnabled=False)
     deleted = cluster.dynamodb(2).delete_table(TableName=table)["TableDescription"]
     equal(deleted["TableStatus"], "DELETING")
     cluster.dynamodb(0).get_waiter("table_not_exists").wait(TableName=table)
-    message = refused(
+    message = rejected(
         "ResourceNotFoundException", cluster.dynamodb(1).describe_table, TableName=table
     )
     equal(message, f"Requested resource not found: Table: {table} not found")
@@ -111,4 +111,4 @@ def a_description_shows_every_setting(cluster):
     equal([found["OnDemandThroughput"], of_index["OnDemandThroughput"]], [{"MaxWriteRequestUnits": 8}, limits])
     equal([found["WarmThroughput"], found.get("SSEDescription")], [warm(12000, 5000), None])
     replicas = [{"Create": {"RegionName": "eu-west-1"}}]
-    refused("ValidationException", cluster.dynamodb(0).update_table, TableName=table, ReplicaUpdates=replicas)
+    rejected("ValidationException", cluster.dynamodb(0).update_table, TableName=table, ReplicaUpdates=replicas)

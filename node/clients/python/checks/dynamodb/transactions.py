@@ -3,7 +3,7 @@
 import concurrent.futures
 
 from botocore.exceptions import ClientError
-from cluster import check, code, equal, refused
+from cluster import check, code, equal, rejected
 from dynamodb_cluster import number, text
 
 
@@ -129,4 +129,4 @@ def a_token_counts_although_its_items_were_written_since(cluster):
         for table in tables:
             found = cluster.dynamodb(0).get_item(TableName=table, Key=key)
             equal(found["Item"]["hits"], number(101))
-        refused("IdempotentParameterMismatchException", transact, node=1, amount=5)
+        rejected("IdempotentParameterMismatchException", transact, node=1, amount=5)

@@ -4,7 +4,7 @@ import threading
 import time
 
 from botocore.exceptions import EventStreamError
-from cluster import check, equal, refused
+from cluster import check, equal, rejected
 
 FIRST = "shardId-000000000000"
 
@@ -19,14 +19,14 @@ def a_consumer_is_registered_once(cluster):
     """it is found by its name and its ARN, and keeps the stream from being deleted"""
     name = cluster.stream()
     arn, consumer = registered(cluster, name)
-    refused("ResourceInUseException", cluster[1].register_stream_consumer, StreamARN=arn, ConsumerName="reader")
+    rejected("ResourceInUseException", cluster[1].register_stream_consumer, StreamARN=arn, ConsumerName="reader")
     by_name = cluster[2].describe_stream_consumer(StreamARN=arn, ConsumerName="reader")["ConsumerDescription"]
     equal(by_name["ConsumerARN"], consumer["ConsumerARN"], "ARN")
     equal(by_name["ConsumerStatus"], "ACTIVE", "status")
     equal(len(cluster[0].list_stream_consumers(StreamARN=arn)["Consumers"]), 1, "consumers")
-    refused("ResourceInUseException", cluster[1].delete_stream, StreamName=name)
+    rejected("ResourceInUseException", cluster[1].delete_stream, StreamName=name)
     cluster[2].deregister_stream_consumer(ConsumerARN=consumer["ConsumerARN"])
-    refused("ResourceNotFoundException", cluster[0].describe_stream_consumer, ConsumerARN=consumer["ConsumerARN"])
+    rejected("ResourceNotFoundException", cluster[0].describe_stream_consumer, ConsumerARN=consumer["ConsumerARN"])
 
 
 @check
@@ -92,12 +92,12 @@ def the_end_of_a_shard_is_an_event_of_its_own(cluster):
 
 @check
 def a_consumer_has_one_subscription_to_a_shard(cluster):
-    """a second one is refused at first, and ends the first one after five seconds"""
+    """a second one is rejected at first, and ends the first one after five seconds"""
     name = cluster.stream()
     _, consumer = registered(cluster, name)
     begin = {"ConsumerARN": consumer["ConsumerARN"], "ShardId": FIRST, "StartingPosition": {"Type": "LATEST"}}
     first = cluster[0].subscribe_to_shard(**begin)["EventStream"]
-    refused("ResourceInUseException", cluster[1].subscribe_to_shard, **begin)
+    rejected("ResourceInUseException", cluster[1].subscribe_to_shard, **begin)
     time.sleep(5.1)
     second = cluster[2].subscribe_to_shard(**begin)["EventStream"]
     ended = []
@@ -164,4 +164,4 @@ def a_commitment_allows_more_consumers(cluster):
         cluster[0].update_account_settings(MinimumThroughputBillingCommitment={"Status": status})
         for number in numbers:
             register(StreamARN=arn, ConsumerName=f"reader-{number}")
-        refused("LimitExceededException", register, StreamARN=arn, ConsumerName="more")
+        rejected("LimitExceededException", register, StreamARN=arn, ConsumerName="more")

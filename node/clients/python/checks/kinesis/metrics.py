@@ -1,6 +1,6 @@
 """What the libraries of Kinesis tell CloudWatch."""
 
-from cluster import check, refused
+from cluster import check, rejected
 
 
 @check
@@ -9,4 +9,4 @@ def metrics_are_taken(cluster):
     [metrics] = cluster.impatient("cloudwatch")[:1]
     data = [{"MetricName": f"UserRecordsPut{number}", "Value": 1.5, "Unit": "Count"} for number in range(500)]
     metrics.put_metric_data(Namespace="KinesisProducerLibrary", MetricData=data)
-    refused(("InvalidParameterValue", "InvalidParameterValueException"), metrics.put_metric_data, Namespace="AWS/Kinesis", MetricData=data[:1])
+    rejected(("InvalidParameterValue", "InvalidParameterValueException"), metrics.put_metric_data, Namespace="AWS/Kinesis", MetricData=data[:1])

@@ -3,7 +3,7 @@
 import hashlib
 import time
 
-from cluster import check, equal, refused
+from cluster import check, equal, rejected
 
 
 @check
@@ -70,7 +70,7 @@ def reading_begins_where_an_iterator_says(cluster):
 
 
 @check
-def a_sequence_number_beyond_the_last_record_is_refused(cluster):
+def a_sequence_number_beyond_the_last_record_is_rejected(cluster):
     """a reader would pass over the records that come until then"""
     name = cluster.stream()
     put = cluster[0].put_record(StreamName=name, PartitionKey="k", Data=b"x")
@@ -78,7 +78,7 @@ def a_sequence_number_beyond_the_last_record_is_refused(cluster):
     cluster[1].get_shard_iterator(StartingSequenceNumber=put["SequenceNumber"], **begin)
     # The record's index begins at this bit.
     beyond = str(int(put["SequenceNumber"]) + (1 << 80))
-    refused("InvalidArgumentException", cluster[2].get_shard_iterator, StartingSequenceNumber=beyond, **begin)
+    rejected("InvalidArgumentException", cluster[2].get_shard_iterator, StartingSequenceNumber=beyond, **begin)
 
 
 @check
@@ -102,7 +102,7 @@ def a_stream_that_ignores_partition_keys_stays_on_demand(cluster):
     cluster[0].update_stream_mode(StreamARN=arn, StreamModeDetails={"StreamMode": "ON_DEMAND"})
     cluster[1].update_stream_record_distribution_strategy(StreamARN=arn, RecordDistributionStrategy="AUTO")
     provisioned = {"StreamARN": arn, "StreamModeDetails": {"StreamMode": "PROVISIONED"}}
-    refused("InvalidArgumentException", cluster[2].update_stream_mode, **provisioned)
+    rejected("InvalidArgumentException", cluster[2].update_stream_mode, **provisioned)
 
 
 @check
@@ -118,29 +118,29 @@ def a_limit_cuts_an_answer_and_the_next_one_goes_on(cluster):
 @check
 def what_is_wrong_with_a_call_is_said_in_the_words_of_the_service(cluster):
     """streams, shards, iterators and sizes that are none"""
-    refused("ResourceNotFoundException", cluster[0].describe_stream, StreamName="nobody")
+    rejected("ResourceNotFoundException", cluster[0].describe_stream, StreamName="nobody")
     put = {"PartitionKey": "k", "Data": b"x"}
-    refused("ResourceNotFoundException", cluster[1].put_record, StreamName="nobody", **put)
+    rejected("ResourceNotFoundException", cluster[1].put_record, StreamName="nobody", **put)
     name = cluster.stream()
     position = {"StreamName": name, "ShardIteratorType": "LATEST"}
-    refused("ResourceNotFoundException", cluster[0].get_shard_iterator, ShardId="shardId-000000000009", **position)
-    refused("InvalidArgumentException", cluster[1].get_records, ShardIterator="AAAA")
+    rejected("ResourceNotFoundException", cluster[0].get_shard_iterator, ShardId="shardId-000000000009", **position)
+    rejected("InvalidArgumentException", cluster[1].get_records, ShardIterator="AAAA")
     large = {"PartitionKey": "k", "Data": bytes(1 << 20)}
-    refused("InvalidArgumentException", cluster[2].put_record, StreamName=name, **large)
+    rejected("InvalidArgumentException", cluster[2].put_record, StreamName=name, **large)
 
 
 @check
 def a_shard_is_read_five_times_a_second(cluster):
-    """more calls are refused for a moment, whichever nodes they go to"""
+    """more calls are rejected for a moment, whichever nodes they go to"""
     name, shard = cluster.stream(), "shardId-000000000000"
     begin = {"StreamName": name, "ShardId": shard, "ShardIteratorType": "LATEST"}
     iterator = cluster[0].get_shard_iterator(**begin)["ShardIterator"]
     impatient = cluster.impatient("kinesis")
-    refusals = 0
+    rejections = 0
     for turn in range(60):
         try:
             impatient[turn % len(impatient)].get_records(ShardIterator=iterator)
         except impatient[0].exceptions.ProvisionedThroughputExceededException:
-            refusals += 1
-    equal(refusals > 0, True, "refusals")
+            rejections += 1
+    equal(rejections > 0, True, "rejections")
     equal(cluster[1].get_records(ShardIterator=iterator)["Records"], [], "records, with patience")

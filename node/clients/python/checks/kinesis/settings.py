@@ -2,17 +2,17 @@
 
 import json
 
-from cluster import check, equal, refused
+from cluster import check, equal, rejected
 
 
 @check
 def a_stream_is_created_once(cluster):
-    """another call with the name is refused, and the name is free after the stream was deleted"""
+    """another call with the name is rejected, and the name is free after the stream was deleted"""
     name = cluster.stream()
-    refused("ResourceInUseException", cluster[1].create_stream, StreamName=name, ShardCount=1)
+    rejected("ResourceInUseException", cluster[1].create_stream, StreamName=name, ShardCount=1)
     equal(name in cluster[2].list_streams()["StreamNames"], True, "in the list")
     cluster[0].delete_stream(StreamName=name)
-    refused("ResourceNotFoundException", cluster[1].describe_stream, StreamName=name)
+    rejected("ResourceNotFoundException", cluster[1].describe_stream, StreamName=name)
     cluster[2].create_stream(StreamName=name, ShardCount=2)
     equal(len(cluster.shards(name)), 2, "shards of the new one")
 
@@ -25,7 +25,7 @@ def a_new_stream_is_told_from_an_earlier_one(cluster):
     for _ in range(4):
         put = cluster[0].put_record(StreamName=name, PartitionKey="k", Data=b"x")
         for number in numbers:
-            message = refused("InvalidArgumentException", cluster[0].get_shard_iterator, StartingSequenceNumber=number, **after)
+            message = rejected("InvalidArgumentException", cluster[0].get_shard_iterator, StartingSequenceNumber=number, **after)
             assert message.endswith("did not come from this stream."), message
         numbers.append(put["SequenceNumber"])
         cluster[0].delete_stream(StreamName=name)
@@ -38,7 +38,7 @@ def settings_are_changed_and_shown(cluster):
     name = cluster.stream()
     at = {"StreamName": name}
     cluster[0].increase_stream_retention_period(RetentionPeriodHours=48, **at)
-    refused("InvalidArgumentException", cluster[1].increase_stream_retention_period, RetentionPeriodHours=24, **at)
+    rejected("InvalidArgumentException", cluster[1].increase_stream_retention_period, RetentionPeriodHours=24, **at)
     cluster[1].start_stream_encryption(EncryptionType="KMS", KeyId="alias/aws/kinesis", **at)
     cluster[2].enable_enhanced_monitoring(ShardLevelMetrics=["IncomingBytes"], **at)
     shown = cluster.until_active(name)
@@ -105,7 +105,7 @@ def tags_are_kept_in_both_styles(cluster):
     by_arn = cluster[2].list_tags_for_resource(ResourceARN=arn)["Tags"]
     equal({tag["Key"]: tag["Value"] for tag in by_arn}, tags, "tags by ARN")
     for invalid in ({"a\tb": "1"}, {"a": "1\n2"}):
-        refused("InvalidArgumentException", cluster[0].tag_resource, ResourceARN=arn, Tags=invalid)
+        rejected("InvalidArgumentException", cluster[0].tag_resource, ResourceARN=arn, Tags=invalid)
 
 
 @check
@@ -117,4 +117,4 @@ def a_policy_is_deleted_once(cluster):
         statement = {"Effect": "Allow", "Principal": {"AWS": "111122223333"}, "Action": "kinesis:*", "Resource": arn}
         cluster[0].put_resource_policy(ResourceARN=arn, Policy=json.dumps({"Statement": [statement]}))
         cluster[1].delete_resource_policy(ResourceARN=arn)
-        refused("ResourceNotFoundException", cluster[2].delete_resource_policy, ResourceARN=arn)
+        rejected("ResourceNotFoundException", cluster[2].delete_resource_policy, ResourceARN=arn)

@@ -1,6 +1,6 @@
 """Shards that are split and merged."""
 
-from cluster import check, equal, refused
+from cluster import check, equal, rejected
 
 FIRST = "shardId-000000000000"
 
@@ -57,16 +57,16 @@ def nothing_is_read_after_the_end_of_a_shard(cluster):
     records, end = cluster.read(name, FIRST, ShardIteratorType="AT_SEQUENCE_NUMBER", StartingSequenceNumber=number)
     equal((records, len(end["ChildShards"])), ([], 2), "records and children")
     after = {"ShardId": FIRST, "ShardIteratorType": "AFTER_SEQUENCE_NUMBER", "StartingSequenceNumber": number}
-    message = refused("InvalidArgumentException", cluster[0].get_shard_iterator, StreamName=name, **after)
+    message = rejected("InvalidArgumentException", cluster[0].get_shard_iterator, StreamName=name, **after)
     assert message.endswith("SequenceNumber has reached max possible value for the shard."), message
 
 
 @check
 def neighbours_are_merged(cluster):
-    """the child has both ranges and both parents; others than neighbours are refused"""
+    """the child has both ranges and both parents; others than neighbours are rejected"""
     name = cluster.stream(3)
     merge = {"StreamName": name, "ShardToMerge": FIRST}
-    refused("InvalidArgumentException", cluster[0].merge_shards, AdjacentShardToMerge="shardId-000000000002", **merge)
+    rejected("InvalidArgumentException", cluster[0].merge_shards, AdjacentShardToMerge="shardId-000000000002", **merge)
     cluster[1].merge_shards(AdjacentShardToMerge="shardId-000000000001", **merge)
     cluster.until_active(name)
     shards = {shard["ShardId"]: shard for shard in cluster.shards(name)}
@@ -82,10 +82,10 @@ def neighbours_are_merged(cluster):
 
 @check
 def a_stream_is_scaled_to_a_number_of_shards(cluster):
-    """all hash keys have one open shard afterwards; more than double is refused"""
+    """all hash keys have one open shard afterwards; more than double is rejected"""
     name = cluster.stream(2)
     scale = {"StreamName": name, "ScalingType": "UNIFORM_SCALING"}
-    refused("InvalidArgumentException", cluster[0].update_shard_count, TargetShardCount=5, **scale)
+    rejected("InvalidArgumentException", cluster[0].update_shard_count, TargetShardCount=5, **scale)
     for target in (3, 6, 4):
         answer = cluster[1].update_shard_count(TargetShardCount=target, **scale)
         equal(answer["TargetShardCount"], target, "target")
@@ -102,4 +102,4 @@ def a_stream_is_changed_by_one_call_at_a_time(cluster):
     name = cluster.stream(shards=None)
     equal(len(cluster.shards(name)), 4, "shards")
     split = {"StreamName": name, "ShardToSplit": FIRST, "NewStartingHashKey": "5"}
-    refused("ValidationException", cluster[0].split_shard, **split)
+    rejected("ValidationException", cluster[0].split_shard, **split)

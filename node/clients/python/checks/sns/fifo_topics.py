@@ -2,7 +2,7 @@
 
 import json
 
-from cluster import check, equal, none, receive_exactly, refused
+from cluster import check, equal, none, receive_exactly, rejected
 from sns_cluster import texts, wrong
 
 
@@ -67,7 +67,7 @@ def deduplication_by_group(cluster):
 
 @check
 def standard_queues_of_fifo_topics(cluster):
-    """they get every message once, too; FIFO queues of standard topics are refused"""
+    """they get every message once, too; FIFO queues of standard topics are rejected"""
     topic, url = cluster.topic("mixed", fifo=True, ContentBasedDeduplication="true"), cluster.queue("mixed")
     cluster.subscribe(topic, url, RawMessageDelivery="true")
     for node, text in enumerate("abca"):
@@ -77,8 +77,8 @@ def standard_queues_of_fifo_topics(cluster):
     for message in messages:
         assert not {"MessageGroupId", "MessageDeduplicationId"} & message["Attributes"].keys(), message
     queue = {"Protocol": "sqs", "Endpoint": cluster.arn(cluster.queue("fifo", fifo=True))}
-    refusal = "Invalid parameter: Endpoint Reason: FIFO SQS Queues can not be subscribed to standard SNS topics"
-    wrong(cluster.sns(1).subscribe, refusal, TopicArn=cluster.topic("standard"), **queue)
+    rejection = "Invalid parameter: Endpoint Reason: FIFO SQS Queues can not be subscribed to standard SNS topics"
+    wrong(cluster.sns(1).subscribe, rejection, TopicArn=cluster.topic("standard"), **queue)
 
 
 @check
@@ -93,7 +93,7 @@ def fifo_topics_demand_groups(cluster):
         "provided explicitly"
     )
     wrong(publish, identity, TopicArn=topic, Message="m", MessageGroupId="g")
-    refused("InvalidParameter", publish, TopicArn=standard, Message="m", MessageDeduplicationId="d")
+    rejected("InvalidParameter", publish, TopicArn=standard, Message="m", MessageDeduplicationId="d")
     good = {"Id": "a", "Message": "m", "MessageGroupId": "g", "MessageDeduplicationId": "d"}
     entries = [good, {"Id": "b", "Message": "m", "MessageDeduplicationId": "e"}]
     wrong(cluster.sns(2).publish_batch, group, TopicArn=topic, PublishBatchRequestEntries=entries)

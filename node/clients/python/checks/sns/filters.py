@@ -2,7 +2,7 @@
 
 import json
 
-from cluster import check, equal, receive_exactly, refused
+from cluster import check, equal, receive_exactly, rejected
 from sns_cluster import texts, wrong
 
 BODY = "MessageBody"
@@ -95,21 +95,21 @@ def a_filter_can_change(cluster):
 
 @check
 def filter_policies_are_checked(cluster):
-    """a policy that cannot be meant is refused, with the reason"""
-    topic, url = cluster.topic("refused"), cluster.queue("refused")
+    """a policy that cannot be meant is rejected, with the reason"""
+    topic, url = cluster.topic("rejected"), cluster.queue("rejected")
     subscribe = {"TopicArn": topic, "Protocol": "sqs", "Endpoint": cluster.arn(url)}
     for node, policy in enumerate(["[]", "{", '{"a":"b"}', '{"a":[{"nearly":"b"}]}']):
         attributes = {"FilterPolicy": policy}
-        message = refused("InvalidParameter", cluster.sns(node).subscribe, Attributes=attributes, **subscribe)
+        message = rejected("InvalidParameter", cluster.sns(node).subscribe, Attributes=attributes, **subscribe)
         assert message.startswith("Invalid parameter: Attributes Reason: FilterPolicy: "), message
     nested = {"FilterPolicy": '{"a":{"b":["c"]}}', "FilterPolicyScope": BODY}
     arn = cluster.sns(0).subscribe(Attributes=nested, **subscribe)["SubscriptionArn"]
     change = {"AttributeName": "FilterPolicyScope", "AttributeValue": "MessageAttributes"}
-    refusal = "Filter policy scope MessageAttributes does not support nested filter policy"
-    wrong(cluster.sns(1).set_subscription_attributes, refusal, SubscriptionArn=arn, **change)
+    rejection = "Filter policy scope MessageAttributes does not support nested filter policy"
+    wrong(cluster.sns(1).set_subscription_attributes, rejection, SubscriptionArn=arn, **change)
     change["AttributeValue"] = "Nowhere"
-    refusal = "FilterPolicyScope: Invalid value [Nowhere]. Please use either MessageBody or MessageAttributes"
-    wrong(cluster.sns(2).set_subscription_attributes, refusal, SubscriptionArn=arn, **change)
+    rejection = "FilterPolicyScope: Invalid value [Nowhere]. Please use either MessageBody or MessageAttributes"
+    wrong(cluster.sns(2).set_subscription_attributes, rejection, SubscriptionArn=arn, **change)
 
 
 def subscribers(cluster, topic, policies, scope="MessageAttributes"):

@@ -24,9 +24,9 @@ def a_function_gets_an_event(cluster):
 
 
 @check
-def what_a_function_refuses_is_a_dead_letter(cluster):
+def what_a_function_rejects_is_a_dead_letter(cluster):
     """at once, because Lambda does not know the function; the event is in the queue"""
-    topic, dead = cluster.topic("refused-calls"), cluster.queue("dead-calls")
+    topic, dead = cluster.topic("rejected-calls"), cluster.queue("dead-calls")
     cluster.http.answers["/2015-03-31/functions/unknown/invocations"] = lambda _: (404, {})
     policy = {"RedrivePolicy": json.dumps({"deadLetterTargetArn": cluster.arn(dead)})}
     endpoint = {"Protocol": "lambda", "Endpoint": function("unknown"), "Attributes": policy}

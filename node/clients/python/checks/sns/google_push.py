@@ -4,7 +4,7 @@ import json
 import re
 
 from checks.sns.apple_push import is_enabled
-from cluster import check, equal, refused
+from cluster import check, equal, rejected
 from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 from sns_cluster import pages
@@ -36,19 +36,19 @@ def a_token_may_claim_any_lifetime(cluster):
 
 @check
 def a_device_has_one_endpoint(cluster):
-    """the same call finds it; one with other data is refused, and names it"""
+    """the same call finds it; one with other data is rejected, and names it"""
     app, sns = application(cluster), cluster.sns(1)
     first = sns.create_platform_endpoint(PlatformApplicationArn=app, Token="same")["EndpointArn"]
     again = cluster.sns(2).create_platform_endpoint(PlatformApplicationArn=app, Token="same")["EndpointArn"]
     equal(again, first, "endpoint")
     other = {"PlatformApplicationArn": app, "Token": "same", "CustomUserData": "other"}
-    text = refused("InvalidParameter", sns.create_platform_endpoint, **other)
+    text = rejected("InvalidParameter", sns.create_platform_endpoint, **other)
     equal(re.search(r"Endpoint (arn:aws:sns\S+) already exists with the same", text)[1], first, "endpoint")
     sns.set_endpoint_attributes(EndpointArn=first, Attributes={"Token": "new", "CustomUserData": "x"})
     attributes = cluster.sns(0).get_endpoint_attributes(EndpointArn=first)["Attributes"]
     equal(attributes, {"Token": "new", "CustomUserData": "x", "Enabled": "true"}, "attributes")
     sns.delete_endpoint(EndpointArn=first)
-    refused("NotFound", sns.get_endpoint_attributes, status=404, EndpointArn=first)
+    rejected("NotFound", sns.get_endpoint_attributes, status=404, EndpointArn=first)
 
 
 @check
@@ -69,7 +69,7 @@ def a_topic_reaches_all_devices(cluster):
     for n in range(5):
         equal(json.loads(push(cluster, f"device-{n}").body)["message"]["data"], {"default": "to all"}, "data")
     until(lambda: not is_enabled(sns, devices[3]), "the endpoint is switched off")
-    text = refused("EndpointDisabled", sns.publish, TargetArn=devices[3], Message="m")
+    text = rejected("EndpointDisabled", sns.publish, TargetArn=devices[3], Message="m")
     equal(text, "Endpoint is disabled", "message")
 
 
@@ -81,12 +81,12 @@ def an_application_can_be_changed_and_deleted(cluster):
     sns.set_platform_application_attributes(PlatformApplicationArn=app, Attributes={"Enabled": "false"})
     attributes = cluster.sns(0).get_platform_application_attributes(PlatformApplicationArn=app)["Attributes"]
     equal(attributes, {"Enabled": "false", "AuthenticationMethod": "Token"}, "attributes")
-    refused("PlatformApplicationDisabled", sns.publish, TargetArn=device, Message="m")
+    rejected("PlatformApplicationDisabled", sns.publish, TargetArn=device, Message="m")
     listed = pages(sns.list_platform_applications, "PlatformApplications")
     assert app in [one["PlatformApplicationArn"] for page in listed for one in page]
     sns.delete_platform_application(PlatformApplicationArn=app)
     arguments = {"PlatformApplicationArn": app}
-    refused("NotFound", cluster.sns(1).get_platform_application_attributes, status=404, **arguments)
+    rejected("NotFound", cluster.sns(1).get_platform_application_attributes, status=404, **arguments)
 
 
 # Tokens that Google knows no more.

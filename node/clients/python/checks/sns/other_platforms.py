@@ -2,7 +2,7 @@
 
 import json
 
-from cluster import check, equal, one, refused
+from cluster import check, equal, one, rejected
 
 
 @check
@@ -27,4 +27,4 @@ def applications_of_other_platforms(cluster):
             equal(one(cluster.node(2), dead, wait=20)["Body"], "undeliverable \ufffd", "dead letter")
         cluster.sns(0).delete_platform_application(**app)
     change = cluster.sns(0).set_platform_application_attributes
-    refused("NotFound", change, status=404, **app, Attributes={"Colour": "blue"})
+    rejected("NotFound", change, status=404, **app, Attributes={"Colour": "blue"})

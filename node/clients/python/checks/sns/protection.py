@@ -2,7 +2,7 @@
 
 import json
 
-from cluster import check, client, equal, one, receive_exactly, refused
+from cluster import check, client, equal, one, receive_exactly, rejected
 from sns_cluster import texts, wrong
 
 CARD = "arn:aws:dataprotection::aws:data-identifier/CreditCardNumber"
@@ -14,17 +14,17 @@ OTHER = "111122223333"
 
 @check
 def a_message_that_may_not_come_in(cluster):
-    """it is refused, in a batch alone; the policy holds for publishers of the accounts that it names"""
+    """it is rejected, in a batch alone; the policy holds for publishers of the accounts that it names"""
     topic = protected(cluster, "deny-in", statement("Inbound", {"Deny": {}}, f"arn:aws:iam::{OTHER}:root"))
     url = cluster.subscriber(topic)
     publisher = client(cluster.endpoints[0], account=OTHER, service="sns")
-    refusal = f"The topic's data protection policy prohibits this message from being published to {topic}"
+    rejection = f"The topic's data protection policy prohibits this message from being published to {topic}"
     publish = {"TopicArn": topic, "Message": SENSITIVE}
-    equal(refused("AuthorizationError", publisher.publish, status=403, **publish), refusal, "message")
+    equal(rejected("AuthorizationError", publisher.publish, status=403, **publish), rejection, "message")
     entries = [{"Id": "bad", "Message": SENSITIVE}, {"Id": "good", "Message": "harmless"}]
     reply = publisher.publish_batch(TopicArn=topic, PublishBatchRequestEntries=entries)
     equal([sent["Id"] for sent in reply["Successful"]], ["good"], "successful entries")
-    failed = {"Id": "bad", "Code": "AuthorizationError", "Message": refusal, "SenderFault": True}
+    failed = {"Id": "bad", "Code": "AuthorizationError", "Message": rejection, "SenderFault": True}
     equal(reply["Failed"], [failed], "failed entries")
     cluster.sns(1).publish(**publish)
     equal(sorted(texts(receive_exactly(cluster.node(2), url, 2))), [SENSITIVE, "harmless"], "messages")
@@ -86,12 +86,12 @@ def an_expression_that_takes_quadratic_time(cluster):
     equal(texts([one(cluster.node(2), url, wait=20)]), ["h#rmless"], "messages")
     inbound = policy(statement("Inbound", MASK, identifier="Slow"), Configuration=custom)
     cluster.sns(1).put_data_protection_policy(ResourceArn=topic, DataProtectionPolicy=inbound)
-    refused("AuthorizationError", cluster.sns(1).publish, status=403, TopicArn=topic, Message="a" * 65_000)
+    rejected("AuthorizationError", cluster.sns(1).publish, status=403, TopicArn=topic, Message="a" * 65_000)
 
 
 @check
 def data_that_cannot_be_found(cluster):
-    """a policy that names it is refused: it would let such data through"""
+    """a policy that names it is rejected: it would let such data through"""
     topic = cluster.topic("names")
     identifier = "arn:aws:dataprotection::aws:data-identifier/Name"
     text = policy(statement("Inbound", {"Deny": {}}, identifier=identifier))

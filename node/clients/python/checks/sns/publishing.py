@@ -5,7 +5,7 @@ import hashlib
 import json
 import re
 
-from cluster import check, client, equal, none, one, receive_exactly, refused
+from cluster import check, client, equal, none, one, receive_exactly, rejected
 from sns_cluster import texts, verify, wrong
 
 ATTRIBUTES = {
@@ -108,10 +108,10 @@ def texts_for_each_protocol(cluster):
         equal([one["Body"] for one in take(cluster, urls[1])], [expected], "raw text")
     publish = cluster.sns(0).publish
     structured = {"TopicArn": topic, "MessageStructure": "json"}
-    refusal = "Message Structure - No default entry in JSON message body"
-    wrong(publish, refusal, Message='{"sqs": "s"}', **structured)
-    refusal = "Message Structure - JSON message body failed to parse"
-    wrong(publish, refusal, Message="{", **structured)
+    rejection = "Message Structure - No default entry in JSON message body"
+    wrong(publish, rejection, Message='{"sqs": "s"}', **structured)
+    rejection = "Message Structure - JSON message body failed to parse"
+    wrong(publish, rejection, Message="{", **structured)
 
 
 @check
@@ -164,7 +164,7 @@ def batches_fail_in_parts(cluster):
 
     publish = cluster.sns(2).publish_batch
     long = [{"Id": str(n), "Message": "x" * 131_073} for n in range(2)]
-    refused("BatchRequestTooLong", publish, TopicArn=topic, PublishBatchRequestEntries=long)
+    rejected("BatchRequestTooLong", publish, TopicArn=topic, PublishBatchRequestEntries=long)
     entries = [good[0], {"Id": "empty", "Message": ""}]
     wrong(publish, "Empty message", TopicArn=topic, PublishBatchRequestEntries=entries)
 

@@ -3,7 +3,7 @@
 import json
 import urllib.request
 
-from cluster import check, client, equal, one, receive_exactly, refused
+from cluster import check, client, equal, one, receive_exactly, rejected
 from sns_cluster import pages, texts, wrong
 
 # Who has a topic there can list no others: the pages are this check's own.
@@ -12,7 +12,7 @@ LONELY = "302030203020"
 
 @check
 def a_queue_is_subscribed_once(cluster):
-    """the same queue with the same or fewer attributes is the same subscription; others are refused"""
+    """the same queue with the same or fewer attributes is the same subscription; others are rejected"""
     topic, url = cluster.topic("once"), cluster.queue("once")
     arn = cluster.subscribe(topic, url, RawMessageDelivery="true")
     assert arn.startswith(topic + ":"), arn
@@ -20,9 +20,9 @@ def a_queue_is_subscribed_once(cluster):
     same = again | {"Attributes": {"RawMessageDelivery": "true"}, "ReturnSubscriptionArn": True}
     for node, arguments in enumerate([again, same]):
         equal(cluster.sns(node).subscribe(**arguments)["SubscriptionArn"], arn, "subscription")
-    refusal = "Attributes Reason: Subscription already exists with different attributes"
+    rejection = "Attributes Reason: Subscription already exists with different attributes"
     for attributes in [{"RawMessageDelivery": "false"}, {"FilterPolicy": '{"a":["b"]}'}]:
-        wrong(cluster.sns(2).subscribe, refusal, **again, Attributes=attributes)
+        wrong(cluster.sns(2).subscribe, rejection, **again, Attributes=attributes)
     cluster.sns(0).publish(TopicArn=topic, Message="to one")
     equal(one(cluster.node(1), url)["Body"], "to one", "the only message")
 
@@ -105,7 +105,7 @@ def who_unsubscribes_gets_nothing_more(cluster):
     for node in range(2):
         cluster.sns(node).unsubscribe(SubscriptionArn=arn)
     get = cluster.sns(2).get_subscription_attributes
-    message = refused("NotFound", get, status=404, SubscriptionArn=arn)
+    message = rejected("NotFound", get, status=404, SubscriptionArn=arn)
     equal(message, "Subscription does not exist", "message")
     publish(cluster.sns(1), topic, "second")
     again = cluster.subscribe(topic, leaves)
@@ -128,7 +128,7 @@ def the_link_in_a_message_unsubscribes(cluster):
     with urllib.request.urlopen(link, timeout=30) as reply:
         assert b"<UnsubscribeResponse" in reply.read(), "another answer"
     get = cluster.sns(2).get_subscription_attributes
-    refused("NotFound", get, status=404, SubscriptionArn=arn)
+    rejected("NotFound", get, status=404, SubscriptionArn=arn)
 
 
 @check

@@ -3,7 +3,7 @@
 import json
 import random
 
-from cluster import check, client, equal, refused
+from cluster import check, client, equal, rejected
 from stand_ins import until
 
 
@@ -37,7 +37,7 @@ def who_opts_out_gets_nothing(cluster):
     gone.remove(phone)
     sns.publish(PhoneNumber=phone, Message="still unwanted")
     # The sandbox does not take such a number either.
-    refused("OptedOut", sns.create_sms_sandbox_phone_number, PhoneNumber=phone)
+    rejected("OptedOut", sns.create_sms_sandbox_phone_number, PhoneNumber=phone)
     sns.opt_in_phone_number(phoneNumber=phone)
     equal(is_opted_out(sns, phone), False, "opted out")
     sns.publish(PhoneNumber=phone, Message="wanted")
@@ -53,7 +53,7 @@ def a_number_is_verified_by_a_password(cluster):
     assert listed in sns.list_sms_sandbox_phone_numbers()["PhoneNumbers"]
     password = next_text(cluster, phone)["Message"].split()[-1]
     wrong = "0" * 5
-    refused("VerificationException", sns.verify_sms_sandbox_phone_number, PhoneNumber=phone, OneTimePassword=wrong)
+    rejected("VerificationException", sns.verify_sms_sandbox_phone_number, PhoneNumber=phone, OneTimePassword=wrong)
     cluster.sns(2).verify_sms_sandbox_phone_number(PhoneNumber=phone, OneTimePassword=password)
     listed["Status"] = "Verified"
     assert listed in sns.list_sms_sandbox_phone_numbers()["PhoneNumbers"]

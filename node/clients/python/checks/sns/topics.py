@@ -2,7 +2,7 @@
 
 import json
 
-from cluster import check, client, equal, refused
+from cluster import check, client, equal, rejected
 from sns_cluster import pages, wrong
 
 # Who has a topic there can list no others: the pages are this check's own.
@@ -23,17 +23,17 @@ def a_topic_is_created_once(cluster):
 
 
 @check
-def a_topic_with_other_settings_is_refused(cluster):
+def a_topic_with_other_settings_is_rejected(cluster):
     """an existing topic is not created with other attributes or tags, and stays as it is"""
     name = cluster.name("other")
     create = {"Name": name, "Attributes": {"DisplayName": "a"}, "Tags": [{"Key": "k", "Value": "a"}]}
     arn = cluster.remember_topic(cluster.sns(0).create_topic(**create)["TopicArn"])
     attributes = create | {"Attributes": {"DisplayName": "b"}}
-    refusal = "Attributes Reason: Topic already exists with different attributes"
-    wrong(cluster.sns(1).create_topic, refusal, **attributes)
-    refusal = "Tags Reason: Topic already exists with different tags"
+    rejection = "Attributes Reason: Topic already exists with different attributes"
+    wrong(cluster.sns(1).create_topic, rejection, **attributes)
+    rejection = "Tags Reason: Topic already exists with different tags"
     for other in [{"Key": "k", "Value": "b"}, {"Key": "l", "Value": "a"}]:
-        wrong(cluster.sns(2).create_topic, refusal, **create | {"Tags": [other]})
+        wrong(cluster.sns(2).create_topic, rejection, **create | {"Tags": [other]})
     equal(attributes_of(cluster.sns(1), arn)["DisplayName"], "a", "name to display")
 
 
@@ -44,7 +44,7 @@ def names_of_topics_are_checked(cluster):
     for name in ["", "a" * 257, "white space", "dot.ted", "ümlaut"]:
         wrong(create, "Topic Name", Name=name)
     for name, attributes in [("plain.fifo", {}), ("no-suffix", {"FifoTopic": "true"})]:
-        refused("InvalidParameter", create, Name=name, Attributes=attributes)
+        rejected("InvalidParameter", create, Name=name, Attributes=attributes)
     longest = cluster.name("x").ljust(256, "y")
     cluster.remember_topic(create(Name=longest)["TopicArn"])
 
@@ -58,7 +58,7 @@ def a_deleted_topic_makes_room(cluster):
     for node in range(3):
         cluster.sns(node).delete_topic(TopicArn=arn)
     cluster.sns(0).delete_topic(TopicArn=arn + "-never")
-    message = refused("NotFound", cluster.sns(1).get_topic_attributes, status=404, TopicArn=arn)
+    message = rejected("NotFound", cluster.sns(1).get_topic_attributes, status=404, TopicArn=arn)
     equal(message, "Topic does not exist", "message")
     again = cluster.sns(2).create_topic(Name=name, Attributes={"DisplayName": "new"})["TopicArn"]
     equal(again, arn, "ARN")

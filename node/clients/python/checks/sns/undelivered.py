@@ -26,9 +26,9 @@ def a_deleted_queue_has_dead_letters(cluster):
 
 
 @check
-def what_a_queue_refuses_is_a_dead_letter(cluster):
+def what_a_queue_rejects_is_a_dead_letter(cluster):
     """a message longer than the queue allows, or a raw one with more than 10 attributes; the next ones arrive"""
-    topic, dead = cluster.topic("refused"), cluster.queue("dead")
+    topic, dead = cluster.topic("rejected"), cluster.queue("dead")
     own = {"RedrivePolicy": redrive(cluster, dead), "RawMessageDelivery": "true"}
     url = cluster.subscriber(topic, queue={"MaximumMessageSize": "1024"}, **own)
     many = {f"k{n}": {"DataType": "String", "StringValue": "v"} for n in range(11)}
@@ -48,8 +48,8 @@ def dead_letters_of_a_fifo_topic(cluster):
     dead, gone = cluster.queue("dead", fifo=True), cluster.queue("gone", fifo=True)
     endpoint = {"TopicArn": topic, "Protocol": "sqs", "Endpoint": cluster.arn(gone)}
     standard = {"RedrivePolicy": redrive(cluster, cluster.queue("standard"))}
-    refusal = "RedrivePolicy: must use a FIFO queue as DLQ for a FIFO Subscription to a FIFO Topic."
-    wrong(cluster.sns(1).subscribe, f"Attributes Reason: {refusal}", Attributes=standard, **endpoint)
+    rejection = "RedrivePolicy: must use a FIFO queue as DLQ for a FIFO Subscription to a FIFO Topic."
+    wrong(cluster.sns(1).subscribe, f"Attributes Reason: {rejection}", Attributes=standard, **endpoint)
     cluster.subscribe(topic, gone, RedrivePolicy=redrive(cluster, dead), RawMessageDelivery="true")
     cluster.node(2).delete_queue(QueueUrl=gone)
     for node, text in enumerate("abc"):

@@ -3,13 +3,13 @@
 use node_core::admission::{Admission, Watched};
 use node_core::metrics::Page;
 
-use crate::metrics::{ADMISSION_FULL, ADMISSION_REFUSED, MEMORY_LIMIT, MEMORY_STORED};
+use crate::metrics::{ADMISSION_FULL, ADMISSION_REJECTED, MEMORY_LIMIT, MEMORY_STORED};
 
 pub(super) fn collect(admission: &Admission, watched: &Watched, page: &mut Page) {
     let full = admission.own();
     page.gauge(&ADMISSION_FULL, ["disk".into()], full.disk);
     page.gauge(&ADMISSION_FULL, ["memory".into()], full.memory);
-    page.counter(&ADMISSION_REFUSED, [], admission.refused());
+    page.counter(&ADMISSION_REJECTED, [], admission.rejected());
     let (stored, limit) = watched.memory();
     page.gauge(&MEMORY_STORED, [], stored);
     if let Some(limit) = limit {

@@ -1,5 +1,5 @@
-//! The disk: what this node occupies of it and what is left. Walking through folders may wait for
-//! the disk, so that a worker does it from time to time, and a scrape shows what it found last.
+//! The disk: what this node occupies of it and what is left. Walking through directories may wait
+//! for the disk, so that a worker does it from time to time, and a scrape shows what it found last.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -13,9 +13,9 @@ use tokio_util::sync::CancellationToken;
 
 use crate::metrics::{DISK_FREE, DISK_SIZE, DISK_USED};
 
-/// How often the folders are looked at.
+/// How often the directories are looked at.
 const INTERVAL: Duration = Duration::from_secs(10);
-/// The folders of the data folder that have something large in them.
+/// The directories of the data directory that have something large in them.
 const PARTS: [&str; 3] = ["wal", "checkpoints", "letters"];
 
 /// What was found last.
@@ -55,7 +55,7 @@ pub(crate) async fn watch(
 
 impl DiskUsage {
     fn look(&self, host: &dyn Host, data_dir: &Path) {
-        // A folder that is not there yet has nothing in it.
+        // A directory that is not there yet has nothing in it.
         let parts = PARTS.map(|part| (part, host.occupied(&data_dir.join(part)).unwrap_or(0)));
         let found = Found {
             parts: parts.to_vec(),
@@ -101,8 +101,8 @@ mod tests {
             None
         }
 
-        fn occupied(&self, folder: &Path) -> Option<u64> {
-            match folder.to_str()? {
+        fn occupied(&self, directory: &Path) -> Option<u64> {
+            match directory.to_str()? {
                 "data/wal" => Some(30),
                 "data/checkpoints" => Some(7),
                 _ => None,
@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn parts_of_the_data_folder_are_told_apart() {
+    fn parts_of_the_data_directory_are_told_apart() {
         let expected = [
             "{part=\"wal\"} 30",
             "{part=\"checkpoints\"} 7",

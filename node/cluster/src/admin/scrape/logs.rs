@@ -9,7 +9,7 @@ use raft::wal::{LogSpace, WalBatches, WalStats};
 
 use crate::metrics::{
     BATCHES, BATCHES_IN_FLIGHT, CALLS_FORGOTTEN, CALLS_REMEMBERED, CHECKPOINT, CHECKPOINTS_FAILED,
-    CHECKPOINTS_PUT_ASIDE, CHECKPOINTS_WAITING, COMMANDS, COMMANDS_REFUSED, FOLLOWERS_REVERTED,
+    CHECKPOINTS_PUT_ASIDE, CHECKPOINTS_WAITING, COMMANDS, COMMANDS_REJECTED, FOLLOWERS_REVERTED,
     REPLICAS_DIVERGED, SNAPSHOT_SENT, SNAPSHOTS_INSTALLED, WAL_BATCH_BYTES, WAL_BATCH_RECORDS,
     WAL_BUDGET, WAL_NEEDED, WAL_QUEUED, WAL_SEGMENTS, WAL_SPACE, WAL_SYNC,
 };
@@ -65,7 +65,7 @@ fn checkpoints(stats: &CheckpointStats, page: &mut Page) {
 fn proposals(proposals: &Proposals, page: &mut Page) {
     page.counter(&BATCHES, [], proposals.batches);
     page.counter(&COMMANDS, [], proposals.commands);
-    page.counter(&COMMANDS_REFUSED, [], proposals.refused);
+    page.counter(&COMMANDS_REJECTED, [], proposals.rejected);
     page.gauge(&BATCHES_IN_FLIGHT, [], proposals.in_flight);
 }
 
@@ -103,7 +103,7 @@ mod tests {
             in_flight: 1,
             batches: 5,
             commands: 50,
-            refused: 6,
+            rejected: 6,
         };
         let mut page = Page::new(METRICS);
         log(&stats, &batches, &mut page);

@@ -27,10 +27,11 @@ pub(super) struct Contents {
     /// The number that the node was started with, if the cluster gave it another one.
     #[serde(default)]
     pub(super) wished: Option<u64>,
-    /// The cluster has taken this node out: the folder is to be emptied, and the node begins anew.
+    /// The cluster has taken this node out: the directory is to be emptied, and the node begins
+    /// anew.
     #[serde(default)]
     pub(super) spent: bool,
-    /// What it takes to read what the folder has.
+    /// What it takes to read what the directory has.
     #[serde(default)]
     pub(super) level: u32,
     /// The epoch of the catalog that this node takes part in. A replica of an earlier one is worth

@@ -1,4 +1,4 @@
-//! Why a node cannot be who its data folder says.
+//! Why a node cannot be who its data directory says.
 
 use std::io;
 use std::path::PathBuf;
@@ -9,16 +9,16 @@ use raft::types::NodeId;
 /// Why the file cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum IdentityError {
-    /// The folder cannot be read or written.
+    /// The directory cannot be read or written.
     #[error("data directory {0}: {1}")]
     Io(PathBuf, io::Error),
     /// The file is not what this version writes.
     #[error("{0} cannot be read: {1}")]
     Malformed(PathBuf, String),
-    /// What the folder has was written at a level that this binary does not know.
+    /// What the directory has was written at a level that this binary does not know.
     #[error(transparent)]
     Level(#[from] LevelError),
-    /// The folder is another node's.
+    /// The directory is another node's.
     #[error("data directory {0} belongs to node {1}, not to node {2}")]
     Another(PathBuf, NodeId, NodeId),
     /// The log is lost, and with it what the node voted for and acknowledged.

@@ -10,14 +10,14 @@ use raft::env::{Env, is_no_space};
 const PAUSE: Duration = Duration::from_secs(1);
 
 /// Puts a file in the place of another one, or of none; durable when it returns.
-pub fn replace(env: &Env, folder: &Path, name: &str, bytes: &[u8]) -> io::Result<()> {
-    let fresh = folder.join(format!("{name}.new"));
+pub fn replace(env: &Env, directory: &Path, name: &str, bytes: &[u8]) -> io::Result<()> {
+    let fresh = directory.join(format!("{name}.new"));
     let file = env.disk.open(&fresh, true)?;
     file.allocate(bytes.len() as u64)?;
     file.write_all_at(bytes, 0)?;
     file.sync_data()?;
-    env.disk.rename(&fresh, &folder.join(name))?;
-    env.disk.sync_dir(folder)
+    env.disk.rename(&fresh, &directory.join(name))?;
+    env.disk.sync_dir(directory)
 }
 
 /// The contents of a file, if there is one.

@@ -1,17 +1,17 @@
-//! The log's owner. The log's folder may lie on another disk than the node's file: it may be lost
-//! alone, or be another node's.
+//! The log's owner. The log's directory may lie on another disk than the node's file: it may be
+//! lost alone, or be another node's.
 
 use std::path::Path;
 
 use super::contents::Contents;
 use super::{Identity, IdentityError, read, replace};
 
-/// In the log's folder: the incarnation of the node whose log that is.
+/// In the log's directory: the incarnation of the node whose log that is.
 const LOG_OWNER: &str = "owner";
 
 impl Identity {
     /// Makes sure, before the log in `log` is opened, that it is the one this node had before;
-    /// makes the folder for a node that had none. A node that lost its log could vote twice in a
+    /// makes the directory for a node that had none. A node that lost its log could vote twice in a
     /// term.
     ///
     /// # Errors
@@ -26,7 +26,7 @@ impl Identity {
             None if self.contents.has_log => return Err(IdentityError::LogLost(log.to_owned())),
             None => {
                 self.env.disk.create_dir_all(log).map_err(io)?;
-                self.env.disk.sync_dir(&self.folder).map_err(io)?;
+                self.env.disk.sync_dir(&self.directory).map_err(io)?;
                 replace(&self.env, log, LOG_OWNER, own).map_err(io)?;
             }
         }

@@ -1,6 +1,7 @@
-//! Who this node is, in a small file in its data folder: the incarnation that the folder was born
-//! with, the cluster it belongs to, and, before there is one, whom it promised to found it with. It
-//! also knows whether the node has a log, whose folder may lie on another disk than the file.
+//! Who this node is, in a small file in its data directory: the incarnation that the directory was
+//! born with, the cluster it belongs to, and, before there is one, whom it promised to found it
+//! with. It also knows whether the node has a log, whose directory may lie on another disk than the
+//! file.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -27,7 +28,7 @@ const FILE: &str = "node.json";
 /// The identity of a node; every change is durable before it is used.
 pub struct Identity {
     env: Env,
-    folder: PathBuf,
+    directory: PathBuf,
     contents: Contents,
 }
 
@@ -64,7 +65,7 @@ impl Identity {
         NodeId(self.contents.node_id)
     }
 
-    /// Random digits that this data folder was born with.
+    /// Random digits that this data directory was born with.
     pub fn incarnation(&self) -> &str {
         &self.contents.incarnation
     }
@@ -84,7 +85,7 @@ impl Identity {
         self.contents.promised_to.as_ref()
     }
 
-    /// Becomes a member for ever.
+    /// Becomes a member forever.
     ///
     /// # Errors
     /// If that cannot be written; then the node is no member.
@@ -96,7 +97,7 @@ impl Identity {
         })
     }
 
-    /// Becomes a member for ever, under a number that the cluster gave.
+    /// Becomes a member forever, under a number that the cluster gave.
     ///
     /// # Errors
     /// If that cannot be written; then the node is no member.
@@ -111,8 +112,8 @@ impl Identity {
         })
     }
 
-    /// Gives up what the folder has, because the cluster has taken this node out: when it is opened
-    /// again, it is emptied, and the node is a new one.
+    /// Gives up what the directory has, because the cluster has taken this node out: when it is
+    /// opened again, it is emptied, and the node is a new one.
     ///
     /// # Errors
     /// If that cannot be written; then nothing is given up.
@@ -123,13 +124,13 @@ impl Identity {
         })
     }
 
-    /// What it takes to read what the folder has.
+    /// What it takes to read what the directory has.
     pub fn level(&self) -> Level {
         Level(self.contents.level)
     }
 
-    /// Notes that the folder has, or will have, what takes `level` to read. From then on, binaries
-    /// that know less refuse to start on it.
+    /// Notes that the directory has, or will have, what takes `level` to read. From then on,
+    /// binaries that know less refuse to start on it.
     ///
     /// # Errors
     /// If that cannot be written.
@@ -147,56 +148,56 @@ impl Identity {
     /// forgets.
     fn become_durably(&mut self, contents: Contents) -> io::Result<()> {
         let bytes = serde_json::to_vec_pretty(&contents).map_err(io::Error::other)?;
-        replace(&self.env, &self.folder, FILE, &bytes)?;
+        replace(&self.env, &self.directory, FILE, &bytes)?;
         self.contents = contents;
         Ok(())
     }
 
-    /// Reads the file, or writes a new one into an empty folder.
+    /// Reads the file, or writes a new one into an empty directory.
     ///
     /// # Errors
     /// See [`IdentityError`].
-    pub fn open(env: &Env, folder: &Path, node: NodeId) -> Result<Identity, IdentityError> {
-        let io = |e| IdentityError::Io(folder.to_owned(), e);
-        env.disk.create_dir_all(folder).map_err(io)?;
-        let Some(bytes) = read(env, &folder.join(FILE)).map_err(io)? else {
-            return Identity::create(env, folder, node).map_err(io);
+    pub fn open(env: &Env, directory: &Path, node: NodeId) -> Result<Identity, IdentityError> {
+        let io = |e| IdentityError::Io(directory.to_owned(), e);
+        env.disk.create_dir_all(directory).map_err(io)?;
+        let Some(bytes) = read(env, &directory.join(FILE)).map_err(io)? else {
+            return Identity::create(env, directory, node).map_err(io);
         };
-        let contents = parse(folder, &bytes)?;
-        check_format(env, folder, &contents)?;
+        let contents = parse(directory, &bytes)?;
+        check_format(env, directory, &contents)?;
         if contents.spent {
-            empty(env, folder).map_err(io)?;
-            return Identity::open(env, folder, node);
+            empty(env, directory).map_err(io)?;
+            return Identity::open(env, directory, node);
         }
         if contents.started_as() != node {
             let owner = NodeId(contents.node_id);
-            return Err(IdentityError::Another(folder.to_owned(), owner, node));
+            return Err(IdentityError::Another(directory.to_owned(), owner, node));
         }
         Ok(Identity {
             env: env.clone(),
-            folder: folder.to_owned(),
+            directory: directory.to_owned(),
             contents,
         })
     }
 
-    /// The identity that a folder has, whatever number it is.
+    /// The identity that a directory has, whatever number it is.
     ///
     /// # Errors
-    /// See [`IdentityError`]; also if the folder has none.
-    pub fn of_folder(env: &Env, folder: &Path) -> Result<Identity, IdentityError> {
-        let path = folder.join(FILE);
-        let bytes = read(env, &path).map_err(|e| IdentityError::Io(folder.to_owned(), e))?;
+    /// See [`IdentityError`]; also if the directory has none.
+    pub fn of_directory(env: &Env, directory: &Path) -> Result<Identity, IdentityError> {
+        let path = directory.join(FILE);
+        let bytes = read(env, &path).map_err(|e| IdentityError::Io(directory.to_owned(), e))?;
         let missing = || IdentityError::Malformed(path, "there is no such file".to_owned());
-        let contents = parse(folder, &bytes.ok_or_else(missing)?)?;
-        Identity::open(env, folder, contents.started_as())
+        let contents = parse(directory, &bytes.ok_or_else(missing)?)?;
+        Identity::open(env, directory, contents.started_as())
     }
 
-    fn create(env: &Env, folder: &Path, node: NodeId) -> io::Result<Identity> {
+    fn create(env: &Env, directory: &Path, node: NodeId) -> io::Result<Identity> {
         let incarnation = format!("{:016x}{:016x}", env.random.next_u64(), env.random.next_u64());
         let contents = Contents::new(node, incarnation);
         let mut identity = Identity {
             env: env.clone(),
-            folder: folder.to_owned(),
+            directory: directory.to_owned(),
             contents: contents.clone(),
         };
         identity.become_durably(contents)?;
@@ -262,22 +263,22 @@ impl Identity {
     }
 }
 
-fn parse(folder: &Path, bytes: &[u8]) -> Result<Contents, IdentityError> {
-    let malformed = |e: serde_json::Error| malformed(folder, e.to_string());
+fn parse(directory: &Path, bytes: &[u8]) -> Result<Contents, IdentityError> {
+    let malformed = |e: serde_json::Error| malformed(directory, e.to_string());
     serde_json::from_slice(bytes).map_err(malformed)
 }
 
-/// Makes sure that this binary knows all that the folder has.
-fn check_format(env: &Env, folder: &Path, contents: &Contents) -> Result<(), IdentityError> {
+/// Makes sure that this binary knows all that the directory has.
+fn check_format(env: &Env, directory: &Path, contents: &Contents) -> Result<(), IdentityError> {
     if contents.format > FORMAT {
         let reason = format!(
             "format {}, this version reads formats up to {FORMAT}",
             contents.format
         );
-        return Err(malformed(folder, reason));
+        return Err(malformed(directory, reason));
     }
     let level = Level(contents.level);
-    let what = || format!("data directory {}", folder.display());
+    let what = || format!("data directory {}", directory.display());
     // Unlike an entry or a state, a directory always has a level.
     if level < Level::OLDEST {
         return Err(LevelError::TooOld {
@@ -289,22 +290,22 @@ fn check_format(env: &Env, folder: &Path, contents: &Contents) -> Result<(), Ide
     Ok(LevelError::check(level, env.level, what)?)
 }
 
-fn malformed(folder: &Path, reason: String) -> IdentityError {
-    IdentityError::Malformed(folder.join(FILE), reason)
+fn malformed(directory: &Path, reason: String) -> IdentityError {
+    IdentityError::Malformed(directory.join(FILE), reason)
 }
 
 /// Removes what a node had. The file goes last: as long as it is there, this goes on where it
 /// stopped.
-fn empty(env: &Env, folder: &Path) -> io::Result<()> {
+fn empty(env: &Env, directory: &Path) -> io::Result<()> {
     for part in ["wal", "checkpoints", "letters"] {
-        match env.disk.remove_dir_all(&folder.join(part)) {
+        match env.disk.remove_dir_all(&directory.join(part)) {
             Err(e) if e.kind() != io::ErrorKind::NotFound => return Err(e),
             _ => {}
         }
     }
-    env.disk.sync_dir(folder)?;
-    env.disk.remove_file(&folder.join(FILE))?;
-    env.disk.sync_dir(folder)
+    env.disk.sync_dir(directory)?;
+    env.disk.remove_file(&directory.join(FILE))?;
+    env.disk.sync_dir(directory)
 }
 
 #[cfg(test)]

@@ -4,8 +4,8 @@ use super::*;
 
 const ME: NodeId = NodeId(4);
 
-fn open(folder: &Path) -> Identity {
-    Identity::open(&Env::real().unwrap(), folder, ME).unwrap()
+fn open(directory: &Path) -> Identity {
+    Identity::open(&Env::real().unwrap(), directory, ME).unwrap()
 }
 
 fn node(node_id: u64, incarnation: &str) -> Founder {
@@ -18,10 +18,10 @@ fn node(node_id: u64, incarnation: &str) -> Founder {
 
 #[test]
 fn what_could_not_be_written_is_not_believed() {
-    let folder = tempfile::tempdir().unwrap();
-    let mut identity = open(folder.path());
-    // A folder in the way of the new file.
-    let obstacle = folder.path().join("node.json.new");
+    let directory = tempfile::tempdir().unwrap();
+    let mut identity = open(directory.path());
+    // A directory in the way of the new file.
+    let obstacle = directory.path().join("node.json.new");
     std::fs::create_dir(&obstacle).unwrap();
     assert!(identity.promise(&node(2, "a")).is_err());
     assert!(identity.belong("cluster", Vec::new()).is_err());
@@ -35,10 +35,10 @@ fn what_could_not_be_written_is_not_believed() {
 
 #[test]
 fn a_promise_is_exclusive_and_survives() {
-    let folder = tempfile::tempdir().unwrap();
+    let directory = tempfile::tempdir().unwrap();
     let (a, smaller) = (node(6, "a"), node(2, "b"));
-    assert!(open(folder.path()).promise(&a).unwrap());
-    let mut identity = open(folder.path());
+    assert!(open(directory.path()).promise(&a).unwrap());
+    let mut identity = open(directory.path());
     assert!(identity.promise(&a).unwrap(), "a repetition is agreed to");
     assert!(!identity.promise(&smaller).unwrap());
     assert!(!identity.promise(&node(6, "a reborn")).unwrap());
@@ -54,13 +54,13 @@ fn a_promise_is_exclusive_and_survives() {
         "another's word releases nothing"
     );
     identity.release(&a).unwrap();
-    assert!(open(folder.path()).promise(&smaller).unwrap());
+    assert!(open(directory.path()).promise(&smaller).unwrap());
 }
 
 #[test]
 fn a_founder_gives_way_to_a_smaller_number_until_it_has_founded() {
-    let folder = tempfile::tempdir().unwrap();
-    let mut identity = open(folder.path());
+    let directory = tempfile::tempdir().unwrap();
+    let mut identity = open(directory.path());
     let itself = node(ME.0, identity.incarnation());
     assert!(identity.promise(&itself).unwrap());
     assert!(!identity.promise(&node(ME.0 + 1, "larger")).unwrap());
@@ -69,36 +69,36 @@ fn a_founder_gives_way_to_a_smaller_number_until_it_has_founded() {
     assert!(!identity.found("cluster", Vec::new()).unwrap(), "it gave way");
     assert!(!identity.promise(&itself).unwrap());
 
-    let folder = tempfile::tempdir().unwrap();
-    let mut identity = open(folder.path());
+    let directory = tempfile::tempdir().unwrap();
+    let mut identity = open(directory.path());
     let itself = node(ME.0, identity.incarnation());
     assert!(identity.promise(&itself).unwrap());
     assert!(identity.found("cluster", vec![itself]).unwrap());
     assert!(!identity.promise(&node(ME.0 - 1, "smaller")).unwrap());
     assert!(!identity.found("another", Vec::new()).unwrap());
-    assert_eq!(open(folder.path()).cluster(), "cluster");
+    assert_eq!(open(directory.path()).cluster(), "cluster");
 }
 
 #[test]
 fn a_log_is_taken_only_by_the_node_that_began_it() {
-    let folder = tempfile::tempdir().unwrap();
-    let log = folder.path().join("wal");
-    open(folder.path()).own_log(&log).unwrap();
-    open(folder.path()).own_log(&log).unwrap();
+    let directory = tempfile::tempdir().unwrap();
+    let log = directory.path().join("wal");
+    open(directory.path()).own_log(&log).unwrap();
+    open(directory.path()).own_log(&log).unwrap();
 
-    let aside = folder.path().join("aside");
+    let aside = directory.path().join("aside");
     std::fs::rename(&log, &aside).unwrap();
-    let lost = open(folder.path()).own_log(&log);
+    let lost = open(directory.path()).own_log(&log);
     assert!(matches!(lost, Err(IdentityError::LogLost(_))), "{lost:?}");
     std::fs::create_dir(&log).unwrap();
-    let emptied = open(folder.path()).own_log(&log);
+    let emptied = open(directory.path()).own_log(&log);
     assert!(matches!(emptied, Err(IdentityError::LogLost(_))), "{emptied:?}");
     std::fs::remove_dir(&log).unwrap();
     std::fs::rename(&aside, &log).unwrap();
-    open(folder.path()).own_log(&log).unwrap();
+    open(directory.path()).own_log(&log).unwrap();
 
-    std::fs::remove_file(folder.path().join(FILE)).unwrap();
-    let foreign = open(folder.path()).own_log(&log);
+    std::fs::remove_file(directory.path().join(FILE)).unwrap();
+    let foreign = open(directory.path()).own_log(&log);
     assert!(
         matches!(foreign, Err(IdentityError::LogOfAnother(_))),
         "{foreign:?}"
@@ -107,28 +107,28 @@ fn a_log_is_taken_only_by_the_node_that_began_it() {
 
 #[test]
 fn a_start_that_was_cut_short_is_repeated() {
-    let folder = tempfile::tempdir().unwrap();
-    let log = folder.path().join("wal");
-    let file = folder.path().join(FILE);
-    open(folder.path());
+    let directory = tempfile::tempdir().unwrap();
+    let log = directory.path().join("wal");
+    let file = directory.path().join(FILE);
+    open(directory.path());
     let before = std::fs::read(&file).unwrap();
-    open(folder.path()).own_log(&log).unwrap();
+    open(directory.path()).own_log(&log).unwrap();
     // As if the power had failed between the two files.
     std::fs::write(&file, before).unwrap();
-    open(folder.path()).own_log(&log).unwrap();
+    open(directory.path()).own_log(&log).unwrap();
 }
 
 #[test]
 fn a_number_from_the_cluster_stays_until_the_node_is_taken_out() {
-    let folder = tempfile::tempdir().unwrap();
-    let log = folder.path().join("wal");
-    let mut identity = open(folder.path());
+    let directory = tempfile::tempdir().unwrap();
+    let log = directory.path().join("wal");
+    let mut identity = open(directory.path());
     let first = identity.incarnation().to_owned();
     identity.belong_as(NodeId(9), "cluster").unwrap();
     identity.own_log(&log).unwrap();
-    let mut identity = open(folder.path());
+    let mut identity = open(directory.path());
     assert_eq!((identity.node(), identity.cluster()), (NodeId(9), "cluster"));
-    let other = Identity::open(&Env::real().unwrap(), folder.path(), NodeId(9));
+    let other = Identity::open(&Env::real().unwrap(), directory.path(), NodeId(9));
     assert!(
         matches!(other, Err(IdentityError::Another(..))),
         "it was started as node 4"
@@ -136,7 +136,7 @@ fn a_number_from_the_cluster_stays_until_the_node_is_taken_out() {
 
     identity.spend().unwrap();
     assert!(log.exists(), "whoever still runs is not disturbed");
-    let mut fresh = open(folder.path());
+    let mut fresh = open(directory.path());
     assert!(!log.exists());
     assert_eq!((fresh.node(), fresh.cluster()), (ME, ""));
     assert_ne!(fresh.incarnation(), first);
@@ -144,27 +144,27 @@ fn a_number_from_the_cluster_stays_until_the_node_is_taken_out() {
 }
 
 #[test]
-fn a_folder_of_a_higher_level_is_refused_and_left_as_it_is() {
-    let folder = tempfile::tempdir().unwrap();
-    let file = folder.path().join("node.json");
+fn a_directory_of_a_higher_level_is_rejected_and_left_as_it_is() {
+    let directory = tempfile::tempdir().unwrap();
+    let file = directory.path().join("node.json");
     let text = || std::fs::read_to_string(&file).unwrap();
-    let mut identity = open(folder.path());
+    let mut identity = open(directory.path());
     assert_eq!(identity.level(), Level::OLDEST);
     identity.raise_level(Level::NINE).unwrap();
     identity.raise_level(Level::EIGHT).unwrap();
-    assert_eq!(open(folder.path()).level(), Level::NINE);
+    assert_eq!(open(directory.path()).level(), Level::NINE);
 
     let written = text();
     let old = Env {
         level: Level::EIGHT,
         ..Env::real().unwrap()
     };
-    let refused = Identity::open(&old, folder.path(), ME).map(drop).unwrap_err();
+    let rejected = Identity::open(&old, directory.path(), ME).map(drop).unwrap_err();
     let expected = format!(
         "data directory {} has level 9, and this node knows levels up to 8",
-        folder.path().display()
+        directory.path().display()
     );
-    assert!(refused.to_string().starts_with(&expected), "{refused}");
+    assert!(rejected.to_string().starts_with(&expected), "{rejected}");
     assert_eq!(text(), written);
 }
 

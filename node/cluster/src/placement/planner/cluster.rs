@@ -54,7 +54,7 @@ impl Cluster {
             }
             groups.push(group);
         };
-        // The catalog refuses a move that was planned for an older version of a group.
+        // The catalog rejects a move that was planned for an older version of a group.
         each_group(catalog, add).await;
         survey.keep_only(groups.iter().map(|group| group.id));
         Cluster {

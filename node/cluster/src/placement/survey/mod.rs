@@ -27,7 +27,7 @@ const INTERVAL: Duration = Duration::from_secs(5);
 /// A group that shrank and was parked must be reported again before its new size counts.
 const PARKED_INTERVAL: Duration = Duration::from_secs(120);
 /// A group without a report for this long is new or has no leader. It counts as empty.
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A group that complete rounds have missed for so long has no leader. That is several rounds.
 const UNLED: Duration = Duration::from_secs(15);
@@ -167,7 +167,7 @@ impl Survey {
     /// What a group counts. Nothing is said of one that was not told, unless for long, while
     /// `there` have all told theirs.
     pub(crate) fn bytes(&self, group: u64, there: &BTreeSet<NodeId>) -> Option<u64> {
-        let is_over = self.began.elapsed() >= PATIENCE && self.answered.is_superset(there);
+        let is_over = self.began.elapsed() >= TIMEOUT && self.answered.is_superset(there);
         self.sizes.bytes(group).or(is_over.then_some(0))
     }
 
@@ -244,7 +244,7 @@ where
         let reply = ask(after).await?;
         let is_last = !reply.more;
         reports.extend(in_words(reply).skip_while(|report| report.group <= after));
-        // An answer that does not go on would be asked for again for ever.
+        // An answer that does not go on would be asked for again forever.
         if is_last || reports.last().is_none_or(|report| report.group == after) {
             return Ok(reports);
         }

@@ -57,7 +57,7 @@ impl Candidates {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use node_core::testing::{PATIENCE, open, start};
+    use node_core::testing::{TIMEOUT, open, start};
 
     #[tokio::test]
     async fn a_quiet_group_is_given_once_its_time_is_over_and_then_until_it_is_closed() {
@@ -72,7 +72,7 @@ mod tests {
                 tokio::time::sleep(after / 10).await;
             }
         };
-        tokio::time::timeout(PATIENCE, given).await.unwrap();
+        tokio::time::timeout(TIMEOUT, given).await.unwrap();
         assert!(group.unused_for() >= after);
         assert_eq!(candidates.unused(&groups, after).len(), 1);
         groups.close(group.id()).await;

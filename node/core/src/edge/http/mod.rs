@@ -40,7 +40,7 @@ pub struct Frontend {
     registry: Arc<dyn Registry>,
     services: Arc<Services>,
     origins: Origins,
-    /// Whether requests over plain HTTP are refused.
+    /// Whether requests over plain HTTP are rejected.
     requires_tls: bool,
     may_serve: Box<dyn Fn() -> bool + Send + Sync>,
     metrics: Arc<Requests>,
@@ -92,7 +92,7 @@ impl Frontend {
             }
         };
         serve(&port, stop, service).await;
-        // Who comes now is refused, and goes to another node.
+        // Who comes now is rejected, and goes to another node.
         drop(port);
         end.cancelled().await;
     }
@@ -127,7 +127,7 @@ impl Frontend {
 
     async fn answer_call(&self, head: &Parts, mut body: Incoming, request_id: &str) -> Answered {
         if self.requires_tls && head.extensions.get::<Scheme>().is_none() {
-            return self.refuse(head, body, &error::https_required(), request_id);
+            return self.reject(head, body, &error::https_required(), request_id);
         }
         let mut share = self.bodies.share();
         let unread = match body::read(&mut body, self.body_bytes_max(head), &mut share).await {
@@ -138,11 +138,11 @@ impl Frontend {
             BodyError::TooLong => error::request_too_large(self.body_bytes_max(head)),
             BodyError::TooSlow => error::request_timeout(),
             BodyError::NoRoom => {
-                self.metrics.refused();
+                self.metrics.rejected();
                 self.registry.framing_of(head).throttled()
             }
         };
-        self.refuse(head, body, &error, request_id)
+        self.reject(head, body, &error, request_id)
     }
 
     fn body_bytes_max(&self, head: &Parts) -> usize {
@@ -162,16 +162,16 @@ impl Frontend {
         let sent = body.len();
         let body = match self.registry.decompress(head, body, self.body_bytes_max(head)) {
             Ok(body) => body,
-            Err(refused) => return Answered::unknown(refused.respond(request_id)),
+            Err(rejected) => return Answered::unknown(rejected.respond(request_id)),
         };
         if !share.grow(body.len().saturating_sub(sent)) {
-            self.metrics.refused();
+            self.metrics.rejected();
             let framing = self.registry.framing_of(head);
             return Answered::unknown(framing.fail(&framing.throttled(), request_id));
         }
         let call = match self.registry.recognise(head, &body) {
             Ok(call) => call,
-            Err(refused) => return Answered::unknown(refused.respond(request_id)),
+            Err(rejected) => return Answered::unknown(rejected.respond(request_id)),
         };
         let operation = call.operation.0.name;
         let at_once = |response| Answered {
@@ -188,7 +188,7 @@ impl Frontend {
         // A receive holds no permit: waiting polls have a bound of their own.
         let permit = (!service.may_wait(operation)).then(|| self.requests.try_acquire());
         let Ok(_permit) = permit.transpose() else {
-            self.metrics.refused();
+            self.metrics.rejected();
             return at_once(call.fail(&call.framing.throttled(), request_id));
         };
         let invocation = match call.invocation {
@@ -226,7 +226,7 @@ impl Frontend {
             call.finish(&response);
         }
         reply::hold(response, &self.bodies).unwrap_or_else(|| {
-            self.metrics.refused();
+            self.metrics.rejected();
             request
                 .call
                 .fail(&request.call.framing.throttled(), request.request_id)
@@ -234,7 +234,7 @@ impl Frontend {
     }
 
     /// Answers a request whose body was not read to its end.
-    fn refuse(&self, head: &Parts, body: Incoming, error: &ApiError, request_id: &str) -> Answered {
+    fn reject(&self, head: &Parts, body: Incoming, error: &ApiError, request_id: &str) -> Answered {
         let mut response = self.registry.framing_of(head).fail(error, request_id);
         early::close(&mut response, head.version);
         early::drain(body);

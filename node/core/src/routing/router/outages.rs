@@ -9,7 +9,7 @@ use raft::types::GroupId;
 use tokio::time::Instant;
 
 /// How long a command waits at least: twice what an election takes.
-const PATIENCE_MIN: Duration = Duration::from_secs(2);
+const TIMEOUT_MIN: Duration = Duration::from_secs(2);
 /// An outage of which no command told for so long counts as over: nobody knows how it went on.
 const FORGOTTEN_AFTER: Duration = Duration::from_secs(30);
 /// Outages remembered at most. A group beyond them gets full patience.
@@ -34,7 +34,7 @@ impl Outages {
         let known = outages.get(&group).filter(|outage| !outage.is_forgotten(now));
         known.map_or(timeout, |outage| {
             let left = timeout.saturating_sub(now.duration_since(outage.since));
-            left.max(PATIENCE_MIN).min(timeout)
+            left.max(TIMEOUT_MIN).min(timeout)
         })
     }
 
@@ -87,7 +87,7 @@ mod tests {
         outages.go_on(GROUP, after(6).await);
         assert_eq!(outages.timeout(GROUP, FULL), Duration::from_secs(4));
         after(6).await;
-        assert_eq!(outages.timeout(GROUP, FULL), PATIENCE_MIN);
+        assert_eq!(outages.timeout(GROUP, FULL), TIMEOUT_MIN);
         assert_eq!(outages.timeout(GroupId(8), FULL), FULL);
         let short = Duration::from_millis(300);
         assert_eq!(outages.timeout(GROUP, short), short);
@@ -98,7 +98,7 @@ mod tests {
         let outages = Outages::default();
         outages.go_on(GROUP, Instant::now());
         after(20).await;
-        assert_eq!(outages.timeout(GROUP, FULL), PATIENCE_MIN);
+        assert_eq!(outages.timeout(GROUP, FULL), TIMEOUT_MIN);
         outages.end(GROUP);
         assert_eq!(outages.timeout(GROUP, FULL), FULL);
         outages.go_on(GROUP, Instant::now());

@@ -115,8 +115,8 @@ fn the_public_url_comes_before_all() {
 }
 
 #[test]
-fn what_is_malformed_is_refused() {
-    let refused = |trusts: bool, headers: &[(&str, &str)]| {
+fn what_is_malformed_is_rejected() {
+    let rejected = |trusts: bool, headers: &[(&str, &str)]| {
         let error = addresses(trusts).endpoint(&head("/", headers)).unwrap_err();
         assert!(error.is(&error::MALFORMED_HTTP_REQUEST), "{error}");
     };
@@ -128,12 +128,12 @@ fn what_is_malformed_is_refused() {
         "queues/path",
         "",
     ] {
-        refused(false, &[("host", host)]);
+        rejected(false, &[("host", host)]);
     }
-    refused(false, &[("host", "one"), ("host", "another")]);
+    rejected(false, &[("host", "one"), ("host", "another")]);
     let host = ("host", "queues");
-    refused(true, &[host, ("x-forwarded-proto", "gopher")]);
-    refused(true, &[host, ("x-forwarded-port", "many")]);
-    refused(true, &[host, ("x-forwarded-host", "a b")]);
-    refused(true, &[host, ("x-forwarded-prefix", "no slash")]);
+    rejected(true, &[host, ("x-forwarded-proto", "gopher")]);
+    rejected(true, &[host, ("x-forwarded-port", "many")]);
+    rejected(true, &[host, ("x-forwarded-host", "a b")]);
+    rejected(true, &[host, ("x-forwarded-prefix", "no slash")]);
 }

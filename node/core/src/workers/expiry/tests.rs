@@ -7,7 +7,7 @@ use raft::machine::queue::EXPIRED_MAX;
 use raft::types::GroupId;
 
 use super::*;
-use crate::testing::{self, Hand, PATIENCE, RETENTION_MS};
+use crate::testing::{self, Hand, RETENTION_MS, TIMEOUT};
 use crate::workers::frame::Frame;
 
 fn start(dir: &Path) -> (Arc<Hand>, Expiry) {
@@ -135,7 +135,7 @@ async fn a_sleeping_queue_is_not_looked_at_until_time_brings_it_something() {
     }
     clock.set(1_000 + RETENTION_MS);
     let mut changed = groups[0].replica().applied();
-    let dropped = tokio::time::timeout(PATIENCE, changed.changed()).await;
+    let dropped = tokio::time::timeout(TIMEOUT, changed.changed()).await;
     dropped.unwrap().unwrap();
     frame.stop.cancel();
     worker.await.unwrap();

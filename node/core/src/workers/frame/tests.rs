@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
 
 use super::*;
-use crate::testing::{PATIENCE, open, start};
+use crate::testing::{TIMEOUT, open, start};
 
 const PANICS_IN_LOOK: GroupId = GroupId(1);
 const PANICS_IN_WORK: GroupId = GroupId(2);
@@ -63,7 +63,7 @@ async fn busy_groups_take_turns_and_a_panic_pauses_only_its_group() {
                 waiting.remove(&taken.recv().await.unwrap());
             }
         };
-        tokio::time::timeout(PATIENCE, round).await.unwrap();
+        tokio::time::timeout(TIMEOUT, round).await.unwrap();
     }
     assert!(frame.panics.of(Endless::NAME).load(Ordering::Relaxed) >= 3);
     frame.stop.cancel();

@@ -10,7 +10,7 @@ use api_wire::types::MessageId;
 use node_core::service::change_attributes;
 use node_core::service::create::create_once_free;
 use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, CreateResource, RefusalReason, ResourceKey, ResourceType,
+    CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceKey, ResourceType,
 };
 use raft::command::items::{ItemsOp, ListItems};
 
@@ -18,8 +18,8 @@ use super::records::find_items;
 use super::{Context, Known, Result, current_table, unexpected_reply};
 use crate::view::{Table, table_key};
 
-/// A table that exists is refused, whatever it is like. Each table has an id, by which a repetition
-/// of the call knows its own one.
+/// A table that exists is rejected, whatever it is like. Each table has an id, by which a
+/// repetition of the call knows its own one.
 pub(super) async fn create_table(
     context: &Context<'_>,
     input: create_table::Input,
@@ -64,7 +64,9 @@ pub(super) async fn delete_table(
         CatalogAnswer::Done(_) => Ok(delete_table::Output {
             table_description: description.deleted(),
         }),
-        CatalogAnswer::Refused(refusal) if refusal.reason() == RefusalReason::NoSuchResource => {
+        CatalogAnswer::Rejected(rejection)
+            if rejection.reason() == RejectionReason::NoSuchResource =>
+        {
             Err(errors::table_not_found(input.table.name()))
         }
         other => Err(unexpected_reply(&other)),

@@ -4,7 +4,9 @@ use api_dynamodb::table::TableRef;
 use api_dynamodb::{
     Done, errors, list_tags_of_resource as list_tags, tag_resource, tags, untag_resource,
 };
-use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason, TagResource, UntagResource};
+use raft::command::catalog::{
+    CatalogAnswer, CatalogOp, RejectionReason, TagResource, UntagResource,
+};
 
 use super::{Context, Result, find_table, unexpected_reply};
 use crate::view::table_key;
@@ -44,10 +46,10 @@ pub(super) async fn untag_resource(
 async fn change(context: &Context<'_>, table: &TableRef, op: CatalogOp) -> Result<Done> {
     match context.catalog_answer(op).await? {
         CatalogAnswer::Done(_) => Ok(Done {}),
-        CatalogAnswer::Refused(refusal) => Err(match refusal.reason() {
-            RefusalReason::NoSuchResource => no_such_resource(table),
-            RefusalReason::TooManyTags => tags::too_many(),
-            _ => unexpected_reply(&refusal),
+        CatalogAnswer::Rejected(rejection) => Err(match rejection.reason() {
+            RejectionReason::NoSuchResource => no_such_resource(table),
+            RejectionReason::TooManyTags => tags::too_many(),
+            _ => unexpected_reply(&rejection),
         }),
         other => Err(unexpected_reply(&other)),
     }

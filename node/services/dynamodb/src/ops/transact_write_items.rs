@@ -174,7 +174,7 @@ async fn commit(context: &Context<'_>, mut parts: Vec<Part<'_>>, token: &Token) 
         writes.push(decision.replaced(Some(&decision_record(context, true))));
         is_done = write_once(context, &home.view, writes, token).await? == Outcome::Done;
     }
-    // The command may have been done although a repetition of it was refused.
+    // The command may have been done although a repetition of it was rejected.
     let committed = decide(context, &pending).await?;
     // Whoever needs an item that is left over does the same.
     if let Err(error) = finish(context, &parts, &pending, committed).await {

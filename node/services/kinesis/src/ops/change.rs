@@ -7,7 +7,7 @@ use api_kinesis::{StreamRef, StreamSettings, errors};
 use api_wire::error;
 use node_core::service::client::unexpected_reply;
 use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, RefusalReason, ResourceRecord, SetStream, StreamRecord,
+    CatalogAnswer, CatalogOp, RejectionReason, ResourceRecord, SetStream, StreamRecord,
 };
 use raft::types::Millis;
 
@@ -25,7 +25,7 @@ pub(super) struct Change {
     pub(super) settings: Option<StreamSettings>,
 }
 
-/// Changes a stream. `work_out` says from what it is and the time what it is to be, or refuses.
+/// Changes a stream. `work_out` says from what it is and the time what it is to be, or rejects.
 pub(super) async fn change_stream(
     context: &Context<'_>,
     stream: &StreamRef,
@@ -62,10 +62,10 @@ pub(super) async fn change_stream(
                 until_known(context, &record).await?;
                 return find_stream(context, stream).await;
             }
-            CatalogAnswer::Refused(refusal) => match refusal.reason() {
-                RefusalReason::ResourceChanged => {}
-                RefusalReason::NoSuchResource => return Err(errors::stream_not_found(stream)),
-                _ => return Err(unexpected_reply(&refusal)),
+            CatalogAnswer::Rejected(rejection) => match rejection.reason() {
+                RejectionReason::ResourceChanged => {}
+                RejectionReason::NoSuchResource => return Err(errors::stream_not_found(stream)),
+                _ => return Err(unexpected_reply(&rejection)),
             },
             other => return Err(unexpected_reply(&other)),
         }

@@ -2,7 +2,7 @@
 
 use api_kinesis::{DeleteStreamInput, Done, OnStream, errors};
 use node_core::service::client::unexpected_reply;
-use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason};
+use raft::command::catalog::{CatalogAnswer, CatalogOp, RejectionReason};
 
 use super::consumers::until_arns_are_spent;
 use super::{Result, current_stream};
@@ -26,7 +26,9 @@ pub(super) async fn delete_stream(
     let delete = CatalogOp::DeleteResource(stream_key(&stream));
     match context.catalog_answer(delete).await? {
         CatalogAnswer::Done(_) => Ok(Done {}),
-        CatalogAnswer::Refused(refusal) if refusal.reason() == RefusalReason::NoSuchResource => {
+        CatalogAnswer::Rejected(rejection)
+            if rejection.reason() == RejectionReason::NoSuchResource =>
+        {
             Err(errors::stream_not_found(&stream))
         }
         other => Err(unexpected_reply(&other)),

@@ -1,6 +1,6 @@
 //! `PutRecord` and `PutRecords`: each record goes to the shard that has its hash key.
 //!
-//! While a shard is being replaced, it takes records until its group has closed. What it refuses
+//! While a shard is being replaced, it takes records until its group has closed. What it rejects
 //! then waits for its children to open. Another attempt at the call may have found other shards, so
 //! a call that is repeated, or has waited, asks closed ones first what they have of it. So does one
 //! that was signed before a shard closed.
@@ -217,7 +217,7 @@ impl<'a> Call<'a> {
                 fill(places, places_of(shard, &placed));
                 None
             }
-            Ok(Some(ShardAnswer::Refused(_))) => return,
+            Ok(Some(ShardAnswer::Rejected(_))) => return,
             Ok(Some(other)) => Some(unexpected_reply(&other)),
             Ok(None) => Some(errors::stream_not_found(self.stream)),
             // Producers back off for the shard's own throttling error, also within a batch.

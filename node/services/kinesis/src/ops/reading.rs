@@ -13,7 +13,7 @@ use node_core::routing::catalog::Partition;
 use node_core::routing::readers;
 use node_core::service::client::unexpected_reply;
 use raft::command::catalog::{ResourceKey, ShardRecord};
-use raft::command::shard::{ReadRecords, Records, ShardAnswer, ShardOp, ShardRefusal, Span};
+use raft::command::shard::{ReadRecords, Records, ShardAnswer, ShardOp, ShardRejection, Span};
 use raft::planted::{Bug, planted};
 
 use super::{Result, current_stream, shard_read, stream_with_shard};
@@ -25,7 +25,7 @@ use crate::view::{StreamView, StreamViewExt, range_of};
 const BYTES_MAX: u64 = 9 << 20;
 
 /// How long `GetShardIterator` waits for the catalog before it asks the shard instead.
-const CATALOG_PATIENCE: Duration = Duration::from_secs(1);
+const CATALOG_TIMEOUT: Duration = Duration::from_secs(1);
 
 pub(super) async fn get_shard_iterator(
     context: &Context<'_>,
@@ -170,7 +170,7 @@ async fn stream_confirmed(
     stream: &StreamRef,
     id: ShardId,
 ) -> Result<Arc<StreamView>> {
-    let is_current = context.backend.catalog.catch_up(CATALOG_PATIENCE).await.is_ok();
+    let is_current = context.backend.catalog.catch_up(CATALOG_TIMEOUT).await.is_ok();
     let view = stream_with_shard(context, stream, id).await?;
     if !is_current && let Some((_, Some(partition))) = view.shard(id.0) {
         read_records(context, stream, (id, partition), ReadRecords::default()).await?;
@@ -224,7 +224,7 @@ pub(super) async fn read_records(
     let answer = shard_read(context, partition, ShardOp::Read(question)).await?;
     match answer.ok_or_else(|| errors::stream_not_found(stream))? {
         ShardAnswer::Records(records) => Ok(records),
-        ShardAnswer::Refused(refusal) if refusal == ShardRefusal::Throttled as i32 => {
+        ShardAnswer::Rejected(rejection) if rejection == ShardRejection::Throttled as i32 => {
             Err(errors::throughput_exceeded(id, stream))
         }
         other => Err(unexpected_reply(&other)),

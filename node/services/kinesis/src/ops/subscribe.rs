@@ -47,7 +47,7 @@ const RECORDS_MAX: u32 = 10_000;
 /// router has waited for one.
 const TRIES: u32 = 3;
 
-/// The answer is a stream of events, or a refusal.
+/// The answer is a stream of events, or a rejection.
 pub(super) async fn subscribe_to_shard(
     context: &Context<'_>,
     input: SubscribeToShard,

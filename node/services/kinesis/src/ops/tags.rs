@@ -195,7 +195,7 @@ async fn untag_stream(
 async fn done_by_catalog(context: &Context<'_>, stream: &StreamRef, op: CatalogOp) -> Result<Done> {
     match context.catalog_answer(op).await? {
         CatalogAnswer::Done(_) => Ok(Done {}),
-        CatalogAnswer::Refused(_) => Err(errors::stream_not_found(stream)),
+        CatalogAnswer::Rejected(_) => Err(errors::stream_not_found(stream)),
         other => Err(unexpected_reply(&other)),
     }
 }

@@ -18,7 +18,7 @@ pub(crate) struct Deliveries {
     durations: Durations,
     delivered: AtomicU64,
     failed: AtomicU64,
-    refused: AtomicU64,
+    rejected: AtomicU64,
     spared: AtomicU64,
     buried: AtomicU64,
     lost: AtomicU64,
@@ -35,7 +35,7 @@ impl Deliveries {
         count(match outcome {
             Outcome::Delivered => &self.delivered,
             Outcome::Retry => &self.failed,
-            Outcome::Refused => &self.refused,
+            Outcome::Rejected => &self.rejected,
         });
     }
 
@@ -59,7 +59,7 @@ impl Deliveries {
         for (outcome, counter) in [
             ("delivered", &self.delivered),
             ("failed", &self.failed),
-            ("refused", &self.refused),
+            ("refused", &self.rejected),
             ("not_sent", &self.spared),
         ] {
             page.counter(&ENDPOINT_REQUESTS, [outcome.into()], read(counter));

@@ -26,7 +26,7 @@ node_core::declare_metrics! {
     TOPICS_LEFT_OUT: Gauge One [] "millrace_topics_left_out"
         "Topics without their own series because the limit was reached.";
     ENDPOINT_REQUESTS: Counter One ["outcome"] "millrace_endpoint_requests_total"
-        "Notifications to endpoints other than queues, by outcome: delivered, failed, or refused (a permanent failure). `not_sent` counts those that were postponed or abandoned without a request because the endpoint was down.";
+        "Notifications to endpoints other than queues, by outcome: delivered, failed, or rejected (a permanent failure). `not_sent` counts those that were postponed or abandoned without a request because the endpoint was down.";
     ENDPOINT_DURATION: Histogram Seconds [] "millrace_endpoint_request_duration_seconds"
         "Time until an endpoint other than a queue responded or failed.";
     ENDPOINT_MESSAGES_GIVEN_UP: Counter One ["to"] "millrace_endpoint_messages_given_up_total"

@@ -11,7 +11,7 @@ use node_core::service::{Backend, Responding};
 use crate::signing;
 
 /// How long a node may take to learn of a certificate that was made a moment ago.
-const PATIENCE: Duration = Duration::from_secs(2);
+const TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The answer to a request for a certificate, if it is one.
 pub(crate) fn certificate<'a>(backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
@@ -24,7 +24,7 @@ pub(crate) fn certificate<'a>(backend: &'a Backend, head: &'a Parts) -> Option<R
 
 async fn find(backend: &Backend, path: &str) -> Response<Body> {
     let mut found = signing::certificate(&backend.catalog, path);
-    if found.is_none() && backend.catalog.catch_up(PATIENCE).await.is_ok() {
+    if found.is_none() && backend.catalog.catch_up(TIMEOUT).await.is_ok() {
         found = signing::certificate(&backend.catalog, path);
     }
     let mut response = Response::new(Body::default());

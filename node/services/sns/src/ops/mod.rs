@@ -11,7 +11,7 @@ use node_core::service::client::unexpected_reply;
 use prost::Message;
 use raft::command::topic::{
     List, Listed, SUBSCRIPTION_BYTES_MAX, Subscription, TopicAnswer, TopicCommand, TopicOp,
-    TopicRefusal,
+    TopicRejection,
 };
 
 use crate::Sns;
@@ -108,7 +108,7 @@ async fn ask_topic(context: &Context<'_>, topic: &TopicView, op: TopicOp) -> Res
         .await?;
     let reply: raft::command::topic::TopicReply = reply.ok_or_else(errors::topic_does_not_exist)?;
     let answer = reply.answer;
-    if answer == Some(TopicAnswer::Refused(TopicRefusal::SubscriptionTooLarge.into())) {
+    if answer == Some(TopicAnswer::Rejected(TopicRejection::SubscriptionTooLarge.into())) {
         return Err(context
             .call
             .framing

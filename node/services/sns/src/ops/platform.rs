@@ -20,7 +20,7 @@ use node_core::service::create::create_once_free;
 use node_core::service::{change_attributes, random_id};
 use prost::Message;
 use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, CreateResource, RefusalReason, ResourceKey, ResourceType,
+    CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceKey, ResourceType,
 };
 use raft::command::items::{Device, Item, ItemsOp, PutItem, ReadItems, RemoveItem};
 
@@ -182,7 +182,9 @@ pub(super) async fn delete_platform_application(
     let delete = CatalogOp::DeleteResource(application_key(&input.application));
     match context.catalog_answer(delete).await? {
         CatalogAnswer::Done(_) => Ok(delete_platform_application::Output {}),
-        CatalogAnswer::Refused(refusal) if refusal.reason() == RefusalReason::NoSuchResource => {
+        CatalogAnswer::Rejected(rejection)
+            if rejection.reason() == RejectionReason::NoSuchResource =>
+        {
             Ok(delete_platform_application::Output {})
         }
         other => Err(unexpected_reply(&other)),

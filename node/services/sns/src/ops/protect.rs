@@ -55,7 +55,7 @@ pub(super) async fn admit(
     }
 }
 
-/// Notes what an audit has found. A message that was refused has no id.
+/// Notes what an audit has found. A message that was rejected has no id.
 pub(super) fn note(
     context: &Context<'_>,
     topic: &TopicView,

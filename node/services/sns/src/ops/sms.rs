@@ -73,7 +73,7 @@ async fn read_phone(
     Ok((found.map_or(0, |item| item.version), phone))
 }
 
-/// Changes what the account knows of a number, unless `change` refuses.
+/// Changes what the account knows of a number, unless `change` rejects.
 async fn change_phone(
     context: &Context<'_>,
     view: &TextMessagesView,

@@ -7,7 +7,8 @@ use api_sns::platform::EndpointRef;
 use api_sns::subscription_attributes::SubscriptionSettings;
 use api_sns::{confirm_subscription, errors, subscribe, unsubscribe};
 use raft::command::topic::{
-    Confirm, DeliveryKind, Subscribe, Subscription, TopicAnswer, TopicOp, TopicRefusal, Unsubscribe,
+    Confirm, DeliveryKind, Subscribe, Subscription, TopicAnswer, TopicOp, TopicRejection,
+    Unsubscribe,
 };
 
 use super::companions::{find_or_make, until_all_deliver};
@@ -72,13 +73,13 @@ pub(super) async fn subscribe(
     };
     let subscription = match ask_topic(context, &topic, TopicOp::Subscribe(subscribe)).await? {
         TopicAnswer::Subscription(subscription) => subscription,
-        TopicAnswer::Refused(why) => {
-            return Err(match TopicRefusal::try_from(why) {
-                Ok(TopicRefusal::SubscriptionDiffers) => {
+        TopicAnswer::Rejected(why) => {
+            return Err(match TopicRejection::try_from(why) {
+                Ok(TopicRejection::SubscriptionDiffers) => {
                     errors::subscription_has_other_attributes()
                 }
-                Ok(TopicRefusal::TooManySubscriptions) => errors::too_many_subscriptions(),
-                Ok(TopicRefusal::TooManyReminders) => context.call.framing.throttled(),
+                Ok(TopicRejection::TooManySubscriptions) => errors::too_many_subscriptions(),
+                Ok(TopicRejection::TooManyReminders) => context.call.framing.throttled(),
                 _ => unexpected_reply(&why),
             });
         }
@@ -146,7 +147,7 @@ pub(super) async fn confirm_subscription(
         TopicAnswer::Subscription(subscription) => Ok(confirm_subscription::Output {
             subscription_arn: subscription_ref(&name, &subscription)?,
         }),
-        TopicAnswer::Refused(_) => Err(errors::unknown_token()),
+        TopicAnswer::Rejected(_) => Err(errors::unknown_token()),
         other => Err(unexpected_reply(&other)),
     }
 }

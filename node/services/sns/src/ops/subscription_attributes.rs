@@ -57,8 +57,8 @@ pub(super) async fn set_subscription_attributes(
     };
     match ask_topic(context, &topic, TopicOp::SetSubscription(set)).await? {
         TopicAnswer::Subscription(_) => Ok(set_subscription_attributes::Output {}),
-        // The only refusal: it has ended meanwhile.
-        TopicAnswer::Refused(_) => Err(errors::subscription_does_not_exist()),
+        // The only rejection: it has ended meanwhile.
+        TopicAnswer::Rejected(_) => Err(errors::subscription_does_not_exist()),
         other => Err(unexpected_reply(&other)),
     }
 }

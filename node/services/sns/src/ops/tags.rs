@@ -2,7 +2,9 @@
 
 use api_sns::tags::TAGS_MAX;
 use api_sns::{errors, list_tags_for_resource as list, tag_resource, untag_resource};
-use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason, TagResource, UntagResource};
+use raft::command::catalog::{
+    CatalogAnswer, CatalogOp, RejectionReason, TagResource, UntagResource,
+};
 
 use super::{Context, Result, unexpected_reply};
 use crate::view::{Topic, topic_key};
@@ -43,10 +45,10 @@ pub(super) async fn untag_resource(
 async fn change(context: &Context<'_>, op: CatalogOp) -> Result<api_sns::Done> {
     match context.catalog_answer(op).await? {
         CatalogAnswer::Done(_) => Ok(api_sns::Done {}),
-        CatalogAnswer::Refused(refusal) => Err(match refusal.reason() {
-            RefusalReason::NoSuchResource => errors::resource_does_not_exist(),
-            RefusalReason::TooManyTags => errors::too_many_tags(),
-            _ => unexpected_reply(&refusal),
+        CatalogAnswer::Rejected(rejection) => Err(match rejection.reason() {
+            RejectionReason::NoSuchResource => errors::resource_does_not_exist(),
+            RejectionReason::TooManyTags => errors::too_many_tags(),
+            _ => unexpected_reply(&rejection),
         }),
         other => Err(unexpected_reply(&other)),
     }

@@ -7,7 +7,7 @@ use api_sns::topic_name::TopicName;
 use api_sns::{create_topic, delete_topic, errors, list_topics};
 use node_core::service::create::create_once_free;
 use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, CreateResource, RefusalReason, ResourceKey, ResourceType,
+    CatalogAnswer, CatalogOp, CreateResource, RejectionReason, ResourceKey, ResourceType,
 };
 
 use super::{Context, Result, unexpected_reply};
@@ -63,7 +63,9 @@ pub(super) async fn delete_topic(
     }
     match context.catalog_answer(CatalogOp::DeleteResource(key)).await? {
         CatalogAnswer::Done(_) => Ok(delete_topic::Output {}),
-        CatalogAnswer::Refused(refusal) if refusal.reason() == RefusalReason::NoSuchResource => {
+        CatalogAnswer::Rejected(rejection)
+            if rejection.reason() == RejectionReason::NoSuchResource =>
+        {
             Ok(delete_topic::Output {})
         }
         other => Err(unexpected_reply(&other)),

@@ -57,7 +57,7 @@ pub(crate) trait TopicViewExt {
     /// The topic's data protection policy, if it has one.
     ///
     /// # Errors
-    /// If an earlier version has kept a policy that this one refuses.
+    /// If an earlier version has kept a policy that this one rejects.
     fn protection(&self) -> Result<Option<&Arc<Protection>>, ApiError>;
 
     /// The topic's only partition.

@@ -8,13 +8,13 @@ use api_sqs::{Done, set_queue_attributes};
 use api_wire::error;
 use futures::future::join_all;
 use node_core::routing::catalog::Partition;
-use raft::command::catalog::{CatalogAnswer, CatalogOp, RefusalReason, SetAttributes};
+use raft::command::catalog::{CatalogAnswer, CatalogOp, RejectionReason, SetAttributes};
 use raft::command::queue::QueueOp;
 use raft::feature_level::Level;
 use raft::machine::catalog::Catalog;
 use raft::peers::pb::CountsReply;
 
-use super::{Context, Result, ask_partition, current_queue, refusals, unexpected_reply};
+use super::{Context, Result, ask_partition, current_queue, rejections, unexpected_reply};
 use crate::view::QueueViewExt;
 
 /// How often changes are looked at again because somebody else has changed the queue meanwhile.
@@ -54,7 +54,7 @@ pub(super) async fn get_queue_attributes(
 }
 
 /// What may be changed depends on what the queue has already, which only this side of the catalog
-/// understands. So the catalog is told what that was, and refuses if it is something else by now.
+/// understands. So the catalog is told what that was, and rejects if it is something else by now.
 pub(super) async fn set_queue_attributes(
     context: &Context<'_>,
     input: set_queue_attributes::Input,
@@ -72,10 +72,13 @@ pub(super) async fn set_queue_attributes(
         };
         let op = CatalogOp::SetAttributes(command);
         match context.catalog_answer(op).await? {
-            CatalogAnswer::Refused(refusal)
-                if refusal.reason() == RefusalReason::ResourceChanged => {}
-            CatalogAnswer::Refused(refusal) => {
-                return Err(refusals::of_attributes(&refusal, input.redrive_policy.as_deref()));
+            CatalogAnswer::Rejected(rejection)
+                if rejection.reason() == RejectionReason::ResourceChanged => {}
+            CatalogAnswer::Rejected(rejection) => {
+                return Err(rejections::of_attributes(
+                    &rejection,
+                    input.redrive_policy.as_deref(),
+                ));
             }
             CatalogAnswer::Resource(_) => {
                 tell_partitions(context, &input.queue).await;

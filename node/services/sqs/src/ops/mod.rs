@@ -27,7 +27,7 @@ mod queues;
 mod receipts;
 mod receive;
 mod receive_from_partitions;
-mod refusals;
+mod rejections;
 mod send;
 mod tags;
 
@@ -75,10 +75,10 @@ async fn current_queue(context: &Context<'_>, queue: &QueueRef) -> Result<Arc<Qu
     find_queue(context, queue).await
 }
 
-/// Gets a command done by the catalog, which may refuse it.
+/// Gets a command done by the catalog, which may reject it.
 async fn ask_catalog(context: &Context<'_>, op: CatalogOp) -> Result<CatalogAnswer> {
     match context.catalog_answer(op).await? {
-        CatalogAnswer::Refused(refusal) => Err(refusals::error(&refusal)),
+        CatalogAnswer::Rejected(rejection) => Err(rejections::error(&rejection)),
         answer => Ok(answer),
     }
 }

@@ -14,7 +14,7 @@ use raft::command::catalog::{CatalogAnswer, CatalogOp, CreateResource, ResourceK
 use raft::command::queue::{Outcome, Purge, QueueAnswer, QueueOp};
 
 use super::{
-    Context, Result, ask_catalog, ask_partition, current_queue, refusals, unexpected_reply,
+    Context, Result, ask_catalog, ask_partition, current_queue, rejections, unexpected_reply,
 };
 use crate::view::key_of;
 
@@ -39,9 +39,10 @@ pub(super) async fn create_queue(
         ..CreateResource::default()
     };
     match context.catalog_answer(CatalogOp::CreateResource(command)).await? {
-        CatalogAnswer::Refused(refusal) => {
-            Err(refusals::of_attributes(&refusal, input.redrive_policy.as_deref()))
-        }
+        CatalogAnswer::Rejected(rejection) => Err(rejections::of_attributes(
+            &rejection,
+            input.redrive_policy.as_deref(),
+        )),
         // A queue that was there is as the caller wants it in all but, perhaps, its tags.
         CatalogAnswer::Resource(record) if !input.tags.is_empty() && record.tags != input.tags => {
             Err(errors::queue_has_other_tags())
@@ -98,7 +99,7 @@ async fn purge_partition(
     let answer = ask_partition(context, partition, op, None).await?;
     let outcome = match &answer {
         QueueAnswer::Outcomes(outcomes) => outcomes.outcomes.first().copied(),
-        QueueAnswer::Refused(outcome) => Some(*outcome),
+        QueueAnswer::Rejected(outcome) => Some(*outcome),
         _ => None,
     };
     match outcome.map(Outcome::try_from) {

@@ -119,7 +119,7 @@ async fn queue_of(
     current_queue(context, name).await
 }
 
-/// The partition that gave a handle; refuses one that another queue gave.
+/// The partition that gave a handle; rejects one that another queue gave.
 pub(super) fn partition<'a>(handle: &ReceiptHandle, queue: &'a QueueView) -> Result<&'a Partition> {
     let partition = queue.of_group(GroupId(handle.group));
     partition.ok_or_else(|| errors::receipt_handle_of_other_queue(handle))
@@ -194,7 +194,7 @@ pub(super) async fn batch<T>(
 /// What the machine was asked for one entry: its handle and its new timeout in seconds.
 type Asked = (ReceiptHandle, u32);
 
-/// A batch whose good entries are with the machine; the others are refused already.
+/// A batch whose good entries are with the machine; the others are rejected already.
 struct Batch {
     entries: Vec<(EntryId, Result<Asked>)>,
 }

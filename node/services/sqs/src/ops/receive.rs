@@ -54,13 +54,13 @@ pub(super) async fn receive_message(
                 &input.selection,
             ))
         }
-        Answer::Refused(outcome) if outcome == i32::from(Outcome::TooManyInFlight) => {
+        Answer::Rejected(outcome) if outcome == i32::from(Outcome::TooManyInFlight) => {
             Err(errors::too_many_in_flight())
         }
-        Answer::Refused(outcome) if outcome == i32::from(Outcome::AttemptNotRetryable) => Err(
+        Answer::Rejected(outcome) if outcome == i32::from(Outcome::AttemptNotRetryable) => Err(
             errors::attempt_not_retryable(input.attempt_id.as_deref().unwrap_or_default()),
         ),
-        Answer::Refused(outcome) => Err(unexpected_reply(&outcome)),
+        Answer::Rejected(outcome) => Err(unexpected_reply(&outcome)),
     }
 }
 

@@ -58,8 +58,8 @@ pub(super) struct Taken {
 pub(super) enum Answer {
     /// Messages, or none.
     Received(Deliveries),
-    /// The outcome with which the receive was refused.
-    Refused(i32),
+    /// The outcome with which the receive was rejected.
+    Rejected(i32),
 }
 
 /// Whether the same may have been asked for before.
@@ -85,7 +85,8 @@ pub(super) async fn take(
         let of_queue = |partition: &Partition| command(&queue, partition);
         let left = deadline.saturating_duration_since(Instant::now());
         let answer = take_from(context, &queue, &of_queue, left, again).await?;
-        if !matches!(answer, Answer::Refused(outcome) if outcome == i32::from(Outcome::QueueGrew)) {
+        if !matches!(answer, Answer::Rejected(outcome) if outcome == i32::from(Outcome::QueueGrew))
+        {
             return Ok(Taken { queue, answer });
         }
         queue = current_queue(context, name).await?;
@@ -126,36 +127,36 @@ async fn take_from(
             |partition: &&Partition| context.backend.router.may_be_led(partition.group);
         let led = queue.partitions_from(first).filter(may_be_led);
         let gathered = gather(context, led, command, queue.settings.fifo).await;
-        let is_full = gathered.refusal == Some(Outcome::TooManyInFlight.into());
-        let is_refused = gathered.refusal.is_some() && !is_full;
+        let is_full = gathered.rejection == Some(Outcome::TooManyInFlight.into());
+        let is_rejected = gathered.rejection.is_some() && !is_full;
         // A queue that is gone is gone; and one that has too much to do would be asked again and
         // again.
         let failure = gathered.failure.as_ref();
         let is_over =
             failure.is_some_and(|error| error.spec() != error::service_unavailable().spec());
-        if !gathered.deliveries.is_empty() || is_refused || is_over {
+        if !gathered.deliveries.is_empty() || is_rejected || is_over {
             return conclude(gathered);
         }
         let left = deadline.saturating_duration_since(Instant::now());
         match wait_for_any(context, queue, command, left).await? {
-            (_, QueueAnswer::Refused(outcome)) if outcome == i32::from(Outcome::QueueGrew) => {
-                return Ok(Answer::Refused(outcome));
+            (_, QueueAnswer::Rejected(outcome)) if outcome == i32::from(Outcome::QueueGrew) => {
+                return Ok(Answer::Rejected(outcome));
             }
             (place, _) => first = place as u64,
         }
     }
 }
 
-/// What was gathered as one answer. That a partition did not answer, or refused, counts only if
+/// What was gathered as one answer. That a partition did not answer, or rejected, counts only if
 /// there are no messages; and that one has too many in flight, if that is true of all.
 fn conclude(gathered: Gathered) -> Result<Answer> {
     let has_some = !gathered.deliveries.is_empty();
-    let is_full = gathered.refusal == Some(Outcome::TooManyInFlight.into());
+    let is_full = gathered.rejection == Some(Outcome::TooManyInFlight.into());
     // Others have room, and nothing to give.
     let is_empty = is_full && gathered.had_none;
-    match (gathered.failure, gathered.refusal) {
+    match (gathered.failure, gathered.rejection) {
         (Some(error), _) if !has_some => Err(error),
-        (_, Some(outcome)) if !has_some && !is_empty => Ok(Answer::Refused(outcome)),
+        (_, Some(outcome)) if !has_some && !is_empty => Ok(Answer::Rejected(outcome)),
         _ => Ok(Answer::Received(gathered.deliveries)),
     }
 }
@@ -182,14 +183,14 @@ async fn given_before(
     let mut limit = if must_know { Duration::MAX } else { RECOLLECTION };
     while let Ok(Some((group, answer))) = tokio::time::timeout(limit, asked.next()).await {
         given.add(group, answer);
-        if let Some(outcome) = given.refusal {
+        if let Some(outcome) = given.rejection {
             // An attempt that has no room for its messages gets none, and no others either.
             let is_full = outcome == i32::from(Outcome::TooManyInFlight);
             let nothing = Answer::Received(Vec::new());
             return Ok(Some(if is_full {
                 nothing
             } else {
-                Answer::Refused(outcome)
+                Answer::Rejected(outcome)
             }));
         }
         if !given.deliveries.is_empty() {
@@ -232,7 +233,7 @@ async fn last_sweep(
         gathered = Gathered {
             deliveries: others.deliveries,
             had_none: gathered.had_none || others.had_none,
-            refusal: others.refusal.or(gathered.refusal),
+            rejection: others.rejection.or(gathered.rejection),
             failure: others.failure.or(gathered.failure),
         };
     }
@@ -284,8 +285,8 @@ struct Gathered {
     deliveries: Deliveries,
     /// Whether one had nothing.
     had_none: bool,
-    /// The outcome with which one refused, other than that it had nothing.
-    refusal: Option<i32>,
+    /// The outcome with which one rejected, other than that it had nothing.
+    rejection: Option<i32>,
     /// Why one did not answer.
     failure: Option<ApiError>,
 }
@@ -299,11 +300,11 @@ impl Gathered {
                 let messages = received.messages.into_iter();
                 self.deliveries.extend(messages.map(|message| (group, message)));
             }
-            Ok(QueueAnswer::Refused(outcome)) => {
-                // That one is full says less than any other refusal.
+            Ok(QueueAnswer::Rejected(outcome)) => {
+                // That one is full says less than any other rejection.
                 let is_full = outcome == i32::from(Outcome::TooManyInFlight);
-                if !is_full || self.refusal.is_none() {
-                    self.refusal = Some(outcome);
+                if !is_full || self.rejection.is_none() {
+                    self.rejection = Some(outcome);
                 }
             }
             Ok(other) => self.failure = Some(unexpected_reply(&other)),

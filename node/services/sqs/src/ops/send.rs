@@ -191,7 +191,7 @@ async fn put_anywhere(
 }
 
 fn is_fenced(answer: &QueueAnswer) -> bool {
-    *answer == QueueAnswer::Refused(Outcome::Fenced.into())
+    *answer == QueueAnswer::Rejected(Outcome::Fenced.into())
 }
 
 fn same_number(answer: QueueAnswer, wanted: usize) -> Result<Vec<SentEntry>> {

@@ -30,7 +30,7 @@ const INTERVAL: Duration = Duration::from_secs(1);
 /// one processor at a time.
 const PER_NODE: u32 = 2;
 /// How long the catalog may take to catch up.
-const PATIENCE: Duration = Duration::from_secs(2);
+const TIMEOUT: Duration = Duration::from_secs(2);
 
 /// What it needs to know and to reach.
 pub(crate) struct PartitionScaling {
@@ -126,7 +126,7 @@ impl PartitionScaling {
             candidates: Vec::new(),
         };
         self.internal.catalog(CatalogOp::AddPartitions(add)).await?;
-        let caught_up = catalog.catch_up(PATIENCE).await;
+        let caught_up = catalog.catch_up(TIMEOUT).await;
         caught_up.map_err(|_| RouteError::Unavailable(GroupId::CATALOG))?;
         if let Some(queue) = catalog.resource_here::<Queue>(&key) {
             let partitions = queue.partitions.len();
@@ -147,7 +147,7 @@ impl PartitionScaling {
     async fn tell(&self, queue: &QueueView) {
         let configured = queue.partitions.iter().map(|partition| {
             let configure = QueueOp::Configure(queue.configure());
-            tokio::time::timeout(PATIENCE, self.internal.queue(partition.group, configure))
+            tokio::time::timeout(TIMEOUT, self.internal.queue(partition.group, configure))
         });
         join_all(configured).await;
     }

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use super::*;
 
-/// A failed test ends instead of waiting for ever.
-const PATIENCE: Duration = Duration::from_secs(30);
+/// A failed test ends instead of waiting forever.
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A runtime of one thread, watched.
 fn runtime() -> (tokio::runtime::Runtime, Arc<Watchdog>, Receiver<Stall>) {
@@ -29,21 +29,21 @@ fn block(runtime: &tokio::runtime::Runtime) -> (Sender<()>, u32) {
 fn a_thread_is_told_of_while_it_stands_still_and_when_it_goes_on() {
     let (runtime, watchdog, told) = runtime();
     let (release, line) = block(&runtime);
-    let still = told.recv_timeout(PATIENCE).unwrap();
+    let still = told.recv_timeout(TIMEOUT).unwrap();
     assert!(!still.over && still.lasted >= STALL_MIN, "{still:?}");
     assert_eq!(still.thread, "only one");
     let place = still.spawned_at.unwrap();
     assert!(place.file().ends_with("watchdog/tests.rs"), "{place}");
     assert_eq!(place.line(), line);
     // The next one to be told of is the same: nothing else has happened yet.
-    let later = told.recv_timeout(PATIENCE).unwrap();
+    let later = told.recv_timeout(TIMEOUT).unwrap();
     assert!(!later.over && later.lasted >= 10 * STALL_MIN, "{later:?}");
     assert_eq!(watchdog.stats().now, 1);
     assert_eq!(watchdog.stats().lasted_ns.count(), 0);
     assert!(watchdog.stats().longest >= 10 * STALL_MIN);
 
     release.send(()).unwrap();
-    let over = told.recv_timeout(PATIENCE).unwrap();
+    let over = told.recv_timeout(TIMEOUT).unwrap();
     assert!(over.over && over.lasted >= later.lasted, "{over:?}");
     assert_eq!(watchdog.stats().lasted_ns.count(), 1);
 }
@@ -103,7 +103,7 @@ fn the_watchdog_ends_with_its_runtime() {
     drop((runtime, watchdog));
     // The sender goes with the thread.
     assert!(matches!(
-        told.recv_timeout(PATIENCE),
+        told.recv_timeout(TIMEOUT),
         Err(std::sync::mpsc::RecvTimeoutError::Disconnected)
     ));
     assert!(watched.upgrade().is_none());

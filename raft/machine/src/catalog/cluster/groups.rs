@@ -7,8 +7,8 @@ use raft_types::planted::{Bug, planted};
 
 use super::Cluster;
 use super::placement::{self, Places};
-use crate::catalog::{Answer, refusal};
-use crate::command::catalog::{CatalogAnswer, Done, GroupRecord, RefusalReason, ResourceKey};
+use crate::catalog::{Answer, rejection};
+use crate::command::catalog::{CatalogAnswer, Done, GroupRecord, RejectionReason, ResourceKey};
 use crate::command::cluster::{MoveGroup, SettleGroup};
 use crate::scan::RowName;
 
@@ -67,10 +67,10 @@ impl Cluster {
         let wanted = placement::in_order(&replicas);
         let known = wanted.iter().all(|node| self.nodes.contains_key(node));
         if wanted.is_empty() || wanted.len() != replicas.len() || !known {
-            return Err(refusal(RefusalReason::BadPlacement, id.to_string()));
+            return Err(rejection(RejectionReason::BadPlacement, id.to_string()));
         }
         let Some(group) = self.groups.get_mut(&id) else {
-            return Err(refusal(RefusalReason::NoSuchGroup, id.to_string()));
+            return Err(rejection(RejectionReason::NoSuchGroup, id.to_string()));
         };
         // Replicas of an earlier epoch are kept until the survivor leads: see `recovery.rs`.
         let is_recovering = group.epoch > 0
@@ -78,7 +78,7 @@ impl Cluster {
             && group.replicas == [group.survivor]
             && replicas != group.replicas;
         if group.version != command.version || is_recovering {
-            return Err(refusal(RefusalReason::GroupChanged, id.to_string()));
+            return Err(rejection(RejectionReason::GroupChanged, id.to_string()));
         }
         if group.replicas == replicas {
             return Ok(CatalogAnswer::Done(Done {}));
@@ -113,11 +113,11 @@ impl Cluster {
     pub(in crate::catalog) fn settle_group(&mut self, command: SettleGroup) -> Answer {
         let id = command.group_id;
         let Some(group) = self.groups.get_mut(&id) else {
-            return Err(refusal(RefusalReason::NoSuchGroup, id.to_string()));
+            return Err(rejection(RejectionReason::NoSuchGroup, id.to_string()));
         };
         // An outdated report could drop a node that is wanted again.
         if group.version != command.version {
-            return Err(refusal(RefusalReason::GroupChanged, id.to_string()));
+            return Err(rejection(RejectionReason::GroupChanged, id.to_string()));
         }
         if !group.is_settled() {
             group.settled = group.version;

@@ -5,8 +5,8 @@
 use raft_types::planted::{Bug, planted};
 
 use super::{Cluster, placement};
-use crate::catalog::{Answer, refusal};
-use crate::command::catalog::{CatalogAnswer, CatalogRefusal, Done, NodeRecord, RefusalReason};
+use crate::catalog::{Answer, rejection};
+use crate::command::catalog::{CatalogAnswer, CatalogRejection, Done, NodeRecord, RejectionReason};
 use crate::command::cluster::{AdmitNode, DrainNode, NodeStanding, RaiseLevel, RemoveNode};
 use crate::feature_level::Level;
 use crate::scan::RowName;
@@ -14,13 +14,16 @@ use crate::scan::RowName;
 impl Cluster {
     pub(in crate::catalog) fn register_node(&mut self, node: NodeRecord) -> Answer {
         if self.is_removed(node.node_id) {
-            return Err(refusal(RefusalReason::NodeRemoved, node.node_id.to_string()));
+            return Err(rejection(RejectionReason::NodeRemoved, node.node_id.to_string()));
         }
         self.check_level(&node)?;
         let known = self.nodes.get(&node.node_id);
         // A different data directory has lost this node's votes, so it must not use its id.
         if known.is_some_and(|known| known.incarnation != node.incarnation) {
-            return Err(refusal(RefusalReason::NodeIsAnother, node.node_id.to_string()));
+            return Err(rejection(
+                RejectionReason::NodeIsAnother,
+                node.node_id.to_string(),
+            ));
         }
         let is_new = known.is_none();
         if known != Some(&node) {
@@ -56,7 +59,10 @@ impl Cluster {
     pub(in crate::catalog) fn admit_node(&mut self, command: AdmitNode) -> Answer {
         let mut node = command.node.unwrap_or_default();
         if node.incarnation.is_empty() {
-            return Err(refusal(RefusalReason::NodeIsAnother, node.node_id.to_string()));
+            return Err(rejection(
+                RejectionReason::NodeIsAnother,
+                node.node_id.to_string(),
+            ));
         }
         self.check_level(&node)?;
         let same = |known: &&NodeRecord| known.incarnation == node.incarnation;
@@ -70,7 +76,10 @@ impl Cluster {
         }
         if self.is_spent(node.node_id) {
             // The largest id is taken.
-            return Err(refusal(RefusalReason::NodeIsAnother, node.node_id.to_string()));
+            return Err(rejection(
+                RejectionReason::NodeIsAnother,
+                node.node_id.to_string(),
+            ));
         }
         self.changes.touch(RowName::Node(node.node_id));
         self.nodes.insert(node.node_id, node.clone());
@@ -106,13 +115,13 @@ impl Cluster {
     }
 
     /// The rejection for an unknown or removed node id.
-    fn no_such_node(&self, id: u64) -> CatalogRefusal {
+    fn no_such_node(&self, id: u64) -> CatalogRejection {
         let reason = if self.is_removed(id) {
-            RefusalReason::NodeRemoved
+            RejectionReason::NodeRemoved
         } else {
-            RefusalReason::NoSuchNode
+            RejectionReason::NoSuchNode
         };
-        refusal(reason, id.to_string())
+        rejection(reason, id.to_string())
     }
 
     pub(in crate::catalog) fn remove_node(&mut self, command: RemoveNode) -> Answer {
@@ -126,7 +135,7 @@ impl Cluster {
         let replicas = self.groups.values().filter(|group| group.members.contains(&id));
         let replicas = replicas.count();
         if replicas > 0 {
-            return Err(refusal(RefusalReason::NodeHasReplicas, replicas.to_string()));
+            return Err(rejection(RejectionReason::NodeHasReplicas, replicas.to_string()));
         }
         self.nodes.remove(&id);
         self.close_all_replicas(id);
@@ -155,27 +164,30 @@ impl Cluster {
         Ok(CatalogAnswer::Done(Done {}))
     }
 
-    fn check_all_know(&self, to: Level) -> Result<(), CatalogRefusal> {
+    fn check_all_know(&self, to: Level) -> Result<(), CatalogRejection> {
         let mut nodes = self.nodes.values();
         if let Some(node) = nodes.clone().find(|node| node.level() < to) {
-            return Err(refusal(RefusalReason::NodeBelowLevel, node.node_id.to_string()));
+            return Err(rejection(
+                RejectionReason::NodeBelowLevel,
+                node.node_id.to_string(),
+            ));
         }
         if let Some(node) = nodes.find(|node| node.node_version().held) {
-            return Err(refusal(RefusalReason::LevelHeld, node.node_id.to_string()));
+            return Err(rejection(RejectionReason::LevelHeld, node.node_id.to_string()));
         }
         if self.nodes.is_empty() {
-            return Err(refusal(RefusalReason::NoNodes, ""));
+            return Err(rejection(RejectionReason::NoNodes, ""));
         }
         Ok(())
     }
 
     /// Rejects a node below the cluster's level: it could not read what the others write.
-    fn check_level(&self, node: &NodeRecord) -> Result<(), CatalogRefusal> {
+    fn check_level(&self, node: &NodeRecord) -> Result<(), CatalogRejection> {
         if node.level() >= self.level {
             return Ok(());
         }
         let Level(level) = self.level;
-        Err(refusal(RefusalReason::NodeBelowLevel, level.to_string()))
+        Err(rejection(RejectionReason::NodeBelowLevel, level.to_string()))
     }
 
     /// The highest level that all nodes know, and the nodes that are held.

@@ -17,8 +17,8 @@
 //!   reports the wanted membership. A node without data joins, and never bootstraps.
 
 use super::{Cluster, placement};
-use crate::catalog::{Answer, refusal};
-use crate::command::catalog::{CatalogAnswer, Done, RefusalReason};
+use crate::catalog::{Answer, rejection};
+use crate::command::catalog::{CatalogAnswer, Done, RejectionReason};
 use crate::command::cluster::{EnterEpoch, RecoverGroup};
 use crate::feature_level::Level;
 
@@ -35,14 +35,14 @@ impl Cluster {
     pub(in crate::catalog) fn recover_group(&mut self, command: RecoverGroup) -> Answer {
         let (id, survivor) = (command.group_id, command.survivor);
         let Some(group) = self.groups.get_mut(&id) else {
-            return Err(refusal(RefusalReason::NoSuchGroup, id.to_string()));
+            return Err(rejection(RejectionReason::NoSuchGroup, id.to_string()));
         };
         // A replica may have begun an epoch of which the catalog knows nothing any more.
         if group.version != command.version || command.epoch <= group.epoch {
-            return Err(refusal(RefusalReason::GroupChanged, id.to_string()));
+            return Err(rejection(RejectionReason::GroupChanged, id.to_string()));
         }
         if !group.members.contains(&survivor) || !self.nodes.contains_key(&survivor) {
-            return Err(refusal(RefusalReason::BadPlacement, id.to_string()));
+            return Err(rejection(RejectionReason::BadPlacement, id.to_string()));
         }
         group.joined.extend(group.members.iter().chain(&group.founders));
         group.joined = placement::in_order(&group.joined);

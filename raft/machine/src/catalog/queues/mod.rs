@@ -1,7 +1,7 @@
 //! Catalog rules for queues: redrive policies, permissions and move tasks.
 
 use super::resources::{Attributes, Records, Rules};
-use crate::command::catalog::{CatalogRefusal, ResourceKey};
+use crate::command::catalog::{CatalogRejection, ResourceKey};
 use crate::feature_level::Level;
 use crate::scan::RowName;
 
@@ -29,7 +29,7 @@ impl Rules for Queues {
         records: &Records,
         key: &ResourceKey,
         attributes: &Attributes,
-    ) -> Result<(), CatalogRefusal> {
+    ) -> Result<(), CatalogRejection> {
         redrive::check(level, records, key, attributes)
     }
 

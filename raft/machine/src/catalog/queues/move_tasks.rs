@@ -13,8 +13,8 @@ use super::redrive::are_same_type;
 use crate::Wake;
 use crate::catalog::cluster::Cluster;
 use crate::catalog::resources::Resources;
-use crate::catalog::{Answer, refusal};
-use crate::command::catalog::{CatalogAnswer, Done, RefusalReason, ResourceKey};
+use crate::catalog::{Answer, rejection};
+use crate::command::catalog::{CatalogAnswer, Done, RejectionReason, ResourceKey};
 use crate::command::move_tasks::{
     CancelMoveTask, MovePart, MoveStatus, MoveTask, ReportMoveTask, StartMoveTask,
 };
@@ -118,7 +118,7 @@ impl Resources {
         let groups = self.existing(&source)?.partitions.clone();
         if let Some(reason) = self.move_objection(&source, &command) {
             let subject = command.destination.as_ref().unwrap_or(&source);
-            return Err(refusal(reason, arn::of_queue_at(cluster.level, subject)));
+            return Err(rejection(reason, arn::of_queue_at(cluster.level, subject)));
         }
         let woken = groups.iter().map(|group| Wake::MoveTask(GroupId(*group)));
         cluster.changes.wakes.extend(woken);
@@ -148,30 +148,30 @@ impl Resources {
         &self,
         source: &ResourceKey,
         command: &StartMoveTask,
-    ) -> Option<RefusalReason> {
+    ) -> Option<RejectionReason> {
         if self.queues.dead_letter_sources.of(source, None).next().is_none() {
-            return Some(RefusalReason::NotForDeadLetters);
+            return Some(RejectionReason::NotForDeadLetters);
         }
         if let Some(destination) = &command.destination {
             if destination == source {
-                return Some(RefusalReason::MoveToItself);
+                return Some(RejectionReason::MoveToItself);
             }
             if !self.records.contains_key(destination) {
-                return Some(RefusalReason::NoMoveDestination);
+                return Some(RejectionReason::NoMoveDestination);
             }
             if !are_same_type(destination, source) {
-                return Some(RefusalReason::MoveDestinationOfOtherType);
+                return Some(RejectionReason::MoveDestinationOfOtherType);
             }
         }
         if self.queues.move_tasks.of(source).any(MoveTask::is_active) {
-            return Some(RefusalReason::MoveTaskRuns);
+            return Some(RejectionReason::MoveTaskRuns);
         }
         let of_account = |task: &&MoveTask| {
             let source_of = task.source.as_ref();
             source_of.is_some_and(|other| other.account == source.account)
         };
         let active = self.queues.move_tasks.active().filter(of_account).count();
-        (active >= command.tasks_max as usize).then_some(RefusalReason::TooManyMoveTasks)
+        (active >= command.tasks_max as usize).then_some(RejectionReason::TooManyMoveTasks)
     }
 
     pub(in crate::catalog) fn cancel_move_task(
@@ -187,14 +187,14 @@ impl Resources {
             .of(&source)
             .find(|task| task.id == command.id);
         let Some(task) = task else {
-            return Err(refusal(
-                RefusalReason::NoSuchMoveTask,
+            return Err(rejection(
+                RejectionReason::NoSuchMoveTask,
                 arn::of_queue_at(cluster.level, &source),
             ));
         };
         if task.status() != MoveStatus::Running {
-            return Err(refusal(
-                RefusalReason::MoveTaskRunsNot,
+            return Err(rejection(
+                RejectionReason::MoveTaskRunsNot,
                 arn::of_queue_at(cluster.level, &source),
             ));
         }

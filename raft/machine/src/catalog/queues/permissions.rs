@@ -12,9 +12,9 @@ use super::arn;
 use crate::base::arn_partition;
 use crate::catalog::cluster::Cluster;
 use crate::catalog::resources::Resources;
-use crate::catalog::{Answer, refusal};
+use crate::catalog::{Answer, rejection};
 use crate::command::catalog::{
-    AddPermission, CatalogAnswer, Done, RefusalReason, RemovePermission,
+    AddPermission, CatalogAnswer, Done, RejectionReason, RemovePermission,
 };
 
 /// The attribute that holds the policy.
@@ -35,11 +35,14 @@ impl Resources {
         let empty = || Editor::default().with_defaults(&format!("{resource}/SQSDefaultPolicy"));
         let mut policy = present.unwrap_or_else(empty);
         if policy.has(&command.label) {
-            return Err(refusal(RefusalReason::LabelExists, command.label));
+            return Err(rejection(RejectionReason::LabelExists, command.label));
         }
         let statements = policy.statement_count() + 1;
         if statements > command.statements_max as usize {
-            return Err(refusal(RefusalReason::TooManyStatements, statements.to_string()));
+            return Err(rejection(
+                RejectionReason::TooManyStatements,
+                statements.to_string(),
+            ));
         }
         policy.add(&Permission {
             label: &command.label,
@@ -51,7 +54,7 @@ impl Resources {
         });
         let text = policy.into_json();
         if text.len() > command.policy_bytes_max as usize {
-            return Err(refusal(RefusalReason::PolicyTooLong, text.len().to_string()));
+            return Err(rejection(RejectionReason::PolicyTooLong, text.len().to_string()));
         }
         self.change_attributes(cluster, now, &key, BTreeMap::from([(POLICY.to_owned(), text)]));
         Ok(CatalogAnswer::Done(Done {}))
@@ -66,11 +69,11 @@ impl Resources {
         let key = command.key.unwrap_or_default();
         let present = self.existing(&key)?.attributes.get(POLICY);
         let Some(present) = present else {
-            return Err(refusal(RefusalReason::NoPolicy, command.label));
+            return Err(rejection(RejectionReason::NoPolicy, command.label));
         };
         let policy = Editor::parse(present);
         let Some(mut policy) = policy.filter(|policy| policy.has(&command.label)) else {
-            return Err(refusal(RefusalReason::NoSuchLabel, command.label));
+            return Err(rejection(RejectionReason::NoSuchLabel, command.label));
         };
         policy.remove(&command.label);
         // An empty value removes the attribute.

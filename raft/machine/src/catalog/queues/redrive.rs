@@ -8,9 +8,9 @@ use serde_json::Value;
 
 use super::arn;
 use crate::base::arn_partition;
-use crate::catalog::refusal;
+use crate::catalog::rejection;
 use crate::catalog::resources::{Attributes, Records};
-use crate::command::catalog::{CatalogRefusal, RefusalReason, ResourceKey};
+use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey};
 use crate::feature_level::Level;
 
 /// The attribute that names the queue for dead letters.
@@ -26,12 +26,12 @@ pub(super) fn check(
     records: &Records,
     source: &ResourceKey,
     attributes: &Attributes,
-) -> Result<(), CatalogRefusal> {
+) -> Result<(), CatalogRejection> {
     let Some(policy) = attributes.get(POLICY).filter(|policy| !policy.is_empty()) else {
         return Ok(());
     };
     match objection(level, records, source, policy) {
-        Some(reason) => Err(refusal(reason, policy)),
+        Some(reason) => Err(rejection(reason, policy)),
         None => Ok(()),
     }
 }
@@ -41,25 +41,25 @@ fn objection(
     records: &Records,
     source: &ResourceKey,
     policy: &str,
-) -> Option<RefusalReason> {
+) -> Option<RejectionReason> {
     let Some(target) = target(level, policy) else {
-        return Some(RefusalReason::NoDeadLetterTarget);
+        return Some(RejectionReason::NoDeadLetterTarget);
     };
     if target.account != source.account {
-        return Some(RefusalReason::DeadLetterTargetOfOtherAccount);
+        return Some(RejectionReason::DeadLetterTargetOfOtherAccount);
     }
     if target.region != source.region {
-        return Some(RefusalReason::DeadLetterTargetOfOtherRegion);
+        return Some(RejectionReason::DeadLetterTargetOfOtherRegion);
     }
     if !are_same_type(&target, source) {
-        return Some(RefusalReason::DeadLetterTargetOfOtherType);
+        return Some(RejectionReason::DeadLetterTargetOfOtherType);
     }
     let Some(queue) = records.get(&target) else {
-        return Some(RefusalReason::NoDeadLetterTarget);
+        return Some(RejectionReason::NoDeadLetterTarget);
     };
     let allowed = queue.attributes.get(ALLOW_POLICY);
     let denied = allowed.is_some_and(|allow| !admits(level, allow, source));
-    denied.then_some(RefusalReason::DeadLetterTargetDenies)
+    denied.then_some(RejectionReason::DeadLetterTargetDenies)
 }
 
 /// Whether two queues are both FIFO, or both not.

@@ -9,9 +9,9 @@ use raft_types::planted::{Bug, POISON_QUEUE, planted};
 use super::update::place_shards;
 use super::{Attributes, Resources, Rules};
 use crate::catalog::cluster::Cluster;
-use crate::catalog::{Answer, refusal};
+use crate::catalog::{Answer, rejection};
 use crate::command::catalog::{
-    CatalogAnswer, CreateResource, Done, RefusalReason, ResourceKey, ResourceRecord,
+    CatalogAnswer, CreateResource, Done, RejectionReason, ResourceKey, ResourceRecord,
 };
 use crate::feature_level::Level;
 use crate::scan::RowName;
@@ -38,10 +38,10 @@ impl Resources {
             return agree(cluster.level, existing, &command, rules);
         }
         if is_resting || cluster.closings.holds(&key) {
-            return Err(refusal(RefusalReason::DeletedRecently, &key.name));
+            return Err(rejection(RejectionReason::DeletedRecently, &key.name));
         }
         if cluster.nodes.is_empty() {
-            return Err(refusal(RefusalReason::NoNodes, &key.name));
+            return Err(rejection(RejectionReason::NoNodes, &key.name));
         }
         rules.check(cluster.level, records, &key, &command.complete)?;
         let partitions = match rules.has_groups() {
@@ -98,7 +98,7 @@ impl Resources {
     fn delete_one(&mut self, cluster: &mut Cluster, now: Millis, key: ResourceKey) -> Answer {
         let (records, rules) = self.with_rules(&key);
         let Some(resource) = records.remove(&key) else {
-            return Err(refusal(RefusalReason::NoSuchResource, &key.name));
+            return Err(rejection(RejectionReason::NoSuchResource, &key.name));
         };
         rules.changed(&key, &resource.attributes, &Default::default());
         for row in rules.deleted(&key) {
@@ -133,7 +133,7 @@ fn agree(
         rules.are_same(level, name, stored, value)
     };
     match command.given.iter().find(|(name, value)| !same(name, value)) {
-        Some((name, _)) => Err(refusal(RefusalReason::ResourceDiffers, name)),
+        Some((name, _)) => Err(rejection(RejectionReason::ResourceDiffers, name)),
         None => Ok(CatalogAnswer::Resource(existing.clone())),
     }
 }

@@ -3,8 +3,8 @@
 use super::cluster::Cluster;
 use super::deliveries::Deliveries;
 use super::queues::Queues;
-use super::refusal;
-use crate::command::catalog::{CatalogRefusal, RefusalReason, ResourceKey, ResourceRecord};
+use super::rejection;
+use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey, ResourceRecord};
 use crate::scan::RowName;
 use bounds::Totals;
 use rules::Signers;
@@ -40,9 +40,9 @@ impl Resources {
     pub(super) fn existing(
         &mut self,
         key: &ResourceKey,
-    ) -> Result<&mut ResourceRecord, CatalogRefusal> {
+    ) -> Result<&mut ResourceRecord, CatalogRejection> {
         let resource = self.records.get_mut(key);
-        resource.ok_or_else(|| refusal(RefusalReason::NoSuchResource, &key.name))
+        resource.ok_or_else(|| rejection(RejectionReason::NoSuchResource, &key.name))
     }
 
     /// Notes that a record has changed.

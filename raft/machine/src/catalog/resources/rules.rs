@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::Resources;
-use crate::command::catalog::{CatalogRefusal, ResourceKey, ResourceRecord, ResourceType};
+use crate::command::catalog::{CatalogRejection, ResourceKey, ResourceRecord, ResourceType};
 use crate::feature_level::Level;
 use crate::scan::RowName;
 
@@ -23,7 +23,7 @@ pub(in crate::catalog) trait Rules {
         _records: &Records,
         _key: &ResourceKey,
         _attributes: &Attributes,
-    ) -> Result<(), CatalogRefusal> {
+    ) -> Result<(), CatalogRejection> {
         Ok(())
     }
 

@@ -13,9 +13,9 @@ use raft_types::Millis;
 use super::lifecycle::MAX_PARTITIONS;
 use super::{Attributes, Resources};
 use crate::catalog::cluster::Cluster;
-use crate::catalog::{Answer, refusal};
+use crate::catalog::{Answer, rejection};
 use crate::command::catalog::{
-    AddPartitions, CatalogAnswer, Done, Growth, RefusalReason, ResourceKey, SetAttributes,
+    AddPartitions, CatalogAnswer, Done, Growth, RejectionReason, ResourceKey, SetAttributes,
     SetStream, ShardPhase, ShardRecord, StreamRecord, TagResource, UntagResource,
 };
 
@@ -32,7 +32,7 @@ impl Resources {
         let key = command.key.unwrap_or_default();
         let version = self.existing(&key)?.version;
         if command.version != 0 && command.version != version {
-            return Err(refusal(RefusalReason::ResourceChanged, &key.name));
+            return Err(rejection(RejectionReason::ResourceChanged, &key.name));
         }
         let (records, rules) = self.with_rules(&key);
         rules.check(cluster.level, records, &key, &command.changes)?;
@@ -97,11 +97,11 @@ impl Resources {
         let key = command.key.unwrap_or_default();
         let resource = self.existing(&key)?;
         if resource.version != command.version {
-            return Err(refusal(RefusalReason::ResourceChanged, &key.name));
+            return Err(rejection(RejectionReason::ResourceChanged, &key.name));
         }
         if let Some(mut stream) = command.stream {
             if stream.shards.len() > MAX_PARTITIONS as usize {
-                return Err(refusal(RefusalReason::BadPlacement, &key.name));
+                return Err(rejection(RejectionReason::BadPlacement, &key.name));
             }
             let before = std::mem::take(&mut resource.partitions);
             let shards = resource.stream.take().unwrap_or_default().shards;
@@ -130,7 +130,7 @@ impl Resources {
         let mut tags = resource.tags.clone();
         tags.extend(command.tags);
         if tags.len() > command.tags_max as usize {
-            return Err(refusal(RefusalReason::TooManyTags, &key.name));
+            return Err(rejection(RejectionReason::TooManyTags, &key.name));
         }
         if tags != resource.tags {
             resource.tags = tags;

@@ -131,7 +131,7 @@ pub enum CatalogAnswer {
     Resource(ResourceRecord),
     /// The command was rejected.
     #[prost(message, tag = "3")]
-    Refused(CatalogRefusal),
+    Rejected(CatalogRejection),
     /// The move task as it now is.
     #[prost(message, boxed, tag = "4")]
     MoveTask(Box<MoveTask>),
@@ -146,14 +146,14 @@ pub struct Done {}
 
 /// The reason why the catalog rejected a command.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
-pub struct CatalogRefusal {
+pub struct CatalogRejection {
     /// The reason.
-    #[prost(enumeration = "RefusalReason", tag = "1")]
+    #[prost(enumeration = "RejectionReason", tag = "1")]
     pub reason: i32,
     /// The subject of the rejection: an attribute, a node or a redrive policy.
     #[prost(string, tag = "2")]
     pub subject: String,
-    /// The numbers, if the reason is [`RefusalReason::OverQuota`].
+    /// The numbers, if the reason is [`RejectionReason::OverQuota`].
     #[prost(message, optional, tag = "3")]
     pub exceeded: Option<QuotaExceeded>,
 }
@@ -161,7 +161,7 @@ pub struct CatalogRefusal {
 /// Reasons for a rejection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
-pub enum RefusalReason {
+pub enum RejectionReason {
     /// Never sent by this version.
     Unspecified = 0,
     /// A resource of that name exists with another value of the attribute `subject`.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::records::ResourceKey;
 use super::streams::StreamRecord;
 
-/// Creates a resource. Replies `Resource` (new, or the existing one if it agrees) or a refusal.
+/// Creates a resource. Replies `Resource` (new, or the existing one if it agrees) or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct CreateResource {
     /// The resource.
@@ -39,7 +39,7 @@ pub struct CreateResource {
     pub quotas: BTreeMap<i32, u64>,
 }
 
-/// Changes attributes. Replies `Resource` or a refusal.
+/// Changes attributes. Replies `Resource` or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct SetAttributes {
     /// The resource.
@@ -48,14 +48,14 @@ pub struct SetAttributes {
     /// New values in canonical form; an empty value removes the attribute.
     #[prost(btree_map = "string, string", tag = "2")]
     pub changes: BTreeMap<String, String>,
-    /// The version of the record that the changes were checked against; 0 for any. It is refused if
-    /// the record has another one by now.
+    /// The version of the record that the changes were checked against; 0 for any. It is rejected
+    /// if the record has another one by now.
     #[prost(uint64, tag = "3")]
     pub version: u64,
 }
 
 /// Gives a resource more partitions, if it is one that may grow, unless it has another number than
-/// was seen. Replies `Resource` or a refusal.
+/// was seen. Replies `Resource` or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AddPartitions {
     /// The resource.
@@ -75,7 +75,7 @@ pub struct AddPartitions {
     pub candidates: Vec<u64>,
 }
 
-/// Adds a statement to a queue's policy. Replies `Done` or a refusal.
+/// Adds a statement to a queue's policy. Replies `Done` or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct AddPermission {
     /// The queue.
@@ -98,7 +98,7 @@ pub struct AddPermission {
     pub policy_bytes_max: u32,
 }
 
-/// Removes a statement of a queue's policy. Replies `Done` or a refusal.
+/// Removes a statement of a queue's policy. Replies `Done` or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct RemovePermission {
     /// The queue.
@@ -109,7 +109,7 @@ pub struct RemovePermission {
     pub label: String,
 }
 
-/// Gives tags, or new values to tags that are there. Replies `Done` or a refusal.
+/// Gives tags, or new values to tags that are there. Replies `Done` or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct TagResource {
     /// The resource.
@@ -123,7 +123,7 @@ pub struct TagResource {
     pub tags_max: u32,
 }
 
-/// Takes tags away. Replies `Done`, whether there were such tags or not, or a refusal.
+/// Takes tags away. Replies `Done`, whether there were such tags or not, or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct UntagResource {
     /// The resource.

@@ -99,13 +99,13 @@ pub struct ConsumerRecord {
 
 /// Replaces the shards and consumers of a stream. Shards without a group get one; groups of shards
 /// that are left out are deleted. Attributes change with them, in the same step. Replies
-/// `Resource` or a refusal.
+/// `Resource` or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct SetStream {
     /// The stream.
     #[prost(message, optional, tag = "1")]
     pub key: Option<ResourceKey>,
-    /// The version of the record that this was made from. It is refused if the record has another
+    /// The version of the record that this was made from. It is rejected if the record has another
     /// one by now.
     #[prost(uint64, tag = "2")]
     pub version: u64,

@@ -96,9 +96,9 @@ pub enum QueueAnswer {
     /// The reply to all other commands.
     #[prost(message, tag = "3")]
     Outcomes(Outcomes),
-    /// The whole command was refused: one of [`Outcome`], as a number.
+    /// The whole command was rejected: one of [`Outcome`], as a number.
     #[prost(enumeration = "Outcome", tag = "4")]
-    Refused(i32),
+    Rejected(i32),
     /// To [`Claim`](Claim).
     #[prost(message, tag = "5")]
     Claimed(Claimed),

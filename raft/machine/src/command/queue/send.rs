@@ -12,7 +12,7 @@ pub struct Send {
 
 /// Settles a send with the same invocation, which mapped to this partition before the queue grew.
 /// Replies [`Sent`] if it took effect. Otherwise it never will: this command and the late send both
-/// get `Refused(Fenced)`.
+/// get `Rejected(Fenced)`.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Fence {}
 

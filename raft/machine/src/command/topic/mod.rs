@@ -207,9 +207,9 @@ pub enum TopicAnswer {
     /// Subscriptions.
     #[prost(message, tag = "4")]
     Listed(Listed),
-    /// Refused.
-    #[prost(enumeration = "TopicRefusal", tag = "5")]
-    Refused(i32),
+    /// Rejected.
+    #[prost(enumeration = "TopicRejection", tag = "5")]
+    Rejected(i32),
 }
 
 /// Success, without a result.
@@ -219,7 +219,7 @@ pub struct Done {}
 /// Reasons for a rejection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
 #[repr(i32)]
-pub enum TopicRefusal {
+pub enum TopicRejection {
     /// Never sent by this version.
     Unspecified = 0,
     /// There is no such subscription.

@@ -98,7 +98,7 @@ impl Subscription {
 }
 
 /// Makes a subscription, or finds the one with the same protocol and endpoint. Replies
-/// [`Subscription`] or a refusal.
+/// [`Subscription`] or a rejection.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Subscribe {
     /// The subscription. The topic gives it its number, its id and the first message.
@@ -116,7 +116,7 @@ pub struct Subscribe {
     pub quota: Option<u32>,
 }
 
-/// Confirms the subscription that has this token. Replies [`Subscription`] or a refusal.
+/// Confirms the subscription that has this token. Replies [`Subscription`] or a rejection.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct Confirm {
     /// The token.
@@ -127,7 +127,7 @@ pub struct Confirm {
     pub authenticated: bool,
 }
 
-/// Changes attributes of a subscription. Replies [`Subscription`] or a refusal.
+/// Changes attributes of a subscription. Replies [`Subscription`] or a rejection.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub struct SetSubscription {
     /// Its id, 16 bytes.

@@ -134,7 +134,11 @@ const COMMANDS: &[Tags] = &[
     tags("command::catalog::ResourceRecord", &[1..=9], &[(15, Level::NINE)]),
     tags("command::catalog::GroupRecord", &[1..=8, 11..=13], &[]),
     tags("command::catalog::CatalogAnswer", &[1..=5], &[]),
-    tags("command::catalog::CatalogRefusal", &[1..=2], &[(3, Level::NINE)]),
+    tags(
+        "command::catalog::CatalogRejection",
+        &[1..=2],
+        &[(3, Level::NINE)],
+    ),
     // Only parts of fields of level 9.
     tags("command::catalog::Quota", &[0..=7], &[]),
     tags("command::catalog::QuotaExceeded", &[1..=4], &[]),
@@ -199,7 +203,7 @@ const COMMANDS: &[Tags] = &[
     tags("command::queue::Delivered", &[1..=9], &[]),
     tags("command::queue::Outcomes", &[1..=1], &[]),
     tags(
-        "command::catalog::RefusalReason",
+        "command::catalog::RejectionReason",
         &[0..=31, 40..=41],
         &[(50, Level::NINE), (51, Level::NINE)],
     ),

@@ -35,7 +35,7 @@ pub(super) const TOPICS: &[Tags] = &[
     tags("command::topic::DeliveryKind", &[0..=2], &[]),
     tags("command::topic::TopicAnswer", &[1..=5], &[]),
     tags(
-        "command::topic::TopicRefusal",
+        "command::topic::TopicRejection",
         &[0..=4],
         &[(8, Level::NINE), (10, Level::NINE)],
     ),

@@ -43,7 +43,7 @@ fn assert_damaged(loaded: Result<(), LoadError>) {
 }
 
 #[test]
-fn counts_that_do_not_fit_the_rest_are_refused() {
+fn counts_that_do_not_fit_the_rest_are_rejected() {
     let with = |change: fn(&mut MetaRecord)| load_with(&single_key(tables::META), change);
     assert_eq!(with(|_| {}), Ok(()));
     assert_damaged(with(|meta| meta.open_first = 3));
@@ -57,7 +57,7 @@ fn counts_that_do_not_fit_the_rest_are_refused() {
 }
 
 #[test]
-fn a_summary_of_other_records_is_refused() {
+fn a_summary_of_other_records_is_rejected() {
     let second = numbered_key(tables::BLOCKS, 1);
     let with = |change: fn(&mut Summary)| load_with(&second, change);
     assert_eq!(with(|_| {}), Ok(()));
@@ -78,7 +78,7 @@ fn each_row_of_a_block_is_needed() {
 }
 
 #[test]
-fn pages_that_are_no_records_are_refused() {
+fn pages_that_are_no_records_are_rejected() {
     for number in 0..2 {
         let mut rows = rows();
         let key = numbered_key(tables::OPEN_RECORDS, number);

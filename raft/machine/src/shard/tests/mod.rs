@@ -2,7 +2,7 @@ use super::*;
 use crate::command::set_level;
 use crate::command::shard::{
     CloseShard, Expire, Placed, PutRecords, ReadRecords, Recall, RecordEntry, Records,
-    ShardRefusal, Span,
+    ShardRejection, Span,
 };
 use crate::{FromFiles, Machine, Row};
 
@@ -209,7 +209,7 @@ fn a_repeated_call_puts_nothing_and_is_answered_as_before() {
     assert!(last.is_closed && last.end == 2);
     let mut shard = reloaded(&shard);
     assert_eq!(put(&mut shard, 40, &[1; 16]), first);
-    let closed = ShardAnswer::Refused(ShardRefusal::Closed.into());
+    let closed = ShardAnswer::Rejected(ShardRejection::Closed.into());
     assert_eq!(put(&mut shard, 40, &[2; 16]), closed);
     assert_eq!(
         recall(&mut shard, 40, &[2; 16]),

@@ -32,7 +32,7 @@ fn records_beyond_the_limit_wait_for_the_next_second() {
 }
 
 #[test]
-fn each_record_is_refused_by_itself() {
+fn each_record_is_rejected_by_itself() {
     let mut shard = limited(0, 10);
     // With its partition key, a record has one byte more.
     assert_eq!(put(&mut shard, 5_000, &[5, 5, 3, 1]).numbers, [0, 2]);

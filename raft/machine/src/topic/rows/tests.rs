@@ -40,7 +40,7 @@ fn assert_damaged(loaded: Result<(), LoadError>) {
 }
 
 #[test]
-fn counts_that_do_not_fit_the_rest_are_refused() {
+fn counts_that_do_not_fit_the_rest_are_rejected() {
     let with = |change: fn(&mut MetaRecord)| load_with(&single_key(tables::META), change);
     assert_eq!(with(|_| {}), Ok(()));
     assert_damaged(with(|meta| meta.last_message = u64::MAX));
@@ -55,7 +55,7 @@ fn counts_that_do_not_fit_the_rest_are_refused() {
 }
 
 #[test]
-fn subscriptions_that_exclude_each_other_are_refused() {
+fn subscriptions_that_exclude_each_other_are_rejected() {
     let second = numbered_key(tables::SUBSCRIPTIONS, 2);
     let with = |change: fn(&mut Subscription)| load_with(&second, change);
     assert_eq!(with(|_| {}), Ok(()));
@@ -76,7 +76,7 @@ fn subscriptions_that_exclude_each_other_are_refused() {
 }
 
 #[test]
-fn places_that_nobody_can_have_are_refused() {
+fn places_that_nobody_can_have_are_rejected() {
     let of_second = numbered_key(tables::SUBSCRIBERS_BEHIND, 2);
     let with = |change: fn(&mut Behind)| load_with(&of_second, change);
     assert_eq!(with(|_| {}), Ok(()));
@@ -88,7 +88,7 @@ fn places_that_nobody_can_have_are_refused() {
 }
 
 #[test]
-fn a_message_before_the_first_one_is_refused() {
+fn a_message_before_the_first_one_is_rejected() {
     let mut rows = rows();
     let first = numbered_key(tables::MESSAGES, 1);
     let (_, message) = rows.iter().find(|(key, _)| *key == first).unwrap();

@@ -1,6 +1,6 @@
 //! What stories show of the catalog's answers.
 
-use raft_machine::command::catalog::{CatalogAnswer, RefusalReason, ResourceRecord};
+use raft_machine::command::catalog::{CatalogAnswer, RejectionReason, ResourceRecord};
 use raft_machine::command::move_tasks::MoveTask;
 
 pub(super) fn tell(answer: CatalogAnswer) -> String {
@@ -9,9 +9,10 @@ pub(super) fn tell(answer: CatalogAnswer) -> String {
         CatalogAnswer::Resource(queue) => tell_queue(&queue),
         CatalogAnswer::MoveTask(task) => tell_task(&task),
         CatalogAnswer::Node(node) => format!("node {}", node.node_id),
-        CatalogAnswer::Refused(refusal) => {
-            let reason = RefusalReason::try_from(refusal.reason).expect("a reason of this version");
-            format!("refused: {reason:?} {}", refusal.subject)
+        CatalogAnswer::Rejected(rejection) => {
+            let reason =
+                RejectionReason::try_from(rejection.reason).expect("a reason of this version");
+            format!("rejected: {reason:?} {}", rejection.subject)
         }
     }
 }

@@ -107,7 +107,7 @@ impl Script {
                 });
                 holders.collect()
             }
-            QueueAnswer::Refused(why) => vec![format!("refused: {}", outcome(why))],
+            QueueAnswer::Rejected(why) => vec![format!("rejected: {}", outcome(why))],
         }
     }
 

@@ -23,9 +23,9 @@ fn state_machine() -> StateMachine {
 
 fn state_machine_on(rows: Arc<dyn Store>) -> StateMachine {
     let env = Env::real().unwrap();
-    let folder = tempfile::tempdir().unwrap();
+    let directory = tempfile::tempdir().unwrap();
     let options = BlobOptions::default();
-    let store = BlobStore::open(rows, env.disk.clone(), folder.path(), options).unwrap();
+    let store = BlobStore::open(rows, env.disk.clone(), directory.path(), options).unwrap();
     StateMachine {
         group: GROUP,
         replica: Arc::new(Replica::empty(MachineKind::Queue)),

@@ -12,7 +12,7 @@ mod segments;
 
 use segments::many_segments;
 
-fn refused(dir: &Path) -> WalError {
+fn rejected(dir: &Path) -> WalError {
     match try_open(dir) {
         Ok(_) => panic!("a damaged log was opened"),
         Err(error) => error,
@@ -76,12 +76,12 @@ fn pages_of_the_last_batch_may_be_lost_in_any_order() {
     }
 }
 
-/// The last batch, damaged at each of its bytes, is refused.
+/// The last batch, damaged at each of its bytes, is rejected.
 fn no_torn_tail(dir: &Path, ends: &[usize]) {
     for offset in ends[1].next_multiple_of(8)..ends[2] {
         let damaged = copy(dir);
         flip(&segments(damaged.path())[0], offset);
-        let error = refused(damaged.path());
+        let error = rejected(damaged.path());
         assert!(error.to_string().contains("were durable"), "{error}");
     }
 }
@@ -115,14 +115,14 @@ fn the_last_batch_of_an_idle_log_is_no_torn_tail() {
 }
 
 #[tokio::test]
-async fn a_bad_batch_before_a_good_one_is_refused() {
+async fn a_bad_batch_before_a_good_one_is_rejected() {
     let dir = tempfile::tempdir().unwrap();
     let ends = three_batches(dir.path()).await;
     for offset in (4096..ends[0]).chain(ends[0].next_multiple_of(8)..ends[1]) {
         let damaged = copy(dir.path());
         let file = segments(damaged.path())[0].clone();
         flip(&file, offset);
-        let error = refused(damaged.path());
+        let error = rejected(damaged.path());
         let WalError::Damaged {
             path, offset: at, ..
         } = &error
@@ -148,7 +148,7 @@ fn change_kind(path: &Path, kind: u8, salt: u32) {
 }
 
 #[test]
-fn an_unknown_kind_of_record_is_refused_and_left_as_it_is() {
+fn an_unknown_kind_of_record_is_rejected_and_left_as_it_is() {
     let (dir, _) = crashed_batches();
     let file = segments(dir.path())[0].clone();
     let log = std::fs::read(dir.path().join("wal.id")).unwrap();
@@ -156,7 +156,7 @@ fn an_unknown_kind_of_record_is_refused_and_left_as_it_is() {
     let salt = ((log ^ (log >> 32)) as u32).wrapping_add(1);
     change_kind(&file, 9, salt);
     let before = std::fs::read(&file).unwrap();
-    let error = refused(dir.path());
+    let error = rejected(dir.path());
     assert!(
         matches!(&error, WalError::UnknownRecord { path, kind: 9, .. } if *path == file),
         "{error}"
@@ -168,7 +168,7 @@ fn an_unknown_kind_of_record_is_refused_and_left_as_it_is() {
 }
 
 #[tokio::test]
-async fn a_hole_of_any_size_is_refused_at_once() {
+async fn a_hole_of_any_size_is_rejected_at_once() {
     let dir = tempfile::tempdir().unwrap();
     many_segments(dir.path()).await;
     let files = segments(dir.path());
@@ -180,11 +180,11 @@ async fn a_hole_of_any_size_is_refused_at_once() {
     let checksum = crc32c::crc32c(&bytes[..40]);
     bytes[12..16].copy_from_slice(&checksum.to_le_bytes());
     std::fs::write(&files[2], bytes).unwrap();
-    assert!(matches!(refused(dir.path()), WalError::Damaged { .. }));
+    assert!(matches!(rejected(dir.path()), WalError::Damaged { .. }));
 }
 
 #[tokio::test]
-async fn an_unknown_version_is_refused_and_named() {
+async fn an_unknown_version_is_rejected_and_named() {
     for name in ["wal.id", "00000001.wal"] {
         let dir = tempfile::tempdir().unwrap();
         three_batches(dir.path()).await;
@@ -192,23 +192,26 @@ async fn an_unknown_version_is_refused_and_named() {
         let mut bytes = std::fs::read(&path).unwrap();
         bytes[8] = 9;
         std::fs::write(&path, bytes).unwrap();
-        let error = refused(dir.path());
+        let error = rejected(dir.path());
         assert!(matches!(error, WalError::Version { found: 9, .. }));
         assert!(error.to_string().contains("version 9"), "{error}");
     }
 }
 
 #[tokio::test]
-async fn a_folder_has_one_user_and_must_be_writable() {
+async fn a_directory_has_one_user_and_must_be_writable() {
     let dir = tempfile::tempdir().unwrap();
     let wal = open(dir.path());
-    assert!(matches!(refused(dir.path()), WalError::Locked(_)));
+    assert!(matches!(rejected(dir.path()), WalError::Locked(_)));
     vote(&wal.group(GroupId(1)), "v");
     wal.close().await.unwrap();
     drop(open(dir.path()));
 
     let file = dir.path().join("file");
     std::fs::write(&file, "").unwrap();
-    let error = refused(&file.join("wal"));
-    assert!(error.to_string().contains("cannot create the folder"), "{error}");
+    let error = rejected(&file.join("wal"));
+    assert!(
+        error.to_string().contains("cannot create the directory"),
+        "{error}"
+    );
 }

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use raft_types::{GroupId, LogIndex};
 use raft_wal::WalError;
 
-use super::{refused, three_batches};
+use super::{rejected, three_batches};
 use crate::support::{append, copy, end_of_data, entries, flip, open, segments, try_open};
 
 /// Entries over at least four segments.
@@ -29,24 +29,24 @@ async fn the_last_batch_of_an_older_segment_is_no_torn_tail() {
     let damaged = copy(dir.path());
     let oldest = segments(damaged.path())[0].clone();
     flip(&oldest, end_of_data(&oldest) - 1);
-    let error = refused(damaged.path());
+    let error = rejected(damaged.path());
     assert!(matches!(&error, WalError::Damaged { path, .. } if *path == oldest));
 
     let damaged = copy(dir.path());
     let oldest = segments(damaged.path())[0].clone();
     let file = OpenOptions::new().write(true).open(&oldest).unwrap();
     file.set_len(9_000).unwrap();
-    let error = refused(damaged.path());
+    let error = rejected(damaged.path());
     assert!(matches!(&error, WalError::Damaged { path, .. } if *path == oldest));
 }
 
 #[tokio::test]
-async fn a_missing_segment_is_refused() {
+async fn a_missing_segment_is_rejected() {
     let dir = tempfile::tempdir().unwrap();
     many_segments(dir.path()).await;
     let damaged = copy(dir.path());
     std::fs::remove_file(&segments(damaged.path())[1]).unwrap();
-    assert!(matches!(refused(damaged.path()), WalError::Damaged { .. }));
+    assert!(matches!(rejected(damaged.path()), WalError::Damaged { .. }));
 }
 
 #[tokio::test]
@@ -59,7 +59,7 @@ async fn the_newest_segments_are_missed() {
         for file in &segments(damaged.path())[left..] {
             std::fs::remove_file(file).unwrap();
         }
-        let error = refused(damaged.path());
+        let error = rejected(damaged.path());
         assert!(
             matches!(error, WalError::Missing { prepared, found, .. }
                 if (prepared, found) == (count as u64, left as u64)),
@@ -67,12 +67,12 @@ async fn the_newest_segments_are_missed() {
         );
         assert!(error.to_string().contains("a new number"), "{error}");
         // It stays so.
-        assert!(matches!(refused(damaged.path()), WalError::Missing { .. }));
+        assert!(matches!(rejected(damaged.path()), WalError::Missing { .. }));
     }
 }
 
 #[tokio::test]
-async fn a_folder_of_an_earlier_version_gets_a_manifest() {
+async fn a_directory_of_an_earlier_version_gets_a_manifest() {
     let dir = tempfile::tempdir().unwrap();
     many_segments(dir.path()).await;
     std::fs::remove_file(dir.path().join("wal.manifest")).unwrap();
@@ -81,7 +81,7 @@ async fn a_folder_of_an_earlier_version_gets_a_manifest() {
     wal.close().await.unwrap();
     let damaged = copy(dir.path());
     std::fs::remove_file(segments(damaged.path()).last().unwrap()).unwrap();
-    assert!(matches!(refused(damaged.path()), WalError::Missing { .. }));
+    assert!(matches!(rejected(damaged.path()), WalError::Missing { .. }));
 
     // Neither slot is readable: nothing is known of the newest segments.
     let mut manifest = std::fs::read(dir.path().join("wal.manifest")).unwrap();
@@ -92,7 +92,7 @@ async fn a_folder_of_an_earlier_version_gets_a_manifest() {
     manifest[40] ^= 1;
     manifest[4096 + 40] ^= 1;
     std::fs::write(dir.path().join("wal.manifest"), manifest).unwrap();
-    assert!(matches!(refused(dir.path()), WalError::Damaged { .. }));
+    assert!(matches!(rejected(dir.path()), WalError::Damaged { .. }));
 }
 
 #[tokio::test]
@@ -107,7 +107,7 @@ async fn the_oldest_segment_is_missed_once_something_was_purged() {
     log.purge(LogIndex(2), Bytes::new()).unwrap();
     wal.close().await.unwrap();
     std::fs::remove_file(&segments(dir.path())[0]).unwrap();
-    let error = refused(dir.path());
+    let error = rejected(dir.path());
     assert!(error.to_string().contains("is missing"), "{error}");
 }
 
@@ -128,7 +128,7 @@ async fn a_lost_header_is_restored_from_the_batches_that_follow_it() {
     let dir = tempfile::tempdir().unwrap();
     three_batches(dir.path()).await;
     flip(&segments(dir.path())[0], 20);
-    assert!(matches!(refused(dir.path()), WalError::Damaged { .. }));
+    assert!(matches!(rejected(dir.path()), WalError::Damaged { .. }));
 }
 
 /// Zeros over the header and the first batch: what several lost pages in a row leave.
@@ -154,5 +154,5 @@ async fn a_segment_without_its_beginning_is_no_free_file() {
     let dir = tempfile::tempdir().unwrap();
     three_batches(dir.path()).await;
     lose_the_beginning(&segments(dir.path())[0]);
-    assert!(matches!(refused(dir.path()), WalError::Damaged { .. }));
+    assert!(matches!(rejected(dir.path()), WalError::Damaged { .. }));
 }

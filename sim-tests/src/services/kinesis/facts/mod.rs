@@ -15,7 +15,7 @@ pub(super) use read::of;
 pub(super) struct Facts {
     pub(super) puts: Vec<Put>,
     pub(super) reads: Vec<Read>,
-    pub(super) refusals: Vec<Refusal>,
+    pub(super) rejections: Vec<Rejection>,
 }
 
 /// A record that was put, or the attempt.
@@ -63,9 +63,9 @@ pub(super) struct Record {
     pub(super) text: String,
 }
 
-/// A call that was refused, or a subscription that an error ended.
+/// A call that was rejected, or a subscription that an error ended.
 #[derive(Clone, Debug)]
-pub(super) struct Refusal {
+pub(super) struct Rejection {
     pub(super) call: usize,
     pub(super) operation: &'static str,
     pub(super) code: String,

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::{Facts, Place, Put, Read, Record, Refusal};
+use super::{Facts, Place, Put, Read, Record, Rejection};
 use crate::history::{Call, History, Outcome};
 use crate::services::kinesis::KINESIS;
 use crate::services::kinesis::workloads::text_of;
@@ -20,7 +20,7 @@ pub(in crate::services::kinesis) fn of(history: &History) -> BTreeMap<String, Fa
     for call in history.of(KINESIS.name) {
         let facts = all.entry(call.resource.label.clone()).or_default();
         if let Some(error) = error(call) {
-            facts.refusals.push(Refusal {
+            facts.rejections.push(Rejection {
                 call: call.number,
                 operation: call.operation,
                 code: text(&error["__type"]),
@@ -43,10 +43,10 @@ pub(in crate::services::kinesis) fn of(history: &History) -> BTreeMap<String, Fa
     all
 }
 
-/// The error that refused a call, or that ended its events.
+/// The error that rejected a call, or that ended its events.
 fn error(call: &Call) -> Option<&Value> {
     match &call.outcome {
-        Outcome::Refused(error) => Some(error),
+        Outcome::Rejected(error) => Some(error),
         Outcome::Done(reply) => reply.get("Error"),
         Outcome::Unknown(_) => None,
     }
@@ -70,7 +70,7 @@ fn puts(call: &Call) -> impl Iterator<Item = Put> + '_ {
         });
         let fate = match (&place, &call.outcome) {
             (Some(_), _) => Fate::Done,
-            (None, Outcome::Refused(_)) => Fate::Refused,
+            (None, Outcome::Rejected(_)) => Fate::Rejected,
             // A record that has failed by itself may have been put all the same.
             (None, _) => Fate::Unknown,
         };
@@ -196,7 +196,7 @@ mod tests {
             [puts[0].fate, puts[1].fate]
         };
         assert_eq!(put(Outcome::Done(reply)), [Fate::Done, Fate::Unknown]);
-        assert_eq!(put(Outcome::Refused(Value::Null)), [Fate::Refused; 2]);
+        assert_eq!(put(Outcome::Rejected(Value::Null)), [Fate::Rejected; 2]);
         assert_eq!(put(Outcome::Unknown(String::new())), [Fate::Unknown; 2]);
     }
 
@@ -220,11 +220,11 @@ mod tests {
     }
 
     #[test]
-    fn an_error_that_ends_a_subscription_is_a_refusal() {
+    fn an_error_that_ends_a_subscription_is_a_rejection() {
         let reply = json!({"Events": [], "Error": {"__type": "ResourceNotFoundException"}});
         let ended = call(0, "SubscribeToShard", json!({}), Outcome::Done(reply));
-        let refusals = of(&History(vec![ended])).remove("s").unwrap().refusals;
-        assert_eq!(refusals[0].code, "ResourceNotFoundException");
+        let rejections = of(&History(vec![ended])).remove("s").unwrap().rejections;
+        assert_eq!(rejections[0].code, "ResourceNotFoundException");
     }
 
     #[test]

@@ -15,7 +15,7 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
     let read: BTreeMap<(&str, &str), usize> = records.collect();
     let mut found = Vec::new();
     let mut put = BTreeSet::new();
-    for one in facts.puts.iter().filter(|put| put.fate != Fate::Refused) {
+    for one in facts.puts.iter().filter(|put| put.fate != Fate::Rejected) {
         let record = (&*one.text, &*one.key);
         put.insert(record);
         if one.fate == Fate::Done && !read.contains_key(&record) {

@@ -12,8 +12,8 @@ mod current;
 mod doubled;
 mod lost;
 mod order;
-mod refused;
-mod refuses;
+mod rejected;
+mod rejects;
 mod sequence;
 #[cfg(test)]
 mod story;
@@ -28,8 +28,8 @@ const RULES: &[(&str, Rule)] = &[
     ("sequence", sequence::check),
     ("continued", continued::check),
     ("current", current::check),
-    ("refused", refused::check),
-    ("refuses", refuses::check),
+    ("rejected", rejected::check),
+    ("rejects", rejects::check),
 ];
 
 /// What must hold in the end only.

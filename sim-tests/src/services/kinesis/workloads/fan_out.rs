@@ -20,8 +20,8 @@ pub(super) async fn register(stream: &Stream, name: &str) -> anyhow::Result<Stri
         match stream.call("RegisterStreamConsumer", input.clone()).await {
             Outcome::Done(_) => break,
             // The call before this one was done after all.
-            Outcome::Refused(error) if may_exist && is_in_use(&error) => break,
-            Outcome::Refused(error) => anyhow::bail!("RegisterStreamConsumer: {error}"),
+            Outcome::Rejected(error) if may_exist && is_in_use(&error) => break,
+            Outcome::Rejected(error) => anyhow::bail!("RegisterStreamConsumer: {error}"),
             Outcome::Unknown(_) => {
                 may_exist = true;
                 tokio::time::sleep(PAUSE).await;
@@ -38,7 +38,7 @@ async fn done(stream: &Stream, operation: &'static str, input: Value) -> anyhow:
     loop {
         match stream.call(operation, input.clone()).await {
             Outcome::Done(reply) => return Ok(reply),
-            Outcome::Refused(error) => anyhow::bail!("{operation}: {error}"),
+            Outcome::Rejected(error) => anyhow::bail!("{operation}: {error}"),
             Outcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
         }
     }

@@ -141,8 +141,8 @@ impl Reader {
         let input = json!({"ShardIterator": iterator, "Limit": limit});
         let reply = match self.stream.call("GetRecords", input).await {
             Outcome::Done(reply) => reply,
-            // An iterator may have run out meanwhile; the rule about refusals knows of others.
-            Outcome::Refused(_) | Outcome::Unknown(_) => {
+            // An iterator may have run out meanwhile; the rule about rejections knows of others.
+            Outcome::Rejected(_) | Outcome::Unknown(_) => {
                 tokio::time::sleep(PAUSE).await;
                 return Ok(Step::Something);
             }
@@ -172,7 +172,7 @@ impl Reader {
         }
         match self.stream.call("GetShardIterator", input).await {
             Outcome::Done(reply) => Ok(text(&reply["ShardIterator"])),
-            Outcome::Refused(error) => anyhow::bail!("GetShardIterator {place:?}: {error}"),
+            Outcome::Rejected(error) => anyhow::bail!("GetShardIterator {place:?}: {error}"),
             Outcome::Unknown(_) => Ok(None),
         }
     }

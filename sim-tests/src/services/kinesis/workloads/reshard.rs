@@ -10,7 +10,7 @@ use crate::rng::Rng;
 /// A stream with so many open shards gets no more.
 const OPEN_MAX: usize = 4;
 
-/// Reshards until then. What is refused, because another change is under way, is not tried again.
+/// Reshards until then. What is rejected, because another change is under way, is not tried again.
 pub(super) async fn run(stream: Stream, mut rng: Rng, until: Duration) -> anyhow::Result<()> {
     let pause_ms = *rng.pick(&[1_500, 4_000, 15_000]);
     loop {

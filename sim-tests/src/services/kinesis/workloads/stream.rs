@@ -41,10 +41,10 @@ impl Stream {
             match stream.call("CreateStream", json!({"ShardCount": shards})).await {
                 Outcome::Done(_) => return Ok(stream),
                 // The call before this one was done after all.
-                Outcome::Refused(error) if may_exist && is_in_use(&error) => {
+                Outcome::Rejected(error) if may_exist && is_in_use(&error) => {
                     return Ok(stream);
                 }
-                Outcome::Refused(error) => anyhow::bail!("CreateStream: {error}"),
+                Outcome::Rejected(error) => anyhow::bail!("CreateStream: {error}"),
                 Outcome::Unknown(_) => {
                     may_exist = true;
                     tokio::time::sleep(PAUSE).await;
@@ -86,7 +86,7 @@ impl Stream {
                     let shards = reply["Shards"].as_array().into_iter().flatten();
                     return Ok(shards.filter_map(Shard::read).collect());
                 }
-                Outcome::Refused(error) => anyhow::bail!("ListShards: {error}"),
+                Outcome::Rejected(error) => anyhow::bail!("ListShards: {error}"),
                 Outcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
             }
         }
@@ -105,7 +105,7 @@ impl Shard {
     }
 }
 
-/// Whether something was refused because it exists.
+/// Whether something was rejected because it exists.
 pub(super) fn is_in_use(error: &Value) -> bool {
     let code = error["__type"].as_str();
     code.is_some_and(|code| code.contains("ResourceInUse"))

@@ -100,7 +100,7 @@ impl Topic {
     pub(super) fn by_key(&self) -> BTreeMap<&str, Vec<&Send>> {
         let mut all: BTreeMap<&str, Vec<&Send>> = BTreeMap::new();
         let sends = self.published.sends.iter();
-        for send in sends.filter(|send| send.fate != Fate::Refused) {
+        for send in sends.filter(|send| send.fate != Fate::Rejected) {
             let key = send.key().unwrap_or(&send.body);
             all.entry(key).or_default().push(send);
         }

@@ -32,7 +32,7 @@ const OF_QUEUES: &[(&str, Rule)] = &[
 const MISSING: &str = "missing";
 
 /// Rules of SQS that hold of what is published.
-const OF_TOPICS: &[&str] = &["refused", "refuses", "sequence", "deduplicated"];
+const OF_TOPICS: &[&str] = &["rejected", "rejects", "sequence", "deduplicated"];
 
 /// Every violation of any rule.
 pub(super) fn judge(history: &History, allowance: &Allowance) -> Vec<Violation> {

@@ -15,7 +15,7 @@ use crate::services::sqs::{delete_batch, drain, received};
 
 /// Far longer than a queue takes to catch up once there are no faults any more. Without the last
 /// message after that, the rule about missing ones says so.
-const PATIENCE: Duration = Duration::from_secs(200);
+const TIMEOUT: Duration = Duration::from_secs(200);
 
 /// Waits until the subscribed queues have got everything, and nothing is left in them.
 pub(super) async fn finish(
@@ -44,7 +44,7 @@ async fn last_message(topic: &Topic, fifo: bool) -> anyhow::Result<String> {
         }
         match topic.publish("Publish", input).await {
             Outcome::Done(_) => return Ok(last),
-            Outcome::Refused(error) => anyhow::bail!("Publish {last}: {error}"),
+            Outcome::Rejected(error) => anyhow::bail!("Publish {last}: {error}"),
             Outcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
         }
     }
@@ -52,7 +52,7 @@ async fn last_message(topic: &Topic, fifo: bool) -> anyhow::Result<String> {
 
 async fn empty(context: &Context, queue: &Queue, last: &str) {
     let is_last = |message: &Value| message["Body"].as_str().is_some_and(|body| text(body) == last);
-    let until = now() + PATIENCE;
+    let until = now() + TIMEOUT;
     while now() < until {
         let input = json!({
             "MaxNumberOfMessages": 10, "WaitTimeSeconds": 5, "MessageSystemAttributeNames": ["All"],

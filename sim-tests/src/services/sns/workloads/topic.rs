@@ -88,7 +88,7 @@ impl Topic {
     ) -> anyhow::Result<Option<Value>> {
         match self.call(operation, input).await {
             Outcome::Done(reply) => Ok(Some(reply)),
-            Outcome::Refused(error) => anyhow::bail!("{operation} {}: {error}", self.label),
+            Outcome::Rejected(error) => anyhow::bail!("{operation} {}: {error}", self.label),
             Outcome::Unknown(_) => {
                 tokio::time::sleep(PAUSE).await;
                 Ok(None)

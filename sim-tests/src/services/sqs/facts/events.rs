@@ -10,7 +10,7 @@ pub enum Fate {
     /// It was done.
     Done,
     /// It was not.
-    Refused,
+    Rejected,
     /// Nobody knows.
     Unknown,
 }

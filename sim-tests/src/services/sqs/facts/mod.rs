@@ -50,8 +50,8 @@ pub struct Facts {
     pub visibility: Span,
     /// Whether somebody deleted it, or tried to.
     pub deleted: bool,
-    /// What was refused: the call's number, and the code.
-    pub refusals: Vec<(usize, String)>,
+    /// What was rejected: the call's number, and the code.
+    pub rejections: Vec<(usize, String)>,
     /// By receipt handle.
     pub(crate) receipts: BTreeMap<String, String>,
 }

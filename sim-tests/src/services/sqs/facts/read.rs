@@ -70,7 +70,7 @@ pub(super) fn entries(call: &Call) -> Vec<(&Value, Fate, &Value)> {
     let Some(entries) = call.input["Entries"].as_array() else {
         return vec![match &call.outcome {
             Outcome::Done(reply) => (&call.input, Fate::Done, reply),
-            Outcome::Refused(error) => (&call.input, Fate::Refused, error),
+            Outcome::Rejected(error) => (&call.input, Fate::Rejected, error),
             Outcome::Unknown(_) => (&call.input, Fate::Unknown, &Value::Null),
         }];
     };
@@ -84,12 +84,12 @@ pub(super) fn entries(call: &Call) -> Vec<(&Value, Fate, &Value)> {
     entries
         .iter()
         .map(|entry| match &call.outcome {
-            Outcome::Refused(error) => (entry, Fate::Refused, error),
+            Outcome::Rejected(error) => (entry, Fate::Rejected, error),
             Outcome::Unknown(_) => (entry, Fate::Unknown, &Value::Null),
             Outcome::Done(_) => match (find("Successful", entry), find("Failed", entry)) {
                 (Some(result), _) => (entry, Fate::Done, result),
                 (None, Some(result)) if result["SenderFault"] == true => {
-                    (entry, Fate::Refused, result)
+                    (entry, Fate::Rejected, result)
                 }
                 // Not the sender's fault: it may have been done.
                 _ => (entry, Fate::Unknown, &Value::Null),
@@ -103,9 +103,9 @@ impl Facts {
     pub(in crate::services) fn take(&mut self, call: &Call) {
         for (_, fate, error) in entries(call) {
             // A task may have ended before it is cancelled.
-            if fate == Fate::Refused && call.operation != "CancelMessageMoveTask" {
+            if fate == Fate::Rejected && call.operation != "CancelMessageMoveTask" {
                 let code = error["__type"].as_str().or_else(|| error["Code"].as_str());
-                self.refusals
+                self.rejections
                     .push((call.number, code.unwrap_or("no code").to_owned()));
             }
         }

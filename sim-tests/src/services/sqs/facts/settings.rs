@@ -72,7 +72,7 @@ impl Facts {
             "GetQueueAttributes" => (false, &reply["Attributes"]),
             _ => return,
         };
-        if fate == Fate::Refused {
+        if fate == Fate::Rejected {
             return;
         }
         let creates = call.operation == "CreateQueue";

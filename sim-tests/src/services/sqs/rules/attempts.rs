@@ -1,5 +1,5 @@
 //! FIFO: receives under one attempt id bring the same messages with the same handles, and start
-//! their timeout anew, or are refused because something was done with one of them (SQS:
+//! their timeout anew, or are rejected because something was done with one of them (SQS:
 //! ReceiveRequestAttemptId).
 //!
 //! In the history, the deliveries of an attempt are those of its first reply with messages; what
@@ -55,7 +55,7 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
         if attempt.calls.iter().all(|call| call.ended < remembered) {
             found.extend(same(id, attempt));
             found.extend(forgotten(id, attempt));
-            found.extend(refused(id, attempt, facts, slack));
+            found.extend(rejected(id, attempt, facts, slack));
             found.extend(shown(id, attempt, facts, slack));
         }
     }
@@ -89,8 +89,8 @@ fn forgotten(id: &str, attempt: &Attempt) -> Vec<Finding> {
         .collect()
 }
 
-/// A repetition was refused before anything can have been done with the messages.
-fn refused(id: &str, attempt: &Attempt, facts: &Facts, slack: Duration) -> Vec<Finding> {
+/// A repetition was rejected before anything can have been done with the messages.
+fn rejected(id: &str, attempt: &Attempt, facts: &Facts, slack: Duration) -> Vec<Finding> {
     let Some(began) = attempt.calls.iter().map(|call| call.began).min() else {
         return Vec::new();
     };
@@ -102,9 +102,9 @@ fn refused(id: &str, attempt: &Attempt, facts: &Facts, slack: Duration) -> Vec<F
     let may_run_out = began + facts.visibility.min.saturating_sub(slack);
     let wrongly = attempt.calls.iter().filter(|call| {
         let is_touched = touched.is_some_and(|touched| touched <= call.ended);
-        call.fate == Fate::Refused && call.ended < may_run_out && !is_touched
+        call.fate == Fate::Rejected && call.ended < may_run_out && !is_touched
     });
-    let what = format!("{id} was refused although nothing was done with its messages");
+    let what = format!("{id} was rejected although nothing was done with its messages");
     wrongly
         .map(|call| Finding::new(what.clone(), [attempt.calls[0].call, call.call]))
         .collect()
@@ -122,7 +122,7 @@ fn shown(id: &str, attempt: &Attempt, facts: &Facts, slack: Duration) -> Vec<Fin
         });
         if let Some(next) = next
             && next.ended + slack < repeat.began + repeat.visibility.min
-            && changes.all(|change| change.fate == Fate::Refused)
+            && changes.all(|change| change.fate == Fate::Rejected)
         {
             let what = format!("{:?} was shown to others although {id} was repeated", repeat.body);
             found.push(Finding::new(what, [repeat.call, next.call]));
@@ -180,9 +180,9 @@ mod tests {
     }
 
     #[test]
-    fn a_refusal_has_a_reason() {
+    fn a_rejection_has_a_reason() {
         let mut facts = two();
-        call(&mut facts, 30..40, &[], Fate::Refused);
+        call(&mut facts, 30..40, &[], Fate::Rejected);
         assert_eq!(found(check, &facts).len(), 1);
         story::deleted(&mut facts, "b", 35..36);
         assert_eq!(found(check, &facts), [""; 0], "it was deleted");

@@ -100,7 +100,7 @@ pub(super) fn check_end(source: &Facts, dead: &Facts, _: &Allowance) -> Vec<Find
 /// Messages that were neither deleted in the first queue nor seen in the second one.
 pub(super) fn nowhere(first: &Facts, second: &Facts) -> Vec<Finding> {
     let deletes = first.deletes.iter();
-    let deletes = deletes.filter(|delete| delete.fate != Fate::Refused);
+    let deletes = deletes.filter(|delete| delete.fate != Fate::Rejected);
     let deleted: BTreeSet<&str> = deletes.map(|delete| delete.message_id.as_str()).collect();
     let there: BTreeSet<&str> = second.deliveries.iter().map(|d| d.body.as_str()).collect();
     let sends = first.acknowledged().into_iter();

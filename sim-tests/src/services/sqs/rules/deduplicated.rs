@@ -30,7 +30,7 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
     }
     let repeated = facts.repeated();
     let mut keys: BTreeMap<&str, Vec<&Send>> = BTreeMap::new();
-    for send in facts.sends.iter().filter(|send| send.fate != Fate::Refused) {
+    for send in facts.sends.iter().filter(|send| send.fate != Fate::Rejected) {
         if let Some(key) = send.key().filter(|key| repeated.contains(key)) {
             keys.entry(key).or_default().push(send);
         }
@@ -62,7 +62,7 @@ fn of_key(facts: &Facts, slack: Duration, key: &str, sends: &[&Send]) -> Vec<Fin
     for (place, one) in stored.iter().enumerate() {
         for two in &stored[place + 1..] {
             let (from, to) = (one.from.min(two.from), one.to.max(two.to));
-            let purges = facts.purges.iter().filter(|purge| purge.fate != Fate::Refused);
+            let purges = facts.purges.iter().filter(|purge| purge.fate != Fate::Rejected);
             let purged = purges.clone().any(|purge| {
                 purge.began <= to && (purge.ended >= from || purge.fate == Fate::Unknown)
             });

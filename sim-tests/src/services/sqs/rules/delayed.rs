@@ -12,7 +12,7 @@ use crate::services::sqs::facts::{Facts, Fate, Send};
 
 pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
     let mut sends: BTreeMap<&str, Vec<&Send>> = BTreeMap::new();
-    for send in facts.sends.iter().filter(|send| send.fate != Fate::Refused) {
+    for send in facts.sends.iter().filter(|send| send.fate != Fate::Rejected) {
         sends.entry(&send.body).or_default().push(send);
     }
     let mut found = Vec::new();

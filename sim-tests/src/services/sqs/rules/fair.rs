@@ -75,7 +75,7 @@ fn deliveries_max(facts: &Facts, from: Duration, to: Duration) -> usize {
     let counts = receives.map(|receive| match receive.fate {
         Fate::Done if receive.ended <= from => 0,
         Fate::Done if receive.attempts == 1 => receive.messages,
-        Fate::Refused => 0,
+        Fate::Rejected => 0,
         // It may also be done late.
         Fate::Done | Fate::Unknown => receive.attempts * MESSAGES_MAX,
     });

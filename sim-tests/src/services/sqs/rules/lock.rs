@@ -28,7 +28,11 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
     let acknowledged = facts.acknowledged();
     let place = |delivery: &Delivery| acknowledged.get(delivery.message_id.as_str())?.sequence;
     let mut deletes: BTreeMap<&str, Vec<Duration>> = BTreeMap::new();
-    for delete in facts.deletes.iter().filter(|delete| delete.fate != Fate::Refused) {
+    for delete in facts
+        .deletes
+        .iter()
+        .filter(|delete| delete.fate != Fate::Rejected)
+    {
         deletes.entry(&delete.message_id).or_default().push(delete.began);
     }
     let surely_locked = |holder: &Delivery, at: Duration| {

@@ -16,7 +16,7 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
     let received: BTreeSet<&str> = all().map(|d| d.message_id.as_str()).collect();
     let sent: BTreeSet<&str> = facts.sends.iter().map(|s| s.body.as_str()).collect();
     let may_be_purged = |send: &Send| {
-        let mut purges = facts.purges.iter().filter(|purge| purge.fate != Fate::Refused);
+        let mut purges = facts.purges.iter().filter(|purge| purge.fate != Fate::Rejected);
         purges.any(|purge| send.began <= purge.ended || purge.fate == Fate::Unknown)
     };
     let end = facts.receives.iter().map(|receive| receive.ended).max();

@@ -22,9 +22,9 @@ mod lost;
 mod moved;
 mod order;
 mod purged;
-mod refused;
-mod refuses;
 mod register;
+mod rejected;
+mod rejects;
 mod retained;
 mod reused;
 mod sequence;
@@ -54,8 +54,8 @@ pub(crate) const RULES: &[(&str, Rule)] = &[
     ("attempts", attempts::check),
     ("fair", fair::check),
     ("sequence", sequence::check),
-    ("refused", refused::check),
-    ("refuses", refuses::check),
+    ("rejected", rejected::check),
+    ("rejects", rejects::check),
     ("deduplicated", deduplicated::check),
     ("delayed", delayed::check),
     ("retained", retained::check),
@@ -86,10 +86,10 @@ pub(crate) const PAIRS: &[(&str, &[(&str, PairRule)])] = &[
 ];
 
 /// What also holds of a queue that nobody sends to, because its messages come from another one.
-const OF_ANY_QUEUE: &[&str] = &["doubled", "deleted", "timeout", "lock", "refused", "refuses"];
+const OF_ANY_QUEUE: &[&str] = &["doubled", "deleted", "timeout", "lock", "rejected", "rejects"];
 
 /// What holds of a queue that is subscribed to a topic, and that nobody sends to.
-const OF_SUBSCRIBED: &[&str] = &["lost", "deleted", "timeout", "asked", "refused", "refuses"];
+const OF_SUBSCRIBED: &[&str] = &["lost", "deleted", "timeout", "asked", "rejected", "rejects"];
 
 /// Rules of what must come in the end: after a ruin nothing comes any more.
 const IN_THE_END: &[&str] = &[

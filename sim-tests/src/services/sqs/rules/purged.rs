@@ -26,17 +26,17 @@ pub(super) fn check(facts: &Facts, allowance: &Allowance) -> Vec<Finding> {
         let what = "two purges within a minute".to_owned();
         (apart + slack < INTERVAL).then(|| Finding::new(what, [one.call, two.call]))
     });
-    let refused = facts.purges.iter().filter(|purge| purge.fate == Fate::Refused);
-    let refused = refused.filter(|purge| {
-        let mut others = facts.purges.iter().filter(|other| other.fate != Fate::Refused);
+    let rejected = facts.purges.iter().filter(|purge| purge.fate == Fate::Rejected);
+    let rejected = rejected.filter(|purge| {
+        let mut others = facts.purges.iter().filter(|other| other.fate != Fate::Rejected);
         !others.any(|other| {
             let over = other.ended + INTERVAL + slack < purge.began && other.fate == Fate::Done;
             other.began <= purge.ended && !over
         })
     });
-    let refused = refused
-        .map(|purge| Finding::new("a purge was refused without reason".to_owned(), [purge.call]));
-    late.chain(too_soon).chain(refused).collect()
+    let rejected = rejected
+        .map(|purge| Finding::new("a purge was rejected without reason".to_owned(), [purge.call]));
+    late.chain(too_soon).chain(rejected).collect()
 }
 
 #[cfg(test)]
@@ -62,7 +62,7 @@ mod tests {
         story::purged(&mut facts, 5..10);
         story::purged(&mut facts, 30_000..30_001);
         assert_eq!(found(check, &facts).len(), 1);
-        facts.purges[1].fate = Fate::Refused;
+        facts.purges[1].fate = Fate::Rejected;
         assert_eq!(found(check, &facts), [""; 0]);
         facts.purges[1].began = Duration::from_secs(90);
         facts.purges[1].ended = Duration::from_secs(90);

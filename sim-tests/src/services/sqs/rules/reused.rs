@@ -37,7 +37,7 @@ mod tests {
         assert_eq!(found(check, &facts), [""; 0]);
         facts.deletes[0].message_id.clear();
         assert_eq!(found(check, &facts).len(), 1);
-        facts.deletes[0].fate = Fate::Refused;
+        facts.deletes[0].fate = Fate::Rejected;
         assert_eq!(found(check, &facts), [""; 0]);
     }
 }

@@ -56,7 +56,11 @@ pub(super) struct Changes<'a> {
 impl<'a> Changes<'a> {
     pub(super) fn of(facts: &'a Facts, allowance: &Allowance) -> Changes<'a> {
         let mut all: BTreeMap<&str, Vec<&Change>> = BTreeMap::new();
-        for change in facts.changes.iter().filter(|change| change.fate != Fate::Refused) {
+        for change in facts
+            .changes
+            .iter()
+            .filter(|change| change.fate != Fate::Rejected)
+        {
             all.entry(&change.message_id).or_default().push(change);
         }
         Changes {
@@ -152,7 +156,7 @@ mod tests {
         );
     }
 
-    /// The handle of a standard queue's message is good for ever.
+    /// The handle of a standard queue's message is good forever.
     #[test]
     fn a_late_extension_says_nothing_on_a_standard_queue() {
         let case = |fifo: bool| {

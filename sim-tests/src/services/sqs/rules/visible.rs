@@ -93,7 +93,7 @@ impl<'a> Visible<'a> {
             .map(|delivery| (delivery.body.as_str(), delivery.message_id.as_str()))
             .collect();
         let is_fifo = facts.is_fifo();
-        for send in facts.sends.iter().filter(|send| send.fate != Fate::Refused) {
+        for send in facts.sends.iter().filter(|send| send.fate != Fate::Rejected) {
             if let Some(group) = send.group.as_deref().filter(|_| is_fifo) {
                 let id = match send.fate {
                     Fate::Done => Some(send.message_id.as_str()),

@@ -87,7 +87,7 @@ async fn attempt(queue: &Queue, rng: &mut Rng, id: &str) -> Vec<Value> {
                     break;
                 }
             }
-            Outcome::Refused(_) => break,
+            Outcome::Rejected(_) => break,
             Outcome::Unknown(_) => {}
         }
         // Sometimes for longer than the timeout.

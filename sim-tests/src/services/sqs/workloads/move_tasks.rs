@@ -99,7 +99,7 @@ impl Tasks {
             let outcome = self.queue.call("ListMessageMoveTasks", input).await;
             let tasks = match outcome {
                 Outcome::Done(reply) => reply["Results"].as_array().cloned().unwrap_or_default(),
-                Outcome::Refused(_) | Outcome::Unknown(_) => continue,
+                Outcome::Rejected(_) | Outcome::Unknown(_) => continue,
             };
             let is_active =
                 |task: &&Value| task["Status"] == "RUNNING" || task["Status"] == "CANCELLING";

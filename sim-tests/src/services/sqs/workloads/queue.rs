@@ -56,7 +56,7 @@ impl Queue {
                         client: context.client.clone(),
                     });
                 }
-                Outcome::Refused(error) => anyhow::bail!("CreateQueue {name}: {error}"),
+                Outcome::Rejected(error) => anyhow::bail!("CreateQueue {name}: {error}"),
                 Outcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
             }
         }
@@ -94,7 +94,7 @@ impl Queue {
                     let arn = reply["Attributes"]["QueueArn"].as_str();
                     return Ok(arn.unwrap_or_default().to_owned());
                 }
-                Outcome::Refused(error) => anyhow::bail!("GetQueueAttributes: {error}"),
+                Outcome::Rejected(error) => anyhow::bail!("GetQueueAttributes: {error}"),
                 Outcome::Unknown(_) => tokio::time::sleep(PAUSE).await,
             }
         }

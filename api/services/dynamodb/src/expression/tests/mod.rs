@@ -1,4 +1,4 @@
-//! Expressions as clients send them, what they do, and how wrong ones are refused.
+//! Expressions as clients send them, what they do, and how wrong ones are rejected.
 
 use api_wire::error::ApiError;
 
@@ -88,7 +88,7 @@ fn the_conditions_of_the_lock_client_are_read() {
 }
 
 #[test]
-fn wrong_conditions_are_refused_in_aws_words() {
+fn wrong_conditions_are_rejected_in_aws_words() {
     for (text, message) in [
         ("", "The expression can not be empty;"),
         ("owner =", "Syntax error; token: \"<EOF>\", near: \"=\""),
@@ -188,7 +188,7 @@ fn updates() {
 }
 
 #[test]
-fn wrong_updates_are_refused_in_aws_words() {
+fn wrong_updates_are_rejected_in_aws_words() {
     for (text, message) in [
         (
             "UPDATE owner = :s",

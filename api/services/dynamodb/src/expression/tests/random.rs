@@ -1,4 +1,4 @@
-//! Random expressions: whatever is sent, it is read or refused, and what was read can be done.
+//! Random expressions: whatever is sent, it is read or rejected, and what was read can be done.
 
 use super::{condition, item, placeholders, projection};
 use crate::expression::projection::project;

@@ -1,11 +1,11 @@
 //! The data identifiers that AWS manages: what each looks like, and which keywords it needs.
 //!
 //! Their names and keywords are those of AWS's documentation. Its tables are the files here. What
-//! no expression finds is refused: a policy that names it would let such data through.
+//! no expression finds is rejected: a policy that names it would let such data through.
 
 use std::sync::{Arc, LazyLock, OnceLock};
 
-use super::Refused;
+use super::Rejected;
 use super::finder::{Finder, Form, Pattern, compile};
 use super::keywords::Keywords;
 
@@ -142,7 +142,7 @@ pub(super) fn is_managed(name: &str) -> bool {
 }
 
 /// What finds the data of an identifier: `arn:aws:dataprotection::aws:data-identifier/<name>`.
-pub(super) fn managed(identifier: &str) -> Refused<Arc<Finder>> {
+pub(super) fn managed(identifier: &str) -> Rejected<Arc<Finder>> {
     let unknown = || format!("Unknown data identifier {identifier}");
     let name = name(identifier).ok_or_else(unknown)?;
     if NOT_FOUND.contains(&name) {

@@ -407,11 +407,11 @@ fn each_keyword_counts() {
 }
 
 #[test]
-fn what_cannot_be_found_is_refused() {
-    let refused = |identifier: &str| managed(identifier).unwrap_err();
+fn what_cannot_be_found_is_rejected() {
+    let rejected = |identifier: &str| managed(identifier).unwrap_err();
     for name in NOT_FOUND {
         let identifier = format!("arn:aws:dataprotection::aws:data-identifier/{name}");
-        assert!(refused(&identifier).starts_with("Millrace cannot find the data identifier"));
+        assert!(rejected(&identifier).starts_with("Millrace cannot find the data identifier"));
     }
     for identifier in [
         "arn:aws:dataprotection::aws:data-identifier/ShoeSize",
@@ -420,7 +420,7 @@ fn what_cannot_be_found_is_refused() {
         "EmailAddress",
     ] {
         assert_eq!(
-            refused(identifier),
+            rejected(identifier),
             format!("Unknown data identifier {identifier}")
         );
     }

@@ -1,6 +1,6 @@
 //! The operators of filter policies, such as `{"prefix": "a"}`.
 //!
-//! Checks are made in event-ruler's order, so that a policy with several faults is refused for the
+//! Checks are made in event-ruler's order, so that a policy with several faults is rejected for the
 //! same one as on AWS.
 
 mod anything_but;

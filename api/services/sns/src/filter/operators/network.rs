@@ -55,7 +55,7 @@ impl Network {
         }
     }
 
-    /// Reads CIDR notation, such as `10.0.0.0/24`. AWS refuses networks of a single address.
+    /// Reads CIDR notation, such as `10.0.0.0/24`. AWS rejects networks of a single address.
     pub(super) fn parse(text: &str) -> Result<Network, PolicyError> {
         let is_one = |(_, bits): &(_, &str)| !bits.is_empty() && !bits.contains('/');
         let Some((ip, bits)) = text.split_once('/').filter(is_one) else {

@@ -16,7 +16,7 @@ impl Wildcard {
     /// Two wildcards in a row and other escapes. AWS counts positions from a quote that it puts
     /// before the pattern.
     pub(super) fn parse(pattern: &str) -> Result<Wildcard, PolicyError> {
-        let refuse = |what: &str, at: usize| {
+        let reject = |what: &str, at: usize| {
             let reason = format!("{what} at pos {}", at + 1);
             Err(PolicyError::new(reason))
         };
@@ -26,13 +26,13 @@ impl Wildcard {
         while let Some((at, character)) = rest.next() {
             let next = rest.peek().map(|(_, next)| *next);
             match (character, next) {
-                ('*', Some('*')) => return refuse("Consecutive wildcard characters", at),
+                ('*', Some('*')) => return reject("Consecutive wildcard characters", at),
                 ('*', _) => pieces.push(std::mem::take(&mut piece)),
                 ('\\', Some(escaped @ ('*' | '\\'))) => {
                     piece.push(escaped);
                     rest.next();
                 }
-                ('\\', _) => return refuse("Invalid escape character", at),
+                ('\\', _) => return reject("Invalid escape character", at),
                 _ => piece.push(character),
             }
         }

@@ -4,7 +4,7 @@ mod deliveries;
 mod interpreter;
 mod limits;
 mod random;
-mod refusals;
+mod rejections;
 
 use api_sqs::message_attributes::MessageAttribute;
 

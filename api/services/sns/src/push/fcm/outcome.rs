@@ -55,7 +55,7 @@ pub fn outcome(status: u16, body: &[u8]) -> PushOutcome {
         // The access token has expired.
         "UNAUTHENTICATED" => PushOutcome::Retry(reason),
         _ if is_retryable(status) => PushOutcome::Retry(reason),
-        _ => PushOutcome::Refused(reason),
+        _ => PushOutcome::Rejected(reason),
     }
 }
 
@@ -114,7 +114,7 @@ mod tests {
         );
         assert_eq!(
             of(400, "INVALID_ARGUMENT", "No.", violation("message.data[0].value")),
-            PushOutcome::Refused("INVALID_ARGUMENT: No.".to_owned())
+            PushOutcome::Rejected("INVALID_ARGUMENT: No.".to_owned())
         );
     }
 

@@ -49,7 +49,7 @@ pub(super) fn element<T: Serialize + ?Sized>(
 
 /// Writes text with what XML keeps for itself, and the carriage return that parsers would turn into
 /// a line feed, as references. Characters that XML cannot hold in any way, which an error may quote
-/// from its request, become the replacement character: parsers refuse a whole document for one of
+/// from its request, become the replacement character: parsers reject a whole document for one of
 /// them.
 pub(super) fn escape(out: &mut String, text: &str) {
     let mut rest = text;

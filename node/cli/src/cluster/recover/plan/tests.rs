@@ -111,8 +111,8 @@ fn what_may_come_back_and_what_is_gone_is_left_out_and_named() {
         ),
     ] {
         assert!(said.contains(reason), "{said}");
-        let refused = planned(what, None, &status).unwrap_err();
-        assert!(refused.contains(reason), "{refused}");
+        let rejected = planned(what, None, &status).unwrap_err();
+        assert!(rejected.contains(reason), "{rejected}");
     }
     status.groups.remove(0);
     assert!(

@@ -143,7 +143,7 @@ impl<'a> Attempt<'a> {
                     return Ok(self.later(pause.max(sent.retry_after.unwrap_or_default())));
                 }
             }
-            Outcome::Refused => {}
+            Outcome::Rejected => {}
         }
         self.give_up(&target, &sent.reason, parcel.body).await
     }

@@ -19,7 +19,7 @@ const PAUSE: Duration = Duration::from_secs(1);
 const QUEUES_AT_ONCE: usize = 64;
 /// How long a queue may take for a portion of its messages. The others wait for it to be tried
 /// again.
-const PATIENCE: Duration = Duration::from_secs(3);
+const TIMEOUT: Duration = Duration::from_secs(3);
 
 /// The worker of those that are behind.
 pub(crate) struct CatchUps(pub(crate) Arc<Delivery>);
@@ -144,7 +144,7 @@ impl Delivery {
         if let Some(subscriber) = audience.subscribers.get(&subscription)
             && !own.is_empty()
         {
-            self.deliver(&sender, subscriber, &own, PATIENCE).await.ok()?;
+            self.deliver(&sender, subscriber, &own, TIMEOUT).await.ok()?;
         }
         Some(to.max(done))
     }

@@ -25,7 +25,7 @@ use super::{Delivery, bytes_of};
 use crate::view::{self, TopicView, TopicViewExt, deliveries_key, topic_of};
 
 /// A queue that does not take its messages for so long is behind.
-const PATIENCE: Duration = Duration::from_millis(500);
+const TIMEOUT: Duration = Duration::from_millis(500);
 /// Queues that take messages at a time. With four times as many, ten thousand queues have a message
 /// an eighth sooner, and the next one takes four times as long to publish.
 const QUEUES_AT_ONCE: usize = 16;
@@ -202,7 +202,7 @@ impl Delivery {
         to: &Subscriber,
         messages: Vec<&Message>,
     ) -> Option<u64> {
-        let delivered = self.deliver(topic, to, &messages, PATIENCE).await;
+        let delivered = self.deliver(topic, to, &messages, TIMEOUT).await;
         delivered.is_err().then_some(to.number)
     }
 

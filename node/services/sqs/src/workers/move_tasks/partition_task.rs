@@ -25,7 +25,7 @@ const PAUSE: Duration = Duration::from_millis(200);
 /// How often progress is reported.
 const REPORT_INTERVAL: Duration = Duration::from_secs(1);
 /// How long the catalog may take to catch up.
-const PATIENCE: Duration = Duration::from_secs(2);
+const TIMEOUT: Duration = Duration::from_secs(2);
 /// SQS ends a task that takes longer.
 const SPAN: Millis = Millis(36 * 60 * 60 * 1000);
 /// What SQS says then is not known; this is ours.
@@ -162,7 +162,7 @@ impl MoveTaskRunner {
         let (mut moved, mut failure) = destinations::of(task, &messages, catalog);
         if failure.is_some() && moved.is_empty() {
             // Before a task fails for a queue that is not known here, it is asked for.
-            let caught_up = catalog.catch_up(PATIENCE).await;
+            let caught_up = catalog.catch_up(TIMEOUT).await;
             caught_up.map_err(|_| RouteError::Unavailable(GroupId::CATALOG))?;
             (moved, failure) = destinations::of(task, &messages, catalog);
         }

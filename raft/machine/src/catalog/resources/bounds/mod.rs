@@ -9,10 +9,10 @@ use prost::Message;
 
 use super::Resources;
 use super::update::change;
-use crate::catalog::refusal;
+use crate::catalog::rejection;
 use crate::command::catalog::{
-    CatalogOp, CatalogRefusal, Quota, QuotaExceeded, RECORD_BYTES_MAX, RefusalReason, ResourceKey,
-    ResourceRecord,
+    CatalogOp, CatalogRejection, Quota, QuotaExceeded, RECORD_BYTES_MAX, RejectionReason,
+    ResourceKey, ResourceRecord,
 };
 
 /// Estimated memory of a record beside its contents: the struct, its keys and its maps' nodes.
@@ -47,7 +47,7 @@ impl Totals {
 
 impl Resources {
     /// Rejects an operation that would grow a record beyond its bound, or exceed a quota.
-    pub(in crate::catalog) fn admit(&self, op: &CatalogOp) -> Result<(), CatalogRefusal> {
+    pub(in crate::catalog) fn admit(&self, op: &CatalogOp) -> Result<(), CatalogRejection> {
         let Some(key) = op.resource() else {
             return Ok(());
         };
@@ -56,21 +56,21 @@ impl Resources {
             return Ok(());
         };
         if bounded_bytes(&after) > RECORD_BYTES_MAX.max(before.map_or(0, bounded_bytes)) {
-            return Err(refusal(RefusalReason::RecordTooLarge, &key.name));
+            return Err(rejection(RejectionReason::RecordTooLarge, &key.name));
         }
         let had = before.map(ResourceRecord::usage).unwrap_or_default();
         for (quota, amount) in after.usage() {
             let more = amount.saturating_sub(had.get(&quota).copied().unwrap_or(0));
             let used = self.totals.used(key, quota);
             if let Some(limit) = op.limit(quota).filter(|limit| more > 0 && used + more > *limit) {
-                return Err(CatalogRefusal {
+                return Err(CatalogRejection {
                     exceeded: Some(QuotaExceeded {
                         quota: quota.into(),
                         limit,
                         used,
                         more,
                     }),
-                    ..refusal(RefusalReason::OverQuota, &key.name)
+                    ..rejection(RejectionReason::OverQuota, &key.name)
                 });
             }
         }

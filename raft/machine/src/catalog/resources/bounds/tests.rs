@@ -17,10 +17,10 @@ fn is_too_large(catalog: &mut Machine, op: CatalogOp) -> bool {
         ..Batch::default()
     });
     let reply = replies.pop().and_then(Reply::into_message::<CatalogReply>);
-    let CatalogAnswer::Refused(refusal) = reply.unwrap().answer.unwrap() else {
+    let CatalogAnswer::Rejected(rejection) = reply.unwrap().answer.unwrap() else {
         return false;
     };
-    assert_eq!(refusal.reason(), RefusalReason::RecordTooLarge);
+    assert_eq!(rejection.reason(), RejectionReason::RecordTooLarge);
     true
 }
 

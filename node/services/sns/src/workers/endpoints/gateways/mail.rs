@@ -34,13 +34,13 @@ impl Mail {
     pub(super) async fn send(&self, letter: &Letter, text: &[u8]) -> Sent {
         let message = match self.message(letter, text) {
             Ok(message) => message,
-            Err(error) => return Sent::new(Outcome::Refused, error.to_string()),
+            Err(error) => return Sent::new(Outcome::Rejected, error.to_string()),
         };
         match self.server.send(message).await {
             Ok(_) => Sent::new(Outcome::Delivered, "accepted by the mail server".to_owned()),
             Err(error) => {
                 let outcome = match error.is_permanent() {
-                    true => Outcome::Refused,
+                    true => Outcome::Rejected,
                     false => Outcome::Retry,
                 };
                 Sent::new(outcome, error.to_string())

@@ -38,14 +38,14 @@ struct Request<'a> {
 
 impl Gateways {
     pub(super) async fn send_text(&self, text: &Text, message: &[u8]) -> Sent {
-        let refuse = |reason: &str| Sent::new(Outcome::Refused, reason.to_owned());
+        let reject = |reason: &str| Sent::new(Outcome::Rejected, reason.to_owned());
         match text
             .phones
             .may_get(&self.internal, &text.number, &text.settings)
             .await
         {
             Ok(None) => {}
-            Ok(Some(reason)) => return refuse(reason),
+            Ok(Some(reason)) => return reject(reason),
             Err(error) => return Sent::new(Outcome::Retry, error.to_string()),
         }
         let Some(url) = &self.config.texts else {

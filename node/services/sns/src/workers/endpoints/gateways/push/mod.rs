@@ -102,25 +102,25 @@ impl Pushes {
 
 impl Gateways {
     pub(super) async fn push(&self, push: &Push, text: &Bytes) -> Sent {
-        let refuse = |reason: &str| Sent::new(Outcome::Refused, reason.to_owned());
+        let reject = |reason: &str| Sent::new(Outcome::Rejected, reason.to_owned());
         let catalog = &self.internal.catalog;
         self.pushes
             .sweep(|key| catalog.read(|c| c.resource(key).is_some()));
         let key = application_key(&push.device.application);
         let Some(view) = self.internal.catalog.resource_here::<PlatformApplication>(&key) else {
-            return refuse("the platform application does not exist");
+            return reject("the platform application does not exist");
         };
         if !view.settings.enabled {
-            return refuse("the platform application is disabled");
+            return reject("the platform application is disabled");
         }
         let (platform, credentials) =
             (push.device.application.platform, &view.settings.credentials);
         let Some(credentials) = credentials.as_ref().filter(|_| platform.is_reachable()) else {
-            return refuse(&format!("Millrace cannot deliver to {platform}"));
+            return reject(&format!("Millrace cannot deliver to {platform}"));
         };
         let device = match self.device(&view, &push.device).await {
             Ok(Some(device)) if device.enabled => device,
-            Ok(_) => return refuse("the endpoint is disabled, or does not exist"),
+            Ok(_) => return reject("the endpoint is disabled, or does not exist"),
             Err(error) => return Sent::new(Outcome::Retry, error.to_string()),
         };
         let message = Message {
@@ -131,7 +131,7 @@ impl Gateways {
         let ttl = message.ttl_seconds(push.device.application.platform);
         let age_seconds = self.now().as_millis().saturating_sub(push.published_ms) / 1000;
         if ttl.is_some_and(|ttl| ttl > 0 && ttl < age_seconds) {
-            return refuse("the notification's time to live has expired");
+            return reject("the notification's time to live has expired");
         }
         let sender = Sender {
             view: &view,
@@ -149,10 +149,10 @@ impl Gateways {
                 Sent::new(Outcome::Delivered, "accepted by the push service".to_owned())
             }
             Ok(PushOutcome::Retry(reason)) => Sent::new(Outcome::Retry, reason),
-            Ok(PushOutcome::Refused(reason)) => refuse(&reason),
+            Ok(PushOutcome::Rejected(reason)) => reject(&reason),
             Ok(PushOutcome::Gone(reason)) => {
                 self.switch_off(&view, &push.device, &device).await;
-                refuse(&format!("the device's token is no longer valid: {reason}"))
+                reject(&format!("the device's token is no longer valid: {reason}"))
             }
             Err(error) => Sent::new(Outcome::Retry, format!("{error:#}")),
         }
@@ -240,7 +240,7 @@ impl Gateways {
 }
 
 /// Whether the sender has to prove anew who it is. Google answers 401. Apple answers 403 for other
-/// reasons, too, and refuses senders that make new tokens all the time.
+/// reasons, too, and rejects senders that make new tokens all the time.
 fn is_token_old(answer: &Answer) -> bool {
     let says_expired = || {
         let reason = b"ExpiredProviderToken";
@@ -258,7 +258,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_refusal_for_another_reason_costs_no_token() {
+    fn a_rejection_for_another_reason_costs_no_token() {
         let is_old = |status, body: &'static str| {
             is_token_old(&Answer {
                 status,

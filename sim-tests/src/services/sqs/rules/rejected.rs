@@ -1,5 +1,5 @@
-//! Nobody is refused what is right. Workloads make no wrong calls, so that a refusal has to have a
-//! reason in what they did: a handle that has run out, a purge too soon after another one.
+//! Nobody is rejected what is right. Workloads make no wrong calls, so that a rejection has to have
+//! a reason in what they did: a handle that has run out, a purge too soon after another one.
 
 use super::{Allowance, Finding};
 use crate::services::sqs::facts::Facts;
@@ -17,11 +17,11 @@ const REASONABLE: &[&str] = &[
 
 pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
     let strange = facts
-        .refusals
+        .rejections
         .iter()
         .filter(|(_, code)| !REASONABLE.iter().any(|reasonable| code.contains(reasonable)));
     strange
-        .map(|(call, code)| Finding::new(format!("refused with {code}"), [*call]))
+        .map(|(call, code)| Finding::new(format!("rejected with {code}"), [*call]))
         .collect()
 }
 
@@ -31,14 +31,14 @@ mod tests {
     use super::check;
 
     #[test]
-    fn only_strange_refusals_are_noticed() {
+    fn only_strange_rejections_are_noticed() {
         let mut facts = story::sent(&[]);
         facts
-            .refusals
+            .rejections
             .push((0, "com.amazonaws.sqs#MessageNotInflight".to_owned()));
         assert_eq!(found(check, &facts), [""; 0]);
         facts
-            .refusals
+            .rejections
             .push((1, "com.amazonaws.sqs#UnsupportedOperation".to_owned()));
         assert_eq!(found(check, &facts).len(), 1);
     }

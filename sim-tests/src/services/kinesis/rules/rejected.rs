@@ -1,5 +1,5 @@
-//! Nobody is refused what is right. Workloads make no wrong calls, so that a refusal has to have a
-//! reason in what they did.
+//! Nobody is rejected what is right. Workloads make no wrong calls, so that a rejection has to have
+//! a reason in what they did.
 
 use super::{Allowance, Finding};
 use crate::services::kinesis::facts::Facts;
@@ -22,15 +22,16 @@ const REASONABLE: &[(&str, &str)] = &[
 ];
 
 pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
-    let strange = facts.refusals.iter().filter(|refusal| {
+    let strange = facts.rejections.iter().filter(|rejection| {
         let mut reasonable = REASONABLE.iter();
-        !reasonable
-            .any(|(operation, code)| refusal.operation == *operation && refusal.code.contains(code))
+        !reasonable.any(|(operation, code)| {
+            rejection.operation == *operation && rejection.code.contains(code)
+        })
     });
     strange
-        .map(|refusal| {
-            let what = format!("{} was refused with {}", refusal.operation, refusal.code);
-            Finding::new(what, [refusal.call])
+        .map(|rejection| {
+            let what = format!("{} was rejected with {}", rejection.operation, rejection.code);
+            Finding::new(what, [rejection.call])
         })
         .collect()
 }
@@ -39,19 +40,19 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
 mod tests {
     use super::super::story::{self, found};
     use super::check;
-    use crate::services::kinesis::facts::Refusal;
+    use crate::services::kinesis::facts::Rejection;
 
     #[test]
-    fn only_strange_refusals_are_noticed() {
+    fn only_strange_rejections_are_noticed() {
         let mut facts = story::put(&[]);
         for operation in ["SplitShard", "PutRecord"] {
-            facts.refusals.push(Refusal {
+            facts.rejections.push(Rejection {
                 call: 0,
                 operation,
                 code: "ResourceInUseException".to_owned(),
             });
         }
-        let what = "PutRecord was refused with ResourceInUseException";
+        let what = "PutRecord was rejected with ResourceInUseException";
         assert_eq!(found(check, &facts), [what]);
     }
 }

@@ -1,8 +1,8 @@
-//! Policies that are refused, each with the reason that AWS was recorded to give.
+//! Policies that are rejected, each with the reason that AWS was recorded to give.
 
 use crate::filter::{FilterPolicy, Scope};
 
-const REFUSALS: &[(&str, &str)] = &[
+const REJECTIONS: &[(&str, &str)] = &[
     ("invalid", "failed to parse JSON."),
     (r#"{"x":["a"]} x"#, "failed to parse JSON."),
     ("[1,2]", "Filter is not an object"),
@@ -212,10 +212,10 @@ const REFUSALS: &[(&str, &str)] = &[
 
 #[test]
 fn faults_are_named_as_on_aws() {
-    for (policy, reason) in REFUSALS {
+    for (policy, reason) in REJECTIONS {
         for scope in [Scope::MessageAttributes, Scope::MessageBody] {
-            let refused = FilterPolicy::parse(policy, scope).map_err(|error| error.to_string());
-            assert_eq!(refused, Err(format!("FilterPolicy: {reason}")), "{policy}");
+            let rejected = FilterPolicy::parse(policy, scope).map_err(|error| error.to_string());
+            assert_eq!(rejected, Err(format!("FilterPolicy: {reason}")), "{policy}");
         }
     }
 }

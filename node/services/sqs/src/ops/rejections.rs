@@ -1,0 +1,72 @@
+//! What clients are told when the catalog rejects a command.
+
+use api_sqs::attributes::{POLICY_BYTES_MAX, STATEMENTS_MAX};
+use api_sqs::{dead_letters, errors};
+use api_wire::error::{self, ApiError};
+use raft::command::catalog::{CatalogRejection, RejectionReason};
+
+use super::unexpected_reply;
+
+/// The error that the rejection of a queue's attributes is. Those about a redrive policy quote it
+/// as the caller wrote it.
+pub(super) fn of_attributes(
+    rejection: &CatalogRejection,
+    redrive_policy: Option<&str>,
+) -> ApiError {
+    let quote = match rejection.reason() {
+        RejectionReason::NoDeadLetterTarget => dead_letters::target_does_not_exist,
+        RejectionReason::DeadLetterTargetOfOtherAccount => dead_letters::target_of_other_account,
+        RejectionReason::DeadLetterTargetOfOtherRegion => dead_letters::target_of_other_region,
+        RejectionReason::DeadLetterTargetOfOtherType => dead_letters::target_of_other_type,
+        RejectionReason::DeadLetterTargetDenies => dead_letters::target_denies,
+        _ => return error(rejection),
+    };
+    quote(redrive_policy.unwrap_or(&rejection.subject))
+}
+
+/// The error that a rejection is.
+pub(super) fn error(rejection: &CatalogRejection) -> ApiError {
+    let subject = &rejection.subject;
+    match rejection.reason() {
+        RejectionReason::ResourceDiffers => errors::queue_name_exists(subject),
+        RejectionReason::DeletedRecently => errors::queue_deleted_recently(),
+        RejectionReason::NoSuchResource => errors::queue_does_not_exist(),
+        RejectionReason::NoNodes => error::service_unavailable(),
+        RejectionReason::TooManyTags => errors::too_many_tags(subject),
+        RejectionReason::LabelExists => errors::label_exists(subject),
+        RejectionReason::NoPolicy => errors::no_policy(subject),
+        RejectionReason::NoSuchLabel => errors::no_such_label(subject),
+        RejectionReason::TooManyStatements => {
+            errors::too_much_in_policy("Statements", subject, STATEMENTS_MAX)
+        }
+        RejectionReason::PolicyTooLong => {
+            errors::too_much_in_policy("Bytes", subject, POLICY_BYTES_MAX)
+        }
+        RejectionReason::NotForDeadLetters => errors::not_a_dead_letter_queue(),
+        RejectionReason::NoMoveDestination => errors::resource_not_found("DestinationArn"),
+        RejectionReason::MoveToItself => errors::move_to_itself(),
+        RejectionReason::MoveDestinationOfOtherType => errors::move_to_other_type(),
+        RejectionReason::MoveTaskRuns => errors::move_task_already_running(),
+        RejectionReason::TooManyMoveTasks => errors::request_throttled(),
+        RejectionReason::NoSuchMoveTask => errors::no_such_move_task(),
+        RejectionReason::MoveTaskRunsNot => errors::move_task_not_running(),
+        RejectionReason::NoDeadLetterTarget
+        | RejectionReason::DeadLetterTargetOfOtherAccount
+        | RejectionReason::DeadLetterTargetOfOtherRegion
+        | RejectionReason::DeadLetterTargetOfOtherType
+        | RejectionReason::DeadLetterTargetDenies => of_attributes(rejection, None),
+        RejectionReason::Unspecified
+        | RejectionReason::NodeIsAnother
+        | RejectionReason::ResourceChanged
+        | RejectionReason::NodeRemoved
+        | RejectionReason::NoSuchNode
+        | RejectionReason::NodeHasReplicas
+        | RejectionReason::NoSuchGroup
+        | RejectionReason::GroupChanged
+        | RejectionReason::BadPlacement
+        | RejectionReason::RecordTooLarge
+        | RejectionReason::OverQuota
+        | RejectionReason::NodeBelowLevel
+        | RejectionReason::LevelHeld => unexpected_reply(rejection),
+    }
+}
