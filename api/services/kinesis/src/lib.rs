@@ -36,6 +36,7 @@ mod shard_id;
 mod shard_iterator;
 mod shards;
 mod starting_position;
+mod stream_checks;
 mod stream_name;
 mod stream_ref;
 mod stream_settings;

@@ -18,7 +18,7 @@ impl Violations {
     /// # Errors
     /// `spec`, with all violations in its message.
     #[inline]
-    pub fn into_result(self, spec: &'static ErrorSpec) -> Result<(), ApiError> {
+    pub(super) fn into_result(self, spec: &'static ErrorSpec) -> Result<(), ApiError> {
         match self.0.is_empty() {
             true => Ok(()),
             false => Err(ApiError::new(spec, self.to_string())),
