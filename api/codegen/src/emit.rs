@@ -173,10 +173,13 @@ macro_rules! with_handlers {
             "\n/// The errors of the served operations.\npub mod specs {{"
         )?;
         writeln!(self.out, "    use api_wire::error::ErrorSpec;\n")?;
-        for name in errors {
+        for &name in &errors {
             let constant = match name.strip_suffix("Exception") {
                 _ if name == validation => "VALIDATION".to_owned(),
-                Some(short) if short != "Validation" => names::constant(short),
+                // CloudWatch has both `ResourceNotFound` and `ResourceNotFoundException`.
+                Some(short) if short != "Validation" && !errors.contains(short) => {
+                    names::constant(short)
+                }
                 _ => names::constant(name),
             };
             self.claim(&format!("specs::{constant}"))?;
