@@ -322,7 +322,7 @@ pub enum ProposeError {
     /// The replica is out of service until an operator retries, or its files are replaced.
     #[error("the replica is quarantined")]
     Quarantined,
-    /// The command exceeds [`COMMAND_BYTES_MAX`](COMMAND_BYTES_MAX). It was not taken.
+    /// The command exceeds [`COMMAND_BYTES_MAX`]. It was not taken.
     #[error("the command is too large for the log")]
     TooLarge,
 }

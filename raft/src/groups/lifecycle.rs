@@ -103,7 +103,7 @@ impl Groups {
     }
 
     /// Closes a replica whose group has no member here any more, and forgets it. Should the group
-    /// move here again, it is opened with [`Origin::Joins`](super::Origin::Joins).
+    /// move here again, it is opened with [`Origin::Joins`].
     ///
     /// # Errors
     /// If the log or the store fails.

@@ -230,7 +230,7 @@ pub enum RejectionReason {
     NodeBelowLevel = 40,
     /// The node `subject` is held: the cluster's level must not rise.
     LevelHeld = 41,
-    /// The record of `subject` would exceed [`RECORD_BYTES_MAX`](RECORD_BYTES_MAX).
+    /// The record of `subject` would exceed [`RECORD_BYTES_MAX`].
     RecordTooLarge = 50,
     /// The resource `subject` would take its account over a quota.
     OverQuota = 51,

@@ -87,10 +87,10 @@ pub struct QueueReply {
 /// The kinds of answers.
 #[derive(Clone, PartialEq, prost::Oneof)]
 pub enum QueueAnswer {
-    /// To [`Send`](Send).
+    /// To [`Send`].
     #[prost(message, tag = "1")]
     Sent(Sent),
-    /// To [`Receive`](Receive).
+    /// To [`Receive`].
     #[prost(message, tag = "2")]
     Received(Received),
     /// The reply to all other commands.
@@ -99,7 +99,7 @@ pub enum QueueAnswer {
     /// The whole command was rejected: one of [`Outcome`], as a number.
     #[prost(enumeration = "Outcome", tag = "4")]
     Rejected(i32),
-    /// To [`Claim`](Claim).
+    /// To [`Claim`].
     #[prost(message, tag = "5")]
     Claimed(Claimed),
 }
@@ -134,7 +134,7 @@ pub enum Outcome {
     TooManyInFlight = 7,
     /// The attempt id was used before, and its messages have changed since.
     AttemptNotRetryable = 8,
-    /// The send never takes effect here: see [`Fence`](Fence).
+    /// The send never takes effect here: see [`Fence`].
     Fenced = 9,
     /// Ends a long poll, because the queue has gained partitions. The node sends this, not the
     /// machine.
@@ -142,11 +142,11 @@ pub enum Outcome {
 }
 
 /// Drops messages past their retention, a bounded number of them. Proposed by the group's leader
-/// while there are any. Replies [`Outcomes`](Outcomes) with no outcome.
+/// while there are any. Replies [`Outcomes`] with no outcome.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Expire {}
 
-/// Removes every message, also those in flight and delayed. Replies [`Outcomes`](Outcomes)
+/// Removes every message, also those in flight and delayed. Replies [`Outcomes`]
 /// with one outcome.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Purge {
@@ -155,7 +155,7 @@ pub struct Purge {
     pub forced: bool,
 }
 
-/// The settings that the machine itself needs. Replies [`Outcomes`](Outcomes) with no
+/// The settings that the machine itself needs. Replies [`Outcomes`] with no
 /// outcome.
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Configure {

@@ -16,7 +16,7 @@ pub struct Receive {
     #[prost(uint32, tag = "3")]
     pub receives_max: u32,
     /// The dead-letter queue's partitions, of which the message group chooses
-    /// ([`crate::queue::message_groups`]); one, if the group is of no importance. Without one,
+    /// ([`crate::queue::share`]); one, if the group is of no importance. Without one,
     /// nothing leaves. (Unpacked, one is encoded as it was when there could be only one.)
     #[prost(uint64, repeated, packed = "false", tag = "4")]
     pub dead_letters: Vec<u64>,

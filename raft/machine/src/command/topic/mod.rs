@@ -138,7 +138,7 @@ pub struct MessageFields {
 }
 
 /// Ends a round, in which messages up to a sequence went to all subscribers that were not behind.
-/// Does nothing if another round has ended since this one began. Replies [`Done`](Done).
+/// Does nothing if another round has ended since this one began. Replies [`Done`].
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct Advance {
     /// The number of the round: how many had ended when it began.
@@ -156,7 +156,7 @@ pub struct Advance {
     pub grown: Vec<Grown>,
 }
 
-/// Starts a new [`Spread`](Spread) for the messages that are published from now on.
+/// Starts a new [`Spread`] for the messages that are published from now on.
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Grown {
     /// The subscription's number.
@@ -169,7 +169,7 @@ pub struct Grown {
 
 /// How far one subscriber is that is behind the others. As an operation, it says that this one has
 /// got so far by itself; it does nothing for one that is not behind. Replies
-/// [`Done`](Done).
+/// [`Done`].
 #[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
 pub struct Behind {
     /// The subscription's number.
@@ -230,7 +230,7 @@ pub enum TopicRejection {
     NoSuchToken = 3,
     /// The topic has as many subscriptions as its quota allows, or has had as many as it can count.
     TooManySubscriptions = 4,
-    /// The subscription would exceed [`SUBSCRIPTION_BYTES_MAX`](SUBSCRIPTION_BYTES_MAX).
+    /// The subscription would exceed [`SUBSCRIPTION_BYTES_MAX`].
     SubscriptionTooLarge = 8,
     /// The endpoint was asked to confirm too often. From level 9 on.
     TooManyReminders = 10,
