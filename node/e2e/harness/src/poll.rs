@@ -2,7 +2,8 @@
 
 use std::time::{Duration, Instant};
 
-const INTERVAL: Duration = Duration::from_millis(25);
+const INTERVAL_MIN: Duration = Duration::from_millis(25);
+const INTERVAL_MAX: Duration = Duration::from_millis(250);
 
 /// Asks until `ask` answers with something.
 ///
@@ -15,13 +16,15 @@ pub fn until<T>(
 ) -> Result<T, String> {
     let began = Instant::now();
     loop {
+        let asked = Instant::now();
         if let Some(answer) = ask() {
             return Ok(answer);
         }
         if began.elapsed() >= limit {
             return Err(format!("waited {limit:?} in vain for {what}"));
         }
-        std::thread::sleep(INTERVAL);
+        // An expensive question must not take the CPU from the nodes that are to answer it.
+        std::thread::sleep(asked.elapsed().clamp(INTERVAL_MIN, INTERVAL_MAX));
     }
 }
 

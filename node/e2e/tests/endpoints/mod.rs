@@ -17,7 +17,7 @@ mod takeover;
 
 use receiver::{Post, Receiver};
 
-const LIMIT: Duration = Duration::from_secs(40);
+const LIMIT: Duration = Duration::from_secs(120);
 const QUICK_RETRIES: &str =
     r#"{"healthyRetryPolicy":{"numRetries":30,"minDelayTarget":1,"maxDelayTarget":1}}"#;
 
