@@ -28,10 +28,10 @@ pub enum Load {
     Idle = 1,
     /// It starts a few nodes and makes calls one at a time. This is the default.
     Light = 2,
-    /// It keeps about one core busy.
-    Busy = 5,
-    /// It takes all the CPU time that it gets. On two cores, only waiting tests run beside it.
-    Heavy = 9,
+    /// It keeps most of one core busy.
+    Busy = 4,
+    /// It takes all the CPU time that it gets. On two cores, no two of these run at once.
+    Heavy = 8,
 }
 
 impl Load {
