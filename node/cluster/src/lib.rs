@@ -1,7 +1,7 @@
-//! A node as a member of a cluster: its start and end, membership, placement and administration.
+//! A node as a member of a cluster: startup, shutdown, membership, placement and administration.
 //!
-//! [`run`] is the whole node, given its configuration, its services and the outside world. `life`
-//! is the wiring; start reading there. This crate depends on no service.
+//! [`run`] runs a whole node from its configuration, services and environment. `lifecycle` wires it
+//! together, so start reading there. This crate depends on no service.
 
 pub mod admin;
 pub mod cluster;

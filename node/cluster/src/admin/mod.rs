@@ -1,4 +1,4 @@
-//! The admin listener: health, metrics and status, over plain HTTP.
+//! The admin listener, which serves health, metrics and status over HTTP.
 
 use std::sync::{Arc, OnceLock};
 
@@ -30,10 +30,10 @@ use port::Port;
 use scrape::Sources;
 use status::NodeStatus;
 
-/// Connections of probes, Prometheus and people.
+/// Maximum connections from probes, Prometheus and operators.
 const CONNECTIONS_MAX: usize = 128;
 
-/// What the admin listener shows.
+/// The state behind the admin listener's pages.
 #[derive(Clone)]
 pub struct Admin {
     /// The parts of the node.
@@ -43,7 +43,7 @@ pub struct Admin {
 }
 
 impl Admin {
-    /// Shows a node that belongs to no cluster yet.
+    /// Creates the state for a node that has not joined a cluster yet.
     pub fn new(node: Sources) -> Admin {
         Admin {
             node,
@@ -52,18 +52,18 @@ impl Admin {
         }
     }
 
-    /// The node has a catalog and services from now on.
+    /// Supplies the catalog and the services once the node has joined.
     pub(crate) fn set_joined(&self, catalog: Arc<CatalogView>, services: Arc<Services>) {
-        // Set once, when the node comes to belong to a cluster.
+        // Set once, when the node joins a cluster.
         let _ = self.catalog.set(catalog);
         let _ = self.services.set(services);
     }
 }
 
-/// Serves until `end`. `open_metrics` shows metrics also to those without a certificate.
+/// Serves until `end`. With `open_metrics`, reading metrics needs no certificate.
 ///
 /// # Errors
-/// None: it ends when it is told to.
+/// Never fails.
 pub async fn serve(
     admin: Admin,
     listener: Box<dyn Listener>,
@@ -98,7 +98,7 @@ async fn live() -> &'static str {
     "live\n"
 }
 
-/// Strangers are not told what the node waits for: that names other nodes.
+/// Unauthenticated callers do not get the reason, because it names other nodes.
 async fn ready(
     State(admin): State<Admin>,
     Extension(caller): Extension<Caller>,

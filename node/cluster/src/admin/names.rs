@@ -1,12 +1,11 @@
-//! Which groups an operator means: by number, as `g2` or `2`, as `catalog`, or by their queue's
-//! name.
+//! Resolves an operator's group argument: an id (`g2` or `2`), `catalog`, or a queue name.
 
 use anyhow::ensure;
 use raft::types::GroupId;
 
 use super::pb;
 
-/// The number of the group that is meant, unless it is a queue's name.
+/// Parses a group id. Returns `None` for a queue name.
 pub fn number(what: &str) -> Option<u64> {
     match what {
         "catalog" => Some(GroupId::CATALOG.0),
@@ -14,10 +13,10 @@ pub fn number(what: &str) -> Option<u64> {
     }
 }
 
-/// The groups that are meant: all partitions, if it is a queue.
+/// Returns the named group, or all partitions of the named queue.
 ///
 /// # Errors
-/// If there is none, or queues of several accounts or regions have the name.
+/// If nothing matches, or queues in several accounts or regions have that name.
 pub fn groups<'a>(status: &'a pb::ClusterStatus, what: &str) -> anyhow::Result<Vec<&'a pb::Group>> {
     if let Some(number) = number(what) {
         let group = status.groups.iter().find(|group| group.id == number);

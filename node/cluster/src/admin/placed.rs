@@ -1,5 +1,4 @@
-//! Adds to a cluster's status what only the catalog knows: where groups are placed, and where they
-//! are to go.
+//! Adds the catalog's current and target placement of groups to a cluster status.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +10,7 @@ use raft::types::{GroupId, NodeId};
 use super::pb;
 use crate::placement::{plan, planner};
 
-/// Adds what only the catalog knows.
+/// Adds the fields that only the catalog knows.
 pub(super) fn complete(status: &mut pb::ClusterStatus, catalog: &CatalogView) {
     let silent: Vec<u64> = status.nodes.iter().filter(|n| !n.alive).map(|n| n.id).collect();
     let is_there = |node: NodeId| !silent.contains(&node.0);
@@ -42,7 +41,7 @@ pub(super) fn complete(status: &mut pb::ClusterStatus, catalog: &CatalogView) {
     }
 }
 
-/// Adds the groups of which no replica answers.
+/// Adds the groups that have no reachable replica.
 fn add_silent<'a>(groups: &mut Vec<pb::Group>, records: impl Iterator<Item = &'a GroupRecord>) {
     let answering: BTreeSet<u64> = groups.iter().map(|group| group.id).collect();
     let silent = records.filter(|record| !answering.contains(&record.group_id));

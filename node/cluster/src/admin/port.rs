@@ -1,7 +1,7 @@
-//! Who may see what of the admin listener's pages.
+//! Access control for the admin listener.
 //!
-//! Kubernetes and load balancers ask for a node's health without a certificate, and get a yes or a
-//! no. All else takes a certificate of the cluster, if the node asks for certificates.
+//! Kubernetes and load balancers probe health without a certificate, and get only yes or no. If the
+//! node requires certificates, the other pages need a cluster certificate.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,19 +15,19 @@ use hyper_util::service::TowerToHyperService;
 use node_core::edge::http::{self, Stop};
 use raft::env::{Accepted, Caller, Net};
 
-/// How long a client may take to send its first byte, and to show its certificate.
+/// Time allowed for a client to send its first byte and present its certificate.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
 const HEALTH: &str = "/health/";
 const METRICS: &str = "/metrics";
-/// The body of the answer to a caller without a certificate.
+/// The response body for a caller without a certificate.
 pub(super) const CERTIFICATE_NEEDED: &str =
     "this requires a cluster certificate: use https:// and a client certificate\n";
 
-/// What is the same for all connections.
+/// State shared by all connections.
 pub(super) struct Port {
     pub(super) net: Arc<dyn Net>,
     pub(super) routes: Router,
-    /// Whether `/metrics` is for everybody.
+    /// Whether `/metrics` is served without a certificate.
     pub(super) open_metrics: bool,
 }
 

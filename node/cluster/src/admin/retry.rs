@@ -1,5 +1,4 @@
-//! Opens quarantined replicas again, because an operator asks for it: on this node, or on all that
-//! have one.
+//! Reopens quarantined replicas at an operator's request, on this node or on all nodes.
 
 use std::time::Duration;
 
@@ -16,10 +15,10 @@ use super::pb::admin_client::AdminClient;
 use super::pb::retried::State;
 use super::service::Service;
 
-/// How long a replica may take to open and to get past the entry that it could not apply, before it
-/// is told of as it is.
+/// Time allowed for a replica to open and apply the entry that failed. After that, its current
+/// state is reported.
 const OUTCOME_MAX: Duration = Duration::from_secs(5);
-/// How often that is looked at.
+/// Polling interval for the outcome.
 const LOOK: Duration = Duration::from_millis(50);
 /// How long another node may take to answer.
 const ASK_TIMEOUT: Duration = Duration::from_secs(10);
@@ -37,7 +36,7 @@ impl Service {
                 return Err(Status::invalid_argument("specify a group or a queue"));
             }
         };
-        // A node without its catalog knows no others, and is asked for its own.
+        // A node without its catalog knows no peers, so it retries only its own replicas.
         let is_alone = self.peer_handler.internal.read().is_none();
         let nodes = match request.here || is_alone {
             true => vec![self.peer_handler.me.clone()],
@@ -108,7 +107,7 @@ fn groups_of(catalog: &CatalogView, name: &str) -> Result<Vec<GroupId>, Status> 
     Ok(found.into_iter().map(|(_, group)| group).collect())
 }
 
-/// Opens this node's replica again, if it is quarantined, and looks what comes of it.
+/// Reopens this node's replica if it is quarantined, and waits for the outcome.
 async fn retry_here(groups: &Groups, group: GroupId, from_peer: bool) -> pb::Retried {
     let node = groups.me().0;
     let Some(before) = groups.retry(group, from_peer) else {

@@ -1,5 +1,5 @@
-//! The admin service. Whatever changes the cluster is a command to the catalog, so that any node
-//! will do; carrying it out is the planner's and the leaders' work (`placement`).
+//! The admin service. Changes to the cluster are catalog commands, so any node can accept them. The
+//! planner and the group leaders carry them out (`placement`).
 //!
 //! Operators may call everything. Nodes may only make the calls that they forward to each other.
 //! See `deploy/certificates.md`.
@@ -24,23 +24,23 @@ use crate::cluster::feature_levels::{self, HoldError};
 use crate::cluster::peer_handler::PeerHandler;
 use crate::cluster::readiness::Readiness;
 
-/// How long a change waits until this node has it, too.
+/// How long a change waits for the local catalog replica to apply it.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// The service of one node.
+/// One node's admin service.
 pub struct Service {
-    /// The outside world.
+    /// The node's environment.
     pub env: Env,
-    /// This node's history of events.
+    /// This node's event journal.
     pub journal: Journal,
-    /// Who this node is, and its way to the catalog.
+    /// Provides this node's record and its catalog client.
     pub peer_handler: Arc<PeerHandler>,
-    /// What this node waits for.
+    /// This node's readiness.
     pub readiness: Readiness,
 }
 
 impl Service {
-    /// As tonic serves it.
+    /// Wraps the service for tonic.
     pub fn server(self) -> AdminServer<Audited> {
         AdminServer::new(Audited(self))
     }
@@ -68,8 +68,8 @@ impl Service {
         {
             return Err(rejected(&rejection));
         }
-        // The operator's next question is answered from this node's own state. The change is made,
-        // whether or not this node hears of it in time.
+        // The operator's next query reads this node's state. The change is committed even if this
+        // node does not catch up in time.
         drop(internal.catalog.catch_up(CATCH_UP_TIMEOUT).await);
         Ok(Response::new(pb::Done {}))
     }
@@ -169,7 +169,7 @@ impl pb::admin_server::Admin for Service {
         &self,
         request: Request<pb::TransferRequest>,
     ) -> Result<Response<pb::Done>, Status> {
-        // The node that is asked passes this on to the catalog's leader.
+        // The receiving node forwards this to the catalog's leader.
         let is_of_catalog = GroupId(request.get_ref().group) == GroupId::CATALOG;
         operator_or_node(&request, is_of_catalog)?;
         self.transfer_leadership(request.into_inner()).await
@@ -203,10 +203,10 @@ pub(super) fn operator<T>(request: &Request<T>) -> Result<(), Status> {
     operator_or_node(request, false)
 }
 
-/// `for_nodes` says whether this is something that nodes ask each other for.
+/// `for_nodes` is true for calls that nodes make to each other.
 ///
 /// # Errors
-/// If the caller may not ask for it.
+/// If the caller is not authorized.
 fn operator_or_node<T>(request: &Request<T>, for_nodes: bool) -> Result<(), Status> {
     let caller = caller_of(request);
     if caller.is_operator() || for_nodes && caller.is_node() {

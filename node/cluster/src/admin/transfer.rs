@@ -1,4 +1,4 @@
-//! Has a node lead a group, because an operator asks for it.
+//! Transfers a group's leadership at an operator's request.
 
 use node_core::routing::catalog::CatalogView;
 use raft::command::catalog::CatalogOp;
@@ -12,7 +12,7 @@ use super::service::Service;
 use crate::placement::leader_transfer;
 
 impl Service {
-    /// The first of a group's replicas is to lead it: the catalog is told to put this node first.
+    /// Puts the node first in the group's replica list, which makes it the preferred leader.
     pub(super) async fn transfer_leadership(
         &self,
         request: pb::TransferRequest,

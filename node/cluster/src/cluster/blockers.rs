@@ -1,17 +1,17 @@
-//! What a node waits for while it is not ready. `/health/ready` and `/status` say it, and the log
-//! does so again and again: a node that waits for an address with a typo looks healthy otherwise.
+//! Tracks why a node is not ready. `/health/ready` and `/status` report the reason, and it is
+//! logged repeatedly. Otherwise a node waiting for a mistyped address would look healthy.
 
 use std::time::Duration;
 
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
-/// Most starts are over by then, and say nothing.
+/// Delay before the first log line. Most starts finish sooner.
 const QUIET: Duration = Duration::from_secs(2);
 /// How often the same reason is logged.
 const REPEAT: Duration = Duration::from_secs(10);
 
-/// What a node waits for, if it does.
+/// The reason why a node is not ready, if any.
 #[derive(Default)]
 pub struct Blockers(Mutex<Option<Blocker>>);
 
@@ -23,7 +23,7 @@ struct Blocker {
 }
 
 impl Blockers {
-    /// The node waits, for this reason.
+    /// Records the reason for waiting, and logs it when due.
     pub fn wait(&self, reason: String) {
         let now = Instant::now();
         let mut wait = self.0.lock();
@@ -40,12 +40,12 @@ impl Blockers {
         }
     }
 
-    /// The node waits no more.
+    /// Clears the reason.
     pub fn end(&self) {
         *self.0.lock() = None;
     }
 
-    /// Why the node waits.
+    /// Returns the current reason.
     pub fn reason(&self) -> Option<String> {
         self.0.lock().as_ref().map(|wait| wait.reason.clone())
     }

@@ -1,17 +1,18 @@
-//! How a node comes to belong to a cluster.
+//! Bootstraps a new cluster or joins an existing one.
 //!
-//! A cluster is born once, when the expected number of nodes with empty directories have found each
-//! other through the seeds. The one with the smallest number founds it, after each of the others
-//! promised, durably, to found with no other. A node that finds a living cluster joins it instead.
-//! An empty node never founds a second cluster as long as any seed that it reaches belongs to one.
-//! Only a node that was told how many found a cluster takes part in that; others join, and wait for
-//! their seeds as long as it takes.
+//! A cluster is bootstrapped once, when the expected number of empty nodes have found each other
+//! through the seeds. The node with the lowest id becomes the founder. First, each of the others
+//! durably promises not to bootstrap with a different founder.
 //!
-//! Nodes may find each other in any order, so that several may set out to found. None can count on
-//! the same node as another: a promise is exclusive, and the founder's own is asked for once more
-//! at the moment of founding. They do not block each other forever either: a founder gives way to
-//! a smaller number, and a node takes its promise back when it hears, from the very node it
-//! promised to, that this one gave way or has a new data directory.
+//! A node that finds an existing cluster joins it instead. An empty node never bootstraps a second
+//! cluster while any reachable seed belongs to one. Only nodes with an expected cluster size take
+//! part in a bootstrap. The others join, and wait for their seeds indefinitely.
+//!
+//! Nodes discover each other in any order, so several may start to bootstrap. No two founders can
+//! count the same node: a promise is exclusive, and the founder rechecks its own at the last
+//! moment. Founders cannot deadlock either, because a founder yields to a lower id. A node
+//! withdraws its promise when the founder itself reports that it has yielded or has a new data
+//! directory.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -31,13 +32,13 @@ use super::feature_levels::check_peer;
 use super::handshake_client::{Answer, greet, greet_all, hello};
 use super::identity::{Founder, Identity};
 
-/// Pause between rounds of greetings.
+/// Pause between rounds of handshakes.
 const ROUND_PAUSE: Duration = Duration::from_millis(100);
 
-/// Returns once this node belongs to a cluster. `waits` says meanwhile what is missing.
+/// Returns once this node belongs to a cluster. Until then, `waits` reports what is missing.
 ///
 /// # Errors
-/// If a living cluster rejects this node for good, or the identity cannot be written.
+/// If an existing cluster rejects this node permanently, or the identity cannot be written.
 pub(crate) async fn belong(
     env: &Env,
     config: &Config,
@@ -63,7 +64,7 @@ pub(crate) async fn belong(
     }
 }
 
-/// Greets everybody once, and joins a living cluster if there is one.
+/// Runs one round of handshakes, and joins an existing cluster if there is one.
 async fn look_around(
     env: &Env,
     config: &Config,
@@ -120,21 +121,21 @@ async fn look_around(
     enter(env, config, identity, me, &living).await
 }
 
-/// What one round of greetings found.
+/// The result of one round of handshakes.
 enum Seen {
-    /// No cluster: nodes that belong to none, this one among them, and seeds that did not answer.
+    /// No cluster exists. Holds the nodes found, including this one, and the unresponsive seeds.
     Nodes {
         found: BTreeMap<NodeId, NodeRecord>,
         silent: Vec<String>,
     },
-    /// A living cluster, which this node joined, or cannot join yet.
+    /// An existing cluster, which this node joined or cannot join yet.
     Cluster(String),
     /// Seeds that belong to different clusters. Joining either of them would be a guess.
     Clusters(Vec<String>),
 }
 
 impl Seen {
-    /// What this node waits for, for an operator.
+    /// Describes for an operator what this node is waiting for.
     fn missing(&self, expected: Option<usize>) -> String {
         match self {
             Seen::Cluster(address) => {
@@ -167,8 +168,8 @@ impl Seen {
     }
 }
 
-/// Founds a cluster with those who promise, if they are enough. Only the smallest number sets out
-/// to, but who did goes on whatever nodes appear later.
+/// Bootstraps a cluster if enough nodes promise. Only the lowest id starts an attempt, but it
+/// continues even if other nodes appear later.
 async fn found_cluster(
     env: &Env,
     expected: usize,
@@ -216,7 +217,7 @@ async fn found_cluster(
     Ok(())
 }
 
-/// Joins the cluster that these seeds belong to, by the first that takes this node in.
+/// Joins the cluster of these seeds, through the first seed that admits this node.
 async fn enter(
     env: &Env,
     config: &Config,
@@ -242,12 +243,12 @@ async fn enter(
     Ok(Seen::Cluster(living[0].0.to_owned()))
 }
 
-/// The node begins anew, with what its identity says now.
+/// The node must restart with its updated identity.
 #[derive(Debug, thiserror::Error)]
 #[error("restarting this node")]
 pub(crate) struct StartOver;
 
-/// Enters the living cluster that answers at `seed`: as one of its founders, or as a new member.
+/// Joins the existing cluster at `seed`, as a bootstrap member or as a new member.
 async fn join(
     env: &Env,
     config: &Config,
@@ -293,9 +294,10 @@ async fn join(
     Ok(())
 }
 
-/// Whether a promise is void after this reply, which was asked for when the promise stood already:
-/// the promised founder, without a cluster, is not promised to itself any more, or has lost the
-/// directory in which it was. Should it set out to found again, it will ask for a new promise.
+/// Whether this reply voids a promise. The request must have been sent after the promise was made.
+///
+/// The promise is void if the founder has no cluster and is no longer promised to itself, or has
+/// lost its data directory. If it starts another bootstrap, it asks for a new promise.
 fn founds_no_more(promised: &Founder, speaker: &Founder, reply: &HelloReply) -> bool {
     if speaker.node_id != promised.node_id || !reply.cluster.is_empty() {
         return false;

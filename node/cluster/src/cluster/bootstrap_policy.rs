@@ -1,12 +1,11 @@
-//! Whether a node may found a cluster, by its settings.
+//! Decides from the settings whether a node may bootstrap a cluster.
 //!
-//! Founding by default would be dangerous: a node whose only seed has a typo would found a second
-//! cluster, and look healthy. So a node with seeds joins, unless it was told how many nodes found a
-//! cluster together.
+//! Bootstrapping by default would be dangerous: a node with one mistyped seed would create a second
+//! cluster and look healthy. So a node with seeds only joins, unless `--bootstrap-expect` is set.
 
 use node_core::config::errors::{ConfigErrors, host_and_port};
 
-/// What the settings say about it.
+/// The settings that control bootstrapping.
 pub struct BootstrapPolicy<'a> {
     /// `--join`.
     pub join: bool,
@@ -21,7 +20,8 @@ pub struct BootstrapPolicy<'a> {
 }
 
 impl BootstrapPolicy<'_> {
-    /// How many nodes found a cluster together, this one among them. Nothing if it only joins one.
+    /// Returns the number of bootstrap nodes, including this one, or `None` if this node only
+    /// joins.
     pub fn expected(&self, wrong: &mut ConfigErrors) -> Option<usize> {
         let has_others = self.seeds.iter().any(|seed| !self.is_itself(seed));
         let has_itself = self.seeds.iter().any(|seed| self.is_itself(seed));
@@ -35,8 +35,8 @@ impl BootstrapPolicy<'_> {
             return None;
         }
         match self.expect {
-            // It expects nobody, and was told where others are: to found one here would be a second
-            // one.
+            // The seeds name only other nodes, so bootstrapping alone would create a second
+            // cluster.
             Some(1) if has_others && !has_itself => None,
             Some(expected) => Some(wrong.within("--bootstrap-expect", expected, 1..=99)),
             None => (!has_others).then_some(1),

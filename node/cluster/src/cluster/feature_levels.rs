@@ -1,13 +1,13 @@
-//! Levels in a running cluster: see `raft/types/src/feature_level.rs` for what they are.
+//! Raises feature levels in a running cluster. `raft/types/src/feature_level.rs` defines them.
 //!
-//! A node registers with the level that it knows. The catalog's leader raises the cluster's level
-//! as soon as every node knows a higher one and none is held. The leader of each group
-//! then raises its group's level, within a second in groups that have nothing to do
-//! and with the next batch in others (`placement/lanes.rs`).
+//! A node registers with the level that it supports. The catalog's leader raises the cluster's
+//! level once every node supports a higher one and none is held. Each group's leader then raises
+//! its group's level: within a second if the group is idle, otherwise with the next batch
+//! (`placement/lanes.rs`).
 //!
-//! A level never sinks. Until it rises, every node can run its old version again: an operator who
-//! wants that choice holds the cluster first ([`hold`]).
-//! The hold is a mark in each node's version string. One marked node is enough to hold the level.
+//! A level never decreases. Until it rises, every node can roll back to its old version. An
+//! operator who wants that option holds the cluster first ([`hold`]). The hold is a mark in each
+//! node's version string. One marked node is enough to hold the level.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -32,19 +32,18 @@ use tokio_util::sync::CancellationToken;
 
 use super::identity::{Identity, when_there_is_room};
 
-/// How often it looks.
+/// Interval between checks.
 const INTERVAL: Duration = Duration::from_secs(1);
 
-/// Groups that are told at a time.
+/// Groups whose level is raised concurrently.
 const TOLD_MAX: usize = 16;
 
-/// How long the catalog may take to be up to date.
+/// Timeout for the catalog to catch up.
 const TIMEOUT: Duration = Duration::from_secs(5);
-/// Rounds through the nodes. A node that registers at the same time may come back with the mark of
-/// before.
+/// Maximum passes over the nodes. A concurrent registration may restore a node's previous mark.
 const ROUNDS_MAX: usize = 5;
 
-/// The version that a node of this program registers with.
+/// The version string that this node registers with.
 pub(crate) fn own_version(level: Level) -> String {
     let version = NodeVersion {
         release: env!("CARGO_PKG_VERSION").to_owned(),
@@ -69,15 +68,15 @@ pub(crate) fn check_peer(peer: &NodeRecord) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// What raising levels takes.
+/// Dependencies of the task that raises feature levels.
 pub struct Levels {
-    /// The catalog, and the way to its leader.
+    /// The catalog client.
     pub internal: InternalClient,
     /// The groups of this node.
     pub groups: Arc<Groups>,
     /// The other nodes.
     pub peers: Arc<Peers>,
-    /// The file that says what the data directory has.
+    /// The identity file, which records the data directory's feature level.
     pub identity: Arc<Mutex<Identity>>,
 }
 
@@ -106,8 +105,8 @@ pub async fn run(levels: Levels, stop: CancellationToken) -> anyhow::Result<()> 
     Ok(())
 }
 
-/// How a node is to be registered: as it is, and held if any node is. Otherwise a node that joins
-/// or comes back would be the one that lets the level rise.
+/// The record to register for a node, marked as held if any node is held. Otherwise a joining or
+/// returning node could let the level rise.
 pub(crate) fn registration(catalog: &CatalogView, me: &NodeRecord) -> NodeRecord {
     let (_, held) = catalog.read(|c| c.level_of_nodes());
     match held.is_empty() {
@@ -116,14 +115,14 @@ pub(crate) fn registration(catalog: &CatalogView, me: &NodeRecord) -> NodeRecord
     }
 }
 
-/// Whether the catalog knows a node as it is, held or not.
+/// Whether the catalog has this node's current record, held or not.
 pub(crate) fn is_registered(catalog: &CatalogView, me: &NodeRecord) -> bool {
     let known = catalog.read(|c| c.node(NodeId(me.node_id)).cloned());
     let wanted = registration(catalog, me);
     known.is_some_and(|known| known == wanted || (known == marked(me, true)))
 }
 
-/// Proposes the level that all nodes know, if it is higher than the cluster's.
+/// Proposes the level that all nodes support, if it is higher than the cluster's.
 async fn step(internal: &InternalClient) {
     let Some(to) = due(&internal.catalog) else {
         return;
@@ -154,14 +153,14 @@ fn due(catalog: &CatalogView) -> Option<Level> {
     }
     let (voters, learners) = catalog.group().members();
     catalog.read(|c| {
-        // A founder votes before it has registered: of what it knows, nothing is known yet.
+        // A bootstrap member votes before it registers, so its level may still be unknown.
         let are_registered = voters.union(&learners).all(|node| c.node(*node).is_some());
         let (known, held) = c.level_of_nodes();
         (are_registered && held.is_empty() && known > c.level()).then_some(known)
     })
 }
 
-/// Looks at all groups when the cluster's level has risen, and otherwise at updated ones.
+/// Checks all groups after the cluster's level has risen, and otherwise only updated groups.
 struct Spread {
     updates: Updates,
     level: Level,
@@ -196,7 +195,7 @@ impl Spread {
     }
 }
 
-/// Why the level is not held, or not released.
+/// A failure to hold or release the feature level.
 #[derive(Debug, thiserror::Error)]
 pub enum HoldError {
     /// The catalog has no leader, or changed too often.
@@ -205,12 +204,12 @@ pub enum HoldError {
     /// The catalog rejected a node's record.
     #[error("the catalog rejected the update of a node: {0:?}")]
     Rejected(CatalogRejection),
-    /// Nodes registered again and again meanwhile.
+    /// Nodes kept registering concurrently.
     #[error("nodes registered concurrently; try again")]
     Restless,
 }
 
-/// A node's record with the mark, or without it.
+/// Returns a node's record with the hold mark set or cleared.
 pub(crate) fn marked(record: &NodeRecord, held: bool) -> NodeRecord {
     let mut version: NodeVersion = record.node_version();
     version.held = held;
@@ -219,7 +218,7 @@ pub(crate) fn marked(record: &NodeRecord, held: bool) -> NodeRecord {
     record
 }
 
-/// Marks all nodes, or none any more. Returns when the catalog has it.
+/// Sets or clears the hold mark on all nodes. Returns once the catalog has the change.
 ///
 /// # Errors
 /// See [`HoldError`].

@@ -1,6 +1,8 @@
-//! Seeds that belong to another cluster. Two clusters where one was meant are the worst mistake
-//! that a start can make: clients see half of the messages. Nothing can be merged, so that this
-//! only says it, in the log, a metric and `millrace status`, as long as it is so.
+//! Detects seeds that belong to another cluster.
+//!
+//! Two clusters instead of one is the worst startup mistake, because clients see half of the
+//! messages. Clusters cannot be merged, so this module only reports the problem while it lasts: in
+//! the log, a metric and `millrace status`.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -17,7 +19,7 @@ use super::readiness::Readiness;
 /// How often seeds are asked.
 const INTERVAL: Duration = Duration::from_secs(30);
 
-/// Asks the seeds for their cluster until `end`, and tells `readiness` of those of another one.
+/// Polls the seeds until `end`, and reports those of another cluster to `readiness`.
 pub(crate) async fn watch(
     env: Env,
     seeds: Vec<String>,
@@ -29,7 +31,7 @@ pub(crate) async fn watch(
     let seeds: Vec<&str> = seeds.iter().map(String::as_str).collect();
     let mut interval = tokio::time::interval(INTERVAL);
     interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
-    // Who was found once stays found while it does not answer.
+    // A foreign seed stays listed while it is unreachable.
     let mut known: BTreeMap<&str, String> = BTreeMap::new();
     let looking = async {
         loop {

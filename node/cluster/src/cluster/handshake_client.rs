@@ -1,5 +1,5 @@
-//! Greetings: asks the node at an address who it is, and which cluster it belongs to. Seeds are
-//! greeted before this node knows anybody, so an operator has to understand what went wrong.
+//! The client side of the handshake, which asks a node for its identity and its cluster. It runs
+//! before this node knows any peer, so its errors must be clear to an operator.
 
 use std::io;
 use std::time::Duration;
@@ -12,13 +12,13 @@ use raft::peers::connect;
 use raft::peers::pb::{HelloReply, HelloRequest, peers_client::PeersClient};
 use tokio_rustls::rustls;
 
-/// How long one greeting may take.
+/// Timeout for one handshake.
 const GREETING_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// What a node said, and its record.
+/// A node's reply and its decoded record.
 pub(crate) type Answer = (HelloReply, NodeRecord);
 
-/// A greeting of `me` that asks for nothing.
+/// Builds a handshake request that only introduces `me`.
 pub(crate) fn hello(me: &NodeRecord) -> HelloRequest {
     HelloRequest {
         node: me.encode_to_vec().into(),
@@ -26,10 +26,10 @@ pub(crate) fn hello(me: &NodeRecord) -> HelloRequest {
     }
 }
 
-/// Greets whoever listens at `address`.
+/// Performs a handshake with the node at `address`.
 ///
 /// # Errors
-/// Why there is no answer, in a few words.
+/// A short description of the failure.
 pub(crate) async fn greet(env: &Env, address: &str, hello: HelloRequest) -> Result<Answer, String> {
     let greeting = async {
         let channel = connect(env.net.clone(), address).await.map_err(|e| plain(&e))?;
@@ -42,7 +42,7 @@ pub(crate) async fn greet(env: &Env, address: &str, hello: HelloRequest) -> Resu
     answered.unwrap_or_else(|_| Err("request timed out".to_owned()))
 }
 
-/// Greets all of them at once, so that a silent one holds up the others only once.
+/// Performs all handshakes concurrently, so that timeouts do not add up.
 pub(crate) async fn greet_all<'a>(
     env: &Env,
     addresses: &[&'a str],
@@ -55,7 +55,7 @@ pub(crate) async fn greet_all<'a>(
     join_all(greetings).await
 }
 
-/// Why a connection failed: the innermost cause. The libraries around it only say that one did.
+/// Returns the root cause of a connection error. The outer errors only say that it failed.
 pub fn plain(error: &(dyn std::error::Error + 'static)) -> String {
     let mut innermost = error;
     loop {
@@ -77,7 +77,7 @@ pub fn plain(error: &(dyn std::error::Error + 'static)) -> String {
     }
 }
 
-/// Why a call failed, in words for an operator, who may have named another port than he meant.
+/// Explains a failed call to an operator, who may have given the wrong port.
 pub fn rejected(status: &tonic::Status) -> String {
     if ANSWERS_OF_OTHERS
         .iter()
@@ -91,12 +91,12 @@ pub fn rejected(status: &tonic::Status) -> String {
     }
 }
 
-/// What the gRPC library says of an answer that is plain HTTP: without a body, and with one.
+/// The gRPC library's errors for a plain HTTP response, without and with a body.
 const ANSWERS_OF_OTHERS: [&str; 2] = ["grpc-status header missing", "invalid compression flag"];
 
 const PEER_LISTENER: &str = "Millrace peer listener (--peer-listen, port 4567)";
 
-/// A node without TLS, or a command, may have met one with it.
+/// A hint for a node or command without TLS that may have reached a node with TLS.
 const ASKS: &str =
     "It may require a certificate (--peer-tls-dir for a node, --tls-dir for a command)";
 

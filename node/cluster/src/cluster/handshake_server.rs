@@ -1,4 +1,4 @@
-//! What this node answers to another one that greets it, and whether that one may join.
+//! The server side of the handshake, which also decides whether the caller may join.
 //! `handshake_client.rs` is the other side.
 
 use bytes::Bytes;
@@ -16,7 +16,7 @@ use super::peer_handler::PeerHandler;
 use super::registration::{admit, number_taken, removed, take_in};
 
 impl PeerHandler {
-    /// Introduces this node, and has the catalog register the other one if it wants to join.
+    /// Introduces this node, and registers the caller in the catalog if it wants to join.
     pub(super) fn greeted(
         &self,
         hello: pb::HelloRequest,
@@ -64,8 +64,8 @@ impl PeerHandler {
         .boxed()
     }
 
-    /// The catalog does not know founders before they registered, but they vote already: a node
-    /// with the number of one and an empty directory must not take its place and vote again.
+    /// Bootstrap members vote before the catalog has registered them. A node with the same id and
+    /// an empty directory must not replace one and vote again.
     fn admission(&self, asker: &NodeRecord) -> Admission {
         let founders = self.identity.lock().founders().to_vec();
         let node = NodeId(asker.node_id);
@@ -79,7 +79,7 @@ impl PeerHandler {
         admission(&founders, votes_unknown, &Founder::of(asker))
     }
 
-    /// The node that has the same data directory, as the catalog knows it.
+    /// Finds the catalog's record of the node with the same data directory.
     pub(super) fn same_directory(&self, asker: &NodeRecord) -> Option<NodeRecord> {
         let catalog = self.groups.get(GroupId::CATALOG)?;
         catalog.replica().read(|machine| {
@@ -88,7 +88,7 @@ impl PeerHandler {
         })
     }
 
-    /// Whether a node was taken out of the cluster, as far as this node knows.
+    /// Whether the local catalog lists a node as removed.
     fn is_removed(&self, node: NodeId) -> bool {
         let catalog = self.groups.get(GroupId::CATALOG);
         catalog.is_some_and(|group| {
@@ -99,7 +99,7 @@ impl PeerHandler {
         })
     }
 
-    /// The largest number that a node has, be it known to the catalog already or not.
+    /// The highest node id in use, including nodes that have not registered yet.
     fn largest_number(&self) -> u64 {
         let founders = self.identity.lock().founders().iter().map(|f| f.node_id).max();
         let members = self.groups.get(GroupId::CATALOG).and_then(|group| {
@@ -109,7 +109,7 @@ impl PeerHandler {
         founders.max(members).unwrap_or(0).max(self.me.node_id)
     }
 
-    /// That of its replica, which may be later than the one that it noted.
+    /// The catalog epoch. The replica's epoch may be later than the one in the identity file.
     fn catalog_epoch(&self, identity: &Identity) -> u64 {
         let catalog = self.groups.get(GroupId::CATALOG);
         let own = catalog.and_then(|catalog| catalog.epoch()).unwrap_or(0);
@@ -150,19 +150,19 @@ impl PeerHandler {
     }
 }
 
-/// What to answer to a node that wants to join.
+/// The decision about a node that wants to join.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Admission {
     /// The catalog decides.
     Ask,
-    /// Another node must answer: this one does not know the founders.
+    /// Another node must decide, because this one does not know the bootstrap members.
     Unknown,
-    /// No.
+    /// The node may not join.
     Rejected,
 }
 
-/// `founders` is empty in a node that joined later; `votes_unknown` says whether a node with the
-/// asker's number votes in the catalog without being registered there.
+/// `founders` is empty on a node that joined later. `votes_unknown` is true if an unregistered node
+/// with the caller's id votes in the catalog.
 fn admission(founders: &[Founder], votes_unknown: bool, asker: &Founder) -> Admission {
     match founders.iter().find(|f| f.node_id == asker.node_id) {
         Some(founder) if founder.incarnation != asker.incarnation => Admission::Rejected,
@@ -172,8 +172,9 @@ fn admission(founders: &[Founder], votes_unknown: bool, asker: &Founder) -> Admi
     }
 }
 
-/// Rejects a node whose certificate is not for the host where it says it is. `known` is the node of
-/// the same number and data directory, as the cluster has it: only its own certificate may move it.
+/// Rejects a node whose certificate does not match the host that it claims. `known` is the
+/// cluster's record for the same data directory. Only that node's own certificate may change its
+/// address.
 pub(super) fn check(
     caller: &Caller,
     asker: &NodeRecord,

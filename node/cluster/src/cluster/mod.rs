@@ -1,5 +1,4 @@
-//! This node as a member of its cluster: how it comes to belong to one, who votes in the catalog,
-//! what it answers to other nodes, and how it leaves.
+//! Cluster membership: bootstrap and joining, the catalog's voters, peer requests and shutdown.
 
 pub mod blockers;
 pub mod bootstrap;

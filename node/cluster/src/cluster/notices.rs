@@ -1,6 +1,5 @@
-//! What happens to the other nodes, said once in this node's log: that one is silent, that it
-//! answers again, and which groups another node leads since. After the death of a node this is what
-//! an operator looks for first.
+//! Logs each change in the cluster once: a node becomes unreachable, it returns, or groups change
+//! leader. Operators look for these lines first after a node dies.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,14 +14,14 @@ use tokio_util::sync::CancellationToken;
 
 use super::recorder::Recorder;
 
-/// How often this looks.
+/// Interval between checks.
 const INTERVAL: Duration = Duration::from_secs(1);
-/// A connection that breaks is usually there again by then.
+/// A broken connection is usually restored within this time.
 const SILENCE: Duration = Duration::from_secs(2);
-/// Groups that one line names.
+/// Maximum groups named in one log line.
 const NAMES_MAX: usize = 5;
 
-/// Looks until `end`.
+/// Logs changes until `end`.
 pub(crate) async fn watch(
     catalog: Arc<CatalogView>,
     groups: Arc<Groups>,
@@ -93,14 +92,14 @@ fn names(catalog: &CatalogView, groups: &[GroupId]) -> String {
     names.join(", ")
 }
 
-/// Something to say of a node.
+/// A change in a node's reachability.
 #[derive(Debug, PartialEq, Eq)]
 enum Notice {
     Silent(NodeId),
     Back(NodeId, Duration),
 }
 
-/// Since when nodes have been silent, and whether that was said.
+/// The time at which each node went silent, and whether that was logged.
 #[derive(Default)]
 struct Silences(BTreeMap<NodeId, (Instant, bool)>);
 
@@ -132,8 +131,8 @@ impl Silences {
 struct Leaders(BTreeMap<GroupId, NodeId>);
 
 impl Leaders {
-    /// Gives the groups that have another leader than before, by leader. A group's first leader is
-    /// no news: there is one for each new queue.
+    /// Returns the groups whose leader changed, by new leader. A group's first leader is not
+    /// reported, because every new queue has one.
     fn look(
         &mut self,
         groups: impl Iterator<Item = (GroupId, Option<NodeId>)>,

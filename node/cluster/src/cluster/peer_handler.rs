@@ -1,4 +1,4 @@
-//! What other nodes ask of this one.
+//! Handles requests from other nodes.
 
 use std::sync::Arc;
 
@@ -23,24 +23,24 @@ use super::identity::Identity;
 use crate::placement::stalls::Stalls;
 use crate::placement::survey;
 
-/// The serving side of a node, for its peers.
+/// Serves this node's peers.
 pub struct PeerHandler {
-    /// Who this node is.
+    /// This node's record.
     pub me: NodeRecord,
     /// Its identity file.
     pub identity: Arc<Mutex<Identity>>,
     /// Its replicas.
     pub groups: Arc<Groups>,
-    /// Its commands.
+    /// Executes commands on local replicas.
     pub local: Arc<Local>,
     /// Its clock.
     pub clock: Arc<AgreedClock>,
-    /// Whether it is full.
+    /// Tracks whether this node is full.
     pub admission: Arc<Admission>,
-    /// How the moves get on that it carries out.
+    /// The progress of the moves that this node carries out.
     pub stalls: Arc<Stalls>,
-    /// Its way to the catalog, for nodes that want to join and for operators; none before it
-    /// belongs to a cluster.
+    /// The catalog client, used for joining nodes and operators. `None` until this node belongs to
+    /// a cluster.
     pub internal: RwLock<Option<InternalClient>>,
 }
 

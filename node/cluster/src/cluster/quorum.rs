@@ -1,9 +1,10 @@
-//! A leader that no majority answers in time gives up (etcd's check quorum; Ongaro's thesis, 6.2).
+//! Makes a leader step down when no majority responds in time (etcd's check quorum; Ongaro's
+//! thesis, 6.2).
 //!
-//! Its lease has run out, so that it serves nobody; but followers that hear it late, over a slow
-//! link or one that is lossy, go on taking it for the leader, and elect nobody as long as that
-//! lasts. So it asks one of them to take over, and sends no heartbeats from then on. If nobody is
-//! better off, leadership comes back, and whoever has just given it up waits longer the next time.
+//! Such a leader's lease has expired, so it cannot serve. But followers that still hear it over a
+//! slow or lossy link do not start an election. So the leader asks one of them to take over, and
+//! stops its heartbeats. If no other node does better, leadership returns, and the leader waits
+//! longer before stepping down again.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -18,20 +19,20 @@ use tokio_util::sync::CancellationToken;
 
 use crate::placement::leader_transfer;
 
-/// How often leaders are looked at.
+/// Interval between checks.
 const INTERVAL: Duration = Duration::from_millis(150);
-/// Groups that are given up at one look. If a whole node is slow, another leader for all its groups
-/// at once would be no help.
+/// Maximum groups to give up per check. If a whole node is slow, changing the leader of all its
+/// groups at once would not help.
 const AT_ONCE_MAX: usize = 4;
-/// How often patience doubles: from one lease to eight.
+/// The timeout doubles at most this many times, from one lease to eight.
 const DOUBLED_MAX: u32 = 3;
-/// After so long without giving up, patience is what it was at first.
+/// The timeout resets after this long without stepping down.
 const FORGOTTEN: Duration = Duration::from_secs(60);
 
-/// Looks after the groups that this node leads, until `stop`.
+/// Checks the groups that this node leads, until `stop`.
 ///
 /// # Errors
-/// None; it is a part of a node like others.
+/// Never fails.
 pub async fn watch(
     groups: Arc<Groups>,
     peers: Arc<Peers>,
@@ -70,18 +71,18 @@ pub async fn watch(
     Ok(())
 }
 
-/// A group of which no majority answered this node, its leader, a while ago.
+/// A group led by this node that recently had no responding majority.
 #[derive(Default)]
 struct Watched {
-    /// The term, and how many looks in a row have found in it that no majority answered.
+    /// The term, and the number of consecutive checks in it that found no majority.
     silent: Option<(u64, u32)>,
-    /// When it was given up last, and how often patience has doubled since.
+    /// The time of the last step-down, and how many times the timeout has doubled.
     given_up: Option<(Instant, u32)>,
 }
 
 impl Watched {
-    /// One look: whether the group is to be given up. Looks count, not time: after a pause of this
-    /// node itself, the first of them finds old answers.
+    /// Records one check and returns whether to step down. It counts checks instead of time,
+    /// because the first check after a local pause sees only old responses.
     fn gives_up(&mut self, term: u64, is_confirmed: bool, lease: Duration) -> bool {
         if is_confirmed {
             self.silent = None;

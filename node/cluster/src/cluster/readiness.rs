@@ -1,7 +1,8 @@
-//! Whether this node is ready for clients: it belongs to a cluster, its catalog has caught up, its
-//! log takes entries, and the cluster knows where it is. That is checked again and again, so that
-//! balancers avoid a node that is cut off. It still serves the requests that come: their group may
-//! have a majority.
+//! Tracks whether this node is ready for clients.
+//!
+//! A ready node belongs to a cluster, has an up-to-date catalog, can append to its log, and has
+//! registered its address. The check repeats, so that load balancers avoid an isolated node. Such a
+//! node still serves the requests that arrive, because their group may have a majority.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -23,17 +24,17 @@ use super::feature_levels;
 use super::handshake_client::greet_all;
 use super::registration::{Registration, register};
 
-/// Failed checks in a row after which the node is not ready; elections fail fewer.
+/// Consecutive failed checks that make the node unready. An election causes fewer.
 const FAILURES_MAX: u32 = 3;
 
-/// How often a node that has not caught up greets its seeds.
+/// Interval between handshakes with the seeds while the node has not caught up.
 const LOOK_PAUSE: Duration = Duration::from_millis(500);
 const RETRY_PAUSE: Duration = Duration::from_millis(50);
 
 /// How often a ready node is checked, and how long one check may take.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Shared by everybody who must know.
+/// A shared handle to the node's readiness.
 #[derive(Clone, Default)]
 pub struct Readiness(Arc<State>);
 
@@ -48,7 +49,7 @@ struct State {
 }
 
 impl Readiness {
-    /// What the node waits for as long as it is not ready.
+    /// The reason why the node is not ready.
     pub fn waits(&self) -> &Blockers {
         &self.0.waits
     }
@@ -62,7 +63,7 @@ impl Readiness {
         *self.0.strangers.lock() = seeds;
     }
 
-    /// What `/health/ready` says.
+    /// The body of `/health/ready`.
     pub fn text(&self) -> String {
         if self.is_ready() {
             return "ready\n".to_owned();
@@ -76,17 +77,17 @@ impl Readiness {
         format!("not ready{reason}\n")
     }
 
-    /// Whether clients should come.
+    /// Whether clients should be routed to this node.
     pub fn is_ready(&self) -> bool {
         self.0.ready.load(Ordering::Acquire) && !self.0.leaving.load(Ordering::Acquire)
     }
 
-    /// Whether clients that come are served: once the node was ready, always.
+    /// Whether to serve incoming requests. Stays true once the node has been ready.
     pub(crate) fn may_serve(&self) -> bool {
         self.0.was_ready.load(Ordering::Acquire)
     }
 
-    /// The node is going away, and will not be ready again.
+    /// Marks the node as leaving. It will not be ready again.
     pub fn lost(&self) {
         self.0.leaving.store(true, Ordering::Release);
         self.0.changed.notify_waiters();
@@ -101,7 +102,7 @@ impl Readiness {
         self.0.changed.notify_waiters();
     }
 
-    /// Follows the outcome of a check; `failures` counts those that failed in a row.
+    /// Records the outcome of a check. `failures` counts consecutive failures.
     fn checked(&self, passed: bool, failures: &mut u32) {
         *failures = if passed { 0 } else { failures.saturating_add(1) };
         let was = self.0.ready.load(Ordering::Acquire);
@@ -114,7 +115,7 @@ impl Readiness {
         }
     }
 
-    /// The standard gRPC health service, which says the same.
+    /// The standard gRPC health service, which reports the same readiness.
     pub(crate) async fn grpc_health(&self, end: CancellationToken) -> tonic::service::Routes {
         let (reporter, service) = tonic_health::server::health_reporter();
         reporter.set_service_status("", ServingStatus::NotServing).await;
@@ -138,23 +139,23 @@ impl Readiness {
     }
 }
 
-/// A node that starts, and what it takes to become ready.
+/// Dependencies of the task that makes a starting node ready.
 pub(crate) struct Starting {
-    /// What it is to become.
+    /// The readiness to update.
     pub readiness: Readiness,
-    /// The outside world.
+    /// The node's environment.
     pub env: Env,
-    /// Where other nodes may be found.
+    /// The seed addresses.
     pub seeds: Vec<String>,
-    /// Who this node is.
+    /// This node's record.
     pub me: NodeRecord,
     /// Its replica of the catalog.
     pub catalog: Arc<CatalogView>,
-    /// Its way to the catalog's leader.
+    /// Routes commands to the catalog's leader.
     pub router: Arc<Router>,
     /// Its connections.
     pub peers: Arc<Peers>,
-    /// How many nodes founded the cluster, if this one was among them.
+    /// The number of bootstrap members, if this node is one of them.
     pub founders: usize,
 }
 
@@ -174,11 +175,11 @@ impl Starting {
         Ok(())
     }
 
-    /// Returns once the catalog here is up to date and has this node and all founders.
+    /// Returns once the local catalog is up to date and lists this node and all bootstrap members.
     async fn become_known(&self) -> anyhow::Result<()> {
         loop {
             let caught_up = tokio::select! {
-                // Once it has caught up, nobody has to be looked for.
+                // Once the catalog has caught up, the seeds are not needed.
                 biased;
                 caught_up = self.catalog.catch_up(Duration::MAX) => caught_up,
                 rejected = self.look_for_members() => return Err(rejected),
@@ -186,7 +187,7 @@ impl Starting {
             if caught_up.is_ok() {
                 match self.missing().await? {
                     Missing::Nothing => return Ok(()),
-                    // The next look at the catalog tells whether the record is there.
+                    // The next iteration checks that the record has arrived.
                     Missing::Look => continue,
                     Missing::Others(reason) => self.readiness.waits().wait(reason),
                 }
@@ -195,8 +196,8 @@ impl Starting {
         }
     }
 
-    /// Greets the seeds until one rejects this node: addresses may have changed since it last ran,
-    /// all of them at once, too.
+    /// Polls the seeds until one rejects this node. Any or all addresses may have changed since it
+    /// last ran.
     async fn look_for_members(&self) -> anyhow::Error {
         loop {
             if let Err(rejected) = self.find_members().await {
@@ -213,7 +214,8 @@ impl Starting {
         find_members(&self.env, &self.seeds, &self.me, &self.peers, catalog).await
     }
 
-    /// Registers this node if its record is missing, else looks for the founders.
+    /// Registers this node if its record is missing, and otherwise checks for the bootstrap
+    /// members.
     async fn missing(&self) -> anyhow::Result<Missing> {
         if feature_levels::is_registered(&self.catalog, &self.me) {
             // With fewer nodes known, a queue would get too few replicas.
@@ -242,8 +244,7 @@ impl Starting {
         }
     }
 
-    /// Checks whether the node is still ready. Never returns: a node that was taken out of the
-    /// cluster has nothing to do but to wait for its end.
+    /// Keeps checking readiness. Never returns: a removed node idles until it is stopped.
     async fn keep_checking(&self) {
         check(&self.readiness, &self.catalog, || self.find_members()).await;
         tracing::warn!("this node was removed from the cluster; it is idle and can be stopped");
@@ -252,18 +253,17 @@ impl Starting {
     }
 }
 
-/// What the catalog lacks before this node is ready.
+/// The catalog state that this node still needs to be ready.
 enum Missing {
     Nothing,
     /// This node's record was just written.
     Look,
-    /// Something that others have to do; the reason is for an operator.
+    /// Other nodes must act. The string explains this to an operator.
     Others(String),
 }
 
-/// A replica that cannot learn from the leader how far the catalog is, or cannot get there, is
-/// stale: perhaps others have moved, and their seeds know. Returns when the catalog says that this
-/// node was removed.
+/// Checks periodically that the catalog can catch up with its leader. If it cannot, peers may have
+/// moved, so this asks the seeds. Returns when this node has been removed.
 async fn check<F: Future<Output = anyhow::Result<()>>>(
     readiness: &Readiness,
     catalog: &CatalogView,
@@ -286,14 +286,14 @@ async fn check<F: Future<Output = anyhow::Result<()>>>(
         if catalog.read(|c| c.is_removed(me)) {
             return;
         }
-        // Who says that it was removed knows it before this node's catalog does.
+        // A seed may know of the removal before the local catalog does.
         if failures >= FAILURES_MAX && find_members().await.is_err() {
             return;
         }
     }
 }
 
-/// Why a catalog that does not catch up may not.
+/// Describes the likely reason why the catalog cannot catch up.
 fn leaderless(catalog: &CatalogView, peers: &Peers) -> String {
     let group = catalog.group();
     let (voters, _) = group.members();
@@ -315,16 +315,16 @@ fn leaderless(catalog: &CatalogView, peers: &Peers) -> String {
     format!("{leader}; no connection to {}", away.join(", "))
 }
 
-/// The cluster has taken this node out.
+/// The cluster has removed this node.
 #[derive(Debug, thiserror::Error)]
 #[error("the cluster rejected this node: {0}")]
 pub(crate) struct Removed(String);
 
-/// Asks the seeds who they are: addresses may have changed since this node last ran, and the
-/// catalog may have gone on without this node.
+/// Refreshes peer addresses and the catalog epoch from the seeds. Both may have changed since this
+/// node last ran.
 ///
 /// # Errors
-/// If one says that this node was taken out of the cluster.
+/// If a seed reports that this node was removed.
 pub(crate) async fn find_members(
     env: &Env,
     seeds: &[String],

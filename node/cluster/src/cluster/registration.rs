@@ -1,4 +1,4 @@
-//! Writes nodes into the catalog: this one, and those that want to join.
+//! Registers nodes in the catalog: this node, and nodes that want to join.
 
 use std::sync::Arc;
 
@@ -13,13 +13,13 @@ use raft::command::cluster::AdmitNode;
 use raft::peers::pb;
 use raft::types::{GroupId, NodeId};
 
-/// Why a node is not registered.
+/// A failed registration.
 pub(super) enum Registration {
-    /// For good.
+    /// The node was rejected permanently.
     Rejected(String),
-    /// It was taken out of the cluster.
+    /// The node was removed from the cluster.
     Removed(String),
-    /// It may work later.
+    /// A retry may succeed.
     NotNow(String),
 }
 
@@ -71,7 +71,7 @@ pub(super) async fn take_in(
     reply
 }
 
-/// Registers a node that takes any number.
+/// Registers a node that accepts any node id.
 pub(super) async fn admit(
     internal: &InternalClient,
     asker: NodeRecord,

@@ -1,5 +1,5 @@
-//! A node that is asked to stop gives away what it leads first, so that nobody has to notice its
-//! absence by a timeout.
+//! Graceful shutdown. A stopping node first transfers its leaderships, so that followers need not
+//! wait for an election timeout.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,13 +14,13 @@ use crate::placement::leader_transfer::{self, TransferError};
 
 /// How long the successor of one group may take to be elected.
 const HAND_OVER_TIMEOUT: Duration = Duration::from_secs(2);
-/// Pause before followers are looked at again of which none was ready to lead.
+/// Pause before retrying when no follower was ready to lead.
 const READY_PAUSE: Duration = Duration::from_millis(50);
-/// How long requests under way may take to finish.
+/// Time allowed for in-flight requests to finish.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(5);
 const DRAIN_PAUSE: Duration = Duration::from_millis(10);
 
-/// Hands over every group that this node leads to its follower that is farthest.
+/// Transfers every group that this node leads to its most up-to-date follower.
 pub(crate) async fn hand_over(groups: &Arc<Groups>, peers: &Arc<Peers>) {
     let led: Vec<Arc<Group>> = groups
         .list()
@@ -41,14 +41,14 @@ pub(crate) async fn hand_over(groups: &Arc<Groups>, peers: &Arc<Peers>) {
     );
 }
 
-/// Gives whether another node leads the group now.
+/// Returns whether another node leads the group now.
 async fn hand_over_one(group: &Group, peers: &Peers) -> bool {
     match tokio::time::timeout(HAND_OVER_TIMEOUT, succeeded(group, peers)).await {
         Ok(Ok(leader)) => {
             tracing::debug!(group = %group.id(), ?leader, "handed over");
             leader.is_some()
         }
-        // In a cluster that stops as a whole, that is so for the last nodes.
+        // This is normal for the last nodes when the whole cluster stops.
         Ok(Err(error)) => {
             tracing::debug!(group = %group.id(), %error, "could not hand over");
             false
@@ -83,7 +83,7 @@ async fn succeeded(group: &Group, peers: &Peers) -> Result<Option<NodeId>, Propo
     }
 }
 
-/// Waits until the requests under way are answered, within a bound.
+/// Waits for in-flight requests to finish, with a timeout.
 pub(crate) async fn drained(requests: &Requests) {
     let drained = async {
         while requests.in_flight() > 0 {

@@ -1,4 +1,4 @@
-//! Asks the other nodes how they are: what their clocks show, and whether they are full.
+//! Polls the other nodes for their clocks and for whether they are full.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -15,22 +15,22 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-/// How often nodes are asked.
+/// The polling interval.
 const INTERVAL: Duration = Duration::from_millis(500);
-/// The same while the time is unknown.
+/// The polling interval while the agreed time is unknown.
 const INTERVAL_UNKNOWN: Duration = Duration::from_millis(50);
-/// How often the clock's standing is looked at, to tell of it.
+/// Interval between checks of the clock status for reporting.
 const REPORT_INTERVAL: Duration = Duration::from_secs(1);
-/// How long an answer may take. A clock is known no better than that.
+/// Timeout for a response. It also bounds the error of a clock reading.
 const ANSWER_MAX: Duration = Duration::from_secs(1);
 
-/// What a node answered, and when it was asked. An error says that it is not heard.
+/// A node, the time of the request, and its response. An error means that it did not respond.
 type Answer = (NodeId, Instant, Result<Option<pb::NodeStateReply>, CallError>);
 
-/// Asks until `stop`, which keeps the agreed clock right.
+/// Polls until `stop`, keeping the agreed clock up to date.
 ///
 /// # Errors
-/// None; it is a part of a node like others.
+/// Never fails.
 pub async fn keep(
     clock: Arc<AgreedClock>,
     groups: Arc<Groups>,
@@ -43,7 +43,7 @@ pub async fn keep(
     let (mut next, mut next_report) = (Instant::now(), Instant::now());
     loop {
         tokio::select! {
-            // Answers are worth less the older they are.
+            // Responses lose accuracy as they wait.
             biased;
             () = stop.cancelled() => return Ok(()),
             Some(Ok((node, at, answer))) = asking.join_next() => {
@@ -78,16 +78,15 @@ pub async fn keep(
     }
 }
 
-/// Each node of the cluster has a replica of the catalog. As long as this one has none, no node
-/// counts.
+/// The catalog's members are the cluster's nodes. Until the local replica is open, no node counts.
 fn decide(clock: &AgreedClock, groups: &Groups) {
     let catalog = groups.get(GroupId::CATALOG);
     let (voters, learners) = catalog.map(|catalog| catalog.members()).unwrap_or_default();
     clock.decide(voters, learners);
 }
 
-/// Asks a node. Nodes of a version before do not answer that, but they answer the call behind it
-/// on the same stream: who answers only that one tells nothing.
+/// Queries a node's state. Older versions ignore the query, but answer the next call on the same
+/// stream. A node that answers only that second call has no state to report.
 async fn ask(peers: Arc<Peers>, node: NodeId) -> Answer {
     let asked = Instant::now();
     let Some(link) = peers.control(node) else {

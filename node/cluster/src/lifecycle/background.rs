@@ -1,4 +1,4 @@
-//! Everything that a node does beside answering.
+//! Starts a node's background tasks.
 
 use std::time::Duration;
 
@@ -27,8 +27,8 @@ use crate::workers::parking::Parking;
 use crate::workers::verify::Verify;
 
 impl Core {
-    /// Serves other nodes and operators, and watches the machine. A node does so before it belongs
-    /// to a cluster.
+    /// Starts serving peers and operators, and monitoring the host. This happens before the node
+    /// belongs to a cluster.
     pub(super) async fn start(
         &self,
         tasks: &mut Tasks,
@@ -98,14 +98,14 @@ impl Core {
 }
 
 impl Member {
-    /// Does this node's part of the cluster's work.
+    /// Starts the tasks of a cluster member.
     pub(super) fn start(&self, tasks: &mut Tasks) {
         self.place(tasks);
         self.work(tasks);
         self.stay(tasks);
     }
 
-    /// Has the groups where the catalog wants them.
+    /// Starts the tasks that keep groups where the catalog places them.
     fn place(&self, tasks: &mut Tasks) {
         let (core, end) = (&self.core, &tasks.end.clone());
         tasks.spawn(placement::follow(
@@ -148,7 +148,7 @@ impl Member {
         tasks.spawn(planner::run(planner, end.clone()));
     }
 
-    /// Does what is due in the groups that this node leads.
+    /// Starts the workers for the groups that this node leads.
     fn work(&self, tasks: &mut Tasks) {
         let (core, end) = (&self.core, &tasks.end.clone());
         let levels = Levels {
@@ -179,7 +179,7 @@ impl Member {
         }
     }
 
-    /// Keeps the node a member, and up to date.
+    /// Starts the tasks that keep the node a member and up to date.
     fn stay(&self, tasks: &mut Tasks) {
         let (core, end) = (&self.core, &tasks.end.clone());
         let replace_after = core.config.replace_after;

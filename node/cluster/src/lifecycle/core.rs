@@ -1,4 +1,4 @@
-//! What a node consists of before it belongs to a cluster.
+//! The parts of a node that exist before it joins a cluster.
 
 use std::path::Path;
 use std::sync::Arc;

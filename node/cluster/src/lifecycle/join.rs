@@ -1,4 +1,4 @@
-//! How a node that has started comes to its catalog, and with it to its cluster.
+//! Joins a starting node to its cluster and opens its catalog.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,7 +14,7 @@ use raft::types::{GroupId, NodeId};
 use super::core::Core;
 use crate::cluster::{bootstrap, readiness};
 
-/// Pause between attempts to get a lost state from the other nodes.
+/// Pause between attempts to fetch lost state from other nodes.
 const STATE_PAUSE: Duration = Duration::from_millis(250);
 
 /// A node that belongs to a cluster.
@@ -26,7 +26,7 @@ pub(super) struct Member {
 }
 
 impl Core {
-    /// Founds a cluster, joins one, or goes on in the one that the node belongs to.
+    /// Bootstraps a cluster, joins one, or resumes the node's existing membership.
     ///
     /// # Errors
     /// If the cluster rejects the node, or the catalog's files cannot be read.
@@ -67,8 +67,8 @@ impl Core {
         })
     }
 
-    /// Opens the catalog. A node that lost its state gets it from whomever it can reach, and finds
-    /// them by its seeds: where the others are is in the catalog otherwise.
+    /// Opens the catalog. A node that lost its state fetches it from any reachable peer. It finds
+    /// peers through its seeds, because their addresses were in the lost catalog.
     async fn open_catalog(&self) -> anyhow::Result<Arc<CatalogView>> {
         let (groups, peers) = (&self.groups, &self.peers);
         let (founders, noted) = self.note_addresses();
@@ -82,8 +82,7 @@ impl Core {
                     members: founders.iter().copied().collect(),
                     first: *first == peers.me(),
                 }),
-                // A number belongs to one data directory forever: under this one, nobody had a
-                // replica before.
+                // A node id belongs to one data directory forever, so this id never had a replica.
                 None => Origin::Learns,
             };
             let enters = catalog::enters(begun);
@@ -111,8 +110,8 @@ impl Core {
         }
     }
 
-    /// Notes where the founders and the nodes known from before are. Returns the founders, and the
-    /// epoch of the catalog that this node has noted.
+    /// Loads the addresses of bootstrap members and saved peers. Returns the bootstrap members and
+    /// the recorded catalog epoch.
     fn note_addresses(&self) -> (Vec<NodeId>, u64) {
         let identity = self.identity.lock();
         let founders = identity.founders();
@@ -128,7 +127,7 @@ impl Core {
         (founders, identity.catalog_epoch())
     }
 
-    /// Forgets a replica of an earlier epoch than `noted`. Returns the epoch to begin in.
+    /// Discards a replica from an epoch before `noted`. Returns the epoch to start in.
     async fn leave_older_epoch(&self, noted: u64) -> anyhow::Result<u64> {
         let had = self.groups.log_on_disk(GroupId::CATALOG).await?;
         if had.is_some_and(|had| had.epoch() < noted) {
@@ -138,7 +137,7 @@ impl Core {
             );
             self.groups.leave(GroupId::CATALOG).await?;
         }
-        // A recovery may have been cut short behind the log.
+        // A recovery may have been interrupted after it wrote the log.
         Ok(had.map_or(noted, |had| had.epoch().max(noted)))
     }
 }

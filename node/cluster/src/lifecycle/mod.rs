@@ -1,8 +1,8 @@
-//! The life of a node: it opens its data directory, joins its cluster, serves, and hands over what
-//! it leads before it ends.
+//! The lifecycle of a node. It opens its data directory, joins its cluster, serves, and transfers
+//! its leaderships before it stops.
 //!
-//! A node may live several times in one process. A life ends, for instance, when the node gets
-//! another number, or when the catalog goes on without this node's replica.
+//! A node may restart within one process, and each run is an incarnation. An incarnation ends, for
+//! example, when the node gets a new id or the catalog is recovered without this node's replica.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -36,20 +36,20 @@ use self::core::{Core, Ports};
 use join::Member;
 use tasks::Tasks;
 
-/// Pause before the next life, while connections of the last one still use the log.
+/// Pause before the next incarnation while the previous one's connections still hold the log.
 const IN_USE_PAUSE: Duration = Duration::from_millis(250);
-/// How long connections may take to notice that a life has ended.
+/// Time allowed for connections to notice that an incarnation has ended.
 const END_MAX: Duration = Duration::from_secs(10);
 /// How long a stopping node waits for its last events to be written.
 const JOURNAL_CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Runs a node until `stop`, then hands over what it leads and ends.
+/// Runs a node until `stop`, then transfers its leaderships and returns.
 ///
 /// # Errors
-/// If it cannot start, is rejected by its cluster, or its disk fails: then it must not go on.
+/// If the node cannot start, its cluster rejects it, or its disk fails. It must not continue then.
 ///
-/// The future is boxed so that a node is compiled once. The compiler makes the code of an `async
-/// fn` again in each crate that awaits it, with all that it calls.
+/// The future is boxed so that the node is compiled once. Otherwise each crate that awaits an
+/// `async fn` would compile it again, with everything that it calls.
 pub fn run(
     config: Config,
     registry: Arc<dyn Registry>,
@@ -94,7 +94,7 @@ async fn lives(
         )
         .await
         {
-            // The last connections of the life before have not noticed its end yet.
+            // The previous incarnation's connections have not closed yet.
             Err(error)
                 if is_in_use(&error) && last_end.is_some_and(|end| end.elapsed() < END_MAX) =>
             {
@@ -102,7 +102,7 @@ async fn lives(
                 continue;
             }
             Err(error) if error.is::<StartOver>() => tracing::info!("{error}"),
-            // The next life waits, with an admin port that says why, until an operator retries.
+            // The next incarnation waits for an operator's retry. Its admin port reports why.
             Err(error) if is_without_catalog(&error) => tracing::error!("{error}"),
             Err(error) if error.is::<Superseded>() => tracing::warn!("{error}"),
             Err(error) if error.is::<Removed>() && config.renumber => {
@@ -115,7 +115,7 @@ async fn lives(
     }
 }
 
-/// One life of a node: as long as it has one number.
+/// Runs one incarnation of a node, under one node id.
 async fn live(
     config: Config,
     registry: Arc<dyn Registry>,
@@ -135,7 +135,7 @@ async fn live(
     let mut tasks = Tasks::new(end.clone());
     let admin = core.start(&mut tasks, peers, admin).await;
     let member = tokio::select! {
-        // Whatever has happened already counts.
+        // A stop that was already requested takes priority.
         biased;
         () = stop.cancelled() => return Ok(()),
         member = core.join() => member?,
@@ -179,7 +179,7 @@ async fn live(
 }
 
 impl Member {
-    /// Serves clients until the returned token is cancelled, then only what they began.
+    /// Serves clients until the returned token is cancelled, then finishes in-flight requests.
     fn serve(&self, tasks: &mut Tasks, port: http::Port) -> CancellationToken {
         let core = &self.core;
         let readiness = core.readiness.clone();
@@ -200,8 +200,7 @@ impl Member {
     }
 }
 
-/// The catalog goes on in a later epoch, without this node's replica. The node begins a new life,
-/// in which it joins it.
+/// The catalog entered a later epoch without this node's replica. The node restarts and rejoins.
 #[derive(Debug, thiserror::Error)]
 #[error("the catalog was recovered in epoch {0}; discarding this node's replica and rejoining")]
 struct Superseded(u64);
@@ -215,7 +214,7 @@ fn is_without_catalog(error: &anyhow::Error) -> bool {
     fault.is_some_and(|fault| fault.is_quarantined)
 }
 
-/// Returns the catalog's epoch once it is a later one than this node's replica has, and noted.
+/// Waits until the catalog has a later epoch than the local replica, then saves and returns it.
 async fn follow_catalog(catalog: &CatalogView, identity: &Mutex<Identity>) -> anyhow::Result<u64> {
     let epoch = catalog.group().superseded().await;
     let known = || {
@@ -229,10 +228,10 @@ async fn follow_catalog(catalog: &CatalogView, identity: &Mutex<Identity>) -> an
     Ok(epoch)
 }
 
-/// Why a node's life ends. Whoever follows a catalog that breaks may end before its quarantine is
-/// noted.
+/// Finds the real reason why an incarnation ended. A task that follows a failing catalog may exit
+/// before the quarantine is recorded.
 async fn reason(groups: &Groups, error: anyhow::Error) -> anyhow::Error {
-    // Faults of the log or the store are told by who has met them.
+    // Log and store faults are reported by the task that hit them.
     let _ = groups.handle_faults().await;
     match groups.quarantine_of(GroupId::CATALOG) {
         Some(quarantine) => GroupFault {

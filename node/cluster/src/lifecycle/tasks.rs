@@ -1,12 +1,12 @@
-//! The tasks of one life of a node. If one of them ends or panics, the life ends.
+//! The tasks of one incarnation of a node. If one exits or panics, the incarnation ends.
 
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
-/// Tasks that run until the life ends.
+/// Tasks that run until the incarnation ends.
 pub(super) struct Tasks {
     all: JoinSet<anyhow::Result<()>>,
-    /// Cancelled at the end of the life, after the node has handed over what it leads.
+    /// Cancelled at the end of the incarnation, after the node has transferred its leaderships.
     pub(super) end: CancellationToken,
 }
 
@@ -26,7 +26,7 @@ impl Tasks {
         self.all.spawn(task);
     }
 
-    /// Starts a task that cannot.
+    /// Starts a task that cannot fail.
     pub(super) fn spawn_safe(&mut self, task: impl Future<Output = ()> + Send + 'static) {
         self.all.spawn(async {
             task.await;
@@ -34,7 +34,7 @@ impl Tasks {
         });
     }
 
-    /// Why the life ends, once a task has.
+    /// Waits for a task to exit, and returns the reason.
     pub(super) async fn failed(&mut self) -> anyhow::Error {
         match self.all.join_next().await {
             Some(Ok(Err(error))) => error,
@@ -43,7 +43,7 @@ impl Tasks {
         }
     }
 
-    /// Waits until all have ended.
+    /// Aborts all tasks and waits for them to end.
     pub(super) async fn shutdown(&mut self) {
         self.all.shutdown().await;
     }

@@ -11,13 +11,13 @@ node_core::declare_metrics! {
     /// This crate's part of `/metrics`.
     METRICS;
 
-    // The catalog. Each node tells what it knows of the whole cluster: take the maximum over nodes.
+    // The catalog. Each node reports on the whole cluster, so take the maximum over nodes.
     CATALOG_PARTITIONS: Gauge One [] "millrace_catalog_partitions"
         "Queue partitions in the cluster. Take the maximum over nodes.";
     CATALOG_NODES: Gauge One [] "millrace_catalog_nodes"
         "Nodes in the cluster. Take the maximum over nodes.";
 
-    // Agreement.
+    // Raft.
     GROUPS: Gauge One [] "millrace_raft_groups"
         "Replicas that are open on this node.";
     GROUPS_LED: Gauge One [] "millrace_raft_groups_led"
@@ -128,7 +128,7 @@ node_core::declare_metrics! {
     API_CERTIFICATE_EXPIRY: Gauge Seconds [] "millrace_api_certificate_expiry_seconds"
         "Expiry of the certificate in --api-tls-dir, as Unix time. Absent without that flag.";
 
-    // Room for more.
+    // Admission control.
     ADMISSION_FULL: Gauge One ["resource"] "millrace_admission_full"
         "Whether this node's disk or memory is above its high watermark. If so, its largest resources cannot grow. Above the hard watermark, none can.";
     ADMISSION_REJECTED: Counter One [] "millrace_admission_refused_total"

@@ -1,4 +1,4 @@
-//! What has one line for each group.
+//! Per-group metrics.
 
 node_core::declare_metrics! {
     /// The metrics of `/metrics/groups`, each with a line for each replica on the node.

@@ -1,4 +1,4 @@
-//! Tells the catalog that replicas of deleted groups are closed here forever: see
+//! Reports to the catalog that replicas of deleted groups are permanently closed here. See
 //! `raft/machine/src/catalog/cluster/closings.rs`.
 
 use node_core::routing::internal_client::InternalClient;
@@ -12,11 +12,11 @@ use super::Placement;
 /// Groups in one report.
 const GROUPS_MAX: usize = 1_000;
 
-/// The reports of this node, one at a time.
+/// Sends this node's reports, one at a time.
 pub(super) struct Reports {
     internal: InternalClient,
     under_way: Option<JoinHandle<()>>,
-    /// Whether there was something to report at the last look.
+    /// Whether the last check found something to report.
     has_more: bool,
 }
 
@@ -29,8 +29,8 @@ impl Reports {
         }
     }
 
-    /// Whether something is left to report. Reports may be lost: whether one arrived is seen in the
-    /// catalog.
+    /// Whether something is left to report. Reports can be lost, so only the catalog shows whether
+    /// one arrived.
     pub(super) fn is_late(&self) -> bool {
         self.has_more
     }
@@ -61,9 +61,9 @@ impl Drop for Reports {
 }
 
 impl Placement {
-    /// Reports which replicas of deleted groups are closed. A group that has none here, open,
-    /// quarantined, on disk or being opened, never gets one again: its number is not reused, and
-    /// the catalog here knows already that it was deleted.
+    /// Reports the closed replicas of deleted groups. A group with no replica here (open,
+    /// quarantined, on disk or opening) never gets one again. Its id is not reused, and the local
+    /// catalog already knows that it was deleted.
     pub(super) fn report_closed(&mut self) {
         let me = self.groups.me().0;
         let waiting: Vec<u64> = self.catalog.read(|c| c.to_close(me).take(GROUPS_MAX).collect());

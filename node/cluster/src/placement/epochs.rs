@@ -1,8 +1,8 @@
-//! Replicas of earlier epochs, of groups that an operator had go on without their majority
-//! (`raft/src/group/epoch.rs`).
+//! Handles replicas from earlier epochs, after an operator has recovered a group without its
+//! majority (`raft/src/group/epoch.rs`).
 //!
-//! The survivor's replica begins the new epoch. Every other one is worth nothing: it is forgotten,
-//! and if the group is placed here again, it joins. Both are done while the replica is closed.
+//! The survivor's replica starts the new epoch. Every other replica is discarded, and rejoins if
+//! the group is placed on its node again. Both happen while the replica is closed.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -16,8 +16,8 @@ use raft::types::{GroupId, NodeId};
 use super::Placement;
 
 impl Placement {
-    /// Closes those of these replicas that are open in an earlier epoch than the catalog says. They
-    /// are opened anew if they are still placed here.
+    /// Closes the replicas that are open in an earlier epoch than the catalog's record. They are
+    /// reopened if they are still placed here.
     pub(super) async fn close_superseded(&mut self, groups: &BTreeSet<GroupId>) {
         let epoch_of = |id| {
             self.catalog
@@ -37,17 +37,18 @@ impl Placement {
     }
 }
 
-/// Whether a node that a group is to leave is to have its replica open until then. A founder may
-/// have been away when the group was made, and not have opened it yet: it is a voter all the same.
-/// Another node without a replica has nothing to take part with. After a recovery, other replicas
-/// than the survivor's stay as they are until it leads.
+/// Whether a node that a group is leaving must keep its replica open until the move ends.
+///
+/// An initial member is a voter even if it was down at creation and never opened the group. Any
+/// other node takes part only if it has a replica. After a recovery, all replicas but the
+/// survivor's stay untouched until the survivor leads.
 pub(super) fn still_takes_part(record: &GroupRecord, me: NodeId, is_on_disk: bool) -> bool {
     let has_part = is_on_disk || record.is_initial_member(me.0);
     let may_vote = record.epoch == 0 || record.is_settled() || record.survivor == me.0;
     has_part && may_vote && record.members.contains(&me.0)
 }
 
-/// Brings what is on disk of a closed replica to the epoch of its group, or forgets it.
+/// Moves a closed replica's data to its group's epoch, or discards it.
 pub(super) async fn enter(groups: &Groups, record: &GroupRecord) -> Result<(), OpenError> {
     if record.epoch == 0 {
         return Ok(());

@@ -1,5 +1,5 @@
-//! A full node gives the groups that it leads to nodes with room. As a follower it may then fall
-//! behind, while the others go on (`raft/src/group/backpressure.rs`).
+//! Transfers a full node's leaderships to nodes with space. As a follower, it may then fall behind
+//! while the others continue (`raft/src/group/backpressure.rs`).
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,7 +18,7 @@ const AT_ONCE_MAX: usize = 64;
 /// Transfers leaderships whenever this node is full, until `stop`.
 ///
 /// # Errors
-/// None; it is a part of a node like others.
+/// Never fails.
 pub(crate) async fn step_down(
     groups: Arc<Groups>,
     peers: Arc<Peers>,

@@ -1,5 +1,5 @@
-//! Opens the replicas that are placed here, several at a time. Those whose state must come from
-//! another node have a lane of their own, so that they do not keep the others waiting.
+//! Opens the replicas that are placed here, several at a time. Replicas that need a snapshot have
+//! their own lane, so that they do not delay the others.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
@@ -18,16 +18,16 @@ use super::{Placement, epochs};
 
 /// Groups that are opened at a time.
 const OPENING_MAX: usize = 16;
-/// Parked groups that are opened at a time, because somebody waits for them.
+/// Parked groups that are opened at a time on demand.
 const WANTED_MAX: usize = 64;
-/// Groups that move here at a time. Each brings its whole state. The planner bounds the bytes that
-/// are on their way, and `--snapshot-bytes-per-second` what a node sends.
+/// Groups that move here at a time, each with a full snapshot. The planner bounds the bytes in
+/// flight, and `--snapshot-bytes-per-second` bounds each node's send rate.
 const JOINING_MAX: usize = 16;
 
-/// What kind of work it is to open a replica.
+/// The kind of work needed to open a replica.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Lane {
-    /// Somebody waits for it.
+    /// A caller is waiting for it.
     Wanted,
     /// It is new, or on disk.
     Here,
@@ -59,7 +59,7 @@ struct Closed {
     id: GroupId,
     /// How it is opened; none if it stays parked.
     lane: Option<Lane>,
-    /// Whether this node is to lead it.
+    /// Whether this node is its preferred leader.
     leads: bool,
 }
 
@@ -87,7 +87,7 @@ impl Placement {
         }
     }
 
-    /// What is to be done with a group, if it is placed here and not open.
+    /// Decides how to handle a group that is placed here and not open.
     fn closed(&self, catalog: &Catalog, record: &GroupRecord) -> Option<Closed> {
         let (me, id) = (self.groups.me(), GroupId(record.group_id));
         let is_kept = self.left.contains(&id);
@@ -110,15 +110,16 @@ impl Placement {
         is_known && !self.waiting.contains(&id) && !self.is_under_way(id) && !is_broken()
     }
 
-    /// Begins to open some of what was found, several at a time: one that has to ask its peers for
-    /// its state must not keep the others waiting.
+    /// Starts opening queued replicas concurrently. One that needs a snapshot must not delay the
+    /// others.
     pub(super) fn open_some(&mut self) {
         for lane in [Lane::Wanted, Lane::Here, Lane::Joins] {
             while self.has_room(lane)
                 && let Some(id) = self.placed.get_mut(&lane).and_then(VecDeque::pop_front)
             {
-                // A group may have left while it waited here, and its replica been removed. Opened
-                // again, that would be a founder who has forgotten its log and its vote.
+                // The group may have moved away while queued, and its replica been removed.
+                // Reopening it would create an initial member that has forgotten its log and its
+                // vote.
                 let record = self.catalog.read(|c| c.group(id).cloned());
                 let Some(record) = record.filter(|_| self.gone(id).is_none()) else {
                     self.groups.unpark(id);
@@ -154,14 +155,14 @@ impl Placement {
             self.used.insert(id);
         }
         if opened.is_err() {
-            // Nobody waits for it any more. It is closed like others that cannot be opened.
+            // Treat it as closed instead of parked, like any replica that cannot be opened.
             self.groups.unpark(id);
         }
         match opened {
             // It may have been deleted, or have moved away, while it was being opened.
             Ok(()) => {
                 if is_to_lead && let Some(group) = self.groups.get(id) {
-                    // If it has stopped, whoever looks after faults finds that.
+                    // If the replica has stopped, fault handling detects that.
                     let _ = group.campaign().await;
                 }
                 self.close_superseded(&BTreeSet::from([id])).await;
@@ -195,7 +196,7 @@ async fn open_one(
     let origin = if record.is_initial_member(groups.me().0) {
         Origin::Bootstrap(InitialMembers {
             members: record.founders.iter().copied().map(NodeId).collect(),
-            // Who is given the first command is to lead.
+            // The node that gets the first command becomes the leader.
             first: false,
         })
     } else {

@@ -1,6 +1,7 @@
-//! Who leads next when a leader gives that up. Once it has set out to, it proposes nothing any more
-//! in its term, whatever becomes of it. So it does not as long as nobody could take over at once,
-//! and serves meanwhile.
+//! Chooses a successor and transfers leadership to it.
+//!
+//! Once a leader starts a transfer, it proposes nothing more in its term, whatever the outcome. So
+//! it keeps serving until a follower can take over immediately.
 
 use std::time::Duration;
 
@@ -8,22 +9,22 @@ use raft::group::{Follower, Group, ProposeError};
 use raft::peers::Peers;
 use raft::types::NodeId;
 
-/// A successor lacks no more entries than this: until it has them, the group would wait.
+/// A successor's maximum lag, in entries. The group is unavailable while it catches up.
 const BEHIND_MAX: u64 = 16;
 
-/// Why leadership was not handed over.
+/// A failed leadership transfer.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum TransferError {
-    /// It may be different in a moment.
+    /// No follower is ready. A retry may succeed.
     #[error("no eligible replica is reachable and up to date")]
     NobodyReady,
-    /// The replica has stopped, which is found by others.
+    /// The replica has stopped. Other tasks handle that.
     #[error(transparent)]
     ProposeError(#[from] ProposeError),
 }
 
-/// Has the follower lead a group that is least behind, of those that `may_lead` and could at once.
-/// Returns when it was asked to.
+/// Transfers leadership to the least lagging follower that passes `may_lead` and can take over
+/// immediately. Returns once the request is sent.
 ///
 /// # Errors
 /// See [`TransferError`].
@@ -39,12 +40,12 @@ pub(crate) async fn hand_over(
     Ok(successor)
 }
 
-/// Has another node lead a group of which no majority answers this one, its leader: nothing is lost
-/// by it, because this one can commit nothing. Returns when that one was asked to.
+/// Transfers leadership of a group in which no majority responds. This costs nothing, because the
+/// leader cannot commit anyway. Returns once the request is sent.
 ///
 /// # Errors
-/// See [`TransferError`]. Nobody is ready if this node is cut off: then the others find that out by
-/// themselves.
+/// See [`TransferError`]. If this node is isolated, no follower is ready, and the others detect the
+/// failure themselves.
 pub(crate) async fn yield_leadership(
     group: &Group,
     peers: &Peers,
@@ -55,8 +56,7 @@ pub(crate) async fn yield_leadership(
     Ok(successor)
 }
 
-/// The follower that this node has heard of last: one that died is silent for longer than one that
-/// is slow.
+/// The follower that responded most recently. A dead node is silent for longer than a slow one.
 fn last_heard(followers: &[Follower], may_lead: impl Fn(NodeId) -> bool) -> Option<NodeId> {
     let voters = followers
         .iter()

@@ -1,5 +1,5 @@
-//! When nodes were last heard of. The catalog has a replica everywhere, so that its leader hears of
-//! all.
+//! Tracks when each node last responded. Every node has a catalog replica, so the catalog's leader
+//! hears from all of them.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -9,21 +9,21 @@ use node_core::routing::catalog::CatalogView;
 use raft::types::NodeId;
 use tokio::time::Instant;
 
-/// When each node was last heard of by the leader of the catalog.
+/// The time of each node's last response to the catalog's leader.
 #[derive(Default)]
 pub(crate) struct Liveness(BTreeMap<NodeId, Times>);
 
-/// What is known of one node.
+/// One node's timestamps.
 #[derive(Clone, Copy)]
 struct Times {
-    /// When this node began to lead the catalog and to listen.
+    /// When this leader started to track the node.
     since: Instant,
-    /// When it was heard of, if it ever was.
+    /// The node's last response, if any.
     last: Option<Instant>,
 }
 
 impl Liveness {
-    /// Looks at who has answered the leader of the catalog.
+    /// Records the latest responses to the catalog's leader.
     pub(crate) fn look(&mut self, catalog: &CatalogView) {
         self.note(Instant::now(), catalog.group().heard());
     }
@@ -44,15 +44,15 @@ impl Liveness {
         }
     }
 
-    /// Whether a node has not been heard of for so long. One that never was may have been until a
-    /// new leader began to listen.
+    /// Whether a node has been silent for `after`. If it never responded, the time counts from when
+    /// this leader started to track it.
     pub(crate) fn is_dead(&self, node: NodeId, after: Duration) -> bool {
         let known = self.0.get(&node);
         known.is_some_and(|known| known.last.unwrap_or(known.since).elapsed() >= after)
     }
 
-    /// Whether a node was heard of a moment ago. A leader that has just been elected gives nothing
-    /// to nodes that it never heard of: its predecessor may have found them dead.
+    /// Whether a node responded recently. A new leader assigns nothing to nodes that it has never
+    /// heard from, because its predecessor may have found them dead.
     pub(crate) fn is_there(&self, node: NodeId) -> bool {
         let last = self.0.get(&node).and_then(|known| known.last);
         last.is_some_and(|last| last.elapsed() < THERE)

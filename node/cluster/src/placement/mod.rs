@@ -1,9 +1,8 @@
-//! Makes this node's open groups what the catalog says: opens the replicas placed here, closes and
-//! forgets those that are deleted or have moved away, and keeps the addresses of the other nodes.
+//! Reconciles this node's replicas with the catalog. It opens replicas placed here, removes those
+//! that were deleted or moved away, and updates peer addresses.
 //!
-//! Beside it, [`moves`] changes the members of the groups that this node leads to those that the
-//! catalog wants, and [`planner`], on the node that leads the catalog, decides where groups are to
-//! live.
+//! [`moves`] changes the membership of the groups that this node leads to match the catalog.
+//! [`planner`] runs on the catalog's leader and decides where to place groups.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
@@ -45,36 +44,36 @@ use lanes::Lane;
 use removal::RemovalReason;
 use sweep::Sweep;
 
-/// Pause before the other replicas are asked again for a state that is not here.
+/// Pause before asking the other replicas for a snapshot again.
 const STATE_PAUSE: Duration = Duration::from_millis(500);
 
-/// What follows the catalog.
+/// The state of the task that follows the catalog.
 pub(crate) struct Placement {
     catalog: Arc<CatalogView>,
     groups: Arc<Groups>,
     polls: Arc<Polls>,
-    /// What an earlier run left, and what this one has parked. Of what is open, the list of open
-    /// groups tells.
+    /// Replicas left by an earlier run or parked by this one. `groups` lists the open ones.
     left: BTreeSet<GroupId>,
-    /// What this run has opened. If it is closed again, it must not pass for a new group.
+    /// Replicas that this run has opened. If one closes again, it must not be mistaken for a new
+    /// group.
     used: BTreeSet<GroupId>,
-    /// Since a queue was deleted, or a group moved, an earlier run may have forgotten its replica,
-    /// and this replica of the catalog the reason: until it is up to date, nothing is opened that
-    /// is not on disk, and nothing but what was deleted is closed.
+    /// Whether the local catalog has caught up. An earlier run may have removed a replica after a
+    /// deletion or move that this catalog has not applied yet. Until it catches up, only replicas
+    /// on disk are opened, and only deleted ones are closed.
     is_current: bool,
-    /// What is to be opened.
+    /// Replicas queued for opening.
     placed: BTreeMap<Lane, VecDeque<GroupId>>,
     opening: JoinSet<(GroupId, Result<(), OpenError>)>,
     under_way: BTreeSet<(Lane, GroupId)>,
-    /// Parked groups that have work to do, and that this node is to lead.
+    /// Parked groups that have work to do and prefer this node as leader.
     to_lead: BTreeSet<GroupId>,
     /// Replicas whose group was deleted or has moved away.
     to_remove: BTreeSet<(RemovalReason, GroupId)>,
-    /// Groups that found nobody yet who could give their state.
+    /// Groups that have not found a source for their snapshot yet.
     waiting: BTreeSet<GroupId>,
-    /// How far the look at all groups has got.
+    /// The progress of the sweep over all groups.
     sweep: Sweep,
-    /// What the catalog has yet to be told of.
+    /// Pending reports to the catalog.
     reports: Reports,
 }
 
@@ -110,7 +109,7 @@ pub(crate) async fn follow(
             set_addresses(&peers, &catalog);
         }
         tokio::select! {
-            // The end comes first; a busy catalog must not keep waiting groups closed.
+            // Stopping comes first. A busy catalog must not keep waiting groups closed.
             biased;
             () = stop.cancelled() => return Ok(()),
             caught_up = &mut current, if !placement.is_current => {
@@ -148,7 +147,7 @@ pub(crate) async fn follow(
     }
 }
 
-/// Has connections go to where the other nodes are now.
+/// Updates the peers' addresses from the catalog.
 fn set_addresses(peers: &Peers, catalog: &CatalogView) {
     for node in catalog.nodes() {
         if node.node_id != catalog.group().me().0 {
@@ -183,7 +182,7 @@ impl Placement {
         })
     }
 
-    /// Does what the catalog's records of these groups ask for.
+    /// Reconciles these groups with their catalog records.
     async fn change(&mut self, these: &BTreeSet<GroupId>) {
         self.look_for_gone(these);
         self.close_superseded(these).await;

@@ -1,10 +1,10 @@
-//! Carries out what the catalog wants of the groups that this node leads: an ordinary change of
-//! members, one step at a time. Each step follows from what is, so that whoever leads next goes on
-//! where this one stopped.
+//! Moves the groups that this node leads to their target nodes, through ordinary Raft membership
+//! changes. Each step is derived from the current state, so a new leader resumes where the old one
+//! stopped.
 //!
-//! New members learn first and vote only once they are nearly up to date; a change that takes all
-//! of them in and lets the others go follows at once. A leader that is to go hands over before it
-//! does. Then the catalog is told, and only then may who went forget its replica.
+//! New members start as learners. Once they are nearly up to date, one change promotes them and
+//! removes the old members. A leader that is leaving transfers leadership first. Finally the move
+//! is reported to the catalog. Only then may the old members delete their replicas.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -28,53 +28,53 @@ use super::leader_transfer;
 use super::preferred_leader::Electable;
 use super::stalls::{Seen, Stalls};
 
-/// How often groups are looked at that are to change. Of the others, this node hears when they are.
+/// Polling interval for groups that need a change. A wake announces any other group that needs one.
 const INTERVAL: Duration = Duration::from_millis(250);
 /// Groups that are changed at a time.
 const AT_ONCE_MAX: usize = 32;
-/// Steps of one group in a row: those that follow at once from each other, and some to spare.
+/// Maximum consecutive steps for one group: those that need no waiting, plus a margin.
 const STEPS_MAX: usize = 8;
-/// One step may take so long before it is looked at anew.
+/// Timeout for one step.
 const STEP_MAX: Duration = Duration::from_secs(10);
-/// A learner may vote if it lacks fewer entries of the leader's log: one that nobody has heard of
-/// would count in majorities without being able to make one.
+/// A learner may become a voter once its lag is below this. An unresponsive voter would raise the
+/// quorum without helping to reach it.
 pub(crate) const LAG_MAX: u64 = 1_000;
 
-/// What it needs to know and to reach.
+/// Dependencies of the task that carries out moves.
 pub(crate) struct Moves {
-    /// This node's history of events.
+    /// This node's event journal.
     pub(crate) journal: Journal,
-    /// Knows what is wanted.
+    /// Provides the target placement.
     pub catalog: Arc<CatalogView>,
-    /// Knows what this node leads.
+    /// This node's replicas.
     pub groups: Arc<Groups>,
-    /// Knows who is there.
+    /// Connections to the other nodes.
     pub peers: Arc<Peers>,
-    /// Tells the catalog.
+    /// Sends commands to the catalog.
     pub internal: InternalClient,
-    /// Knows how each move gets on.
+    /// Tracks the progress of each move.
     pub stalls: Arc<Stalls>,
 }
 
-/// A group whose members are not those that it is to have.
+/// A group whose membership differs from its target.
 type Unsettled = (Arc<Group>, GroupRecord);
-/// A group, and the other node that is to lead it.
+/// A group and its preferred leader, which is another node.
 pub(super) type Misplaced = (Arc<Group>, NodeId);
 
-/// What a step came to.
+/// The outcome of a step.
 enum Step {
-    /// The next one follows.
+    /// The next step can follow.
     Done,
-    /// The catalog knows that the group has its members.
+    /// The catalog has recorded that the move is complete.
     Settled,
-    /// It is looked at again soon.
+    /// The step must wait, and is retried soon.
     Waits(String),
 }
 
 /// Carries out moves until `stop`.
 ///
 /// # Errors
-/// None; it is a part of a node like others.
+/// If a step panics.
 pub(crate) async fn run(moves: Moves, stop: CancellationToken) -> anyhow::Result<()> {
     let moves = Arc::new(moves);
     let mut interval = moves.groups.cadence().every(INTERVAL);
@@ -84,7 +84,7 @@ pub(crate) async fn run(moves: Moves, stop: CancellationToken) -> anyhow::Result
     let (mut there, mut watched) = (Electable::default(), BTreeSet::new());
     loop {
         let is_tick = tokio::select! {
-            // The end comes first; wakes must not keep groups where they are.
+            // Stopping comes first. Wakes must not starve the tick.
             biased;
             () = stop.cancelled() => return Ok(()),
             _ = interval.tick() => true,
@@ -120,9 +120,8 @@ pub(crate) async fn run(moves: Moves, stop: CancellationToken) -> anyhow::Result
 }
 
 impl Moves {
-    /// Finds, among these groups, those that this node leads and whose members are to change, and
-    /// those that another node is to lead. Only these, and groups whose leader is not known yet,
-    /// stay among them.
+    /// Finds the watched groups led here that need a membership change or another leader. Only
+    /// those, and groups whose leader is unknown, stay in `watched`.
     fn sort(&self, watched: &mut BTreeSet<GroupId>) -> (Vec<Unsettled>, Vec<Misplaced>) {
         let (mut unsettled, mut misplaced) = (Vec::new(), Vec::new());
         watched.retain(|id| {
@@ -150,18 +149,18 @@ impl Moves {
         (unsettled, misplaced)
     }
 
-    /// Goes on with a move as far as that is possible now.
+    /// Advances a move as far as is possible now.
     async fn advance(&self, group: &Group, record: &GroupRecord) {
         let id = group.id();
-        // Members change by the catalog's latest word only. By an older one, nodes could become
-        // members that the catalog does not know of, and go on with a queue that was deleted
+        // Change members only by an up-to-date catalog. A stale one could add members that the
+        // catalog does not know, and they could keep a deleted queue alive
         // (`raft/machine/src/catalog/cluster/closings.rs`).
         if self.catalog.catch_up(STEP_MAX).await.is_err() {
             let reason = "the catalog has no leader".to_owned();
             return self.stalls.failed(id, reason, Instant::now());
         }
         for _ in 0..STEPS_MAX {
-            // It may be wanted elsewhere by now, or another node may lead it.
+            // The target or the leader may have changed.
             if !self.is_still_wanted(group, record) {
                 return;
             }
@@ -220,7 +219,7 @@ impl Moves {
             tracing::info!(group = %group.id(), members = ?record.replicas, "a group has moved");
             return group.set_members(target).await.map(|()| Step::Done);
         }
-        // This node is to go. Somebody who stays leads first, and goes on from here.
+        // This node is leaving. A remaining member must take over and finish the move.
         if voters.is_disjoint(&target) {
             let all = voters.union(&target).copied().collect();
             return group.set_voters(all).await.map(|()| Step::Done);

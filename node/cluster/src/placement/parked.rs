@@ -1,5 +1,4 @@
-//! Which replicas stay closed because nobody uses their groups, and which are opened again: see
-//! `raft/src/groups/parked.rs`.
+//! Decides which idle replicas stay parked and which are reopened. See `raft/src/groups/parked.rs`.
 
 use raft::command::catalog::{GroupRecord, ResourceType, ShardPhase};
 use raft::groups::ReplicaRequest;
@@ -9,15 +8,15 @@ use raft::types::GroupId;
 use super::Placement;
 use super::lanes::Lane;
 
-/// Whether a group must be open although no client uses it: it is to move, a move task takes
-/// messages from it, or it is a shard that is to close.
+/// Whether an idle group must stay open: it is moving, is the source of a move task, or is a
+/// closing shard.
 pub(crate) fn has_work(catalog: &Catalog, record: &GroupRecord) -> bool {
     !record.is_settled()
         || catalog.move_task_in(GroupId(record.group_id)).is_some()
         || is_closing(catalog, record)
 }
 
-/// Whether a group is a shard that is to close.
+/// Whether a group is a closing shard.
 fn is_closing(catalog: &Catalog, group: &GroupRecord) -> bool {
     let key = group.resource.as_ref();
     let key = key.filter(|key| key.resource_type() == ResourceType::Stream);
@@ -38,7 +37,7 @@ impl Placement {
         !has_work(catalog, record) && (self.groups.is_parked(id) || self.is_current && is_new())
     }
 
-    /// Does what somebody wishes of a replica.
+    /// Handles a request to wake or park a replica.
     pub(super) async fn grant(&mut self, wish: ReplicaRequest) -> anyhow::Result<()> {
         match wish {
             ReplicaRequest::Wake(id) => {
@@ -56,7 +55,7 @@ impl Placement {
                     self.look_for_placed(&[id].into());
                     self.open_some();
                 }
-                // Who asked may have given up.
+                // The requester may have given up.
                 let _ = done.send(is_parked);
             }
         }

@@ -1,4 +1,4 @@
-//! Gives groups to the nodes that are to lead them, once these have been there for a while.
+//! Transfers groups to their preferred leaders, once those have been connected for a while.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -10,16 +10,15 @@ use tokio::time::Instant;
 use super::leader_transfer;
 use super::moves::{Misplaced, Moves};
 
-/// A node gets back what it is to lead when it has been there for so long.
+/// A node must be connected for this long before it gets its leaderships back.
 const STABLE: Duration = Duration::from_secs(5);
-/// Groups that are given to another leader at each look: clients notice each one a little.
+/// Maximum transfers per check. Each one briefly affects clients.
 const HAND_OVERS_MAX: usize = 4;
-/// A group that was given away and came back is not given away again for so long.
+/// Minimum time between two transfers of the same group.
 const REST: Duration = Duration::from_secs(15);
 
 impl Moves {
-    /// Gives some of the groups that others are to lead to them, if they have been there for a
-    /// while and lack nothing.
+    /// Transfers some groups to their preferred leaders, if those are stable and up to date.
     pub(super) async fn give_back(&self, misplaced: Vec<Misplaced>, there: &mut Electable) {
         there.look(
             &self.peers,
@@ -45,12 +44,12 @@ impl Moves {
     }
 }
 
-/// Who could lead.
+/// Tracks which nodes are stable enough to lead.
 #[derive(Default)]
 pub(super) struct Electable {
-    /// Since when each of the other nodes has been connected.
+    /// The time at which each peer connected.
     since: BTreeMap<NodeId, Instant>,
-    /// When which group was given away.
+    /// The time of each group's last transfer.
     given: BTreeMap<GroupId, Instant>,
 }
 

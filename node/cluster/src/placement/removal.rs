@@ -1,7 +1,8 @@
 //! Removes replicas whose group was deleted or has moved away.
 //!
-//! Each removal waits for the disk, and thousands may be due at once. So they are queued, and done
-//! one at a time when nothing else is to do: no client waits behind them for a parked group.
+//! Each removal waits for the disk, and thousands may be due at once. So removals are queued, and
+//! run one at a time when there is no other work. A client that needs a parked group never waits
+//! behind them.
 
 use std::collections::BTreeSet;
 
@@ -9,8 +10,8 @@ use raft::types::GroupId;
 
 use super::Placement;
 
-/// Why a replica has no place here any more. Deleted groups go first: until then, their names are
-/// not free.
+/// The reason for removing a replica. Deleted groups go first, because their names stay reserved
+/// until then.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum RemovalReason {
     Deleted,
@@ -27,8 +28,8 @@ impl Placement {
         }
     }
 
-    /// Group numbers are never reused. So even a replica of the catalog that lags behind cannot
-    /// mistake a new group for a deleted one.
+    /// Group ids are never reused, so even a lagging catalog replica cannot mistake a new group for
+    /// a deleted one.
     pub(super) fn gone(&self, id: GroupId) -> Option<RemovalReason> {
         if id == GroupId::CATALOG {
             return None;
@@ -47,7 +48,7 @@ impl Placement {
         let Some((queued_as, id)) = self.to_remove.pop_first() else {
             return Ok(());
         };
-        // One that is being opened is looked at again afterwards.
+        // A replica that is being opened is checked again afterwards.
         if let Some(gone) = self.gone(id).filter(|_| !self.is_under_way(id)) {
             self.remove(id, gone).await?;
         }

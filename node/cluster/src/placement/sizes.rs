@@ -1,20 +1,20 @@
-//! What groups count for, going by what they are told to be. Sizes change all the time, and moving
-//! a replica costs as much as it has: so a group counts more or less only once it has been larger
-//! or smaller for a while. Until then it counts what it did.
+//! Smooths the reported sizes of groups for the planner.
+//!
+//! Sizes change constantly, and a move costs as much as the replica's size. So a group's effective
+//! size changes only after the group has stayed larger or smaller for a while.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use tokio::time::Instant;
 
-/// A group that is more than twice as large as it counts is taken at its word after this time.
+/// Growth to more than twice the effective size takes effect after this time.
 const GROWN: Duration = Duration::from_secs(10);
-/// So is one that is larger or smaller by a quarter after this time. A queue that fills and drains
-/// more often than that counts what it has when it is full; one that is drained for good counts
-/// nothing after it.
+/// A change by a quarter takes effect after this time. A queue that fills and drains more often
+/// keeps its full size. One that stays empty drops to zero.
 const LASTING: Duration = Duration::from_secs(600);
 
-/// The sizes that count, in bytes.
+/// The effective size of each group, in bytes.
 #[derive(Default)]
 pub(crate) struct Sizes(BTreeMap<u64, Size>);
 
@@ -26,8 +26,8 @@ struct Size {
 }
 
 impl Sizes {
-    /// A group was told to be so large. What is told first counts at once. Returns whether the
-    /// group counts more or less than before.
+    /// Records a reported size. The first report takes effect immediately. Returns whether the
+    /// effective size changed.
     pub(crate) fn report(&mut self, group: u64, bytes: u64, now: Instant) -> bool {
         let before = self.bytes(group);
         let size = self.0.entry(group).or_insert_with(|| Size::first(bytes));
@@ -35,12 +35,12 @@ impl Sizes {
         before != Some(size.counts)
     }
 
-    /// What a group counts, if it was ever told.
+    /// A group's effective size, if it was ever reported.
     pub(crate) fn bytes(&self, group: u64) -> Option<u64> {
         self.0.get(&group).map(|size| size.counts)
     }
 
-    /// Forgets all others.
+    /// Forgets all groups except `groups`.
     pub(crate) fn retain(&mut self, groups: &BTreeSet<u64>) {
         self.0.retain(|group, _| groups.contains(group));
     }
@@ -61,7 +61,7 @@ impl Size {
         self.twice.note(bytes / 2 > counts, bytes, now);
         self.larger.note(bytes > counts + counts / 4, bytes, now);
         self.smaller.note(bytes < counts - counts / 5, bytes, now);
-        // The least that it had: it counts no more than it surely is.
+        // Use the smallest size seen, to avoid overestimating.
         let grown = self.twice.lasted(GROWN, now).or(self.larger.lasted(LASTING, now));
         let least = grown.map(|seen| seen.least);
         let most = self.smaller.lasted(LASTING, now).map(|seen| seen.most);
@@ -71,7 +71,7 @@ impl Size {
     }
 }
 
-/// Since when something has been so each time that it was told.
+/// A run of consecutive reports in which a condition held.
 #[derive(Default)]
 struct Stretch(Option<Seen>);
 

@@ -1,8 +1,8 @@
-//! How the moves that this node carries out get on: when each last made progress, and what it waits
+//! Tracks the moves that this node carries out: when each last made progress, and what it waits
 //! for.
 //!
-//! The node that leads the catalog asks for this (`survey`). A move that makes no progress must
-//! not keep others from beginning, and an operator has to know of it.
+//! The catalog's leader collects this (`survey`). A stuck move must not block others from starting,
+//! and an operator needs to know about it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -13,31 +13,31 @@ use raft::group::Group;
 use raft::types::{GroupId, NodeId};
 use tokio::time::Instant;
 
-/// The pauses after steps that failed in a row.
+/// Backoff after consecutive failed steps.
 const PAUSES: Backoff = Backoff::new(Duration::from_millis(250), Duration::from_secs(30));
 
-/// A state that was begun anew so often does not get there.
+/// After this many restarts, a snapshot transfer no longer counts as progress.
 const RESTARTS_MAX: u32 = 5;
 
 /// The moves that this node carries out.
 #[derive(Default)]
 pub struct Stalls(Mutex<BTreeMap<GroupId, Move>>);
 
-/// What is seen of a group: another value is progress.
+/// An observation of a group, compared with the previous one to detect progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Seen {
-    /// The version of the placement that is carried out.
+    /// The version of the target placement.
     pub version: u64,
     /// Voters and learners.
     pub members: (BTreeSet<NodeId>, BTreeSet<NodeId>),
-    /// How many entries all learners lack together; unknown as long as one has not answered.
+    /// The total lag of all learners, in entries. `None` until all have responded.
     pub lag: Option<u64>,
-    /// When a part of the state was last asked for, and of which transfer.
+    /// The time of the last request for a snapshot chunk, and its transfer.
     pub asked: Option<(Instant, u64)>,
 }
 
 impl Seen {
-    /// What is seen of a group that is led here.
+    /// Observes a group that this node leads.
     pub fn of(group: &Group, version: u64) -> Seen {
         let members = group.members();
         let lags: BTreeMap<NodeId, Option<u64>> = group.lags().into_iter().collect();
@@ -51,8 +51,8 @@ impl Seen {
         }
     }
 
-    /// Whether something got done since an earlier look. More entries to send are no progress, and
-    /// neither is a state that is sent again and again.
+    /// Whether the move has progressed since `earlier`. A growing lag is not progress, and neither
+    /// is a snapshot that keeps restarting.
     fn is_further_than(&self, earlier: &Seen, restarts: u32) -> bool {
         let is_nearer = match (self.lag, earlier.lag) {
             (Some(lag), Some(earlier)) => lag < earlier,
@@ -69,27 +69,27 @@ impl Seen {
 
 struct Move {
     seen: Seen,
-    /// The latest transfer of the state, and how often another one has followed.
+    /// The latest snapshot transfer. `restarts` counts how often it was replaced.
     transfer: Option<u64>,
     restarts: u32,
     since: Instant,
     reason: String,
-    /// Steps that failed in a row, and when the next may be tried.
+    /// Consecutive failed steps. `due` is the time of the next attempt.
     failures: u32,
     due: Instant,
 }
 
-/// A move, for whoever asks.
+/// The progress report for a move.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stall {
-    /// For how long it has made no progress.
+    /// Time since its last progress.
     pub still: Duration,
-    /// What it waits for.
+    /// The reason why it is waiting.
     pub reason: String,
 }
 
 impl Stalls {
-    /// Looks at a move. Says whether its next step may be tried.
+    /// Records an observation of a move. Returns whether its next step is due.
     pub fn look(&self, group: GroupId, seen: Seen, now: Instant) -> bool {
         let mut moves = self.0.lock();
         let known = moves.entry(group).or_insert_with(|| Move {
@@ -117,15 +117,14 @@ impl Stalls {
         known.due <= now
     }
 
-    /// A step of a move waits for something that is looked at again soon.
+    /// Records that a step is waiting and will be retried soon.
     pub fn waits(&self, group: GroupId, reason: String) {
         if let Some(known) = self.0.lock().get_mut(&group) {
             known.reason = reason;
         }
     }
 
-    /// A step of a move failed: the next one is tried after a pause that doubles with each failure
-    /// in a row.
+    /// Records a failed step. The pause before the retry doubles with each consecutive failure.
     pub fn failed(&self, group: GroupId, reason: String, now: Instant) {
         if let Some(known) = self.0.lock().get_mut(&group) {
             known.reason = reason;
@@ -134,7 +133,7 @@ impl Stalls {
         }
     }
 
-    /// A step of a move was done.
+    /// Records a completed step.
     pub fn done(&self, group: GroupId) {
         if let Some(known) = self.0.lock().get_mut(&group) {
             known.reason.clear();
@@ -147,7 +146,7 @@ impl Stalls {
         self.0.lock().retain(|group, _| groups.contains(group));
     }
 
-    /// How a move gets on, if this node carries one out.
+    /// Returns a move's progress, if this node is carrying it out.
     pub fn of(&self, group: GroupId, now: Instant) -> Option<Stall> {
         let moves = self.0.lock();
         let known = moves.get(&group)?;

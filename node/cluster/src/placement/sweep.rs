@@ -1,7 +1,7 @@
-//! Looks at all groups, a page at a time. Requests are served between two pages.
+//! Sweeps all groups, a page at a time. Requests are served between pages.
 //!
-//! A node sweeps all groups when it starts, and when it has missed entries of the catalog. After
-//! that, wakes tell it what to look at. A routine sweep only guards against a lost wake, so it is
+//! A node sweeps all groups when it starts, and when it has missed catalog entries. After that,
+//! wakes name the groups to check. A routine sweep only guards against a lost wake, so it is
 //! bounded, and resumes where the previous sweep stopped.
 
 use std::collections::BTreeSet;
@@ -16,7 +16,7 @@ use super::lanes::Lane;
 /// Pages of one routine sweep.
 const ROUTINE_PAGES: usize = 10;
 
-/// Where a sweep goes on, and for how many pages.
+/// A sweep's position and its remaining pages.
 pub(super) struct Sweep {
     next: GroupId,
     pages: usize,
@@ -40,14 +40,14 @@ impl Sweep {
         (self.pages > 0).then_some(self.next)
     }
 
-    /// A page was read. `next` begins the one after it, if there is one.
+    /// Advances past a page. `next` is the first group of the next page, if any.
     fn turn(&mut self, next: Option<GroupId>) {
         (self.next, self.pages) = next.map_or((GroupId::CATALOG, 0), |next| (next, self.pages - 1));
     }
 }
 
 impl Placement {
-    /// Does what the next page of groups asks for, if a sweep is under way.
+    /// Reconciles the next page of groups, if a sweep is running.
     pub(super) async fn sweep_page(&mut self) {
         let Some(first) = self.sweep.page() else {
             return;
@@ -72,7 +72,7 @@ impl Placement {
         }
     }
 
-    /// Which of some groups have a replica on this node, in whatever state.
+    /// The groups in a range that have a replica on this node, in any state.
     fn here_in(&self, ids: RangeInclusive<GroupId>) -> Vec<GroupId> {
         let mut here = self.groups.open_in(ids.clone());
         here.extend(self.groups.parked_in(ids.clone()));

@@ -1,5 +1,5 @@
-//! Compares the states of replicas by itself, now and then: a node walks over the groups that it
-//! leads, one at a time and slowly. A group that has not changed since is not compared again.
+//! Compares replica states in the background. A node goes slowly through the groups that it leads,
+//! one at a time. It skips groups that have not changed since their last comparison.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,11 +11,11 @@ use raft::groups::Groups;
 use raft::types::GroupId;
 use tokio::time::Instant;
 
-/// How often it looks for a group that is due. So many groups of a node are compared at most.
+/// Interval between checks for a due group. At most one group is compared per interval.
 const INTERVAL: Duration = Duration::from_secs(5);
 /// A group is not compared again before this time has passed.
 const EVERY: Duration = Duration::from_secs(3_600);
-/// Between two slices of a state, of 256 KiB each.
+/// Pause between two 256 KiB slices of a state.
 const PAUSE: Duration = Duration::from_secs(1);
 
 /// When a group was compared, and what it had applied then.
@@ -55,7 +55,7 @@ impl Sweep for Verify {
     }
 }
 
-/// The group that this node leads and that was not compared for longest, if one is due.
+/// Picks the due group led here that has gone longest without a comparison.
 fn next(groups: &Groups, compared: &mut BTreeMap<GroupId, Compared>) -> Option<Arc<Group>> {
     let led = groups.list().into_iter().filter(|group| group.leadership().leads);
     let led: Vec<Arc<Group>> = led.collect();

@@ -1,4 +1,4 @@
-//! Whether there is room for more messages on this node.
+//! Admission metrics: whether this node has space for more messages.
 
 use node_core::admission::{Admission, Watched};
 use node_core::metrics::Page;

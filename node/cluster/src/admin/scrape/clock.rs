@@ -1,4 +1,4 @@
-//! The clock: how far the node's own one is from the time that is agreed.
+//! Clock metrics: this node's offset from the agreed time.
 
 use node_core::clock::ClockStatus;
 use node_core::metrics::Page;

@@ -1,5 +1,5 @@
-//! The disk: what this node occupies of it and what is left. Walking through directories may wait
-//! for the disk, so that a worker does it from time to time, and a scrape shows what it found last.
+//! Disk usage metrics. Walking directories can block, so a worker measures periodically and a
+//! scrape reports the latest result.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -13,12 +13,12 @@ use tokio_util::sync::CancellationToken;
 
 use crate::metrics::{DISK_FREE, DISK_SIZE, DISK_USED};
 
-/// How often the directories are looked at.
+/// Interval between measurements.
 const INTERVAL: Duration = Duration::from_secs(10);
-/// The directories of the data directory that have something large in them.
+/// The large subdirectories of the data directory.
 const PARTS: [&str; 3] = ["wal", "checkpoints", "letters"];
 
-/// What was found last.
+/// The latest disk usage measurement.
 #[derive(Clone, Default)]
 pub struct DiskUsage(Arc<Mutex<Found>>);
 
@@ -28,10 +28,10 @@ struct Found {
     space: Option<Space>,
 }
 
-/// Looks at the disk until `stop`; not at all if the system tells nothing of it.
+/// Measures disk usage until `stop`. Does nothing if the host does not report disk space.
 ///
 /// # Errors
-/// None; it is a part of a node like others.
+/// Never fails.
 pub(crate) async fn watch(
     usage: DiskUsage,
     env: Env,
@@ -55,7 +55,7 @@ pub(crate) async fn watch(
 
 impl DiskUsage {
     fn look(&self, host: &dyn Host, data_dir: &Path) {
-        // A directory that is not there yet has nothing in it.
+        // A missing directory counts as empty.
         let parts = PARTS.map(|part| (part, host.occupied(&data_dir.join(part)).unwrap_or(0)));
         let found = Found {
             parts: parts.to_vec(),

@@ -1,4 +1,4 @@
-//! Each replica of this node, for whoever looks into what the sums say.
+//! Per-replica metrics, for investigating the totals.
 
 use node_core::metrics::Page;
 use node_core::routing::catalog::CatalogView;
@@ -13,7 +13,7 @@ use crate::metrics::{
     GROUP_TERM, GROUP_WAITING,
 };
 
-/// What the log keeps for each group, whether its replica is open or not.
+/// Reports the log space that each group holds, whether or not its replica is open.
 pub(super) fn holds(groups: &Groups, catalog: Option<&CatalogView>, page: &mut Page) {
     for (group, bytes) in groups.wal().holds() {
         let labels = [group.0.to_string().into(), queue_of(group, catalog).into()];

@@ -1,4 +1,4 @@
-//! The log, the checkpoints, and what goes through the groups' entrances.
+//! Metrics for the log, checkpoints and proposals.
 
 use node_core::metrics::Page;
 use raft::group::Proposals;

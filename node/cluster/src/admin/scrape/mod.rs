@@ -1,4 +1,4 @@
-//! A scrape: asks every part of a node for its numbers.
+//! Collects metrics from every part of a node.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -40,21 +40,21 @@ mod raft_state;
 
 pub(crate) use disk::watch;
 
-/// Groups that are looked at before others of this thread have their turn.
+/// Groups to visit before yielding to other tasks.
 const GROUPS_AT_ONCE: usize = 64;
 
-/// What is counted as it happens, or kept from one scrape to the next.
+/// Metrics that are updated as events happen, or kept between scrapes.
 #[derive(Default)]
 pub struct Live {
-    /// The history of events.
+    /// The event journal.
     pub journal: Journal,
-    /// Requests.
+    /// Request metrics.
     pub requests: Arc<Requests>,
-    /// Panics of workers.
+    /// Worker panics.
     pub panics: Arc<Panics>,
-    /// The disk.
+    /// Disk usage.
     pub disk: DiskUsage,
-    /// Terms and leaders that were seen.
+    /// Terms and leaderships seen so far.
     pub seen: Seen,
 }
 
@@ -77,20 +77,20 @@ impl Live {
     }
 }
 
-/// The parts of a node that have something to tell.
+/// The parts of a node that provide metrics and status.
 #[derive(Clone)]
 pub struct Sources {
-    /// The outside world.
+    /// The node's environment.
     pub env: Env,
-    /// All metrics of `/metrics`, with those of the services.
+    /// Declarations of all metrics in `/metrics`, including those of the services.
     pub declarations: &'static [&'static Declaration],
-    /// What is counted as it happens.
+    /// Metrics that are updated as events happen.
     pub live: Arc<Live>,
     /// The agreed clock.
     pub clock: Arc<AgreedClock>,
-    /// Whether there is room for more.
+    /// Admission control.
     pub admission: Arc<Admission>,
-    /// What that goes by.
+    /// The measurements that admission control uses.
     pub watched: Watched,
     /// The replicas.
     pub groups: Arc<Groups>,
@@ -98,23 +98,23 @@ pub struct Sources {
     pub peers: Arc<Peers>,
     /// Waiting receives.
     pub polls: Arc<Polls>,
-    /// What is planned, if this node leads the catalog.
+    /// The planner's status, if this node leads the catalog.
     pub outlook: Arc<PlannerStatus>,
-    /// Health.
+    /// The node's readiness.
     pub readiness: Readiness,
     /// This node.
     pub me: NodeRecord,
     /// The certificate that clients see.
     pub api_tls: ApiTls,
-    /// Bounds.
+    /// The configured limits.
     pub limits: Limits,
     /// How long a follower waits for its leader.
     pub election_timeout: Duration,
 }
 
 impl Sources {
-    /// The page `/metrics`, without the values of services. There is no catalog before the node
-    /// belongs to a cluster.
+    /// Builds `/metrics` without the services' values. `catalog` is `None` until the node has
+    /// joined a cluster.
     pub async fn all(&self, catalog: Option<&CatalogView>) -> Page {
         let mut page = Page::new(self.declarations);
         let open = self.groups.list();

@@ -1,6 +1,7 @@
-//! The other nodes, as this one reaches them. How long a call takes is not told: receives wait at
-//! the other node for as long as they like. Calls without a reply are: a node that is paused or
-//! slow answers heartbeats too late.
+//! Peer connection metrics.
+//!
+//! Call latency is not reported, because a forwarded receive can wait on the peer for a long time.
+//! Unanswered calls are reported: a paused or slow node answers heartbeats too late.
 
 use node_core::metrics::Page;
 use raft::peers::{Peers, Unanswered};
@@ -8,8 +9,7 @@ use raft::types::NodeId;
 
 use crate::metrics::{PEER_CONNECTED, PEER_UNANSWERED, PEERS_CONNECTED};
 
-/// `is_member` says who belongs to the cluster: a link to a node that was removed needs nobody's
-/// attention.
+/// `is_member` filters out links to removed nodes, which need no attention.
 pub(super) fn collect(peers: &Peers, is_member: impl Fn(NodeId) -> bool, page: &mut Page) {
     let links = peers.links().into_iter().filter(|(node, _)| is_member(*node));
     let mut connected = 0_usize;

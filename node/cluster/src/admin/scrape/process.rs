@@ -1,4 +1,4 @@
-//! The process: what it uses, and what it is.
+//! Process metrics: resource usage and build information.
 
 use node_core::metrics::Page;
 use raft::command::catalog::NodeRecord;
@@ -9,7 +9,7 @@ use crate::metrics::{
     STANDSTILL, STANDSTILL_LONGEST, STANDSTILL_NOW, STARTED, THREADS, VIRTUAL,
 };
 
-/// The threads that work, and those that read for them.
+/// Collects metrics for runtime threads and disk reader threads.
 pub(super) fn collect_threads(env: &Env, page: &mut Page) {
     let reads = env.io.stats();
     page.histogram(&DISK_READ, [], &reads.read_ns);

@@ -1,5 +1,4 @@
-//! Agreement: the state of all groups with a replica here, in sums. What each of them is like is on
-//! a page of its own (`groups.rs`).
+//! Raft metrics, summed over all local replicas. `groups.rs` has the per-group metrics.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -16,13 +15,13 @@ use crate::metrics::{
     TERMS, UNCHECKPOINTED,
 };
 
-/// A follower is silent that has not answered for so many election time-outs, and behind that lacks
-/// so many entries.
+/// A follower is silent after this many election timeouts without a response. It is behind if it
+/// lacks more than `BEHIND_ENTRIES` entries.
 const SILENT_TIMEOUTS: u32 = 5;
 const BEHIND_ENTRIES: u64 = 10_000;
 
-/// What lasts from one scrape to the next: terms only rise, so that all are counted however rarely
-/// somebody looks.
+/// State kept between scrapes. Terms only increase, so every term is counted however rare the
+/// scrapes are.
 #[derive(Default)]
 pub struct Seen(Mutex<History>);
 
@@ -31,7 +30,7 @@ struct History {
     groups: BTreeMap<GroupId, Known>,
     terms: u64,
     leaderships: u64,
-    /// The number of the look in which a group was there last.
+    /// The number of the current scrape. Each group records the last one that saw it.
     look: u64,
 }
 
@@ -41,7 +40,7 @@ struct Known {
     look: u64,
 }
 
-/// The sums of one look at all groups.
+/// The totals of one pass over all groups.
 pub(super) struct State {
     silent_after: Duration,
     open: usize,
@@ -59,7 +58,7 @@ pub(super) struct State {
 }
 
 impl State {
-    /// Followers have `election_timeout` for an answer, a few times.
+    /// Followers count as silent after a multiple of `election_timeout`.
     pub(super) fn new(election_timeout: Duration) -> State {
         State {
             silent_after: election_timeout * SILENT_TIMEOUTS,
@@ -78,7 +77,7 @@ impl State {
         }
     }
 
-    /// Looks at a group.
+    /// Adds a group to the totals.
     pub(super) fn look(&mut self, group: &Group, seen: &Seen) {
         let leadership = group.leadership();
         seen.0.lock().note(group.id(), leadership);
@@ -103,7 +102,7 @@ impl State {
         let lag = followers.iter().filter_map(|follower| follower.lag).max();
         self.follower_lag = self.follower_lag.max(lag.unwrap_or(0));
         let voters = followers.iter().filter(|follower| follower.votes);
-        // With this node itself.
+        // Includes this node.
         let all = voters.clone().count() + 1;
         let fit = 1 + voters.filter(|f| !is_silent(f) && !is_behind(f)).count();
         self.degraded += usize::from(fit < all);
@@ -147,7 +146,7 @@ impl History {
         }
     }
 
-    /// What has not been seen since the look before is no longer here.
+    /// Forgets groups that neither this scrape nor the previous one saw.
     fn end_look(&mut self) {
         let look = self.look;
         self.groups.retain(|_, known| known.look + 1 >= look);

@@ -1,4 +1,4 @@
-//! Asks the nodes of a cluster, and puts their answers together.
+//! Queries the nodes of a cluster and merges their statuses.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -18,13 +18,13 @@ use crate::cluster::handshake_client::plain;
 
 /// How long one node may take for one page.
 const ASK_TIMEOUT: Duration = Duration::from_secs(2);
-/// Replicas that are asked for at a time. A node's thread does nothing else while it lists them.
+/// Replicas per page. Listing them blocks one of the node's threads.
 const PAGE_REPLICAS: usize = 2_000;
 
-/// Asks the node whose admin listener is at `address`, and the members that it names.
+/// Queries the node whose admin listener is at `address`, then the members that it lists.
 ///
 /// # Errors
-/// If that node does not answer.
+/// If that node does not respond.
 pub async fn of_cluster(env: &Env, address: &str) -> anyhow::Result<pb::ClusterStatus> {
     let first = ask_all(env, address)
         .await
@@ -122,9 +122,8 @@ fn group_lines(answers: &BTreeMap<u64, NodeStatus>) -> Vec<pb::Group> {
             });
             line.parked &= replica.parked;
             line.replica_states.push(replica_state(*node, replica));
-            // Of two that think they lead, the one of the later term does. Without a majority none
-            // does; nodes of an older version, which do not name their voters, do not say that
-            // either.
+            // If two nodes claim to lead, the later term wins. A leader without a lease does not
+            // count. Older versions report neither voters nor the lease.
             let leads = replica.leads && (replica.leads_with_lease || replica.voters.is_empty());
             if leads && (replica.term >= line.term || line.leader.is_none()) {
                 line.leader = Some(*node);
@@ -171,15 +170,15 @@ pub async fn is_ready(env: &Env, address: &str) -> bool {
     ask(env, address).await.is_ok_and(|status| status.ready)
 }
 
-/// Asks one node about itself, without its replicas.
+/// Fetches one node's status, without its replicas.
 ///
 /// # Errors
-/// If it does not answer.
+/// If the node does not respond.
 pub async fn ask(env: &Env, address: &str) -> anyhow::Result<NodeStatus> {
     ask_page(env, address, Page::first(0)).await
 }
 
-/// The same with all its replicas. A node of an older version lists them on the first page.
+/// Fetches one node's status with all its replicas. Older versions list them all on the first page.
 async fn ask_all(env: &Env, address: &str) -> anyhow::Result<NodeStatus> {
     let first = Page::first(PAGE_REPLICAS);
     let mut status = ask_page(env, address, first).await?;

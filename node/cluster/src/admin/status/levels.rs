@@ -1,11 +1,11 @@
-//! The levels of the cluster and of its nodes, for people.
+//! Formats the feature levels of the cluster and its nodes.
 
 use std::fmt::Write;
 
 use super::table::columns;
 use crate::admin::pb;
 
-/// The levels for people.
+/// Formats the feature levels as a table.
 pub fn levels(status: &pb::ClusterStatus) -> String {
     let mut rows = vec![
         ["NODE", "VERSION", "LEVEL", "HELD", "STATE"]
@@ -26,7 +26,7 @@ pub fn levels(status: &pb::ClusterStatus) -> String {
     format!("{}\n\n{}", level_line(status), columns(&rows))
 }
 
-/// The cluster's level, and why it does not rise.
+/// The cluster's feature level, and what keeps it from rising.
 pub(super) fn level_line(status: &pb::ClusterStatus) -> String {
     let level = status.level;
     let held: Vec<u64> = status.nodes.iter().filter(|n| n.held).map(|n| n.id).collect();

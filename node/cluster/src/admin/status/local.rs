@@ -1,4 +1,4 @@
-//! What one node tells about itself.
+//! Builds the status of the local node.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -16,11 +16,10 @@ use raft::types::{GroupId, NodeId};
 use super::{Member, NodeStatus, Page, QuarantinedReplica, Replica};
 use crate::admin::{Admin, pb};
 
-/// How long the disk may take to tell what is on it. A checkpoint that is being written may be in
-/// the way.
+/// Timeout for listing the groups on disk. A checkpoint write can block the listing.
 const DISK_TIMEOUT: Duration = Duration::from_millis(500);
 
-/// What this node tells.
+/// Returns one page of this node's status.
 pub(crate) async fn of_node(
     admin: &Admin,
     catalog: Option<&Arc<CatalogView>>,
@@ -34,12 +33,12 @@ pub(crate) async fn of_node(
     };
     let (listed, next) = listed(&admin.node.groups, page);
     let mut quarantined = quarantined(&admin.node.groups, catalog);
-    // One page tells all about its groups: a replica may close between two pages.
+    // A page must cover its groups completely, because a replica may close between pages.
     let groups = page.from..next.unwrap_or(u64::MAX);
     quarantined.retain(|replica| groups.contains(&replica.group));
     let closed = on_disk.map(|on_disk| {
         let mut closed = expected(admin, catalog, &on_disk, groups);
-        // By this answer's own lists: recovery takes a replica for lost that is in none of them.
+        // Filter by this response's own lists: recovery treats a replica in none of them as lost.
         closed.retain(|id| !listed.contains_key(&GroupId(*id)));
         closed.retain(|id| !quarantined.iter().any(|replica| replica.group == *id));
         closed.into_iter().collect()
@@ -69,7 +68,7 @@ pub(crate) async fn of_node(
     }
 }
 
-/// Groups with their open replica, or with none if they are parked.
+/// Groups with their open replica, or `None` if they are parked.
 type Listed = BTreeMap<GroupId, Option<Arc<Group>>>;
 
 /// The groups of a page, and the first group of the next one.
@@ -95,7 +94,7 @@ fn replicas(groups: &Groups, catalog: Option<&Arc<CatalogView>>, listed: Listed)
     replicas.collect()
 }
 
-/// A replica that is closed because its group is not used.
+/// Describes a parked replica.
 fn parked(groups: &Groups, catalog: &CatalogView, id: GroupId) -> Option<Replica> {
     catalog.read(|c| {
         let replica = |record: &GroupRecord| {
@@ -176,7 +175,7 @@ fn replica(me: u64, group: &Group, catalog: Option<&Arc<CatalogView>>) -> Replic
     }
 }
 
-/// Groups that this node has anything of; none if the disk does not tell in time.
+/// The groups that have data on this node's disk, or `None` on an error or a timeout.
 async fn on_disk(groups: &Groups) -> Option<BTreeSet<GroupId>> {
     tokio::time::timeout(DISK_TIMEOUT, groups.on_disk())
         .await
@@ -194,7 +193,7 @@ fn expected(
     let (me, wal) = (admin.node.me.node_id, admin.node.groups.wal());
     let first = GroupId(range.start);
     let on_disk = on_disk.range(first..).take_while(|id| id.0 < range.end);
-    // A replica that waits for another one's state has an empty log.
+    // A replica that is waiting for a snapshot has an empty log.
     let with_log = on_disk.filter(|id| !wal.has_empty_log(**id));
     let mut groups: BTreeSet<u64> = with_log.map(|id| id.0).collect();
     if let Some(catalog) = catalog {

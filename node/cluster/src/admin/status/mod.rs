@@ -1,6 +1,8 @@
-//! `millrace status`: what a cluster looks like. Each node tells what it knows (`local.rs`); the
-//! command asks one node for the others and puts their answers together (`gather.rs`). `table.rs`
-//! and `levels.rs` are for people.
+//! The cluster status behind `millrace status`.
+//!
+//! Each node reports its own state (`local.rs`). The command gets the member list from one node,
+//! queries every member and merges the results (`gather.rs`). `table.rs` and `levels.rs` format
+//! them.
 
 use std::collections::BTreeMap;
 
@@ -25,16 +27,16 @@ pub(crate) use local::of_node;
 pub(crate) use page::Page;
 pub use table::table;
 
-/// What one node knows.
+/// One node's status.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct NodeStatus {
-    /// Its number.
+    /// The node id.
     pub node: u64,
-    /// Its cluster, or empty.
+    /// The cluster id, or empty.
     pub cluster: String,
     /// Whether it is ready for clients.
     pub ready: bool,
-    /// What it waits for if it is not, or empty.
+    /// The reason why the node is not ready, or empty.
     #[serde(default)]
     pub waits: String,
     /// Its seeds that belong to another cluster.
@@ -42,15 +44,15 @@ pub struct NodeStatus {
     pub strangers: Vec<String>,
     /// The members, from its catalog.
     pub members: Vec<Member>,
-    /// Its replicas, as far as the page goes.
+    /// The replicas on this page.
     pub replicas: Vec<Replica>,
-    /// The group with which the next page begins, if there is one.
+    /// The first group of the next page, if there is one.
     #[serde(default)]
     pub next: Option<u64>,
     /// How far its clock is ahead of the agreed time, in milliseconds, unless that is unknown.
     #[serde(default)]
     pub clock_offset_ms: Option<i64>,
-    /// Whether a majority's clocks decide its time.
+    /// Whether a majority of clocks determines the node's time.
     #[serde(default)]
     pub clock_agreed: bool,
     /// Whether its disk is full.
@@ -59,24 +61,24 @@ pub struct NodeStatus {
     /// Whether its memory is full.
     #[serde(default)]
     pub memory_full: bool,
-    /// If it leads the catalog: how many groups should be placed elsewhere next. Only on the first
+    /// The number of planned placement changes. Set only by the catalog's leader, on the first
     /// page.
     #[serde(default)]
     pub planned: Option<u64>,
-    /// If it leads the catalog: groups that make no progress on their way, and why.
+    /// Groups whose move is stuck, with the reason. Set only by the catalog's leader.
     #[serde(default)]
     pub stuck: BTreeMap<u64, String>,
-    /// Its replicas that are out of service.
+    /// Its quarantined replicas.
     #[serde(default)]
     pub quarantined: Vec<QuarantinedReplica>,
-    /// Damaged checkpoints that it put aside and that have not been replaced yet.
+    /// Damaged checkpoints that were set aside and have not been replaced yet.
     #[serde(default)]
     pub put_aside: Vec<pb::PutAside>,
-    /// The cluster's level, from its catalog.
+    /// The cluster's feature level, from the local catalog.
     #[serde(default)]
     pub level: u32,
-    /// Groups of which it has something on its disk, or is a founder, and that it has neither open
-    /// nor quarantined; none if that could not be found out in time.
+    /// Groups that should have a replica here but are neither open nor quarantined. They have data
+    /// on disk, or this node is an initial member. `None` if the check did not finish in time.
     #[serde(default)]
     pub closed: Option<Vec<u64>>,
 }
@@ -92,13 +94,13 @@ pub struct QuarantinedReplica {
     pub cause: String,
     /// The index of the log entry that could not be applied, if it was one.
     pub index: Option<u64>,
-    /// Why.
+    /// The error message.
     pub reason: String,
-    /// Since when, in milliseconds since the Unix epoch, by the node's clock.
+    /// Start of the quarantine, in milliseconds since the Unix epoch, by the node's clock.
     pub since_ms: u64,
-    /// The version of the program that could not go on.
+    /// The Millrace version that failed.
     pub version: String,
-    /// The file that its log is in, if it had to make way for others.
+    /// The file that holds its log, if the log was evicted to free space.
     #[serde(default)]
     pub log_file: Option<String>,
 }
@@ -106,7 +108,7 @@ pub struct QuarantinedReplica {
 /// A member of the cluster.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Member {
-    /// Its number.
+    /// The node id.
     pub id: u64,
     /// `host:port` of its AWS API.
     pub api: String,
@@ -129,7 +131,7 @@ pub struct Replica {
     pub kind: String,
     /// `account/region/name` of its queue.
     pub queue: Option<String>,
-    /// Where the catalog places it.
+    /// The nodes on which the catalog places the group.
     pub placed: Vec<u64>,
     /// The term.
     pub term: u64,
@@ -145,13 +147,13 @@ pub struct Replica {
     pub checkpointed: u64,
     /// Index of the first entry that is still in the log.
     pub first: u64,
-    /// About how many bytes its messages have.
+    /// Approximate size of its messages, in bytes.
     #[serde(default)]
     pub bytes: u64,
-    /// How the comparison of its state with its leader's stands.
+    /// The status of the comparison with the leader's state.
     #[serde(default)]
     pub verified: pb::Verified,
-    /// Its group's level.
+    /// The group's feature level.
     #[serde(default)]
     pub level: u32,
     /// Index and term of the last log entry.
@@ -160,14 +162,13 @@ pub struct Replica {
     /// The time of the last batch that it applied, in milliseconds since the Unix epoch.
     #[serde(default)]
     pub applied_ms: u64,
-    /// Whether it leads, and a majority confirmed that a moment ago.
+    /// Whether it is the leader and a majority recently confirmed that.
     #[serde(default)]
     pub leads_with_lease: bool,
-    /// The voters of the last configuration in its log: two sets while a change of members is
-    /// joint.
+    /// The voters of the last configuration in its log. There are two sets during joint consensus.
     #[serde(default)]
     pub voters: Vec<Vec<u64>>,
-    /// Whether it is closed because nobody uses its group.
+    /// Whether it is closed because its group is idle.
     #[serde(default)]
     pub parked: bool,
 }

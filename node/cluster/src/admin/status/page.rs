@@ -1,18 +1,18 @@
-//! Which replicas one answer of `/status` lists: `/status?from=GROUP&limit=COUNT`.
+//! Pagination of the replicas in `/status?from=GROUP&limit=COUNT`.
 
 use std::str::FromStr;
 
-/// Replicas in the order of their groups. Without a query, all of them.
+/// A range of replicas, ordered by group id. An empty query selects all of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Page {
-    /// The least group.
+    /// The lowest group id.
     pub(super) from: u64,
-    /// How many at most.
+    /// The maximum number of replicas.
     pub(super) limit: usize,
 }
 
 impl Page {
-    /// The first page. Only it says how many moves are planned.
+    /// The first page. Only this page reports the number of planned moves.
     pub(super) fn first(limit: usize) -> Page {
         Page { from: 0, limit }
     }

@@ -1,4 +1,4 @@
-//! The overview for people.
+//! Formats the cluster status as text.
 
 use std::fmt::Write;
 use std::time::Duration;
@@ -11,7 +11,7 @@ use super::at_risk::{advice, at_risk, count_at_risk};
 use super::levels::level_line;
 use crate::admin::pb;
 
-/// The overview for people.
+/// Formats the cluster status as tables of nodes and groups.
 pub fn table(status: &pb::ClusterStatus) -> String {
     let mut nodes = vec![
         [
@@ -105,7 +105,7 @@ fn summary(status: &pb::ClusterStatus) -> String {
     )
 }
 
-/// What only an operator can put right, and how.
+/// Lists problems that need an operator, and how to fix them.
 fn next_steps(status: &pb::ClusterStatus) -> String {
     let mut text = advice(status);
     for node in &status.nodes {
@@ -129,7 +129,7 @@ fn next_steps(status: &pb::ClusterStatus) -> String {
     text
 }
 
-/// Replicas out of service, if there are any: what an operator has to look at.
+/// Lists the quarantined replicas, if there are any.
 fn quarantined_table(replicas: &[pb::QuarantinedReplica]) -> String {
     if replicas.is_empty() {
         return String::new();
@@ -160,7 +160,7 @@ fn quarantined_table(replicas: &[pb::QuarantinedReplica]) -> String {
     format!("\n{}See `millrace cluster retry --help`.\n", columns(&rows))
 }
 
-/// Why a replica is quarantined, and where its log is if others needed the room.
+/// The reason for a quarantine, and the log's path if it was evicted.
 fn reason(replica: &pb::QuarantinedReplica) -> String {
     let reason = replica.reason.replace('\n', " ");
     match &replica.log_file {
@@ -169,7 +169,7 @@ fn reason(replica: &pb::QuarantinedReplica) -> String {
     }
 }
 
-/// How a node's clock is off, if it answers.
+/// Formats a node's clock offset.
 fn clock(node: &pb::Node) -> String {
     let Some(offset) = node.clock_offset_ms else {
         return if node.alive { "unknown" } else { "-" }.to_owned();
@@ -185,7 +185,7 @@ fn clock(node: &pb::Node) -> String {
     format!("{sign}{size}{open}")
 }
 
-/// What of a node is full.
+/// Names the resources of a node that are full.
 fn full(node: &pb::Node) -> String {
     let full = Full {
         disk: node.disk_full,
@@ -197,7 +197,7 @@ fn full(node: &pb::Node) -> String {
     full.text().to_owned()
 }
 
-/// What nodes have put aside; nothing if there is none.
+/// Lists the damaged checkpoints that nodes have set aside.
 fn damaged(status: &pb::ClusterStatus) -> String {
     let mut text = String::new();
     for node in &status.nodes {
@@ -225,7 +225,7 @@ fn leader(group: &pb::Group) -> String {
     }
 }
 
-/// Where a group is to live, and, on its way there, who may still have a replica.
+/// A group's target nodes and, during a move, the nodes that may still have a replica.
 fn replicas(group: &pb::Group) -> String {
     let list = |nodes: &[u64]| nodes.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
     let mut text = list(&group.replicas);

@@ -1,8 +1,8 @@
-//! Why a group has no leader.
+//! Explains why a group has no leader.
 
 use crate::admin::pb;
 
-/// Why a group has no leader; empty if it has one, or needs none because it is parked.
+/// Returns why a group has no leader. Empty if it has one, or is parked and needs none.
 pub(crate) fn unserved(group: &pb::Group) -> String {
     if group.leader.is_some() {
         return String::new();

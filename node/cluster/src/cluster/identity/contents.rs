@@ -1,4 +1,4 @@
-//! What the file `node.json` has.
+//! The contents of `node.json`.
 
 use bytes::Bytes;
 use raft::command::catalog::NodeRecord;
@@ -6,7 +6,7 @@ use raft::feature_level::Level;
 use raft::types::NodeId;
 use serde::{Deserialize, Serialize};
 
-/// The version of the file. Version 1 had no level.
+/// The file format version. Version 1 had no feature level.
 pub(super) const FORMAT: u32 = 2;
 
 /// The contents of the file.
@@ -18,34 +18,31 @@ pub(super) struct Contents {
     /// Whether the node ever had a log. Without it, it has never voted or acknowledged anything.
     #[serde(default)]
     pub(super) has_log: bool,
-    /// Empty before the node belongs to one.
+    /// The cluster id. Empty until the node belongs to a cluster.
     pub(super) cluster: String,
-    /// The node that may found a cluster with this one, which may be itself.
+    /// The founder that this node has promised to bootstrap with, possibly itself.
     pub(super) promised_to: Option<Founder>,
-    /// Who founded the cluster; empty in a node that joined later.
+    /// The cluster's bootstrap members. Empty on a node that joined later.
     pub(super) founders: Vec<Founder>,
-    /// The number that the node was started with, if the cluster gave it another one.
+    /// The configured node id, if the cluster assigned a different one.
     #[serde(default)]
     pub(super) wished: Option<u64>,
-    /// The cluster has taken this node out: the directory is to be emptied, and the node begins
-    /// anew.
+    /// The cluster has removed this node. The next start empties the directory.
     #[serde(default)]
     pub(super) spent: bool,
-    /// What it takes to read what the directory has.
+    /// The feature level required to read the directory.
     #[serde(default)]
     pub(super) level: u32,
-    /// The epoch of the catalog that this node takes part in. A replica of an earlier one is worth
-    /// nothing.
+    /// The catalog epoch that this node takes part in. A replica of an earlier epoch is obsolete.
     #[serde(default)]
     pub(super) catalog_epoch: u64,
-    /// Where other nodes were reached when that epoch was entered: the catalog that says so was
-    /// given up.
+    /// Peer addresses saved on entering that epoch, because the old catalog replica is discarded.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) acquaintances: Vec<KnownPeer>,
 }
 
 impl Contents {
-    /// Those of a node that begins.
+    /// The contents for a new node.
     pub(super) fn new(node: NodeId, incarnation: String) -> Contents {
         Contents {
             format: FORMAT,
@@ -63,34 +60,34 @@ impl Contents {
         }
     }
 
-    /// The number that the node was started with.
+    /// The configured node id.
     pub(super) fn started_as(&self) -> NodeId {
         NodeId(self.wished.unwrap_or(self.node_id))
     }
 }
 
-/// Another node, and where its peers reach it.
+/// Another node and its peer address.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KnownPeer {
-    /// Its number.
+    /// The node id.
     pub node_id: u64,
     /// `host:port`.
     pub peer_address: String,
 }
 
-/// A node that founds a cluster or takes part in that.
+/// A bootstrap member of a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Founder {
-    /// Its number.
+    /// The node id.
     pub node_id: u64,
     /// Its incarnation.
     pub incarnation: String,
-    /// Where it was reached at the founding.
+    /// Its peer address at bootstrap.
     pub peer_address: String,
 }
 
 impl Founder {
-    /// The node that introduces itself so.
+    /// Extracts the identifying fields of a node record.
     pub fn of(record: &NodeRecord) -> Founder {
         Founder {
             node_id: record.node_id,
@@ -99,7 +96,7 @@ impl Founder {
         }
     }
 
-    /// As others are told about it.
+    /// Converts to a node record for sending to peers.
     pub fn record(&self) -> NodeRecord {
         NodeRecord {
             node_id: self.node_id,

@@ -1,4 +1,4 @@
-//! Why a node cannot be who its data directory says.
+//! Errors from loading a node's identity.
 
 use std::io;
 use std::path::PathBuf;
@@ -6,16 +6,16 @@ use std::path::PathBuf;
 use raft::feature_level::LevelError;
 use raft::types::NodeId;
 
-/// Why the file cannot be used.
+/// The reason why the data directory cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum IdentityError {
     /// The directory cannot be read or written.
     #[error("data directory {0}: {1}")]
     Io(PathBuf, io::Error),
-    /// The file is not what this version writes.
+    /// The file is malformed or has an unsupported format.
     #[error("{0} cannot be read: {1}")]
     Malformed(PathBuf, String),
-    /// What the directory has was written at a level that this binary does not know.
+    /// The directory was written at a feature level that this binary does not support.
     #[error(transparent)]
     Level(#[from] LevelError),
     /// The directory is another node's.

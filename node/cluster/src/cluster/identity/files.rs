@@ -1,4 +1,4 @@
-//! Small files, durably.
+//! Durable reads and writes of small files.
 
 use std::io;
 use std::path::Path;
@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use raft::env::{Env, is_no_space};
 
-/// How often it is tried again.
+/// Pause between retries.
 const PAUSE: Duration = Duration::from_secs(1);
 
-/// Puts a file in the place of another one, or of none; durable when it returns.
+/// Creates or replaces a file. The change is durable on return.
 pub fn replace(env: &Env, directory: &Path, name: &str, bytes: &[u8]) -> io::Result<()> {
     let fresh = directory.join(format!("{name}.new"));
     let file = env.disk.open(&fresh, true)?;
@@ -33,10 +33,11 @@ pub fn read(env: &Env, path: &Path) -> io::Result<Option<Vec<u8>>> {
     Ok(Some(bytes))
 }
 
-/// Writes as soon as there is room: a full disk ends no node, as consumers can still make some.
+/// Retries `write` while the disk is full. A full disk must not stop the node, because consumers
+/// can still free space.
 ///
 /// # Errors
-/// Any other that `write` has.
+/// Any other error from `write`.
 pub(crate) async fn when_there_is_room<T>(
     mut write: impl FnMut() -> io::Result<T>,
 ) -> io::Result<T> {

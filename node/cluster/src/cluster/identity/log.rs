@@ -1,22 +1,21 @@
-//! The log's owner. The log's directory may lie on another disk than the node's file: it may be
-//! lost alone, or be another node's.
+//! Checks that the log belongs to this node. The log may be on a different disk than the identity
+//! file, so it can be lost separately or belong to another node.
 
 use std::path::Path;
 
 use super::contents::Contents;
 use super::{Identity, IdentityError, read, replace};
 
-/// In the log's directory: the incarnation of the node whose log that is.
+/// A file in the log directory that holds the owner's incarnation.
 const LOG_OWNER: &str = "owner";
 
 impl Identity {
-    /// Makes sure, before the log in `log` is opened, that it is the one this node had before;
-    /// makes the directory for a node that had none. A node that lost its log could vote twice in a
-    /// term.
+    /// Checks that `log` is the log that this node had before, or creates the directory for a new
+    /// node. Call it before opening the log. A node that lost its log could vote twice in a term.
     ///
     /// # Errors
-    /// [`IdentityError::LogLost`] and [`IdentityError::LogOfAnother`]; the node must not start
-    /// then.
+    /// [`IdentityError::LogLost`] and [`IdentityError::LogOfAnother`]. The node must not start
+    /// after either.
     pub(crate) fn own_log(&mut self, log: &Path) -> Result<(), IdentityError> {
         let io = |e| IdentityError::Io(log.to_owned(), e);
         let own = self.contents.incarnation.as_bytes();

@@ -1,7 +1,7 @@
-//! Who this node is, in a small file in its data directory: the incarnation that the directory was
-//! born with, the cluster it belongs to, and, before there is one, whom it promised to found it
-//! with. It also knows whether the node has a log, whose directory may lie on another disk than the
-//! file.
+//! A node's identity, stored in a small file in its data directory.
+//!
+//! The file holds the directory's incarnation, the cluster id and, before bootstrap, the node's
+//! promise to a founder. It also records whether the node has a log, which may be on another disk.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -38,15 +38,15 @@ impl Identity {
         self.contents.catalog_epoch
     }
 
-    /// Where others were reached when it entered that epoch.
+    /// The peer addresses saved on entering that epoch.
     pub(crate) fn acquaintances(&self) -> &[KnownPeer] {
         &self.contents.acquaintances
     }
 
-    /// Takes part in a later epoch of the catalog from now on, which `acquaintances` may know.
+    /// Enters a later catalog epoch, and saves `acquaintances` as the peers to contact.
     ///
     /// # Errors
-    /// If that cannot be written; then nothing has changed.
+    /// If the write fails. Nothing has changed then.
     pub fn enter_catalog_epoch(
         &mut self,
         epoch: u64,
@@ -59,13 +59,12 @@ impl Identity {
         })
     }
 
-    /// The node's number: the one that it was started with, or another one that its cluster gave
-    /// it.
+    /// The node id, either configured or assigned by the cluster.
     pub fn node(&self) -> NodeId {
         NodeId(self.contents.node_id)
     }
 
-    /// Random digits that this data directory was born with.
+    /// The random id generated when this data directory was created.
     pub fn incarnation(&self) -> &str {
         &self.contents.incarnation
     }
@@ -75,20 +74,20 @@ impl Identity {
         &self.contents.cluster
     }
 
-    /// Who founded it, if this node was among them.
+    /// The cluster's bootstrap members, if this node is one of them.
     pub fn founders(&self) -> &[Founder] {
         &self.contents.founders
     }
 
-    /// Whom this node promised to found a cluster with.
+    /// The founder that this node has promised to bootstrap with.
     pub(crate) fn promised_to(&self) -> Option<&Founder> {
         self.contents.promised_to.as_ref()
     }
 
-    /// Becomes a member forever.
+    /// Joins a cluster permanently.
     ///
     /// # Errors
-    /// If that cannot be written; then the node is no member.
+    /// If the write fails. The node is not a member then.
     pub(crate) fn belong(&mut self, cluster: &str, founders: Vec<Founder>) -> io::Result<()> {
         self.become_durably(Contents {
             cluster: cluster.to_owned(),
@@ -97,10 +96,10 @@ impl Identity {
         })
     }
 
-    /// Becomes a member forever, under a number that the cluster gave.
+    /// Joins a cluster permanently, under an id that the cluster assigned.
     ///
     /// # Errors
-    /// If that cannot be written; then the node is no member.
+    /// If the write fails. The node is not a member then.
     pub(crate) fn belong_as(&mut self, node: NodeId, cluster: &str) -> io::Result<()> {
         let wished = self.contents.started_as().0;
         self.become_durably(Contents {
@@ -112,11 +111,11 @@ impl Identity {
         })
     }
 
-    /// Gives up what the directory has, because the cluster has taken this node out: when it is
-    /// opened again, it is emptied, and the node is a new one.
+    /// Marks the directory as obsolete, because the cluster has removed this node. The next open
+    /// empties it and creates a new identity.
     ///
     /// # Errors
-    /// If that cannot be written; then nothing is given up.
+    /// If the write fails. Nothing has changed then.
     pub(crate) fn spend(&mut self) -> io::Result<()> {
         self.become_durably(Contents {
             spent: true,
@@ -124,16 +123,16 @@ impl Identity {
         })
     }
 
-    /// What it takes to read what the directory has.
+    /// The feature level required to read the directory.
     pub fn level(&self) -> Level {
         Level(self.contents.level)
     }
 
-    /// Notes that the directory has, or will have, what takes `level` to read. From then on,
-    /// binaries that know less refuse to start on it.
+    /// Records that reading the directory requires `level`. Older binaries then refuse to start on
+    /// it.
     ///
     /// # Errors
-    /// If that cannot be written.
+    /// If the write fails.
     pub(crate) fn raise_level(&mut self, level: Level) -> io::Result<()> {
         if level <= self.level() {
             return Ok(());
@@ -144,8 +143,8 @@ impl Identity {
         })
     }
 
-    /// Changes the file, then what this process believes: it must not act on what a restart
-    /// forgets.
+    /// Writes the file before updating memory. The node must not act on state that a restart would
+    /// lose.
     fn become_durably(&mut self, contents: Contents) -> io::Result<()> {
         let bytes = serde_json::to_vec_pretty(&contents).map_err(io::Error::other)?;
         replace(&self.env, &self.directory, FILE, &bytes)?;
@@ -180,10 +179,10 @@ impl Identity {
         })
     }
 
-    /// The identity that a directory has, whatever number it is.
+    /// Opens the identity in a directory, whatever its node id.
     ///
     /// # Errors
-    /// See [`IdentityError`]; also if the directory has none.
+    /// See [`IdentityError`]. Also fails if the directory has no identity.
     pub fn of_directory(env: &Env, directory: &Path) -> Result<Identity, IdentityError> {
         let path = directory.join(FILE);
         let bytes = read(env, &path).map_err(|e| IdentityError::Io(directory.to_owned(), e))?;
@@ -204,14 +203,14 @@ impl Identity {
         Ok(identity)
     }
 
-    /// Promises to found a cluster with `founder` only. Gives whether that agrees with earlier
-    /// promises.
+    /// Promises to bootstrap only with `founder`. Returns false if that conflicts with an earlier
+    /// promise.
     ///
-    /// A node that wants to found one itself gives way to a smaller number: what it was promised by
-    /// others is then worth nothing, because [`Identity::found`] asks for its own promise again.
+    /// A node that is itself a founder yields to a lower id. The promises that it collected are
+    /// then void, because [`Identity::found`] rechecks its own promise.
     ///
     /// # Errors
-    /// If the promise cannot be written; then nothing was promised.
+    /// If the write fails. Nothing was promised then.
     pub(crate) fn promise(&mut self, founder: &Founder) -> io::Result<bool> {
         if !self.contents.cluster.is_empty() {
             return Ok(false);
@@ -229,10 +228,10 @@ impl Identity {
         Ok(true)
     }
 
-    /// Takes back the promise to `founder`, who answered since it was made that it founds nothing.
+    /// Withdraws the promise to `founder`, which has since reported that it is not bootstrapping.
     ///
     /// # Errors
-    /// If that cannot be written; then the promise stands.
+    /// If the write fails. The promise stands then.
     pub fn release(&mut self, founder: &Founder) -> io::Result<()> {
         if self.contents.promised_to.as_ref() == Some(founder) {
             self.promise_durably(None)?;
@@ -247,11 +246,11 @@ impl Identity {
         })
     }
 
-    /// Becomes a member of a cluster that this node founds with `founders`, all of whom promised.
-    /// Gives whether it did: not if it gave way to another founder meanwhile.
+    /// Bootstraps a cluster with `founders`, which have all promised. Returns false if this node
+    /// has yielded to another founder meanwhile.
     ///
     /// # Errors
-    /// If that cannot be written; then nothing is founded.
+    /// If the write fails. No cluster is created then.
     pub fn found(&mut self, cluster: &str, founders: Vec<Founder>) -> io::Result<bool> {
         let promised_to = self.contents.promised_to.as_ref();
         let still = promised_to.is_some_and(|p| p.incarnation == self.contents.incarnation);
@@ -268,7 +267,7 @@ fn parse(directory: &Path, bytes: &[u8]) -> Result<Contents, IdentityError> {
     serde_json::from_slice(bytes).map_err(malformed)
 }
 
-/// Makes sure that this binary knows all that the directory has.
+/// Checks that this binary supports the directory's format and feature level.
 fn check_format(env: &Env, directory: &Path, contents: &Contents) -> Result<(), IdentityError> {
     if contents.format > FORMAT {
         let reason = format!(
@@ -294,8 +293,7 @@ fn malformed(directory: &Path, reason: String) -> IdentityError {
     IdentityError::Malformed(directory.join(FILE), reason)
 }
 
-/// Removes what a node had. The file goes last: as long as it is there, this goes on where it
-/// stopped.
+/// Removes a node's data. The identity file goes last, so an interrupted removal resumes.
 fn empty(env: &Env, directory: &Path) -> io::Result<()> {
     for part in ["wal", "checkpoints", "letters"] {
         match env.disk.remove_dir_all(&directory.join(part)) {

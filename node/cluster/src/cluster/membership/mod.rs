@@ -1,10 +1,10 @@
-//! Who votes in the catalog's group: its leader takes in nodes that registered, and lets those go
-//! that were removed. Every node holds a replica; three of them vote, five if there are as many
-//! nodes, the others learn.
+//! Manages the membership of the catalog's Raft group.
 //!
-//! Voters are spread over zones as evenly as the zones allow, so that the catalog outlives the loss
-//! of a zone if there are three. A vote moves to another zone only if that makes the zones more
-//! even: nothing moves between even ones.
+//! The leader adds registered nodes and drops removed ones. Every node holds a replica. Three nodes
+//! vote, or five if the cluster has that many. The rest are learners.
+//!
+//! Voters are spread evenly over zones, so with three zones the catalog survives the loss of one. A
+//! vote moves to another zone only if that improves the balance.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -20,12 +20,11 @@ use crate::placement::moves::LAG_MAX;
 
 /// How often the leader compares the members with the registered nodes.
 const INTERVAL: Duration = Duration::from_millis(500);
-/// A catalog does not shrink below so many copies that vote, other than by nodes that are gone for
-/// good.
+/// The minimum number of voters to keep, unless nodes are removed permanently.
 const MIN_KEPT: usize = 3;
 
-/// Takes nodes in and lets them go, whenever this one leads the catalog, until `stop`. A node that
-/// was not heard of for `replace_after` votes no more if another one can in its place.
+/// Updates the membership whenever this node leads the catalog, until `stop`. A node that is silent
+/// for `replace_after` loses its vote if another node can replace it.
 pub async fn keep(catalog: Arc<CatalogView>, replace_after: Duration, stop: CancellationToken) {
     let mut interval = catalog.group().cadence().every(INTERVAL);
     let mut liveness = Liveness::default();
@@ -43,21 +42,20 @@ pub async fn keep(catalog: Arc<CatalogView>, replace_after: Duration, stop: Canc
     }
 }
 
-/// Who takes part in the catalog, and who could.
+/// The catalog's current and candidate members.
 #[derive(Default)]
 struct Members {
-    /// This node, which leads.
+    /// This node, the leader.
     me: NodeId,
-    /// The nodes of the cluster. Founders vote before they have registered.
+    /// All nodes of the cluster. Bootstrap members vote before they register.
     nodes: BTreeSet<NodeId>,
-    /// Of these, those that are there to stay.
+    /// The nodes that are neither draining nor dead.
     staying: BTreeSet<NodeId>,
     voters: BTreeSet<NodeId>,
     learners: BTreeSet<NodeId>,
-    /// Learners that lack next to nothing.
+    /// Learners that are nearly up to date.
     level: BTreeSet<NodeId>,
-    /// Of these and of the voters, those that were heard of a moment ago: only such a one gets a
-    /// vote for the sake of zones.
+    /// Members that responded recently. Only these get a vote to balance zones.
     there: BTreeSet<NodeId>,
     /// The zones of nodes that have one. The others are in zones of their own.
     zones: BTreeMap<NodeId, String>,
@@ -101,7 +99,7 @@ impl Members {
         }
     }
 
-    /// Who should vote: those who do and stay, and as many of the others as it takes.
+    /// The target voters: current voters that are staying, plus as many others as needed.
     fn wanted(&self) -> BTreeSet<NodeId> {
         let remaining: BTreeSet<NodeId> = self.voters.intersection(&self.nodes).copied().collect();
         let count = voters_wanted(self.staying.len()).max(remaining.len().min(MIN_KEPT));
@@ -109,11 +107,11 @@ impl Members {
         let mut wanted = self.spread(BTreeSet::new(), &staying, count);
         let new: BTreeSet<NodeId> = self.level.intersection(&self.staying).copied().collect();
         wanted = self.spread(wanted, &new, count);
-        // Who is about to go votes on as long as nobody takes its place, or else the catalog would
-        // bear fewer losses.
+        // A leaving node keeps its vote until it is replaced. Otherwise the catalog would tolerate
+        // fewer failures.
         let going: BTreeSet<NodeId> = remaining.difference(&self.staying).copied().collect();
         wanted = self.spread(wanted, &going, count);
-        // An even number of voters bears no more losses than one fewer: it is left, but not made.
+        // An even number of voters adds no fault tolerance. Keep one, but never grow to one.
         if wanted.len().is_multiple_of(2)
             && wanted.len() > remaining.len()
             && let Some(last) = wanted
@@ -143,7 +141,7 @@ impl Members {
     ) -> BTreeSet<NodeId> {
         while chosen.len() < count {
             let left = others.difference(&chosen);
-            // Votes for nodes that are away may leave the voters without a majority.
+            // Making unreachable nodes voters could cost the group its majority.
             let is_away = |node: &NodeId| !self.there.contains(node);
             let order = |node: &&NodeId| (is_away(node), self.neighbours(&chosen, **node), **node);
             let Some(next) = left.min_by_key(order) else {
@@ -154,12 +152,11 @@ impl Members {
         chosen
     }
 
-    /// A vote that should move to another zone, from whom to whom: zones with voters then differ by
-    /// less. The one that gets it is there and up to date; two zones whose voters differ by one are
-    /// even.
+    /// Finds a vote to move, as `(from, to)`, that improves the zone balance. The target must be
+    /// reachable and up to date. Zones that differ by one voter count as balanced.
     fn better_zone(&self, voters: &BTreeSet<NodeId>) -> Option<(NodeId, NodeId)> {
         let crowd = |node: &NodeId| self.neighbours(voters, *node);
-        // Of those in the fullest zone, one that is away gives its vote first, and the leader last.
+        // In the fullest zone, an unreachable node loses its vote first, and the leader last.
         let from = voters.iter().max_by_key(|node| {
             let is_away = !self.there.contains(node);
             (crowd(node), is_away, **node != self.me, **node)
@@ -204,7 +201,7 @@ async fn step(catalog: &CatalogView, members: &Members) -> Result<(), String> {
     group.set_voters(wanted).await
 }
 
-/// A node that is about to go does not lead, even if nobody can take its vote.
+/// A leaving node gives up leadership even if no node can take over its vote.
 async fn hand_over_if_leaving(catalog: &CatalogView, members: &Members) -> Result<(), String> {
     if members.staying.contains(&catalog.group().me()) {
         return Ok(());
@@ -213,7 +210,7 @@ async fn hand_over_if_leaving(catalog: &CatalogView, members: &Members) -> Resul
     hand_over(catalog, &voters).await
 }
 
-/// As soon as one of them could lead at once.
+/// Transfers leadership to one of `to`, if one can take over immediately.
 async fn hand_over(catalog: &CatalogView, to: &BTreeSet<NodeId>) -> Result<(), String> {
     let may_lead = |node| to.contains(&node);
     match leader_transfer::hand_over(catalog.group(), catalog.peers(), may_lead).await {

@@ -1,26 +1,26 @@
-//! Evens out what nodes carry, and how many groups they lead.
+//! Balances load and leadership across nodes.
 
 use std::collections::BTreeMap;
 
 use super::state::{State, bytes_of_weight, weight};
 use super::{Placed, replaced, with, without};
 
-/// A replica moves if it weighs no more than this part of the difference between two nodes: for
-/// each byte that goes over the network, they come closer by half a byte.
+/// A replica moves only if its weight is at most this fraction of the gap between two nodes. Each
+/// byte sent then narrows the gap by at least half a byte.
 pub(super) const WORTHWHILE: f64 = 0.8;
 
-/// A group's bytes, whether the giving node leads it, and its number. Of equal groups, one that is
-/// led elsewhere moves first.
+/// A group's size, whether the source node leads it, and its id. Among groups of equal size, one
+/// that is led elsewhere moves first.
 type Rank = (u64, bool, u64);
 
-/// The groups that could move from one node to another. Each pair's are listed once, when they are
-/// first needed, so that a move does not cost a look at all groups.
+/// The groups that can move between each pair of nodes. Each list is built once, on first use, so
+/// that a move does not scan all groups.
 #[derive(Default)]
 pub(super) struct Movable<'g>(BTreeMap<(u64, u64), BTreeMap<Rank, &'g Placed>>);
 
 impl State<'_> {
-    /// Moves one more replica from the fullest node that can give one to an emptier one, if that
-    /// makes the two more even.
+    /// Picks a replica to move from the fullest possible node to an emptier one, if that improves
+    /// their balance.
     pub(super) fn even<'g>(
         &self,
         groups: &'g [Placed],
@@ -70,8 +70,8 @@ impl State<'_> {
             .collect()
     }
 
-    /// The group that leaves two nodes most even, if it is worth moving. It weighs about half of
-    /// the gap between them.
+    /// Picks the group that best balances two nodes, if it is worth moving. Its weight is about
+    /// half of their gap.
     fn most_evening(&self, ranked: &BTreeMap<Rank, &Placed>, gap: f64) -> Option<Rank> {
         let first_with = |bytes: u64| ranked.range((bytes, false, 0)..).next();
         let half = bytes_of_weight(gap / 2.0);
@@ -87,7 +87,7 @@ impl State<'_> {
         best.map(|(rank, _)| *rank)
     }
 
-    /// Has another node lead a group, if one leads at least two more than that one.
+    /// Moves leadership to a node that leads at least two fewer groups than the current leader.
     pub(super) fn even_leaders<'g>(
         &'g self,
         groups: &'g [Placed],

@@ -1,14 +1,18 @@
-//! Where groups should live, given where they do: what to change next. Pure, so that it can be
-//! tested on whole clusters.
+//! Computes the next placement changes. The code is pure, so it can be tested on whole clusters.
 //!
-//! In this order: replicas leave nodes that drain or are dead; groups get as many replicas as they
-//! are to have; replicas of a group go to different zones; nodes get even shares of replicas,
-//! counted with what they weigh; nodes lead even numbers of groups. Each change makes the cluster
-//! strictly better by that measure, so that it comes to rest.
+//! The goals, in order of priority:
 //!
-//! Weights change by themselves (`sizes.rs` says which of their changes count). Nodes are even
-//! enough if they differ by little of what they have, and no replica moves that weighs nearly as
-//! much as the whole difference: moving it would gain less than it costs.
+//! 1. Replicas leave draining and dead nodes.
+//! 2. Groups reach their replication factor.
+//! 3. A group's replicas are in different zones.
+//! 4. Nodes hold equal shares of replicas, by weight.
+//! 5. Nodes lead equal numbers of groups.
+//!
+//! Each change is a strict improvement by this measure, so the plan converges.
+//!
+//! Weights change over time (`sizes.rs` decides which changes count). Nodes are balanced if they
+//! differ by a small fraction of their load. A replica that weighs nearly as much as the whole
+//! difference does not move, because the cost would exceed the gain.
 
 use std::collections::BTreeMap;
 
@@ -23,47 +27,47 @@ mod state;
 
 pub(crate) use room::Bounds;
 
-/// A node that replicas may be on.
+/// A node that can hold replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Node {
-    /// Its number.
+    /// The node id.
     pub id: u64,
     /// Its zone; without one it is in a zone of its own.
     pub zone: String,
     /// Whether replicas may stay on it.
     pub is_open: bool,
-    /// Whether it is there to take more.
+    /// Whether it is reachable, and so can take more replicas.
     pub is_there: bool,
 }
 
-/// A group.
+/// A group and its placement.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Placed {
-    /// Its number.
+    /// The group id.
     pub id: u64,
     /// The version of its placement.
     pub version: u64,
-    /// Where it lives, the one that is to lead first.
+    /// Its target nodes, with the preferred leader first.
     pub replicas: Vec<u64>,
-    /// Whether it has got there.
+    /// Whether its membership matches the target.
     pub is_settled: bool,
-    /// Whether it has made no progress on its way there for long.
+    /// Whether its move has made no progress for a long time.
     pub is_stuck: bool,
-    /// Whether a leader has told of it lately. Without one it cannot move.
+    /// Whether a leader has reported it recently. It cannot move without a leader.
     pub is_led: bool,
-    /// The size of its state, if it is known. As long as one is not, nodes are not evened out.
+    /// The size of its state, if known. Nodes are not balanced while any size is unknown.
     pub bytes: Option<u64>,
 }
 
 impl Placed {
-    /// Whether it is on its way and gets on.
+    /// Whether it is moving and making progress.
     pub(crate) fn is_moving(&self) -> bool {
         !self.is_settled && !self.is_stuck
     }
 }
 
-/// The groups that should change, as they should be. `wanted` is how many replicas a group is to
-/// have. `bounds` say how much may be on its way at a time: what is already counts.
+/// Returns the groups that should change, with their new placement. `wanted` is the replication
+/// factor. `bounds` limits concurrent moves, including those already running.
 pub(crate) fn plan(
     nodes: &[Node],
     groups: &[Placed],
@@ -73,12 +77,12 @@ pub(crate) fn plan(
     let mut state = State::of(nodes, groups);
     let mut room = Room::beside(bounds, groups);
     let mut changes: BTreeMap<u64, Placed> = BTreeMap::new();
-    // Groups that can move come first: the others would only take room until they are found to be
-    // stuck.
+    // Groups with a leader come first. The others would only use up the budget until they are found
+    // to be stuck.
     let led = groups.iter().filter(|group| group.is_led);
     let others = groups.iter().filter(|group| !group.is_led);
     for group in led.chain(others) {
-        // One that goes to a node that was lost meanwhile has its room already.
+        // A move whose target node was lost already counts against the budget.
         if let Some(changed) = state.repair(group, wanted)
             && (group.is_moving() || room.take(group))
         {
@@ -86,8 +90,7 @@ pub(crate) fn plan(
             changes.insert(group.id, changed);
         }
     }
-    // Only a cluster in which nothing is amiss is evened out, or else the last node that is left
-    // would be filled up.
+    // Balance only a healthy cluster. Otherwise the last remaining node would fill up.
     let is_at_rest = changes.is_empty() && !groups.iter().any(Placed::is_moving);
     let are_known = groups.iter().all(|group| group.bytes.is_some());
     if is_at_rest && are_known {
@@ -105,8 +108,8 @@ pub(crate) fn plan(
     changes.into_values().collect()
 }
 
-/// Whether any replica on a node where none may stay has nowhere to go: all that could take it have
-/// one, or are away.
+/// Whether a closed node has a replica that cannot move, because every other node has one already
+/// or is unavailable.
 pub(crate) fn is_stuck(nodes: &[Node], groups: &[Placed], node: u64) -> bool {
     let takes = |group: &Placed| {
         let mut others = nodes.iter().filter(|other| other.is_open && other.is_there);
@@ -116,7 +119,7 @@ pub(crate) fn is_stuck(nodes: &[Node], groups: &[Placed], node: u64) -> bool {
     here.any(|group| !takes(group))
 }
 
-/// The group, to be placed on these nodes.
+/// Returns the group with a new placement.
 fn with(group: &Placed, replicas: Vec<u64>) -> Placed {
     Placed {
         replicas,
@@ -128,8 +131,7 @@ fn without(replicas: &[u64], node: u64) -> Vec<u64> {
     replicas.iter().copied().filter(|other| *other != node).collect()
 }
 
-/// The new one takes the other's place, but leads only if it has no company: it has everything yet
-/// to learn.
+/// Replaces `old` with `new`. The new replica starts empty, so it leads only if it is the only one.
 fn replaced(replicas: &[u64], old: u64, new: u64) -> Vec<u64> {
     let mut replicas = without(replicas, old);
     replicas.push(new);

@@ -1,14 +1,14 @@
-//! Puts right what is amiss with a group: replicas on nodes where none may stay, too few or too
-//! many of them, or several in one zone.
+//! Repairs a group's placement: replicas on closed nodes, too few or too many replicas, or several
+//! in one zone.
 
 use super::state::State;
 use super::{Placed, replaced, with, without};
 
 impl State<'_> {
-    /// What is amiss with a group, put right by one change.
+    /// Returns one change that repairs the group, if it needs one.
     pub(super) fn repair(&self, group: &Placed, wanted: usize) -> Option<Placed> {
         if !group.is_settled {
-            // Only if it could not get there: one of those that it goes to is gone.
+            // Redirect a move only if one of its target nodes is gone.
             let is_lost = group.replicas.iter().any(|node| !self.is_open(*node));
             return is_lost.then(|| self.moved_off(group)).flatten();
         }
@@ -38,7 +38,7 @@ impl State<'_> {
         Some(with(group, replaced(&group.replicas, leaving, new)))
     }
 
-    /// A replica that cannot move at least does not lead.
+    /// Moves leadership away from a replica that cannot move.
     fn led_by_another(&self, group: &Placed, leader: u64) -> Option<Placed> {
         let open = group.replicas.iter().filter(|node| self.is_open(**node));
         let new = *open.min_by_key(|node| (self.leads[*node], **node))?;
@@ -58,7 +58,7 @@ impl State<'_> {
         is_better.then(|| with(group, replaced(&group.replicas, from, new)))
     }
 
-    /// Whose replica would be missed least: in the most crowded zone, on the fullest node.
+    /// Picks the replica to drop: in the most crowded zone, on the fullest node.
     fn most_dispensable(&self, replicas: &[u64]) -> Option<u64> {
         let most = replicas.iter().max_by(|a, b| {
             let zone = |node: u64| self.neighbours(&without(replicas, node), node);

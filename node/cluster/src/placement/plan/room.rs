@@ -1,26 +1,25 @@
-//! How many groups may be on their way at a time.
+//! Limits concurrent moves.
 //!
-//! Moving a group takes its state over the network and onto a disk: what is on its way is bounded
-//! by bytes. A few may always go, however large they are, or else a group that is larger than the
-//! bound would never move. A move that makes no progress, such as that of a group without a
-//! majority, takes no room: it must not keep others from being repaired.
+//! A move sends a group's state over the network and writes it to disk, so the limit is in bytes. A
+//! few moves are always allowed, or a group larger than the limit could never move. A stuck move,
+//! such as that of a group without a majority, does not count: it must not block other repairs.
 
 use super::Placed;
 
-/// What a group counts at least: even an empty one is some work for the nodes that it goes to.
+/// The minimum size charged for a group. Even an empty one causes work on its target nodes.
 const BYTES_MIN: u64 = 1 << 20;
 
-/// The bounds of what may be on its way.
+/// Limits on concurrent moves.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Bounds {
-    /// So many groups may, whatever their size.
+    /// This many groups may move regardless of size.
     pub few: usize,
-    /// More may as long as all together have no more bytes than this.
+    /// More may move while their total size stays within this.
     pub bytes: u64,
 }
 
 impl Bounds {
-    /// So many groups, whatever their size.
+    /// Allows a fixed number of groups, regardless of size.
     pub(crate) const fn count(groups: usize) -> Bounds {
         Bounds {
             few: groups,
@@ -29,7 +28,7 @@ impl Bounds {
     }
 }
 
-/// What is left of it.
+/// The remaining budget for moves.
 pub(super) struct Room {
     bounds: Bounds,
     groups: usize,
@@ -37,7 +36,7 @@ pub(super) struct Room {
 }
 
 impl Room {
-    /// What is left beside the groups that are on their way.
+    /// Returns the budget left after the running moves.
     pub(super) fn beside(bounds: Bounds, groups: &[Placed]) -> Room {
         let mut room = Room {
             bounds,
@@ -50,7 +49,7 @@ impl Room {
         room
     }
 
-    /// Takes the room that a group needs, if there is any.
+    /// Reserves budget for a group. Returns false if there is not enough.
     pub(super) fn take(&mut self, group: &Placed) -> bool {
         let fits = self.bytes.saturating_add(bytes(group)) <= self.bounds.bytes;
         let has_room = fits || self.groups < self.bounds.few;
@@ -66,7 +65,7 @@ impl Room {
     }
 }
 
-/// What a group counts. One whose size is unknown may be of any.
+/// The size charged for a group. An unknown size counts as the maximum.
 fn bytes(group: &Placed) -> u64 {
     group.bytes.map_or(u64::MAX, |bytes| bytes.max(BYTES_MIN))
 }

@@ -1,21 +1,20 @@
-//! What each node carries while changes are planned, and which node is the best for one more
-//! replica.
+//! Tracks each node's load during planning, and picks the best node for a new replica.
 
 use std::collections::BTreeMap;
 
 use super::{Node, Placed};
 
-/// So many bytes count as much as a replica without any.
+/// This many bytes weigh as much as one empty replica.
 pub(super) const BYTES_WEIGHT: u64 = 64 << 20;
-/// Nodes that differ by less than this, in replicas without bytes, are even,
+/// Nodes are balanced if they differ by less than this many empty replicas, plus `EVEN_BYTES`.
 const EVEN: f64 = 1.0;
-/// and with it by this part of the bytes that a node has on average.
+/// Additional tolerance, as a fraction of the average bytes per node.
 const EVEN_BYTES: f64 = 0.1;
 
-/// Nodes and what they carry, as if the changes so far were made.
+/// The nodes and their load, with the changes planned so far applied.
 pub(super) struct State<'a> {
     pub(super) nodes: BTreeMap<u64, &'a Node>,
-    /// What each node carries.
+    /// Each node's load.
     pub(super) weights: BTreeMap<u64, f64>,
     pub(super) leads: BTreeMap<u64, usize>,
     /// How much two nodes may differ.
@@ -55,7 +54,7 @@ impl<'a> State<'a> {
         self.nodes.get(&node).is_some_and(|node| node.is_open)
     }
 
-    /// The open node for one more replica beside these.
+    /// Picks the best open node for a replica in addition to `beside`.
     pub(super) fn best(&self, beside: &[u64]) -> Option<u64> {
         let free = self
             .nodes
@@ -87,7 +86,7 @@ pub(super) fn weight(group: &Placed) -> f64 {
     1.0 + bytes_weight(group)
 }
 
-/// The bytes of a group that weighs so much.
+/// Converts a group's weight to bytes.
 pub(super) fn bytes_of_weight(weight: f64) -> u64 {
     ((weight - 1.0) * BYTES_WEIGHT as f64) as u64
 }
@@ -96,7 +95,7 @@ fn bytes_weight(group: &Placed) -> f64 {
     group.bytes.unwrap_or(0) as f64 / BYTES_WEIGHT as f64
 }
 
-/// What the bytes weigh that an open node has on average.
+/// The average weight of the bytes on an open node.
 fn mean_bytes(nodes: &[Node], groups: &[Placed]) -> f64 {
     let open = nodes.iter().filter(|node| node.is_open).count().max(1);
     let all: f64 = groups

@@ -1,4 +1,4 @@
-//! The cluster as the plan sees it.
+//! The planner's view of the cluster.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,22 +13,22 @@ use crate::placement::survey::Survey;
 /// The count of planned changes stops here.
 const PLANNED_MAX: usize = 1_000;
 
-/// Its nodes and groups.
+/// The cluster's nodes and groups.
 pub(super) struct Cluster {
     nodes: Vec<Node>,
     groups: Vec<Placed>,
-    /// Why groups that are on their way get no further.
+    /// The reason why each stuck move is stuck.
     stuck: BTreeMap<u64, String>,
 }
 
-/// What follows from a look at the cluster.
+/// The result of one planning pass.
 pub(super) struct Decision {
-    /// What is to change now.
+    /// The changes to make now.
     pub(super) changes: Vec<Placed>,
     /// See [`super::PlannerStatus::planned`].
     pub(super) planned: Option<u64>,
     pub(super) stuck: BTreeMap<u64, String>,
-    /// Whether any group is on its way, or about to be.
+    /// Whether any group is moving or about to move.
     pub(super) is_moving: bool,
 }
 
@@ -83,8 +83,8 @@ impl Cluster {
     }
 }
 
-/// How many replicas groups are to have. Never fewer than a group has already: with too few nodes,
-/// one that drains keeps what it has.
+/// The effective replication factor. A shortage of nodes does not shrink groups: a draining node
+/// then keeps its replicas.
 fn wanted(replicas: u32, nodes: &[Node], groups: &[Placed]) -> usize {
     let wanted = usize::try_from(replicas).unwrap_or(usize::MAX);
     let open = nodes.iter().filter(|node| node.is_open).count();

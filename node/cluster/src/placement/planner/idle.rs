@@ -1,4 +1,4 @@
-//! When the planner need not look at the groups. A look reads all of them.
+//! Lets the planner skip passes, because each pass reads all groups.
 
 use std::time::Duration;
 
@@ -6,12 +6,13 @@ use tokio::time::Instant;
 
 use crate::placement::plan::Node;
 
-/// A look at very many groups takes long. While no group moves, the pause is this multiple.
+/// A pass over many groups is slow. While no group moves, the pause is this multiple of its
+/// duration.
 const PAUSE_FACTOR: u32 = 300;
-/// The longest such pause: a stall during one look must not stop the planner for minutes.
+/// The longest pause. A stall during one pass must not stop the planner for minutes.
 const PAUSE_MAX: Duration = Duration::from_secs(30);
 
-/// What a plan depends on.
+/// The inputs of a plan.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Inputs {
     pub(super) nodes: Vec<Node>,
@@ -21,17 +22,17 @@ pub(super) struct Inputs {
     pub(super) resized: u64,
 }
 
-/// The time after a look that found nothing to move.
+/// The idle period after a pass that found nothing to move.
 pub(super) struct IdleCheck {
     inputs: Inputs,
     pause_end: Instant,
-    /// Whether the look knew all sizes, and found no missing node and no stuck group. Then time
-    /// alone changes nothing.
+    /// Whether the pass knew all sizes, and found no missing node or stuck group. If so, time alone
+    /// changes nothing.
     is_final: bool,
 }
 
 impl IdleCheck {
-    /// After a look that took so long.
+    /// Starts the idle period after a pass that lasted `took`.
     pub(super) fn begin(inputs: Inputs, took: Duration, is_final: bool) -> IdleCheck {
         IdleCheck {
             inputs,
@@ -40,7 +41,8 @@ impl IdleCheck {
         }
     }
 
-    /// Whether it goes on. A change of the nodes ends it at once, others after the pause.
+    /// Whether the planner can stay idle. A node change ends the period immediately, and other
+    /// changes end it after the pause.
     pub(super) fn lasts(&self, inputs: &Inputs) -> bool {
         let is_pause = Instant::now() < self.pause_end && self.inputs.nodes == inputs.nodes;
         is_pause || (self.is_final && self.inputs == *inputs)

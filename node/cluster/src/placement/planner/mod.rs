@@ -1,5 +1,5 @@
-//! Decides, on the node that leads the catalog, where groups are to live. What follows from that is
-//! done by the groups' leaders (`moves.rs`).
+//! Decides where to place groups. It runs on the catalog's leader, and the groups' leaders carry
+//! out the moves (`moves.rs`).
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -29,7 +29,7 @@ pub(crate) use cluster::{groups, nodes};
 use idle::{IdleCheck, Inputs};
 pub(crate) use status::PlannerStatus;
 
-/// How often it looks at the nodes.
+/// Interval between checks of the nodes.
 const INTERVAL: Duration = Duration::from_secs(1);
 /// Moves that may always run at once, however large their groups are.
 const MOVES_FEW: usize = 4;
@@ -37,23 +37,22 @@ const MOVES_FEW: usize = 4;
 const MOVES_SPAN: Duration = Duration::from_secs(8);
 /// The bytes of all running moves, if snapshots have no rate limit.
 const MOVES_BYTES: u64 = 256 << 20;
-/// Commands that the catalog is given at a time: they share entries of its log.
+/// Concurrent commands to the catalog. They share log entries.
 const TOLD_AT_ONCE: usize = 64;
 
-/// How it decides.
+/// The planner's settings.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Policy {
     /// Replicas of each group.
     pub replicas: u32,
-    /// A node that was not heard of for so long gets nothing any more, and what it has is placed
-    /// elsewhere.
+    /// A node that is silent for this long gets no new replicas, and its replicas move elsewhere.
     pub replace_after: Duration,
-    /// What a node may send of states, in bytes a second; 0 for no bound.
+    /// Each node's snapshot send rate, in bytes per second. 0 means unlimited.
     pub snapshot_bytes_per_second: u64,
 }
 
 impl Policy {
-    /// How much may be on its way at a time.
+    /// The limits on concurrent moves.
     fn bounds(&self) -> Bounds {
         let bytes = match self.snapshot_bytes_per_second {
             0 => MOVES_BYTES,
@@ -66,32 +65,32 @@ impl Policy {
     }
 }
 
-/// What it needs to know and to reach.
+/// The planner's dependencies.
 pub(crate) struct Planner {
-    /// How it decides.
+    /// The planner's settings.
     pub policy: Policy,
-    /// Knows what there is.
+    /// Provides the nodes and groups.
     pub catalog: Arc<CatalogView>,
-    /// Knows how large the groups are that this node leads.
+    /// Provides the sizes of the groups that this node leads.
     pub groups: Arc<Groups>,
-    /// Ask the other nodes.
+    /// Connections for querying the other nodes.
     pub peers: Arc<Peers>,
-    /// Tells the catalog.
+    /// Sends commands to the catalog.
     pub internal: InternalClient,
-    /// Knows how the moves get on that this node carries out.
+    /// The progress of the moves that this node carries out.
     pub stalls: Arc<Stalls>,
-    /// Shows what it found.
+    /// Publishes the planner's findings.
     pub outlook: Arc<PlannerStatus>,
 }
 
-/// What it knows since this node began to lead the catalog.
+/// State gathered since this node became the catalog's leader.
 struct Watch {
     liveness: Liveness,
     survey: Survey,
     rest: Option<IdleCheck>,
 }
 
-/// Decides until `stop`.
+/// Runs the planner until `stop`.
 ///
 /// # Errors
 /// If planning panics.
@@ -166,9 +165,9 @@ impl Planner {
         Ok(())
     }
 
-    /// The catalog may go on after it lost its majority. Its first command of the new epoch says
-    /// so, and must not wait for what an operator or a client orders next: they would go by what
-    /// was before.
+    /// Records the new epoch after the catalog was recovered without its majority. This must be the
+    /// epoch's first command. Otherwise an operator's or client's next command would act on the old
+    /// state.
     async fn enter_epoch(&self) {
         let epoch = self.catalog.group().epoch().unwrap_or(0);
         if self.catalog.read(|c| c.epoch()) < epoch {
@@ -179,7 +178,7 @@ impl Planner {
         }
     }
 
-    /// Tells the catalog where groups are to live.
+    /// Sends the new placements to the catalog.
     async fn tell(&self, changes: Vec<Placed>) {
         let moves = futures::stream::iter(changes).map(async |change| {
             let change = MoveGroup {

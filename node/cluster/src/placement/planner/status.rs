@@ -1,13 +1,13 @@
-//! What the planner found last, for the status, the metrics and the log.
+//! The planner's latest findings, for the status, the metrics and the log.
 
 use std::collections::BTreeMap;
 
 use parking_lot::Mutex;
 
-/// Stuck groups that the log names one by one at each look.
+/// Maximum stuck groups to log individually per pass.
 const NAMED_MAX: usize = 10;
 
-/// How much is left to do. It is empty on a node that does not lead the catalog.
+/// The planner's remaining work. Empty on a node that does not lead the catalog.
 #[derive(Default)]
 pub struct PlannerStatus(Mutex<Found>);
 
@@ -18,13 +18,13 @@ struct Found {
 }
 
 impl PlannerStatus {
-    /// How many groups should change next, those aside that are on their way. None says a node that
-    /// does not lead the catalog, or has not heard yet how large all groups are.
+    /// The number of groups that should change next, excluding running moves. `None` if this node
+    /// does not lead the catalog or does not know all sizes yet.
     pub(crate) fn planned(&self) -> Option<u64> {
         self.0.lock().planned
     }
 
-    /// The groups that are on their way and get no further, and why.
+    /// The groups whose move is stuck, with the reason.
     pub(crate) fn stuck(&self) -> BTreeMap<u64, String> {
         self.0.lock().stuck.clone()
     }
@@ -33,7 +33,7 @@ impl PlannerStatus {
         *self.0.lock() = Found::default();
     }
 
-    /// Also says in the log which groups are newly stuck, and which get on again.
+    /// Stores the findings, and logs the groups that became stuck or unstuck.
     pub(super) fn set(&self, planned: Option<u64>, stuck: BTreeMap<u64, String>) {
         let before = self.stuck();
         let new = stuck.iter().filter(|(group, _)| !before.contains_key(group));

@@ -1,9 +1,8 @@
-//! What the leaders of groups know of them: how large they are, and how their moves get on. The
-//! node that leads the catalog asks all nodes from time to time. Who does not answer leaves what
-//! was known.
+//! Collects group sizes and move progress from the groups' leaders. The catalog's leader polls all
+//! nodes periodically. If a node does not respond, its previous reports remain.
 //!
-//! Parked groups may be very many, and do not change. They are asked for when the planner needs
-//! them, and otherwise seldom.
+//! Parked groups can be very numerous and do not change. They are polled when the planner needs
+//! them, and otherwise rarely.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -29,41 +28,41 @@ const PARKED_INTERVAL: Duration = Duration::from_secs(120);
 /// A group without a report for this long is new or has no leader. It counts as empty.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-/// A group that complete rounds have missed for so long has no leader. That is several rounds.
+/// A group missing from complete rounds for this long has no leader. This spans several rounds.
 const UNLED: Duration = Duration::from_secs(15);
-/// A move that has made no progress for so long is stuck.
+/// A move without progress for this long is stuck.
 const STILL: Duration = Duration::from_secs(30);
 
 /// How long one answer may take.
 const ANSWER_MAX: Duration = Duration::from_secs(2);
 
-/// Groups in one answer: about 10 KB. Who leads more is asked again.
+/// Groups per response, about 10 KB. Further groups need another request.
 const GROUPS_MAX: usize = 1_000;
 
-/// What the leader of the catalog has been told since it became that.
+/// The reports received since this node became the catalog's leader.
 pub(crate) struct Survey {
     groups: Arc<Groups>,
     peers: Arc<Peers>,
     stalls: Arc<Stalls>,
     sizes: Sizes,
-    /// When each group was last told of, and, if it was on its way, how that got on.
+    /// Each group's latest report and its time.
     led: BTreeMap<u64, (Instant, Report)>,
     began: Instant,
     asked: Option<Instant>,
     asking: JoinSet<(NodeId, Option<Vec<Report>>)>,
     answered: BTreeSet<NodeId>,
-    /// How often the size that a group counts has changed.
+    /// The number of changes to effective group sizes.
     resized: u64,
     wants_parked: bool,
-    /// Since when all rounds are complete: they include parked groups. Only then does it mean
-    /// something that a group is missing.
+    /// The time since which all rounds have included parked groups. Only such complete rounds show
+    /// that a group is missing.
     complete_since: Option<Instant>,
     /// When the last complete round ended.
     complete: Instant,
 }
 
 impl Survey {
-    /// Knows nothing yet. `stalls` are the moves that this node carries out.
+    /// Creates an empty survey. `stalls` tracks the moves that this node carries out.
     pub(crate) fn new(groups: Arc<Groups>, peers: Arc<Peers>, stalls: Arc<Stalls>) -> Survey {
         Survey {
             groups,
@@ -82,7 +81,7 @@ impl Survey {
         }
     }
 
-    /// Takes in what was answered.
+    /// Processes the responses that have arrived.
     pub(crate) async fn take_answers(&mut self) {
         let now = Instant::now();
         let was_asking = !self.asking.is_empty();
@@ -92,7 +91,7 @@ impl Survey {
             };
             self.answered.insert(node);
             for (count, report) in (1_usize..).zip(reports) {
-                // A node that was away may not know that others use the group again.
+                // A node that was down may not know that the group is active again.
                 if !report.is_parked || !self.is_led_by_leader(report.group) {
                     self.resized += u64::from(self.sizes.report(report.group, report.bytes, now));
                     self.led.insert(report.group, (now, report));
@@ -107,12 +106,12 @@ impl Survey {
         }
     }
 
-    /// A number that rises when a group counts more or less than before.
+    /// A counter that increases whenever a group's effective size changes.
     pub(crate) fn resized(&self) -> u64 {
         self.resized
     }
 
-    /// Whether all rounds from now on ask for parked groups, too. At first they do.
+    /// Sets whether every round includes parked groups. Initially it does.
     pub(crate) fn include_parked(&mut self, includes: bool) {
         self.wants_parked = includes;
     }
@@ -126,7 +125,7 @@ impl Survey {
         }
     }
 
-    /// Asks the nodes anew, if it is time.
+    /// Starts a new round, if one is due.
     pub(crate) fn ask(&mut self, nodes: impl Iterator<Item = NodeId>) {
         let now = Instant::now();
         let is_time = self
@@ -164,8 +163,8 @@ impl Survey {
         }
     }
 
-    /// What a group counts. Nothing is said of one that was not told, unless for long, while
-    /// `there` have all told theirs.
+    /// A group's effective size. An unreported group is unknown at first. It counts as empty after
+    /// a timeout, once all nodes in `there` have responded.
     pub(crate) fn bytes(&self, group: u64, there: &BTreeSet<NodeId>) -> Option<u64> {
         let is_over = self.began.elapsed() >= TIMEOUT && self.answered.is_superset(there);
         self.sizes.bytes(group).or(is_over.then_some(0))
@@ -176,13 +175,13 @@ impl Survey {
         report.is_some_and(|(at, report)| !report.is_parked && at.elapsed() < UNLED)
     }
 
-    /// Whether a leader has told of a group lately, or it needs none.
+    /// Whether a leader has reported the group recently, or the group needs no leader.
     pub(crate) fn is_led(&self, group: u64) -> bool {
         let report = self.led.get(&group);
         report.is_some_and(|(at, _)| self.complete.duration_since(*at) < UNLED)
     }
 
-    /// Why a group that is on its way gets no further; nothing if it does, or if it is too early to
+    /// The reason why a group's move is stuck. `None` if it is progressing or it is too early to
     /// say.
     pub(crate) fn stuck(&self, group: u64) -> Option<String> {
         if !self.is_led(group) {
@@ -195,13 +194,13 @@ impl Survey {
     }
 }
 
-/// What a leader tells of its group.
+/// A node's report on one group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Report {
     group: u64,
     bytes: u64,
     moving: Option<Stall>,
-    /// It is parked, as far as that node knows.
+    /// Whether the group is parked on the reporting node.
     is_parked: bool,
     /// The index of a parked group's last entry; 0 if it has none, or is not parked.
     last: u64,
@@ -244,7 +243,7 @@ where
         let reply = ask(after).await?;
         let is_last = !reply.more;
         reports.extend(in_words(reply).skip_while(|report| report.group <= after));
-        // An answer that does not go on would be asked for again forever.
+        // A response that does not advance would otherwise loop forever.
         if is_last || reports.last().is_none_or(|report| report.group == after) {
             return Ok(reports);
         }
@@ -286,7 +285,7 @@ enum LocalReport {
     Parked(ParkedMessages),
 }
 
-/// What one node tells: the groups that it leads, and those that are parked there.
+/// Builds this node's report on the groups that it leads or has parked.
 pub(crate) fn tell(groups: &Groups, stalls: &Stalls, asked: &pb::Sizes) -> pb::SizesReply {
     let now = Instant::now();
     // One more than fits shows that another page follows.

@@ -1,4 +1,4 @@
-//! When each group that this node leads may be parked at the earliest. It is not looked at before.
+//! Tracks the earliest time at which each group led here can be parked, and skips it until then.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use tokio::time::Instant;
 /// Bounds the wait, so that any setting can be added to the time.
 const WAIT_MAX: Duration = Duration::from_secs(3_600);
 
-/// The groups that this node leads, or did when it last looked at them.
+/// The groups that this node led at their last check.
 pub(super) struct Candidates {
     updates: Updates,
     /// Each is in `due` once.
@@ -31,7 +31,8 @@ impl Candidates {
         }
     }
 
-    /// The led groups that no client has used for `after`. Those that stay so are given again.
+    /// Returns the led groups that have been idle for `after`. Groups that stay idle are returned
+    /// again.
     pub(super) fn unused(&mut self, groups: &Groups, after: Duration) -> Vec<Arc<Group>> {
         let now = Instant::now();
         // A leader begins its term with an entry, which updates its replica.

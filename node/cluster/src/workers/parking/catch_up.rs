@@ -1,8 +1,8 @@
 //! Opens parked replicas that have missed entries.
 //!
-//! A group may be parked while one of its nodes is away, and then nothing sends that node the rest
+//! A group may be parked while one of its nodes is down, and then nothing sends that node the rest
 //! of the log. So each node compares its parked replicas with those of its peers. The comparison
-//! needs only what parked logs say, so it also works after any node has restarted.
+//! uses only the parked logs, so it also works after any node has restarted.
 //!
 //! An opened replica looks for a leader. That wakes the others, and their leader brings it up to
 //! date.
@@ -17,7 +17,7 @@ use tokio::time::Instant;
 use super::{INTERVAL, Parking};
 use crate::placement::survey::parked_on;
 
-/// Replicas that are opened at one look. Each stays in memory on all its nodes until it is parked
+/// Maximum replicas opened per check. Each stays in memory on all its nodes until it is parked
 /// again.
 const OPENED_MAX: usize = 16;
 /// The pause between a peer's connection and the first comparison. Later pauses grow fourfold. The

@@ -1,5 +1,5 @@
-//! Parks groups that no client has used for a while, and opens those again whose messages are too
-//! old or due, or whose replica here is outdated: see `raft/src/groups/parked.rs`.
+//! Parks idle groups. Reopens groups whose messages are expired or due, or whose local replica is
+//! outdated. See `raft/src/groups/parked.rs`.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -22,27 +22,27 @@ mod catch_up;
 
 use candidates::Candidates;
 
-/// How often groups are looked at.
+/// Interval between checks.
 const INTERVAL: Duration = Duration::from_secs(1);
 /// Groups that are parked at a time. Each may write a checkpoint first.
 const AT_ONCE_MAX: usize = 16;
-/// Groups that are opened at one look. Each then takes memory until it is parked again.
+/// Maximum groups opened per check. Each uses memory until it is parked again.
 const OPENED_MAX: usize = 64;
-/// How much longer each further member of a group waits before it opens the group: a node that is
-/// there may be unable to.
+/// Each further member of a group waits this much longer before opening it. An earlier member may
+/// be reachable but unable to open it.
 const TURN_MS: u64 = 60_000;
 
-/// What it needs to know.
+/// The worker that parks and reopens groups.
 pub(crate) struct Parking {
-    /// Knows what this node leads.
+    /// This node's replicas.
     pub groups: Arc<Groups>,
-    /// Knows which nodes are there.
+    /// Shows which nodes are reachable.
     pub peers: Arc<Peers>,
-    /// Tells the time.
+    /// Provides the clock.
     pub env: Env,
-    /// Knows what groups are to do.
+    /// Shows which groups have pending work.
     pub catalog: Arc<CatalogView>,
-    /// How long a group stays open that nobody uses.
+    /// How long an idle group stays open.
     pub after: Duration,
 }
 
@@ -50,7 +50,7 @@ impl Sweep for Parking {
     const NAME: &'static str = "parking";
 
     async fn sweep(&self, guard: &Guard) {
-        // Apart, because parking thousands of groups takes a while.
+        // Separate loops, because parking thousands of groups takes a while.
         futures::future::join3(self.open_overdue(), self.catch_up(), self.park_unused(guard)).await;
     }
 }
@@ -61,7 +61,7 @@ impl Parking {
         loop {
             interval.tick().await;
             for id in self.overdue() {
-                // It drops what is too old once it has a leader.
+                // The group drops expired messages once it has a leader.
                 self.groups.open_soon(id);
             }
         }
@@ -83,8 +83,7 @@ impl Parking {
         }
     }
 
-    /// Parked groups that this node is to open, because they have messages that are too old or
-    /// due.
+    /// Parked groups with expired or due messages that this node should open.
     fn overdue(&self) -> Vec<GroupId> {
         let now = self.env.clock.now();
         let is_there = |node| self.peers.is_connected(node);
@@ -105,14 +104,14 @@ impl Parking {
     }
 
     fn has_no_work(&self, group: &Group) -> bool {
-        // One after the other: others read the catalog while they read the group.
+        // Do not nest these reads: other code reads the catalog while it reads the group.
         let is_for_endpoints = self.catalog.read(|c| {
             let record = c.group(group.id()).filter(|record| !has_work(c, record))?;
             let resource = record.resource.as_ref().map(ResourceKey::resource_type);
             Some(resource.and_then(ResourceType::sender).is_some())
         });
         match is_for_endpoints {
-            // These messages are sent without anybody's asking for them.
+            // These messages are pushed without a client request.
             Some(true) => group.replica().read(Machine::message_bytes) == 0,
             Some(false) => true,
             None => false,
