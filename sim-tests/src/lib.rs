@@ -1,11 +1,12 @@
-//! The same node under simulation: whole clusters on turmoil's network, disks and clock, from a
-//! seed.
+//! Deterministic simulation of whole clusters. The production node runs on turmoil's network, disks
+//! and clock, driven by a seed.
 //!
-//! [`scenario`] draws what a run is; [`run`] plays it on a [`stage`]: nodes live through [`faults`]
-//! while clients call them. [`rules`] say what must hold of replicas, [`services`] what clients do
-//! and must see; [`history`] keeps what they saw. [`world`] is what a simulated node is handed.
+//! [`scenario`] generates a run, and [`run`] executes it on a [`stage`], where nodes suffer
+//! [`faults`] while clients call them. [`rules`] holds the invariants of replicas. [`services`]
+//! holds the client workloads and their checks, and [`history`] records what clients saw. [`world`]
+//! is a simulated node's environment.
 //!
-//! [`search`] plays many runs, and [`explain`] tells a person what was violated.
+//! [`search`] executes many runs, and [`explain`] reports violations.
 
 pub mod explain;
 pub mod faults;

@@ -1,4 +1,5 @@
-//! The time of a run: simulated, or, where the workloads work on a real cluster, since they began.
+//! The current time of a run. It is simulated time or, on a real cluster, the time since the
+//! workloads started.
 
 use std::sync::OnceLock;
 use std::time::{Duration, Instant};

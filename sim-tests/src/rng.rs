@@ -1,7 +1,7 @@
-//! Numbers from a seed: the only randomness of a simulation that is ours.
+//! The seeded generator behind all of the simulation's own randomness.
 //!
-//! A seed must give the same run next year, so that this is SplitMix64, written out, and not
-//! whatever a library thinks best.
+//! A seed must always give the same run. So SplitMix64 is implemented here, because a library could
+//! change its algorithm.
 
 use std::ops::Range;
 

@@ -1,4 +1,4 @@
-//! What the command line can ask for. Each task says whether all was well.
+//! The tasks that the command line can run. Each returns whether it passed.
 
 use std::ops::ControlFlow;
 use std::path::Path;

@@ -1,5 +1,5 @@
-//! Plants one bug after the other and says which seed finds it first, and by which rule. Each run
-//! is a process: see `sim_tests::search::trust`.
+//! Plants each bug in turn, and reports the first seed and the rule that find it. Each run has its
+//! own process: see `sim_tests::search::trust`.
 
 use std::process::Command;
 

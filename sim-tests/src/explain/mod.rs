@@ -1,5 +1,5 @@
-//! Tells a person what was violated: how to repeat the run, the rule, what happened to the messages
-//! that it is about, which faults were under way, and what nodes did meanwhile.
+//! Explains a violation. The report has the command to reproduce it, the rule, the history of the
+//! affected messages, the active faults and the nodes' activity.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;

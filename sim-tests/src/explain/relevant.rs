@@ -1,4 +1,5 @@
-//! Which part of a history a violation is about: its calls, and what its service says about them.
+//! Selects the part of a history that matters for a violation: its calls, and their service's
+//! account of them.
 
 use std::collections::BTreeSet;
 use std::time::Duration;

@@ -1,6 +1,7 @@
-//! Two nodes, one of which leads a queue, hear of each other only, and all other nodes hear of
-//! nobody. With five nodes the catalog has no majority then, while queues with replicas on the two
-//! may have one: they must go on, and what they acknowledge must count.
+//! Two nodes, one of which leads a queue, reach only each other. All other nodes are isolated.
+//!
+//! With five nodes the catalog loses its majority, but queues with replicas on both nodes may keep
+//! theirs. Those queues must keep working, and their acknowledged writes must survive.
 
 use std::time::Duration;
 

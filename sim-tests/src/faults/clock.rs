@@ -1,4 +1,4 @@
-//! A node's clock jumps, forwards or backwards, and back again when this ends.
+//! A node's clock jumps forwards or backwards, and returns when the fault ends.
 
 use std::time::Duration;
 

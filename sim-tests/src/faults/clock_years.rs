@@ -1,5 +1,5 @@
-//! The clocks of a minority jump by days or years, forwards or backwards, and back again when this
-//! ends. No clock that is right may notice: the nodes go by the time that a majority's clocks allow
+//! The clocks of a minority jump forwards or backwards by days or years, and return when the fault
+//! ends. This must have no visible effect, because nodes follow the majority's time
 //! (`node/core/src/clock`).
 
 use std::time::Duration;

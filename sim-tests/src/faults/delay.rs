@@ -1,4 +1,4 @@
-//! Messages between two nodes take long, and overtake each other.
+//! Messages between two nodes are delayed and reordered.
 
 use std::time::Duration;
 

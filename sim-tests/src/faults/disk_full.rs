@@ -1,4 +1,4 @@
-//! A node's disk is full: nothing can be added, until somebody makes room.
+//! A node's disk is full, and nothing can be added until space is freed.
 
 use std::time::Duration;
 

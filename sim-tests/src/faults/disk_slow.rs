@@ -1,4 +1,4 @@
-//! A node's disk takes its time.
+//! A node's disk is slow.
 
 use std::time::Duration;
 

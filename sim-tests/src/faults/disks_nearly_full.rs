@@ -1,5 +1,5 @@
-//! The disks of all nodes are above their hard watermark at once: writes are throttled, everything
-//! else goes on, and writes are taken again when there is room.
+//! All disks are above their hard watermark at once. Writes are throttled until there is space
+//! again, and everything else keeps working.
 
 use std::time::Duration;
 

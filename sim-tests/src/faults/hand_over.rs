@@ -1,4 +1,4 @@
-//! A node is asked to end: it hands over what it leads, and is started again.
+//! A node shuts down gracefully, transfers its leaderships, and restarts.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! Clients do not reach a node, its peers do.
+//! A node is unreachable for clients, but not for its peers.
 
 use std::time::Duration;
 

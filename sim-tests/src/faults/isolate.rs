@@ -1,4 +1,4 @@
-//! One node is cut off for long: the others purge the log that it would need.
+//! One node is isolated for so long that the others purge the log entries it needs.
 
 use std::time::Duration;
 

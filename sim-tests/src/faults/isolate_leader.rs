@@ -1,4 +1,4 @@
-//! A leader is cut off from its peers, while clients still reach it: it must not go on answering.
+//! A leader is isolated from its peers while clients still reach it. It must stop answering.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! A node's process dies (kill -9) and starts again: what it wrote, the operating system keeps.
+//! A node's process is killed (kill -9) and restarts. The operating system keeps what it wrote.
 
 use std::time::Duration;
 

@@ -1,6 +1,5 @@
-//! A node's process ends within a step of its log: between two writes or syncs, or where the log
-//! goes on to another segment. Either it starts again with the page cache as it was, or power is
-//! lost, too.
+//! A node crashes inside a log operation: between two writes or syncs, or during segment rotation.
+//! It either restarts with its page cache intact, or also loses power.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! Now and then a message between two nodes is lost, and with it the connection it was on.
+//! Messages between two nodes are occasionally lost, which breaks their connection.
 
 use std::time::Duration;
 

@@ -1,6 +1,5 @@
-//! A node dies and its checkpoint of a group is lost or damaged, by a disk that does not keep what
-//! it was given. The node has to notice, and to get the state from another one before it takes part
-//! again.
+//! A node dies, and a faulty disk loses or corrupts one of its checkpoints. The node must detect
+//! this, and fetch the state from a peer before it takes part again.
 
 use std::time::Duration;
 

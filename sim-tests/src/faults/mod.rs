@@ -1,7 +1,7 @@
-//! What goes wrong. A fault is a file with a [`Fault`] in it, and a line in [`FAULTS`].
+//! Fault injection. Each fault is a file with a [`Fault`], and a line in [`FAULTS`].
 //!
-//! Faults leave what the cluster promises to survive: at most one node, the scenario's victim,
-//! loses data that it had synced. The exception is the ruin, after which other rules hold.
+//! Faults stay within what the cluster promises to survive: at most one node, the scenario's
+//! victim, loses synced data. The exception is `ruin`, after which different rules apply.
 
 use std::ops::Range;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! Some nodes do not hear others any more, who still hear them.
+//! A one-way partition: some nodes stop receiving from others, which still receive from them.
 
 use std::time::Duration;
 

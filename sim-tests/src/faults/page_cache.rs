@@ -1,6 +1,5 @@
-//! One sync of a node's log fails. The node must stop, and starts again with a page cache that has
-//! what the disk has not. Later power is lost, and with it those pages, unless the node has written
-//! them again.
+//! One sync of a node's log fails. The node must stop, and it restarts with data in the page cache
+//! that is not on disk. A later power loss drops those pages, unless the node has rewritten them.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! The nodes fall into two parts that do not hear of each other.
+//! A network partition splits the nodes into two sides.
 
 use std::time::Duration;
 

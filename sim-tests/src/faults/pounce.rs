@@ -1,6 +1,5 @@
-//! A node loses power at the worst moment: just when it has voted, or was given entries to keep.
-//! All disks are slow meanwhile, half of the time, so that there is something between the two to be
-//! lost.
+//! A node loses power at the worst moment, just after it votes or receives entries. In half of the
+//! cases all disks are also slow, so that there is unsynced data to lose.
 
 use std::cell::Cell;
 use std::rc::Rc;

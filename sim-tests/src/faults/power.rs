@@ -1,4 +1,4 @@
-//! Power goes: what a node had not synced is lost, or torn within a write.
+//! Power loss. A node's unsynced writes are lost or torn.
 
 use std::time::Duration;
 

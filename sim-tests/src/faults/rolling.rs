@@ -1,4 +1,4 @@
-//! A rolling restart: one node after the other is asked to end, and started again.
+//! A rolling restart: each node in turn shuts down gracefully and restarts.
 
 use std::time::Duration;
 

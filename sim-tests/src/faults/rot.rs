@@ -1,5 +1,5 @@
-//! A sector in the used part of the victim's log is spoilt while it is down. The node must reject
-//! to start rather than go on with what it has left, unless what is spoilt is not needed any more.
+//! A used sector of the victim's log is corrupted while the node is down. The node must refuse to
+//! start, unless the corrupted data is no longer needed.
 
 use std::time::Duration;
 

@@ -1,6 +1,5 @@
-//! All nodes but one lose their disks. What is left is no majority of any group, so that the
-//! cluster must reject everybody from now on, whatever the others come back as: to go on would be
-//! to lie.
+//! All nodes but one lose their disks. No group has a majority left, so the cluster must reject all
+//! requests from then on, however the other nodes return. Serving would hide the data loss.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! A leader is far away: its peers hear all that it says, too late for their answers to count.
+//! A leader has high latency. Its peers receive all its messages, but their responses come too late
+//! to count.
 
 use std::time::Duration;
 

@@ -1,5 +1,5 @@
-//! A node's disk fails to make data durable (EIO from fdatasync). The node must stop, and lose
-//! power: what the failed sync was about may be there or not.
+//! A node's sync fails (EIO from fdatasync). The node must stop, and then loses power. The data of
+//! the failed sync may or may not survive.
 
 use std::time::Duration;
 

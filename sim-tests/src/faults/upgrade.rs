@@ -1,6 +1,6 @@
-//! A rolling upgrade: some nodes begin at an earlier level and are upgraded one by one. The first
-//! one may go back once before the last one is upgraded: until then the cluster's level cannot
-//! rise.
+//! A rolling upgrade: some nodes start at an earlier feature level and are upgraded one by one. The
+//! first may roll back once before the last is upgraded. The cluster's level cannot rise until
+//! then.
 
 use std::collections::BTreeSet;
 use std::time::Duration;

@@ -1,5 +1,5 @@
-//! The victim comes back with an empty disk under its old number. It has lost votes and promises,
-//! so that the cluster must reject it.
+//! The victim returns with an empty disk under its old node id. It has lost its votes and promises,
+//! so the cluster must reject it.
 
 use std::time::Duration;
 

@@ -1,7 +1,7 @@
-//! What clients saw: every call, as it was made and as it ended.
+//! The clients' history: every call and its outcome.
 //!
-//! A call's interval from `began` to `ended` holds the moment at which the cluster did its part,
-//! nothing more is known. What it means is for each service to say.
+//! The cluster executed a call at some unknown moment between `began` and `ended`. Each service
+//! interprets its own calls.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! What happened in a run, line by line, for people and for the comparison of two runs.
+//! A line-by-line record of a run, for reading and for comparing two runs.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! What has begun and not ended: when a run hangs, this says which workload does, and on what.
+//! Tracks unfinished work. When a run hangs, this shows which workload is stuck, and on what.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

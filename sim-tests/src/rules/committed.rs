@@ -1,6 +1,8 @@
-//! State machine safety: no two replicas apply different entries at the same index; and leader
-//! completeness: what one has applied, no later leader's log lacks (Raft, figure 3). Both hold
-//! within an epoch: a recovery loses entries, and reuses their indexes.
+//! State machine safety and leader completeness (Raft, figure 3).
+//!
+//! No two replicas apply different entries at the same index, and every later leader has all
+//! applied entries. Both hold only within an epoch, because a recovery loses entries and reuses
+//! their indexes.
 
 use std::collections::BTreeMap;
 

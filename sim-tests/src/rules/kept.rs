@@ -1,8 +1,7 @@
-//! What a node has promised it still has after a restart, whatever it restarted from (Raft, figure
-//! 2: `currentTerm`, `votedFor` and `log[]` are persistent; `raft/README.md`: acknowledged means
-//! durable).
+//! A node keeps its votes and durable entries across any restart (Raft, figure 2: `currentTerm`,
+//! `votedFor` and `log[]` are persistent; `raft/README.md`: acknowledged means durable).
 //!
-//! Others can make up for one node that forgets, so that this may take long to be seen by clients.
+//! Other replicas can mask one node's loss, so clients might not notice it for a long time.
 
 use std::collections::BTreeMap;
 

@@ -1,7 +1,7 @@
-//! Log matching: two logs that have an entry of the same term at the same index are equal up to it
-//! (Raft, figure 3).
+//! Log matching: if two logs have an entry with the same term and index, they are equal up to that
+//! entry (Raft, figure 3).
 //!
-//! Seen entry by entry: an entry is the same wherever it is, and so is the one before it.
+//! The check works entry by entry: each entry and its predecessor must be the same in every log.
 
 use std::collections::BTreeMap;
 

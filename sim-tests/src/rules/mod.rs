@@ -1,6 +1,5 @@
-//! What must always hold of replicas, whatever they keep: Raft's rules and the cluster's, one a
-//! file, each with its source, and each a line in [`RAFT`]. What clients must see, each service
-//! says itself.
+//! Invariants of all replicas, from Raft and from the cluster's design. Each rule has a file that
+//! cites its source, and a line in [`RAFT`]. Each service defines its own client-visible rules.
 
 mod committed;
 mod equal_states;

@@ -1,4 +1,4 @@
-//! What rules of replicas look at.
+//! The replica steps that the rules inspect.
 
 use raft::probe::{EntryMark, RecoveredState};
 use raft::types::{GroupId, LogIndex, NodeId};

@@ -1,4 +1,4 @@
-//! What must not have happened, and did.
+//! A violation of a rule.
 
 use std::fmt;
 use std::time::Duration;

@@ -1,5 +1,5 @@
-//! One attempt at a call: a request and its reply, on a connection of its own. The simulation's
-//! clients make them over its network, and others may over a real one.
+//! One attempt at a call: a request and its reply on their own connection. It works over the
+//! simulated network or a real one.
 
 use std::time::Duration;
 

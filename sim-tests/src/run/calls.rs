@@ -1,5 +1,5 @@
-//! Calls over the simulated network, repeated as SDKs do, under one invocation id, on server
-//! errors, throttling, and when no answer comes.
+//! Calls over the simulated network. Like an SDK, the client retries under one invocation id after
+//! server errors, throttling and timeouts.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

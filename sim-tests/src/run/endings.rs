@@ -1,4 +1,4 @@
-//! Runs that do not end well, as broken rules.
+//! Reports abnormal ends of a run as violations.
 
 use std::any::Any;
 use std::time::Duration;

@@ -1,5 +1,5 @@
-//! Replies that are streams of events. What came until the client left, or until the connection
-//! broke, is the reply.
+//! Event stream replies. The reply consists of the events received before the client left or the
+//! connection broke.
 
 use std::pin::pin;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! Plays one scenario from its beginning to its verdict.
+//! Runs one scenario from start to verdict.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;

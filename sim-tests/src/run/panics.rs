@@ -1,8 +1,7 @@
-//! Panics inside of runs: kept instead of printed.
+//! Captures panics inside runs instead of printing them.
 //!
-//! A panic of a task ends its simulated host with a message that says only that; what the task said
-//! is known to nobody but the hook. So the hook keeps the first panic of each thread, with its
-//! place.
+//! A task's panic ends its simulated host with a generic message, and only the panic hook sees the
+//! original. So the hook saves the first panic of each thread, with its location.
 
 use std::any::Any;
 use std::cell::RefCell;

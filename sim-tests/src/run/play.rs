@@ -1,4 +1,4 @@
-//! The run itself: faults at their times, steps of the simulation, and nodes that start again.
+//! The main loop, which injects faults on schedule, steps the simulation and restarts nodes.
 
 use std::time::Duration;
 

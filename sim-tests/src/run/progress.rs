@@ -1,4 +1,4 @@
-//! How far a run is, for those who look at it from other threads, and for the trace.
+//! A run's progress, for other threads and for the trace.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};

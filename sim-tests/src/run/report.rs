@@ -1,4 +1,4 @@
-//! What came of a run, in short: what one process tells another.
+//! A run's summary, as passed between processes.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! What there is before a run begins.
+//! Sets up a run.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

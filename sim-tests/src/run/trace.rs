@@ -1,10 +1,10 @@
-//! All that a run does, as text: every event of every crate at the debug level, under the spans it
-//! happened in, which name the node, and with the simulated time. Steps of replicas, calls, and
-//! faults are events too. Two runs of one scenario must give the same bytes.
+//! A text trace of a run. It has every crate's debug-level events, with the simulated time and the
+//! spans that name the node. Replica steps, calls and faults are events too. Two runs of one
+//! scenario must produce the same bytes.
 //!
-//! One thing is taken out: texts of [`std::time::Instant`]s. openraft prints the instants of its
-//! leases and of votes. In a simulation they are right relative to each other, but count from the
-//! boot of the real machine. See [`without_instants`].
+//! Printed [`std::time::Instant`]s are removed. openraft prints them for leases and votes. In a
+//! simulation they are correct relative to each other, but count from the real machine's boot. See
+//! [`without_instants`].
 
 use std::io::{self, Write};
 use std::sync::{Arc, Mutex, PoisonError};

@@ -1,4 +1,4 @@
-//! Requests as a service's protocol has them, and its replies as JSON: see [`Wire`].
+//! Encodes requests in a service's protocol, and converts replies to JSON. See [`Wire`].
 
 use anyhow::anyhow;
 use bytes::Bytes;

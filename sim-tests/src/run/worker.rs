@@ -1,4 +1,4 @@
-//! Plays one run in this process, and notices if simulated time stands still in it.
+//! Executes one run in this process, and detects when simulated time stalls.
 
 use std::io::{Read, Write};
 use std::sync::{Arc, mpsc};

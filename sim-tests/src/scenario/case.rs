@@ -1,6 +1,6 @@
-//! A scenario in a file, with what it once found. Nothing of it is drawn from the seed when it is
-//! read, so that it stays the same when scenarios are drawn otherwise; what clients do within their
-//! workload still is.
+//! A scenario saved in a file, with the violation that it once found. Loading it draws nothing from
+//! the seed, so it survives changes to scenario generation. Clients still draw their actions from
+//! the seed.
 
 use std::path::Path;
 

@@ -1,9 +1,8 @@
-//! Less of a scenario: fewer faults, fewer clients, a shorter load. Whatever is left is as it was,
-//! since everything draws from a generator that is named after itself.
+//! Reduces a scenario to fewer faults, fewer clients or a shorter load. The remaining parts do not
+//! change, because each draws from its own named generator.
 //!
-//! Only the network is not so independent: turmoil draws the latency of all messages from one
-//! generator, so that a cut moves them. A cut scenario is a relative of the whole one, not a part
-//! of the same run.
+//! The network is the exception. turmoil draws all message latencies from one generator, so a cut
+//! changes them. A cut scenario is therefore similar to the original run, but not a subset of it.
 
 use std::fmt;
 use std::time::Duration;

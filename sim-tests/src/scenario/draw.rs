@@ -1,5 +1,5 @@
-//! The scenario of a seed. Each thing is drawn from a generator that is named after it, so that a
-//! new one leaves the others as they were.
+//! Generates a scenario from a seed. Each part draws from its own named generator, so adding a part
+//! does not change the others.
 
 use std::ops::Range;
 use std::time::Duration;

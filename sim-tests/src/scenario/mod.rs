@@ -1,7 +1,6 @@
-//! What a run is, drawn from its seed before it begins: how many nodes and clients, which
-//! workloads, and when which fault happens. A [`Cut`] takes something away afterwards, without
-//! changing what is left; a [`Case`] holds all of a scenario in a file, for the day on which seeds
-//! are drawn from otherwise.
+//! The plan of a run, generated from its seed: node and client counts, workloads and the fault
+//! schedule. A [`Cut`] removes parts without changing the rest. A [`Case`] saves a whole scenario
+//! in a file, so that it survives changes to the generator.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! What the parts of a run know of its scenario.
+//! The views of a scenario that the parts of a run get.
 
 use std::time::Duration;
 

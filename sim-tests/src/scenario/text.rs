@@ -1,5 +1,4 @@
-//! How parts of a scenario are written in a file: faults and workloads by name, times in
-//! milliseconds.
+//! The file format of a scenario's parts: faults and workloads by name, times in milliseconds.
 
 /// Times, in whole milliseconds.
 pub(super) mod ms {

@@ -1,5 +1,6 @@
-//! Many runs. [`pool`] plays them side by side. [`explore`] looks for seeds that fail, [`shrink`]
-//! makes a failing scenario smaller, and [`trust`] asks how soon seeds find a planted bug.
+//! Searches over many runs. [`pool`] executes them in parallel. [`explore`] looks for failing
+//! seeds, [`shrink`] minimizes a failing scenario, and [`trust`] measures how soon seeds find a
+//! planted bug.
 
 pub mod explore;
 pub mod pool;

@@ -1,8 +1,8 @@
-//! Plays scenarios, several at a time, each in a process of its own.
+//! Runs scenarios in parallel, each in its own process.
 //!
-//! Threads would not do: tokio numbers tasks across the whole process and drops those of a runtime
-//! in an order that depends on the numbers, so that two runs side by side change each other. A
-//! process can also be ended when nobody wants its result any more.
+//! Threads would break determinism. tokio numbers tasks across the whole process, and a runtime
+//! drops its tasks in an order that depends on those numbers. A process can also be killed when its
+//! result is no longer needed.
 
 use std::io::{Read, Write};
 use std::ops::ControlFlow;

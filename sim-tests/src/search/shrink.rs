@@ -1,9 +1,9 @@
-//! Makes a failing scenario smaller, as long as it still breaks the same rule: a shorter load,
-//! fewer clients, fewer faults, until none of them can be taken away alone.
+//! Shrinks a failing scenario while it still breaks the same rule. It shortens the load and removes
+//! clients and faults, until no single one can be removed.
 //!
-//! Lists are reduced as delta debugging does (Zeller, "Yesterday, my program worked", 1999): leave
-//! out a half, then a quarter, and so on. Candidates of one size are played at once; the first in
-//! order that still fails counts, so that the result does not depend on which thread was faster.
+//! Lists are reduced by delta debugging (Zeller, "Yesterday, my program worked", 1999): drop a
+//! half, then a quarter, and so on. Candidates of one size run concurrently. The first failing one
+//! in list order wins, so the result does not depend on timing.
 
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;

@@ -1,8 +1,8 @@
-//! Trust in the checkers: with a bug planted on purpose, how many seeds does it take to find it?
+//! Tests the checkers by counting the seeds needed to find a planted bug.
 //!
-//! Play each run in a process of its own, as the binary `trust` does, if the seed is to be named:
-//! something that a process keeps still passes from one run to the next, whatever thread they are
-//! on, so that a seed that was played after others may not find again what it found.
+//! To get a reproducible seed, give each run its own process, as the `trust` binary does. Some
+//! process state still leaks between runs, even across threads. A seed that ran after others may
+//! therefore not reproduce its result.
 
 use std::thread;
 

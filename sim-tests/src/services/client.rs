@@ -1,4 +1,4 @@
-//! Who makes the calls of workloads.
+//! The client through which workloads make calls.
 
 use std::collections::BTreeMap;
 use std::pin::Pin;

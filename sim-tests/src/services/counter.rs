@@ -1,5 +1,5 @@
-//! Counters, a service that exists in tests only: what one of its clients does, and the rule that
-//! it must see kept. A run has it only if its scenario asks for it.
+//! A test-only counter service, with its workload and its rule. It runs only if the scenario asks
+//! for it.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

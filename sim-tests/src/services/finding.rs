@@ -1,7 +1,7 @@
-//! What a rule of what clients saw finds, and what it has to allow for.
+//! The findings of client-side rules, and the tolerances that those rules apply.
 //!
-//! A rule reports only what no correct cluster can do, whatever the moments within the calls'
-//! intervals were, and however far the run lets clocks differ.
+//! A rule reports only behavior that no correct cluster could show. It allows for any timing within
+//! the calls' intervals, and for the run's clock skew.
 
 use std::time::Duration;
 

@@ -1,5 +1,5 @@
-//! What clients do, and what they must see: a directory for each service, and a line in
-//! [`SERVICES`]. What all services share stands beside the directories.
+//! Client workloads and client-visible rules. Each service has a directory and a line in
+//! [`SERVICES`]. Shared code is next to the directories.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;

@@ -1,6 +1,6 @@
-//! An operator who drains a node, waits until it has nothing left or loses patience, and puts it
-//! back; and who has other nodes lead. With more nodes than replicas, groups move all the while,
-//! and come back to nodes that have forgotten them.
+//! An operator that drains a node, waits until it is empty or a timeout passes, and cancels the
+//! drain. It also transfers leaderships. With more nodes than replicas, groups move constantly, and
+//! return to nodes that have discarded them.
 
 use std::sync::Arc;
 use std::time::Duration;

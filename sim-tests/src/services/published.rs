@@ -1,4 +1,4 @@
-//! What topics publish, as far as those have to know it who look at queues only.
+//! The facts about published messages that the queue rules need.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,4 @@
-//! How a service's requests and replies are written.
+//! The wire format of a service's requests and replies.
 
 /// What a client has to write.
 #[derive(Clone, Copy, Debug)]

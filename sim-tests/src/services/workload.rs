@@ -1,4 +1,4 @@
-//! What a workload is, and what it has.
+//! The definition of a workload, and its context.
 
 use std::future::Future;
 use std::pin::Pin;

@@ -1,5 +1,5 @@
-//! The simulated cluster, and how its nodes are configured: with limits so small that a short run
-//! reaches them.
+//! The simulated cluster and its node configuration. The limits are small enough for a short run to
+//! reach them.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,8 +1,7 @@
-//! A simulated host with a node on it: its dials, its lives, and what keeps it going.
+//! A simulated host: its node, its fault controls and its restarts.
 //!
-//! A node that ends by itself, or was asked to, is started again after a pause, as a supervisor
-//! would. A dead process has no tasks left, so that the driver of the simulation starts the host
-//! anew for it.
+//! A node that exits is restarted after a pause, as under a supervisor. A killed process has no
+//! tasks left, so the simulation's driver restarts its host.
 
 use std::path::Path;
 use std::sync::Arc;

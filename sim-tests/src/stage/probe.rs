@@ -1,4 +1,4 @@
-//! How a node tells its steps to the [`Watch`].
+//! Reports a node's steps to the [`Watch`].
 
 use std::sync::Arc;
 

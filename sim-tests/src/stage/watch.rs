@@ -1,5 +1,4 @@
-//! What the replicas of all nodes did, checked while they do it: Raft's safety properties as the
-//! rules under `rules/` state them.
+//! Observes all replicas, and checks each step against Raft's safety properties in `rules/`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! Harm to the checkpoint files of the current host, durable, while no node runs on it.
+//! Durably damages the current host's checkpoint files while no node runs on it.
 
 use std::io;
 use std::os::unix::fs::FileExt;

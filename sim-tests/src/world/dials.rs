@@ -1,4 +1,4 @@
-//! What faults turn at a host, and its world reads.
+//! A host's fault controls. Faults set them, and the simulated environment reads them.
 
 use std::fmt;
 use std::io;

@@ -1,5 +1,4 @@
-//! Files on turmoil's simulated file system: what was not synced is lost, or torn, when power is
-//! lost.
+//! Files on turmoil's simulated file system. A power loss drops or tears unsynced writes.
 
 use std::any::Any;
 use std::collections::BTreeSet;

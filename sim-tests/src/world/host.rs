@@ -1,5 +1,5 @@
-//! What the operating system of a simulated host tells: how much room its disk has, which a fault
-//! sets. The rest is a secret, for a number of the real machine would make each run another one.
+//! A simulated host's operating system. It reports only disk space, which a fault sets. Any value
+//! from the real machine would make runs nondeterministic.
 
 use std::path::Path;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! The outside world of a simulated host: everything that `node::run` is handed, with dials at it.
+//! A simulated host's environment: everything passed to `node::run`, with fault controls.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -1,8 +1,8 @@
-//! Pages that read well and are not on the disk: what a failed sync leaves on Linux.
+//! Models pages that are readable but not on disk, as a failed sync leaves them on Linux.
 //!
-//! The file system of the simulation keeps what was not synced and writes it with the next sync. A
-//! real one takes the pages for clean once their sync has failed. So this remembers what stood
-//! there before, and puts it back when power is lost, unless somebody has written there again.
+//! The simulated file system keeps unsynced data and writes it with the next sync. A real one marks
+//! the pages clean after a failed sync. So this module saves the old contents, and restores them on
+//! power loss unless the pages were rewritten.
 
 use std::collections::BTreeSet;
 use std::io;

@@ -1,5 +1,5 @@
-//! Reads as tasks on the simulated host, whose disk belongs to its thread. What a slow disk takes
-//! is waited for before each of them.
+//! Runs reads as tasks on the simulated host, because its disk is tied to its thread. A slow disk
+//! adds a delay before each read.
 
 use std::io;
 use std::sync::Arc;

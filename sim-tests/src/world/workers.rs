@@ -1,5 +1,5 @@
-//! A node's blocking loops as tasks: the simulated disk belongs to the host's thread, and answers
-//! at once. What a slow disk takes is waited for before each round.
+//! Runs a node's blocking loops as tasks. The simulated disk is tied to the host's thread and
+//! responds immediately. A slow disk adds a delay before each round.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Plays many seeds on all cores, and says what came of them.
+//! Runs many seeds on all cores, and reports the results.
 
 use std::io::IsTerminal;
 use std::ops::{ControlFlow, Range};

@@ -1,4 +1,4 @@
-//! What came of many runs.
+//! Summarizes the results of many runs.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;

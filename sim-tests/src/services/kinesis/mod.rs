@@ -1,4 +1,4 @@
-//! Kinesis: what its clients do, the facts in what they saw, and the rules that these must keep.
+//! Kinesis workloads, the facts derived from their calls, and the rules that check those facts.
 
 use super::{Service, Wire};
 

@@ -1,4 +1,4 @@
-//! What a history says of the records that a violation is about: who put them, and who read them.
+//! Describes the records involved in a violation: which clients put them and which read them.
 
 use std::ops::RangeInclusive;
 use std::time::Duration;

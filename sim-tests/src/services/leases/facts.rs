@@ -1,4 +1,4 @@
-//! A history by lease: what was written, and what was read.
+//! A history grouped by lease: its writes and reads.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

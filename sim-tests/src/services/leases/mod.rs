@@ -1,5 +1,5 @@
-//! The lease table, which is that of DynamoDB: workers take leases from each other by conditional
-//! writes, as the Kinesis Client Library does.
+//! The DynamoDB lease table. Workers take leases from each other with conditional writes, as the
+//! Kinesis Client Library does.
 
 use super::{Lines, Service, Wire};
 

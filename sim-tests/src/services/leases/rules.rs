@@ -1,7 +1,8 @@
-//! A lease is a register that only conditional writes change, and each write has a counter of its
-//! own. So it is linearizable if each counter has one owner, and if whoever begins after another
-//! one has ended sees no smaller counter, or a greater one if he has written it (DynamoDB:
-//! `ConsistentRead`, and condition expressions).
+//! Checks that leases are linearizable (DynamoDB: `ConsistentRead` and condition expressions).
+//!
+//! A lease is a register that only conditional writes change, and each write has its own counter
+//! value. So two conditions suffice. Each value has one owner. A call that starts after another has
+//! ended sees no smaller value, and a greater one if it is a write.
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,5 @@
-//! Workers that take leases. A lease has a counter, which each write raises by one if it still is
-//! what the worker has read.
+//! Workers that take leases. Each write increments the lease's counter, provided that it still has
+//! the value that the worker read.
 
 use std::time::Duration;
 

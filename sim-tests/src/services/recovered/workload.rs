@@ -1,7 +1,8 @@
 //! A topic with two queues is recovered from a replica that has missed messages.
 //!
-//! The survivor is cut off while the others take and deliver messages. Sometimes one queue also
-//! unsubscribes and subscribes again meanwhile. Then the operator has the survivor go on alone.
+//! The survivor is isolated while the others accept and deliver messages. Sometimes one queue also
+//! unsubscribes and resubscribes meanwhile. Then the operator recovers the topic from the survivor
+//! alone.
 
 use std::collections::BTreeSet;
 use std::time::Duration;

@@ -1,5 +1,5 @@
-//! What a history says of the messages that a violation is about: who published them, and which
-//! queues had them when.
+//! Describes the messages involved in a violation: which clients published them, and when each
+//! queue had them.
 
 use std::ops::RangeInclusive;
 use std::time::Duration;

@@ -1,5 +1,5 @@
-//! SNS: what its clients do, the facts in what they saw, and the rules that these must keep. Topics
-//! publish to queues, whose clients are those of [`super::sqs`].
+//! SNS workloads, the facts derived from their calls, and the rules that check those facts. Topics
+//! deliver to queues, which use the clients of [`super::sqs`].
 
 use super::published::TOPICS;
 use super::{Service, Wire};

@@ -1,5 +1,4 @@
-//! What a history says of the messages that a violation is about, and, in a message group, of the
-//! others around them.
+//! Describes the messages involved in a violation, and their neighbors in a message group.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;

@@ -1,5 +1,5 @@
-//! A history by stream: what was put, and what each read brought. How calls become facts is in
-//! `read.rs`.
+//! A history grouped by stream: the records put and the result of each read. `read.rs` derives
+//! these facts from calls.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

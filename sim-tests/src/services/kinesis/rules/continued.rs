@@ -1,5 +1,5 @@
-//! Who goes on reading, by an iterator or after a sequence number, gets each record once: the next
-//! one of the shard comes next, and nothing follows the end of a closed shard (Kinesis:
+//! A reader that resumes from an iterator or after a sequence number gets each record once. It gets
+//! the shard's next record, and nothing follows the end of a closed shard (Kinesis:
 //! `NextShardIterator`, `AFTER_SEQUENCE_NUMBER`).
 
 use std::ops::Bound;

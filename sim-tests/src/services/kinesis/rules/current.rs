@@ -1,5 +1,5 @@
-//! A read finds every record that was acknowledged before it began, as far as it has room for them
-//! (`node/services/kinesis/src/ops/reading.rs`: as many as there are now).
+//! A read returns every record that was acknowledged before it began, up to its limit
+//! (`node/services/kinesis/src/ops/reading.rs`).
 
 use std::collections::BTreeMap;
 use std::ops::Bound;

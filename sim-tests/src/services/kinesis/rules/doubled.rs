@@ -1,5 +1,5 @@
-//! A call puts each of its records once, however often the SDK repeats it (`node/README.md`: every
-//! call has an idempotency key), and the answer names the place at which it is.
+//! A call puts each of its records once, however often the SDK retries it (`node/README.md`: every
+//! call has an idempotency key). The response gives the record's actual position.
 
 use super::{Allowance, Finding};
 use crate::services::kinesis::facts::Facts;

@@ -1,5 +1,5 @@
-//! Every acknowledged record is read by those who read all shards (`README.md`: durable). Nothing
-//! is read that was never put, or under another partition key.
+//! A reader of all shards reads every acknowledged record (`README.md`: durable). No record is read
+//! that was never put, or that was put under another partition key.
 
 use std::collections::{BTreeMap, BTreeSet};
 

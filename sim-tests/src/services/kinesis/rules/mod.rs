@@ -1,4 +1,4 @@
-//! What clients of Kinesis must see, one rule a file, each with its source, and each a line in
+//! The client-visible rules of Kinesis. Each has a file that cites its source, and a line in
 //! [`RULES`].
 
 use super::KINESIS;

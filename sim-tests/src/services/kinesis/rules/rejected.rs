@@ -1,5 +1,5 @@
-//! Nobody is rejected what is right. Workloads make no wrong calls, so that a rejection has to have
-//! a reason in what they did.
+//! Valid calls are not rejected. Workloads make no invalid calls, so their history must explain
+//! every rejection.
 
 use super::{Allowance, Finding};
 use crate::services::kinesis::facts::Facts;

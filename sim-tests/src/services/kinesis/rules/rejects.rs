@@ -1,4 +1,4 @@
-//! Once most nodes have lost their disks nothing is acknowledged any more (`README.md`: a write is
+//! Nothing is acknowledged after most nodes have lost their disks (`README.md`: a write is
 //! acknowledged once it is on disk on a majority).
 
 use super::{Allowance, Finding};

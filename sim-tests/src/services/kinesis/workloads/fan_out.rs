@@ -1,5 +1,5 @@
-//! A reader with enhanced fan-out: records are sent to it as they come. It leaves now and then, and
-//! its connections break. It goes on after the last record, or where the last event says.
+//! A reader with enhanced fan-out, which has records pushed to it. It sometimes disconnects, and
+//! its connections break. It resumes after the last record, or at the position in the last event.
 
 use std::time::Duration;
 

@@ -1,6 +1,6 @@
-//! What clients do. A workload is a file with a [`Workload`] in it, and a line in [`WORKLOADS`]; it
-//! owns its stream. `stream.rs` has the calls, `producer.rs`, `reader.rs`, `fan_out.rs` and
-//! `reshard.rs` are what workloads are made of.
+//! Kinesis workloads. Each is a file with a [`Workload`] and a line in [`WORKLOADS`], and owns its
+//! stream. `stream.rs` has the calls. `producer.rs`, `reader.rs`, `fan_out.rs` and `reshard.rs` are
+//! the building blocks.
 
 use crate::now::now;
 use crate::services::{Context, Manner, Run, Workload, pause};

@@ -1,5 +1,5 @@
-//! A producer: puts records, alone and together, under a few partition keys that all producers
-//! share.
+//! A producer that puts records, singly and in batches, under a few partition keys that all
+//! producers share.
 
 use std::time::Duration;
 

@@ -1,6 +1,5 @@
-//! A reader: reads every shard from its beginning, a child once it has read all its parents, and
-//! goes on after its last record when an iterator is lost. It asks for records, or has them sent
-//! (`fan_out.rs`).
+//! A reader that reads every shard from its start, parents before children. If an iterator is lost,
+//! it resumes after its last record. It either polls or subscribes (`fan_out.rs`).
 
 use std::collections::BTreeSet;
 use std::time::Duration;

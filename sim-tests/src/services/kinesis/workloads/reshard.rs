@@ -1,4 +1,4 @@
-//! Somebody who splits shards and merges neighbours.
+//! A client that splits shards and merges adjacent ones.
 
 use std::time::Duration;
 

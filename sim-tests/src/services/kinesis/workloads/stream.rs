@@ -1,4 +1,4 @@
-//! A stream of a workload, and calls on it.
+//! A workload's stream, and the calls on it.
 
 use std::sync::Arc;
 use std::time::Duration;

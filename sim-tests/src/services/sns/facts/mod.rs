@@ -1,7 +1,7 @@
-//! A history by topic: what was published, and who had subscribed when.
+//! A history grouped by topic: the published messages and the subscriptions over time.
 //!
-//! To publish is to send: a topic's messages are facts of the same type as a queue's, so that the
-//! rules about sending hold of both.
+//! A topic's messages are facts of the same type as a queue's, so the rules about sending apply to
+//! both.
 
 use std::collections::BTreeMap;
 

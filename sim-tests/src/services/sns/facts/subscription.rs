@@ -1,7 +1,7 @@
-//! When a queue was subscribed, and which messages it wanted then.
+//! The periods in which a queue was subscribed, and its filter in each.
 //!
-//! A call takes effect at some moment between its beginning and its end. One of unknown fate may
-//! take effect later, or never.
+//! A call takes effect at some moment between its start and its end. A call with an unknown outcome
+//! may take effect later, or never.
 
 use std::collections::BTreeSet;
 use std::time::Duration;

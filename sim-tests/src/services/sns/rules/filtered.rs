@@ -1,6 +1,5 @@
-//! A queue gets nothing that its filter policy does not let pass (SNS: subscription filter
-//! policies). AWS takes up to 15 minutes until a changed policy is in force; here it is in force
-//! once the call returns.
+//! A queue gets only messages that match its filter policy (SNS: subscription filter policies). On
+//! AWS a changed policy takes up to 15 minutes to apply. Here it applies once the call returns.
 
 use super::{Allowance, Finding, Topic};
 use crate::services::sqs::facts::Facts;

@@ -1,6 +1,5 @@
-//! A queue gets what is published while it is subscribed: nothing from before `Subscribe` began,
-//! nothing from after `Unsubscribe` was acknowledged (`raft/machine/src/topic`: a subscriber gets
-//! what is published after its subscription, and before its end).
+//! A queue gets only messages published while it is subscribed (`raft/machine/src/topic`). It gets
+//! none from before `Subscribe` began, or from after `Unsubscribe` was acknowledged.
 
 use super::{Allowance, Finding, Topic};
 use crate::services::sqs::facts::Facts;

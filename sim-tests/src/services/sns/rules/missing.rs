@@ -1,9 +1,9 @@
-//! Each subscribed queue gets every message that was acknowledged and that its filter lets pass
-//! (Millrace: a topic delivers at least once, whatever fails; `raft/machine/src/topic`).
+//! Each subscribed queue gets every acknowledged message that matches its filter (Millrace: a topic
+//! delivers at least once, whatever fails; `raft/machine/src/topic`).
 //!
-//! Nothing is promised of messages that are published before a subscription is acknowledged, or
-//! that are not delivered yet when its end begins, or before the queue is made again. A filter that
-//! is changed may or may not be asked for what is published meanwhile.
+//! Messages published before the subscription is acknowledged are exempt. So are messages still
+//! undelivered when an unsubscribe begins, or from before the queue is recreated. During a filter
+//! change, either filter may apply.
 
 use std::collections::BTreeSet;
 

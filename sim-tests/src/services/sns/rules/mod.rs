@@ -1,5 +1,5 @@
-//! What clients of SNS must see, one rule a file, each with its source, and each a line in
-//! [`OF_QUEUES`]. What a topic takes keeps the rules of SQS about sending.
+//! The client-visible rules of SNS. Each has a file that cites its source, and a line in
+//! [`OF_QUEUES`]. Publishing also follows the SQS rules about sending.
 
 use super::SNS;
 use super::facts::{self, Topic};

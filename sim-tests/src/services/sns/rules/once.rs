@@ -1,8 +1,10 @@
-//! What is published once is in each subscribed queue once: one call of `Publish` is one message,
-//! however often the SDK repeats it (`node/README.md`: every call has an idempotency key); so are,
-//! on a FIFO topic, several calls with one deduplication id within five minutes (SNS: message
-//! deduplication for FIFO topics); and queues know what they have got from a topic
-//! (`raft/machine/src/queue/send.rs`).
+//! A message that is published once arrives in each subscribed queue once.
+//!
+//! - One `Publish` call is one message, however often the SDK retries it (`node/README.md`: every
+//!   call has an idempotency key).
+//! - On a FIFO topic, calls with one deduplication id within five minutes are one message (SNS:
+//!   message deduplication for FIFO topics).
+//! - Queues track what they have received from a topic (`raft/machine/src/queue/send.rs`).
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -1,5 +1,5 @@
-//! A standard topic with a queue that is always subscribed, and others that come and go while
-//! messages are published, with one filter policy after the other.
+//! A standard topic with one permanent subscriber. Other queues subscribe, change their filter
+//! policies and unsubscribe while messages are published.
 
 use std::time::Duration;
 

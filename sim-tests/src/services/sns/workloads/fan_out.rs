@@ -1,5 +1,4 @@
-//! A standard topic whose messages go to three queues: as they are, in envelopes, and only those
-//! that a filter lets pass.
+//! A standard topic that delivers to three queues: raw, in envelopes, and through a filter.
 
 use std::time::Duration;
 

@@ -1,5 +1,5 @@
-//! The end of a workload: a last message is published, which every queue gets after all others, and
-//! the queues are emptied once they have it.
+//! Ends a workload. It publishes a final message, which every queue gets after all others, and
+//! empties the queues once they have it.
 
 use std::time::Duration;
 

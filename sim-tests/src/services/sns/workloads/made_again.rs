@@ -1,5 +1,5 @@
-//! A subscribed queue that is deleted, and made again under its old name, while another one of the
-//! same topic goes on. Each life has a label of its own.
+//! A subscribed queue is deleted and recreated under the same name, while another queue stays
+//! subscribed. Each incarnation has its own label.
 
 use std::time::Duration;
 

@@ -1,6 +1,5 @@
-//! What clients do. A workload is a file with a [`Workload`] in it, and a line in [`WORKLOADS`]; it
-//! owns its topic and the queues that are subscribed. `topic.rs`, `publish.rs` and `finish.rs` are
-//! what they are made of.
+//! SNS workloads. Each is a file with a [`Workload`] and a line in [`WORKLOADS`], and owns its
+//! topic and subscribed queues. `topic.rs`, `publish.rs` and `finish.rs` are the building blocks.
 
 use crate::now::now;
 use crate::services::sqs::Queue;

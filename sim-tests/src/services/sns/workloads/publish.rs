@@ -1,4 +1,5 @@
-//! A publisher: publishes messages, alone and in batches, each of a kind that filters ask for.
+//! A publisher that publishes singly and in batches. Each message has a kind that filters can
+//! match.
 
 use std::time::Duration;
 

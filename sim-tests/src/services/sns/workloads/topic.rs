@@ -1,4 +1,4 @@
-//! A topic of a workload, and calls on it.
+//! A workload's topic, and the calls on it.
 
 use std::sync::Arc;
 use std::time::Duration;

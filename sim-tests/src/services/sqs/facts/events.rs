@@ -1,4 +1,4 @@
-//! What clients did, one kind a type.
+//! Client actions, with one type for each kind.
 
 use std::time::Duration;
 

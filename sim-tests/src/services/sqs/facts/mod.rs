@@ -1,5 +1,5 @@
-//! A history by queue and by kind of fact, for rules to look at. How calls become facts is in
-//! `read.rs`.
+//! A history grouped by queue and kind of fact, as input for the rules. `read.rs` derives the facts
+//! from calls.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! How calls become facts.
+//! Derives facts from calls.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -1,7 +1,7 @@
-//! Attributes of queues, as they were set and got.
+//! Queue attributes, as they were set and read.
 //!
-//! When a change takes effect is known only roughly: every node looks its settings up in its own
-//! replica of the catalog, and SQS allows a minute.
+//! The time at which a change takes effect is only roughly known. Each node reads settings from its
+//! own catalog replica, and SQS allows a minute.
 
 use std::time::Duration;
 

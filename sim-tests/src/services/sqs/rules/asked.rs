@@ -1,6 +1,6 @@
-//! A receive brings at most as many messages as it asks for (SQS: "never returns more messages than
-//! this value"), also if earlier tries of it had others. A FIFO attempt may: its repetition gets
-//! what the first one had, however many it asks for.
+//! A receive returns at most as many messages as it asks for (SQS: "never returns more messages
+//! than this value"). This holds even if earlier tries received other messages. FIFO attempts are
+//! the exception: a retry gets the first try's messages, however many it asks for.
 
 use super::{Allowance, Finding};
 use crate::services::sqs::facts::Facts;

@@ -1,10 +1,9 @@
-//! FIFO: receives under one attempt id bring the same messages with the same handles, and start
-//! their timeout anew, or are rejected because something was done with one of them (SQS:
+//! FIFO: receives with one attempt id return the same messages and handles, and restart their
+//! timeout. They may instead be rejected if one of the messages was modified (SQS:
 //! ReceiveRequestAttemptId).
 //!
-//! In the history, the deliveries of an attempt are those of its first reply with messages; what
-//! its further calls brought are repeats. The rules about deliveries therefore hold for an attempt
-//! as for one receive.
+//! In the history, an attempt's deliveries come from its first reply with messages. Later replies
+//! are repeats. The delivery rules therefore treat an attempt as one receive.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

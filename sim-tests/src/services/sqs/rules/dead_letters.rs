@@ -1,8 +1,8 @@
 //! A message that was received too often moves to the dead-letter queue, once (SQS: dead-letter
 //! queues; Millrace: exactly once, across groups and across failover).
 //!
-//! The history calls a queue's dead-letter queue by the queue's own name and [`DEAD`]. Deliveries
-//! are counted over both: a message that is there twice is delivered twice under one number.
+//! The history labels a dead-letter queue with its source queue's name and [`DEAD`]. Deliveries are
+//! counted across both queues, so a duplicated message is delivered twice with the same count.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,10 +1,11 @@
-//! FIFO: within five minutes the same deduplication id is the same message: a duplicate is told the
-//! first one's MessageId and SequenceNumber and stores nothing, even if that was received and
-//! deleted; after the five minutes it is a new message (SQS: exactly-once processing). A purge
-//! forgets the ids.
+//! FIFO: within five minutes, one deduplication id is one message (SQS: exactly-once processing).
 //!
-//! A message was stored between the first beginning of a send that may have stored it, which is one
-//! that was told its id or one of unknown fate, and the first end of a call that knew of it.
+//! A duplicate gets the original's MessageId and SequenceNumber and stores nothing, even if the
+//! original was deleted. After five minutes it is a new message. A purge clears the ids.
+//!
+//! A message was stored no earlier than the start of the first send that may have stored it. Such a
+//! send returned its id or has an unknown outcome. It was stored no later than the first end of a
+//! call that saw it.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

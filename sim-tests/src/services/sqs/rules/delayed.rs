@@ -1,9 +1,8 @@
-//! A message is not received before its delay has passed: its own, or the queue's when it was sent
-//! (SQS: delay queues, message timers).
+//! A message is not received before its delay has passed. That is its own delay, or the queue's at
+//! the time of sending (SQS: delay queues, message timers).
 //!
-//! Which of the queue's delays that was is not known exactly while they change: the shortest that
-//! may have been in force counts. The delay begins when the message is stored, which is not before
-//! its first send began.
+//! While the queue's delay is changing, the rule uses the shortest one that may have applied. The
+//! delay starts when the message is stored, which is no earlier than the start of its first send.
 
 use std::collections::BTreeMap;
 

@@ -1,7 +1,7 @@
 //! No receive that begins after a delete was acknowledged returns that message.
 //!
-//! AWS allows rare exceptions on standard queues ("on rare occasions"); a majority that has agreed
-//! on the delete has no reason for any.
+//! AWS allows exceptions on standard queues ("on rare occasions"). Millrace needs none, because a
+//! majority has agreed on the delete.
 
 use std::collections::BTreeMap;
 

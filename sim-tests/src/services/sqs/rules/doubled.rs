@@ -1,9 +1,9 @@
-//! One call of SendMessage stores one message, however often the SDK repeats it (node/README.md:
-//! every call has an idempotency key).
+//! One SendMessage call stores one message, however often the SDK retries it (node/README.md: every
+//! call has an idempotency key).
 //!
-//! Bodies are unique to their call, so a body under two message ids was stored twice. The id that
-//! was received must also be the one that the sender was told. What is sent again on purpose is for
-//! the rule about deduplication.
+//! Bodies are unique to their call, so a body with two message ids was stored twice. The received
+//! id must also match the one returned to the sender. The deduplication rule covers deliberate
+//! resends.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,12 +1,14 @@
-//! A receive that comes back empty has looked while there was nothing to receive
+//! A receive returns empty only if there was nothing to receive at some moment during it
 //! (`api/services/sqs/README.md`: a visible message is found by every receive).
 //!
-//! SQS lets short polls on standard queues miss messages (it asks only some of its servers).
-//! Millrace does not: the leader of the partition looks, under its lease. A receive is wrong if
-//! some message was visible all through it, which `visible.rs` knows, and on a FIFO queue no other
-//! one of its group held it back. Standard queues that grow are left out: a node that does not know
-//! yet that one has grown asks only the partitions that it had. This finds reads from a leader that
-//! is none any more, or has not applied all that it must.
+//! SQS lets short polls on standard queues miss messages, because it samples only some servers.
+//! Millrace does not: the partition's leader reads under its lease. An empty receive is wrong if a
+//! message was visible throughout it (`visible.rs`). On a FIFO queue, that message must also not be
+//! blocked by its group.
+//!
+//! Growing standard queues are exempt, because a node that has not seen the growth asks only the
+//! old partitions. This rule finds reads from a leader that is stale or has not applied enough
+//! entries.
 
 use std::collections::BTreeMap;
 

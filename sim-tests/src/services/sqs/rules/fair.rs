@@ -1,13 +1,13 @@
-//! A standard queue with message groups: while a quiet tenant's message waits, no other tenant gets
-//! more than 11 of each 100 deliveries (SQS: fair queues; raft: `machine/queue/tenants.rs`).
+//! On a standard queue with message groups, no other tenant gets more than 11 of 100 deliveries
+//! while a quiet tenant's message waits (SQS: fair queues; `raft/machine/src/queue/fair.rs`).
 //!
-//! A message without a group is quiet, and so is one whose group has no other: until it is
-//! received, nothing of its tenant was. A tenant with more than ten of the last 100 deliveries is
-//! noisy and comes after it; of 100 deliveries in a row, 11 can therefore be a tenant's, and of a
-//! part of them no more. Counted are the deliveries whose calls lie between the acknowledgement of
-//! the message and the beginning of the receive that brought it. How many deliveries there were in
-//! that time at the most: all that are known, and ten for each attempt of which nobody knows what
-//! it brought.
+//! A message is quiet if it has no group, or is the only one in its group. A tenant with more than
+//! ten of the last 100 deliveries is noisy, and is served after it. So a tenant can get at most 11
+//! of any 100 or fewer consecutive deliveries.
+//!
+//! The rule counts deliveries whose calls fall between the message's acknowledgement and the start
+//! of the receive that returned it. The upper bound on deliveries in that time is all known ones,
+//! plus ten for each attempt with an unknown result.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

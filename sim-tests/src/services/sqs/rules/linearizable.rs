@@ -1,20 +1,19 @@
-//! A FIFO queue is linearizable: to its clients it looks as if each call had been done in one
-//! moment between its beginning and its end (Herlihy and Wing, 1990).
+//! A FIFO queue is linearizable: each call appears to take effect at one moment between its start
+//! and its end (Herlihy and Wing, 1990).
 //!
-//! No search for such an order is needed. When all values differ, a queue's history is linearizable
-//! if and only if none of four patterns is in it (Henzinger, Sezgin and Vafeiadis, "Aspect-oriented
-//! linearizability proofs", 2013), each of them a matter of two or three intervals, however long
-//! the history is:
+//! The check needs no search. With distinct values, a queue's history is linearizable if and only
+//! if it has none of four patterns (Henzinger, Sezgin and Vafeiadis, "Aspect-oriented
+//! linearizability proofs", 2013). Each involves only two or three intervals, however long the
+//! history is:
 //!
-//! - a value is taken that was never put: rule `lost`;
-//! - a value is taken twice: rules `timeout`, `deleted` and `doubled`, as a delivery takes a
-//!   message only for a while;
-//! - nothing is found although something was there all the time: rule `empty`;
-//! - two values are put one after the other, and taken one after the other, in the opposite order.
-//!   This is the rule below. Taken is what a first delivery does, and groups are queues of their
-//!   own.
+//! - A value is dequeued but was never enqueued: rule `lost`.
+//! - A value is dequeued twice: rules `timeout`, `deleted` and `doubled`, because a delivery takes
+//!   a message only temporarily.
+//! - A receive finds nothing although a value was present throughout: rule `empty`.
+//! - Two values are enqueued in one order and dequeued in the opposite order: this rule. A first
+//!   delivery counts as the dequeue, and each group is a separate queue.
 //!
-//! An exhaustive search over short windows would find no more than these, and would have to leave
+//! An exhaustive search over short windows would find nothing more. It would also have to leave
 //! open when timeouts end, which `empty` knows.
 
 use std::collections::BTreeMap;

@@ -1,12 +1,12 @@
-//! FIFO: while a message is in flight, no other call receives one that comes after it in its group
+//! FIFO: while a message is in flight, no other call receives a later message of its group
 //! (recorded on AWS).
 //!
-//! In flight lasts until the message is deleted or its timeout has passed: from the end of the call
-//! that received it until nobody has begun to delete it and the timeout, counted from the call's
-//! beginning, is not over. Within one reply several messages of a group are fine.
+//! A message counts as in flight from the end of the call that received it. That lasts until a
+//! delete begins or the timeout expires, measured from the call's start. One reply may contain
+//! several messages of a group.
 //!
-//! What comes before it may be received. A queue whose level is not set yet does not give that
-//! either. A history does not show levels, so this rule allows both.
+//! Earlier messages may be received. A queue whose feature level is not set yet withholds those
+//! too. A history does not show levels, so this rule allows both.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -1,10 +1,9 @@
-//! Every acknowledged message is received, and nothing is received that was never sent, nor
-//! published to a topic to which the queue is subscribed.
+//! Every acknowledged message is received. Nothing is received that was not sent to the queue or
+//! published to one of its topics.
 //!
-//! The promise (`README.md`): a write is acknowledged once it is on disk on a majority. Messages
-//! that may have been purged, and those of a queue that somebody deletes, promise nothing. One that
-//! may have run out of its retention must be missing only from then on: it is lost if the queue
-//! said before that it had nothing.
+//! A write is acknowledged once it is on disk on a majority (`README.md`). Messages that may have
+//! been purged, and those of a deleted queue, are exempt. A message may be missing after its
+//! retention period. It counts as lost if the queue reported being empty before then.
 
 use std::collections::BTreeSet;
 

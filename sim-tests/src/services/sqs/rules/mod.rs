@@ -1,5 +1,5 @@
-//! What clients of SQS must see, one rule a file, each with its source, and each a line in
-//! [`RULES`]; rules of a queue and the one that its messages go to stand in [`PAIRS`].
+//! The client-visible rules of SQS. Each has a file that cites its source, and a line in [`RULES`].
+//! Rules that span a queue and its destination queue are in [`PAIRS`].
 
 use super::SQS;
 use super::facts::{self, Facts};

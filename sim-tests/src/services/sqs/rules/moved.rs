@@ -1,8 +1,8 @@
-//! A message that a move task moves is in the destination once, as one new message, and the task
+//! A message that a move task moves arrives in the destination once, as one new message. The task
 //! counts it once (SQS: message move tasks; Millrace: exactly once, across groups and across
 //! failover).
 //!
-//! The history calls a queue's destination by the queue's own name and [`MOVED`].
+//! The history labels a destination with its source queue's name and [`MOVED`].
 
 use std::collections::{BTreeMap, BTreeSet};
 

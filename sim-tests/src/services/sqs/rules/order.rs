@@ -1,13 +1,13 @@
 //! FIFO: the messages of a group are first received in the order in which they were sent (SQS: FIFO
 //! queue delivery logic).
 //!
-//! The order is that of their sequence numbers, of which another rule says that they follow time. A
-//! send of unknown fate has no number that anybody knows, and is left out. A later delivery of the
-//! same message is for the rules about deletes and timeouts.
+//! Sequence numbers define the order, and another rule checks that they follow time. A send with an
+//! unknown outcome has no known number, and is skipped. The delete and timeout rules cover
+//! redeliveries.
 //!
-//! A reply can take longer than the visibility timeout that its receive asked for. The message may
-//! have been handed out first, be visible again, and have been moved elsewhere before the next ones
-//! were received. So two calls that overlap by so much have no order.
+//! A reply can take longer than its receive's visibility timeout. The message may then have been
+//! delivered first, become visible again, and been moved elsewhere before the next ones were
+//! received. So two calls that overlap by that much have no order.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,5 +1,5 @@
-//! What was acknowledged before a purge began is not received by a call that began after the purge
-//! had been done, and a queue is purged once in 60 seconds (SQS: PurgeQueue, PurgeQueueInProgress).
+//! A message acknowledged before a purge began is not received by a call that starts after the
+//! purge. A queue is purged at most once in 60 seconds (SQS: PurgeQueue, PurgeQueueInProgress).
 
 use std::time::Duration;
 

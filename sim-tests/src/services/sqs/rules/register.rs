@@ -1,11 +1,11 @@
-//! An attribute of a queue is a linearizable register (`api/services/sqs/README.md`: changes of
-//! queues are there when the call returns, on every node).
+//! A queue attribute is a linearizable register (`api/services/sqs/README.md`: changes to queues
+//! are visible on every node when the call returns).
 //!
-//! With values that are never set twice this is decided by intervals (Gibbons and Korach, "Testing
-//! shared memories", 1997). A value's zone is from the first end to the last beginning of the calls
-//! that set and got it. If that runs forwards, the value surely was in force all the time, and no
-//! other one can have been; if it runs backwards, some moment between must be free for it. A call
-//! of unknown fate has no end.
+//! No value is set twice, so intervals decide this (Gibbons and Korach, "Testing shared memories",
+//! 1997). A value's zone runs from the first end to the last start of the calls that set or read
+//! it. In a forward zone, the value must have been current throughout, excluding all others. A
+//! backward zone must contain some moment that is free for the value. A call with an unknown
+//! outcome has no end.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -1,5 +1,5 @@
-//! Nobody is rejected what is right. Workloads make no wrong calls, so that a rejection has to have
-//! a reason in what they did: a handle that has run out, a purge too soon after another one.
+//! Valid calls are not rejected. Workloads make no invalid calls, so their history must explain
+//! every rejection. Examples are an expired handle, or a purge too soon after another.
 
 use super::{Allowance, Finding};
 use crate::services::sqs::facts::Facts;

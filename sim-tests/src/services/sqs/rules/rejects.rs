@@ -1,5 +1,6 @@
-//! Once most nodes have lost their disks nothing is acknowledged any more (`README.md`: a write is
-//! acknowledged once it is on disk on a majority; `node/README.md`: a cluster is founded once).
+//! Nothing is acknowledged after most nodes have lost their disks (`README.md`: a write is
+//! acknowledged once it is on disk on a majority; `node/README.md`: a cluster is bootstrapped
+//! once).
 
 use super::{Allowance, Finding};
 use crate::services::sqs::facts::{Facts, Fate};

@@ -1,6 +1,6 @@
-//! A message is gone once it is as old as the queue's retention, wherever it was (SQS:
-//! MessageRetentionPeriod; it counts from SentTimestamp). That it is not gone before is what the
-//! rule about lost messages says.
+//! A message in any state is gone once it reaches the queue's retention period (SQS:
+//! MessageRetentionPeriod, counted from SentTimestamp). The rule about lost messages checks that it
+//! is not gone earlier.
 
 use super::{Allowance, Finding, ROUNDING};
 use crate::services::sqs::facts::Facts;

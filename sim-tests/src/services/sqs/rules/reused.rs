@@ -1,8 +1,8 @@
-//! A queue has nothing from a former queue of the same name: a handle that another life gave out
-//! does not delete or change anything (SQS: DeleteQueue, receipt handles).
+//! A queue inherits nothing from an earlier queue of the same name. A handle from another
+//! incarnation deletes and changes nothing (SQS: DeleteQueue, receipt handles).
 //!
-//! Each life has a label of its own in the history, and bodies that name it, so that a message of
-//! another life is one that was never sent, which the rule about lost messages sees.
+//! Each incarnation has its own label in the history and in message bodies. So the rule about lost
+//! messages sees a message from another incarnation as never sent.
 
 use super::{Allowance, Finding};
 use crate::services::sqs::facts::{Facts, Fate};

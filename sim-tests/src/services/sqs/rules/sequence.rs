@@ -1,8 +1,7 @@
-//! FIFO: sequence numbers rise with the order in which messages were sent, on a queue of high
-//! throughput within each group, and none is given to two messages of the queue (SQS:
-//! SequenceNumber).
+//! FIFO: sequence numbers increase in send order, and are unique within the queue (SQS:
+//! SequenceNumber). On a high-throughput queue, they increase within each group.
 //!
-//! A send that ended before another one began came before it, and so did an earlier entry of a
+//! A send precedes another if it ended before the other began, or is an earlier entry of the same
 //! batch. A duplicate has its original's number.
 
 use std::collections::BTreeMap;

@@ -1,14 +1,14 @@
-//! A message that is in flight is not handed out again before its visibility timeout has passed, or
-//! somebody has shortened it (SQS: visibility timeout).
+//! An in-flight message is not delivered again before its visibility timeout has passed or was
+//! shortened (SQS: visibility timeout).
 //!
-//! The cluster counts the deliveries of a message, which tells which of two came first. The first
-//! hand-out happened no earlier than its call began and the second no later than its call ended:
-//! less time than the timeout between these two cannot be right. Leaders of different nodes stamp
-//! the times, so this also sees a failover that forgets what is in flight.
+//! A message's receive count orders its deliveries. The first happened no earlier than its call
+//! began, and the second no later than its call ended. A gap shorter than the timeout is a
+//! violation. Leaders on different nodes stamp the times, so this also catches a failover that
+//! forgets in-flight messages.
 //!
-//! A standard queue takes any delivery's handle for a change, also after the
-//! timeout (recorded on AWS). There a change says when the message is visible again only if it
-//! surely was done before something else had ended.
+//! A standard queue accepts any delivery's handle for a visibility change, even after the timeout
+//! (recorded on AWS). There, a change sets the time of visibility only if it certainly took effect
+//! before something else had ended.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

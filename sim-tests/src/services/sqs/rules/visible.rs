@@ -1,12 +1,12 @@
-//! When a message surely could be received, as far as it itself is concerned.
+//! Computes when a message was certainly visible, ignoring other messages.
 //!
-//! The cluster counts the deliveries of a message. If a delivery that a client knows of has the
-//! next number after another known one, there was none between them, not even to a receive whose
-//! reply was lost; and the message was there, not deleted, purged or expired, until the second one.
-//! From the moment at which it had to be visible again until the second receive began, it surely
-//! was. The same holds between a message's acknowledgement and its first delivery. A receive with
-//! an attempt id says nothing of this: it may repeat one that took the message before, and be
-//! repeated by one that hides it for longer.
+//! If two known deliveries have consecutive receive counts, there was none between them, not even
+//! one whose reply was lost. The message was also not deleted, purged or expired before the second.
+//! So it was visible from the latest end of its timeout until the second receive began. The same
+//! holds between a message's acknowledgement and its first delivery.
+//!
+//! A receive with an attempt id proves none of this. It may be a retry of an earlier receive, and
+//! its own retry may hide the message for longer.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -1,9 +1,8 @@
 //! A waiting receive returns as soon as there is a message (SQS: long polling "returns as soon as
-//! any messages are available"), within three simulated seconds once the cluster is healthy.
+//! any messages are available"). The bound is three simulated seconds once the cluster is healthy.
 //!
-//! Healthy is the cluster some time after the last fault. Looked at are the first deliveries of
-//! messages that were acknowledged from then on, and that no other one of their group could hold
-//! back.
+//! The cluster counts as healthy some time after the last fault. The rule checks first deliveries
+//! of messages that were acknowledged after that, and that their group could not have blocked.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -1,6 +1,5 @@
-//! Consumers of a FIFO queue who do not wait long for a reply, and receive again under the same
-//! attempt id when there was none, or when there was: until they know what they have, and have
-//! worked on it.
+//! FIFO consumers with short timeouts. They repeat a receive under the same attempt id, with or
+//! without a reply, until they know their messages and have processed them.
 
 use std::time::Duration;
 

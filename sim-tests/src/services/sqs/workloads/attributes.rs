@@ -1,4 +1,4 @@
-//! Several clients who set and get two attributes of one queue. No value is ever set twice.
+//! Several clients set and read two attributes of one queue. No value is set twice.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -1,5 +1,5 @@
-//! A consumer: receives, and deletes most of what it gets; the rest it gives back, keeps for
-//! longer, or forgets. Once no new work is made it deletes everything, until nothing is left.
+//! A consumer that deletes most of the messages it receives. It releases, extends or abandons the
+//! rest. Once the load ends, it deletes everything until the queue is empty.
 
 use std::time::Duration;
 

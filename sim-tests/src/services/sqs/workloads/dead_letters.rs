@@ -1,5 +1,5 @@
-//! A queue whose consumers forget much, and the queue for what was received too often: both have
-//! consumers, and in the end all that was sent has been deleted in one of them.
+//! A queue whose consumers abandon many messages, and its dead-letter queue. Both have consumers,
+//! and every message is eventually deleted from one of them.
 
 use std::time::Duration;
 

@@ -1,6 +1,6 @@
-//! A FIFO queue to which messages are sent again on purpose, as calls of their own: under the same
-//! deduplication id, or with the same body, by the same and by the other producer, before and after
-//! the first one was received and deleted, and in some runs after the five minutes.
+//! A FIFO queue whose messages are deliberately resent in separate calls, with the same
+//! deduplication id or body. Either producer resends, both before and after the original is
+//! deleted. Some runs also resend after the five-minute window.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,5 +1,4 @@
-//! A FIFO queue with producers, each of which has message groups of its own, and consumers of all
-//! habits.
+//! A FIFO queue with varied consumers, and producers that each have their own message groups.
 
 use std::time::Duration;
 

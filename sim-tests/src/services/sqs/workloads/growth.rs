@@ -1,6 +1,6 @@
-//! Long after the faults: many messages go through a queue, several times what the log may hold,
-//! and what a node keeps must not have grown with them. Nodes say themselves how much that is, in
-//! their metrics.
+//! Checks that storage stays bounded. Long after the faults, a queue carries several times the
+//! log's capacity in messages. The nodes' metrics must show that their storage has not grown with
+//! them.
 
 use std::time::Duration;
 

@@ -1,5 +1,5 @@
-//! Sends whose replies are lost again and again: the client waits a minute for each, as boto3 does,
-//! and makes the same call again. It takes effect once, however late the last attempt comes.
+//! Sends whose replies are lost repeatedly. The client waits a minute for each, as boto3 does, and
+//! retries. The call takes effect once, however late the last attempt is.
 
 use std::time::Duration;
 

@@ -1,5 +1,5 @@
-//! Consumers who wait as long as SQS lets them, for producers who seldom have something: during the
-//! faults, and for a while after the cluster has settled, when waiting receives must end at once.
+//! Consumers use the longest long poll that SQS allows, while producers rarely send. This continues
+//! for a while after the cluster has settled, when waiting receives must return promptly.
 
 use std::time::Duration;
 

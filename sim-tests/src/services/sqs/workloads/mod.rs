@@ -1,5 +1,5 @@
-//! What clients do. A workload is a file with a [`Workload`] in it, and a line in [`WORKLOADS`]; it
-//! owns its queues. `produce.rs`, `consume.rs` and `queue.rs` are what they are made of.
+//! SQS workloads. Each is a file with a [`Workload`] and a line in [`WORKLOADS`], and owns its
+//! queues. `produce.rs`, `consume.rs` and `queue.rs` are the building blocks.
 
 use crate::now::now;
 use crate::services::{Context, Run, Workload, pause};

@@ -1,6 +1,5 @@
-//! A queue for dead letters whose messages are moved elsewhere, by one move task after the other;
-//! some are cancelled. Both queues have consumers, and in the end all that was sent has been
-//! deleted in one of them.
+//! Successive move tasks move messages out of a dead-letter queue, and some are cancelled. Both
+//! queues have consumers, and every message is eventually deleted from one of them.
 
 use std::time::Duration;
 

@@ -1,6 +1,6 @@
-//! A queue that is deleted, with messages in it, and created again under its old name, with other
-//! attributes. Each life has a label of its own, which is in the bodies of its messages. Handles of
-//! one life are tried in the next.
+//! A non-empty queue is deleted and recreated under the same name, with different attributes. Each
+//! incarnation has its own label, which its message bodies contain. Handles from one incarnation
+//! are tried on the next.
 
 use std::time::Duration;
 

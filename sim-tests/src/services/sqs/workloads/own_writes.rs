@@ -1,9 +1,8 @@
-//! Queues that are empty most of the time: a client sends a message, and once that is acknowledged
-//! asks one node after the other for it. Who does not lead any more must not say that there is
-//! none.
+//! Read-your-writes on mostly empty queues. A client sends a message and, once it is acknowledged,
+//! asks each node for it. A deposed leader must not report an empty queue.
 //!
-//! It waits for nobody long, so that it comes by many times while a leader does not know yet that
-//! it is none.
+//! The client uses short timeouts, so it asks many times before a leader learns that it was
+//! deposed.
 
 use std::time::Duration;
 

@@ -1,5 +1,5 @@
-//! Queues that are used now and then, and parked in between, with a message or without one: whoever
-//! comes next finds everything as it was, by way of whichever node.
+//! Queues that are used occasionally and parked in between, with or without a message. The next
+//! client must find them unchanged, through any node.
 
 use std::time::Duration;
 

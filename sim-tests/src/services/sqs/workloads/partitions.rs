@@ -1,6 +1,5 @@
-//! Standard queues that grow while producers send to them who do not wait long for a reply: many
-//! calls are made again, some of them after the queue has other places for them than before, and
-//! first tries come late.
+//! Standard queues that grow while producers with short timeouts send to them. Many calls are
+//! retried, some after their target partition has changed, and first tries arrive late.
 
 use std::time::Duration;
 

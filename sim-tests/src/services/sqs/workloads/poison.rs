@@ -1,6 +1,6 @@
 //! A queue whose state machine panics on one message ([`raft::planted::Bug::PoisonPanics`]). Its
-//! replicas are quarantined; what is asked of it gets an error, and soon. For the test `quarantine`
-//! only: other runs do not draw it.
+//! replicas are quarantined, and calls to it must fail quickly. Only the `quarantine` test uses
+//! this workload.
 
 use std::time::Duration;
 

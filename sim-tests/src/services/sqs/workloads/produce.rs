@@ -1,4 +1,4 @@
-//! A producer: sends messages, alone and in batches, until no new work is wanted.
+//! A producer that sends messages, singly and in batches, until the load ends.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! A queue of a workload, and calls on it.
+//! A workload's queue, and the calls on it.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,5 +1,5 @@
-//! A queue that keeps messages for a minute only. In some runs what is left is received at once, in
-//! the others after the minute, when nothing must be there.
+//! A queue with a one-minute retention period. Some runs receive the remaining messages
+//! immediately. The others wait out the minute, and must then find none.
 
 use std::time::Duration;
 

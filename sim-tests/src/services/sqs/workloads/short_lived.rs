@@ -1,5 +1,5 @@
-//! Queues that do not live long: each gets some messages, gives back some of them, and is deleted
-//! with the rest. What a later queue gives out must be its own.
+//! Short-lived queues. Each gets some messages, delivers some, and is deleted with the rest. A
+//! later queue must deliver only its own messages.
 
 use std::time::Duration;
 

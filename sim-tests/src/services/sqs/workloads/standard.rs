@@ -1,4 +1,4 @@
-//! A standard queue with producers and consumers of all habits.
+//! A standard queue with varied producers and consumers.
 
 use std::time::Duration;
 

@@ -1,5 +1,5 @@
-//! A standard queue with loud tenants, who send more than the consumers work off, and with quiet
-//! ones, each of whom sends one message in its life.
+//! A standard queue with noisy tenants, which outpace the consumers, and quiet tenants, which each
+//! send one message.
 
 use std::time::Duration;
 

@@ -1,5 +1,5 @@
-//! Consumers who change how long messages are invisible, alone and in batches: longer, shorter, to
-//! nothing, and of messages whose time has run out.
+//! Consumers that change visibility timeouts, singly and in batches. They extend, shorten and zero
+//! them, including timeouts that have expired.
 
 use std::time::Duration;
 
