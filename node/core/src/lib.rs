@@ -1,4 +1,4 @@
-//! What all services of a node share. It depends on no service.
+//! Code shared by all services of a node. This crate depends on no service.
 //!
 //! A service implements [`service::Service`]. Start reading there.
 //!

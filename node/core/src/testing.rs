@@ -31,7 +31,7 @@ pub const RETENTION_MS: u64 = 60_000;
 /// A failed test ends instead of waiting forever.
 pub const TIMEOUT: Duration = Duration::from_secs(20);
 
-/// A clock that is moved by hand. Begins at 1 s.
+/// A manual clock that starts at 1 s.
 pub struct Hand(AtomicU64);
 
 impl Hand {
@@ -47,7 +47,7 @@ impl Clock for Hand {
     }
 }
 
-/// A node's groups, of which there are none yet.
+/// Starts a node with no groups.
 pub fn start(dir: &Path) -> (Arc<Hand>, Arc<Groups>) {
     let clock = Arc::new(Hand(AtomicU64::new(1_000)));
     let env = Env {
@@ -74,7 +74,7 @@ pub fn start(dir: &Path) -> (Arc<Hand>, Arc<Groups>) {
     )
 }
 
-/// A queue's only partition, led here, at the latest level.
+/// Opens a queue's only partition, led here, at the latest feature level.
 pub async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
     let initial = InitialMembers {
         members: BTreeSet::from([ME]),
@@ -104,7 +104,7 @@ pub async fn open(groups: &Arc<Groups>, id: u64) -> Arc<Group> {
     group
 }
 
-/// Gets a command done.
+/// Executes a command.
 pub async fn propose(group: &Group, op: QueueOp) -> QueueAnswer {
     let command = QueueCommand {
         invocation: Bytes::new(),

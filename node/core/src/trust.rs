@@ -1,4 +1,4 @@
-//! Which servers this program trusts when it is a client of HTTPS.
+//! The trust roots for outbound HTTPS.
 
 use std::io;
 use std::path::Path;
@@ -10,7 +10,7 @@ use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName};
 use tokio_rustls::rustls::{ClientConfig, ConfigBuilder, RootCertStore};
 
-/// The authorities that the machine trusts, or those of Mozilla if it knows none.
+/// The CAs that the machine trusts, or Mozilla's if it has none.
 pub async fn roots_of_machine() -> io::Result<RootCertStore> {
     let of_machine = tokio::task::spawn_blocking(rustls_native_certs::load_native_certs).await?;
     let mut roots = RootCertStore::empty();
@@ -30,7 +30,7 @@ pub fn roots_in(path: &Path) -> anyhow::Result<RootCertStore> {
     Ok(roots)
 }
 
-/// A client that trusts these authorities.
+/// A client configuration that trusts these CAs.
 pub fn client(roots: RootCertStore) -> io::Result<ConfigBuilder<ClientConfig, WantsClientCert>> {
     let builder = ClientConfig::builder_with_provider(Arc::new(default_provider()));
     let builder = builder.with_safe_default_protocol_versions();

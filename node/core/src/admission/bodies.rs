@@ -1,17 +1,17 @@
-//! The memory that the bodies of requests and replies may take together.
+//! The shared memory budget for request and reply bodies.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use bytes::Bytes;
 
-/// Longer bodies leave a quarter of the room to those that are no longer than this.
+/// Bodies above this size must leave a quarter of the budget free for smaller ones.
 const SMALL_BYTES: usize = 64 << 10;
 const SHARE_OF_SMALL: usize = 4;
-/// Replies up to this size are always sent, because they may acknowledge a write. If they overfill
-/// the room, new requests are throttled.
+/// Replies up to this size are always sent, because they may acknowledge a write. If they exceed
+/// the budget, new requests are throttled.
 const ACKNOWLEDGEMENT_BYTES: usize = 256 << 10;
-/// The room is at most a quarter of the node's memory, but it always holds a few of the largest
+/// The budget is at most a quarter of the node's memory, but always fits a few of the largest
 /// bodies.
 const SHARE_OF_MEMORY: u64 = 4;
 const ROOM_BYTES_MIN: usize = 64 << 20;
@@ -22,7 +22,7 @@ pub struct BodyBudget {
     bytes: AtomicUsize,
 }
 
-/// What one request takes of a `BodyBudget`, until it is dropped.
+/// One request's share of a `BodyBudget`, released on drop.
 pub struct Share<'a> {
     room: &'a BodyBudget,
     bytes: usize,
@@ -36,7 +36,7 @@ impl BodyBudget {
         }
     }
 
-    /// A room of at most `bytes_max` on a node with this memory limit.
+    /// Creates a budget of at most `bytes_max` for a node with this memory limit.
     pub fn within(bytes_max: usize, memory_limit_bytes: Option<u64>) -> BodyBudget {
         let share = memory_limit_bytes.and_then(|all| usize::try_from(all / SHARE_OF_MEMORY).ok());
         BodyBudget::new(share.map_or(bytes_max, |share| share.max(ROOM_BYTES_MIN).min(bytes_max)))
@@ -60,7 +60,7 @@ impl BodyBudget {
         self.bytes.fetch_add(bytes, Ordering::Relaxed) + bytes <= max
     }
 
-    /// A share of nothing yet.
+    /// Returns an empty share.
     pub fn share(&self) -> Share<'_> {
         Share {
             room: self,
@@ -70,18 +70,18 @@ impl BodyBudget {
 }
 
 impl Share<'_> {
-    /// Takes more. Returns whether there was room for it.
+    /// Grows the share. Returns whether the budget had room.
     pub fn grow(&mut self, bytes: usize) -> bool {
         self.bytes += bytes;
         self.room.take(bytes, self.bytes)
     }
 
-    /// How much it is.
+    /// The size of the share.
     pub fn bytes(&self) -> usize {
         self.bytes
     }
 
-    /// Gives everything back.
+    /// Releases the whole share.
     pub fn release(&mut self) {
         self.room.bytes.fetch_sub(self.bytes, Ordering::Relaxed);
         self.bytes = 0;
@@ -94,7 +94,7 @@ impl Drop for Share<'_> {
     }
 }
 
-/// A reply that is counted in a room until it is dropped.
+/// A reply that counts against the budget until it is dropped.
 struct HeldReply {
     room: Arc<BodyBudget>,
     reply: Bytes,

@@ -12,12 +12,12 @@ use super::Full;
 
 /// A smaller resource is never among the largest: throttling it would save nothing.
 const BYTES_MIN: u64 = 1 << 20;
-/// Groups that are named at most. The list travels to every node twice a second.
+/// The maximum number of groups listed. The list is sent to every node twice a second.
 const GROUPS_MAX: usize = 16_384;
-/// Replicas that are read before other tasks have their turn.
+/// Replicas to read before yielding to other tasks.
 const GROUPS_AT_ONCE: usize = 256;
 
-/// The groups of this node's largest resources, measured by what is full.
+/// The groups of this node's largest resources, by disk or memory use, whichever is full.
 pub(super) async fn groups(groups: &Groups, full: Full) -> BTreeSet<GroupId> {
     let mut largest = BTreeSet::new();
     if full.disk {

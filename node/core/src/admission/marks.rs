@@ -1,16 +1,15 @@
-//! The marks at which a node takes no more, and the hysteresis between them.
+//! Disk and memory watermarks, with hysteresis.
 
 use raft::env::Space;
 
 /// How full a node may become.
 #[derive(Clone, Copy, Debug)]
 pub struct Marks {
-    /// The largest resources are throttled once this percentage of the file system is used,
+    /// Throttling of the largest resources starts at this file system usage, in percent.
     pub disk_high_percent: u64,
-    /// until no more than so many are.
+    /// Throttling ends at this file system usage, in percent.
     pub disk_low_percent: u64,
-    /// What the process may have of memory; if not given, what the control group or the machine
-    /// allows.
+    /// The process's memory limit. Defaults to that of the cgroup or the machine.
     pub memory_limit_bytes: Option<u64>,
 }
 
@@ -24,29 +23,29 @@ impl Default for Marks {
     }
 }
 
-/// Stored data may take this percentage of the memory limit. Then the largest resources are
-/// throttled until it is below the second number, and all of them at the third. The rest is for
-/// requests, replies, the log's cache and what the allocator keeps.
+/// Memory watermarks for stored data, in percent of the memory limit. Above the first, the largest
+/// resources are throttled until usage falls below the second. At the third, all are throttled. The
+/// rest is for requests, replies, the log's cache and allocator overhead.
 const MEMORY_HIGH_PERCENT: u64 = 60;
 const MEMORY_LOW_PERCENT: u64 = 50;
 const MEMORY_HARD_PERCENT: u64 = 70;
 
-/// Segments of the log that must have room on the disk above the high mark: receives and deletes
-/// are written, too.
+/// Log segments that must fit on the disk above the high watermark, because receives and deletes
+/// are logged too.
 const RESERVED_SEGMENTS: u64 = 4;
 
-/// More than this need not be free, whatever the percentages say: a tenth of a large disk is a lot
-/// of room.
+/// This much free space is always enough, regardless of the percentages. A tenth of a large disk
+/// would be excessive.
 const FREE_BYTES_ENOUGH: u64 = 8 << 30;
 
 /// Watermarks, in bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Bounds {
-    /// From here on nothing may grow.
+    /// Above this, no resource may grow.
     pub(super) hard: u64,
-    /// From here on the largest resources may not grow.
+    /// Above this, the largest resources may not grow.
     pub(super) high: u64,
-    /// Here throttling ends.
+    /// Throttling ends here.
     pub(super) low: u64,
 }
 
@@ -54,7 +53,7 @@ impl Marks {
     /// The used bytes at which a disk counts as full.
     pub(super) fn disk(&self, space: Space, segment_bytes: u64) -> Bounds {
         let total = space.total_bytes;
-        // A disk that holds next to nothing is never filled by more than half.
+        // On a tiny disk, cap the reserve at half of the disk.
         let reserved = (RESERVED_SEGMENTS * segment_bytes).min(total / 2);
         let percent = |percent: u64| total / 100 * percent;
         let high = percent(self.disk_high_percent)
@@ -80,7 +79,7 @@ pub(super) fn memory(limit_bytes: u64) -> Bounds {
     }
 }
 
-/// Which watermarks are exceeded. Each stays so until the use is well below it.
+/// Tracks which watermarks are exceeded. Each stays exceeded until usage is well below it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Gauge {
     pub(super) full: bool,
@@ -88,7 +87,7 @@ pub(super) struct Gauge {
 }
 
 impl Gauge {
-    /// Looks again; says whether that has changed `full`.
+    /// Records the current usage. Returns whether `full` changed.
     pub(super) fn look(&mut self, used: u64, bounds: Bounds) -> bool {
         let before = self.full;
         self.full = used >= bounds.high || (before && used > bounds.low);

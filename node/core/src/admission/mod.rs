@@ -1,13 +1,13 @@
-//! Whether there is room for more data. Every node watches its disk and its memory (`watch.rs`),
-//! and tells the others. Above a high watermark, its largest resources may not grow there
-//! (`largest.rs`). Above a hard watermark, nothing may.
+//! Admission control for new data. Every node watches its disk and memory (`watch.rs`) and reports
+//! to its peers. Above the high watermark, its largest resources may not grow (`largest.rs`). Above
+//! the hard watermark, nothing may.
 //!
 //! A leader throttles the commands that add bytes unless a majority of the group has room
 //! (`raft/src/group/backpressure.rs`). The client gets the service's throttling error, which SDKs
 //! retry. Each kind of state machine says which of its commands add bytes.
 //!
-//! All other commands go on: receives, deletes, purges, all operations of the catalog. They are
-//! what makes room. Dead letters and moved messages wait where they are, hidden from receives,
+//! All other commands are admitted, because they free space: receives, deletes, purges and all
+//! catalog operations. Dead letters and moved messages stay in their source, hidden from receives,
 //! until their target has room.
 
 use std::sync::Arc;
@@ -26,12 +26,12 @@ mod watch;
 pub use marks::Marks;
 pub use watch::{Watched, watch};
 
-/// What of a node is above its high watermark.
+/// The parts of a node that are above their high watermark.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Full {
-    /// Its disk.
+    /// The disk is above its high watermark.
     pub disk: bool,
-    /// Its memory.
+    /// Memory is above its high watermark.
     pub memory: bool,
 }
 
@@ -40,7 +40,7 @@ impl Full {
         self.disk || self.memory
     }
 
-    /// What is full, for a text.
+    /// Names the full parts, for messages.
     pub fn text(self) -> &'static str {
         match (self.disk, self.memory) {
             (true, true) => "disk and memory",
@@ -51,7 +51,7 @@ impl Full {
     }
 }
 
-/// Decides whether this node, as a leader, takes a command.
+/// Decides whether this node, as a leader, admits a command.
 #[derive(Default)]
 pub struct Admission {
     own: Mutex<Full>,
@@ -59,17 +59,17 @@ pub struct Admission {
 }
 
 impl Admission {
-    /// Nothing is full at first.
+    /// Starts with nothing full.
     pub fn new() -> Arc<Admission> {
         Arc::default()
     }
 
-    /// What of this node is full.
+    /// The parts of this node that are full.
     pub fn own(&self) -> Full {
         *self.own.lock()
     }
 
-    /// Records what of this node is full.
+    /// Records which parts of this node are full.
     pub fn set_own(&self, full: Full) {
         *self.own.lock() = full;
     }
@@ -90,7 +90,7 @@ impl Admission {
             return Ok(());
         }
         // A retry is recognised only once its first attempt is applied. That matters most for a
-        // shard: its reply tells the client that records were not put, and gets a new call.
+        // shard: its reply reports the records as not put, so the client makes a new call.
         let is_settled = group.is_ready_leader()
             && !(group.kind() == MachineKind::Shard && group.has_unanswered());
         if !group.replica().read(|machine| machine.adds_bytes(command)) {

@@ -1,9 +1,8 @@
 //! Watches this node's disk and memory.
 //!
-//! A log that cannot be purged needs no mark of its own. Its files, spares included, take space for
-//! their full length and lie on the watched disk, so that they reach its high mark as all else
-//! does. Which group keeps the log from shrinking is a metric
-//! (`millrace_raft_group_log_holds_bytes`).
+//! A log that cannot be purged needs no watermark of its own. Its files, spares included, occupy
+//! their full length on the watched disk, so they count towards its high watermark. The metric
+//! `millrace_raft_group_log_holds_bytes` shows which group keeps the log from shrinking.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -21,15 +20,15 @@ use tokio_util::sync::CancellationToken;
 use super::marks::{self, Gauge, Marks};
 use super::{Admission, Full, largest};
 
-/// How often the disk is looked at. Until the next look it must not fill from the high mark to the
-/// last byte.
+/// The interval between disk checks. The disk must not be able to fill up from the high watermark
+/// within one interval.
 const INTERVAL: Duration = Duration::from_millis(150);
-/// Looks after which memory is looked at, too: that asks each updated replica.
+/// Disk checks per memory check. A memory check queries every updated replica.
 const MEMORY_LOOKS: u32 = 6;
-/// Replicas that are looked at before others of this thread have their turn.
+/// Replicas to check before yielding to other tasks on this thread.
 const GROUPS_AT_ONCE: usize = 64;
 
-/// What is watched, and what was found last.
+/// The latest measurements.
 #[derive(Clone, Default)]
 pub struct Watched(Arc<Mutex<Found>>);
 
@@ -41,17 +40,17 @@ struct Found {
 }
 
 impl Watched {
-    /// What is stored in memory, and what the process may have of it, in bytes.
+    /// The stored bytes in memory, and the process's memory limit in bytes.
     pub fn memory(&self) -> (u64, Option<u64>) {
         let found = *self.0.lock();
         (found.memory_bytes, found.memory_limit_bytes)
     }
 }
 
-/// Watches until `stop`. Where the system tells nothing of its disk or memory, that is never full.
+/// Watches until `stop`. A disk or memory that the system reports nothing about is never full.
 ///
 /// # Errors
-/// None; it is a part of a node like others.
+/// Never fails. The signature matches the node's other tasks.
 pub async fn watch(
     admission: Arc<Admission>,
     watched: Watched,
@@ -63,7 +62,7 @@ pub async fn watch(
 ) -> anyhow::Result<()> {
     let limit = marks.memory_limit_bytes.or_else(|| env.host.memory_limit());
     watched.0.lock().memory_limit_bytes = limit;
-    // Asking for the space may wait for the disk.
+    // Querying free space may block on the disk.
     let (host, found) = (env.host.clone(), watched.clone());
     let look = move || {
         let space = host.space(&data_dir);
@@ -87,7 +86,7 @@ pub async fn watch(
                     "this node's disk is full"
                 );
             }
-            // What the log holds may have to be written once more before the log can let it go.
+            // The log's contents may have to be written once more before they can be purged.
             let log = groups.wal().used_bytes();
             groups.press(used.saturating_add(log) >= bounds.low);
         }
@@ -111,7 +110,7 @@ pub async fn watch(
     Ok(())
 }
 
-/// Records how short of room this node is. `is_stale` asks for a new list of its largest resources.
+/// Records how short of space this node is. `is_stale` forces a new list of its largest resources.
 async fn report(
     admission: &Admission,
     groups: &Groups,
@@ -145,7 +144,7 @@ async fn report(
     groups.shortages().report(groups.me(), shortage);
 }
 
-/// Adds up what the open replicas have in memory.
+/// Sums the memory use of the open replicas.
 struct InMemory {
     updates: Updates,
     of_groups: BTreeMap<GroupId, u64>,

@@ -1,16 +1,15 @@
-//! What the clocks of a majority allow: a pure function.
+//! Computes the range of times that a majority of clocks allows. A pure function.
 //!
-//! Of `n` nodes fewer than a majority may have a clock that is wrong in any way. Then among any
-//! majority at least one clock is right. So a time that a majority's clocks have reached is not
-//! later than what the fastest right clock shows, and one that a majority's have not passed is not
-//! earlier than what the slowest right clock shows. With all nodes heard, and an odd number of
-//! them, both are the median.
+//! Any minority of the `n` nodes may have arbitrarily wrong clocks, so every majority includes a
+//! correct clock. A time that a majority has reached is therefore no later than the fastest correct
+//! clock. A time that a majority has not passed is no earlier than the slowest correct clock. If
+//! `n` is odd and all nodes have answered, both bounds are the median.
 
 use raft::types::Millis;
 
-/// Clocks that were heard may leave the time open by this much, in milliseconds. Beyond it one of
-/// them is wrong, and too few were heard to tell which. It is well below the two minutes for which
-/// calls are remembered.
+/// The widest allowed range, in milliseconds. A wider one means that a clock is wrong, and too few
+/// nodes answered to identify it. This is well below the two minutes for which calls are
+/// remembered.
 pub(super) const SPREAD_MS_MAX: u64 = 30_000;
 
 /// The times that are allowed at one moment.
@@ -20,8 +19,8 @@ pub(super) struct Allowed {
     pub(super) latest: Millis,
 }
 
-/// What the clocks that were heard allow, of so many nodes. `None` if they are no majority, or
-/// contradict each other.
+/// The range that `clocks` allow in a cluster of `nodes` nodes. `None` if they are not a majority,
+/// or contradict each other.
 pub(super) fn allowed(mut clocks: Vec<Millis>, nodes: usize) -> Option<Allowed> {
     let majority = nodes / 2 + 1;
     let reached = clocks.len().checked_sub(majority)?;
@@ -32,7 +31,7 @@ pub(super) fn allowed(mut clocks: Vec<Millis>, nodes: usize) -> Option<Allowed> 
 }
 
 impl Allowed {
-    /// The same some milliseconds later.
+    /// This range, `ms` milliseconds later.
     pub(super) fn later(self, ms: u64) -> Allowed {
         Allowed {
             earliest: self.earliest.after(Millis(ms)),
@@ -40,14 +39,14 @@ impl Allowed {
         }
     }
 
-    /// What both allow, if there is such a time.
+    /// The overlap of two ranges, if any.
     pub(super) fn intersection(self, other: Allowed) -> Option<Allowed> {
         let earliest = self.earliest.max(other.earliest);
         let latest = self.latest.min(other.latest);
         (earliest <= latest).then_some(Allowed { earliest, latest })
     }
 
-    /// How far a clock is ahead of what is allowed, in milliseconds; negative if it is behind.
+    /// How far a clock is ahead of this range, in milliseconds; negative if it is behind.
     pub(super) fn offset_ms(self, clock: Millis) -> i64 {
         let nearest = clock.clamp(self.earliest, self.latest);
         let apart = i64::try_from(clock.0.abs_diff(nearest.0)).unwrap_or(i64::MAX);

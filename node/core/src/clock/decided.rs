@@ -1,9 +1,9 @@
-//! What a majority has decided, at a moment at which all clocks behind it are known.
+//! A majority's decision on the time, for one instant at which all its clocks are known.
 //!
-//! Readings of clocks are of different moments. Node 2's clock may have been wrong at its last
-//! reading, and right since. If node 3's clock jumps now, two of three clocks look wrong, although
-//! never more than one of them was. So a decision is about one moment. Only clocks count that were
-//! read before and after that moment, and were not set in between.
+//! Clocks are read at different instants. Node 2's clock may have been wrong at its last reading,
+//! and correct since. If node 3's clock jumps now, two of three clocks look wrong, although at most
+//! one ever was. A decision therefore applies to one instant. A clock counts only if it was read
+//! before and after that instant, and was not set in between.
 
 use std::cmp::Reverse;
 
@@ -13,7 +13,7 @@ use tokio::time::Instant;
 use super::agree::{Allowed, allowed};
 use super::reading::{FRESH, Reading, millis};
 
-/// What a majority allowed, at a moment of the monotonic clock.
+/// The range that a majority allowed at an instant of the monotonic clock.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Decided {
     at: Instant,
@@ -21,14 +21,14 @@ pub(super) struct Decided {
 }
 
 impl Decided {
-    /// What another node knows, which told it.
+    /// Adopts the time that another node reported.
     pub(super) fn learned(time: &Reading) -> Decided {
         let (at, allowed) = time.bounds();
         Decided { at, allowed }
     }
 
-    /// Decides by the clocks of `electors` nodes, at the moment at which most clocks are known.
-    /// None if the clocks allow no time at any moment later than that of `before`.
+    /// Decides from the clocks of `electors` nodes, for the instant at which the most clocks are
+    /// known. `None` if the clocks allow no time at any instant after that of `before`.
     pub(super) fn by(
         readings: &[Reading],
         electors: usize,
@@ -41,20 +41,20 @@ impl Decided {
         known.sort_unstable_by_key(|(clocks, at)| Reverse((clocks.len(), *at)));
         known.into_iter().find_map(|(clocks, at)| {
             let allowed = allowed(clocks, electors)?;
-            // Of a time that is open still, what was known before says more.
+            // The previous decision can narrow a range that is still wide.
             let narrowed = before.and_then(|before| before.at(at).intersection(allowed));
             let allowed = narrowed.unwrap_or(allowed);
             Some(Decided { at, allowed })
         })
     }
 
-    /// What is allowed at `now`.
+    /// The allowed range at `now`.
     pub(super) fn at(self, now: Instant) -> Allowed {
         let elapsed = now.saturating_duration_since(self.at);
         self.allowed.later(millis(elapsed).0)
     }
 
-    /// Whether a majority decided not long ago.
+    /// Whether the decision is recent.
     pub(super) fn is_fresh(self, now: Instant) -> bool {
         now.saturating_duration_since(self.at) < FRESH
     }

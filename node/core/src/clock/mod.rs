@@ -1,24 +1,23 @@
-//! The agreed clock: what a node takes for the time, whatever its own clock shows.
+//! The agreed clock: the time that a node uses, even if its own clock is wrong.
 //!
-//! A leader stamps its time into the log, and every replica expires messages by that. So one clock
-//! that is a year ahead would delete what all nodes hold, and one that is behind would stop
-//! visibility timeouts. Therefore each node asks the others for their clocks each second. It uses
-//! its own one as long as that is within [`OFFSET_MS_MAX`] of what a majority of the cluster's
-//! nodes allows (`agree.rs`), and the nearest allowed time otherwise.
+//! A leader stamps its time into the log, and every replica expires messages by that time. One
+//! clock a year ahead would delete the data on all nodes, and one that is behind would stall
+//! visibility timeouts. Each node therefore polls the other nodes' clocks every second. It uses its
+//! own clock while that is within [`OFFSET_MS_MAX`] of the range that a majority allows
+//! (`agree.rs`). Otherwise it uses the nearest allowed time.
 //!
-//! What was allowed goes on with the monotonic clock while too few nodes are heard, or while those
-//! that are heard contradict each other. A node that has just started knows nothing of before. It
-//! takes over the time of any node that knows it, or waits until a majority has decided
-//! (`decided.rs`); until then it stamps nothing. It does not keep anything on disk, nor set the
-//! machine's clock.
+//! While too few nodes answer, or their clocks conflict, the last allowed range advances with the
+//! monotonic clock. A node that has just started has no such range. It adopts the time of any node
+//! that knows it, or waits for a majority (`decided.rs`). Until then it stamps nothing. This module
+//! stores nothing on disk and never sets the machine's clock.
 //!
-//! All nodes count, not only those that vote in the catalog. Votes move away from nodes that are
-//! down, so that two wrong clocks of five could become two of three. Only when no node knows the
-//! time, as after a loss of power, and most nodes stay away, does a majority of the catalog's
-//! voters decide after a minute: a cluster that has lost most of its nodes goes on.
+//! All nodes count, not only the catalog's voters. Votes move away from nodes that are down, so two
+//! wrong clocks of five could become two of three. There is one exception: no node knows the time,
+//! as after a power loss, and most nodes stay down. A majority of the catalog's voters then decides
+//! after a minute, so that the cluster can resume.
 //!
-//! A cluster of one node has nobody to compare with. Its clock counts as it is at the start; a jump
-//! later is rejected as long as the process runs.
+//! A single-node cluster has no other clock to compare with. It trusts its clock at startup, and
+//! rejects later jumps for the life of the process.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -39,17 +38,18 @@ use decided::Decided;
 use reading::Reading;
 pub use report::Report;
 
-/// A clock that is off by more is not used, in milliseconds. Clocks that are synchronised differ by
-/// less than a tenth of it.
+/// The largest offset at which a clock is still used, in milliseconds. Synchronised clocks differ
+/// by less than a tenth of this.
 pub(crate) const OFFSET_MS_MAX: u64 = 1_000;
 
-/// A node that has known no time for so long since its start takes most nodes for gone.
+/// A node that still does not know the time this long after startup assumes that most nodes are
+/// gone.
 const MOST_AWAY: Duration = Duration::from_secs(60);
 
-/// The own clock and the monotonic one are looked at together. What took longer says nothing.
+/// The wall clock and the monotonic clock are read together. A slower reading is discarded.
 const OWN_LOOK_MAX: Duration = Duration::from_millis(100);
 
-/// The node's own clock, corrected by what a majority allows.
+/// The node's own clock, corrected to the range that a majority allows.
 pub struct AgreedClock {
     own: Arc<dyn Clock>,
     me: NodeId,
@@ -62,28 +62,27 @@ struct State {
     /// The nodes whose majority decides.
     electors: BTreeSet<NodeId>,
     heard: BTreeMap<NodeId, Heard>,
-    /// What this node's own clock shows.
+    /// The reading of this node's own clock.
     own: Option<Reading>,
-    /// What was last decided.
+    /// The latest decision.
     decided: Option<Decided>,
 }
 
-/// What is known of another node's clock.
+/// The latest report of another node's clock.
 #[derive(Clone, Copy)]
 enum Heard {
     Clock(Reading),
-    /// Its version does not tell; so it does not count.
+    /// The node's version does not report its clock, so it does not count.
     Nothing(Instant),
 }
 
 /// How a node's clock compares with the agreed time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ClockStatus {
-    /// How far the node's own clock is ahead of what is allowed, in milliseconds; negative if it is
-    /// behind. `None` while the time is unknown.
+    /// How far the node's own clock is ahead of the allowed range, in milliseconds; negative if it
+    /// is behind. `None` while the time is unknown.
     pub offset_ms: Option<i64>,
-    /// Whether a majority's clocks decide the time now. If not, it goes on with the monotonic
-    /// clock.
+    /// Whether a majority currently decides the time. If not, it advances with the monotonic clock.
     pub agreed: bool,
 }
 
@@ -96,7 +95,7 @@ impl ClockStatus {
 }
 
 impl AgreedClock {
-    /// Over a node's own clock. The time is unknown at first.
+    /// Wraps a node's own clock. The time is unknown at first.
     pub fn new(own: Arc<dyn Clock>, me: NodeId) -> Arc<AgreedClock> {
         Arc::new(AgreedClock {
             own,
@@ -106,12 +105,12 @@ impl AgreedClock {
         })
     }
 
-    /// What the node's own clock shows: what other nodes are told.
+    /// The node's uncorrected time, which it reports to other nodes.
     pub fn own(&self) -> Millis {
         self.own.now()
     }
 
-    /// How the own clock compares with the agreed time.
+    /// How the node's own clock compares with the agreed time.
     pub fn standing(&self) -> ClockStatus {
         let (now, own) = (Instant::now(), self.own.now());
         let decided = self.state.lock().decided;
@@ -121,7 +120,7 @@ impl AgreedClock {
         }
     }
 
-    /// The nodes whose majority decides, and what is known of their clocks, for a text.
+    /// Describes the electors and their clocks, for messages.
     fn clocks(&self) -> String {
         let now = Instant::now();
         let state = self.state.lock();
@@ -136,8 +135,8 @@ impl AgreedClock {
         state.electors.iter().map(clock).collect::<Vec<_>>().join(", ")
     }
 
-    /// A node told what its clock shows, asked for it at `asked`; `None` if its version does not
-    /// tell.
+    /// Records a node's clock, requested at `asked`. `clock` is `None` if the node's version does
+    /// not report it.
     pub fn heard(&self, node: NodeId, asked: Instant, clock: Option<Millis>) {
         let answered = Instant::now();
         let mut state = self.state.lock();
@@ -154,7 +153,8 @@ impl AgreedClock {
         }
     }
 
-    /// Another node, asked at `asked`, knows the time. A node that does not takes it over.
+    /// Adopts another node's agreed time, requested at `asked`, unless this node already knows the
+    /// time.
     pub fn learn(&self, asked: Instant, time: Millis) {
         let reading = Reading::new(asked, Instant::now(), time);
         let mut state = self.state.lock();
@@ -163,11 +163,11 @@ impl AgreedClock {
         }
     }
 
-    /// Decides anew, by a majority of the cluster's nodes: the catalog's voters and its learners.
-    /// Changes nothing if they do not say enough.
+    /// Decides again, by a majority of the cluster's nodes: the catalog's voters and learners.
+    /// Changes nothing if their readings are insufficient.
     pub fn decide(&self, voters: BTreeSet<NodeId>, learners: BTreeSet<NodeId>) {
         let (now, own) = (Instant::now(), self.own.now());
-        // This process may have stood still in between.
+        // This process may have stalled in between.
         if now.elapsed() > OWN_LOOK_MAX {
             return;
         }
@@ -195,7 +195,7 @@ impl AgreedClock {
 }
 
 impl State {
-    /// The nodes that count: all but those whose version does not tell its clock.
+    /// The nodes that count: all except those whose version does not report its clock.
     fn telling(&self, now: Instant) -> BTreeSet<NodeId> {
         let silent = |node: &NodeId| match self.heard.get(node) {
             Some(Heard::Nothing(at)) => now.duration_since(*at) < reading::FRESH,
@@ -205,7 +205,7 @@ impl State {
         electors.filter(|node| !silent(node)).collect()
     }
 
-    /// What a node's clock shows, if that is known.
+    /// A node's clock reading, if there is one.
     fn reading(&self, node: NodeId, me: NodeId, now: Instant) -> Option<Reading> {
         if node == me {
             return self.own;

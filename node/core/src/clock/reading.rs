@@ -1,5 +1,5 @@
-//! What a clock showed, at several looks in a row. It is tied to this node's monotonic clock, so
-//! that a jump of this node's own wall clock does not move it.
+//! Consecutive samples of one clock. They are anchored to this node's monotonic clock, so a jump of
+//! the local wall clock does not affect them.
 
 use std::time::Duration;
 
@@ -8,31 +8,31 @@ use tokio::time::Instant;
 
 use super::agree::Allowed;
 
-/// After so long without an answer it is not known whether the clock was set.
+/// A reading expires after this time, because the clock may have been set since.
 pub(super) const FRESH: Duration = Duration::from_secs(10);
-/// The same between two looks that agree.
+/// The longest gap between two agreeing samples that rules out a step in between.
 const GAP_MAX: Duration = Duration::from_secs(3);
-/// A look that took longer says too little: this process, or the other one, stood still.
+/// A slower sample is too imprecise: this process or the other one stalled.
 const LOOK_MAX: Duration = Duration::from_secs(2);
 /// Two readings agree if the clock was set by at most this in between, in milliseconds. It leaves
 /// room for rounding and for a clock that is being slewed.
 const STEP_MS_MAX: u64 = 10;
 
-/// What a clock showed at the last look, and since when it has been shown to go on without a step.
+/// A clock's latest sample, and the period in which it is known to have run without a step.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Reading {
     at: Instant,
     clock: Millis,
-    /// The clock was read at most so long before or after `at`.
+    /// The clock was read within this time of `at`.
     error: Duration,
-    /// It was the same clock from the end of the first look to the beginning of the last one.
+    /// The clock did not step between the end of the first sample and the start of the last.
     since: Instant,
     until: Instant,
 }
 
 impl Reading {
-    /// A clock that showed `clock` some time between `asked` and `answered`; none if that is too
-    /// long to say anything.
+    /// A sample that showed `clock` between `asked` and `answered`. `None` if that interval is too
+    /// long.
     pub(super) fn new(asked: Instant, answered: Instant, clock: Millis) -> Option<Reading> {
         let took = answered.duration_since(asked);
         let reading = || Reading {
@@ -49,12 +49,12 @@ impl Reading {
         now.duration_since(self.at) < FRESH
     }
 
-    /// The last moment at which it is known that the clock showed this.
+    /// The last instant for which this reading is known to hold.
     pub(super) fn until(&self) -> Instant {
         self.until
     }
 
-    /// The moment of the reading, and what the clock may have shown then.
+    /// The instant of the reading, and the range that the clock may have shown then.
     pub(super) fn bounds(&self) -> (Instant, Allowed) {
         let error = millis(self.error);
         let earliest = Millis(self.clock.0.saturating_sub(error.0));
@@ -62,20 +62,20 @@ impl Reading {
         (self.at, Allowed { earliest, latest })
     }
 
-    /// What the clock shows at a moment, give or take the error.
+    /// The clock's value at `moment`, give or take the error.
     pub(super) fn clock(&self, moment: Instant) -> Millis {
         let before = millis(self.at.saturating_duration_since(moment));
         let after = millis(moment.saturating_duration_since(self.at));
         Millis(self.clock.after(after).0.saturating_sub(before.0))
     }
 
-    /// What the clock showed at a moment, if it is known that it showed this then.
+    /// The clock's value at `moment`, if the reading is known to hold then.
     pub(super) fn showed(&self, moment: Instant) -> Option<Millis> {
         (self.since <= moment && moment <= self.until).then(|| self.clock(moment))
     }
 
-    /// This look and those before it. Of two values that agree, one that took less time on the way
-    /// says more.
+    /// Merges this sample with earlier ones. If two agree, the one with the shorter round trip is
+    /// more precise.
     pub(super) fn after(self, earlier: Option<Reading>) -> Reading {
         let Some(earlier) = earlier.filter(|earlier| self.agrees(earlier)) else {
             return self;

@@ -1,4 +1,4 @@
-//! Says in the log when a node's clock is off, when the time is unknown, and when that has ended.
+//! Logs when a node's clock is off or the time is unknown, and when that ends.
 
 use std::time::Duration;
 
@@ -6,13 +6,12 @@ use tokio::time::Instant;
 
 use super::{AgreedClock, ClockStatus};
 
-/// Looks in a row that must find the same before it is said: one may follow a pause of this
-/// process.
+/// Consecutive checks that must agree before logging. A single one may follow a process pause.
 const LOOKS: u32 = 3;
-/// How often what lasts is said again.
+/// How often a lasting condition is logged again.
 const AGAIN: Duration = Duration::from_secs(60);
 
-/// What was found at the last looks, and said.
+/// The results of recent checks, and what was logged.
 #[derive(Default)]
 pub struct Report {
     seen: ClockProblem,
@@ -24,14 +23,14 @@ pub struct Report {
 enum ClockProblem {
     #[default]
     None,
-    /// The own clock is off.
+    /// This node's clock is off.
     Off,
     /// The time is unknown, and nothing can be written.
     Unknown,
 }
 
 impl Report {
-    /// Looks at the clock, about once a second.
+    /// Checks the clock. Called about once a second.
     pub fn look(&mut self, clock: &AgreedClock) {
         let standing = clock.standing();
         let ended = self.said;

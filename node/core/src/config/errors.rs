@@ -1,10 +1,10 @@
-//! What is wrong with settings. Each is checked with all others, and all mistakes are told at once:
-//! who starts a server by a script does not want to learn them one start after the other.
+//! Validation of settings. All errors are reported together, so that an operator does not discover
+//! them one restart at a time.
 
 use std::fmt::{self, Display};
 use std::ops::RangeInclusive;
 
-/// The mistakes found so far.
+/// The configuration errors found so far.
 #[derive(Debug, Default)]
 pub struct ConfigErrors(Vec<String>);
 
@@ -27,19 +27,19 @@ impl Display for BadSettings {
 }
 
 impl ConfigErrors {
-    /// Notes a mistake.
+    /// Records an error.
     pub fn add(&mut self, mistake: impl Into<String>) {
         self.0.push(mistake.into());
     }
 
-    /// Notes a mistake unless `is_right`.
+    /// Records an error unless `is_right`.
     pub fn ensure(&mut self, is_right: bool, mistake: impl FnOnce() -> String) {
         if !is_right {
             self.0.push(mistake());
         }
     }
 
-    /// A setting that must be there. What stands for it otherwise is never used.
+    /// Checks that a required setting is present. The default returned otherwise is never used.
     pub fn required<T: Default>(&mut self, flag: &str, value: Option<T>) -> T {
         value.unwrap_or_else(|| {
             self.add(format!("{flag} is missing"));
@@ -82,7 +82,7 @@ impl ConfigErrors {
     /// Ends the check.
     ///
     /// # Errors
-    /// If there was a mistake.
+    /// If any error was recorded.
     pub fn end(self) -> Result<(), BadSettings> {
         if self.0.is_empty() {
             Ok(())
@@ -92,10 +92,10 @@ impl ConfigErrors {
     }
 }
 
-/// The parts of `host:port`. A host that is an IPv6 address stands in brackets.
+/// Splits `host:port`. An IPv6 host is written in brackets.
 ///
 /// # Errors
-/// What is wrong with it.
+/// If the address is malformed, with the reason.
 pub fn host_and_port(address: &str) -> Result<(&str, u16), &'static str> {
     if address.contains("://") {
         return Err("is a URL; expected host:port");

@@ -1,19 +1,19 @@
-//! The log's sizes on a small disk. With the usual ones the log alone would fill a disk of one
-//! gigabyte before it had to let anything go.
+//! Scales the log's sizes down for a small disk. With the defaults, the log alone would fill a 1 GB
+//! disk before purging anything.
 
 use raft::env::Env;
 
 use super::Config;
 
-/// Segments of the log that a disk holds at least. The log uses 16, and up to twice as many for a
-/// while.
+/// The minimum number of log segments that fit on a disk. The log uses 16, and briefly up to twice
+/// as many.
 const SEGMENTS_PER_DISK: u64 = 64;
-/// The least bytes of a segment: several full batches fit.
+/// The minimum segment size, which fits several full batches.
 const SEGMENT_BYTES_MIN: u64 = 4 << 20;
-/// A group's log may grow by this part of the disk before its state is written to a checkpoint.
+/// A group's log may grow by this fraction of the disk between checkpoints.
 const CHECKPOINTS_PER_DISK: u64 = 16;
 
-/// Makes the log's segments and the distance between checkpoints smaller where the disk is small.
+/// Reduces the segment size and the checkpoint interval if the disk is small.
 pub fn fit_disk(config: &mut Config, env: &Env) {
     let Some(space) = env.host.space(&config.data_dir) else {
         return;
@@ -28,7 +28,7 @@ pub fn fit_disk(config: &mut Config, env: &Env) {
         );
         config.wal.segment_bytes = segment;
     }
-    // A file of payloads is freed as a whole.
+    // A payload file is freed only as a whole.
     config.blobs.file_bytes = config.blobs.file_bytes.min(segment);
     config.checkpoint_bytes = config.checkpoint_bytes.min(total / CHECKPOINTS_PER_DISK);
 }

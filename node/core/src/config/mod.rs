@@ -1,4 +1,5 @@
-//! What a node is told: flags, environment variables and a TOML file, in that order of precedence.
+//! A node's configuration: from flags, environment variables and a TOML file, in that order of
+//! precedence.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -24,12 +25,12 @@ pub use quotas::Quotas;
 /// The configuration of one node, without that of its services.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Its number, unique in the cluster and never given to another machine.
+    /// The node id, unique in the cluster and never reused for another machine.
     pub node_id: NodeId,
-    /// If a living cluster knows this number as another node's, or has taken this node out, it
-    /// joins as a new node with a number that the cluster gives.
+    /// Whether to join under a new, cluster-assigned id if a running cluster has removed this node
+    /// or knows its id as another node's.
     pub renumber: bool,
-    /// Where everything that must survive lives.
+    /// The directory for all durable state.
     pub data_dir: PathBuf,
     /// Whether the node keeps a journal of events. The simulation does not, because a journal
     /// needs a thread and a real disk.
@@ -42,81 +43,80 @@ pub struct Config {
     pub admin_listen: String,
     /// The host by which other nodes and tools reach this one.
     pub advertise: String,
-    /// `host:port` of peer listeners where a cluster may be found.
+    /// The `host:port` of peer listeners through which to discover a cluster.
     pub seeds: Vec<String>,
-    /// How many nodes with empty directories found a cluster together, this one among them. Without
-    /// it the node founds none: it joins the one that its seeds belong to.
+    /// How many nodes with empty directories bootstrap a cluster together, including this one. If
+    /// unset, the node only joins the cluster of its seeds.
     pub bootstrap_expect: Option<usize>,
     /// The failure zone, or empty.
     pub zone: String,
     /// The Kubernetes node whose zone the binary puts into `zone` before the node runs.
     pub zone_from_kubernetes_node: Option<String>,
-    /// How queues are divided.
+    /// How queues are partitioned.
     pub partitions: Partitions,
-    /// What a node has is placed elsewhere once it was not heard of for so long.
+    /// A node's replicas are placed elsewhere after it has been silent for this long.
     pub replace_after: Duration,
-    /// The replicas of a group without messages are closed after so long. Receives that find
-    /// nothing do not count as use.
+    /// The replicas of a group without messages are parked after this idle time. Empty receives do
+    /// not count as use.
     pub park_after: Duration,
-    /// Raft's times.
+    /// Raft's timeouts and intervals.
     pub timing: Timing,
     /// The log's sizes.
     pub wal: WalOptions,
-    /// How payloads of a long backlog go into files.
+    /// How the payloads of a long backlog are moved to files.
     pub blobs: BlobOptions,
     /// A group's log may grow by this much before its state is written to a checkpoint.
     pub checkpoint_bytes: u64,
-    /// How whole states of groups travel to other nodes.
+    /// How snapshots are sent to other nodes.
     pub snapshots: SnapshotOptions,
-    /// How full it may become.
+    /// Disk and memory watermarks.
     pub marks: Marks,
-    /// Bounds on what clients may occupy.
+    /// Limits on the resources that clients may use.
     pub limits: Limits,
-    /// What stands between clients and the AWS API.
+    /// HTTP settings of the AWS API.
     pub http: HttpOptions,
-    /// How nodes and operators prove who they are.
+    /// How nodes and operators authenticate.
     pub peer_security: PeerSecurity,
 }
 
-/// How nodes and operators prove who they are. The binary makes the node's network of this.
+/// How nodes and operators authenticate. The binary builds the node's network from this.
 #[derive(Clone, Debug, Default)]
 pub struct PeerSecurity {
     /// The directory of the node's certificates, if it has any.
     pub tls_dir: Option<PathBuf>,
-    /// Whether the node also talks to those without certificates.
+    /// Whether the node also talks to peers without certificates.
     pub insecure: bool,
-    /// Whether metrics are shown to those without certificates.
+    /// Whether metrics are served to clients without certificates.
     pub open_metrics: bool,
 }
 
 /// How clients reach the AWS API, and from where.
 #[derive(Clone, Debug, Default)]
 pub struct HttpOptions {
-    /// What addresses in answers begin with; if not given, each client gets what it used itself.
+    /// The base of URLs in responses. If unset, each client gets the endpoint that it used.
     pub public_url: Option<Endpoint>,
-    /// Whether a proxy stands before the node, whose word on what the client used is to be
-    /// believed.
+    /// Whether to trust a proxy's headers about the endpoint that the client used.
     pub trusts_forwarded: bool,
-    /// Whose pages may read answers.
+    /// The origins whose pages may read responses (CORS).
     pub origins: Origins,
     /// How clients connect over TLS.
     pub tls: ApiTls,
 }
 
-/// TLS for clients of the AWS API. They show no certificates.
+/// TLS for clients of the AWS API. Client certificates are not used.
 #[derive(Clone, Debug, Default)]
 pub struct ApiTls {
     /// The directory of the node's certificate for clients, if it was given one.
     pub dir: Option<PathBuf>,
     /// Whether plain HTTP is rejected.
     pub required: bool,
-    /// What the binary made of the directory, or else by itself. Nodes without it, as in
-    /// simulations, speak plain HTTP only.
+    /// The TLS state that the binary loaded from the directory or generated. Nodes without it, as
+    /// in simulations, serve only plain HTTP.
     pub server: Option<Arc<ServerTls>>,
 }
 
 impl ApiTls {
-    /// When the certificate in the directory expires. Nobody relies on one that the node has made.
+    /// When the certificate in the directory expires. Nothing relies on a generated one.
     pub fn given_expiry(&self) -> Option<Millis> {
         self.dir.as_ref().and(self.server.as_ref())?.expiry()
     }
@@ -125,10 +125,10 @@ impl ApiTls {
 /// Origins of pages in browsers, such as `https://app.example.com`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Origins {
-    /// Every page, as on AWS.
+    /// Every origin, as on AWS.
     #[default]
     All,
-    /// The pages of these.
+    /// Only the listed origins.
     These(Vec<String>),
 }
 
@@ -138,7 +138,7 @@ impl From<Vec<String>> for Origins {
         if origins.iter().any(|origin| origin == "*") {
             return Origins::All;
         }
-        // An empty text is how a variable says that there are none.
+        // An empty string in an environment variable means no origins.
         Origins::These(origins.into_iter().filter(|origin| !origin.is_empty()).collect())
     }
 }
@@ -146,17 +146,16 @@ impl From<Vec<String>> for Origins {
 /// How queues are divided into partitions.
 #[derive(Clone, Copy, Debug)]
 pub struct Partitions {
-    /// Replicas of each.
+    /// Replicas per partition.
     pub replicas: u32,
-    /// How many a new standard queue begins with.
+    /// The initial partition count of a standard queue.
     pub standard: u32,
-    /// How many a standard queue may have in the end; if not given, twice as many as there are
-    /// nodes.
+    /// The maximum partition count of a standard queue. Defaults to twice the number of nodes.
     pub max: Option<u32>,
-    /// How many a new FIFO queue of high throughput has, for good; if not given, as many as there
-    /// are nodes.
+    /// The fixed partition count of a new high-throughput FIFO queue. Defaults to the number of
+    /// nodes.
     pub fifo: Option<u32>,
-    /// When a standard queue is to grow.
+    /// The load at which a standard queue grows.
     pub saturation: Saturation,
 }
 
@@ -172,14 +171,14 @@ impl Default for Partitions {
     }
 }
 
-/// When a partition has too much to do.
+/// The thresholds at which a partition counts as saturated.
 #[derive(Clone, Copy, Debug)]
 pub struct Saturation {
-    /// So many of a hundred batches could not hold all the commands that waited,
+    /// The percentage of batches that were too full for all waiting commands.
     pub percent: u32,
-    /// each second for so long.
+    /// How long that percentage must be reached in every second.
     pub span: Duration,
-    /// A queue that has grown does not grow again before this time.
+    /// The minimum time before a queue that has grown grows again.
     pub rest: Duration,
 }
 
@@ -193,21 +192,21 @@ impl Default for Saturation {
     }
 }
 
-/// What [`Config::replace_after`] is unless something else is asked for: longer than a machine
-/// takes to start again.
+/// The default of [`Config::replace_after`]. It is longer than a machine takes to reboot.
 pub const REPLACE_AFTER: Duration = Duration::from_secs(600);
-/// What [`Config::park_after`] is unless something else is asked for: longer than what one client
-/// does with a queue pauses, short enough that thousands of queues that were used once cost little.
+/// The default of [`Config::park_after`]. It outlasts a client's pauses, yet is short enough that
+/// thousands of queues used only once cost little.
 pub const PARK_AFTER: Duration = Duration::from_secs(30);
-/// What [`Config::checkpoint_bytes`] is unless something else is asked for.
+/// The default of [`Config::checkpoint_bytes`].
 pub const CHECKPOINT_BYTES: u64 = 256 << 20;
 
-/// Bounds on what clients may occupy. Beyond them a request gets the service's throttling error.
+/// Limits on the resources that clients may use. Beyond them, a request gets the service's
+/// throttling error.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
     /// Open client connections; the next one waits in the listener's backlog.
     pub connections: usize,
-    /// Requests being worked on, waiting polls not counted.
+    /// Requests in progress, excluding waiting long polls.
     pub requests: usize,
     /// Receives that wait for a message.
     pub polls: usize,
@@ -215,23 +214,23 @@ pub struct Limits {
     pub body_bytes: usize,
     /// Bytes of a body that puts records to a stream: 10 MiB in Base64, with room for escapes.
     pub records_body_bytes: usize,
-    /// Bytes of all request bodies that are being read or worked on, and of all replies that are
-    /// not written yet. A node with little memory allows less.
+    /// Total bytes of request bodies being read or processed, and of unwritten replies. A node with
+    /// little memory allows less.
     pub bodies_bytes: usize,
-    /// How long a request may look for a leader before it is answered with an error. Less if others
-    /// looked for it in vain before.
+    /// How long a request may wait for a leader before it fails. The timeout is shorter if earlier
+    /// requests found no leader.
     pub timeout: Duration,
     /// Queues that have metrics of their own.
     pub queues_in_metrics: usize,
-    /// What each account may have. Beyond these, a call gets the service's error for the limit.
+    /// Per-account quotas. Beyond these, a call gets the service's error for the limit.
     pub quotas: Quotas,
 }
 
-/// File descriptors that clients' connections leave to the node itself: log, checkpoints, peers.
+/// File descriptors reserved for the node itself: log, checkpoints and peers.
 const DESCRIPTORS_RESERVED: usize = 512;
 
 impl Limits {
-    /// Takes back connections for which the operating system would give no descriptor.
+    /// Lowers the connection limit to fit the available file descriptors.
     pub fn fit_descriptors(&mut self, descriptors: usize) {
         let left = descriptors
             .saturating_sub(DESCRIPTORS_RESERVED)

@@ -1,8 +1,8 @@
-//! How much an account may have in a region.
+//! Resource quotas per account and region.
 
 use raft::command::catalog::Quota;
 
-/// The limits. The node that takes a call writes them into the call's command.
+/// The quotas. The node that receives a call writes them into the call's command.
 #[derive(Clone, Copy, Debug)]
 pub struct Quotas {
     /// Queues.

@@ -1,6 +1,7 @@
-//! The AWS API of a node that belongs to no cluster yet: every request is told that the service is
-//! unavailable, in the shape of its protocol, so that SDKs go elsewhere instead of waiting in the
-//! listener's backlog. Nothing is kept alive: the next request may find the real thing.
+//! The AWS API of a node that has not joined a cluster yet. Every request gets a "service
+//! unavailable" error in its own protocol, so SDKs go elsewhere instead of waiting in the
+//! listener's backlog. Connections are not kept alive, because the node may be ready for the next
+//! request.
 
 use std::sync::Arc;
 
@@ -15,7 +16,7 @@ use super::http::{Port, Stop, cors, early, serve};
 use crate::config::Origins;
 use crate::service::{Registry, random_id};
 
-/// Rejects every request that comes in by `port`, as long as it is polled.
+/// Rejects every request on `port` for as long as the future is polled.
 pub async fn reject(env: &Env, registry: &Arc<dyn Registry>, port: &Port, origins: &Origins) {
     let end = CancellationToken::new();
     let _end_with_this_future = end.clone().drop_guard();

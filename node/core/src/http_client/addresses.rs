@@ -1,9 +1,9 @@
-//! Which addresses are those of public hosts.
+//! Classifies IP addresses as public or not.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
-/// Whether an address is one of the public internet: none of a machine itself, of a private
-/// network or of a provider's own services, such as 169.254.169.254.
+/// Whether an address is on the public internet. This excludes the local machine, private networks
+/// and provider services such as 169.254.169.254.
 pub(super) fn is_public(address: IpAddr) -> bool {
     match address {
         IpAddr::V4(address) => is_public_v4(address),
@@ -14,7 +14,7 @@ pub(super) fn is_public(address: IpAddr) -> bool {
     }
 }
 
-/// Whether none of the blocks of IANA's registry of special purposes has the address.
+/// Whether the address is outside all blocks of IANA's special-purpose registry.
 fn is_public_v4(address: Ipv4Addr) -> bool {
     let [a, b, c, _] = address.octets();
     let is_special = address.is_private()
@@ -24,7 +24,7 @@ fn is_public_v4(address: Ipv4Addr) -> bool {
         || address.is_documentation()
         || a == 0
         || a >= 240
-        // Addresses that providers share among their customers.
+        // Shared address space (carrier-grade NAT).
         || (a == 100 && (64..128).contains(&b))
         || (a == 192 && b == 0 && c == 0)
         // Benchmarks.
@@ -32,7 +32,7 @@ fn is_public_v4(address: Ipv4Addr) -> bool {
     !is_special
 }
 
-/// Of IPv6, only 2000::/3 is given to public hosts, without some parts.
+/// Public IPv6 addresses are 2000::/3, with some exclusions.
 fn is_public_v6(address: Ipv6Addr) -> bool {
     let [a, b, ..] = address.segments();
     match a {
@@ -42,7 +42,7 @@ fn is_public_v6(address: Ipv6Addr) -> bool {
     }
 }
 
-/// The IPv4 address that an IPv6 address stands for: mapped, or behind a translator.
+/// The IPv4 address embedded in a mapped or translated IPv6 address.
 fn embedded(address: Ipv6Addr) -> Option<Ipv4Addr> {
     let [a, b, c, d, e, f, g, h] = address.segments();
     let of = |high: u16, low: u16| Ipv4Addr::from(u32::from(high) << 16 | u32::from(low));

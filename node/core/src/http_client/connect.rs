@@ -18,28 +18,28 @@ use super::addresses::is_public;
 use super::link::Link;
 use crate::trust;
 
-/// Makes connections. Clones share its knowledge of authorities.
+/// Opens connections. Clones share the trusted CAs.
 #[derive(Clone)]
 pub(super) struct Connect {
     net: Arc<dyn Net>,
     allows_private: bool,
     options: Arc<Tls>,
-    /// Not made before the first HTTPS endpoint is met.
+    /// Created on the first connection to an HTTPS endpoint.
     tls: Arc<OnceCell<TlsConnector>>,
 }
 
-/// How TLS is spoken.
+/// TLS client settings.
 #[derive(Default)]
 pub(super) struct Tls {
-    /// Whether HTTP/2 is spoken inside.
+    /// Whether to use HTTP/2.
     pub(super) http2: bool,
-    /// Who the node says it is.
+    /// The node's client certificate.
     pub(super) identity: Option<Identity>,
 }
 
 /// A certificate and its key, in PEM.
 pub struct Identity {
-    /// The certificate, and those that lead to its CA.
+    /// The certificate and its chain.
     pub certificate: String,
     /// The private key.
     pub key: String,
@@ -70,7 +70,8 @@ impl Connect {
         Ok(Link::new(Box::new(tls.connect(name, stream).await?)))
     }
 
-    /// Connects to an address that was looked at: a name may have another one a moment later.
+    /// Connects to an address that was checked. The name could resolve to another one a moment
+    /// later.
     async fn connect_to(&self, host: &str) -> io::Result<Box<dyn Stream>> {
         let found = self.net.resolve(host).await?;
         let is_allowed = |address: &&SocketAddr| self.allows_private || is_public(address.ip());

@@ -23,7 +23,7 @@ impl Connection {
     /// If the stream breaks.
     pub async fn open(stream: impl Stream + 'static) -> anyhow::Result<Connection> {
         let (sender, connection) = handshake(TokioIo::new(stream)).await?;
-        // Its error is also that of the request under way.
+        // A connection error also fails the request in progress.
         tokio::spawn(connection);
         Ok(Connection(sender))
     }

@@ -1,4 +1,4 @@
-//! A connection as hyper's pool takes it.
+//! Adapts a connection for hyper's pool.
 
 use std::io;
 use std::pin::Pin;

@@ -29,24 +29,24 @@ pub use connection::{Connection, get, read_body};
 
 /// How long an endpoint may take to answer, as on AWS.
 pub const TIMEOUT: Duration = Duration::from_secs(15);
-/// Connections are kept for so long for the next request, and so many for each host.
+/// The pool's idle timeout, and its limit of idle connections per host.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(20);
 const IDLE_MAX: usize = 32;
-/// An answer that is longer than this costs its connection.
+/// A longer response closes its connection.
 pub const ANSWER_BYTES_MAX: usize = 64 << 10;
 
-/// Sends requests, on connections that it keeps for a while. Clones share them.
+/// An HTTP client with a connection pool. Clones share the pool.
 #[derive(Clone)]
 pub struct Client(Pool<Connect, Full<Bytes>>);
 
-/// What an endpoint answered. It is untrusted: read it with [`api_wire::foreign`].
+/// An endpoint's response. It is untrusted: read it with [`api_wire::foreign`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// Its status.
+    /// The status code.
     pub status: StatusCode,
-    /// Its headers.
+    /// The response headers.
     pub headers: HeaderMap,
-    /// What it said; nothing if that was too much, or broke off.
+    /// The body. Empty if it was too long or cut off.
     pub body: Bytes,
 }
 
@@ -57,8 +57,7 @@ impl Client {
         Client(pool().build(connect))
     }
 
-    /// A client for services that speak HTTP/2 only, wherever they are. It may have to prove who
-    /// it is.
+    /// A client for HTTP/2-only services at any address, with an optional client certificate.
     pub fn http2(net: Arc<dyn Net>, identity: Option<Identity>) -> Client {
         let tls = Tls {
             http2: true,
@@ -68,10 +67,10 @@ impl Client {
         Client(pool().http2_only(true).build(connect))
     }
 
-    /// Sends a POST. Credentials in the URL are sent unasked, as Basic authentication.
+    /// Sends a POST. Credentials in the URL are sent preemptively, as Basic authentication.
     ///
     /// # Errors
-    /// Why there is no answer, for people.
+    /// If there is no response, with a human-readable reason.
     pub async fn post(&self, url: &str, headers: HeaderMap, body: Bytes) -> Result<Answer, String> {
         let uri = parse(url)?;
         let authorization = Credentials::of(&uri).and_then(|credentials| credentials.basic());
@@ -82,7 +81,7 @@ impl Client {
     /// endpoint answers with a Basic or Digest challenge.
     ///
     /// # Errors
-    /// Why there is no answer, for people.
+    /// If there is no response, with a human-readable reason.
     pub async fn post_to_subscriber(
         &self,
         url: &str,
@@ -120,7 +119,7 @@ impl Client {
         let answered = tokio::time::timeout(TIMEOUT, async {
             let response = self.0.request(request).await.map_err(|error| reason(&error))?;
             let (head, body) = response.into_parts();
-            // A connection can be used again only after this.
+            // The connection can be reused only after its body is read.
             let body = read_body(body, ANSWER_BYTES_MAX).await;
             Ok(Answer {
                 status: head.status,
@@ -146,7 +145,7 @@ fn pool() -> Builder {
     pool
 }
 
-/// An error with its causes, of which the last one says most.
+/// Formats an error with its causes. The last cause is the most specific.
 fn reason(error: &dyn Error) -> String {
     let (mut text, mut cause) = (error.to_string(), error.source());
     while let Some(error) = cause {

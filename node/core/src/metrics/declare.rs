@@ -1,38 +1,38 @@
-//! What a declaration is made of. Kind and labels are part of a metric's type, so that a value that
-//! does not fit it does not compile.
+//! Metric declarations. Kind and labels are part of a metric's type, so a mismatched value does not
+//! compile.
 
 use std::marker::PhantomData;
 
-/// What a metric is, for those who read it.
+/// The description of a metric.
 #[derive(Debug)]
 pub struct Declaration {
     /// The full name, with unit and suffix.
     pub name: &'static str,
-    /// How its values behave.
+    /// The metric type.
     pub kind: Kind,
-    /// What its values are in.
+    /// The unit of its values.
     pub unit: Unit,
     /// The names of its labels.
     pub labels: &'static [&'static str],
-    /// What it says, in full sentences.
+    /// The help text, in full sentences.
     pub help: &'static str,
 }
 
-/// How values behave.
+/// The type of a metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// They only rise, and begin at zero when the node starts.
+    /// Only increases, from zero at node startup.
     Counter,
-    /// They rise and fall.
+    /// Rises and falls.
     Gauge,
-    /// They are counted by size.
+    /// Counts values in buckets.
     Histogram,
 }
 
-/// What values are in. It is part of the name.
+/// The unit of a metric. It is part of the name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
-    /// Things that are counted.
+    /// A plain count.
     One,
     /// Seconds.
     Seconds,
@@ -40,7 +40,7 @@ pub enum Unit {
     Bytes,
 }
 
-/// A metric of a kind (one of the types below) with so many labels.
+/// A metric of kind `K` (one of the types below) with `LABELS` labels.
 pub struct Metric<K, const LABELS: usize> {
     /// Its name, labels and help.
     pub declaration: Declaration,

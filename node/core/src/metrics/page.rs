@@ -1,4 +1,4 @@
-//! Values of declared metrics, put together and written as OpenMetrics text.
+//! Collects the values of declared metrics and renders them as OpenMetrics text.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -12,13 +12,13 @@ use raft::histogram::HistogramSnapshot;
 
 use super::declare::{Counter, Declaration, Gauge, Histogram, Kind, Metric, Unit};
 
-/// What the text is, for whoever asks.
+/// The content type of a rendered page.
 pub const CONTENT_TYPE: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
 /// The value of a label.
 pub(super) type Label = Cow<'static, str>;
 
-/// A page of metrics. Those that have no value yet are on it by name.
+/// A page of metrics. Metrics without a value yet are listed by name.
 #[derive(Debug)]
 pub struct Page {
     declarations: &'static [&'static Declaration],
@@ -34,11 +34,11 @@ struct Sample {
 #[derive(Debug)]
 enum Value {
     Number(Number),
-    /// The sum of all values, and buckets by their greatest value.
+    /// The sum of all values, and the buckets by upper bound.
     Histogram(f64, Vec<(f64, u64)>),
 }
 
-/// A number that is shown as exactly as it is known.
+/// A metric value. Integers stay exact.
 #[derive(Clone, Copy, Debug)]
 pub enum Number {
     /// A count.
@@ -78,7 +78,7 @@ impl From<std::time::Duration> for Number {
 }
 
 impl Page {
-    /// A page for these metrics without any value.
+    /// Creates a page for these metrics, with no values.
     pub fn new(declarations: &'static [&'static Declaration]) -> Page {
         Page {
             declarations,
@@ -106,7 +106,7 @@ impl Page {
         self.add(&metric.declaration, labels, Value::Number(value.into()));
     }
 
-    /// What a histogram has counted, in nanoseconds if the metric is in seconds.
+    /// Adds a histogram. Its values are in nanoseconds if the metric is in seconds.
     pub fn histogram<const N: usize>(
         &mut self,
         metric: &'static Metric<Histogram, N>,
@@ -118,7 +118,7 @@ impl Page {
             Unit::One | Unit::Bytes => value as f64,
         };
         let bound = |bound| match bound {
-            // The encoder's word for "no bound".
+            // The encoder's value for an unbounded bucket.
             u64::MAX => f64::MAX,
             bound => shown(bound),
         };
@@ -142,7 +142,7 @@ impl Page {
         samples.push(Sample { labels, value });
     }
 
-    /// The text.
+    /// Renders the page as text.
     pub fn render(self) -> String {
         let mut registry = Registry::default();
         registry.register_collector(Box::new(self));
@@ -188,7 +188,7 @@ impl Collector for Page {
     }
 }
 
-/// The encoder writes a label's value as it is, and a region is what a client says it is.
+/// Escapes a label value. The encoder does not, and clients choose region names.
 fn escaped(label: Label) -> Label {
     if !label.contains(['\\', '"', '\n']) {
         return label;

@@ -1,7 +1,7 @@
-//! Requests as they happen: how many, how they ended, and how long they took.
+//! Request metrics: counts, outcomes and durations.
 //!
-//! A request costs a look-up among some dozen operations and four atomic additions; only failures
-//! take a lock of their own.
+//! A request costs one lookup among a few dozen operations and four atomic additions. Only failures
+//! take an extra lock.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -18,10 +18,10 @@ use super::{
 };
 use crate::config::Limits;
 
-/// Operations and, for each of them, failures of different kinds that are told apart. Services have
-/// fewer; whatever would make more of them must not make more lines of metrics.
+/// The limit on distinct operations, and on failure kinds per operation. Services have fewer; the
+/// limit bounds the number of series regardless.
 const KINDS_MAX: usize = 128;
-/// What all others are called.
+/// The label for everything beyond the limit.
 const OTHER: &str = "Other";
 
 /// From 50 us to 26 s.
@@ -29,7 +29,7 @@ type Durations = Histogram<50_000, 21>;
 /// From 1 ms to 33 s.
 type Waits = Histogram<1_000_000, 17>;
 
-/// The metrics that are counted as things happen; the others are read when somebody asks.
+/// The metrics that are updated as requests happen. All others are read at scrape time.
 #[derive(Default)]
 pub struct Requests {
     operations: RwLock<BTreeMap<&'static str, Arc<Operation>>>,
@@ -46,24 +46,24 @@ struct Operation {
     durations: Durations,
     /// Successes with the usual status.
     succeeded: AtomicU64,
-    /// The others by status and code.
+    /// All other outcomes, by status and code.
     others: Mutex<BTreeMap<(u16, &'static str), u64>>,
 }
 
 impl Requests {
-    /// A request begins; ask [`Started`] for its end.
+    /// Counts a request as in flight until the returned [`Started`] is dropped.
     pub fn started(&self) -> Started<'_> {
         self.in_flight.fetch_add(1, Ordering::AcqRel);
         Started(self)
     }
 
-    /// Requests being worked on.
+    /// The number of requests in progress.
     pub fn in_flight(&self) -> u64 {
         self.in_flight.load(Ordering::Acquire)
     }
 
-    /// A request is answered: with this HTTP status and, if it failed, AWS error code. Of the time
-    /// that it took it `waited` for a message.
+    /// Records a response with its HTTP status and, on failure, its AWS error code. `waited` is the
+    /// part of its duration spent waiting for a message.
     pub fn answered(
         &self,
         operation: &'static str,
@@ -103,7 +103,7 @@ impl Requests {
         operations.entry(name).or_default().clone()
     }
 
-    /// A request was rejected because the node had too much to do.
+    /// Counts a request that was rejected because the node was overloaded.
     pub fn rejected(&self) {
         self.rejected.fetch_add(1, Ordering::Relaxed);
     }
@@ -156,7 +156,7 @@ impl Operation {
     }
 }
 
-/// A request under way.
+/// A request in progress.
 pub struct Started<'a>(&'a Requests);
 
 impl Drop for Started<'_> {

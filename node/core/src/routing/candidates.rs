@@ -1,8 +1,8 @@
-//! Names the nodes that are there in commands that place new groups.
+//! Adds the live nodes as candidates to commands that place new groups.
 //!
-//! Any node proposes such a command, but only the catalog's leader knows who answers, and only at
-//! the moment at which it puts the command into the log. So the leader writes the candidates into
-//! the command there; the machine chooses among them
+//! Any node can propose such a command. Only the catalog's leader knows which nodes respond, and
+//! only at the moment it appends the command. The leader therefore writes the candidates into the
+//! command, and the state machine chooses among them
 //! (`raft/machine/src/catalog/cluster/placement.rs`).
 
 use std::time::Duration;
@@ -13,14 +13,14 @@ use raft::command::catalog::{CatalogCommand, CatalogOp};
 use raft::group::{Group, ProposeError};
 use raft::types::NodeId;
 
-/// Who was heard of within this time is there. Heartbeats come many times as often.
+/// A node heard from within this time is alive. It spans many heartbeats.
 pub const THERE: Duration = Duration::from_secs(5);
-/// Who was heard of within this time answers. Heartbeats come several times as often, and dead
-/// nodes miss them all.
+/// A node heard from within this time is responsive. It spans several heartbeats, and a dead node
+/// misses them all.
 const ANSWERS: Duration = Duration::from_secs(1);
 
-/// The encoded command with its candidates, if it places groups; otherwise as it is. `catalog` is
-/// the catalog's group, which this node leads.
+/// Adds candidates to an encoded command that places groups, and returns others unchanged.
+/// `catalog` is the catalog's group, which this node leads.
 ///
 /// # Errors
 /// [`ProposeError::NotLeader`] if no majority confirms that this node leads.
@@ -29,8 +29,8 @@ pub async fn name(catalog: &Group, command: Bytes) -> Result<Bytes, ProposeError
         return Ok(command);
     };
     if !catalog.leads_with_lease() {
-        // A leader that was elected a moment ago has heard of nobody yet. Once it is confirmed, a
-        // majority has answered.
+        // A new leader has not heard from any node yet. Once it is confirmed, a majority has
+        // answered.
         catalog.read_index().await?;
     }
     set(&mut op, &living(catalog));
@@ -49,7 +49,7 @@ fn placing(command: &Bytes) -> Option<(Bytes, CatalogOp)> {
     places.then_some((invocation, op))
 }
 
-/// `living` is what [`living`] gives.
+/// `living` is the result of [`living`].
 fn set(op: &mut CatalogOp, living: &[LiveNodes]) {
     match op {
         CatalogOp::CreateResource(create) => create.candidates = chosen(living, create.replicas),
@@ -59,8 +59,7 @@ fn set(op: &mut CatalogOp, living: &[LiveNodes]) {
     }
 }
 
-/// A node that is there. The best place for a group comes first: one that does not drain, and
-/// answered last.
+/// A live node. The best candidate sorts first: it is not draining and answered most recently.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct LiveNodes {
     drains: bool,
@@ -87,8 +86,9 @@ fn living(catalog: &Group) -> Vec<LiveNodes> {
     living
 }
 
-/// Those who answer now and do not drain, or else as many of the best as a group has replicas. Who
-/// missed a few heartbeats may be dead: two such nodes would leave a new group without a majority.
+/// The responsive nodes that are not draining, or else the best `replicas` nodes. A node that
+/// missed a few heartbeats may be dead, and two such nodes would leave a new group without a
+/// majority.
 fn chosen(living: &[LiveNodes], replicas: u32) -> Vec<u64> {
     let answer = living.iter().filter(|l| !l.drains && l.ago < ANSWERS).count();
     let mut chosen: Vec<u64> = living.iter().map(|living| living.node.0).collect();

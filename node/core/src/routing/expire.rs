@@ -1,5 +1,5 @@
-//! Has a partition drop what is too old, and make visible whose delay or timeout has ended,
-//! although nobody sends it a command.
+//! Ticks an idle partition, so that it drops expired messages and reveals those whose delay or
+//! timeout has ended.
 
 use std::time::Duration;
 
@@ -9,11 +9,11 @@ use raft::command::queue::{Expire, QueueCommand, QueueOp};
 use raft::group::Group;
 use raft::machine::queue::Queue;
 
-/// Nobody waits longer for a tick.
+/// The timeout for one tick.
 const TICK_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Has a partition work off what time has brought, as much as one batch may. Returns whether that
-/// was anything. If it was not, another leader, or the next look, does.
+/// Makes a partition process up to one batch of time-driven work. Returns whether it did any. If
+/// not, another leader or the next check will.
 pub(crate) async fn tick(group: &Group) -> bool {
     let brought = || {
         let replica = group.replica();

@@ -1,5 +1,5 @@
-//! Commands that a node gives by itself, not on behalf of a call: each may be repeated as often as
-//! need be.
+//! Commands that a node issues itself, not on behalf of a call. Each is safe to retry any number of
+//! times.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,26 +19,26 @@ use raft::types::{GroupId, NodeId};
 use super::catalog::{CatalogView, Partition, replicas};
 use super::router::{Command, RouteError, Router};
 
-/// How a node gives them.
+/// Issues a node's own commands.
 #[derive(Clone)]
 pub struct InternalClient {
-    /// Knows where groups are.
+    /// Locates groups.
     pub catalog: Arc<CatalogView>,
     /// Finds their leaders.
     pub router: Arc<Router>,
 }
 
 impl InternalClient {
-    /// Gets a command done by a queue's partition.
+    /// Executes a command on a queue partition.
     ///
     /// # Errors
-    /// As the router's; [`RouteError::Unavailable`] if the leader is of an older version and does
-    /// not know the command.
+    /// The router's errors. [`RouteError::Unavailable`] if the leader runs an older version that
+    /// does not know the command.
     pub async fn queue(&self, group: GroupId, op: QueueOp) -> Result<(), RouteError> {
         self.queue_once(group, Bytes::new(), op).await
     }
 
-    /// Gets a command done by a topic.
+    /// Executes a command on a topic.
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].
@@ -46,7 +46,7 @@ impl InternalClient {
         self.partition(group, TopicCommand::own(op)).await.map(drop)
     }
 
-    /// Gets a command done by a queue's partition once, however often it is given under the same
+    /// Executes a command on a queue partition once, however often it is retried with the same
     /// invocation.
     ///
     /// # Errors
@@ -80,7 +80,7 @@ impl InternalClient {
         }
     }
 
-    /// Gets a command done by a group of items.
+    /// Executes a command on a group of items.
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].
@@ -90,7 +90,7 @@ impl InternalClient {
         answer.ok_or(RouteError::Unavailable(group))
     }
 
-    /// Gets a command done by a shard.
+    /// Executes a command on a shard.
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].
@@ -100,7 +100,8 @@ impl InternalClient {
         answer.ok_or(RouteError::Unavailable(group))
     }
 
-    /// Reads records of a shard, and waits up to `wait` for the first one. The shard may reject.
+    /// Reads records from a shard, waiting up to `wait` for the first. The shard may reject the
+    /// read.
     ///
     /// # Errors
     /// As for [`InternalClient::queue`]; [`RouteError::NoSuchGroup`] if the shard is gone.
@@ -132,7 +133,7 @@ impl InternalClient {
         self.give(group, replicas.into(), command).await
     }
 
-    /// Gets a command done by the catalog, or rejected by it.
+    /// Executes a command on the catalog, which may reject it.
     ///
     /// # Errors
     /// As for [`InternalClient::queue`].

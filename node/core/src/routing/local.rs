@@ -1,4 +1,4 @@
-//! Commands at their group's leader: the end of every route.
+//! Executes commands at their group's leader, where every route ends.
 
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
@@ -18,10 +18,10 @@ use super::long_polls::Polls;
 use super::readers::Readers;
 use crate::admission::Admission;
 
-/// How long a parked group may take to get a leader, after somebody gave it a command.
+/// How long a parked group may take to elect a leader after it receives a command.
 pub(super) const WAKE_MAX: Duration = Duration::from_secs(2);
 
-/// What became of a command.
+/// The outcome of a command.
 pub struct Done {
     /// The machine's reply.
     pub reply: Reply,
@@ -35,7 +35,7 @@ impl Done {
         Done { reply, waited }
     }
 
-    /// The same, if the receive had waited for so long before.
+    /// Adds the time that the receive had already waited.
     pub(super) fn after(self, before: Duration) -> Done {
         let waited = self.waited + before;
         Done { waited, ..self }
@@ -55,7 +55,7 @@ pub struct Local {
 }
 
 impl Local {
-    /// Over this node's replicas and its waiting receives.
+    /// Creates an executor for this node's replicas and long polls.
     pub fn new(
         groups: Arc<Groups>,
         peers: Arc<Peers>,
@@ -72,8 +72,8 @@ impl Local {
         })
     }
 
-    /// Queues a command now and gives a future of its reply. `receive` says that it is a receive,
-    /// and how long it may wait for a message.
+    /// Queues a command immediately and returns a future of its reply. `receive` is set for a
+    /// receive, and holds how long it may wait for a message.
     pub fn execute(
         &self,
         group: GroupId,
@@ -124,7 +124,7 @@ impl Local {
         Either::Left(Either::Left(boxed))
     }
 
-    /// Executes a command on a parked group. Who is asked first is to lead it.
+    /// Executes a command on a parked group. The node that is asked first should become its leader.
     pub(super) fn wake(
         &self,
         id: GroupId,
@@ -140,7 +140,7 @@ impl Local {
         .boxed()
     }
 
-    /// How many messages a queue partition has, as this node knows.
+    /// A queue partition's message counts, as this node knows them.
     pub fn counts(&self, group: GroupId) -> pb::CountsReply {
         let Some(group) = self.groups.get(group) else {
             return self.parked_counts(group);
@@ -152,7 +152,7 @@ impl Local {
         });
         let counts = counts.unwrap_or_default();
         pb::CountsReply {
-            // Who does not know the time yet does not know what is visible.
+            // Without the time, a node cannot know which messages are visible.
             leads: leadership.leads && group.leads_with_lease() && group.knows_time(),
             leader: leadership.leader.map_or(0, |n| n.0),
             visible: counts.visible,
@@ -169,7 +169,7 @@ impl Local {
             self.groups.open_soon(group);
         }
         if has_due != Some(false) {
-            // Its numbers may be out of date. The caller asks again.
+            // The counts may be stale. The caller retries.
             return pb::CountsReply::default();
         }
         let parked = self.groups.parked_messages(group);
@@ -184,7 +184,7 @@ impl Local {
         }
     }
 
-    /// The same for a command that another node forwarded.
+    /// Executes a command that another node forwarded.
     pub fn forwarded(
         &self,
         group: GroupId,
@@ -212,7 +212,7 @@ impl Local {
                     Some(MachineKind::Queue) => command_reply::Reply::Queue(answer.into_bytes()),
                     _ => command_reply::Reply::Other(answer.into_bytes()),
                 },
-                // What is pending has been completed by the proposer.
+                // The proposer has already completed any pending reply.
                 Ok(Reply::Unintelligible | Reply::Pending(_)) => {
                     command_reply::Reply::Error(pb::ProposeError {
                         reason: pb::propose_error::Reason::Unintelligible.into(),
@@ -230,7 +230,8 @@ impl Local {
     }
 }
 
-/// A command to the catalog, which this node leads: the leader adds what only it knows.
+/// Proposes a command to the catalog, which this node leads, after adding what only the leader
+/// knows.
 async fn to_catalog(catalog: Arc<Group>, command: Bytes) -> Result<Done, ProposeError> {
     let command = candidates::name(&catalog, command).await?;
     catalog.propose(command).await.map(Done::at_once)
@@ -243,10 +244,11 @@ fn reply_of(reply: command_reply::Reply) -> pb::CommandReply {
     }
 }
 
-/// The reply to a command that only reads items. None if it does more, or if this leader has no
-/// lease: then the log shows whether it still leads.
+/// Answers a command that only reads items. `None` if it does more, or if this leader has no lease
+/// and must confirm its leadership through the log.
 pub(super) fn look(group: &Group, command: &Bytes) -> Option<Reply> {
-    // First the lease, then the state: this has all that was acknowledged when the lease was held.
+    // Check the lease before reading, so the state includes everything acknowledged while the lease
+    // was held.
     if group.kind() != MachineKind::Items || !group.leads_with_lease() {
         return None;
     }

@@ -1,8 +1,8 @@
-//! Receives at a queue partition's leader: a log entry only when there is something to receive, and
-//! long polls that wake when a message arrives, is visible again, or its delay ends.
+//! Receives at a queue partition's leader. A receive writes a log entry only if there is something
+//! to receive. Long polls wake when a message arrives, becomes visible again, or ends its delay.
 //!
-//! Waiting receives are not state: when the leader changes they go back to their router, which
-//! asks the next leader for the rest of the time.
+//! Waiting receives are not replicated. When the leader changes they return to their router, which
+//! retries at the new leader for the remaining time.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -27,10 +27,10 @@ use super::expire::tick;
 use super::local::Done;
 use crate::metrics::{POLLS_WAITING, Page};
 
-/// Ticks that a receive has proposed at most before it is proposed itself: 16 million messages.
+/// The most ticks that a receive proposes before it is proposed itself: 16 million messages.
 const TICKS_MAX: usize = 4_096;
 
-/// How long taking a message takes, after having been told of it.
+/// How long a notified receiver needs to take a message.
 const TURN: Duration = Duration::from_millis(30);
 
 /// The waiting receives of the partitions that this node leads.
@@ -43,9 +43,9 @@ pub struct Polls {
 #[derive(Default)]
 struct Partition {
     state: Mutex<Waiters>,
-    /// A waiter came.
+    /// Notified when a waiter arrives.
     changed: Notify,
-    /// Held by who has it work off what time has brought.
+    /// Held by the receive that ticks the partition to catch up with time.
     catching_up: tokio::sync::Mutex<()>,
 }
 
@@ -58,13 +58,13 @@ struct Waiters {
 
 struct Waiter {
     wants: usize,
-    /// How many partitions of the queue it knows.
+    /// The queue's partition count, as the waiter knows it.
     partitions: u32,
     wake: oneshot::Sender<()>,
 }
 
 impl Polls {
-    /// Nobody waits yet; at most `max` may.
+    /// Creates an empty set that allows at most `max` waiters.
     pub fn new(max: usize) -> Arc<Polls> {
         Arc::new(Polls {
             max,
@@ -83,13 +83,13 @@ impl Polls {
         page.gauge(&POLLS_WAITING, [], self.waiting());
     }
 
-    /// The group was deleted, or is parked.
+    /// Forgets a group that was deleted or parked.
     pub fn forget(&self, group: GroupId) {
         self.partitions.lock().remove(&group);
     }
 
     /// Receives from a partition that this node leads, waiting up to `wait` for a message. A
-    /// receive of no message at all takes none, and only ends when there is one.
+    /// receive of zero messages takes nothing, and only waits for one to be available.
     pub async fn receive(
         self: Arc<Self>,
         group: Arc<Group>,
@@ -101,7 +101,7 @@ impl Polls {
         Ok(Done { reply, waited })
     }
 
-    /// The same; adds to `waited` the time in which there was nothing to receive.
+    /// Like `receive`, but adds the time spent waiting for a message to `waited`.
     async fn receive_within(
         self: Arc<Self>,
         group: Arc<Group>,
@@ -115,13 +115,13 @@ impl Polls {
             op: Some(QueueOp::Receive(receive)),
         }) = QueueCommand::decode(command.clone())
         else {
-            // The machine says what it thinks of it.
+            // Leave the answer to the state machine.
             return group.propose(command).await;
         };
         let mut turn = None;
         loop {
             self.catch_up_with_time(&group).await;
-            // A node that has just started, and does not know the time yet, does not know what is
+            // A node that has just started may not know the time, and so not which messages are
             // visible.
             let is_current = group.leads_with_lease() && group.knows_time();
             if self.has_something(&group, &invocation, &receive) {
@@ -139,23 +139,23 @@ impl Polls {
                     return Ok(reply);
                 }
                 if before + LEAVING_MAX as u64 <= outbox_count(&group) {
-                    // There may be a message behind the dead letters that have left, or more of
-                    // these.
+                    // The dead letters that left may be followed by a message, or by more dead
+                    // letters.
                     continue;
                 }
                 if Instant::now() >= deadline {
                     return Ok(self.nothing(&group, wait));
                 }
                 if is_rejected(&reply) && knows_attempt(&group, &receive) {
-                    // It needs room for all that the attempt had. There may be some, and it would
-                    // ask again and again.
+                    // The retry needs room for all of the attempt's messages. With room for only
+                    // some, it would loop.
                     return Ok(self.nothing(&group, wait));
                 }
             }
             drop(turn.take());
             keep_open_for_messages(&group);
             if !wait.is_zero() && partitions_of(&group) > receive.partitions {
-                // Messages may be in the new ones, and nobody else would tell of them.
+                // The new partitions may have messages, and nothing else would report them.
                 return Ok(rejected(Outcome::QueueGrew));
             }
             let seen = group.leadership();
@@ -173,9 +173,9 @@ impl Polls {
         }
     }
 
-    /// If time has brought more than one batch works off, has that done before anything is
-    /// received: what is behind messages that are too old, or is visible again, is to be found by
-    /// every receive. One receive does so for all.
+    /// Ticks the partition before a receive if more than one batch of time-driven work is due.
+    /// Every receive must find messages that are visible again or queued behind expired ones. One
+    /// receive does this for all.
     pub async fn catch_up_with_time(&self, group: &Group) {
         let is_due = || group.leads_with_lease() && self.is_behind(group);
         if !is_due() {
@@ -190,7 +190,7 @@ impl Polls {
         }
     }
 
-    /// Whether time has brought more than one batch works off.
+    /// Whether more than one batch of time-driven work is due.
     pub fn is_behind(&self, group: &Group) -> bool {
         group.replica().read(|machine| {
             let (queue, now) = (machine.as_queue(), group.time(machine));
@@ -198,19 +198,20 @@ impl Polls {
         })
     }
 
-    /// Whether a receive would be answered with more than nothing.
+    /// Whether a receive would get a non-empty reply.
     fn has_something(&self, group: &Group, invocation: &[u8], receive: &Receive) -> bool {
-        // The first try may be on its way through the log; the answer follows behind it.
+        // The first attempt may still be in the log's pipeline. This reply is ordered behind it.
         if receive.again && group.has_unanswered() && !planted(Bug::AttemptOvertaken) {
             return true;
         }
         group.replica().read(|machine| {
             machine.as_queue().is_none_or(|queue| {
                 let now = group.time(machine);
-                // What stays visible is not in flight.
+                // Messages that stay visible are not in flight.
                 let has_room = receive.visibility_ms == 0 || !queue.is_full(now);
                 let has_new = !receive.again && has_room && queue.has_visible(now);
-                // Who only wants to be told has asked for what is known before.
+                // A receive that only waits for a notification has already asked for any remembered
+                // result.
                 let is_known = receive.max > 0
                     && ((!invocation.is_empty() && queue.knows_invocation(invocation))
                         || queue.knows_attempt(&receive.attempt));
@@ -219,9 +220,9 @@ impl Polls {
         })
     }
 
-    /// The answer to a receive for which there is nothing. SQS: if that is because too many
-    /// messages are in flight, a receive that does not wait is rejected on a standard queue; one
-    /// that waited is not, nor is any on a FIFO queue.
+    /// The reply to a receive that finds nothing. If the cause is the in-flight limit, SQS rejects
+    /// a short poll on a standard queue. It does not reject long polls, or any receive on a FIFO
+    /// queue.
     fn nothing(&self, group: &Group, wait: Duration) -> Reply {
         let rejects = wait.is_zero()
             && group.replica().read(|machine| {
@@ -250,7 +251,7 @@ impl Polls {
         let waiting = self.wait(group, receive)?;
         let begun = Instant::now();
         let turn = tokio::select! {
-            // A message is worth more than the end of the wait.
+            // Prefer a message to the timeout.
             biased;
             turn = waiting => Some(turn),
             () = group.leadership_changed(seen) => None,
@@ -284,7 +285,7 @@ impl Polls {
         partition.changed.notify_one();
         Ok(async move {
             let _place = place;
-            // The driver ends only together with its waiters: an error means "look again", too.
+            // The driver only ends together with its waiters, so an error also means "check again".
             let _ = woken.await;
             Turn(partition)
         })
@@ -295,7 +296,7 @@ impl Polls {
         let mut applied = group.replica().applied();
         loop {
             applied.mark_unchanged();
-            // Whoever waits must ask elsewhere. The replica may have been closed.
+            // Waiters must retry at another node. The replica may have been closed.
             if !group.leadership().leads {
                 break;
             }
@@ -312,14 +313,14 @@ impl Polls {
             {
                 let mut state = partition.state.lock();
                 state.queue.retain(|waiter| !waiter.wake.is_closed());
-                // Those who do not know that the queue has grown give up their places.
+                // Drop waiters that do not know that the queue has grown.
                 state.queue.retain(|waiter| waiter.partitions >= partitions);
                 let mut left = visible;
                 while left > 0
                     && let Some(waiter) = state.queue.pop_front()
                 {
                     left = left.saturating_sub(waiter.wants as u64);
-                    // One that just gave up leaves its messages to the next round.
+                    // A waiter that just gave up leaves its messages to the next round.
                     let _ = waiter.wake.send(());
                 }
                 if state.queue.is_empty() {
@@ -329,7 +330,7 @@ impl Polls {
             }
             let pause = pause.map_or(Duration::from_secs(60), Duration::from_millis);
             tokio::select! {
-                // All three only make it look again.
+                // All three branches only trigger another check.
                 biased;
                 changed = applied.changed() => if changed.is_err() { break },
                 () = partition.changed.notified() => {}
@@ -341,10 +342,10 @@ impl Polls {
         state.driven = false;
     }
 
-    /// A place for one more.
+    /// Reserves a slot for one more waiter.
     ///
     /// # Errors
-    /// [`ProposeError::Busy`] if there is none.
+    /// [`ProposeError::Busy`] if no slot is free.
     pub(super) fn place(self: &Arc<Self>) -> Result<Place, ProposeError> {
         let taken = self.waiting.fetch_add(1, Ordering::Relaxed);
         let place = Place(self.clone());
@@ -356,7 +357,7 @@ impl Polls {
     }
 }
 
-/// The answer to a receive for which there is nothing.
+/// The reply to a receive that finds nothing.
 pub(super) fn nothing() -> Reply {
     Reply::of(QueueReply {
         answer: Some(QueueAnswer::Received(Received::default())),
@@ -412,8 +413,8 @@ fn answer_of(reply: &Reply) -> Option<&QueueAnswer> {
     reply.message::<QueueReply>()?.answer.as_ref()
 }
 
-/// Who was told of a message, to take it by another call, keeps its turn for a moment: else the
-/// next one would be told of the same message.
+/// Holds the turn briefly for a notified receiver, which takes the message in a separate call.
+/// Otherwise the next waiter would be notified of the same message.
 fn hold(turn: Option<Turn>, group: &Group) {
     let Some(turn) = turn else {
         return;
@@ -421,13 +422,13 @@ fn hold(turn: Option<Turn>, group: &Group) {
     let mut applied = group.replica().applied();
     applied.mark_unchanged();
     tokio::spawn(async move {
-        // Whether something has changed or not, the others are looked at again.
+        // The other waiters are checked again either way.
         let _ = tokio::time::timeout(TURN, applied.changed()).await;
         drop(turn);
     });
 }
 
-/// A waiter's turn. When it is over, however that came about, the others are looked at again.
+/// A waiter's turn. When it ends, for any reason, the other waiters are checked again.
 struct Turn(Arc<Partition>);
 
 impl Drop for Turn {
@@ -436,7 +437,7 @@ impl Drop for Turn {
     }
 }
 
-/// A place among the waiting receives, given back when dropped.
+/// A slot among the waiting receives, released on drop.
 pub(super) struct Place(Arc<Polls>);
 
 impl Drop for Place {

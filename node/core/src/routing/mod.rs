@@ -1,5 +1,4 @@
-//! The way of a command to the leader of its group, on this node or another one, and of the reply
-//! back.
+//! Routes a command to its group's leader, on this node or another, and returns the reply.
 
 pub mod candidates;
 pub mod catalog;

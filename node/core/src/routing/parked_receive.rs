@@ -1,6 +1,6 @@
-//! Receives at partitions that are parked. One with messages is opened. An empty one stays parked
-//! until somebody has a message for it. So a consumer that waits costs a place in a map, and two
-//! small questions to the other nodes. A long wait sends them together with heartbeats.
+//! Receives on parked partitions. A partition with messages is opened. An empty one stays parked
+//! until a message is sent to it. A waiting consumer therefore costs one map entry and two small
+//! queries to the other nodes. A long wait sends these together with heartbeats.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,28 +20,27 @@ use super::long_polls::nothing;
 
 /// How long another node may take to say whether its replica is parked.
 const ANSWER_MAX: Duration = Duration::from_secs(2);
-/// How long the others may take to hear of a new queue, and the pause before they are asked again.
+/// How long other nodes may take to learn of a new queue, and the pause between retries.
 const NEWS_MAX: Duration = Duration::from_millis(500);
 const NEWS_PAUSE: Duration = Duration::from_millis(50);
 /// A wait of at least this number of heartbeats is long.
 const LONG_WAIT_BEATS: u32 = 20;
-/// Polls whose questions wait for heartbeats. All of them at once must not fill a link's queue.
+/// The most polls whose queries wait for heartbeats. Together they must not fill a link's queue.
 const ON_BEATS_MAX: usize = 2_048;
 
-/// What the replicas of a group do.
+/// The combined state of a group's replicas.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum All {
-    /// A majority is parked and empty. Then no message was acknowledged that is still there.
+    /// A majority is parked and empty, so no acknowledged message remains.
     Empty,
     /// One is open and has a leader, or has messages.
     InUse,
-    /// Too few of them say.
+    /// Too few replicas answered.
     Unknown,
 }
 
 impl Local {
-    /// Receives from a partition that this node leads, and goes on waiting if it is parked
-    /// meanwhile.
+    /// Receives from a partition that this node leads, and keeps waiting if it is parked meanwhile.
     pub(super) async fn receive(
         self,
         group: Arc<Group>,
@@ -79,7 +78,7 @@ impl Local {
             let left = Some(wait.saturating_sub(before));
             let done = match self.groups.get(id) {
                 None => self.wake(id, command, left).await?,
-                // Somebody has opened it, and leads.
+                // The group has been opened and has a leader.
                 Some(group) => {
                     group.wait_for_leader(WAKE_MAX).await?;
                     self.execute(id, command, left).await?
@@ -97,7 +96,7 @@ impl Local {
         let place = (!wait.is_zero()).then(|| self.polls.place()).transpose();
         let is_long = wait >= cadence.spacing() * LONG_WAIT_BEATS;
         let asks_on_beats = is_long && place.is_ok() && self.polls.waiting() <= ON_BEATS_MAX;
-        // The others have a message only if this node has missed a wake. That is rare.
+        // Other replicas have a message only if this node missed a wake, which is rare.
         if self.has_messages(id) || (asks_on_beats && !sleeps_until(cadence.next()).await) {
             return Ok(false);
         }
@@ -108,14 +107,15 @@ impl Local {
             return Ok(true);
         }
         let _place = place?;
-        // Others may have been woken by somebody who does not reach this node.
+        // Other replicas may have been woken by a node that cannot reach this one.
         let last_look = if asks_on_beats { cadence.last_by(end) } else { end };
         Ok(sleeps_until(last_look).await
             && self.all(id).await == All::Empty
             && sleeps_until(end).await)
     }
 
-    /// Asks until a majority answers, within `timeout`: nodes hear of a new queue one by one.
+    /// Retries until a majority answers or `timeout` passes, because nodes learn of a new queue one
+    /// by one.
     async fn is_empty(&self, id: GroupId, timeout: Duration) -> bool {
         let begun = Instant::now();
         loop {
@@ -130,7 +130,7 @@ impl Local {
         self.groups.parked_messages(id).unwrap_or_default().count > 0
     }
 
-    /// What the replicas of a group do, this one with them.
+    /// The combined state of a group's replicas, including this one.
     async fn all(&self, id: GroupId) -> All {
         if self.has_messages(id) {
             return All::InUse;

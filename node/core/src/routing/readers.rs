@@ -1,8 +1,8 @@
-//! Who reads the shards that this node leads: how much a shard gives to those without a
-//! subscription together, and which subscription of a consumer counts.
+//! Tracks the readers of the shards that this node leads. It enforces the read limit shared by
+//! readers without a subscription, and knows each consumer's active subscription.
 //!
-//! A leader's node alone knows this, and another leader learns it anew. Subscriptions tell it with
-//! their next read, which comes within seconds.
+//! Only the leader's node holds this state, and a new leader rebuilds it. Subscriptions register
+//! again with their next read, which comes within seconds.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -13,13 +13,13 @@ use raft::env::RateLimiter;
 use raft::types::GroupId;
 use tokio::time::Instant;
 
-/// Calls in a second.
+/// Calls per second.
 const CALLS: u32 = 5;
-/// Bytes in a second. A single call may give more; then the next ones wait for it.
+/// Bytes per second. A single call may return more, which delays the following calls.
 pub(crate) const BYTES_PER_SECOND: u64 = 2 << 20;
 /// Readers may be this far ahead of their rates.
 pub const BURST: Duration = Duration::from_secs(1);
-/// AWS: a consumer can take over its own subscription once that is so old.
+/// On AWS, a consumer can take over its own subscription once that is this old.
 const TAKEN_OVER_AFTER_MS: u64 = 5_000;
 /// A subscription reads more often than this.
 const FORGOTTEN_AFTER: Duration = Duration::from_secs(15);
@@ -41,7 +41,7 @@ pub fn of_bytes(bytes: u64) -> Duration {
 }
 
 impl Readers {
-    /// Whether somebody may read now.
+    /// Checks whether a reader may read now.
     pub(super) fn admit(
         &self,
         shard: GroupId,
@@ -63,8 +63,8 @@ impl Readers {
         })
     }
 
-    /// Notes what somebody was given. Rejects it to a subscription whose place another one has
-    /// taken meanwhile.
+    /// Records the bytes returned to a reader. Rejects a subscription that has been replaced
+    /// meanwhile.
     pub(super) fn give(
         &self,
         shard: GroupId,
@@ -99,8 +99,8 @@ impl Readers {
 }
 
 impl OfShard {
-    /// Whether a subscription counts. It does so until a later one of its consumer comes; that may
-    /// not come at once.
+    /// Checks that a subscription is active. It stays active until its consumer subscribes again,
+    /// which is not allowed immediately.
     fn subscribe(&mut self, new: Subscription) -> Result<(), ShardRejection> {
         let now = Instant::now();
         let others = &mut self.subscriptions;

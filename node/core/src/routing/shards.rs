@@ -99,7 +99,8 @@ fn operation(command: &Bytes) -> Option<ShardOp> {
     ShardCommand::decode(command.clone()).ok()?.op
 }
 
-/// Reads what there is, or what comes before the deadline. Also gives how long there was nothing.
+/// Reads the available records, or waits for some until the deadline. Also returns the time spent
+/// waiting.
 async fn read_soon(
     group: &Group,
     question: &ReadRecords,
@@ -120,7 +121,7 @@ async fn read_soon(
         }
         let idle = Instant::now();
         tokio::select! {
-            // The order does not matter: all only make it look again.
+            // The order does not matter: every branch only triggers another read.
             biased;
             _ = applied.changed() => {}
             () = group.leadership_changed(seen) => {}
@@ -130,7 +131,8 @@ async fn read_soon(
     }
 }
 
-/// Reads everything that was acknowledged before the call. Who has no lease asks a majority.
+/// Reads everything that was acknowledged before the call. A leader without a lease confirms with a
+/// majority.
 async fn read(group: &Group, question: &ReadRecords) -> Result<Records, ProposeError> {
     loop {
         let has_lease = group.leads_with_lease();
@@ -148,7 +150,7 @@ async fn read(group: &Group, question: &ReadRecords) -> Result<Records, ProposeE
             load,
             ..group.read_payloads(found).await?
         };
-        // A lease that ended meanwhile vouches for nothing.
+        // A lease that expired during the read proves nothing.
         if !has_lease || group.leads_with_lease() {
             return Ok(records);
         }

@@ -13,7 +13,7 @@ use crate::routing::internal_client::InternalClient;
 use crate::routing::long_polls::Polls;
 use crate::routing::router::Router;
 
-/// The way to the cluster, for handlers and workers.
+/// Access to the cluster for handlers and workers.
 pub struct Backend {
     /// The outside world.
     pub env: Env,
@@ -21,7 +21,7 @@ pub struct Backend {
     pub journal: Journal,
     /// The resources that exist.
     pub catalog: Arc<CatalogView>,
-    /// The way to the leaders.
+    /// Routes commands to leaders.
     pub router: Arc<Router>,
     /// This node's replicas.
     pub groups: Arc<Groups>,
@@ -36,7 +36,7 @@ pub struct Backend {
 }
 
 impl Backend {
-    /// A client for commands that no request has asked for.
+    /// A client for commands that are not part of a request.
     pub fn internal(&self) -> InternalClient {
         InternalClient {
             catalog: self.catalog.clone(),

@@ -1,4 +1,4 @@
-//! Changes attributes of a resource, which depend on those that it has.
+//! Read-modify-write updates of a resource's attributes.
 
 use std::collections::BTreeMap;
 
@@ -11,14 +11,14 @@ use super::Request;
 use super::client::unexpected_reply;
 use crate::routing::catalog::{Resource, View};
 
-/// How often a change is looked at again because somebody else has changed the resource meanwhile.
+/// The most attempts at an update that conflicts with concurrent changes.
 const ATTEMPTS_MAX: usize = 8;
 
 /// The attributes of a resource, by name.
 pub type Attributes = BTreeMap<String, String>;
 
-/// `change` gives the attributes that the resource is to have, and `missing` says that there is no
-/// such resource.
+/// Updates a resource's attributes. `change` returns the new attributes, and `missing` is the error
+/// if the resource does not exist.
 pub async fn change<R: Resource>(
     request: &Request<'_>,
     key: &ResourceKey,

@@ -1,5 +1,5 @@
-//! Commands that an operation gives on behalf of its call: to the catalog, and to the partitions of
-//! a resource.
+//! Commands that an operation sends on behalf of its call, to the catalog and to a resource's
+//! partitions.
 
 use std::fmt::Debug;
 use std::sync::Arc;
@@ -39,13 +39,13 @@ impl Request<'_> {
         caught_up.map_err(|_| error::service_unavailable())
     }
 
-    /// Gets a command done by the catalog, or rejected by it.
+    /// Executes a command on the catalog, which may reject it.
     pub async fn catalog_answer(&self, op: CatalogOp) -> Result<CatalogAnswer, ApiError> {
         self.catalog_answer_to(self.invocation.clone(), op).await
     }
 
-    /// The same under another idempotency key than the call's: the catalog remembers its
-    /// rejections, too.
+    /// Like `catalog_answer`, but with a different idempotency key, because the catalog also
+    /// remembers rejections.
     pub async fn catalog_answer_to(
         &self,
         invocation: Bytes,
@@ -67,9 +67,9 @@ impl Request<'_> {
         self.within_bounds(&key, answer)
     }
 
-    /// Gets a command done by a partition; no reply if its resource was deleted meanwhile. `wait`
-    /// is for commands that may wait for something to happen. Adds to `waited` the time in which
-    /// there was nothing to do.
+    /// Executes a command on a partition. Returns `None` if its resource was deleted meanwhile.
+    /// `wait` is for commands that may wait for an event. The time spent waiting is added to
+    /// `waited`.
     pub async fn partition_reply<R: Message + Default + 'static>(
         &self,
         partition: &Partition,
@@ -86,7 +86,7 @@ impl Request<'_> {
         let reply = match self.backend.router.command_waiting(command, waited).await {
             Ok(reply) => reply,
             Err(RouteError::NoSuchGroup(_)) => return self.deleted(partition).await,
-            // What was deleted meanwhile has no leader any more.
+            // A group that was deleted meanwhile has no leader.
             Err(RouteError::Unavailable(group)) if self.is_gone(group).await => {
                 return self.deleted(partition).await;
             }
@@ -97,8 +97,8 @@ impl Request<'_> {
         Ok(Some(reply))
     }
 
-    /// Gets something done by the group that has a resource's items. Nothing if the resource was
-    /// deleted meanwhile.
+    /// Executes a command on the group that holds a resource's items. Returns `None` if the
+    /// resource was deleted meanwhile.
     pub async fn items_answer<R>(
         &self,
         resource: &View<R>,
@@ -116,7 +116,7 @@ impl Request<'_> {
         }
     }
 
-    /// A number that is the same for repetitions of the call and evenly spread over all calls.
+    /// A number that is stable across retries of the call and evenly distributed over all calls.
     #[inline]
     pub fn number(&self) -> u64 {
         u64::from(crc32c::crc32c(&self.invocation))
@@ -128,9 +128,9 @@ impl Request<'_> {
         !is_first && !planted(Bug::GrowthUnnoticed)
     }
 
-    /// No reply, for a partition whose group is gone. A node that was paused or cut off may have
-    /// taken it from an old view, while the caller means a new resource of the same name. That
-    /// caller gets an error that SDKs retry, and by then this node has caught up.
+    /// Returns `None` for a partition whose group is gone. A node that was paused or cut off may
+    /// have used a stale view, while the caller means a new resource of the same name. That caller
+    /// gets an error that SDKs retry, and by then this node has caught up.
     async fn deleted<R>(&self, partition: &Partition) -> Result<Option<R>, ApiError> {
         self.catch_up().await?;
         match partition.owner.is_replaced(&self.backend.catalog) {
@@ -175,7 +175,7 @@ impl Request<'_> {
     }
 }
 
-/// The reply to a command was of another kind.
+/// The error for a reply of the wrong kind.
 pub fn unexpected_reply(answer: &dyn Debug) -> ApiError {
     tracing::error!(?answer, "unexpected reply to a command");
     error::internal_failure()

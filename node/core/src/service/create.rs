@@ -11,9 +11,9 @@ use tokio::time::Instant;
 use super::client::unexpected_reply;
 use super::{Request, fresh_invocation};
 
-/// Creates a resource, once its name is free: that of a deleted one is as soon as its replicas can
-/// do nothing any more. `differs` is the error if there is another one of that name, and `missing`
-/// if something that it belongs to does not exist.
+/// Creates a resource once its name is free. A deleted resource's name is free as soon as its
+/// replicas can no longer act. `differs` is the error if a different resource has that name, and
+/// `missing` if its parent does not exist.
 pub async fn create_once_free(
     request: &Request<'_>,
     mut invocation: Bytes,
@@ -25,7 +25,7 @@ pub async fn create_once_free(
     let until = Instant::now() + limits.timeout;
     let key = command.key.clone().unwrap_or_default();
     loop {
-        // A new cluster agrees on its level a moment after it is ready.
+        // A new cluster agrees on its feature level shortly after it is ready.
         let may_exist = |c: &Catalog| c.may_have(key.resource_type()) && !c.keeps_name(&key);
         if !catalog.comes_true(until, may_exist).await {
             return Err(error::service_unavailable());

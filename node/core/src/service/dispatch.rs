@@ -1,4 +1,4 @@
-//! From a request to its handler, and from the handler's result to a response.
+//! Dispatches a request to its handler, and turns the handler's result into a response.
 
 use std::ops::Deref;
 

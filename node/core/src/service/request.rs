@@ -1,4 +1,4 @@
-//! A request on its way through a service: its input, its caller and its idempotency key.
+//! A request inside a service: its input, its caller and its idempotency key.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -15,7 +15,7 @@ use super::{Backend, ManagementCall, Service};
 use crate::access::{AccessRequest, is_allowed};
 use crate::admission::bodies::Share;
 
-/// A receive that came in more bytes than this keeps its room while it waits.
+/// A receive with a larger body keeps its share of the body budget while it waits.
 const POLL_BYTES: usize = 4 << 10;
 
 /// An operation of any service.
@@ -32,11 +32,11 @@ impl protocol::Operation for Operation {
 /// A request whose operation and caller are known.
 pub type Call = protocol::Call<Operation>;
 
-/// A request that a service works on, and its way to the cluster.
+/// A request that a service is processing, with access to the cluster.
 pub struct Request<'a> {
-    /// The way to the cluster.
+    /// Access to the cluster.
     pub backend: &'a Backend,
-    /// What is asked for, and by whom.
+    /// The operation and the caller.
     pub call: Call,
     /// The request's head.
     pub head: &'a Parts,
@@ -44,19 +44,20 @@ pub struct Request<'a> {
     pub request_id: &'a str,
     /// The idempotency key.
     pub invocation: Bytes,
-    /// How long it has waited for something to happen.
+    /// The time spent waiting for an event.
     pub waited: Waited,
-    /// What the request's body takes of the room for bodies.
+    /// The body's share of the body budget.
     pub(crate) body: Share<'a>,
-    /// The service that it is for.
+    /// The target service.
     pub(crate) addressee: &'a dyn Service,
     /// Set if the journal records this request.
     pub(crate) management: Option<Box<ManagementCall>>,
 }
 
 impl Request<'_> {
-    /// Where the caller reaches the service: what addresses in the answer begin with. Few
-    /// operations ask, so it is read only then. One that changes something asks before it does.
+    /// The endpoint that the caller used, which is the base of URLs in the response. It is parsed
+    /// on demand, because few operations need it. An operation must call this before it changes
+    /// anything.
     pub fn endpoint(&self) -> Result<Endpoint, ApiError> {
         self.backend.addresses.endpoint(self.head)
     }
@@ -65,13 +66,13 @@ impl Request<'_> {
     /// compiled.
     ///
     /// # Errors
-    /// If the input is wrong, or the caller may not do this.
+    /// If the input is invalid, or the caller is not authorized.
     pub fn input<O: protocol::Operation, I: Input>(&mut self) -> Result<I, ApiError> {
         let input = self.call.decode_as::<O, I>();
         let input = input.and_then(|input| self.allowed(input));
         self.call.forget_body();
-        // Other inputs hold as much as the body did, until the answer, which comes soon. One that
-        // waits with so little is bounded by the number of polls.
+        // Other inputs hold as much memory as their body, but are answered soon. The limit on polls
+        // bounds the memory of small waiting inputs.
         if self.addressee.may_wait(self.call.operation.0.name) && self.body.bytes() <= POLL_BYTES {
             self.body.release();
         }
@@ -98,26 +99,26 @@ impl Request<'_> {
     }
 }
 
-/// The part of a request's time in which there was nothing to do, in nanoseconds.
+/// The time that a request spent waiting, in nanoseconds.
 #[derive(Default)]
 pub struct Waited(AtomicU64);
 
 impl Waited {
-    /// Adds to it.
+    /// Adds waiting time.
     pub fn add(&self, time: Duration) {
         let nanos = u64::try_from(time.as_nanos()).unwrap_or(u64::MAX);
         self.0.fetch_add(nanos, Ordering::Relaxed);
     }
 
-    /// All of it.
+    /// The total waiting time.
     pub fn total(&self) -> Duration {
         Duration::from_nanos(self.0.load(Ordering::Relaxed))
     }
 }
 
-/// The idempotency key of an SDK's call: the same for its repetitions, another for any other call,
-/// even if a client should send one invocation id forever. SDKs send random UUIDs, whose 128 bits
-/// are the key; the operation and the body are mixed in.
+/// The idempotency key of an SDK call. It is stable across retries and differs between calls, even
+/// if a client reuses one invocation id. SDKs send random UUIDs, whose 128 bits are mixed with the
+/// operation and the body.
 pub(crate) fn invocation(id: [u8; 16], operation: &str, body: &[u8]) -> Bytes {
     let content = crc32c::crc32c_append(crc32c::crc32c(operation.as_bytes()), body);
     let key = u128::from_le_bytes(id) ^ (u128::from(content) << 64 | body.len() as u128);

@@ -1,5 +1,5 @@
-//! Work that nobody waits for: each worker looks for what is due in the groups that this node
-//! leads, and does it. All of them run in the [`frame`].
+//! Background workers. Each finds and does the work that is due in the groups that this node leads.
+//! All of them run in the [`frame`].
 
 // Operators on times panic on overflow, and some spans come from foreign servers. Use
 // `frame::after` and the saturating methods. `.clippy.toml` exempts plain integers.

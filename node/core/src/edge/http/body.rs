@@ -1,4 +1,5 @@
-//! Request bodies: counted by the bytes that have come, never by what a client announces.
+//! Reads request bodies. They count by the bytes received, never by the length that a client
+//! declares.
 
 use std::time::Duration;
 
@@ -13,18 +14,18 @@ use crate::admission::bodies::Share;
 const BODY_TIMEOUT: Duration = Duration::from_secs(60);
 const PAUSE_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// Why there is no body.
+/// Why a body could not be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum BodyError {
-    /// It is longer than one may be.
+    /// The body exceeds the size limit.
     TooLong,
-    /// It did not come in time, or the client broke off.
+    /// The body timed out, or the client aborted.
     TooSlow,
-    /// Other bodies take the room.
+    /// Other bodies have used up the budget.
     NoRoom,
 }
 
-/// Reads a body of at most `bytes_max` bytes, as far as the room allows.
+/// Reads a body of at most `bytes_max` bytes, within the budget.
 pub(super) async fn read(
     body: &mut Incoming,
     bytes_max: usize,
@@ -39,7 +40,7 @@ pub(super) async fn read(
     loop {
         let timeout = deadline.min(Instant::now() + PAUSE_TIMEOUT);
         let data = match tokio::time::timeout_at(timeout, body.frame()).await {
-            // Trailers say nothing to us.
+            // Trailers are ignored.
             Ok(Some(Ok(frame))) => frame.into_data().unwrap_or_default(),
             Ok(None) if whole.is_empty() => return Ok(first),
             Ok(None) => return Ok(whole.freeze()),

@@ -1,6 +1,5 @@
-//! Pages of other origins in browsers, as AWS treats them: its services answer preflight requests
-//! at every path, and let every page read their answers, errors included (recorded for SQS, SNS,
-//! STS and IAM).
+//! CORS, as AWS implements it. Its services answer preflight requests at every path, and let any
+//! origin read their responses, including errors (recorded for SQS, SNS, STS and IAM).
 
 use api_wire::protocol::Body;
 use http::header::{
@@ -42,7 +41,7 @@ pub(crate) fn preflight(head: &Parts, request_id: &str) -> Option<Response<Body>
     Some(response)
 }
 
-/// Lets the page that asked read the answer, if its origin is one of `origins`.
+/// Lets the requesting page read the response, if its origin is in `origins`.
 pub(crate) fn share(response: &mut Response<Body>, head: &Parts, origins: &Origins) {
     let Some(origin) = head.headers.get(ORIGIN) else {
         return;

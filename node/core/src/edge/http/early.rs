@@ -1,4 +1,4 @@
-//! Answers that come before their request was read to its end.
+//! Responses sent before their request has been fully read.
 
 use std::time::Duration;
 
@@ -9,13 +9,13 @@ use http::{HeaderValue, Response, Version};
 use http_body_util::BodyExt;
 use hyper::body::Incoming;
 
-/// What is still read of such a request, and thrown away. A client that is cut off while it writes
-/// sees a broken connection in place of the answer.
+/// How much of such a request is still read and discarded. A client that is cut off while writing
+/// sees a broken connection instead of the response.
 const DRAIN_BYTES_MAX: usize = 32 << 20;
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// Says that the connection ends with this answer, so that no client sends another request on it.
-/// HTTP/2 ends the stream alone, by itself.
+/// Marks the connection as closing, so that the client sends no further request on it. HTTP/2 ends
+/// only the stream, and does so automatically.
 pub(crate) fn close(response: &mut Response<Body>, version: Version) {
     if version < Version::HTTP_2 {
         let close = HeaderValue::from_static("close");
@@ -23,7 +23,7 @@ pub(crate) fn close(response: &mut Response<Body>, version: Version) {
     }
 }
 
-/// Reads on for a while, beside the answer.
+/// Keeps reading the body for a while, concurrently with the response.
 pub(crate) fn drain(mut body: Incoming) {
     let draining = async move {
         let mut left = DRAIN_BYTES_MAX;

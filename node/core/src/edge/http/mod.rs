@@ -1,5 +1,5 @@
-//! The AWS API's port: who is let in, what a request may take, and what every answer says. What a
-//! request means is `api`'s business, what it does is its service's.
+//! The HTTP frontend of the AWS API: admission, request limits, and what all responses share. `api`
+//! decodes a request, and its service executes it.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -32,10 +32,10 @@ use body::BodyError;
 pub use port::Port;
 pub use serve::{Stop, converse, serve};
 
-/// What metrics call the operation of a request that names none.
+/// The operation label in metrics for a request that names no operation.
 const UNKNOWN: &str = "Unknown";
 
-/// Everything that requests need.
+/// The state shared by all requests.
 pub struct Frontend {
     registry: Arc<dyn Registry>,
     services: Arc<Services>,
@@ -50,7 +50,7 @@ pub struct Frontend {
 
 #[warn(clippy::large_futures, reason = "each request copies these futures")]
 impl Frontend {
-    /// A frontend that nobody is connected to. It rejects operations until `may_serve`.
+    /// Creates a frontend with no connections. It rejects operations until `may_serve`.
     pub fn new(
         registry: Arc<dyn Registry>,
         services: Arc<Services>,
@@ -74,8 +74,8 @@ impl Frontend {
         }
     }
 
-    /// Serves clients: until [`Stop::drain`] as they like, then until [`Stop::end`] only what they
-    /// began.
+    /// Serves clients until [`Stop::drain`], then finishes requests in progress until
+    /// [`Stop::end`].
     ///
     /// The future is boxed so that the path of a request is compiled in this crate.
     pub fn run(self, port: Port, stop: Stop) -> BoxFuture<'static, ()> {
@@ -92,7 +92,7 @@ impl Frontend {
             }
         };
         serve(&port, stop, service).await;
-        // Who comes now is rejected, and goes to another node.
+        // New connections are now rejected, so clients go to another node.
         drop(port);
         end.cancelled().await;
     }
@@ -193,7 +193,7 @@ impl Frontend {
         };
         let invocation = match call.invocation {
             Some(id) if !planted(Bug::KeyForgotten) => service::invocation(id, operation, &body),
-            // Without one, repetitions by the router still need a key.
+            // Without one, the router's retries still need a key.
             _ => service::fresh_invocation(&self.services.backend().env),
         };
         drop(body);
@@ -242,7 +242,7 @@ impl Frontend {
     }
 }
 
-/// A client's connection, which is counted as long as it lasts.
+/// A client connection, counted while it is open.
 struct Client(Arc<Frontend>);
 
 impl Client {
@@ -258,7 +258,7 @@ impl Drop for Client {
     }
 }
 
-/// An answer and what is to be counted of it.
+/// A response and the data for its metrics.
 struct Answered {
     operation: &'static str,
     response: Response<Body>,
@@ -266,7 +266,7 @@ struct Answered {
 }
 
 impl Answered {
-    /// To a request that names no operation.
+    /// The response to a request that names no operation.
     fn unknown(response: Response<Body>) -> Answered {
         Answered {
             operation: UNKNOWN,

@@ -1,5 +1,5 @@
-//! The AWS API's port: plain HTTP and TLS come in by the same socket, and the first byte of a
-//! connection tells which it is.
+//! The AWS API's port. Plain HTTP and TLS share one socket, and a connection's first byte
+//! distinguishes them.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -11,13 +11,14 @@ use raft::env::{Accepted, Acceptor};
 use super::Stop;
 use super::serve::IDLE_TIMEOUT;
 
-/// How long a client may take for its handshake. Before that it may leave if others need its place.
+/// The timeout for a client's handshake. The connection may be closed earlier to make room for
+/// others.
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The listener of the AWS API, and the certificate that clients see.
 pub struct Port {
     acceptor: Acceptor,
-    /// Without one the port takes plain HTTP only.
+    /// Without this, the port accepts only plain HTTP.
     tls: Option<Arc<ServerTls>>,
 }
 
@@ -27,7 +28,7 @@ impl Port {
         Port { acceptor, tls }
     }
 
-    /// The next connection. It may still be silent.
+    /// Accepts the next connection, which may not have sent anything yet.
     pub(super) async fn accept(&self) -> Opening {
         Opening {
             accepted: self.acceptor.accept().await,
@@ -36,15 +37,15 @@ impl Port {
     }
 }
 
-/// A connection of which nobody knows yet what it speaks.
+/// A connection whose protocol is not known yet.
 pub(super) struct Opening {
     accepted: Accepted,
     tls: Option<Arc<ServerTls>>,
 }
 
 impl Opening {
-    /// The connection and what it speaks, once that is known and a handshake is over. None if the
-    /// client has gone, fails, is silent for too long, or has to make room.
+    /// Detects the scheme and completes any handshake. `None` if the client disconnects, fails,
+    /// times out or is evicted.
     pub(super) async fn open(self, stop: &Stop) -> Option<(Accepted, Scheme)> {
         let Opening { mut accepted, tls } = self;
         let Some(tls) = tls else {
@@ -52,11 +53,11 @@ impl Opening {
         };
         let crowd = accepted.eviction_signal();
         let first = tokio::select! {
-            // A client that has spoken may stay.
+            // A client that has sent data is not evicted.
             biased;
             first = accepted.first_byte() => first.ok()??,
             () = stop.drain.cancelled() => return None,
-            // A node at fault ends without a drain.
+            // A failing node stops without draining.
             () = stop.end.cancelled() => return None,
             _ = tokio::time::timeout(IDLE_TIMEOUT, crowd.evicted()) => return None,
         };

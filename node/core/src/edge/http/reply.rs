@@ -1,4 +1,4 @@
-//! Replies count against the room for bodies until they are written.
+//! Replies count against the body budget until they are written.
 
 use std::future::ready;
 use std::sync::Arc;

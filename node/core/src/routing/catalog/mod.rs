@@ -1,4 +1,4 @@
-//! This node's view of the catalog: local reads of its replica, and a way to be sure that they are
+//! This node's view of the catalog: reads of the local replica, and a way to ensure that they are
 //! recent.
 
 use std::sync::{Arc, OnceLock, Weak};
@@ -26,21 +26,22 @@ mod views;
 
 pub use view::{Partition, Resource, View, rank, replicas};
 
-/// A node that has not heard for so long what the catalog's majority knows serves no queue by its
-/// name, unless the catalog [holds names](Catalog::holds_names). A deleted queue's name may stand
-/// for another queue after 60 seconds: a node that knew only the old one would take messages that
-/// nobody ever gets. If names are held, the old queue's groups can commit nothing by then
-/// (`raft/machine/src/catalog/cluster/closings.rs`), so that a partition's leader vouches for its
-/// queue with each commit, and messages go on while the catalog is away.
+/// A node whose catalog has been unconfirmed for this long serves no queue by name, unless the
+/// catalog [holds names](Catalog::holds_names). A deleted queue's name can be reused after 60
+/// seconds, and a stale node would accept messages that are never delivered. If names are held, the
+/// old queue's groups can no longer commit by then
+/// (`raft/machine/src/catalog/cluster/closings.rs`). Each commit then proves that the queue exists,
+/// so messages keep flowing while the catalog is unavailable.
 const RECENT: Duration = Duration::from_secs(40);
 
-/// How long one question to the leader may take.
+/// The timeout for one request to the leader.
 const ASK_TIMEOUT: Duration = Duration::from_secs(1);
 const RETRY_PAUSE: Duration = Duration::from_millis(20);
-/// How often it asks.
+/// The interval between confirmations.
 const CONFIRM_INTERVAL: Duration = Duration::from_secs(10);
 
-/// Turns a resource's attributes into the settings of its state machines. The services know how.
+/// Converts a resource's attributes into settings for its state machines. The services provide
+/// this.
 pub(crate) trait Settings: Send + Sync {
     /// The command that gives `machine` the settings of its resource, if it has older ones.
     fn newer_settings(&self, key: &ResourceKey, machine: &Machine) -> Option<Bytes>;
@@ -58,7 +59,7 @@ pub struct CatalogView {
 }
 
 impl CatalogView {
-    /// Over this node's replica of the catalog group.
+    /// Creates a view of this node's catalog replica.
     pub fn new(group: Arc<Group>, peers: Arc<Peers>) -> Arc<CatalogView> {
         Arc::new(CatalogView {
             group,
@@ -109,9 +110,9 @@ impl CatalogView {
         Some(view)
     }
 
-    /// A resource, for what is done to its partitions: if the local replica does not know it, or
-    /// has not been confirmed for long although the catalog does not hold names, it is brought up
-    /// to date before the answer.
+    /// Looks up a resource for an operation on its partitions. The local replica catches up first
+    /// if it lacks the resource. It also does so if it has long been unconfirmed and the catalog
+    /// does not hold names.
     ///
     /// # Errors
     /// [`ProposeError::NotLeader`] if the catalog has no leader within `timeout`.
@@ -132,7 +133,7 @@ impl CatalogView {
         Ok(self.resource_here(key))
     }
 
-    /// What time it is for the catalog, by which its records say when something was.
+    /// The catalog's current time, which the timestamps in its records are based on.
     pub fn time(&self) -> Millis {
         let time = |machine: &Machine| self.group.time(machine);
         self.group.replica().read(time)
@@ -152,12 +153,12 @@ impl CatalogView {
         self.read(|c| c.nodes().cloned().collect())
     }
 
-    /// Sees to it that this node's knowledge is recent, until `stop`.
+    /// Keeps the local replica confirmed until `stop`.
     pub async fn keep_recent(self: Arc<Self>, stop: CancellationToken) {
         let mut interval = tokio::time::interval(CONFIRM_INTERVAL);
         interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
         while stop.run_until_cancelled(interval.tick()).await.is_some() {
-            // What is not confirmed is noticed by those who ask for a queue.
+            // A failure surfaces when a request looks up a queue.
             let _ = self.catch_up(CONFIRM_INTERVAL).await;
         }
     }
@@ -176,7 +177,7 @@ impl CatalogView {
             }
         };
         let asked = Instant::now();
-        // Boxed: each send may come here and hardly any does, but all would carry its 4 KiB.
+        // Boxed: few sends get here, but every send's future would otherwise carry these 4 KiB.
         let done = tokio::time::timeout(timeout, Box::pin(caught_up)).await;
         done.unwrap_or(Err(ProposeError::NotLeader(None)))?;
         let mut confirmed = self.confirmed.lock();
@@ -199,7 +200,7 @@ impl CatalogView {
         }
     }
 
-    /// Waits until something is so in the local replica. Says whether it is before `until`.
+    /// Waits for a condition to hold in the local replica. Returns whether it did before `until`.
     pub async fn comes_true(
         &self,
         until: Instant,
@@ -221,7 +222,7 @@ impl CatalogView {
     }
 }
 
-/// Has the catalog enter an epoch before anything else is done in it: see
+/// Makes the catalog enter an epoch before any other command. See
 /// `raft/machine/src/catalog/cluster/recovery.rs`.
 pub fn enters(epoch: u64) -> Option<Arc<Prelude>> {
     let enter = move |machine: &Machine| match machine.as_catalog() {

@@ -5,7 +5,7 @@ use raft::types::GroupId;
 
 use crate::routing::catalog::CatalogView;
 
-/// Groups that are looked at before other tasks have their turn: about a millisecond of work.
+/// Groups to visit before yielding to other tasks: about a millisecond of work.
 pub const PAGE_GROUPS: usize = 1_000;
 
 /// Calls `look` with each group, in order and under the catalog's lock. The catalog may change

@@ -1,5 +1,5 @@
-//! A resource as requests need it: its record with the attributes already parsed, and where its
-//! partitions are.
+//! A resource prepared for requests: its record, its parsed attributes and the locations of its
+//! partitions.
 
 use std::ops::Deref;
 use std::sync::Arc;
@@ -11,27 +11,27 @@ use raft::types::{GroupId, Millis, NodeId};
 
 use super::CatalogView;
 
-/// What a type of resource makes of a record's attributes. Keys of resources name their type, so
-/// that each key has one of these.
+/// The parsed attributes of one resource type. A resource key names its type, so each key maps to
+/// one implementation.
 pub trait Resource: Send + Sync + 'static {
-    /// Its type.
+    /// The resource type.
     const TYPE: ResourceType;
 
-    /// The attributes in typed form.
+    /// Parses the record's attributes.
     fn parse(record: &ResourceRecord) -> Self;
 }
 
-/// A resource as requests need it. Dereferences to what is special about its type.
+/// A resource prepared for requests. Dereferences to its parsed attributes.
 pub struct View<R> {
-    /// As the catalog holds it.
+    /// The catalog's record.
     pub record: ResourceRecord,
     /// Its partitions; at least one.
     pub partitions: Vec<Partition>,
-    /// What its type makes of the attributes.
+    /// The parsed attributes.
     parsed: R,
-    /// The version of each partition's placement, and of what of it was carried out.
+    /// Each partition's placement version, and the version that has been carried out.
     places: Vec<(u64, u64)>,
-    /// What [`Catalog::placements`] said when this was last known to be so.
+    /// The value of [`Catalog::placements`] when this view was last validated.
     placements: AtomicU64,
 }
 
@@ -46,7 +46,7 @@ pub struct Partition {
     pub owner: Arc<Incarnation>,
 }
 
-/// One resource among those that have had the same name.
+/// One incarnation of a resource name.
 pub struct Incarnation {
     key: ResourceKey,
     created_ms: u64,
@@ -94,7 +94,7 @@ impl<R: Resource> View<R> {
         })
     }
 
-    /// Whether this is what the catalog says now.
+    /// Whether this view still matches the catalog.
     pub(super) fn is_current(&self, catalog: &CatalogView) -> bool {
         let key = self.record.key.as_ref();
         let known = |c: &Catalog| {
@@ -106,7 +106,7 @@ impl<R: Resource> View<R> {
             && (self.placements.load(Ordering::Relaxed) == placements || self.is_in_place(catalog))
     }
 
-    /// Whether its partitions are where they were, though others may have moved.
+    /// Whether this resource's partitions are unmoved, even if others have moved.
     fn is_in_place(&self, catalog: &CatalogView) -> bool {
         let (is_so, placements) =
             catalog.read(|c| (places(c, &self.record) == self.places, c.placements()));
@@ -118,19 +118,19 @@ impl<R: Resource> View<R> {
 }
 
 impl<R> View<R> {
-    /// The partition for whatever has this number: the same one for the same number.
+    /// Maps a number to a partition. The same number gives the same partition.
     pub fn partition(&self, number: u64) -> &Partition {
         &self.partitions[(number % self.partitions.len() as u64) as usize]
     }
 
-    /// All partitions, from the one for a number on.
+    /// All partitions, starting with the one for `number`.
     pub fn partitions_from(&self, number: u64) -> impl Iterator<Item = &Partition> {
         let turns = 0..self.partitions.len() as u64;
         turns.map(move |turn| self.partition((number % self.partitions.len() as u64) + turn))
     }
 
-    /// The partitions other than that of today that such a number had while retries of today may
-    /// have been made for the first time, the latest first.
+    /// The other partitions that `number` mapped to recently enough to hold a retry's first
+    /// attempt, newest first.
     pub fn earlier_partitions(&self, number: u64, now: Millis) -> impl Iterator<Item = &Partition> {
         let recent = self.record.growths.iter().rev();
         let recent = recent.take_while(move |growth| Millis(growth.at_ms).after(GROWTH_SPAN) > now);
@@ -144,7 +144,7 @@ impl<R> View<R> {
         new.filter_map(|place| self.partitions.get(usize::try_from(place).ok()?))
     }
 
-    /// The partition that is this group, if one is.
+    /// The partition with this group, if any.
     pub fn of_group(&self, group: GroupId) -> Option<&Partition> {
         self.partitions.iter().find(|partition| partition.group == group)
     }
@@ -162,7 +162,7 @@ fn places(catalog: &Catalog, record: &ResourceRecord) -> Vec<(u64, u64)> {
         .collect()
 }
 
-/// Where replicas of a group may be, the likely leader first.
+/// The nodes that may hold a replica of a group, the likely leader first.
 pub fn replicas(group: &GroupRecord) -> Vec<NodeId> {
     let leaving = group.members.iter().filter(|node| !group.replicas.contains(node));
     group
@@ -174,8 +174,8 @@ pub fn replicas(group: &GroupRecord) -> Vec<NodeId> {
         .collect()
 }
 
-/// Which place a node has among the members of a group that are there: 0 for the first. That one
-/// does for a parked group what takes one node. None if it is no member, or has no majority.
+/// A node's rank among a group's live members, from 0. The first one does the single-node work for
+/// a parked group. `None` if the node is not a member or has no majority.
 pub fn rank(
     record: &GroupRecord,
     node: NodeId,

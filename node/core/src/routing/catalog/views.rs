@@ -1,4 +1,4 @@
-//! The resources that were asked for, parsed.
+//! A cache of parsed resources.
 
 use std::any::Any;
 use std::collections::BTreeMap;

@@ -1,7 +1,7 @@
-//! Brings a command to the leader of its group, wherever that is, and its reply back. The one
-//! place that retries: changes of leadership and broken connections are its business until the
-//! request's deadline. That is safe because every command carries an invocation, under which the
-//! machine answers a repetition with the first reply.
+//! Sends a command to its group's leader on any node, and returns the reply. This is the only layer
+//! that retries: it handles leader changes and broken connections until the request's deadline.
+//! Retries are safe because every command carries an invocation, by which the state machine answers
+//! a retry with the first reply.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -30,8 +30,8 @@ use target::Broken;
 mod outages;
 mod target;
 
-/// How long a node is trusted to answer a command, beyond the time a receive may wait. Then the
-/// command is sent again, to whoever leads by then.
+/// The timeout for one attempt, on top of the time that a receive may wait. The command is then
+/// resent to the current leader.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(2);
 /// Pauses between retries while a group has no leader. They grow, so that retries leave the node
 /// time for elections.
@@ -43,25 +43,24 @@ pub enum RouteError {
     /// No leader could be reached in time. The command may or may not have taken effect.
     #[error("no leader of {0} responded in time")]
     Unavailable(GroupId),
-    /// The group has too much to do. The command was not taken.
+    /// The group is overloaded. The command was not accepted.
     #[error("{0} is overloaded")]
     Busy(GroupId),
-    /// So many of the group's replicas are quarantined that it has no majority. An operator has to
-    /// act.
+    /// Too many of the group's replicas are quarantined for a majority. An operator has to act.
     #[error("{0} is quarantined on a majority of its replicas")]
     Quarantined(GroupId),
     /// The group was deleted. The command may have taken effect before.
     #[error("{0} no longer exists")]
     NoSuchGroup(GroupId),
-    /// The command exceeds [`raft::group::COMMAND_BYTES_MAX`]. It was not taken.
+    /// The command exceeds [`raft::group::COMMAND_BYTES_MAX`]. It was not accepted.
     #[error("the command is too large for the log of {0}")]
     TooLarge(GroupId),
 }
 
-/// A command on its way.
+/// A command to route.
 #[derive(Clone, Debug)]
 pub struct Command {
-    /// The group.
+    /// The target group.
     pub group: GroupId,
     /// Nodes that have a replica, in case this one has none.
     pub replicas: Arc<[NodeId]>,
@@ -86,7 +85,7 @@ pub struct Router {
 }
 
 impl Router {
-    /// A router over this node's replicas and its peers.
+    /// Creates a router over this node's replicas and its peers.
     pub fn new(
         groups: Arc<Groups>,
         peers: Arc<Peers>,
@@ -104,13 +103,13 @@ impl Router {
         })
     }
 
-    /// Lets the router know what exists.
+    /// Gives the router its view of the catalog.
     pub fn set_catalog(&self, catalog: Arc<CatalogView>) {
         // There is only one catalog: a second call changes nothing.
         let _ = self.local.catalog.set(catalog);
     }
 
-    /// Gets `command` done.
+    /// Executes `command` at its group's leader.
     ///
     /// # Errors
     /// See [`RouteError`].
@@ -119,9 +118,9 @@ impl Router {
         self.command_waiting(command, &mut waited).await
     }
 
-    /// The same; adds to `waited` the time in which a receive waited for a message. If its leader
-    /// is lost meanwhile, nobody knows how much that was, and all counts as such: what the loss
-    /// costs is the time until the next attempt.
+    /// Like `command`, but adds the time that a receive waited for a message to `waited`. If the
+    /// leader is lost, the whole attempt counts as waiting, because the true share is unknown. The
+    /// loss then costs only the time until the next attempt.
     ///
     /// # Errors
     /// See [`RouteError`].
@@ -194,8 +193,8 @@ impl Router {
         Err(RouteError::Unavailable(command.group))
     }
 
-    /// Waits a moment, because nobody is known to lead the command's group. `place` is the place
-    /// that it has among the commands that wait for a leader.
+    /// Waits briefly because the command's group has no known leader. `place` is the command's slot
+    /// among those that wait for a leader.
     async fn wait_for_any<'a>(
         &'a self,
         command: &Command,
@@ -208,8 +207,8 @@ impl Router {
             return Err(RouteError::NoSuchGroup(command.group));
         }
         self.outages.go_on(command.group, attempted);
-        // A queue without a leader must not take all the requests that a node works on. Receives
-        // have a bound of their own, and what the node does by itself is about the catalog.
+        // A leaderless queue must not use up the node's request limit. Receives have their own
+        // limit, and the node's own commands go to the catalog.
         let counts = command.receive.is_none() && command.group != GroupId::CATALOG;
         if counts && place.is_none() {
             let free = self.leaderless.try_acquire();
@@ -225,7 +224,8 @@ impl Router {
         here.is_none_or(|group| group.leadership().leader.is_some() || !group.votes())
     }
 
-    /// Whether this node knows that the group was deleted. It may be, and not known here yet.
+    /// Whether this node knows that the group was deleted. It may not have learned of a deletion
+    /// yet.
     fn was_deleted(&self, group: GroupId) -> bool {
         self.local
             .catalog
@@ -233,7 +233,7 @@ impl Router {
             .is_some_and(|c| c.read(|c| c.was_deleted(group)))
     }
 
-    /// Waits for a reason to try again: another leader, or some time.
+    /// Waits before a retry, until the leader changes or `pause` has passed.
     async fn pause(&self, command: &Command, pause: Duration) {
         let pause = tokio::time::sleep(pause);
         let Some(group) = self.groups.get(command.group) else {
@@ -261,7 +261,7 @@ impl Router {
                 command.receive.map(|_| wait),
             );
             return tokio::select! {
-                // A reply that has come is taken even if the leader changed meanwhile.
+                // Prefer a reply that has arrived, even if the leader changed meanwhile.
                 biased;
                 done = done => match done {
                     Ok(done) => Attempt::Done(done),
@@ -293,7 +293,7 @@ impl Router {
         });
         let call = link.call(command.group, body, wait + ATTEMPT_TIMEOUT);
         tokio::select! {
-            // A reply that has come is taken even if the leader changed meanwhile.
+            // Prefer a reply that has arrived, even if the leader changed meanwhile.
             biased;
             reply = call => match reply {
                 Ok(body) => self.remote_reply(node, command.group, body),
@@ -367,7 +367,7 @@ impl Router {
         }
     }
 
-    /// The numbers of messages of a partition, from its leader; nothing if none can be reached in
+    /// Fetches a partition's message counts from its leader. `None` if no leader can be reached in
     /// time.
     pub async fn counts(&self, group: GroupId, replicas: &[NodeId]) -> Option<pb::CountsReply> {
         let begun = Instant::now();
@@ -387,8 +387,8 @@ impl Router {
             }
             if let Some(counts) = counts.filter(|c| c.parked) {
                 let is_new = parked.insert(target, counts).is_none();
-                // Without a majority, nothing can have changed since. One of them may have been
-                // away when the group was parked the last time.
+                // Without an open majority, nothing can have changed since. One replica may have
+                // been down when the group was last parked.
                 if parked.len() > replicas.len() / 2 {
                     return parked.into_values().max_by_key(|c| c.last);
                 }
@@ -419,7 +419,7 @@ impl Router {
 enum Attempt {
     Done(Done),
     Failed(RouteError),
-    /// Try again; perhaps that node leads.
+    /// Retry, at this node if one is hinted.
     Again(Option<NodeId>),
     /// That node's replica is out of service.
     Quarantined,

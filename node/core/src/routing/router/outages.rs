@@ -1,5 +1,5 @@
-//! Groups whose commands found no leader. An election takes about a second, so a command waits for
-//! one. Where that was in vain for long, the next command gets its error soon.
+//! Tracks groups whose commands found no leader. An election takes about a second, so a command
+//! waits for one. After a long outage, further commands fail fast.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -8,11 +8,12 @@ use parking_lot::Mutex;
 use raft::types::GroupId;
 use tokio::time::Instant;
 
-/// How long a command waits at least: twice what an election takes.
+/// The minimum timeout: twice the duration of an election.
 const TIMEOUT_MIN: Duration = Duration::from_secs(2);
-/// An outage of which no command told for so long counts as over: nobody knows how it went on.
+/// An outage that no command has reported for this long counts as over, because its state is
+/// unknown.
 const FORGOTTEN_AFTER: Duration = Duration::from_secs(30);
-/// Outages remembered at most. A group beyond them gets full patience.
+/// The most outages tracked. Further groups get the full timeout.
 const OUTAGES_MAX: usize = 65_536;
 
 /// The groups without a leader.
@@ -20,14 +21,14 @@ const OUTAGES_MAX: usize = 65_536;
 pub(super) struct Outages(Mutex<BTreeMap<GroupId, Outage>>);
 
 struct Outage {
-    /// When a command missed the leader first, and when one did last.
+    /// When a command first failed to find the leader, and when one last did.
     since: Instant,
     last: Instant,
 }
 
 impl Outages {
-    /// How long a command that begins now may wait for a leader: `timeout`, less the time for
-    /// which others have waited in vain.
+    /// How long a new command may wait for a leader: `timeout`, less the duration of the outage so
+    /// far.
     pub(super) fn timeout(&self, group: GroupId, timeout: Duration) -> Duration {
         let now = Instant::now();
         let outages = self.0.lock();
@@ -38,7 +39,7 @@ impl Outages {
         })
     }
 
-    /// No leader has answered since then.
+    /// Records that no leader has answered since `since`.
     pub(super) fn go_on(&self, group: GroupId, since: Instant) {
         let now = Instant::now();
         let mut outages = self.0.lock();
@@ -55,7 +56,7 @@ impl Outages {
         outage.last = now;
     }
 
-    /// A leader answered.
+    /// Records that a leader answered.
     pub(super) fn end(&self, group: GroupId) {
         self.0.lock().remove(&group);
     }

@@ -1,4 +1,4 @@
-//! Which node is asked next.
+//! Chooses the node for a command's next attempt.
 
 use std::collections::BTreeSet;
 
@@ -6,9 +6,9 @@ use raft::types::{GroupId, NodeId};
 
 use super::{Command, Router};
 
-/// As long as a replica here knows no leader, another one is asked at every so many attempts.
+/// While the local replica knows no leader, another replica is probed once per this many attempts.
 const PROBE_ATTEMPTS: usize = 8;
-/// Leaders remembered at most.
+/// The most leader hints kept.
 const HINTS_MAX: usize = 65_536;
 
 /// The nodes whose replicas of a group were found quarantined while a command was on its way.
@@ -16,7 +16,7 @@ pub(super) struct Broken<'a> {
     pub(super) me: NodeId,
     pub(super) replicas: &'a [NodeId],
     pub(super) nodes: BTreeSet<NodeId>,
-    /// Which of the others is asked next.
+    /// The next replica to try.
     pub(super) next: usize,
 }
 
@@ -51,8 +51,8 @@ impl Broken<'_> {
 }
 
 impl Router {
-    /// Remembers who leads a group that has no replica here. Only a hint: when there are too many,
-    /// those of deleted groups go, and if that does not help, all.
+    /// Caches the leader of a group that has no replica here. When the cache is full, hints for
+    /// deleted groups are evicted, or all hints if that is not enough.
     pub(super) fn remember(&self, group: GroupId, leader: NodeId) {
         let mut hints = self.hints.lock();
         if hints.len() >= HINTS_MAX {
@@ -72,8 +72,8 @@ impl Router {
             && !self.local.is_shard(command.group)
     }
 
-    /// Which node to ask: the hinted one, the leader that this replica knows, or a replica in turn.
-    /// A long poll stays here if it can.
+    /// Chooses the hinted node, the leader that this replica knows, or each replica in turn. A long
+    /// poll stays here if it can.
     pub(super) fn target(
         &self,
         command: &Command,
@@ -85,7 +85,7 @@ impl Router {
         }
         if let Some(group) = self.groups.get(command.group) {
             let leader = group.leadership().leader;
-            // A replica that joins, or that has left, may never hear of one.
+            // A replica that is joining or has left may never learn of a leader.
             if leader.is_some() || group.votes() {
                 return leader;
             }
@@ -96,7 +96,7 @@ impl Router {
         if let Some(known) = self.hints.lock().get(&command.group) {
             return Some(*known);
         }
-        // The first one is to lead. One that is parked here can be woken.
+        // The first replica should lead. One that is parked here can be woken.
         let is_closed = !self.groups.is_parked(command.group);
         let mut asked: Vec<NodeId> = command
             .replicas

@@ -1,4 +1,4 @@
-//! The one place that knows what addresses in answers begin with, such as those of queues.
+//! Determines the base of all URLs in responses, such as queue URLs.
 
 use api_wire::endpoint::{self, Endpoint, Host, Scheme};
 use api_wire::error::{self, ApiError};
@@ -11,13 +11,13 @@ use crate::config::Config;
 pub struct Addresses {
     public: Option<Endpoint>,
     trusts_forwarded: bool,
-    /// For those to whom the node speaks first.
+    /// The scheme for messages that the node initiates.
     scheme: Scheme,
-    /// For clients that do not say which host they mean, as HTTP/1.0 allows.
+    /// The host for clients that name none, as HTTP/1.0 allows.
     own: Host,
 }
 
-/// What a proxy says of the request that it had.
+/// A proxy's description of the original request.
 #[derive(Default)]
 struct Forwarded<'a> {
     scheme: Option<&'a str>,
@@ -27,7 +27,7 @@ struct Forwarded<'a> {
 }
 
 impl Addresses {
-    /// As the node was told.
+    /// Takes the addresses from the node's configuration.
     pub fn new(config: &Config) -> Addresses {
         let port = config.listen.rsplit(':').next();
         Addresses {
@@ -44,7 +44,7 @@ impl Addresses {
         }
     }
 
-    /// The endpoint for those to whom the node speaks first.
+    /// The endpoint for messages that the node initiates.
     pub fn own(&self) -> Endpoint {
         let own = || Endpoint::new(self.scheme, &self.own, "");
         self.public.clone().unwrap_or_else(own)
@@ -53,7 +53,7 @@ impl Addresses {
     /// The endpoint that a client used.
     ///
     /// # Errors
-    /// If a host, or what a trusted proxy says, is malformed.
+    /// If the host or a trusted proxy's header is malformed.
     pub(super) fn endpoint(&self, head: &Parts) -> Result<Endpoint, ApiError> {
         if let Some(public) = &self.public {
             return Ok(public.clone());
@@ -66,7 +66,7 @@ impl Addresses {
             Some(name) => {
                 Scheme::parse(name).ok_or_else(|| malformed("forwarded protocol", name))?
             }
-            // Only connections over TLS say what they are.
+            // Only TLS connections carry a scheme extension.
             None => head.extensions.get().copied().unwrap_or(Scheme::Http),
         };
         let mut host = match forwarded.host.or(host(head)?) {
@@ -77,7 +77,7 @@ impl Addresses {
             let number = port.parse().map_err(|_| malformed("forwarded port", port))?;
             host.port = Some(number).filter(|port| *port != scheme.default_port());
         } else if host.port.is_none() && !self.trusts_forwarded {
-            // No proxy stands between: the client has left out the port that it connected to.
+            // There is no proxy, so the client omitted the port that it connected to.
             host.port = self.own.port.filter(|port| *port != scheme.default_port());
         }
         let before = forwarded.path.unwrap_or("").trim_end_matches('/');
@@ -89,7 +89,7 @@ impl Addresses {
     }
 }
 
-/// The host that a request names: its URI, in HTTP/2 and to proxies, or else its header.
+/// The request's host: from the URI (HTTP/2 and proxy requests), or else from the header.
 fn host(head: &Parts) -> Result<Option<&str>, ApiError> {
     if let Some(authority) = head.uri.authority() {
         return Ok(Some(authority.as_str()));
@@ -105,8 +105,8 @@ fn host(head: &Parts) -> Result<Option<&str>, ApiError> {
 }
 
 impl<'a> Forwarded<'a> {
-    /// `Forwarded` (RFC 7239) comes before the older headers. Of several proxies the first one
-    /// counts, to which the client spoke.
+    /// `Forwarded` (RFC 7239) takes precedence over the older headers. With several proxies, the
+    /// one closest to the client counts.
     fn of(head: &'a Parts) -> Forwarded<'a> {
         let header = |name: &str| {
             let text = head.headers.get(name)?.to_str().ok()?;

@@ -1,14 +1,14 @@
-//! Ticks: a queue that gets no commands expires its messages, too.
+//! Expires messages in queues that receive no commands.
 //!
-//! Machines drop what is too old with each batch, and make visible whose delay or timeout has
-//! ended, but only a bounded number of messages. The leader of a partition proposes
-//! [`raft::command::queue::Expire`] as long as there is more.
+//! With each batch, a state machine drops expired messages and reveals those whose delay or timeout
+//! has ended, up to a limit. A partition's leader proposes [`raft::command::queue::Expire`] while
+//! more are due.
 //!
-//! A queue says when time will bring it something ([`raft::machine::queue::Queue::next_tick`]), and
-//! is left alone until then. New messages do not wake the worker: SQS keeps them for a minute at
-//! least, and all groups are looked at twice a minute (`raft/src/groups/listener.rs`). A message
-//! that comes from another queue may be older, and then takes its space for up to half a minute too
-//! long. Nobody can receive it.
+//! A queue reports when its next tick is due ([`raft::machine::queue::Queue::next_tick`]), and is
+//! left alone until then. New messages do not wake the worker: SQS keeps them for at least a
+//! minute, and all groups are checked twice a minute (`raft/src/groups/listener.rs`). A message
+//! moved from another queue may be older, and then takes up space for up to half a minute too long.
+//! It cannot be received in that time.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -21,15 +21,15 @@ use raft::machine::{Machine, MachineKind, Wake};
 use super::frame::{Need, Turn, Worker};
 use crate::routing::expire::tick;
 
-/// The shortest pause between looks that find nothing to do.
+/// The shortest pause between checks that find no work.
 const INTERVAL: Duration = Duration::from_secs(1);
 /// The pause while there is more to drop: other commands have their turn, and other groups their
 /// share of the log.
 const BUSY_INTERVAL: Duration = Duration::from_millis(50);
 
-/// What it needs to know.
+/// The expiry worker.
 pub struct Expiry {
-    /// Knows what this node leads.
+    /// This node's replicas.
     pub groups: Arc<Groups>,
 }
 

@@ -1,4 +1,4 @@
-//! The frame in which all workers run.
+//! The framework that runs all workers.
 //!
 //! A [`Worker`] looks at a group that this node leads when an entry or a new leader gives a reason
 //! ([`Wake`]). If there is work, the group gets a [`Turn`]. An idle group costs nothing in between.
@@ -34,7 +34,7 @@ pub use budget::{Budget, Held};
 pub use guard::Guard;
 use schedule::Schedule;
 
-/// The pause before the next look at a group whose new leader is not known yet.
+/// The pause before rechecking a group whose new leader is not known yet.
 const LEADER_PAUSE: Duration = Duration::from_millis(500);
 /// The length of a turn while other groups may be waiting.
 const TURN: Duration = Duration::from_millis(100);
@@ -45,7 +45,7 @@ const RESTART_PAUSE: Duration = Duration::from_secs(10);
 pub trait Worker: Send + Sync + 'static {
     /// The worker's name in logs and metrics.
     const NAME: &'static str;
-    /// Groups that have a turn at a time.
+    /// The most groups that have a turn at once.
     const TURNS_MAX: usize;
     /// Bytes of payloads that all turns hold together. Zero for a worker that reads none.
     const BYTES_MAX: usize;
@@ -56,7 +56,7 @@ pub trait Worker: Send + Sync + 'static {
     /// All groups of this node.
     fn groups(&self) -> &Arc<Groups>;
 
-    /// What a group that this node leads needs. Must be cheap.
+    /// Checks what a group led by this node needs. Must be cheap.
     fn look(&self, group: &Group) -> Need;
 
     /// Works until nothing is left or the turn is over. Returns the pause before the next look, or
@@ -73,12 +73,12 @@ pub trait Sweep: Send + Sync + 'static {
     fn sweep(&self, guard: &Guard) -> impl Future<Output = ()> + Send;
 }
 
-/// What a group needs.
+/// The result of checking a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Need {
     /// A turn.
     Turn,
-    /// Another look after this time.
+    /// Another check after this time.
     Look(Duration),
     /// Nothing until the next wake.
     Nothing,
@@ -92,11 +92,11 @@ pub struct Turn {
     shared: Arc<Shared>,
 }
 
-/// What all turns of a worker share.
+/// State shared by all turns of a worker.
 struct Shared {
     guard: Guard,
     budget: Budget,
-    /// Whether the worker has as many turns as it may.
+    /// Whether the worker is at its limit of turns.
     is_full: AtomicBool,
 }
 
@@ -146,7 +146,7 @@ impl Shared {
 pub struct Frame {
     /// Counts their panics.
     pub panics: Arc<Panics>,
-    /// Ends them.
+    /// Stops them.
     pub stop: CancellationToken,
 }
 
@@ -161,7 +161,7 @@ impl Frame {
             let is_full = turns.len() >= W::TURNS_MAX;
             shared.is_full.store(is_full, Ordering::Relaxed);
             tokio::select! {
-                // The end comes first.
+                // Shutdown takes priority.
                 biased;
                 () = self.stop.cancelled() => return,
                 Some(ended) = turns.join_next() => {

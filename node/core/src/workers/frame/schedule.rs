@@ -1,11 +1,12 @@
-//! When a worker looks at which group.
+//! Schedules a worker's checks of groups.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use raft::types::GroupId;
 use tokio::time::Instant;
 
-/// Groups to look at, each at one time. A group that has a turn waits until the turn has ended.
+/// The groups to check, each with one due time. A check waits until the group's current turn has
+/// ended.
 #[derive(Default)]
 pub(super) struct Schedule {
     times: BTreeMap<GroupId, Instant>,
@@ -14,7 +15,7 @@ pub(super) struct Schedule {
 }
 
 impl Schedule {
-    /// Plans a look. If one is planned already, the earlier counts.
+    /// Schedules a check. If one is already scheduled, the earlier time wins.
     pub(super) fn look_at(&mut self, id: GroupId, at: Instant) {
         let planned = self.times.get(&id).copied();
         if planned.is_some_and(|planned| planned <= at) {
@@ -29,12 +30,12 @@ impl Schedule {
         }
     }
 
-    /// When the next look is due.
+    /// When the next check is due.
     pub(super) fn next(&self) -> Option<Instant> {
         self.in_order.first().map(|(at, _)| *at)
     }
 
-    /// Takes a group to look at now.
+    /// Takes a group that is due now.
     pub(super) fn take(&mut self, now: Instant) -> Option<GroupId> {
         self.next().filter(|at| *at <= now)?;
         let (_, id) = self.in_order.pop_first()?;
@@ -42,12 +43,12 @@ impl Schedule {
         Some(id)
     }
 
-    /// A group's turn begins.
+    /// Marks the start of a group's turn.
     pub(super) fn begin(&mut self, id: GroupId) {
         self.in_turn.insert(id);
     }
 
-    /// A group's turn ends. It may be looked at again `at` this time.
+    /// Marks the end of a group's turn. `at` optionally schedules its next check.
     pub(super) fn end(&mut self, id: GroupId, at: Option<Instant>) {
         self.in_turn.remove(&id);
         if let Some(planned) = self.times.get(&id) {

@@ -1,5 +1,5 @@
-//! HTTP connections, by one set of rules on every port of a node: a bound on how many there are,
-//! and an end for those that are idle or do not take their replies.
+//! Serves HTTP connections by the same rules on every port of a node. It limits their number, and
+//! closes those that are idle or do not read their replies.
 
 use std::convert::Infallible;
 use std::future::poll_fn;
@@ -28,30 +28,28 @@ mod outgoing;
 
 use outgoing::{Outgoing, Unwritten};
 
-/// A connection without a request under way is closed after this time, whether it has sent nothing
-/// at all, half of a request's head, or a thousand requests. Clients' own pools must give up first,
-/// or a request meets a closed connection: those of Java and nginx do so after 60 s, Go's after 90
-/// s.
+/// A connection with no request in progress is closed after this time, even if it has sent a
+/// partial request head. Client pools must time out first, or a request could hit a closed
+/// connection. Java and nginx do so after 60 s, Go after 90 s.
 pub(super) const IDLE_TIMEOUT: Duration = Duration::from_secs(120);
-/// How long a connection that was asked to end may take to send what is left of its last answer.
+/// How long a closing connection may take to finish its last response.
 const GOODBYE_TIMEOUT: Duration = Duration::from_secs(5);
-/// How often an HTTP/2 connection is asked whether its client is there.
+/// The interval between keep-alive pings on an HTTP/2 connection.
 const HTTP2_PING_INTERVAL: Duration = Duration::from_secs(20);
 /// Concurrent requests on one HTTP/2 connection.
 const HTTP2_STREAMS_MAX: u32 = 256;
 
-/// When to stop.
+/// The two stages of shutdown.
 #[derive(Clone)]
 pub struct Stop {
-    /// From then on, no connection comes in, and each ends once its requests are answered.
+    /// Stops accepting connections, and closes each open one once its requests are answered.
     pub drain: CancellationToken,
-    /// Then all end at once.
+    /// Closes all connections immediately.
     pub end: CancellationToken,
 }
 
-/// Serves connections until [`Stop::drain`]; those that are open then go on until [`Stop::end`].
-/// Each gets a service of its own from `service`. Requests that came over TLS have
-/// [`Scheme::Https`] as an extension.
+/// Accepts connections until [`Stop::drain`], and serves open ones until [`Stop::end`]. Each gets
+/// its own service from `service`. Requests over TLS carry [`Scheme::Https`] as an extension.
 pub async fn serve<S, F, B>(port: &Port, stop: Stop, service: impl Fn() -> S)
 where
     S: Fn(Request<Incoming>) -> F + Send + Sync + 'static,
@@ -81,7 +79,7 @@ where
     converse(accepted, stop, answer).await;
 }
 
-/// Serves one connection until it ends, or has to.
+/// Serves one connection until it ends or must be closed.
 pub async fn converse<S, F, B>(accepted: Accepted, stop: Stop, answer: S)
 where
     S: Fn(Request<Incoming>) -> F + Send + Sync + 'static,
@@ -100,14 +98,14 @@ where
     let server = server();
     let crowd = accepted.eviction_signal();
     let mut connection = pin!(server.serve_connection(TokioIo::new(accepted), service));
-    // A timer that is moved costs less than a new one after each request.
+    // Resetting a timer is cheaper than creating one after each request.
     let (mut overdue, mut crowded) = (pin!(sleep(IDLE_TIMEOUT)), pin!(crowd.evicted()));
     let (mut is_idle, mut is_ending) = (true, false);
     let (mut end, mut drain) = (pin!(stop.end.cancelled()), pin!(stop.drain.cancelled()));
     let mut stalled = pin!(unwritten.stalled());
     let ended = loop {
         tokio::select! {
-            // The connection comes first: only then is it known whether it is idle.
+            // Poll the connection first: only then do we know whether it is idle.
             biased;
             ended = connection.as_mut() => break ended,
             () = end.as_mut() => return,
@@ -146,7 +144,7 @@ fn server() -> auto::Builder<TokioExecutor> {
     let mut server = auto::Builder::new(TokioExecutor::new());
     // hyper's `pipeline_flush` stays off: it copies replies into a buffer that has no bound.
     server.http1().timer(TokioTimer::new());
-    // `IDLE_TIMEOUT` holds for heads, too.
+    // `IDLE_TIMEOUT` also covers request heads.
     server.http1().header_read_timeout(None::<Duration>);
     server
         .http2()
@@ -156,8 +154,8 @@ fn server() -> auto::Builder<TokioExecutor> {
     server
 }
 
-/// Ends when there are no requests under way, or when there are some. It needs no waker: each
-/// change comes with work for the connection, which the same task does.
+/// Completes when the connection becomes idle or busy, as `idle` selects. It needs no waker: each
+/// change comes with work for the connection, which runs in the same task.
 async fn becomes(under_way: &AtomicUsize, idle: bool) {
     poll_fn(|_| match (under_way.load(Ordering::Relaxed) == 0) == idle {
         true => Poll::Ready(()),
@@ -166,7 +164,7 @@ async fn becomes(under_way: &AtomicUsize, idle: bool) {
     .await;
 }
 
-/// A request under way.
+/// A request in progress.
 struct Counted(Arc<AtomicUsize>);
 
 impl Counted {

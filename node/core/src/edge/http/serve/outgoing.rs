@@ -1,4 +1,4 @@
-//! Replies on their way to a client, and how long they have waited.
+//! Tracks how long outgoing replies have waited to be written.
 //!
 //! hyper gets a reply in pieces, and drops each piece once it is written. A piece that lives too
 //! long shows a client that does not read: a full socket in HTTP/1, or a closed window in HTTP/2.
@@ -30,7 +30,7 @@ impl Unwritten {
         self.0.lock().is_empty()
     }
 
-    /// Ends when a piece has waited for [`WRITE_TIMEOUT`].
+    /// Completes when a piece has waited for [`WRITE_TIMEOUT`].
     pub(super) async fn stalled(&self) {
         loop {
             let (oldest, now) = (self.0.lock().front().copied(), Instant::now());
@@ -42,7 +42,7 @@ impl Unwritten {
         }
     }
 
-    /// The same bytes, listed here until they are dropped.
+    /// Wraps `bytes` so that they are tracked until dropped.
     fn track(self: &Arc<Self>, bytes: Bytes) -> Bytes {
         let mut times = self.0.lock();
         let since = Instant::now();
@@ -77,11 +77,11 @@ impl Drop for Piece {
     }
 }
 
-/// A reply's body. Its request is under way until hyper has all of it, which takes minutes if it is
-/// a stream.
+/// A reply's body. Its request is in progress until hyper has all of it, which takes minutes for a
+/// stream.
 pub(super) struct Outgoing<B> {
     body: B,
-    /// What hyper has not yet taken of the body's last frame.
+    /// The part of the body's last frame that hyper has not taken yet.
     rest: Bytes,
     unwritten: Arc<Unwritten>,
     _counted: Counted,

@@ -34,12 +34,12 @@ const PAUSED_MAX: usize = 256;
 /// An idle lane is forgotten when nothing has failed for this long.
 const MEMORY: Duration = Duration::from_secs(60);
 
-/// What a target may get.
+/// The limits on calls to one target.
 #[derive(Clone, Copy)]
 pub struct Limits {
-    /// Calls at a time.
+    /// Concurrent calls.
     pub calls_max: usize,
-    /// Calls a second.
+    /// Calls per second.
     pub per_second_max: Option<u32>,
     /// The longest pause between probes.
     pub pause_max: Duration,
@@ -107,8 +107,8 @@ pub struct Call<'a> {
 }
 
 impl Lanes {
-    /// The targets for which the worker must not take messages now. `is_crowded` says that the
-    /// worker is short of room. The rest of it is then kept for targets that answer promptly.
+    /// The targets for which the worker must not take messages now. `is_crowded` means that the
+    /// worker is short of capacity, which is then reserved for targets that answer promptly.
     pub fn busy(&self, now: Instant, is_crowded: bool) -> Vec<String> {
         let (mut busy, mut paused) = (Vec::new(), Vec::new());
         self.0.lock().retain(|name, lane| {
