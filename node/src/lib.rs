@@ -1,8 +1,8 @@
 //! A Millrace node: `node-cluster`, with the list of services and the flags that configure them.
 //!
-//! [`run`] is the whole node, given its configuration and the outside world. The binary runs it
-//! with the real one, the simulation with its own. An edit in any service rebuilds this crate, so
-//! it is kept small.
+//! [`run`] is the whole node, given its configuration and environment. The binary passes the real
+//! environment, and the simulation its own. An edit in any service rebuilds this crate, so it is
+//! kept small.
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ mod services;
 pub use node_cluster::admin;
 pub use services::ServicesConfig;
 
-/// Runs a node with all services until `stop`, then hands over what it leads and ends.
+/// Runs a node with all services until `stop`, then hands over its leaderships and returns.
 ///
 /// # Errors
 /// If it cannot start, its cluster rejects it, or its disk fails.

@@ -70,15 +70,16 @@ fn block_on(
     })
 }
 
-/// Half of the processors: the log and the kernel's network code want theirs. With three nodes on
-/// two processors, a second worker took 22 to 31 % more CPU for a send (`deploy/benchmarks.md`).
+/// Half of the processors, because the log and the kernel's network stack need the rest. With three
+/// nodes on two processors, a second worker cost 22 to 31 % more CPU per send
+/// (`deploy/benchmarks.md`).
 fn worker_threads() -> usize {
     std::thread::available_parallelism().map_or(1, |n| n.get().div_ceil(2))
 }
 
-/// A connection, a segment of the log and a checkpoint file each take a descriptor; the usual limit
-/// of 1024 is less than what clients may open. What clients get leaves a reserve for the node
-/// itself.
+/// Each connection, log segment and checkpoint file takes a descriptor. The usual limit of 1024 is
+/// lower than the number of connections that clients may open. The clients' share leaves a reserve
+/// for the node itself.
 fn raise_descriptor_limit() -> usize {
     use rustix::process::{Resource, getrlimit, setrlimit};
     let limit = getrlimit(Resource::Nofile);
@@ -98,7 +99,7 @@ fn raise_descriptor_limit() -> usize {
         .unwrap_or(usize::MAX)
 }
 
-/// Does what the command says, unless there are mistakes in it or in the settings before it.
+/// Runs the command, unless it or the global settings are invalid.
 async fn execute(
     command: Command,
     mut wrong: ConfigErrors,
@@ -108,7 +109,7 @@ async fn execute(
     if let Command::Dev(dev) = &command {
         dev.check(&mut wrong);
     }
-    // A server's mistakes are told with its own.
+    // A server reports these errors together with its own.
     if !matches!(command, Command::Server(_)) {
         std::mem::take(&mut wrong).end()?;
     }

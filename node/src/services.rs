@@ -10,7 +10,7 @@ use node_core::service::{Backend, Call, Operation, Registry, Service};
 use node_kinesis::config::KinesisConfig;
 use node_sns::config::SnsConfig;
 
-/// A service's metrics, and how it is created.
+/// A service's metrics and its constructor.
 type Entry = (
     &'static [&'static Declaration],
     fn(&Backend, &ServicesConfig) -> Box<dyn Service>,
@@ -39,9 +39,9 @@ pub static ALL: LazyLock<Vec<&Declaration>> = LazyLock::new(|| {
 /// The configuration of the services that have one.
 #[derive(Clone, Debug, Default)]
 pub struct ServicesConfig {
-    /// How topics deliver.
+    /// Topic delivery settings.
     pub sns: SnsConfig,
-    /// How much shards take.
+    /// Shard throughput settings.
     pub kinesis: KinesisConfig,
 }
 

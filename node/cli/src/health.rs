@@ -1,5 +1,5 @@
-//! `millrace health`: whether a node is alive, or ready, as an exit code. The image has no shell
-//! and no other program that a container runtime could ask.
+//! `millrace health`: reports a node's liveness or readiness as an exit code. The image has no
+//! shell or other program that a container runtime could use as a probe.
 
 use std::time::Duration;
 
@@ -22,10 +22,10 @@ pub struct Flags {
     pub timeout_seconds: u64,
 }
 
-/// Returns if the node says yes.
+/// Succeeds if the node passes the check.
 ///
 /// # Errors
-/// If it says no or nothing.
+/// If the node fails the check or does not answer.
 pub async fn check(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     let path = if flags.ready {
         "/health/ready"

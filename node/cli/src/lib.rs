@@ -120,7 +120,7 @@ pub fn stop_on_signal() -> anyhow::Result<CancellationToken> {
     let stopping = stop.clone();
     tokio::spawn(async move {
         tokio::select! {
-            // Both mean the same.
+            // Both signals have the same effect.
             biased;
             _ = interrupt.recv() => {}
             _ = terminate.recv() => {}

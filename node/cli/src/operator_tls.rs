@@ -1,4 +1,4 @@
-//! How a command proves to nodes that an operator runs it.
+//! Authenticates a command to nodes with an operator's certificate.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -18,10 +18,10 @@ pub struct OperatorTls {
 }
 
 impl OperatorTls {
-    /// The outside world, where nodes are shown the certificate.
+    /// Returns an environment that presents the certificate to nodes.
     ///
     /// # Errors
-    /// If there is a directory, and its certificate cannot be used.
+    /// If a directory is given and its certificate is unusable.
     pub(crate) fn bring(&self, env: &Env) -> anyhow::Result<Env> {
         let directory = self
             .tls_dir

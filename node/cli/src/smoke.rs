@@ -1,6 +1,5 @@
-//! `millrace smoke`: sends a message through a cluster and receives it, as a client would, over
-//! HTTP. It is what `helm test` runs: the image then tests itself, and nobody has to pull another
-//! one with an AWS client in it.
+//! `millrace smoke`: sends a message through a cluster and receives it over HTTP, as a client
+//! would. `helm test` runs it, so no second image with an AWS client is needed.
 
 use std::time::{Duration, Instant};
 
@@ -12,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::client::{Connection, Target};
 
-/// How long one call may take, with the wait of a receive in it.
+/// The timeout for one call, including a receive's wait.
 const CALL_TIMEOUT: Duration = Duration::from_secs(30);
 /// How long a receive waits for the message.
 const WAIT_SECONDS: u32 = 10;
@@ -29,7 +28,7 @@ pub struct Flags {
 /// each step.
 ///
 /// # Errors
-/// If a step fails, or another message is received than was sent.
+/// If a step fails, or the received message differs from the one sent.
 pub fn run<'a>(env: &'a Env, flags: &'a Flags) -> BoxFuture<'a, anyhow::Result<()>> {
     Box::pin(smoke(env, flags))
 }
@@ -42,7 +41,7 @@ async fn smoke(env: &Env, flags: &Flags) -> anyhow::Result<()> {
         .as_str()
         .context("CreateQueue returned no QueueUrl")?;
     let outcome = send_and_receive(&mut client, queue, &name).await;
-    // The queue goes even if the message got lost, and that failure matters more than this one.
+    // Delete the queue even if the message was lost. That failure takes precedence over this one.
     let deleted = client.call("DeleteQueue", json!({ "QueueUrl": queue })).await;
     outcome?;
     deleted?;

@@ -9,13 +9,13 @@ use node_core::config::Config;
 use raft::env::Env;
 use raft::env::tls::ServerTls;
 
-/// At these hosts clients reach a node on their own machine.
+/// The hosts by which local clients reach a node.
 const LOCAL: [&str; 3] = ["localhost", "127.0.0.1", "::1"];
 
-/// Uses the certificate in a directory, and follows its files.
+/// Loads the certificate in a directory, and reloads it when its files change.
 ///
 /// # Errors
-/// If it cannot be used.
+/// If the certificate is unusable.
 pub(super) fn open(env: &Env, directory: &Path) -> anyhow::Result<Arc<ServerTls>> {
     let tls = ServerTls::open(directory);
     let tls =
@@ -25,10 +25,10 @@ pub(super) fn open(env: &Env, directory: &Path) -> anyhow::Result<Arc<ServerTls>
     Ok(tls)
 }
 
-/// Makes a certificate for this machine and this host. Gives it as PEM, too.
+/// Generates a certificate for this machine and `host`. Also returns it as PEM.
 ///
 /// # Errors
-/// If the host is no name or address.
+/// If the host is neither a name nor an address.
 pub(super) fn make(host: Option<&str>) -> anyhow::Result<(Arc<ServerTls>, String)> {
     let host = host.map(|host| host.trim_matches(['[', ']']));
     let host = host.filter(|host| !LOCAL.contains(host));
@@ -37,7 +37,7 @@ pub(super) fn make(host: Option<&str>) -> anyhow::Result<(Arc<ServerTls>, String
     Ok((Arc::new(ServerTls::new(&certificate, &key)?), certificate))
 }
 
-/// Has a server answer over TLS: by its certificate, or else by one that it makes.
+/// Enables TLS for a server, with its configured certificate or a generated one.
 ///
 /// # Errors
 /// If the certificate cannot be used.

@@ -1,4 +1,4 @@
-//! Flags about the services through which topics reach people, apps and functions.
+//! Flags for external gateways: email, SMS, push and Lambda.
 
 use clap::Args;
 use node_core::config::errors::ConfigErrors;
@@ -49,7 +49,7 @@ pub struct GatewayFlags {
 }
 
 impl GatewayFlags {
-    /// Each setting as it is here, or else as `file` has it.
+    /// Fills unset settings from `file`.
     pub(crate) fn or(self, file: GatewayFlags) -> GatewayFlags {
         GatewayFlags {
             smtp_url: self.smtp_url.or(file.smtp_url),
@@ -62,7 +62,7 @@ impl GatewayFlags {
         }
     }
 
-    /// Checks what was given. An empty text is how a variable says that there is nothing.
+    /// Validates the flags. An empty string in an environment variable means unset.
     pub(crate) fn checked(self, wrong: &mut ConfigErrors) -> Gateways {
         let mut url = |flag: &str, url: Option<String>| {
             let url = url.filter(|url| !url.is_empty())?;

@@ -42,7 +42,7 @@ pub struct Cli {
 }
 
 impl Cli {
-    /// The threads that were asked for.
+    /// The requested number of threads.
     pub fn threads(&self, wrong: &mut ConfigErrors) -> Option<usize> {
         let threads =
             wrong.within("--worker-threads", self.worker_threads?, 1..=WORKER_THREADS_MAX);
@@ -91,7 +91,7 @@ pub struct Dev {
 }
 
 impl Dev {
-    /// Checks what was given.
+    /// Validates the flags.
     pub fn check(&self, wrong: &mut ConfigErrors) {
         wrong.within("--port", self.port, 1..=crate::cli::dev::PORT_MAX);
         self.gateways.clone().checked(wrong);

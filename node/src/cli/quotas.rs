@@ -64,7 +64,7 @@ macro_rules! merged {
 }
 
 impl QuotaFlags {
-    /// Each setting as it is here, or else as `file` has it.
+    /// Fills unset settings from `file`.
     pub(crate) fn or(self, file: QuotaFlags) -> QuotaFlags {
         merged!(QuotaFlags, self.or(file))
     }

@@ -1,35 +1,35 @@
-//! What a connection measures.
+//! Per-connection benchmark measurements.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use hdrhistogram::Histogram;
 
-/// Calls and messages, and what went wrong.
+/// Call latencies, message counts and errors.
 #[derive(Default)]
 pub(super) struct Measures {
     /// How long the calls of each operation took, in microseconds.
     pub(super) calls: BTreeMap<&'static str, Histogram<u64>>,
-    /// Messages that are done: sent, or received and deleted.
+    /// Completed messages: sent, or received and deleted.
     pub(super) messages: u64,
-    /// Texts of errors, and how often each came.
+    /// Error messages, and how often each occurred.
     pub(super) errors: BTreeMap<String, u64>,
 }
 
 impl Measures {
-    /// A call succeeded.
+    /// Records a successful call.
     pub(super) fn called(&mut self, operation: &'static str, took: Duration) {
         let times = self.calls.entry(operation).or_insert_with(times);
         let micros = u64::try_from(took.as_micros()).unwrap_or(u64::MAX);
         times.saturating_record(micros);
     }
 
-    /// A call failed.
+    /// Records a failed call.
     pub(super) fn failed(&mut self, error: &anyhow::Error) {
         *self.errors.entry(format!("{error:#}")).or_default() += 1;
     }
 
-    /// Takes in what another connection measured.
+    /// Merges another connection's measurements.
     pub(super) fn add(&mut self, other: Measures) {
         for (operation, times_of_other) in other.calls {
             let all = self.calls.entry(operation).or_insert_with(times);
@@ -41,13 +41,13 @@ impl Measures {
         self.messages += other.messages;
     }
 
-    /// Whether any call did.
+    /// Whether any call succeeded.
     pub(super) fn has_succeeded(&self) -> bool {
         !self.calls.is_empty()
     }
 }
 
-/// Up to an hour, to three digits.
+/// A histogram of up to one hour, with three significant digits.
 fn times() -> Histogram<u64> {
     Histogram::new_with_max(3_600_000_000, 3).expect("the bounds are valid")
 }

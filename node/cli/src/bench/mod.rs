@@ -1,8 +1,8 @@
-//! `millrace bench`: how fast a cluster is, as clients see it.
+//! `millrace bench`: measures a cluster's performance as clients see it.
 //!
-//! Each connection makes one call after the other (`work.rs`) and times them (`measures.rs`). The
-//! queues, the topic (`topic.rs`) or the stream (`stream.rs`) are made before and deleted
-//! afterwards. `report.rs` is what people and programs read.
+//! Each connection makes calls one at a time (`work.rs`) and times them (`measures.rs`). The
+//! queues, the topic (`topic.rs`) or the stream (`stream.rs`) are created first and deleted
+//! afterwards. `report.rs` formats the results for people and programs.
 
 use std::time::Duration;
 
@@ -26,18 +26,18 @@ mod stream;
 mod topic;
 mod work;
 
-/// More than one program keeps busy.
+/// More connections than one process can keep busy.
 const CONNECTIONS_MAX: usize = 10_000;
 /// The largest message of SQS, and the largest record of a new stream.
 const SIZE_MAX: usize = 1 << 20;
 /// The largest batch of records.
 const BATCH_BYTES_MAX: usize = 5 << 20;
 const SHARDS_MAX: usize = 200;
-/// The most that a FIFO topic may have.
+/// The subscription limit of a FIFO topic.
 const SUBSCRIPTIONS_MAX: usize = 100;
 /// The largest message of a new topic, and its largest batch.
 const PUBLISH_BYTES_MAX: usize = 256 << 10;
-/// More than one run reads.
+/// More records than one run can read.
 const RECORDS_MAX: usize = 100_000_000;
 
 /// Flags of `bench`.
@@ -143,10 +143,10 @@ impl Flags {
     }
 }
 
-/// Measures until the time is over, or until `stop`, and prints what came out.
+/// Runs the benchmark until its time is up or until `stop`, and prints the results.
 ///
 /// # Errors
-/// If a flag has no meaning, the queues cannot be made, or no call succeeded.
+/// If a flag is invalid, the queues cannot be created, or no call succeeded.
 pub fn run<'a>(
     env: &'a Env,
     flags: &'a Flags,
@@ -164,7 +164,7 @@ async fn bench(env: &Env, flags: &Flags, stop: CancellationToken) -> anyhow::Res
             Ok(measure(env, flags, std::slice::from_ref(&run), stop).await)
         };
         let measured: anyhow::Result<_> = measured.await;
-        // It goes even if nothing could be measured.
+        // Delete the stream even if the benchmark failed.
         stream::delete(env, flags, &run).await;
         let (measures, took) = measured?;
         return told(flags, &measures, took);
@@ -188,7 +188,7 @@ async fn bench(env: &Env, flags: &Flags, stop: CancellationToken) -> anyhow::Res
         Ok(measure(env, flags, &queues, stop).await)
     };
     let measured: anyhow::Result<_> = measured.await;
-    // Queues go even if nothing could be measured.
+    // Delete the queues even if the benchmark failed.
     join_all(queues.iter().map(|queue| delete(env, flags, queue))).await;
     let (measures, took) = measured?;
     told(flags, &measures, took)
@@ -227,13 +227,13 @@ async fn delete(env: &Env, flags: &Flags, queue: &str) {
     }
 }
 
-/// One for each connection.
+/// Creates one worker per connection.
 fn workers(env: &Env, flags: &Flags, queues: &[String]) -> impl Iterator<Item = Worker> {
     let queues = queues.iter().cycle().take(flags.connections).enumerate();
     queues.map(|(number, queue)| Worker::new(env.clone(), flags.clone(), queue.clone(), number))
 }
 
-/// What all connections measured together, and in which time.
+/// Returns the merged measurements of all connections, and the elapsed time.
 async fn measure(
     env: &Env,
     flags: &Flags,
@@ -255,7 +255,7 @@ async fn measure(
         }
     };
     let measured = tokio::select! {
-        // The end counts.
+        // The end takes priority.
         biased;
         measured = join_all(workers) => measured,
         () = ticking => Vec::new(),

@@ -1,4 +1,4 @@
-//! What `millrace bench` prints.
+//! Formats the results of `millrace bench`.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use super::Flags;
 use super::measures::Measures;
 use crate::Output;
 
-/// The shares of calls whose times are told, in percent.
+/// The latency percentiles to report.
 const PERCENTILES: [f64; 4] = [50.0, 90.0, 99.0, 99.9];
 
 pub(super) fn print(flags: &Flags, measures: &Measures, took: Duration) {

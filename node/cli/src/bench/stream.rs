@@ -1,4 +1,4 @@
-//! Work on a stream of Kinesis.
+//! Benchmark workloads for a Kinesis stream.
 
 use std::sync::LazyLock;
 use std::time::Duration;
@@ -27,18 +27,18 @@ const CONSUMER: &str = "bench";
 const TIMEOUT: Duration = Duration::from_secs(30);
 const PAUSE: Duration = Duration::from_millis(50);
 
-/// What the times in records count from.
+/// The origin of the timestamps in records.
 static BEGUN: LazyLock<Instant> = LazyLock::new(Instant::now);
 
-/// Makes the stream, and what the work needs in it.
+/// Creates the stream and prepares it for the workload.
 pub(super) async fn create(env: &Env, flags: &Flags, name: &str) -> anyhow::Result<()> {
     let mut connection = flags.target.connect(env).await?;
     let input = json!({ "StreamName": name, "ShardCount": flags.shards });
     connection.stream("CreateStream", &input).await?;
     let summary = until_active(&mut connection, name).await?;
     let stream = &summary["StreamARN"];
-    // A provisioned stream limits what its shards take. Only such a one is created with a number of
-    // shards.
+    // A provisioned stream limits its shards' throughput, but only that mode accepts a shard count
+    // at creation.
     let on_demand =
         json!({ "StreamARN": stream, "StreamModeDetails": { "StreamMode": "ON_DEMAND" }});
     connection.stream("UpdateStreamMode", &on_demand).await?;
@@ -98,7 +98,7 @@ fn putting(stream: &str, data: &str, batch: usize, number: usize) -> Bytes {
     input.to_string().into()
 }
 
-/// Whether no record of a batch was rejected.
+/// Checks that no record of a batch was rejected.
 fn all_put(answer: &[u8]) -> anyhow::Result<()> {
     let answer: Value = serde_json::from_slice(answer)?;
     let mut records = answer["Records"].as_array().into_iter().flatten();
@@ -108,7 +108,7 @@ fn all_put(answer: &[u8]) -> anyhow::Result<()> {
     }
 }
 
-/// What of an answer to GetRecords matters here.
+/// The relevant fields of a GetRecords response.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct Read {
@@ -122,13 +122,13 @@ impl Worker {
         putting(&self.queue, &self.body, self.flags.batch, self.number)
     }
 
-    /// Gives the number of records.
+    /// Puts records, and returns their number.
     pub(super) async fn put(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
         let input = self.prepared.clone().unwrap_or_else(|| self.putting());
         self.put_these(connection, input).await
     }
 
-    /// The same with records that say when they were put.
+    /// Like `put`, but each record carries its send time.
     pub(super) async fn put_dated(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
         let date = BEGUN.elapsed().as_micros();
         let data = format!("{date:0>width$}", width = self.flags.size.max(16));
@@ -158,7 +158,7 @@ impl Worker {
         format!("shardId-{:012}", self.number % self.flags.shards)
     }
 
-    /// Reads on in a shard, and from its beginning again once there is nothing left.
+    /// Reads the next records of a shard, and starts over at the end.
     pub(super) async fn get(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
         let iterator = match self.iterator.take() {
             Some(iterator) => iterator,
@@ -184,7 +184,7 @@ impl Worker {
         Ok(read.records.len() as u64)
     }
 
-    /// Measures how long records take to come, until the subscription ends.
+    /// Measures the delivery latency of records until the subscription ends.
     pub(super) async fn listen(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
         let stream = json!({ "StreamName": self.queue });
         let summary = connection.stream("DescribeStreamSummary", &stream).await?;

@@ -1,4 +1,4 @@
-//! Work on a topic of SNS.
+//! Benchmark workloads for an SNS topic.
 
 use anyhow::Context;
 use raft::env::Env;
@@ -9,7 +9,7 @@ use super::Flags;
 use super::work::{Worker, all_entries_succeeded};
 use crate::client::Connection;
 
-/// Makes a topic, and gives its ARN.
+/// Creates a topic and returns its ARN.
 pub(super) async fn create(env: &Env, flags: &Flags, run: &str) -> anyhow::Result<String> {
     let name = flags.name(run);
     let mut members = vec![("Name", name.as_str())];
@@ -53,7 +53,7 @@ pub(super) async fn delete(env: &Env, flags: &Flags, topic: &str) {
 }
 
 impl Worker {
-    /// Gives the number of messages.
+    /// Publishes messages, and returns their number.
     pub(super) async fn publish(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
         let mut members = vec![("TopicArn".to_owned(), self.queue.clone())];
         let is_batch = self.flags.batch > 1;

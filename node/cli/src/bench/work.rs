@@ -1,4 +1,4 @@
-//! What one connection does.
+//! The workload of one benchmark connection.
 
 use std::time::Duration;
 
@@ -12,7 +12,7 @@ use super::measures::Measures;
 use super::{Flags, Work};
 use crate::client::Connection;
 
-/// Pause after a failure, before the next connection.
+/// The pause before reconnecting after a failure.
 const PAUSE: Duration = Duration::from_millis(100);
 /// How long the receive of a round trip waits for a message, in seconds.
 const WAIT_SECONDS: u32 = 1;
@@ -27,7 +27,7 @@ pub(super) struct Worker {
     /// The input of a send, if it is always the same.
     pub(super) prepared: Option<Bytes>,
     sent: u64,
-    /// Where it is in its shard.
+    /// The current shard iterator.
     pub(super) iterator: Option<String>,
     pub(super) measures: Measures,
 }
@@ -68,14 +68,14 @@ impl Worker {
     pub(super) async fn work(mut self, end: Instant, stop: CancellationToken) -> Measures {
         let over = async {
             tokio::select! {
-                // Both mean the same.
+                // Both branches end the work.
                 biased;
                 () = stop.cancelled() => {}
                 () = tokio::time::sleep_until(end) => {}
             }
         };
         tokio::select! {
-            // What is under way at the end does not count.
+            // Calls still in progress at the end do not count.
             biased;
             () = over => {}
             () = self.connect_again_and_again() => {}
@@ -117,7 +117,7 @@ impl Worker {
         }
     }
 
-    /// Gives the number of messages.
+    /// Sends messages, and returns their number.
     async fn send(&mut self, connection: &mut Connection) -> anyhow::Result<u64> {
         let input = self.prepared.clone().unwrap_or_else(|| self.sending());
         let operation = match self.flags.batch {
@@ -136,7 +136,7 @@ impl Worker {
         self.receive(connection, WAIT_SECONDS).await
     }
 
-    /// Receives and deletes. Gives the number of messages.
+    /// Receives and deletes messages, and returns their number.
     async fn receive(
         &mut self,
         connection: &mut Connection,
@@ -222,12 +222,12 @@ impl Worker {
     }
 }
 
-/// Whether no entry of a batch failed.
+/// Checks that no entry of a batch failed.
 fn all_succeeded(answer: &[u8]) -> anyhow::Result<()> {
     all_entries_succeeded(&serde_json::from_slice(answer)?)
 }
 
-/// The same for an answer that is decoded.
+/// Like `all_succeeded`, for a decoded response.
 pub(super) fn all_entries_succeeded(answer: &Value) -> anyhow::Result<()> {
     let failed = answer["Failed"].as_array().and_then(|failed| failed.first());
     match failed {

@@ -1,4 +1,4 @@
-//! The authority of a cluster, which signs its certificates.
+//! A cluster's CA, which signs its certificates.
 
 use std::time::{Duration, SystemTime};
 
@@ -13,33 +13,33 @@ use x509_parser::pem::parse_x509_pem;
 /// The clock of the machine that checks a new certificate may be behind.
 const CLOCK_SKEW: Duration = Duration::from_secs(3_600);
 const DAY: Duration = Duration::from_secs(86_400);
-/// A node makes itself a new one at each start, and may run for years.
+/// A node generates a new certificate at each start, and may run for years.
 const SELF_SIGNED_DAYS: u32 = 3_650;
-/// The label before the cluster's name in the authority's common name.
+/// The label before the cluster's name in the CA's common name.
 const AUTHORITY: &str = "ca";
 
-/// An authority and its key.
+/// A CA and its key.
 pub(super) struct Ca {
     cluster: String,
     certificate: String,
     issuer: Issuer<'static, KeyPair>,
 }
 
-/// A certificate that is to be made. Without a role, it is what clients of the AWS API see.
+/// A certificate to issue. One without a role is a server certificate for the AWS API.
 pub(super) struct Leaf<'a> {
     /// Host names and IP addresses.
     pub(super) hosts: &'a [String],
-    /// Its roles.
+    /// The certificate's roles.
     pub(super) node: bool,
     pub(super) operator: bool,
     pub(super) days: u32,
 }
 
 impl Ca {
-    /// For a new cluster.
+    /// Creates the CA of a new cluster.
     ///
     /// # Errors
-    /// If the cluster's name cannot stand in a DNS name.
+    /// If the cluster's name is not valid in a DNS name.
     pub(super) fn new(cluster: &str, days: u32) -> anyhow::Result<Ca> {
         let is_label = |label: &str| {
             let is_good = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
@@ -64,10 +64,10 @@ impl Ca {
         })
     }
 
-    /// As it was written.
+    /// Loads a CA from its certificate and key.
     ///
     /// # Errors
-    /// If it was not made by [`Ca::new`].
+    /// If the CA was not created by [`Ca::new`].
     pub(super) fn read(certificate: String, key: &str) -> anyhow::Result<Ca> {
         let cluster = cluster_of(&certificate).context(
             "ca.crt was not created by `millrace certs ca`; ask that CA to sign your certificates",
@@ -88,10 +88,10 @@ impl Ca {
         self.issuer.key().serialize_pem()
     }
 
-    /// Makes a certificate and its key.
+    /// Issues a certificate and its key.
     ///
     /// # Errors
-    /// If a host is no name or address.
+    /// If a host is neither a name nor an address.
     pub(super) fn issue(&self, leaf: &Leaf<'_>) -> anyhow::Result<(String, String)> {
         let mut names = leaf.hosts.to_vec();
         let mut uses = Vec::new();
@@ -119,10 +119,10 @@ impl Ca {
     }
 }
 
-/// A certificate for these hosts that nobody vouches for, and its key.
+/// Creates a self-signed certificate for these hosts, and its key.
 ///
 /// # Errors
-/// If a host is no name or address.
+/// If a host is neither a name nor an address.
 pub fn self_signed(hosts: &[String]) -> anyhow::Result<(String, String)> {
     let mut params = params(hosts, SELF_SIGNED_DAYS)?;
     params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
@@ -140,7 +140,7 @@ fn params(names: &[String], days: u32) -> anyhow::Result<CertificateParams> {
     Ok(params)
 }
 
-/// The name of the cluster that an authority is for.
+/// The name of the cluster that a CA belongs to.
 fn cluster_of(certificate: &str) -> Option<String> {
     let (_, pem) = parse_x509_pem(certificate.as_bytes()).ok()?;
     let parsed = pem.parse_x509().ok()?;

@@ -1,4 +1,4 @@
-//! Files that are written once.
+//! Write-once files.
 
 use std::fs::{DirBuilder, OpenOptions};
 use std::io::{ErrorKind, Write};
@@ -7,7 +7,7 @@ use std::path::Path;
 
 use anyhow::{Context, bail};
 
-/// Makes a directory for its owner alone, unless it exists.
+/// Creates a directory that only its owner can access, unless it exists.
 pub(super) fn create_directory(path: &Path) -> anyhow::Result<()> {
     let mut directory = DirBuilder::new();
     directory.recursive(true).mode(0o700);
@@ -16,10 +16,10 @@ pub(super) fn create_directory(path: &Path) -> anyhow::Result<()> {
         .with_context(|| format!("cannot create {}", path.display()))
 }
 
-/// Writes a new file. A secret one is for its owner alone.
+/// Writes a new file. Only its owner can access a secret one.
 ///
 /// # Errors
-/// If there is a file already: it may be in use, and its key cannot be made again.
+/// If the file exists. It may be in use, and its key cannot be recreated.
 pub(super) fn create(path: &Path, text: &str, is_secret: bool) -> anyhow::Result<()> {
     let mode = if is_secret { 0o600 } else { 0o644 };
     let created = OpenOptions::new()

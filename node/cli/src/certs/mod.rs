@@ -1,5 +1,5 @@
-//! `millrace certs`: an authority for a cluster, and certificates for its nodes and operators. What
-//! stands in them is explained in `raft/env/src/tls`.
+//! `millrace certs`: creates a cluster's CA, and certificates for its nodes and operators.
+//! `raft/env/src/tls` explains their contents.
 
 use std::path::{Path, PathBuf};
 
@@ -61,10 +61,10 @@ pub enum CertKind {
     Operator,
 }
 
-/// Makes it, and says what to do with it.
+/// Creates the CA or certificate, and prints how to use it.
 ///
 /// # Errors
-/// If a file exists already, or cannot be written; or if there is no authority.
+/// If a file already exists or cannot be written, or if there is no CA.
 pub fn run(certs: &Certs) -> anyhow::Result<()> {
     let mut wrong = ConfigErrors::default();
     if let Some(days) = certs.days {
@@ -126,7 +126,7 @@ pub fn run(certs: &Certs) -> anyhow::Result<()> {
     }
 }
 
-/// A host as a directory can be called.
+/// Converts a host to a valid directory name.
 fn file_name(host: &str) -> String {
     host.replace(['*', '/', ':'], "_")
 }

@@ -1,5 +1,5 @@
-//! A small client of SQS, SNS and Kinesis for commands of this program: one connection, without
-//! retries. What a command tells is what one call gave.
+//! A small SQS, SNS and Kinesis client for this program's commands. It uses one connection and
+//! never retries, so a command reports the result of a single call.
 
 use anyhow::Context;
 use api_wire::types::AccountId;
@@ -62,7 +62,7 @@ impl Connection {
     /// Calls an operation of SQS; `input` and the answer are JSON.
     ///
     /// # Errors
-    /// If the connection breaks, or the answer is an error, with its text.
+    /// If the connection breaks or the response is an error, whose message is included.
     pub(crate) async fn call(&mut self, operation: &str, input: Bytes) -> anyhow::Result<Bytes> {
         let request = Request::post("/")
             .header("content-type", "application/x-amz-json-1.0")
@@ -70,10 +70,10 @@ impl Connection {
         self.send("sqs", request, input).await
     }
 
-    /// Calls an operation of SNS with members as forms name them. Gives its result.
+    /// Calls an SNS operation with form-style member names, and returns its result.
     ///
     /// # Errors
-    /// As for [`Connection::call`], or if the answer is no JSON.
+    /// As for [`Connection::call`], or if the response is not JSON.
     pub(crate) async fn notify(
         &mut self,
         operation: &str,
@@ -94,10 +94,10 @@ impl Connection {
         Ok(answer[format!("{operation}Response")][result].take())
     }
 
-    /// Calls an operation of Kinesis. Operations without an output give none.
+    /// Calls a Kinesis operation and returns its output, if it has any.
     ///
     /// # Errors
-    /// As for [`Connection::call`], or if the answer is no JSON.
+    /// As for [`Connection::call`], or if the response is not JSON.
     pub(crate) async fn stream(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
         let body = self.stream_bytes(operation, input.to_string().into()).await?;
         if body.is_empty() {
@@ -106,7 +106,7 @@ impl Connection {
         serde_json::from_slice(&body).context("the response is not JSON")
     }
 
-    /// The same; `input` and the answer are JSON.
+    /// Calls a Kinesis operation. `input` and the response are encoded JSON.
     ///
     /// # Errors
     /// As for [`Connection::call`].
@@ -118,7 +118,7 @@ impl Connection {
         self.send("kinesis", of_stream(operation), input).await
     }
 
-    /// Calls an operation of Kinesis whose answer is a stream of events, and gives its body.
+    /// Calls a Kinesis operation that responds with an event stream, and returns the body.
     ///
     /// # Errors
     /// As for [`Connection::call`].
@@ -158,10 +158,10 @@ impl Connection {
         self.http.send(request).await
     }
 
-    /// The same with values. Operations without an output give none.
+    /// Calls an SQS operation with JSON values, and returns its output, if it has any.
     ///
     /// # Errors
-    /// As for [`Connection::call`], or if the answer is no JSON.
+    /// As for [`Connection::call`], or if the response is not JSON.
     pub(crate) async fn ask(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
         let body = self.call(operation, input.to_string().into()).await?;
         if body.is_empty() {

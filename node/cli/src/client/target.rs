@@ -1,4 +1,4 @@
-//! Where calls go, and how to connect there.
+//! The endpoint that calls go to, and how to connect to it.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -47,7 +47,7 @@ pub struct Target {
 }
 
 impl Target {
-    /// Connects.
+    /// Connects to the endpoint.
     ///
     /// # Errors
     /// If the profile cannot be read, the endpoint is not an HTTP URL, the connection fails, or the

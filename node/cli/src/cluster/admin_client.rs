@@ -1,4 +1,4 @@
-//! Asks a node on behalf of an operator.
+//! The client for a node's admin service.
 
 use std::time::Duration;
 
@@ -10,9 +10,9 @@ use node_core::config::errors::host_and_port;
 use raft::env::Env;
 use tonic::transport::Channel;
 
-/// How often a long work is looked at.
+/// The polling interval for long-running operations.
 pub(super) const POLL_INTERVAL: Duration = Duration::from_millis(500);
-/// How long one question may take.
+/// The timeout for one request.
 const ASK_TIMEOUT: Duration = Duration::from_secs(30);
 /// A cluster's status has about 150 bytes for each group. tonic's own limit is 4 MiB.
 const STATUS_BYTES_MAX: usize = 256 << 20;
@@ -66,7 +66,7 @@ pub(super) fn check_address(server: &str) -> anyhow::Result<()> {
     }
 }
 
-/// What the cluster has said.
+/// Converts the cluster's status into an error.
 pub(super) fn said(status: tonic::Status) -> anyhow::Error {
     anyhow::anyhow!(handshake_client::rejected(&status))
 }

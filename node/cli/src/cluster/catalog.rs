@@ -1,9 +1,9 @@
-//! Recovers a catalog that lost its majority for good, in the data directory of a survivor.
+//! Recovers a catalog that has permanently lost its majority, in a survivor's data directory.
 //!
-//! On a node that is stopped: its log then has one writer, nothing of it is on its way, and the
-//! directory's lock proves that. The node begins a new epoch of the catalog as its only member
-//! (`raft/src/group/epoch.rs`). When it runs again, it adds the other nodes as learners; each of
-//! them forgets its replica of the old epoch and joins.
+//! The node must be stopped, which the directory's lock proves. Its log then has a single writer
+//! and nothing in flight. The node starts a new epoch of the catalog as its only member
+//! (`raft/src/group/epoch.rs`). After a restart it adds the other nodes as learners. Each of them
+//! discards its replica of the old epoch and joins.
 
 use std::collections::BTreeSet;
 
@@ -25,10 +25,10 @@ use raft::wal::WalOptions;
 
 use super::recover::Flags;
 
-/// Does it, if the operator wants it.
+/// Recovers the catalog, if the operator confirms.
 ///
 /// # Errors
-/// If the directory cannot be used, its node runs, or it has no catalog.
+/// If the directory is unusable, its node is running, or it has no catalog.
 pub(super) async fn recover(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     let directory = flags.data_dir.as_ref().context(
         "to recover the catalog, stop the node and pass its data directory with --data-dir",
@@ -58,8 +58,8 @@ pub(super) async fn recover(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     let had = had.context("this node has no replica of the catalog")?;
     let epoch = had.epoch().max(identity.catalog_epoch()) + 1;
     if flags.is_confirmed(&cost(&identity, had, epoch))? {
-        // The log first: with the identity alone, the node would take its own catalog for one of
-        // the old epoch.
+        // Write the log first. With only the identity updated, the node would treat its own catalog
+        // as one of the old epoch.
         groups
             .begin_epoch(GroupId::CATALOG, MachineKind::Catalog, epoch, &BTreeSet::new())
             .await?;

@@ -1,4 +1,4 @@
-//! `millrace cluster`: asks any node, and waits for what takes long.
+//! `millrace cluster`: sends requests to any node, and waits for long-running operations.
 
 use std::time::Duration;
 
@@ -116,10 +116,10 @@ pub enum Action {
     UnsafeRecover(recover::Flags),
 }
 
-/// Does it.
+/// Runs the subcommand.
 ///
 /// # Errors
-/// If the cluster rejects, or no node answers.
+/// If the cluster rejects the request, or no node answers.
 pub fn run(env: &Env, cluster: Cluster) -> BoxFuture<'_, anyhow::Result<()>> {
     Box::pin(execute(env, cluster))
 }
@@ -136,7 +136,7 @@ async fn execute(env: &Env, cluster: Cluster) -> anyhow::Result<()> {
     }
     let mut asker = AdminClient::connect(env, &cluster.server).await?;
     match cluster.action {
-        // All that is left to do is at the end of each.
+        // Every action ends by showing the status.
         Action::Status(_) => {}
         Action::Verify { queue } => {
             return verify(env, &mut asker, queue.as_deref(), cluster.output).await;
@@ -186,10 +186,10 @@ async fn execute(env: &Env, cluster: Cluster) -> anyhow::Result<()> {
     show(&asker.status().await?, cluster.output)
 }
 
-/// Has a node give away all that it has, waits for that, and takes it out of the cluster.
+/// Drains a node, waits until it is empty, and removes it from the cluster.
 ///
 /// # Errors
-/// If the cluster rejects, or no node answers.
+/// If the cluster rejects the request, or no node answers.
 pub async fn leave(env: &Env, server: &str, node: u64) -> anyhow::Result<()> {
     let mut asker = AdminClient::connect(env, server).await?;
     asker.drain(node, true).await?;

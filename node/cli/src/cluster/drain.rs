@@ -1,4 +1,4 @@
-//! Waits until a node has nothing left, or until it is clear that this will not happen.
+//! Waits until a node is drained, or until the drain is clearly stuck.
 
 use anyhow::bail;
 use node_cluster::admin::pb;
@@ -6,12 +6,12 @@ use node_cluster::admin::pb;
 use super::admin_client::{AdminClient, POLL_INTERVAL};
 use super::progress::Progress;
 
-/// Looks in a row at which replicas had nowhere to go because nodes did not answer, before these
-/// are waited for no more.
+/// The wait ends after this many consecutive polls in which replicas could not move because nodes
+/// were unreachable.
 const STUCK_LOOKS: u32 = 20;
 
 impl AdminClient {
-    /// Makes sure that a node does not answer.
+    /// Checks that a node is unreachable.
     pub(super) async fn ensure_lost(&mut self, node: u64) -> anyhow::Result<()> {
         let status = self.status().await?;
         let is_alive = status.nodes.iter().any(|n| n.id == node && n.alive);
@@ -22,7 +22,7 @@ impl AdminClient {
         Ok(())
     }
 
-    /// Waits until a node has nothing left.
+    /// Waits until a node is drained.
     pub(super) async fn await_empty(&mut self, node: u64) -> anyhow::Result<()> {
         let mut bar = Progress::default();
         let mut stuck = 0;
@@ -34,7 +34,7 @@ impl AdminClient {
             bar.left(line.placed, &format!("replicas on node {node}"));
             let silent = away(&status, node);
             stuck = if line.stuck { stuck + 1 } else { 0 };
-            // Who is away may only be starting again.
+            // An unreachable node may only be restarting.
             if line.stuck && (silent.is_empty() || stuck >= STUCK_LOOKS) {
                 let placed = line.placed;
                 let why = if silent.is_empty() {
@@ -58,7 +58,7 @@ impl AdminClient {
     }
 }
 
-/// The nodes that do not answer, apart from one.
+/// The unreachable nodes, except `but`.
 fn away(status: &pb::ClusterStatus, but: u64) -> Vec<u64> {
     let silent = status.nodes.iter().filter(|node| !node.alive && node.id != but);
     silent.map(|node| node.id).collect()

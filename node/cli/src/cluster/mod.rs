@@ -1,6 +1,6 @@
-//! `millrace cluster`: operators look at a cluster, drain and remove nodes, and say who is to lead.
-//! `command.rs` has the subcommands, and a file beside it does what takes more than one call. The
-//! node that is asked answers in `node/cluster/src/admin/service.rs`.
+//! `millrace cluster`: lets operators inspect a cluster, drain and remove nodes, and choose
+//! leaders. `command.rs` has the subcommands. Those that need several calls have their own file.
+//! The server side is `node/cluster/src/admin/service.rs`.
 
 mod admin_client;
 mod catalog;

@@ -1,4 +1,4 @@
-//! How far a long work has come: a bar in a terminal, a line now and then in a pipe or a log.
+//! Progress of a long-running operation: a bar in a terminal, or occasional lines in a pipe or log.
 
 use std::io::IsTerminal;
 use std::time::Duration;
@@ -6,12 +6,12 @@ use std::time::Duration;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use tokio::time::Instant;
 
-/// Pause between lines, if there is news.
+/// The pause between lines that differ.
 const NEWS_PAUSE: Duration = Duration::from_secs(2);
-/// Pause between lines that say the same.
+/// The pause between identical lines.
 const SAME_PAUSE: Duration = Duration::from_secs(30);
 
-/// Shows it on standard error.
+/// Shows progress on standard error.
 #[derive(Default)]
 pub(super) struct Progress {
     bar: Option<ProgressBar>,
@@ -20,7 +20,7 @@ pub(super) struct Progress {
 }
 
 impl Progress {
-    /// So many are left, of `what`.
+    /// Reports that `left` items of `what` remain.
     pub(super) fn left(&mut self, left: u64, what: &str) {
         self.most = self.most.max(left);
         if !std::io::stderr().is_terminal() {
@@ -50,7 +50,7 @@ impl Progress {
         }
     }
 
-    /// Nothing is left.
+    /// Reports completion.
     pub(super) fn done(&self) {
         if let Some(bar) = &self.bar {
             bar.finish_and_clear();

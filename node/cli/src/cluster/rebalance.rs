@@ -3,12 +3,12 @@
 use super::admin_client::{AdminClient, POLL_INTERVAL};
 use super::progress::Progress;
 
-/// Looks in a row at which nothing was left to do, before that is believed: what follows from a
-/// change is planned a moment later.
+/// Consecutive idle polls before the cluster counts as balanced. The moves that follow a change are
+/// planned with a short delay.
 const CALM_LOOKS: u32 = 4;
 
 impl AdminClient {
-    /// Waits until nothing is on its way, and nothing should be.
+    /// Waits until no move is in progress or needed.
     pub(super) async fn await_even(&mut self) -> anyhow::Result<()> {
         let mut bar = Progress::default();
         let mut calm = 0;
@@ -17,7 +17,7 @@ impl AdminClient {
             let moving = status
                 .groups
                 .iter()
-                // Without any replica, it goes nowhere.
+                // A group without any replica cannot move.
                 .filter(|group| !group.moving.is_empty() && !group.replica_states.is_empty())
                 .count();
             let led_elsewhere = status.groups.iter().filter(|group| {

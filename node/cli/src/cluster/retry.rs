@@ -1,4 +1,4 @@
-//! `millrace cluster retry`: opens quarantined replicas again, and says what came of each.
+//! `millrace cluster retry`: reopens quarantined replicas and reports the outcome of each.
 
 use node_cluster::admin::pb::retried::State;
 use node_cluster::admin::{names, pb};
@@ -40,7 +40,7 @@ impl AdminClient {
     }
 }
 
-/// What came of a replica, for people.
+/// A replica's outcome in human-readable form.
 fn outcome(replica: &pb::Retried) -> String {
     let (group, node, reason) = (GroupId(replica.group), replica.node, &replica.reason);
     match replica.state() {

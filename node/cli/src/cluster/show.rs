@@ -1,10 +1,10 @@
-//! What `millrace cluster` prints.
+//! Formats the output of `millrace cluster`.
 
 use node_cluster::admin::{pb, status};
 
 use crate::Output;
 
-/// The whole state of the cluster.
+/// Prints the full state of the cluster.
 pub(super) fn show(status: &pb::ClusterStatus, output: Output) -> anyhow::Result<()> {
     match output {
         Output::Table => print!("{}", status::table(status)),
@@ -13,7 +13,7 @@ pub(super) fn show(status: &pb::ClusterStatus, output: Output) -> anyhow::Result
     Ok(())
 }
 
-/// The cluster's level and what each node knows.
+/// Prints the cluster's feature level and the level that each node supports.
 pub(super) fn show_levels(status: &pb::ClusterStatus, output: Output) -> anyhow::Result<()> {
     match output {
         Output::Table => print!("{}", status::levels(status)),
@@ -35,7 +35,7 @@ pub(super) fn show_levels(status: &pb::ClusterStatus, output: Output) -> anyhow:
     Ok(())
 }
 
-/// What a further node must be started with. Where operators show certificates, nodes do, too.
+/// Prints how to start another node. If operators use certificates, nodes need them too.
 pub(super) fn show_next_node(
     status: &pb::ClusterStatus,
     has_certificate: bool,

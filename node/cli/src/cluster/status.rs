@@ -1,5 +1,5 @@
-//! `millrace status`: shows a cluster, waits until it is well if asked to, and tells scripts by its
-//! exit code whether every queue is served.
+//! `millrace status`: shows a cluster, and optionally waits until it is healthy. The exit code
+//! shows whether every queue is served.
 
 use std::time::Duration;
 
@@ -14,13 +14,13 @@ use super::progress::Progress;
 use super::show::show;
 use crate::Output;
 
-/// How often the cluster is asked.
+/// The interval between status requests.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// The exit code if a group has no leader that could commit anything.
 pub(crate) const UNSERVED: u8 = 3;
 
-/// Groups that nobody serves.
+/// The error for groups that are not served.
 #[derive(Debug, thiserror::Error)]
 #[error("{0} of {1} groups have no leader and cannot serve requests")]
 pub(crate) struct Unserved(usize, usize);
@@ -44,8 +44,8 @@ pub struct Flags {
     pub timeout_seconds: u64,
 }
 
-/// Shows the cluster that the node at `server` belongs to. A node that does not answer yet may only
-/// be starting, and is waited for as well.
+/// Shows the cluster of the node at `server`. Also waits for a node that does not answer yet,
+/// because it may still be starting.
 ///
 /// # Errors
 /// [`Unserved`] or [`AtRisk`]; or if the node does not answer.
@@ -101,10 +101,10 @@ fn unserved_groups(status: &pb::ClusterStatus) -> usize {
     unserved.count()
 }
 
-/// As `look`, for `millrace status`, which may be given an admin listener.
+/// Like `look`, but for `millrace status`, which also accepts an admin listener.
 ///
 /// # Errors
-/// As `look`.
+/// As for `look`.
 pub async fn run(
     env: &Env,
     server: &str,
@@ -124,7 +124,8 @@ pub async fn run(
     {
         return conclude(&status, output);
     }
-    // Without its catalog it knows little of the cluster, and that is worth seeing all the more.
+    // Without its catalog the node knows little about the cluster, but its status is then all the
+    // more useful.
     anyhow::ensure!(
         !node.cluster.is_empty(),
         "node {} has not joined a cluster yet: {}",

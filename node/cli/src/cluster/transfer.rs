@@ -1,4 +1,4 @@
-//! `millrace cluster transfer`: has a node lead groups.
+//! `millrace cluster transfer`: moves the leadership of groups to a node.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -11,7 +11,7 @@ use super::admin_client::{AdminClient, POLL_INTERVAL, said};
 use super::progress::Progress;
 
 impl AdminClient {
-    /// Has a node lead all groups that are meant. With a timeout, waits until it does.
+    /// Makes a node the leader of all selected groups. With a timeout, waits until it leads them.
     pub(super) async fn transfer(
         &mut self,
         what: &str,

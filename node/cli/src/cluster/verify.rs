@@ -1,5 +1,5 @@
-//! `millrace cluster verify`: has leaders compare the states of their groups' replicas, and says
-//! which differ.
+//! `millrace cluster verify`: makes leaders compare the states of their groups' replicas, and
+//! reports differences.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -16,7 +16,7 @@ use crate::Output;
 
 /// How long a replica may be behind its leader.
 const TIMEOUT: Duration = Duration::from_secs(60);
-/// How often the replicas are asked.
+/// The interval between polls of the replicas.
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
 /// Groups that are compared at the same time.
 const GROUPS_AT_A_TIME: usize = 8;
@@ -70,7 +70,7 @@ pub(super) async fn verify(
     Ok(())
 }
 
-/// Has the leader of a group walk over its state.
+/// Makes a group's leader walk its state.
 async fn walk(
     env: &Env,
     status: &pb::ClusterStatus,
@@ -86,7 +86,8 @@ async fn walk(
     Ok(reply.map_err(said)?.into_inner())
 }
 
-/// Waits until all replicas have compared what their leaders did. Returns what is wrong.
+/// Waits until all replicas have compared their state with their leader's. Returns the problems
+/// found.
 async fn await_equal(
     client: &mut AdminClient,
     passes: &BTreeMap<u64, pb::Verified>,

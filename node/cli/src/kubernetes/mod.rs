@@ -1,9 +1,8 @@
-//! What a node does because it runs in a Kubernetes pod, and only there: it asks the API server in
-//! which zone its machine is (`zone.rs`), and, before it stops, whether its pod is to be gone for
-//! good (`leave.rs`).
+//! Kubernetes integration. A node in a pod asks the API server for its machine's zone (`zone.rs`).
+//! Before it stops, it asks whether its pod is being removed permanently (`leave/mod.rs`).
 //!
-//! Each is one GET with the pod's service account. Nothing is watched, nothing is changed there,
-//! and no part of a running node depends on an API server that answers.
+//! Each is one GET with the pod's service account. Nothing is watched or modified, and a running
+//! node never depends on the API server.
 
 use clap::Subcommand;
 use futures::future::BoxFuture;
@@ -25,7 +24,7 @@ pub enum Command {
     Leave(leave::Flags),
 }
 
-/// Does it.
+/// Runs the subcommand.
 ///
 /// # Errors
 /// If this node should have left the cluster, and could not.

@@ -1,8 +1,8 @@
-//! How many pods a StatefulSet is to have, and what that means for one that ends.
+//! Derives a terminating pod's outcome from its StatefulSet's desired size.
 
 use serde::Deserialize;
 
-/// As much of a StatefulSet as says which pods there are to be.
+/// The fields of a StatefulSet that determine which pods should exist.
 #[derive(Debug, Deserialize)]
 pub(super) struct StatefulSet {
     #[serde(default)]
@@ -19,7 +19,7 @@ struct Metadata {
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct Spec {
-    /// The API server fills in 1.
+    /// The API server defaults this to 1.
     replicas: u64,
     #[serde(default)]
     ordinals: Ordinals,
@@ -31,20 +31,20 @@ struct Ordinals {
     start: u64,
 }
 
-/// What will be after the end of a pod.
+/// The future of a terminating pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum PodOutcome {
-    /// It comes back, with its volume.
+    /// The pod returns with its volume.
     Returns,
-    /// There is no place for it any more.
+    /// The StatefulSet no longer includes the pod.
     Dismissed,
-    /// All pods end. Perhaps they come back together, with their volumes; there is nobody to move
-    /// anything to.
+    /// All pods are terminating. They may return together with their volumes, and there is no node
+    /// to move data to.
     EndsWithAll,
 }
 
 impl StatefulSet {
-    /// What becomes of the pod of this number.
+    /// The outcome for the pod with this ordinal.
     pub(super) fn fate_of(&self, ordinal: u64) -> PodOutcome {
         let end = self.spec.ordinals.start.saturating_add(self.spec.replicas);
         if self.spec.replicas == 0 || self.metadata.deletion_timestamp.is_some() {
@@ -57,7 +57,7 @@ impl StatefulSet {
     }
 }
 
-/// The number at the end of a pod's name, and the name of its StatefulSet before it.
+/// Splits a pod's name into its StatefulSet's name and its ordinal.
 pub(super) fn split_pod_name(pod: &str) -> Option<(&str, u64)> {
     let (stateful_set, ordinal) = pod.rsplit_once('-')?;
     Some((stateful_set, ordinal.parse().ok()?))

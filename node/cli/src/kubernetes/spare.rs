@@ -1,6 +1,6 @@
-//! Whether a cluster can do without a node for a while. Kubernetes knows which pods are ready, and
-//! stops one after the other; it does not know how far their replicas are. A node whose end would
-//! take the majority from a group waits for the others, for a time.
+//! Checks whether a cluster can spare a node for a while. Kubernetes stops pods one at a time by
+//! readiness, but does not know how far their replicas lag. If stopping a node would cost a group
+//! its majority, the node waits a limited time for the others.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -19,7 +19,7 @@ pub(super) async fn wait(env: &Env, admin: &str, timeout: Duration) {
     let end = Instant::now() + timeout;
     loop {
         let Ok(me) = status::ask(env, admin).await else {
-            // Nobody is served by a node that does not even answer.
+            // A node that does not answer serves no clients.
             return;
         };
         let Ok(cluster) = status::of_cluster(env, admin).await else {

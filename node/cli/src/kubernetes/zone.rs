@@ -1,5 +1,5 @@
-//! The failure zone of the machine that this pod runs on. A pod's own labels do not have it; its
-//! node's do.
+//! Finds the failure zone of this pod's machine. The zone is in the Kubernetes node's labels, not
+//! the pod's.
 
 use std::path::Path;
 use std::time::Duration;
@@ -14,10 +14,10 @@ use super::api::ApiServer;
 /// How long a starting node tries to learn its zone.
 const TIMEOUT: Duration = Duration::from_secs(15);
 const RETRY_PAUSE: Duration = Duration::from_secs(1);
-/// In the data directory: the zone that was found last.
+/// The file in the data directory that caches the last zone found.
 const REMEMBERED: &str = "kubernetes-zone";
 
-/// As much of a Node as says where it is.
+/// The fields of a Kubernetes Node that give its location.
 #[derive(Debug, Deserialize)]
 struct Machine {
     metadata: Metadata,
@@ -35,9 +35,9 @@ struct Labels {
     zone: Option<String>,
 }
 
-/// The zone of the Kubernetes node `machine`, else the one that was found before this node's last
-/// start, else `configured`. A node must start without an API server, and volumes stay in their
-/// zone, so that the remembered one is right unless somebody moved the volume.
+/// The zone of the Kubernetes node `machine`, else the zone cached by an earlier start, else
+/// `configured`. A node must be able to start without the API server. Volumes stay in their zone,
+/// so the cached zone is correct unless the volume was moved.
 pub async fn find(env: &Env, machine: &str, data_dir: &Path, configured: String) -> String {
     let found = match ApiServer::of_this_pod(env) {
         Ok(api) => ask_with_retries(&api, machine, TIMEOUT).await,

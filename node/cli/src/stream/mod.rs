@@ -54,10 +54,10 @@ pub enum Command {
     Tail(tail::Tail),
 }
 
-/// Does it.
+/// Runs the subcommand.
 ///
 /// # Errors
-/// If a call fails, with what the cluster answered.
+/// If a call fails, with the cluster's response.
 pub async fn run(env: &Env, stream: &Stream, stop: CancellationToken) -> anyhow::Result<()> {
     let mut client = Client(stream.target.connect(env).await?);
     match &stream.command {

@@ -1,5 +1,5 @@
-//! `millrace stream stats`: what goes into a stream's shards and out of them. The numbers are those
-//! of the nodes' metrics, and rates those between two looks at them.
+//! `millrace stream stats`: shows the traffic into and out of a stream's shards. Values come from
+//! the nodes' metrics, and rates from the difference between two scrapes.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -13,7 +13,7 @@ use tokio::time::Instant;
 
 /// How long a node may take to answer.
 const TIMEOUT: Duration = Duration::from_secs(5);
-/// What the metrics of shards begin with.
+/// The prefix of shard metrics.
 const PREFIX: &str = "millrace_stream_";
 
 /// Flags of `stats`.
@@ -31,10 +31,10 @@ pub struct Stats {
     pub seconds: u64,
 }
 
-/// The numbers of a shard, by metric.
+/// A shard's values, by metric.
 type Numbers = BTreeMap<String, f64>;
 
-/// The numbers of shards, by shard.
+/// The values of all shards, by shard.
 type Shards = BTreeMap<String, Numbers>;
 
 pub(super) async fn run(env: &Env, region: &str, stats: &Stats) -> anyhow::Result<()> {
@@ -79,7 +79,7 @@ async fn page(env: &Env, admin: &str, path: &str) -> anyhow::Result<String> {
     Ok(text)
 }
 
-/// What all nodes together say of a stream's shards.
+/// Scrapes all nodes and combines their values for a stream's shards.
 async fn look(env: &Env, nodes: &[String], region: &str, stream: &str) -> anyhow::Result<Shards> {
     let mut shards = Shards::new();
     for node in nodes {
@@ -90,7 +90,7 @@ async fn look(env: &Env, nodes: &[String], region: &str, stream: &str) -> anyhow
     Ok(shards)
 }
 
-/// Adds the number of a line, if it is about a shard of the stream. Ages are no sums.
+/// Adds a line's value if it belongs to a shard of the stream. Ages are not summed.
 fn add(shards: &mut Shards, line: &str, region: &str, stream: &str) -> Option<()> {
     let (name, rest) = line.strip_prefix(PREFIX)?.split_once('{')?;
     let (labels, number) = rest.rsplit_once("} ")?;
@@ -120,7 +120,7 @@ fn table(before: &Shards, after: &Shards, took: Duration) -> String {
             let number = shards.get(shard).and_then(|numbers| numbers.get(name));
             number.copied().unwrap_or(0.0)
         };
-        // A node that has started again counts from zero.
+        // A restarted node counts from zero.
         let rate = |name| {
             let more = number(after, name) - number(before, name);
             more.max(0.0) / took.as_secs_f64()

@@ -1,4 +1,4 @@
-//! `millrace stream tail`: prints the records of all shards, also of those that come later.
+//! `millrace stream tail`: prints the records of all shards, including shards created later.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
@@ -11,11 +11,11 @@ use serde_json::{Value, json};
 
 use super::{Client, text};
 
-/// A shard answers five calls a second, to all its readers together.
+/// A shard allows five calls per second across all its readers.
 const PAUSE: Duration = Duration::from_secs(1);
-/// What a shard says that was read too much.
+/// The error code for a shard whose read limit is exceeded.
 const THROTTLED: &str = "ProvisionedThroughputExceededException";
-/// Records that one call gives.
+/// The most records per call.
 const RECORDS_MAX: usize = 1_000;
 
 /// Flags of `tail`.
@@ -70,7 +70,8 @@ pub(super) async fn run(client: &mut Client, tail: &Tail) -> anyhow::Result<()> 
                 let parents = child["ParentShards"].as_array().map_or(0, Vec::len);
                 let ended = ended.entry(id.clone()).or_insert(0);
                 *ended += 1;
-                // With two parents, it comes with the last of them: its records are later.
+                // A shard with two parents starts after both have ended, because its records are
+                // newer.
                 if *ended == parents {
                     let iterator = client.iterator(&tail.stream, &id, "TRIM_HORIZON");
                     iterators.push_back(iterator.await?);

@@ -8,10 +8,10 @@ use tracing_subscriber::EnvFilter;
 
 pub mod watchdog;
 
-/// What is logged unless `MILLRACE_LOG` says otherwise. openraft reports every step of an election
-/// at `info`, for every group; its warnings are about peers that are away, which links report. Its
-/// front calls it an error that a request comes to a replica which is being closed.
-/// The journal reports the failures of sled itself.
+/// The log filter unless `MILLRACE_LOG` is set. openraft logs every election step of every group at
+/// `info`. Its warnings are about unreachable peers, which links already report. Its front end logs
+/// an error when a request reaches a replica that is closing. The journal reports sled's failures
+/// itself.
 const DEFAULT_FILTER: &str =
     "info,openraft=error,openraft::raft::raft_inner=off,h2=warn,hyper=warn,sled=off";
 
@@ -34,7 +34,7 @@ pub fn start(format: LogFormat, wrong: &mut ConfigErrors) {
         }),
         _ => EnvFilter::new(DEFAULT_FILTER),
     };
-    // Colours are for eyes: in a file or a collector they are noise.
+    // Colours are for terminals. In a file or a collector they are noise.
     let has_colours = std::env::var_os("NO_COLOR").is_none_or(|value| value.is_empty())
         && std::io::stderr().is_terminal();
     let logs = tracing_subscriber::fmt()
@@ -47,7 +47,8 @@ pub fn start(format: LogFormat, wrong: &mut ConfigErrors) {
     }
 }
 
-/// A word that is no level passes for the name of a module, and then hardly anything is logged.
+/// Parses a log filter. A word that is not a level would pass as a module name, and almost nothing
+/// would be logged.
 fn filter(text: &str) -> Result<EnvFilter, String> {
     let names_no_level = |part: &&str| {
         part.is_empty() || !part.contains(['=', '[']) && part.parse::<LevelFilter>().is_err()

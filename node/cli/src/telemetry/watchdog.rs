@@ -1,15 +1,15 @@
-//! What the log says of runtime threads that stand still: see `raft::env::real::Watchdog`.
+//! Logs stalled runtime threads. See `raft::env::real::Watchdog`.
 
 use std::time::{Duration, Instant};
 
 use raft::env::real::Stall;
 
-/// Short ones are told of this often at most.
+/// The minimum interval between reports of short stalls.
 const PAUSE: Duration = Duration::from_secs(10);
-/// One that lasts this long is always told of.
+/// A stall of this length is always reported.
 const LONG: Duration = Duration::from_millis(500);
 
-/// Writes to the log, seldom enough.
+/// Logs stalls, with a rate limit.
 #[derive(Default)]
 pub struct Reporter {
     last: Option<Instant>,
@@ -17,7 +17,7 @@ pub struct Reporter {
 }
 
 impl Reporter {
-    /// Takes notice of a thread that stands still, or goes on again.
+    /// Records that a thread has stalled or resumed.
     pub fn tell(&mut self, still: &Stall) {
         if !self.is_due(still.lasted, Instant::now()) {
             self.left_out += u64::from(!still.over);

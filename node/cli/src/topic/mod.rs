@@ -70,10 +70,10 @@ pub enum Command {
     Tail(tail::Tail),
 }
 
-/// Does it.
+/// Runs the subcommand.
 ///
 /// # Errors
-/// If a call fails, with what the cluster answered.
+/// If a call fails, with the cluster's response.
 pub async fn run(env: &Env, topic: &Topic, stop: CancellationToken) -> anyhow::Result<()> {
     let mut client = Client {
         connection: topic.target.connect(env).await?,
@@ -109,7 +109,7 @@ pub async fn run(env: &Env, topic: &Topic, stop: CancellationToken) -> anyhow::R
     }
 }
 
-/// A connection, and what names are completed with.
+/// A connection, and the context for expanding short names.
 struct Client {
     connection: Connection,
     target: Target,
@@ -221,7 +221,7 @@ impl Client {
         Ok(())
     }
 
-    /// Subscribes a queue, and gives the subscription's ARN.
+    /// Subscribes a queue and returns the subscription's ARN.
     async fn subscribe(
         &mut self,
         topic: &str,

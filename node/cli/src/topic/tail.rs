@@ -1,5 +1,5 @@
-//! `millrace topic tail`: prints what is published to a topic. It does so through a queue of its
-//! own, as any other subscriber, and deletes the queue at the end.
+//! `millrace topic tail`: prints the messages published to a topic. It subscribes a temporary
+//! queue, and deletes the queue at the end.
 
 use anyhow::Context;
 use clap::Args;
@@ -11,7 +11,7 @@ use super::Client;
 
 /// How long a receive waits for messages.
 const WAIT_SECONDS: u64 = 20;
-/// A queue that this command could not delete keeps messages for the shortest time.
+/// The minimum retention, in case this command fails to delete its queue.
 const RETENTION_SECONDS: &str = "60";
 
 /// Flags of `tail`.
@@ -50,7 +50,7 @@ pub(super) async fn run(
         if let Some(ended) = stop.run_until_cancelled(print).await {
             printed = ended;
         }
-        // An interrupted call still has the connection.
+        // An interrupted call still occupies the old connection.
         client.connection = client.target.connect(env).await?;
     }
     if let Ok(subscription) = &subscribed {

@@ -1,4 +1,4 @@
-//! `millrace dev`: a whole cluster in one process, for people who want to try it.
+//! `millrace dev`: a whole cluster in one process, for trying Millrace out.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -31,9 +31,9 @@ mod ports;
 const CERTIFICATE: &str = "tls.crt";
 /// How many nodes run in the process.
 pub const NODES: u16 = 3;
-/// Ports from one node to the next: 4566 4576 4586.
+/// The port distance between nodes: 4566, 4576, 4586.
 const PORT_STRIDE: u16 = 10;
-/// The last node's admin port comes so far behind the first port.
+/// The offset of the last node's admin port from the first port.
 const PORTS_SPAN: u16 = (NODES - 1) * PORT_STRIDE + 2;
 /// The largest first port.
 pub(crate) const PORT_MAX: u16 = u16::MAX - PORTS_SPAN;
@@ -85,8 +85,7 @@ async fn live(dev: Dev, limits: Limits, env: Env, stop: CancellationToken) -> an
             ..config(&data_dir, dev.port, index, limits)
         };
         let node = crate::run(config, services.clone(), env.clone(), stop.clone());
-        // A node reads its files before it does anything else. On a thread of the runtime, the
-        // others would have to wait for that.
+        // A node first reads its files. On a runtime thread, that would block the other nodes.
         let runtime = runtime.clone();
         nodes.spawn_blocking(move || runtime.block_on(node));
     }
@@ -99,7 +98,7 @@ async fn live(dev: Dev, limits: Limits, env: Env, stop: CancellationToken) -> an
         let mut failed = None;
         while let Some(ended) = nodes.join_next().await {
             if let Err(error) = ended.context("a node panicked").flatten() {
-                // The others end, too.
+                // Stop the other nodes too.
                 stop.cancel();
                 failed.get_or_insert(error);
             }
@@ -107,7 +106,7 @@ async fn live(dev: Dev, limits: Limits, env: Env, stop: CancellationToken) -> an
         failed.map_or(Ok(()), Err)
     };
     tokio::select! {
-        // The nodes' end matters more than the announcement.
+        // A node's exit takes priority over the announcement.
         biased;
         ended = ended => ended,
         () = announced => Ok(()),
@@ -185,7 +184,7 @@ fn config(data_dir: &Path, port: u16, index: u16, limits: Limits) -> Config {
     }
 }
 
-/// The directory is made where people try things out: often a repository of theirs.
+/// Keeps the data directory out of Git, because users often run `dev` inside a repository.
 fn keep_out_of_git(data_dir: &Path) -> anyhow::Result<()> {
     let file = data_dir.join(".gitignore");
     if !file.exists() {
@@ -196,14 +195,14 @@ fn keep_out_of_git(data_dir: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// The certificate in the directory that was given, or else a new one, with its file: clients can
-/// be told to trust that.
+/// Loads the certificate from the given directory, or generates one. A generated one is written to
+/// a file, so that clients can trust it.
 fn certify(
     env: &Env,
     given: Option<PathBuf>,
     data_dir: &Path,
 ) -> anyhow::Result<(Arc<ServerTls>, PathBuf)> {
-    // An empty text is how a variable says that there is none.
+    // An empty string in an environment variable means unset.
     if let Some(directory) = given.filter(|directory| !directory.as_os_str().is_empty()) {
         return Ok((api_tls::open(env, &directory)?, directory.join(CERTIFICATE)));
     }
@@ -214,7 +213,7 @@ fn certify(
     Ok((tls, file))
 }
 
-/// Waits until all three answer that they are ready.
+/// Waits until all three nodes report that they are ready.
 async fn wait_ready(env: &Env, port: u16) {
     for index in 0..NODES {
         let admin = address(port, 2, index);

@@ -1,11 +1,11 @@
-//! Where a node listens, where others reach it, and where it looks for its cluster.
+//! A node's listen, advertised and seed addresses.
 
 use node_cluster::cluster::bootstrap_policy::BootstrapPolicy;
 use node_core::config::errors::{ConfigErrors, host_and_port};
 
 use super::Server;
 
-/// What the settings say about addresses.
+/// The resolved address settings.
 pub(super) struct Addresses {
     pub(super) listen: String,
     pub(super) peer_listen: String,
@@ -13,7 +13,7 @@ pub(super) struct Addresses {
     /// The host by which others reach this node.
     pub(super) advertise: String,
     pub(super) seeds: Vec<String>,
-    /// How many nodes found a cluster together. Nothing if this one only joins one.
+    /// How many nodes bootstrap a cluster together. `None` if this node only joins one.
     pub(super) bootstrap_expect: Option<usize>,
 }
 
@@ -54,8 +54,8 @@ impl Addresses {
     }
 }
 
-/// Checks where others reach this node, and where it reaches them. Returns whether others cannot
-/// reach it, which is right for a node without others.
+/// Validates the advertised address and the seeds. Returns whether the node is unreachable for
+/// others, which is fine for a single node.
 fn check_advertised(advertise: &str, seeds: &[String], wrong: &mut ConfigErrors) -> bool {
     wrong.ensure(
         host_and_port(advertise).is_err() && !advertise.contains("://"),

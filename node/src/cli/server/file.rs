@@ -1,4 +1,4 @@
-//! The configuration file, and what goes before it.
+//! The configuration file. Flags and environment variables take precedence over it.
 
 use std::path::Path;
 
@@ -7,7 +7,7 @@ use anyhow::Context;
 use super::Server;
 
 impl Server {
-    /// Adds what only the configuration file says, if there is one.
+    /// Fills unset settings from the configuration file, if there is one.
     pub(super) fn with_file(self) -> anyhow::Result<Server> {
         let file = match &self.config {
             Some(path) => read(path)?,
@@ -16,7 +16,7 @@ impl Server {
         Ok(self.or(file))
     }
 
-    /// Each setting as it is here, or else as `file` has it.
+    /// Fills unset settings from `file`.
     fn or(self, file: Server) -> Server {
         macro_rules! each {
             ($($setting:ident)*) => {

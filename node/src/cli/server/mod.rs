@@ -1,4 +1,4 @@
-//! The flags of `millrace server`. `settings.rs` makes a configuration of them.
+//! The flags of `millrace server`. `settings.rs` turns them into a configuration.
 
 use std::path::PathBuf;
 

@@ -1,4 +1,4 @@
-//! How a node proves itself to others.
+//! How a node authenticates to its peers.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use raft::env::tls::{SecureNet, Side};
 
 use super::Server;
 
-/// Nobody is to run a cluster that is open to all without having said so.
+/// Resolves peer security. Running an unauthenticated cluster requires an explicit opt-in.
 pub(super) fn peer_security(given: &Server, wrong: &mut ConfigErrors) -> PeerSecurity {
     let tls_dir = given
         .peer_tls_dir
@@ -30,7 +30,7 @@ pub(super) fn peer_security(given: &Server, wrong: &mut ConfigErrors) -> PeerSec
     }
 }
 
-/// Has the node use its certificates, and follow their files.
+/// Loads the node's certificates, and reloads them when their files change.
 ///
 /// # Errors
 /// If the certificates cannot be used.

@@ -1,5 +1,5 @@
-//! Makes a configuration of what was given: defaults, ranges, and what must fit together. Mistakes
-//! are told in the order in which they are looked for here.
+//! Builds a configuration from the given settings: applies defaults, and checks ranges and
+//! consistency. Errors are reported in the order of the checks here.
 
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -24,21 +24,23 @@ use super::addresses::Addresses;
 use super::security::peer_security;
 use crate::ServicesConfig;
 
-/// More partitions than a queue needs on any cluster of today.
+/// More partitions than a queue needs on any current cluster.
 const PARTITIONS_MAX: u32 = 64;
-/// From several full batches of commands: an entry that exceeds a segment needs a new file.
+/// The minimum fits several full batches, because an entry that exceeds a segment needs a new file.
 const SEGMENT_BYTES: RangeInclusive<u64> = 4 << 20..=1 << 30;
-/// With less, a node could store next to nothing.
+/// With less, a node could store almost nothing.
 const MEMORY_BYTES_MIN: u64 = 64 << 20;
 /// More connections, requests or polls than any machine has room for.
 const CLIENTS_MAX: usize = 10_000_000;
 const YEAR_SECONDS: u64 = 365 * 86_400;
 
 impl Server {
-    /// Flags and variables over the file over the defaults. `wrong` has the mistakes found before.
+    /// Merges flags and variables over the file, and the file over the defaults. `wrong` holds the
+    /// errors found so far.
     ///
     /// # Errors
-    /// If the file cannot be read. If settings are missing or out of their range: all of them.
+    /// If the file cannot be read, or settings are missing or out of range. All invalid settings
+    /// are listed.
     pub fn resolve(self, mut wrong: ConfigErrors) -> anyhow::Result<(Config, ServicesConfig)> {
         let config = self.with_file()?.checked(&mut wrong);
         wrong.end()?;
@@ -189,7 +191,7 @@ fn timing(given: &Server, wrong: &mut ConfigErrors) -> Timing {
     timing
 }
 
-/// Above the first, sends are rejected. Below the second, they are taken again.
+/// The disk watermarks. Sends are rejected above the first, and accepted again below the second.
 fn disk_percents(given: &Server, wrong: &mut ConfigErrors) -> (u64, u64) {
     let high = given
         .disk_high_percent
@@ -213,7 +215,7 @@ fn public_url(given: &Server, wrong: &mut ConfigErrors) -> Option<Endpoint> {
 
 fn api_tls(given: &Server, wrong: &mut ConfigErrors) -> ApiTls {
     let dir = given.api_tls_dir.clone();
-    // An empty text is how a variable says that there is none.
+    // An empty string in an environment variable means unset.
     let dir = dir.filter(|dir| !dir.as_os_str().is_empty());
     let required = given.api_tls_required.unwrap_or(false);
     wrong.ensure(!required || dir.is_some(), || {

@@ -1,4 +1,4 @@
-//! What the operator reads: what a recovery costs, and why a group is not recovered.
+//! Text for the operator: what a recovery costs, and why a group is not recovered.
 
 use std::fmt::Write as _;
 
@@ -7,7 +7,7 @@ use node_cluster::admin::pb;
 use super::judge::{Verdict, log_of, members, quarantined};
 use super::plan::Plan;
 
-/// What is left of each group, who goes on, and what is lost.
+/// Describes what remains of each group, the chosen survivor, and what is lost.
 pub(super) fn cost(plan: &Plan, status: &pb::ClusterStatus, now_ms: u64) -> String {
     let mut text = String::new();
     for request in &plan.requests {
@@ -50,7 +50,7 @@ pub(super) fn why_not(group: &pb::Group, verdict: &Verdict) -> String {
     }
 }
 
-/// What is left of a group, and who goes on.
+/// Describes what remains of a group, and the chosen survivor.
 fn of_group(
     group: &pb::Group,
     status: &pb::ClusterStatus,
@@ -111,7 +111,7 @@ fn seconds_since(replica: &pb::ReplicaState, now_ms: u64) -> Option<u64> {
     is_known.then(|| now_ms.saturating_sub(replica.applied_ms) / 1_000)
 }
 
-/// What a group is a part of, as its owner calls it.
+/// The resource that a group belongs to, as its owner names it.
 fn holder(group: &pb::Group) -> String {
     let what = match &*group.kind {
         "shard" => "stream",

@@ -1,13 +1,12 @@
-//! `millrace cluster unsafe-recover`: groups whose majority is lost for good.
+//! `millrace cluster unsafe-recover`: recovers groups that have permanently lost their majority.
 //!
-//! It says first what it costs. The survivor with the most complete log goes on; the command names
-//! it, and what each of the replicas that answer has. What the lost ones had beyond that is lost,
-//! acknowledged or not.
+//! The command first prints the cost. The survivor with the most complete log takes over. The
+//! output names it, and shows the state of each reachable replica. Entries that only the lost
+//! replicas had are lost, even if they were acknowledged.
 //!
-//! - `judge`: whether a group can be recovered, and if not, why
-//! - `plan`: which groups are meant, who goes on with them, and what still holds once the operator
-//!   has agreed
-//! - `describe`: what the operator reads
+//! - `judge`: decides whether a group can be recovered, and if not, why
+//! - `plan`: selects the groups and their survivors, and rechecks them after confirmation
+//! - `describe`: the text for the operator
 
 mod describe;
 mod judge;
@@ -25,7 +24,7 @@ use raft::types::GroupId;
 
 use super::admin_client::AdminClient;
 
-/// What stands for all groups without a majority but the catalog.
+/// The target that selects all groups without a majority, except the catalog.
 const ALL: &str = "all";
 const CATALOG: &str = "catalog";
 
@@ -64,9 +63,9 @@ impl Flags {
         self.what == CATALOG || self.what == GroupId::CATALOG.0.to_string()
     }
 
-    /// Whether the operator wants it, after `cost` was printed.
+    /// Prints `cost` and returns whether the operator confirms.
     pub(super) fn is_confirmed(&self, cost: &str) -> anyhow::Result<bool> {
-        // On standard error: the answer of the command is a document.
+        // Use standard error, because standard output holds the command's result.
         eprintln!("{cost}");
         if self.dry_run || self.yes {
             return Ok(self.yes);
@@ -84,11 +83,12 @@ impl Flags {
     }
 }
 
-/// Decides, asks, decides again by what the cluster says then, and gives the orders.
+/// Plans the recovery, asks for confirmation, rechecks the plan against a fresh status, and runs
+/// it.
 ///
 /// # Errors
-/// If nothing is to be recovered, the operator does not want it, or some group was not recovered;
-/// the others are.
+/// If there is nothing to recover, the operator declines, or a group was not recovered. The other
+/// groups are still recovered.
 pub(super) async fn recover(
     env: &Env,
     asker: &mut AdminClient,
@@ -99,7 +99,7 @@ pub(super) async fn recover(
     if !flags.is_confirmed(&describe::cost(&plan, &status, env.clock.now().0))? {
         return Ok(());
     }
-    // It may have taken the operator long to agree.
+    // The operator may have taken a long time to confirm.
     let status = asker.status().await?;
     let mut failed = Vec::new();
     for decided in &plan.requests {

@@ -1,8 +1,8 @@
-//! Clusters to decide about.
+//! Sample cluster states for tests.
 
 use node_cluster::admin::pb;
 
-/// A replica of a node that does not tell its voters.
+/// A replica on a node that does not report its voters.
 pub(super) fn replica(node: u64, last_term: u64, last_index: u64) -> pb::ReplicaState {
     pb::ReplicaState {
         node,
@@ -45,7 +45,7 @@ pub(super) fn group(
     }
 }
 
-/// These nodes answer, are ready, and have opened all that they have.
+/// A cluster in which these nodes are reachable, ready, and have opened all their replicas.
 pub(super) fn cluster(alive: &[u64]) -> pb::ClusterStatus {
     let node = |id: &u64| pb::Node {
         id: *id,

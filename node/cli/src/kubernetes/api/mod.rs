@@ -1,5 +1,5 @@
-//! A client of the API server for the inside of a pod: GET, with the pod's service account, over
-//! TLS that trusts nothing but the cluster's own authority.
+//! An in-pod client of the Kubernetes API server. It sends only GET requests, with the pod's
+//! service account, and trusts only the Kubernetes cluster's CA.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -15,12 +15,12 @@ use tokio_rustls::rustls::pki_types::CertificateDer;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::{ClientConfig, RootCertStore};
 
-/// Where every pod finds its service account, unless it asked not to.
+/// The mount path of a pod's service account, unless the pod opted out.
 const SERVICE_ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
-/// How long the API server may take. An answer is a few kilobytes, and whoever asks can do without.
+/// The request timeout. A response is a few kilobytes, and every caller has a fallback.
 const TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The API server and the means to ask it.
+/// A client of the API server.
 pub(super) struct ApiServer {
     env: Env,
     host: String,
@@ -28,7 +28,7 @@ pub(super) struct ApiServer {
     directory: PathBuf,
 }
 
-/// How the API server says no.
+/// The API server's error response.
 #[derive(Default, Deserialize)]
 struct Rejection {
     #[serde(default)]
@@ -36,7 +36,7 @@ struct Rejection {
 }
 
 impl ApiServer {
-    /// The one whose cluster this pod runs in.
+    /// The API server of the cluster that this pod runs in.
     ///
     /// # Errors
     /// If this process does not run in a pod.
@@ -55,7 +55,7 @@ impl ApiServer {
         ))
     }
 
-    /// The one at this host and port, for the service account in this directory.
+    /// The API server at this host and port, with the service account in `directory`.
     pub(super) fn new(env: &Env, host: &str, port: u16, directory: &Path) -> ApiServer {
         ApiServer {
             env: env.clone(),
@@ -73,10 +73,10 @@ impl ApiServer {
         Ok(String::from_utf8(self.read("namespace")?)?.trim().to_owned())
     }
 
-    /// Reads the object at `path`, or nothing if there is none.
+    /// Reads the object at `path`. Returns `None` if it does not exist.
     ///
     /// # Errors
-    /// If the API server does not answer, cannot be trusted, or rejects.
+    /// If the API server does not answer, is not trusted, or rejects the request.
     pub(super) async fn get<T: DeserializeOwned>(&self, path: &str) -> anyhow::Result<Option<T>> {
         tokio::time::timeout(TIMEOUT, self.ask(path))
             .await
@@ -85,7 +85,7 @@ impl ApiServer {
     }
 
     async fn ask<T: DeserializeOwned>(&self, path: &str) -> anyhow::Result<Option<T>> {
-        // Tokens are replaced while a pod runs, so that each request reads the newest.
+        // Tokens rotate while a pod runs, so each request reads the current one.
         let token =
             String::from_utf8(self.read("token")?).context("the token is not valid UTF-8")?;
         let bare = self.host.trim_matches(['[', ']']);
@@ -118,8 +118,8 @@ impl ApiServer {
         Ok(trust::client(roots)?.with_no_client_auth())
     }
 
-    /// Through `std::fs`: the node's own files are opened for writing, too, and these are on a
-    /// read-only file system.
+    /// Uses `std::fs`, because the node's own file layer also opens files for writing, and these
+    /// are on a read-only file system.
     fn read(&self, file: &str) -> anyhow::Result<Vec<u8>> {
         let path = self.directory.join(file);
         std::fs::read(&path).with_context(|| format!("cannot read {}", path.display()))

@@ -1,10 +1,10 @@
 //! `millrace kubernetes leave`: a pod's `preStop` hook.
 //!
-//! Only the StatefulSet says whether a pod that ends will come back: after a scale-down,
-//! `spec.replicas` leaves no place for it. Then this node empties itself and leaves the cluster
-//! while it still runs. No hook of Helm could do that: `kubectl scale` and autoscalers run none. A
-//! node of whose future nothing can be learnt stays a member: its volume stays, and it may come
-//! back. One that will come back stops once every group has a majority without it.
+//! Only the StatefulSet shows whether a terminating pod will return: after a scale-down,
+//! `spec.replicas` excludes it. In that case the node drains and leaves the cluster while it is
+//! still running. A Helm hook could not do this, because `kubectl scale` and autoscalers run none.
+//! If the pod's future is unknown, the node stays a member, because its volume remains and it may
+//! return. A node that will return stops once every group has a majority without it.
 
 use std::time::Duration;
 
@@ -46,13 +46,13 @@ pub struct Flags {
     pub linger_seconds: u64,
 }
 
-/// Leaves the cluster if the pod is to be gone for good, or waits until the others can do without
-/// it; then lingers.
+/// Leaves the cluster if the pod is being removed permanently. Otherwise waits until the other
+/// nodes can do without it. Then lingers.
 ///
 /// # Errors
 /// If the node should have left the cluster, and could not.
 pub(super) async fn run(env: &Env, flags: &Flags) -> anyhow::Result<()> {
-    // Without its certificate the node cannot leave, but clients have time to go elsewhere.
+    // Without its certificate the node cannot leave, but clients still get time to move elsewhere.
     let env = &flags.proof.bring(env).unwrap_or_else(|error| {
         tracing::error!(error = format!("{error:#}"), "cannot load the certificate");
         env.clone()
@@ -78,7 +78,7 @@ async fn fate(env: &Env, pod: &str) -> PodOutcome {
     })
 }
 
-/// What this pod's StatefulSet has in store for it.
+/// Looks up this pod's outcome in its StatefulSet.
 async fn ask(api: &ApiServer, pod: &str) -> anyhow::Result<PodOutcome> {
     let (name, ordinal) =
         split_pod_name(pod).with_context(|| format!("{pod} is not a StatefulSet pod"))?;
@@ -88,8 +88,7 @@ async fn ask(api: &ApiServer, pod: &str) -> anyhow::Result<PodOutcome> {
     Ok(set.map_or(PodOutcome::EndsWithAll, |set| set.fate_of(ordinal)))
 }
 
-/// Empties this node and takes it out of its cluster. Its number is the one that it has there,
-/// which need not be the pod's.
+/// Drains this node and removes it from its cluster. Its node id may differ from the pod's ordinal.
 async fn depart(env: &Env, flags: &Flags) -> anyhow::Result<()> {
     let me = status::ask(env, &flags.admin)
         .await

@@ -1,23 +1,23 @@
-//! Whether a group can be recovered, and if not, why.
+//! Decides whether a group can be recovered, and if not, why.
 //!
-//! A replica that does not answer is not always lost. Its node may have it closed for a moment, or
-//! quarantined. Both keep what they have, so a group waits for them.
+//! A replica that does not answer is not always lost. It may be temporarily closed or quarantined.
+//! It keeps its data in both cases, so the group waits for it.
 
 use std::collections::BTreeSet;
 
 use node_cluster::admin::pb;
 use raft::group::epoch;
 
-/// What is to be done with a group.
+/// The verdict on a group.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Verdict {
-    /// It lost its majority, and a member answers that can go on.
+    /// The group lost its majority, and a reachable member can take over.
     Lost,
-    /// Nothing: it has its majority.
+    /// The group has its majority and needs no recovery.
     HasMajority,
     /// These nodes answer, and may have a replica that is not open yet.
     NotOpen(Vec<u64>),
-    /// It can go on if the replicas of these nodes are opened again.
+    /// The group can resume if these nodes' replicas are reopened.
     Quarantined(Vec<u64>),
     /// No member's replica is left.
     Gone,
@@ -29,7 +29,7 @@ pub(super) fn judge(group: &pb::Group, status: &pb::ClusterStatus) -> Verdict {
         .iter()
         .filter(|replica| !is_of_old_epoch(group, replica));
     let answering: BTreeSet<u64> = current.map(|replica| replica.node).collect();
-    // A leader with a lease proves it, whoever answers here.
+    // A leader with a lease proves a majority, regardless of which replicas answer here.
     let is_led = group.replica_states.iter().any(|replica| replica.leads);
     if is_led || is_majority(group, &answering) {
         return Verdict::HasMajority;
@@ -66,7 +66,7 @@ pub(super) fn quarantined(group: &pb::Group, status: &pb::ClusterStatus) -> BTre
     nodes.intersection(&members(group)).copied().collect()
 }
 
-/// Whether these nodes are a majority, by the last configuration that is known.
+/// Whether these nodes are a majority of the last known configuration.
 fn is_majority(group: &pb::Group, there: &BTreeSet<u64>) -> bool {
     let count = |nodes: &[u64]| nodes.iter().filter(|node| there.contains(node)).count();
     let fullest = group.replica_states.iter().max_by_key(|replica| log_of(replica));
@@ -74,7 +74,7 @@ fn is_majority(group: &pb::Group, there: &BTreeSet<u64>) -> bool {
     if sets.iter().any(|set| !set.nodes.is_empty()) {
         return sets.iter().all(|set| count(&set.nodes) > set.nodes.len() / 2);
     }
-    // Nodes of older versions do not tell.
+    // Older nodes do not report their voters.
     let nodes = if group.moving.is_empty() {
         &group.replicas
     } else {
@@ -99,7 +99,7 @@ fn not_open(group: &pb::Group, status: &pb::ClusterStatus) -> Vec<u64> {
         match (open, &node.closed) {
             (Some(replica), _) => is_of_old_epoch(group, replica),
             (None, _) if quarantined.contains(&node.id) => false,
-            // A node that is not ready may not know yet what it is to have.
+            // A node that is not ready may not know its replicas yet.
             (None, Some(closed)) => !node.ready || closed.groups.contains(&group.id),
             (None, None) => true,
         }
@@ -107,7 +107,8 @@ fn not_open(group: &pb::Group, status: &pb::ClusterStatus) -> Vec<u64> {
     there.filter(is_not_open).map(|node| node.id).collect()
 }
 
-/// Its node forgets it, or begins the new epoch with it, once it hears of that.
+/// Whether a replica is from an old epoch. Once its node learns of the new epoch, it discards the
+/// replica or starts that epoch from it.
 fn is_of_old_epoch(group: &pb::Group, replica: &pb::ReplicaState) -> bool {
     replica
         .last_term

@@ -1,5 +1,5 @@
-//! Which groups are meant, who goes on with them, and what still holds once the operator has
-//! agreed.
+//! Selects the groups to recover and their survivors, and rechecks them once the operator has
+//! confirmed.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -12,18 +12,18 @@ use raft::types::GroupId;
 use super::judge::{Verdict, judge, log_of, members};
 use super::{ALL, Flags, describe};
 
-/// What the cluster is to be told.
+/// The recoveries to request from the cluster.
 #[derive(Debug)]
 pub(super) struct Plan {
     pub(super) requests: Vec<pb::UnsafeRecoverRequest>,
-    /// Groups that are meant and are not recovered, and why.
+    /// The selected groups that are not recovered, with the reasons.
     pub(super) left_out: Vec<String>,
 }
 
-/// Decides on all groups that are meant.
+/// Plans the recovery of all selected groups.
 ///
 /// # Errors
-/// If there is none that can be recovered.
+/// If none of them can be recovered.
 pub(super) fn plan(flags: &Flags, status: &pb::ClusterStatus) -> anyhow::Result<Plan> {
     let is_all = flags.what == ALL;
     let (mut requests, mut left_out) = (Vec::new(), Vec::new());
@@ -49,10 +49,10 @@ pub(super) fn plan(flags: &Flags, status: &pb::ClusterStatus) -> anyhow::Result<
     Ok(Plan { requests, left_out })
 }
 
-/// Whether the same would be decided by a later status.
+/// Checks that a later status leads to the same decision.
 ///
 /// # Errors
-/// If not, with the reason.
+/// If it does not, with the reason.
 pub(super) fn confirm(
     flags: &Flags,
     decided: &pb::UnsafeRecoverRequest,
@@ -84,9 +84,9 @@ impl Flags {
     }
 }
 
-/// The groups that are meant.
+/// The groups that `what` selects.
 fn meant<'a>(what: &str, groups: &'a [pb::Group]) -> anyhow::Result<Vec<&'a pb::Group>> {
-    // The catalog is recovered by itself, on a stopped node.
+    // The catalog is recovered separately, on a stopped node.
     let placed = groups.iter().filter(|group| group.id != GroupId::CATALOG.0);
     if what == ALL {
         return Ok(placed.collect());
@@ -108,7 +108,7 @@ fn meant<'a>(what: &str, groups: &'a [pb::Group]) -> anyhow::Result<Vec<&'a pb::
     Ok(meant)
 }
 
-/// Whether this is the name, or the full name.
+/// Whether `what` is the short or the full name.
 fn is_called(full: &str, what: &str) -> bool {
     full == what || full.rsplit('/').next() == Some(what)
 }
@@ -138,7 +138,7 @@ fn request(
     })
 }
 
-/// The member that begins an empty group: the one that is wished, or the first that is alive.
+/// The member that bootstraps an empty group: the requested one, or the first that is alive.
 fn founder(
     group: &pb::Group,
     wished: Option<u64>,
@@ -150,8 +150,7 @@ fn founder(
     founder.with_context(|| format!("no live node can host group {}", group.id))
 }
 
-/// The member's replica that goes on: the one that is wished, or the one whose log is the most
-/// complete.
+/// The replica that takes over: the requested one, or the one with the most complete log.
 fn survivor(group: &pb::Group, wished: Option<u64>) -> anyhow::Result<&pb::ReplicaState> {
     let members = members(group);
     let replicas = group.replica_states.iter();
