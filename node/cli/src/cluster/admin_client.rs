@@ -66,7 +66,7 @@ pub(super) fn check_address(server: &str) -> anyhow::Result<()> {
     }
 }
 
-/// Converts the cluster's status into an error.
+/// Converts a gRPC error status into an error for the operator.
 pub(super) fn said(status: tonic::Status) -> anyhow::Error {
     anyhow::anyhow!(handshake_client::rejected(&status))
 }

@@ -136,7 +136,7 @@ async fn execute(env: &Env, cluster: Cluster) -> anyhow::Result<()> {
     }
     let mut asker = AdminClient::connect(env, &cluster.server).await?;
     match cluster.action {
-        // Every action ends by showing the status.
+        // The status is shown below, after every action that does not return early.
         Action::Status(_) => {}
         Action::Verify { queue } => {
             return verify(env, &mut asker, queue.as_deref(), cluster.output).await;

@@ -193,7 +193,7 @@ impl Frontend {
         };
         let invocation = match call.invocation {
             Some(id) if !planted(Bug::KeyForgotten) => service::invocation(id, operation, &body),
-            // Without one, the router's retries still need a key.
+            // A call without an invocation id still needs a key for the router's retries.
             _ => service::fresh_invocation(&self.services.backend().env),
         };
         drop(body);
