@@ -1,7 +1,8 @@
-//! The inbox of `millrace dev`: the last emails and text messages that had no gateway to go to.
+//! The inbox of `millrace dev`: recent emails and SMS messages that had no gateway.
 //!
-//! It lets tests read what people would get. It is kept in memory and shared by the nodes of one
-//! process. `GET` on [`PATH`] lists it, with `?to=ADDRESS` for one recipient; `DELETE` empties it.
+//! It lets tests read what recipients would get. It is kept in memory and shared by the nodes of
+//! one process. `GET` on [`PATH`] lists it, with `?to=ADDRESS` for one recipient; `DELETE` empties
+//! it.
 
 use std::collections::VecDeque;
 
@@ -13,23 +14,23 @@ use parking_lot::Mutex;
 use percent_encoding::percent_decode_str;
 use serde::Serialize;
 
-/// Where the API's port serves it. No account id and no operation has this path.
+/// The inbox's path on the API port. It cannot clash with an account id or an operation.
 pub const PATH: &str = "/_millrace/inbox";
 /// Beyond either bound, the oldest messages are dropped.
 const MESSAGES_MAX: usize = 1_000;
 const BYTES_MAX: usize = 2 << 20;
 
-/// The last messages, the oldest first.
+/// The most recent messages, oldest first.
 #[derive(Debug, Default)]
 pub struct Inbox(Mutex<VecDeque<Received>>);
 
-/// An email or a text message.
+/// An email or an SMS message.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "PascalCase")]
 pub(crate) struct Received {
     /// The email address or the phone number.
     pub(crate) to: String,
-    /// Text messages have none.
+    /// `None` for SMS.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) subject: Option<String>,
     pub(crate) message: String,
@@ -45,7 +46,7 @@ impl Inbox {
         }
     }
 
-    /// The answer to a request, if it is for the inbox.
+    /// Handles a request if it is for the inbox.
     pub(crate) fn answer(&self, head: &Parts) -> Option<Response<Body>> {
         if head.uri.path() != PATH {
             return None;

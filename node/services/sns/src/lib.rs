@@ -33,7 +33,7 @@ use signing::Signing;
 use workers::endpoints::{self, Endpoints};
 use workers::topics::{CatchUps, Delivery, Rounds};
 
-/// The service.
+/// The SNS service.
 pub struct Sns {
     config: SnsConfig,
     signing: Arc<Signing>,
@@ -42,7 +42,7 @@ pub struct Sns {
 }
 
 impl Sns {
-    /// The service of a node that belongs to a cluster.
+    /// Creates the service for a node that has joined a cluster.
     pub fn new(backend: &Backend, config: &SnsConfig) -> Sns {
         let signing = Signing::new(backend.internal(), backend.addresses.own(), &config.signatures);
         Sns {

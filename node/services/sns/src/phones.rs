@@ -1,4 +1,4 @@
-//! The phone numbers that an account knows something of, and what its text messages have cost.
+//! An account's known phone numbers and its SMS spending.
 
 use api_sns::sms::SmsSettings;
 use bytes::Bytes;
@@ -14,9 +14,9 @@ use ring::digest::{SHA256, digest};
 
 use crate::view::TextMessages;
 
-/// How often a change is tried again because somebody else has changed the same item.
+/// Maximum number of attempts when an item is modified concurrently.
 const ATTEMPTS_MAX: usize = 16;
-/// The name of the item that says what was spent. No phone number is called so.
+/// The name of the item that tracks spending. It cannot clash with a phone number.
 const SPEND: &str = "spend";
 const MICRO: f64 = 1e6;
 
@@ -25,9 +25,10 @@ const MICRO: f64 = 1e6;
 pub(crate) struct Phones(pub(crate) ResourceKey);
 
 impl Phones {
-    /// Why a number gets no message, if it gets none.
+    /// Returns the reason if a number must not get messages.
     ///
     /// # Errors
+    ///
     /// If the numbers cannot be read now.
     pub(crate) async fn may_get(
         &self,
@@ -55,10 +56,11 @@ impl Phones {
         Ok((!is_left).then_some("the account's monthly spend limit is reached"))
     }
 
-    /// A phone's owner wants no more messages.
+    /// Marks a number as opted out.
     ///
     /// # Errors
-    /// If that cannot be written now.
+    ///
+    /// If the write fails.
     pub(crate) async fn opt_out(
         &self,
         client: &InternalClient,
@@ -78,10 +80,11 @@ impl Phones {
         self.change(client, number, change).await
     }
 
-    /// A message has cost something.
+    /// Adds a message's cost to this month's spending.
     ///
     /// # Errors
-    /// If that cannot be written now.
+    ///
+    /// If the write fails.
     pub(crate) async fn spend(&self, client: &InternalClient, usd: f64) -> Result<(), RouteError> {
         let more = (usd * MICRO).round() as u64;
         if more == 0 {
@@ -107,7 +110,7 @@ impl Phones {
         name: &str,
         change: impl Fn(Option<TextItemKind>) -> TextItemKind,
     ) -> Result<(), RouteError> {
-        // It is there before the first message.
+        // The group is created before the first message.
         let group = self
             .group(client)
             .ok_or(RouteError::Unavailable(GroupId::CATALOG))?;
@@ -147,7 +150,7 @@ async fn read(
     }
 }
 
-/// What an item is.
+/// Decodes an item.
 pub(crate) fn kind(item: &Item) -> Option<TextItemKind> {
     TextItem::decode(item.value.clone()).ok()?.kind
 }
@@ -163,13 +166,13 @@ pub(crate) fn put(name: &str, version: u64, kind: TextItemKind) -> PutItem {
     }
 }
 
-/// The key of the item of a name.
+/// Derives an item's key from its name.
 pub(crate) fn key(name: &str) -> Bytes {
     let digest = digest(&SHA256, name.as_bytes());
     Bytes::copy_from_slice(&digest.as_ref()[..16])
 }
 
-/// A month as 202612.
+/// The month as `YYYYMM`, such as 202612.
 fn month(now: Millis) -> u32 {
     let now = api_wire::timestamp::Timestamp::from_millis(now.0).unwrap_or_default();
     // Such as `2026-12-23T22:35:16.000Z`.

@@ -1,4 +1,4 @@
-//! Looks for personal data in messages, where that keeps nobody else waiting.
+//! Searches messages for personal data without blocking the runtime.
 
 use std::num::NonZeroUsize;
 use std::sync::{Arc, LazyLock};
@@ -8,7 +8,8 @@ use api_sns::data_protection::Protection;
 use tokio::sync::Semaphore;
 use tokio::task::{JoinError, spawn_blocking};
 
-/// What costs more keeps a thread of the runtime for too long: about 4 ms.
+/// The highest cost of an inline search: about 4 ms. More would block a runtime thread for too
+/// long.
 const COST_MAX: usize = 1 << 20;
 
 /// Permits for costly searches. They get at most half of the process's cores.
@@ -17,11 +18,12 @@ static SEARCHES: LazyLock<Semaphore> = LazyLock::new(|| {
     Semaphore::new((cores / 2).max(1))
 });
 
-/// Looks at a text of so many bytes. A search that has begun cannot be cancelled, so callers must
-/// not put a timeout around this: a retry would search again beside the first search.
+/// Runs a search over `bytes` bytes of text. A running search cannot be cancelled, so callers must
+/// not add a timeout: a retry would run alongside the first search.
 ///
 /// # Errors
-/// If the node ends meanwhile.
+///
+/// If the node shuts down meanwhile.
 pub(crate) async fn look<T: Send + 'static>(
     protection: &Arc<Protection>,
     bytes: usize,
@@ -31,7 +33,7 @@ pub(crate) async fn look<T: Send + 'static>(
         return Ok(look(protection));
     }
     let protection = protection.clone();
-    // The thread holds the permit, because it goes on if the caller goes away.
+    // The thread holds the permit, because it keeps running if the caller is dropped.
     let permit = SEARCHES.acquire().await;
     let search = move || {
         let _permit = permit;

@@ -26,10 +26,10 @@ use workers::courier::Courier;
 use workers::move_tasks::MoveTaskRunner;
 use workers::partition_scaling::PartitionScaling;
 
-/// The service.
+/// The SQS service.
 #[derive(Default)]
 pub struct Sqs {
-    /// How often this node has given a queue more partitions.
+    /// Number of times this node has added partitions to a queue.
     grown: Arc<AtomicU64>,
 }
 

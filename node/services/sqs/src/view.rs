@@ -1,4 +1,4 @@
-//! A queue as requests need it.
+//! The parsed view of a queue.
 
 use api_sqs::attributes::{QueueSettings, Redrive};
 use api_sqs::queue_url::QueueRef;
@@ -13,13 +13,13 @@ use raft::machine::queue::share;
 
 /// A queue's attributes in typed form.
 pub struct Queue {
-    /// All but where its dead letters go.
+    /// All settings except the redrive policy.
     pub settings: QueueSettings,
-    /// When its messages become dead letters, and the queue for those.
+    /// The redrive policy and its dead-letter queue.
     pub redrive: Option<(Redrive, ResourceKey)>,
 }
 
-/// A queue as requests need it.
+/// A queue's record, partitions and parsed attributes.
 pub type QueueView = View<Queue>;
 
 impl Resource for Queue {
@@ -37,12 +37,12 @@ impl Resource for Queue {
     }
 }
 
-/// What follows from a queue's settings and its partitions together.
+/// Values derived from a queue's settings and partitions.
 pub trait QueueViewExt {
-    /// The place of a message group among the partitions of a FIFO queue.
+    /// The index of a message group's partition in a FIFO queue.
     fn share(&self, group: &str) -> usize;
 
-    /// What its partitions have to know of its settings.
+    /// The settings that the queue's partitions need.
     fn configure(&self) -> Configure;
 }
 
@@ -63,7 +63,7 @@ impl QueueViewExt for QueueView {
     }
 }
 
-/// The resource that a queue is.
+/// The catalog key of a queue.
 pub fn key_of(queue: &QueueRef) -> ResourceKey {
     ResourceKey {
         account: queue.account.to_string(),

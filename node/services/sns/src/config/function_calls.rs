@@ -1,4 +1,4 @@
-//! The operator's limits of concurrent calls to functions.
+//! Operator-defined limits on concurrent function calls.
 
 use std::collections::BTreeMap;
 use std::num::NonZeroU16;
@@ -7,19 +7,19 @@ use std::sync::{Arc, Weak};
 use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 
-/// The limits, and the calls that count against them. Clones share those, so a limit holds for all
-/// nodes of `millrace dev` together.
+/// The limits and the calls in progress. Clones share the calls, so a limit covers all nodes of
+/// `millrace dev` together.
 #[derive(Clone, Debug, Default)]
 pub struct FunctionCalls {
-    /// By the function's name. `None` stands for all other functions.
+    /// Limits by function name. `None` is the default for all other functions.
     limits: BTreeMap<Option<String>, NonZeroU16>,
-    /// By the function's URL.
+    /// Permits by function URL.
     running: Arc<Mutex<BTreeMap<String, Weak<Semaphore>>>>,
 }
 
 /// The limit of one function, for all its subscriptions together.
 pub(crate) struct CallLimit {
-    /// Calls at a time.
+    /// Maximum concurrent calls.
     pub max: usize,
     /// One permit for each call.
     pub permits: Arc<Semaphore>,
@@ -37,7 +37,7 @@ impl FunctionCalls {
         Some(())
     }
 
-    /// The limit of the function with this name. Names that lead to the same URL share their calls.
+    /// The limit of the named function. Names that resolve to the same URL share their permits.
     pub(crate) fn of(&self, name: &str, url: String) -> Option<CallLimit> {
         let own = self.limits.get(&Some(name.to_owned()));
         let max = usize::from(own.or_else(|| self.limits.get(&None))?.get());

@@ -1,48 +1,49 @@
-//! Services of others through which topics reach people, apps and functions.
+//! External gateways: email, SMS, push and Lambda.
 
 use std::sync::Arc;
 
 use crate::inbox::Inbox;
 
-/// Where they are. What is missing cannot be subscribed.
+/// The gateway settings. A protocol that lacks its gateway cannot be subscribed.
 #[derive(Clone, Debug, Default)]
 pub struct Gateways {
-    /// How emails are sent.
+    /// The mail server.
     pub mail: Option<Mail>,
-    /// The URL that takes text messages.
+    /// The URL of the SMS gateway.
     pub texts: Option<String>,
-    /// Where emails and text messages go that have no gateway. Only `dev` has one.
+    /// Receives emails and SMS messages that have no gateway. Only `dev` has an inbox.
     pub inbox: Option<Arc<Inbox>>,
-    /// Where functions are invoked.
+    /// The Lambda endpoints.
     pub functions: Vec<Functions>,
-    /// How many calls a function gets at a time.
+    /// Limits on concurrent calls per function.
     pub function_calls: super::FunctionCalls,
-    /// Firebase Cloud Messaging, if not Google's own address.
+    /// Overrides the address of Firebase Cloud Messaging.
     pub fcm: Option<String>,
-    /// The Apple Push Notification service, if not Apple's own addresses.
+    /// Overrides the addresses of the Apple Push Notification service.
     pub apns: Option<String>,
 }
 
-/// How emails are sent.
+/// SMTP settings.
 #[derive(Clone, Debug)]
 pub struct Mail {
-    /// Such as `smtps://user:password@smtp.example.com`.
+    /// The server's URL, such as `smtps://user:password@smtp.example.com`.
     pub url: String,
     /// The sender's address.
     pub from: String,
 }
 
-/// Where one function is invoked, or all that have no place of their own.
+/// The Lambda endpoint of one function, or the default endpoint.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Functions {
-    /// The function's name; none for all others.
+    /// The function's name; `None` for the default endpoint.
     pub name: Option<String>,
-    /// A service with the Invoke API of Lambda. An URL with a path stands for one function.
+    /// A service that implements Lambda's Invoke API. A URL with a path addresses a single
+    /// function.
     pub url: String,
 }
 
 impl Functions {
-    /// Reads `[NAME=]URL`.
+    /// Parses `[NAME=]URL`.
     pub fn parse(text: &str) -> Option<Functions> {
         let (name, url) = match text.split_once('=') {
             Some((name, url)) if !name.contains(':') => (Some(name.to_owned()), url),
@@ -55,7 +56,7 @@ impl Functions {
     }
 }
 
-/// Whether a text is an address that HTTP can reach.
+/// Whether a string is an HTTP or HTTPS URL with a host.
 pub fn is_http(url: &str) -> bool {
     let uri: Option<http::Uri> = url.parse().ok();
     uri.is_some_and(|uri| {

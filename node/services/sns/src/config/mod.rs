@@ -9,7 +9,7 @@ pub use function_calls::FunctionCalls;
 pub use gateways::{Functions, Gateways, Mail, is_http};
 pub use signatures::{Cryptography, NewKey, Signatures, SigningKey};
 
-/// How topics deliver.
+/// Delivery settings for topics.
 #[derive(Clone, Debug, Default)]
 pub struct SnsConfig {
     /// Whether topics also deliver to HTTP endpoints with private addresses.

@@ -1,4 +1,4 @@
-//! How the notifications of topics are signed.
+//! Settings for signing notifications.
 
 use std::fmt::Debug;
 use std::sync::Arc;
@@ -6,20 +6,20 @@ use std::sync::Arc;
 use api_sns::notification::SignatureVersion;
 use futures::future::BoxFuture;
 
-/// Which notifications are signed, and by what.
+/// Selects which notifications are signed, and the implementation that signs them.
 #[derive(Clone, Debug, Default)]
 pub struct Signatures {
     /// Whether notifications to queues are left unsigned, unless their topic sets
     /// `SignatureVersion`.
     pub unsigned_for_queues: bool,
-    /// What replaces RSA. `None` except in the simulation.
+    /// A replacement for RSA. `None` except in the simulation.
     pub cryptography: Option<Arc<dyn Cryptography>>,
 }
 
-/// Makes keys and signatures. This is a seam: RSA needs the system's randomness and threads of its
-/// own, and with either the simulation could not repeat a run.
+/// Generates keys and signatures. The simulation replaces it, because RSA needs system randomness
+/// and its own threads. Either would make a run nondeterministic.
 pub trait Cryptography: Debug + Send + Sync {
-    /// Makes a key. That may take seconds, and must not block the caller's thread.
+    /// Generates a key. This may take seconds, and must not block the caller's thread.
     fn generate(&self) -> BoxFuture<'static, anyhow::Result<NewKey>>;
 
     /// Reads [`NewKey::private_key`].
@@ -29,7 +29,7 @@ pub trait Cryptography: Debug + Send + Sync {
     fn read(&self, private_key: &str) -> anyhow::Result<Arc<dyn SigningKey>>;
 }
 
-/// A new key and its certificate, as the catalog keeps them.
+/// A new key and its certificate, as stored in the catalog.
 pub struct NewKey {
     /// The key, in a form that only [`Cryptography::read`] knows.
     pub private_key: String,
@@ -39,7 +39,7 @@ pub struct NewKey {
 
 /// A key that is ready for use.
 pub trait SigningKey: Send + Sync {
-    /// What names its certificate in URLs.
+    /// The fingerprint that identifies the certificate in URLs.
     fn fingerprint(&self) -> &str;
 
     /// The signature of a string, in base64. Must not block the caller's thread.

@@ -1,4 +1,4 @@
-//! Deliveries to HTTP endpoints as they happen.
+//! Metrics of deliveries to endpoints other than queues.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -12,7 +12,7 @@ use super::{ENDPOINT_DURATION, ENDPOINT_MESSAGES_GIVEN_UP, ENDPOINT_REQUESTS};
 /// From 1 ms to 33 s.
 type Durations = Histogram<1_000_000, 17>;
 
-/// What became of messages for endpoints.
+/// Counts delivery outcomes.
 #[derive(Default)]
 pub(crate) struct Deliveries {
     durations: Durations,
@@ -29,7 +29,7 @@ fn count(counter: &AtomicU64) {
 }
 
 impl Deliveries {
-    /// A request was sent, and answered or not.
+    /// Counts a request that was sent, whether or not it was answered.
     pub(crate) fn attempted(&self, outcome: Outcome, took: Duration) {
         self.durations.count_time(took);
         count(match outcome {
@@ -39,17 +39,17 @@ impl Deliveries {
         });
     }
 
-    /// No request was sent, because the endpoint is down.
+    /// Counts a request that was skipped because the endpoint is down.
     pub(crate) fn spared(&self) {
         count(&self.spared);
     }
 
-    /// A message became a dead letter.
+    /// Counts a message that went to a dead-letter queue.
     pub(crate) fn buried(&self) {
         count(&self.buried);
     }
 
-    /// A message was given up without a queue for it.
+    /// Counts a message that was dropped without a dead-letter queue.
     pub(crate) fn lost(&self) {
         count(&self.lost);
     }

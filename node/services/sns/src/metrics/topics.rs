@@ -1,4 +1,4 @@
-//! What was published to topics, and what became of it: the numbers that CloudWatch has of topics.
+//! Per-topic publish and delivery counters, matching CloudWatch's topic metrics.
 
 use std::collections::BTreeMap;
 
@@ -11,32 +11,32 @@ use super::{
     TOPIC_REDRIVES_FAILED, TOPICS_LEFT_OUT,
 };
 
-/// Topics that have lines of their own.
+/// Maximum number of topics with their own series.
 const TOPICS_MAX: usize = 1_000;
 
-/// What a node has counted of one topic.
+/// This node's counters for one topic.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct TopicTotals {
     /// Messages that were published.
     pub(crate) published: u64,
-    /// Messages that subscribers have got.
+    /// Messages delivered to subscribers.
     pub(crate) delivered: u64,
-    /// Messages that subscribers could not take, or may not have.
+    /// Deliveries that failed or were denied.
     pub(crate) failed: u64,
     /// Messages that became dead letters.
     pub(crate) redriven: u64,
-    /// Messages that should have, and could not.
+    /// Messages that could not be sent to their dead-letter queue.
     pub(crate) redrives_failed: u64,
     /// Messages that filter policies kept from subscribers, by reason.
     pub(crate) filtered: BTreeMap<&'static str, u64>,
 }
 
-/// The topics for which this node has done something.
+/// The counters of all topics that this node has served.
 #[derive(Default)]
 pub(crate) struct Topics(Mutex<BTreeMap<ResourceKey, TopicTotals>>);
 
 impl Topics {
-    /// Counts something of a topic.
+    /// Updates a topic's counters.
     pub(crate) fn count(&self, topic: &ResourceKey, count: impl FnOnce(&mut TopicTotals)) {
         let mut topics = self.0.lock();
         match topics.get_mut(topic) {
@@ -45,7 +45,7 @@ impl Topics {
         }
     }
 
-    /// Puts the numbers of topics that exist onto a page, and forgets the others.
+    /// Writes the counters of existing topics to `page`, and drops those of deleted topics.
     pub(crate) fn collect(&self, exists: impl Fn(&ResourceKey) -> bool, page: &mut Page) {
         let mut topics = self.0.lock();
         topics.retain(|topic, _| exists(topic));

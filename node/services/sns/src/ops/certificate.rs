@@ -1,4 +1,4 @@
-//! The certificate that subscribers check signatures with: a file, not an operation.
+//! Serves the certificate for verifying signatures. It is a plain file, not an API operation.
 
 use std::time::Duration;
 
@@ -10,10 +10,10 @@ use node_core::service::{Backend, Responding};
 
 use crate::signing;
 
-/// How long a node may take to learn of a certificate that was made a moment ago.
+/// How long a node may take to learn of a newly created certificate.
 const TIMEOUT: Duration = Duration::from_secs(2);
 
-/// The answer to a request for a certificate, if it is one.
+/// Handles a request if it is for a certificate.
 pub(crate) fn certificate<'a>(backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
     let path = head.uri.path();
     if head.method != Method::GET || !signing::is_certificate(path) {

@@ -1,4 +1,4 @@
-//! Resources that come with the first use of something else: a topic's deliveries, for example.
+//! Resources that are created on first use, such as a topic's delivery queue.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use tokio::time::Instant;
 
 use super::{Context, Result};
 
-/// Finds a resource, or makes it. Whose it is must exist.
+/// Finds or creates a resource. Its parent resource must exist.
 pub(super) async fn find_or_make<R: Resource>(
     context: &Context<'_>,
     key: &ResourceKey,
@@ -26,7 +26,7 @@ pub(super) async fn find_or_make<R: Resource>(
         replicas: context.backend.partitions.replicas,
         ..CreateResource::default()
     };
-    // The call may make something else under its own invocation.
+    // Use a fresh invocation: the call may need its own for another resource.
     let invocation = fresh_invocation(&context.backend.env);
     create_once_free(
         context,
@@ -40,10 +40,11 @@ pub(super) async fn find_or_make<R: Resource>(
     made.ok_or_else(error::service_unavailable)
 }
 
-/// Waits until all nodes can deliver to endpoints other than queues and HTTP servers: one of an
-/// older version would take an email address for a URL.
+/// Waits until all nodes can deliver to endpoints other than queues and HTTP servers. An older
+/// version would mistake an email address for a URL.
 ///
 /// # Errors
+///
 /// `ServiceUnavailable` if a node still runs such a version.
 pub(super) async fn until_all_deliver(context: &Context<'_>) -> Result<()> {
     let until = Instant::now() + context.backend.limits.timeout;

@@ -1,5 +1,5 @@
-//! Asks endpoints whether they want their subscriptions. The questions go the way of messages,
-//! through the topic's deliveries.
+//! Sends subscription confirmations to endpoints. Like notifications, they pass through the topic's
+//! delivery queue.
 
 use std::time::Duration;
 
@@ -20,7 +20,7 @@ use ring::rand::{SecureRandom, SystemRandom};
 use super::{Context, Result, unexpected_reply};
 use crate::view::{Deliveries, Topic, TopicView, TopicViewExt, deliveries_key, topic_of};
 
-/// Those of AWS are about as long.
+/// AWS's tokens have about the same length.
 const TOKEN_BYTES: usize = 64;
 /// The digits before the secret, which name the topic's group.
 const GROUP_DIGITS: usize = 16;
@@ -35,7 +35,7 @@ pub(super) fn new_token(topic: &TopicView) -> Result<String> {
     Ok(format!("{:0GROUP_DIGITS$x}{secret}", topic.log().group.0))
 }
 
-/// The topic that a token was made for, if this node knows it. Tokens of earlier versions name no
+/// The topic that issued a token, if this node knows it. Tokens from earlier versions name no
 /// topic.
 pub(super) fn topic_of_token(context: &Context<'_>, token: &str) -> Option<TopicRef> {
     let group = GroupId(u64::from_str_radix(token.get(..GROUP_DIGITS)?, 16).ok()?);
@@ -46,7 +46,7 @@ pub(super) fn topic_of_token(context: &Context<'_>, token: &str) -> Option<Topic
     topic_of(&key)
 }
 
-/// Sends a confirmation to a subscription's endpoint. `token` is what it may answer with.
+/// Sends a confirmation to a subscription's endpoint, which can confirm with `token`.
 pub(super) async fn send(
     context: &Context<'_>,
     topic: &TopicRef,
@@ -76,7 +76,7 @@ pub(super) async fn send(
     let id = subscription.id.as_ref().try_into();
     let id = SubscriptionId(id.map_err(|_| unexpected_reply(subscription))?);
     let message = Incoming {
-        // Later ones have greater numbers, and the same one is taken in once.
+        // Later confirmations have higher numbers, and each number is accepted once.
         number: now.0,
         attributes: fields.encode_to_vec().into(),
         group: id.to_string(),
@@ -84,7 +84,7 @@ pub(super) async fn send(
         ..Incoming::default()
     };
     let accept = Accept {
-        // No message has this origin here: what an endpoint gives up goes elsewhere.
+        // No notification uses this origin here, because dead letters go to other queues.
         origin: origin_of_subscription(view.log().group, subscription.number, true),
         messages: vec![message],
         ended_before: 0,

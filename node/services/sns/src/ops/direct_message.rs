@@ -1,5 +1,5 @@
-//! Messages that are published to one endpoint alone. They wait in the deliveries of what they are
-//! sent by, until its leader has sent them (`workers/endpoints`).
+//! Messages published directly to one endpoint. They wait in the sender's delivery queue until its
+//! leader sends them (`workers/endpoints`).
 
 use std::time::Duration;
 
@@ -16,7 +16,7 @@ use crate::view::Deliveries;
 
 /// A message to one endpoint.
 pub(super) struct DirectMessage {
-    /// Messages to the same one are not many at a time.
+    /// The endpoint's address. It is also the message group, which limits concurrent deliveries.
     pub(super) endpoint: String,
     pub(super) text: Bytes,
     /// Whether the text was written for the endpoint's platform.
@@ -25,7 +25,7 @@ pub(super) struct DirectMessage {
     pub(super) attributes: Bytes,
 }
 
-/// Has a message sent, once under an invocation, and gives its id.
+/// Enqueues a message once per invocation, and returns its id.
 pub(super) async fn send<S: Resource>(
     context: &Context<'_>,
     invocation: Bytes,

@@ -6,9 +6,9 @@ use raft::command::items::{Item, ItemsAnswer, ItemsOp, PutItem, ReadItems};
 
 use super::{Context, Result, unexpected_reply};
 
-/// How often a change is looked at again because somebody else has changed the item meanwhile.
+/// Maximum number of attempts when an item is modified concurrently.
 pub(super) const ATTEMPTS_MAX: usize = 8;
-/// Items that are read at a time.
+/// Maximum items per read.
 const READ_MAX: u32 = 1_000;
 
 /// Reads items. There are none if the resource was deleted meanwhile.
@@ -41,10 +41,11 @@ pub(super) async fn all_items<R>(context: &Context<'_>, resource: &View<R>) -> R
     }
 }
 
-/// Writes an item, or tells which one is in the way.
+/// Writes an item, or returns the conflicting one.
 ///
 /// # Errors
-/// `ServiceUnavailable` if the resource was deleted meanwhile: the next call finds that out.
+///
+/// `ServiceUnavailable` if the resource was deleted meanwhile. The next call detects the deletion.
 pub(super) async fn put_item<R>(
     context: &Context<'_>,
     resource: &View<R>,

@@ -16,18 +16,17 @@ use super::{
 };
 use crate::view::{Topic, TopicView, topic_key};
 
-/// Topics that are asked at a time.
+/// Number of topics queried concurrently.
 const TOPICS_AT_ONCE: usize = 16;
 
-/// Those of the caller's topics.
-/// Topics know their subscriptions, and the catalog does not. So topics are asked in the order of
-/// their names until a page is full.
+/// Lists the subscriptions of the caller's topics. The catalog does not store subscriptions, so
+/// topics are queried in name order until the page is full.
 pub(super) async fn list_subscriptions(
     context: &Context<'_>,
     input: list_subscriptions::Input,
 ) -> Result<list_subscriptions::Output> {
     let after = input.page.after();
-    // The rest of the topic with which the page before ended, and those behind it.
+    // Start with the topic on which the previous page ended.
     let mut topics: Vec<TopicRef> = after.iter().map(|last| last.topic.clone()).collect();
     let first = after.map(|last| &last.topic.name);
     topics.extend(own_topics(context, first, usize::MAX).await?);
@@ -54,12 +53,12 @@ async fn ask(
 ) -> Result<Vec<Listed>> {
     match context.resource::<Topic>(&topic_key(topic)).await? {
         Some(view) => of_topic(context, topic, &view, after).await,
-        // It was deleted meanwhile.
+        // The topic was deleted meanwhile.
         None => Ok(Vec::new()),
     }
 }
 
-/// A page of a topic's subscriptions, and one more.
+/// Lists one page of a topic's subscriptions, plus one extra entry.
 pub(super) async fn of_topic(
     context: &Context<'_>,
     topic: &TopicRef,
@@ -90,7 +89,7 @@ pub(super) fn owner(subscription: &Subscription) -> Result<AccountId> {
     AccountId::parse(&subscription.owner).ok_or_else(|| unexpected_reply(subscription))
 }
 
-/// What is subscribed.
+/// The subscribed endpoint.
 pub(super) fn endpoint(subscription: &Subscription) -> Result<Endpoint> {
     let protocol = Protocol::named(&subscription.protocol);
     Ok(Endpoint {

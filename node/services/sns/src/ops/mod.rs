@@ -1,4 +1,4 @@
-//! The operations: the list of their handlers, and what those share.
+//! The table of operation handlers, and their shared helpers.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -84,19 +84,19 @@ node_core::handlers! {
     VerifySMSSandboxPhoneNumber => sms::verify_sms_sandbox_phone_number,
 }
 
-/// A topic that must exist.
+/// Looks up a topic. Fails if it does not exist.
 async fn find_topic(context: &Context<'_>, topic: &TopicRef) -> Result<Arc<TopicView>> {
     let found = context.resource(&topic_key(topic)).await?;
     found.ok_or_else(errors::topic_does_not_exist)
 }
 
-/// The same, as it is now: after the catalog has caught up.
+/// Like `find_topic`, but catches up with the catalog first.
 async fn current_topic(context: &Context<'_>, topic: &TopicRef) -> Result<Arc<TopicView>> {
     context.catch_up().await?;
     find_topic(context, topic).await
 }
 
-/// Gets something done by a topic.
+/// Runs an operation on a topic's group.
 async fn ask_topic(context: &Context<'_>, topic: &TopicView, op: TopicOp) -> Result<TopicAnswer> {
     let command = TopicCommand {
         invocation: context.invocation.clone(),
@@ -129,7 +129,7 @@ async fn read_subscriptions(
     }
 }
 
-/// A subscription that must exist, and its topic.
+/// Looks up a subscription and its topic. Fails if either does not exist.
 async fn find_subscription(
     context: &Context<'_>,
     subscription: &SubscriptionRef,

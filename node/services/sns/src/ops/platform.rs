@@ -1,5 +1,5 @@
-//! Platform applications and their endpoints. The catalog has the applications, and each has a
-//! group with its endpoints.
+//! Platform applications and their endpoints. The catalog stores the applications. Each has a group
+//! that stores its endpoints.
 
 use std::sync::Arc;
 
@@ -31,7 +31,7 @@ use super::{Context, Result, unexpected_reply};
 use crate::phones::key;
 use crate::view::{ApplicationView, PlatformApplication, application_key, application_of};
 
-/// A platform application that must exist.
+/// Looks up a platform application. Fails with `missing` if it does not exist.
 async fn find_application(
     context: &Context<'_>,
     application: &ApplicationRef,
@@ -59,7 +59,7 @@ pub(super) async fn find_device(
     found.transpose()
 }
 
-/// What an item says of an endpoint.
+/// Decodes an endpoint's attributes from its item.
 fn device_attributes(item: &Item) -> Result<DeviceAttributes> {
     let device = Device::decode(item.value.clone()).map_err(|error| unexpected_reply(&error))?;
     Ok(DeviceAttributes {
@@ -70,7 +70,7 @@ fn device_attributes(item: &Item) -> Result<DeviceAttributes> {
     })
 }
 
-/// The command that writes an endpoint. An application has one for each token.
+/// The command that writes an endpoint. Tokens are unique within an application.
 fn put(id: MessageId, version: u64, attributes: DeviceAttributes) -> PutItem {
     let device = Device {
         token: attributes.token,
@@ -86,7 +86,7 @@ fn put(id: MessageId, version: u64, attributes: DeviceAttributes) -> PutItem {
     }
 }
 
-/// The endpoint that has the token already.
+/// The existing endpoint that already has the token.
 fn exists(application: &ApplicationRef, item: &Item) -> Result<EndpointRef> {
     let id = item.key.as_ref().try_into();
     let id = MessageId(id.map_err(|_| unexpected_reply(item))?);
@@ -101,7 +101,7 @@ fn taken(application: &ApplicationRef, item: &Item) -> ApiError {
     }
 }
 
-/// One that exists with the same attributes is found.
+/// Returns the existing application if its attributes match.
 pub(super) async fn create_platform_application(
     context: &Context<'_>,
     input: create_platform_application::Input,
@@ -174,7 +174,7 @@ pub(super) async fn set_platform_application_attributes(
     Ok(set_platform_application_attributes::Output {})
 }
 
-/// One that does not exist is no error. Its endpoints go with it.
+/// Deletes an application and its endpoints. Succeeds if it does not exist.
 pub(super) async fn delete_platform_application(
     context: &Context<'_>,
     input: delete_platform_application::Input,
@@ -191,7 +191,7 @@ pub(super) async fn delete_platform_application(
     }
 }
 
-/// One for the same token is found if it has the same attributes.
+/// Returns the existing endpoint for the token if its attributes match.
 pub(super) async fn create_platform_endpoint(
     context: &Context<'_>,
     input: create_platform_endpoint::Input,
@@ -266,14 +266,14 @@ pub(super) async fn set_endpoint_attributes(
             Err(Some(other)) if other.key != id.0[..] => {
                 return Err(taken(&endpoint.application, &other));
             }
-            // Somebody else has changed or deleted it.
+            // The endpoint was changed or deleted concurrently.
             Err(_) => {}
         }
     }
     Err(error::service_unavailable())
 }
 
-/// One that does not exist is no error.
+/// Succeeds if the endpoint does not exist.
 pub(super) async fn delete_endpoint(
     context: &Context<'_>,
     input: delete_endpoint::Input,

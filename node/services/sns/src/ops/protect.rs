@@ -1,4 +1,4 @@
-//! Applies a topic's data protection policy to what is published.
+//! Applies a topic's data protection policy to published messages.
 
 use api_sns::data_protection::Audit;
 use api_sns::errors;
@@ -10,17 +10,18 @@ use super::{Context, Result};
 use crate::protection::look;
 use crate::view::{TopicView, TopicViewExt, topic_of};
 
-/// A message that its topic may have.
+/// A message that the policy admits.
 pub(super) struct Admitted {
     pub(super) message: Published,
-    /// What is to be noted of it once it has an id.
+    /// Audit findings, to be logged once the message has an id.
     pub(super) audit: Option<Audit>,
 }
 
-/// The message without the data that its publisher may not send.
+/// Removes the data that the publisher may not send.
 ///
 /// # Errors
-/// If the topic may not have it. A policy that cannot be read lets nothing through.
+///
+/// If the policy denies the message. An unreadable policy denies all messages.
 pub(super) async fn admit(
     context: &Context<'_>,
     topic: &TopicView,
@@ -55,7 +56,7 @@ pub(super) async fn admit(
     }
 }
 
-/// Notes what an audit has found. A message that was rejected has no id.
+/// Logs audit findings. A rejected message has no id.
 pub(super) fn note(
     context: &Context<'_>,
     topic: &TopicView,

@@ -47,7 +47,7 @@ pub(super) async fn publish(
 /// A message that is in the topic's log.
 struct Added {
     pub(super) id: MessageId,
-    /// On FIFO topics.
+    /// Set on FIFO topics only.
     pub(super) sequence: Option<SequenceNumber>,
 }
 
@@ -110,7 +110,7 @@ fn entry(message: Published, call: &Call) -> PublishEntry {
     }
 }
 
-/// A message's attributes as they are kept.
+/// Encodes a message's attributes for storage.
 pub(super) fn attributes(own: Vec<message_attributes::MessageAttribute>, call: &Call) -> Bytes {
     let own = own.into_iter().map(|a| MessageAttribute {
         name: a.name,

@@ -1,8 +1,8 @@
-//! Text messages. The catalog has an account's settings, and a group the phone numbers that the
-//! account knows something of.
+//! SMS operations. The catalog stores an account's settings, and a group stores its known phone
+//! numbers.
 //!
-//! The gateway reports who has opted out (`workers/endpoints/gateways/sms.rs`). Origination
-//! numbers and the sandbox status are its business, too.
+//! The gateway reports opt-outs (`workers/endpoints/gateways/sms.rs`). It is also responsible for
+//! origination numbers and the sandbox status.
 
 use std::sync::Arc;
 
@@ -30,27 +30,27 @@ use super::{Context, Result};
 use crate::phones::{key, kind, put};
 use crate::view::{TextMessages, TextMessagesView, text_messages_key};
 
-/// AWS: a sandbox has no more numbers.
+/// AWS's limit on phone numbers in a sandbox.
 const NUMBERS_MAX: usize = 10;
-/// For how long a password verifies a number.
+/// How long a one-time password is valid.
 const PASSWORD_MS: u64 = 15 * 60 * 1000;
 const PASSWORD_DIGITS: u64 = 1_000_000;
 
-/// What the caller's account has for text messages, if it has used any.
+/// The SMS resource of the caller's account, if it exists.
 async fn known_text_messages(context: &Context<'_>) -> Result<Option<Arc<TextMessagesView>>> {
     let caller = &context.call.caller;
     let key = text_messages_key(caller.account.as_str(), caller.region.as_str());
     context.resource::<TextMessages>(&key).await
 }
 
-/// The same, made if need be.
+/// Finds or creates the SMS resource of the caller's account.
 async fn ensure_text_messages(context: &Context<'_>) -> Result<Arc<TextMessagesView>> {
     let caller = &context.call.caller;
     let key = text_messages_key(caller.account.as_str(), caller.region.as_str());
     find_or_make::<TextMessages>(context, &key).await
 }
 
-/// What the account knows of a number, and the version of that.
+/// Reads a phone number's record and its version.
 async fn read_phone(
     context: &Context<'_>,
     view: &TextMessagesView,
@@ -73,7 +73,7 @@ async fn read_phone(
     Ok((found.map_or(0, |item| item.version), phone))
 }
 
-/// Changes what the account knows of a number, unless `change` rejects.
+/// Updates a phone number's record, unless `change` fails.
 async fn change_phone(
     context: &Context<'_>,
     view: &TextMessagesView,
@@ -94,7 +94,7 @@ async fn change_phone(
     Err(error::service_unavailable())
 }
 
-/// All numbers that the account knows something of, in order.
+/// All of the account's known phone numbers, sorted.
 async fn read_phones(context: &Context<'_>) -> Result<Vec<(PhoneNumber, Phone)>> {
     let Some(view) = known_text_messages(context).await? else {
         return Ok(Vec::new());
@@ -109,7 +109,7 @@ async fn read_phones(context: &Context<'_>) -> Result<Vec<(PhoneNumber, Phone)>>
     Ok(phones)
 }
 
-/// The numbers behind the last one of the page before.
+/// The numbers after the end of the previous page.
 fn behind(
     phones: Vec<(PhoneNumber, Phone)>,
     after: Option<&PhoneNumber>,
@@ -138,7 +138,7 @@ pub(super) async fn set_sms_attributes(
 ) -> Result<set_sms_attributes::Output> {
     let view = ensure_text_messages(context).await?;
     let key = view.record.key.clone().unwrap_or_default();
-    // Nobody deletes it.
+    // The resource is never deleted.
     let missing = error::service_unavailable;
     change_attributes::change::<TextMessages>(context, &key, missing, |view| {
         Ok(input.change.clone().apply_to(&view.record.attributes))
@@ -170,8 +170,7 @@ pub(super) async fn list_phone_numbers_opted_out(
     ))
 }
 
-/// AWS allows this once in 30 days for a number. Here, the gateway may say again that its owner
-/// wants no messages.
+/// AWS allows this once in 30 days per number. Here, the gateway can report the opt-out again.
 pub(super) async fn opt_in_phone_number(
     context: &Context<'_>,
     input: opt_in_phone_number::Input,
@@ -188,7 +187,7 @@ pub(super) async fn opt_in_phone_number(
     Ok(opt_in_phone_number::Output {})
 }
 
-/// The gateway chooses the numbers that messages come from, and Millrace knows none of them.
+/// Always empty: the gateway chooses the origination numbers.
 pub(super) async fn list_origination_numbers(
     _: &Context<'_>,
     input: list_origination_numbers::Input,
@@ -199,7 +198,7 @@ pub(super) async fn list_origination_numbers(
     ))
 }
 
-/// Whoever runs the gateway decides who gets messages: no account is held in the sandbox.
+/// No account is in the sandbox: the gateway's operator decides who gets messages.
 pub(super) async fn get_sms_sandbox_account_status(
     _: &Context<'_>,
     _: get_sms_sandbox_account_status::Input,
@@ -209,7 +208,7 @@ pub(super) async fn get_sms_sandbox_account_status(
     })
 }
 
-/// Sends the number a password. One that is there already gets a new one.
+/// Sends a one-time password to the number. An existing number gets a new password.
 pub(super) async fn create_sms_sandbox_phone_number(
     context: &Context<'_>,
     input: create_sms_sandbox_phone_number::Input,
@@ -245,7 +244,7 @@ pub(super) async fn create_sms_sandbox_phone_number(
         structured: false,
         attributes: Default::default(),
     };
-    // A repeated call has made a new password, and so it sends a new message.
+    // A retry generates a new password, so it must send a new message.
     let invocation = fresh_invocation(&context.backend.env);
     direct_message::send(context, invocation, &view, message).await?;
     Ok(create_sms_sandbox_phone_number::Output {})
@@ -306,7 +305,7 @@ pub(super) async fn delete_sms_sandbox_phone_number(
     Ok(delete_sms_sandbox_phone_number::Output {})
 }
 
-/// Who has opted out gets nothing, which AWS does not tell the publisher either.
+/// An opted-out number gets nothing. As on AWS, the publisher sees no error.
 pub(super) async fn publish(
     context: &Context<'_>,
     number: &PhoneNumber,

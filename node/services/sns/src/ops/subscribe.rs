@@ -23,12 +23,11 @@ use crate::view::{
 };
 use crate::workers::endpoints::invoke_url;
 
-/// How long a call waits for the key that signs notifications. Making it usually takes less than a
-/// second.
+/// How long a call waits for the signing key. Generating it usually takes less than a second.
 const KEY_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// A resource of an account, such as a queue, gets messages at once. HTTP endpoints and email
-/// addresses have to confirm that they want them. The same call asks them again.
+/// An account's resource, such as a queue, gets messages immediately. HTTP endpoints and email
+/// addresses must confirm first. Repeating the call resends the confirmation.
 pub(super) async fn subscribe(
     context: &Context<'_>,
     input: subscribe::Input,
@@ -43,8 +42,8 @@ pub(super) async fn subscribe(
     } else if signing.for_queues(&topic.settings).is_some()
         && !SubscriptionSettings::of(&input.attributes).raw
     {
-        // Then the first message need not wait for the key, or for the catalog that keeps it.
-        // Without a key the subscription is made all the same.
+        // Prepare the key now, so that the first message need not wait for it or for the catalog.
+        // The subscription succeeds even without a key.
         signing.has_key(KEY_TIMEOUT).await;
     }
     let token = match protocol.needs_confirmation() {
@@ -57,7 +56,7 @@ pub(super) async fn subscribe(
         false => quotas.subscriptions,
     };
     let subscribe = Subscribe {
-        // A topic cannot count further than a `u32` anyway.
+        // A topic counts subscriptions in a `u32` anyway.
         quota: u32::try_from(quota).ok(),
         subscription: Some(Subscription {
             protocol: protocol.to_string(),
@@ -97,7 +96,7 @@ pub(super) async fn subscribe(
     ))
 }
 
-/// Checks that messages can reach an endpoint. A queue may come later.
+/// Checks that messages can reach an endpoint. A queue need not exist yet.
 async fn check_endpoint(context: &Context<'_>, endpoint: &Endpoint) -> Result<()> {
     check_gateway(context, endpoint.protocol)?;
     if !matches!(
@@ -134,7 +133,7 @@ pub(super) async fn confirm_subscription(
     }
     let named = named.filter(|named| named.region == input.topic.region);
     let name = named.unwrap_or(input.topic);
-    // AWS: a topic that does not exist has no subscription that waits for the token.
+    // AWS reports a missing topic as an unknown token.
     let topic = context.resource(&topic_key(&name)).await?;
     let topic = topic.ok_or_else(errors::unknown_token)?;
     let confirm = Confirm {
@@ -152,7 +151,7 @@ pub(super) async fn confirm_subscription(
     }
 }
 
-/// A subscription that does not exist is no error.
+/// Succeeds if the subscription does not exist.
 pub(super) async fn unsubscribe(
     context: &Context<'_>,
     input: unsubscribe::Input,
@@ -186,8 +185,8 @@ pub(super) async fn unsubscribe(
     Ok(unsubscribe::Output {})
 }
 
-/// AWS lets an endpoint restore a subscription that somebody else than its owner has ended, such as
-/// who followed the link in a message.
+/// AWS lets an endpoint restore a subscription that someone other than its owner ended, for example
+/// through the unsubscribe link.
 fn asks_endpoint(context: &Context<'_>, subscription: &Subscription) -> bool {
     let caller = &context.call.caller;
     let is_owner = caller.access_key.is_some() && caller.account.as_str() == subscription.owner;
@@ -195,10 +194,11 @@ fn asks_endpoint(context: &Context<'_>, subscription: &Subscription) -> bool {
     !is_owner && matches!(protocol, Some(Protocol::Http | Protocol::Https))
 }
 
-/// Checks that this node has a way to endpoints of a protocol.
+/// Checks that this node has a gateway for a protocol.
 ///
 /// # Errors
-/// `InvalidParameter` with the flag that gives it one.
+///
+/// `InvalidParameter`, naming the flag that configures the gateway.
 pub(super) fn check_gateway(context: &Context<'_>, protocol: Protocol) -> Result<()> {
     let gateways = &context.service.config.gateways;
     let has_inbox = gateways.inbox.is_some();

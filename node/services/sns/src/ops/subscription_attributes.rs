@@ -57,13 +57,13 @@ pub(super) async fn set_subscription_attributes(
     };
     match ask_topic(context, &topic, TopicOp::SetSubscription(set)).await? {
         TopicAnswer::Subscription(_) => Ok(set_subscription_attributes::Output {}),
-        // The only rejection: it has ended meanwhile.
+        // The only possible rejection: the subscription has ended meanwhile.
         TopicAnswer::Rejected(_) => Err(errors::subscription_does_not_exist()),
         other => Err(unexpected_reply(&other)),
     }
 }
 
-/// A replay as the topic's machine has it.
+/// Converts a replay policy to the state machine's form.
 pub(super) fn replay(replay: api_sns::subscription_attributes::Replay) -> Replay {
     Replay {
         from_ms: replay.from.as_millis(),

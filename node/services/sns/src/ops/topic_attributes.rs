@@ -17,8 +17,8 @@ use raft::command::topic::{List, TopicOp};
 use super::{Context, Result, ask_topic, current_topic, read_subscriptions};
 use crate::view::{TopicView, TopicViewExt, topic_key};
 
-/// Subscriptions that are asked for their protocols. Only a topic's greatest message depends on
-/// them.
+/// Maximum number of subscriptions whose protocols are checked. Only the topic's maximum message
+/// size depends on them.
 const SUBSCRIPTIONS_MAX: u32 = 1_000;
 
 pub(super) async fn get_topic_attributes(
@@ -61,8 +61,8 @@ pub(super) async fn set_topic_attributes(
         change.apply_to(&topic.record.attributes, subscribed.iter().copied())
     })
     .await?;
-    // A quiet topic would keep an archive that was switched off. Its leader's replica of the
-    // catalog may also be behind when the old period ends.
+    // Configure the topic now: an idle one would keep a disabled archive. The leader's catalog
+    // replica may also lag when the old retention period ends.
     if input.change.is_of_archive() {
         let topic = current_topic(context, &input.topic).await?;
         ask_topic(context, &topic, TopicOp::Configure(topic.configure())).await?;
@@ -115,7 +115,7 @@ pub(super) async fn put_data_protection_policy(
     Ok(put_data_protection_policy::Output {})
 }
 
-/// `change` gives the attributes that the topic is to have.
+/// `change` returns the topic's new attributes.
 async fn change_topic(
     context: &Context<'_>,
     topic: &TopicRef,

@@ -51,7 +51,7 @@ pub(super) async fn create_topic(
     }
 }
 
-/// One that does not exist is no error.
+/// Succeeds if the topic does not exist.
 pub(super) async fn delete_topic(
     context: &Context<'_>,
     input: delete_topic::Input,

@@ -1,4 +1,4 @@
-//! The key: how it is made, kept and used.
+//! Generates, encodes and uses the RSA signing key.
 
 use std::sync::{Arc, LazyLock};
 
@@ -21,14 +21,14 @@ use x509_parser::pem::parse_x509_pem;
 use crate::config::{Cryptography, NewKey, SigningKey};
 
 const BITS: usize = 2048;
-/// AWS's library for Java takes no certificate with another name.
+/// AWS's Java library rejects certificates with any other name.
 const COMMON_NAME: &str = "sns.amazonaws.com";
-/// What stands before a SHA-1 digest in a signature (RFC 8017, section 9.2).
+/// The prefix of a SHA-1 digest in a signature (RFC 8017, section 9.2).
 const SHA1_PREFIX: [u8; 15] = [
     0x30, 0x21, 0x30, 0x09, 0x06, 0x05, 0x2b, 0x0e, 0x03, 0x02, 0x1a, 0x05, 0x00, 0x04, 0x14,
 ];
 const SHA1_BYTES: usize = 20;
-/// Of the certificate's SHA-256 digest; AWS's names have 32 hexadecimal digits, too.
+/// Bytes taken from the certificate's SHA-256 digest. AWS's names also have 32 hexadecimal digits.
 const FINGERPRINT_BYTES: usize = 16;
 
 /// One permit for each thread that may sign at a time. A busy topic would otherwise take every
@@ -78,8 +78,8 @@ async fn compute<T: Send + 'static>(
     tokio::task::spawn_blocking(work).await?
 }
 
-/// Takes up to some seconds. The private key is kept as the certificate's fingerprint, a space, and
-/// PKCS #8 in base64.
+/// May take several seconds. The private key is stored as the certificate's fingerprint, a space,
+/// and PKCS #8 in base64.
 fn generate() -> anyhow::Result<NewKey> {
     let key = rsa::PrivateKey::new(&mut SysRng, BITS)?;
     let key = key.to_pkcs8_der()?;
@@ -97,7 +97,7 @@ fn generate() -> anyhow::Result<NewKey> {
     })
 }
 
-/// What the path of a certificate says of it.
+/// The fingerprint that appears in a certificate's path.
 pub(super) fn fingerprint(certificate: &str) -> Option<String> {
     let (_, pem) = parse_x509_pem(certificate.as_bytes()).ok()?;
     let digest = digest(&SHA256, &pem.contents);
@@ -106,7 +106,7 @@ pub(super) fn fingerprint(certificate: &str) -> Option<String> {
 
 /// The cluster's key.
 struct Key {
-    /// That of its certificate.
+    /// The certificate's fingerprint.
     fingerprint: String,
     /// For SHA-1, which `ring` does not sign.
     sha1: rsa::PrivateKey,
@@ -127,7 +127,7 @@ impl Key {
         })
     }
 
-    /// Signs a text. Gives the signature in base64.
+    /// Signs a string and returns the signature in base64.
     fn signature(&self, version: SignatureVersion, text: &str) -> anyhow::Result<String> {
         let signature = match version {
             SignatureVersion::Sha1 => {

@@ -1,11 +1,11 @@
-//! Signs what topics deliver, as SNS does: with one RSA key for the whole cluster.
+//! Signs notifications as SNS does, with one RSA key for the whole cluster.
 //!
-//! The key and its certificate are a record of the catalog, which every node has. The first node
-//! that needs the key makes it. If several do so at a time, the first record counts for all.
-//! Messages say where any node shows the certificate.
+//! The key and its certificate are stored in the catalog, which every node has. The first node that
+//! needs the key generates it. If several race, the first record wins. Messages link to the
+//! certificate, and any node can serve it.
 //!
-//! A signature costs milliseconds of a processor. It is made once for a message, however many
-//! subscribers get that, and on no thread of the runtime.
+//! A signature costs milliseconds of CPU time. It is computed once per message, regardless of the
+//! number of subscribers, and off the runtime's threads.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -29,34 +29,34 @@ mod recent;
 use key::Rsa;
 use recent::Recent;
 
-/// How the path of a certificate begins, before the key's fingerprint.
+/// The prefix of a certificate's path, before the fingerprint.
 const PATH: &str = "/SimpleNotificationService-";
 const EXTENSION: &str = ".pem";
 /// The attributes of the record.
 const PRIVATE_KEY: &str = "PrivateKey";
 const CERTIFICATE: &str = "Certificate";
-/// How long the catalog may take to say whether there is a key.
+/// Timeout for checking whether the catalog has a key.
 const CATALOG_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Signs messages with the cluster's key.
 pub(crate) struct Signing {
-    /// Where certificates are found.
+    /// The base of certificate URLs.
     endpoint: Endpoint,
     unsigned_for_queues: bool,
     source: Arc<KeySource>,
     recent: Recent,
 }
 
-/// Finds the cluster's key, or makes it.
+/// Loads or generates the cluster's key.
 struct KeySource {
     internal: InternalClient,
     cryptography: Arc<dyn Cryptography>,
     key: OnceCell<Arc<dyn SigningKey>>,
-    /// Held while the key is looked for or made.
+    /// Held while the key is loaded or generated.
     finding: Arc<Mutex<()>>,
 }
 
-/// A signature, and how to check it.
+/// A signature, with the data needed to verify it.
 #[derive(Clone)]
 pub(crate) struct Signature {
     version: SignatureVersion,
@@ -65,7 +65,7 @@ pub(crate) struct Signature {
 }
 
 impl Signature {
-    /// Passes itself to `write` in the form that messages take.
+    /// Calls `write` with a `Signer` that returns this signature.
     pub(crate) fn with_signer<T>(
         &self,
         write: impl FnOnce(&api_sns::notification::Signer<'_>) -> T,
@@ -79,7 +79,7 @@ impl Signature {
 }
 
 impl Signing {
-    /// Links in messages lead to `endpoint`.
+    /// `endpoint` is the base of certificate URLs.
     pub(crate) fn new(
         internal: InternalClient,
         endpoint: Endpoint,
@@ -98,8 +98,8 @@ impl Signing {
         }
     }
 
-    /// How a topic's envelopes for queues are signed, if they are. Those of FIFO topics are not, as
-    /// on AWS.
+    /// The signature version for a topic's envelopes to queues, if they are signed. As on AWS, FIFO
+    /// topics do not sign them.
     pub(crate) fn for_queues(
         &self,
         topic: &TopicSettings,
@@ -108,17 +108,18 @@ impl Signing {
         is_signed.then_some(topic.signature_version)
     }
 
-    /// Whether the cluster's key is ready within `timeout`. If there is none, this has one made,
-    /// and that goes on after the timeout.
+    /// Whether the cluster's key is ready within `timeout`. If there is no key, this starts
+    /// generating one, which continues after the timeout.
     pub(crate) async fn has_key(&self, timeout: Duration) -> bool {
         let key = tokio::time::timeout(timeout, self.source.key()).await;
         matches!(key, Ok(Ok(_)))
     }
 
-    /// Signs a text of a message.
+    /// Signs a message's string to sign.
     ///
     /// # Errors
-    /// If the cluster has no key yet, and the catalog does not take one now.
+    ///
+    /// If the cluster has no key yet and the catalog cannot store one.
     pub(crate) async fn sign(
         &self,
         version: topic_attributes::SignatureVersion,
@@ -140,7 +141,7 @@ impl Signing {
 }
 
 impl KeySource {
-    /// The key is made by a task of its own, so that a caller's timeout does not discard the work.
+    /// A separate task generates the key, so that a caller's timeout does not discard the work.
     async fn key(self: &Arc<Self>) -> anyhow::Result<Arc<dyn SigningKey>> {
         if let Some(key) = self.key.get() {
             return Ok(key.clone());
@@ -172,7 +173,8 @@ impl KeySource {
     }
 
     async fn create_key(&self) -> anyhow::Result<ResourceRecord> {
-        // Another node may have made it. Without the catalog, a new key could not be kept either.
+        // Another node may have created the key. Without the catalog, a new key could not be stored
+        // anyway.
         let catalog = &self.internal.catalog;
         anyhow::ensure!(
             catalog.catch_up(CATALOG_TIMEOUT).await.is_ok(),

@@ -1,4 +1,4 @@
-//! The last signatures: endpoints of a topic get the same message within a short time.
+//! Caches recent signatures, because a topic's endpoints get the same message within a short time.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -10,13 +10,13 @@ use tokio::sync::OnceCell;
 
 use crate::config::SigningKey;
 
-/// Signatures that are kept: about 2 MB.
+/// Maximum cached signatures: about 2 MB.
 const KEPT_MAX: usize = 4_096;
 
-/// The version of a signature, and the digest of its text.
+/// The signature version and the digest of the signed string.
 type Name = (u8, [u8; 32]);
 
-/// Signatures by what they sign, each made once.
+/// Signatures keyed by the signed string. Each is computed once.
 #[derive(Default)]
 pub(super) struct Recent(Mutex<Kept>);
 
@@ -27,7 +27,7 @@ struct Kept {
 }
 
 impl Recent {
-    /// The signature of a text, in base64.
+    /// The signature of a string, in base64.
     pub(super) async fn get(
         &self,
         version: SignatureVersion,

@@ -1,4 +1,4 @@
-//! What a resource has to deliver to endpoints that are no queues, as a resource of its own.
+//! The delivery queue: a separate resource that holds messages for endpoints other than queues.
 
 use std::marker::PhantomData;
 
@@ -10,11 +10,11 @@ use raft::command::queue::Configure;
 
 use super::topic::topic_key;
 
-/// A message of a throttled endpoint may wait for long, and a function that fails is called again
-/// for 23 days.
+/// A message for a throttled endpoint may wait a long time, and a failing function is retried for
+/// 23 days.
 const RETENTION_MS: u64 = 24 * 24 * 60 * 60 * 1000;
 
-/// A queue that no client sees, with what `S` has for its endpoints.
+/// A hidden queue that holds the messages of `S` for its endpoints.
 pub(crate) struct Deliveries<S>(PhantomData<fn() -> S>);
 
 impl<S: Resource> Resource for Deliveries<S> {
@@ -25,7 +25,7 @@ impl<S: Resource> Resource for Deliveries<S> {
     }
 }
 
-/// The settings of the queue machine that has the deliveries of an `S`.
+/// The queue machine settings for the delivery queue of an `S`.
 pub(super) fn configure<S: Resource>(
     catalog: &CatalogView,
     key: &ResourceKey,
@@ -39,7 +39,7 @@ pub(super) fn configure<S: Resource>(
     })
 }
 
-/// The resource with a topic's deliveries.
+/// The catalog key of a topic's delivery queue.
 pub(crate) fn deliveries_key(topic: &TopicRef) -> ResourceKey {
     topic_key(topic).with_type(ResourceType::Deliveries)
 }

@@ -1,4 +1,4 @@
-//! SNS's resources as requests and workers need them.
+//! Parsed views of SNS resources, for requests and workers.
 
 use bytes::Bytes;
 use node_core::routing::catalog::CatalogView;

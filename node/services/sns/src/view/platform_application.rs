@@ -1,4 +1,4 @@
-//! A platform application as requests need it.
+//! The parsed view of a platform application.
 
 use api_sns::platform::{ApplicationName, ApplicationRef, ApplicationSettings, Platform};
 use api_wire::types::{AccountId, Region};
@@ -7,11 +7,11 @@ use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 
 /// A platform application's attributes in typed form.
 pub(crate) struct PlatformApplication {
-    /// Whether it gets messages, and by what the push service knows it.
+    /// Whether the application is enabled, and its push credentials.
     pub settings: ApplicationSettings,
 }
 
-/// A platform application as requests need it. Its only partition has its endpoints.
+/// A platform application's view. Its only partition stores its endpoints.
 pub(crate) type ApplicationView = View<PlatformApplication>;
 
 impl Resource for PlatformApplication {
@@ -24,7 +24,7 @@ impl Resource for PlatformApplication {
     }
 }
 
-/// The resource that a platform application is.
+/// The catalog key of a platform application.
 pub(crate) fn application_key(application: &ApplicationRef) -> ResourceKey {
     ResourceKey {
         resource_type: ResourceType::PlatformApplication.into(),
@@ -34,7 +34,7 @@ pub(crate) fn application_key(application: &ApplicationRef) -> ResourceKey {
     }
 }
 
-/// The platform application that a resource is.
+/// The platform application that a catalog key names.
 pub(crate) fn application_of(key: &ResourceKey) -> Option<ApplicationRef> {
     let (platform, name) = key.name.split_once('/')?;
     Some(ApplicationRef::new(

@@ -1,19 +1,19 @@
-//! What an account has for text messages in a region.
+//! The parsed view of an account's SMS resource in a region.
 
 use api_sns::sms::SmsSettings;
 use node_core::routing::catalog::{Resource, View};
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 
-/// The only such resource of an account in a region.
+/// The resource's name. An account has one per region.
 const NAME: &str = "text-messages";
 
-/// An account's settings for text messages.
+/// An account's SMS attributes in typed form.
 pub(crate) struct TextMessages {
-    /// What sending obeys.
+    /// The settings that apply to sending.
     pub settings: SmsSettings,
 }
 
-/// An account's text messages. The only partition has its phone numbers.
+/// The view of an account's SMS resource. Its only partition stores the phone numbers.
 pub(crate) type TextMessagesView = View<TextMessages>;
 
 impl Resource for TextMessages {
@@ -26,7 +26,7 @@ impl Resource for TextMessages {
     }
 }
 
-/// The resource with an account's text messages.
+/// The catalog key of an account's SMS resource.
 pub(crate) fn text_messages_key(account: &str, region: &str) -> ResourceKey {
     ResourceKey {
         resource_type: ResourceType::TextMessages.into(),

@@ -1,4 +1,4 @@
-//! A topic as requests need it.
+//! The parsed view of a topic.
 
 use std::sync::{Arc, OnceLock};
 
@@ -14,17 +14,17 @@ use raft::command::topic::Configure;
 
 /// A topic's attributes in typed form.
 pub(crate) struct Topic {
-    /// What publishing obeys.
+    /// The settings that apply to publishing.
     pub settings: TopicSettings,
-    /// The data protection policy. It is compiled when it is first needed: the catalog is locked
-    /// while this is made.
+    /// The data protection policy. It is compiled lazily, because the catalog is locked while the
+    /// view is built.
     protection: OnceLock<Compiled>,
 }
 
 /// A topic's data protection policy, if it has one.
 type Compiled = Result<Option<Arc<Protection>>, ApiError>;
 
-/// A topic as requests need it.
+/// A topic's record, partition and parsed attributes.
 pub(crate) type TopicView = View<Topic>;
 
 impl Resource for Topic {
@@ -52,18 +52,19 @@ fn compile(record: &ResourceRecord) -> Compiled {
     Ok(protection.transpose()?.map(Arc::new))
 }
 
-/// What follows from a topic's settings and its record together.
+/// Values derived from a topic's settings and record.
 pub(crate) trait TopicViewExt {
     /// The topic's data protection policy, if it has one.
     ///
     /// # Errors
-    /// If an earlier version has kept a policy that this one rejects.
+    ///
+    /// If an earlier version stored a policy that this version rejects.
     fn protection(&self) -> Result<Option<&Arc<Protection>>, ApiError>;
 
     /// The topic's only partition.
     fn log(&self) -> &Partition;
 
-    /// What its machine has to know of its settings.
+    /// The settings that the topic's state machine needs.
     fn configure(&self) -> Configure;
 }
 
@@ -88,7 +89,7 @@ impl TopicViewExt for TopicView {
     }
 }
 
-/// The resource that a topic is.
+/// The catalog key of a topic.
 pub(crate) fn topic_key(topic: &TopicRef) -> ResourceKey {
     ResourceKey {
         resource_type: ResourceType::Topic.into(),
@@ -98,7 +99,7 @@ pub(crate) fn topic_key(topic: &TopicRef) -> ResourceKey {
     }
 }
 
-/// The topic that a resource is.
+/// The topic that a catalog key names.
 pub(crate) fn topic_of(key: &ResourceKey) -> Option<TopicRef> {
     Some(TopicRef {
         region: Region::parse(&key.region)?,

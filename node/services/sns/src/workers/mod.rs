@@ -1,6 +1,6 @@
-//! Delivers what is published: [`topics`] to queues, and [`endpoints`] to all other subscribers.
+//! Delivers published messages: [`topics`] to queues, and [`endpoints`] to all other subscribers.
 
-// Operators on times panic on overflow: see `node/core/src/workers/mod.rs`.
+// Time arithmetic panics on overflow: see `node/core/src/workers/mod.rs`.
 #![cfg_attr(not(test), warn(clippy::arithmetic_side_effects))]
 
 pub(crate) mod endpoints;

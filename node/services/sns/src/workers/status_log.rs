@@ -1,5 +1,5 @@
-//! The log of deliveries. CloudWatch has one for topics that want it; a node writes the same lines
-//! to its own log.
+//! The delivery status log. AWS writes it to CloudWatch for topics that enable it. A node writes
+//! the same lines to its own log.
 
 use api_sns::delivery_status::DeliveryStatus;
 

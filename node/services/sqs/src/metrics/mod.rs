@@ -49,7 +49,7 @@ node_core::declare_metrics! {
         "Times that this node doubled the partitions of a saturated queue.";
 }
 
-/// Adds the queues that this node reports to a page. `grown` counts those that it has enlarged.
+/// Adds this node's queue metrics to `page`. `grown` counts the times it has added partitions.
 pub(crate) async fn collect(backend: &Backend, grown: u64, page: &mut Page) {
     let (catalog, now) = (&backend.catalog, backend.env.clock.now());
     let mut queues = Queues::default();

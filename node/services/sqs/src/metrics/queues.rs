@@ -1,10 +1,9 @@
-//! Queues: how much is in them and how old it is, as the leaders of their partitions know.
+//! Queue depth and age, as reported by partition leaders.
 //!
-//! A node tells of the partitions that it leads. Numbers of messages can be summed over nodes, of
-//! ages the greatest counts. A scrape reads each partition once, at a cost that does not grow with
-//! its backlog, and lets others have their turn in between. However many queues there are, only a
-//! bounded number have lines of their own: the busiest and the deepest. The sums over all queues
-//! leave none out.
+//! A node reports the partitions that it leads. Sum message counts over nodes, and take the maximum
+//! of ages. A scrape reads each partition once and yields in between. Its cost does not grow with
+//! the backlog. Only a bounded number of queues, the busiest and the deepest, get their own series.
+//! The totals include all queues.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -25,11 +24,11 @@ use crate::metrics::{
     QUEUES_SHOWN,
 };
 
-/// Messages of a partition whose time has come since its last batch that a scrape looks at; see
-/// [`raft::machine::queue::Queue::figures`].
+/// Maximum number of messages per partition that a scrape examines, among those that became due
+/// since the last batch. See `raft::machine::queue::Queue::stats`.
 const CHANGES_MAX: usize = 10_000;
 
-/// What a node knows of the queues whose partitions it leads.
+/// Statistics of the queues whose partitions this node leads.
 #[derive(Default)]
 pub(super) struct Queues(BTreeMap<ResourceKey, Queue>);
 
@@ -66,7 +65,7 @@ impl Queue {
 }
 
 impl Queues {
-    /// Looks at a group, if it is a partition that this node leads for certain.
+    /// Adds a group's statistics if it is a queue partition that this node leads with a lease.
     pub(super) fn look(&mut self, group: &Group, catalog: &CatalogView, now: Millis) {
         if !group.leads_with_lease() {
             return;
@@ -76,7 +75,7 @@ impl Queues {
         let stats = group.replica().read(|machine| {
             let time = group.time(machine);
             let mut stats = machine.as_queue()?.stats(time, CHANGES_MAX);
-            // The age counts in the time of the group, which may be ahead.
+            // Ages are measured on the group's clock, which may be ahead.
             let ahead = time.0.saturating_sub(now.0);
             let sent = stats.oldest_sent;
             stats.oldest_sent = sent.map(|sent| Millis(sent.0.saturating_sub(ahead)));
@@ -87,8 +86,7 @@ impl Queues {
         }
     }
 
-    /// Adds the queues of parked partitions. Of the nodes that are there, the first one tells of a
-    /// partition.
+    /// Adds parked partitions. The first connected node of each partition reports it.
     pub(super) async fn add_parked(
         &mut self,
         groups: &Groups,
@@ -125,7 +123,7 @@ impl Queues {
         queue.partitions.push((partition, stats.totals));
     }
 
-    /// Up to `queues_max` queues get lines of their own.
+    /// Writes the metrics to `page`. Up to `queues_max` queues get their own series.
     pub(super) fn collect(self, now: Millis, queues_max: usize, page: &mut Page) {
         let sum = |count: fn(&MessageCounts) -> u64| {
             self.0.values().map(|queue| count(&queue.counts)).sum::<u64>()
@@ -146,7 +144,7 @@ impl Queues {
         page.gauge(&QUEUES_LEFT_OUT, [], left_out);
         let mut shown: Vec<_> = self.0.into_iter().collect();
         if left_out > 0 {
-            // Stable sorts: among equals the names decide, so the same ones are shown each time.
+            // The sorts are stable, so names break ties and each scrape shows the same queues.
             shown.sort_by_key(|(_, queue)| Reverse(queue.traffic()));
             let busy = shown.partition_point(|(_, queue)| queue.traffic() > 0);
             let others = &mut shown[busy.min(queues_max / 2)..];
@@ -159,7 +157,7 @@ impl Queues {
     }
 }
 
-/// Topics and what they deliver are no queues to those who use them.
+/// Topics and their delivery queues are not queues from a client's point of view.
 fn is_queue(key: &ResourceKey) -> bool {
     key.resource_type() == ResourceType::Queue
 }

@@ -17,12 +17,12 @@ use raft::peers::pb::CountsReply;
 use super::{Context, Result, ask_partition, current_queue, rejections, unexpected_reply};
 use crate::view::QueueViewExt;
 
-/// How often changes are looked at again because somebody else has changed the queue meanwhile.
+/// Maximum number of attempts when the queue is modified concurrently.
 const ATTEMPTS_MAX: usize = 8;
-/// How long telling a partition may take.
+/// Timeout for sending new settings to a partition.
 const TELLING_MAX: Duration = Duration::from_secs(1);
 
-/// The numbers of messages come from the partitions' leaders.
+/// Message counts come from the partition leaders.
 pub(super) async fn get_queue_attributes(
     context: &Context<'_>,
     input: get_queue_attributes::Input,
@@ -53,8 +53,8 @@ pub(super) async fn get_queue_attributes(
     }))
 }
 
-/// What may be changed depends on what the queue has already, which only this side of the catalog
-/// understands. So the catalog is told what that was, and rejects if it is something else by now.
+/// Valid changes depend on the current attributes, which the catalog does not interpret. The
+/// command therefore carries the version that was validated, and the catalog rejects a stale one.
 pub(super) async fn set_queue_attributes(
     context: &Context<'_>,
     input: set_queue_attributes::Input,
@@ -90,9 +90,9 @@ pub(super) async fn set_queue_attributes(
     Err(error::service_unavailable())
 }
 
-/// Tells the queue's partitions at once. They would hear of it with their next commands, but what
-/// waits for a shorter delay has to wake up before, and messages that are to be kept longer must
-/// not be too old meanwhile. One that cannot be told now hears of it in that way.
+/// Sends the new settings to all partitions now, rather than with their next commands. A shorter
+/// delay must wake waiters earlier, and a longer retention must apply before messages expire. An
+/// unreachable partition gets the settings with its next command.
 async fn tell_partitions(context: &Context<'_>, queue: &QueueRef) {
     let Ok(queue) = current_queue(context, queue).await else {
         return;

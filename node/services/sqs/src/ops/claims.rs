@@ -14,7 +14,7 @@ use super::{Context, Result, ask_partition, unexpected_reply};
 use crate::view::{QueueView, QueueViewExt};
 
 /// Adds the messages whose ids no other partition holds, and finds the originals of the others.
-/// Gives a result for each entry, in order.
+/// Returns one result per entry, in order.
 pub(super) async fn put(
     context: &Context<'_>,
     queue: &QueueView,
@@ -45,9 +45,9 @@ pub(super) async fn put(
     Ok(results)
 }
 
-/// The holder of an id, with its message if a repeated claim has one. A repeated claim without a
-/// message is left over from a failed send. It is renewed, or it would expire minutes before the id
-/// of the message that is added now.
+/// Returns the holder of an id, with its message if a repeated claim has one. A repeated claim
+/// without a message is left over from a failed send. It is renewed, or it would expire minutes
+/// before the id of the message being added.
 async fn settle(
     context: &Context<'_>,
     queue: &QueueView,
@@ -69,7 +69,7 @@ async fn settle(
     Ok(holder)
 }
 
-/// The message that has an id. While that message is still on its way, the result is
+/// Returns the original message for an id. While that message is still being sent, the result is
 /// `ServiceUnavailable`: a duplicate must not be acknowledged before its original.
 async fn original(
     context: &Context<'_>,

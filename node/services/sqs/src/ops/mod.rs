@@ -1,4 +1,4 @@
-//! The operations: the list of their handlers, and what those share.
+//! The table of operation handlers, and their shared helpers.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -61,21 +61,21 @@ node_core::handlers! {
     UntagQueue => tags::untag_queue,
 }
 
-/// A queue that must exist.
+/// Looks up a queue. Fails if it does not exist.
 async fn find_queue(context: &Context<'_>, queue: &QueueRef) -> Result<Arc<QueueView>> {
     let found = context.resource(&key_of(queue)).await?;
     found.ok_or_else(errors::queue_does_not_exist)
 }
 
-/// The same, as it is now: for operations about the queue itself, which must see what another
-/// node has acknowledged a moment ago. Those about messages need not ask: the partition's
-/// leader knows whether it is still there.
+/// Like `find_queue`, but catches up with the catalog first. Operations on the queue itself must
+/// see changes that another node has just acknowledged. Message operations skip this, because the
+/// partition leader knows whether the queue still exists.
 async fn current_queue(context: &Context<'_>, queue: &QueueRef) -> Result<Arc<QueueView>> {
     context.catch_up().await?;
     find_queue(context, queue).await
 }
 
-/// Gets a command done by the catalog, which may reject it.
+/// Runs a catalog command and converts a rejection to an error.
 async fn ask_catalog(context: &Context<'_>, op: CatalogOp) -> Result<CatalogAnswer> {
     match context.catalog_answer(op).await? {
         CatalogAnswer::Rejected(rejection) => Err(rejections::error(&rejection)),
@@ -83,7 +83,7 @@ async fn ask_catalog(context: &Context<'_>, op: CatalogOp) -> Result<CatalogAnsw
     }
 }
 
-/// Gets something done by a partition of a queue. `wait` is for receives.
+/// Runs an operation on a partition. `wait` applies to receives.
 async fn ask_partition(
     context: &Context<'_>,
     partition: &Partition,
@@ -93,7 +93,7 @@ async fn ask_partition(
     send_command(context, partition, encode_command(context, op), wait).await
 }
 
-/// The command that asks a partition for something.
+/// Encodes an operation as a partition command.
 fn encode_command(context: &Context<'_>, op: QueueOp) -> Bytes {
     let command = QueueCommand {
         invocation: context.invocation.clone(),
@@ -102,7 +102,7 @@ fn encode_command(context: &Context<'_>, op: QueueOp) -> Bytes {
     command.encode_to_vec().into()
 }
 
-/// Gets a command done by a partition of a queue. `wait` is for receives.
+/// Sends an encoded command to a partition. `wait` applies to receives.
 async fn send_command(
     context: &Context<'_>,
     partition: &Partition,
@@ -113,7 +113,7 @@ async fn send_command(
     send_command_waiting(context, partition, bytes, wait, &mut waited).await
 }
 
-/// The same; adds to `waited` the time in which there was nothing to receive.
+/// Like `send_command`, but adds the time spent waiting for messages to `waited`.
 async fn send_command_waiting(
     context: &Context<'_>,
     partition: &Partition,
@@ -127,14 +127,14 @@ async fn send_command_waiting(
     answer.ok_or_else(|| unexpected_reply(&"a reply without an answer"))
 }
 
-/// A message's id, as machines have it.
+/// Parses a message id from a state machine's reply.
 fn message_id(bytes: &Bytes) -> Result<MessageId> {
     let id = bytes.as_ref().try_into().map_err(|_| unexpected_reply(bytes))?;
     Ok(MessageId(id))
 }
 
-/// A message's sequence within its partition as its receiver is told, which is on FIFO queues only.
-/// No two messages of a queue have the same: their partitions, which never become more, take turns.
+/// The sequence number that clients see, on FIFO queues only. Partitions interleave their numbers
+/// and their count is fixed, so numbers are unique within a queue.
 fn sequence_number(queue: &QueueView, group: GroupId, sequence: u64) -> Option<SequenceNumber> {
     let mut partitions = queue.partitions.iter();
     let place = partitions.position(|partition| partition.group == group)? as u128;

@@ -18,7 +18,7 @@ pub(super) async fn start_message_move_task(
     context: &Context<'_>,
     input: start_message_move_task::Input,
 ) -> Result<start_message_move_task::Output> {
-    // A request's id is a random UUID, which will do for the task.
+    // The request id is a random UUID, so it can serve as the task id.
     let id = MessageId::parse(context.request_id)
         .ok_or_else(|| unexpected_reply(&context.request_id))?;
     let command = StartMoveTask {
@@ -98,8 +98,7 @@ pub(super) fn arn(key: &ResourceKey) -> Result<QueueArn> {
     QueueArn::read(&arn).ok_or_else(|| unexpected_reply(key))
 }
 
-/// Gets a command about a task done. That there is no source is said in other words here than
-/// elsewhere.
+/// Runs a move task command. These operations report a missing source queue with their own error.
 async fn perform(context: &Context<'_>, op: CatalogOp) -> Result<MoveTask> {
     let answer = ask_catalog(context, op).await;
     match answer.map_err(in_other_words)? {

@@ -1,4 +1,4 @@
-//! Creates, deletes, purges and lists queues, and makes their URLs.
+//! Creates, deletes, purges and lists queues, and builds their URLs.
 
 use api_sqs::attributes::QueueSettings;
 use api_sqs::queue_url::{QueueRef, queue_url};
@@ -43,7 +43,7 @@ pub(super) async fn create_queue(
             &rejection,
             input.redrive_policy.as_deref(),
         )),
-        // A queue that was there is as the caller wants it in all but, perhaps, its tags.
+        // An existing queue has matching attributes at this point, but its tags may differ.
         CatalogAnswer::Resource(record) if !input.tags.is_empty() && record.tags != input.tags => {
             Err(errors::queue_has_other_tags())
         }
@@ -54,7 +54,7 @@ pub(super) async fn create_queue(
     }
 }
 
-/// How many partitions a new queue has.
+/// The number of partitions for a new queue.
 fn partitions(context: &Context<'_>, settings: &QueueSettings) -> u32 {
     let wanted = context.backend.partitions;
     if !settings.fifo {
@@ -80,8 +80,8 @@ pub(super) async fn delete_queue(
 
 pub(super) async fn purge_queue(context: &Context<'_>, input: purge_queue::Input) -> Result<Done> {
     let queue = current_queue(context, &input.queue).await?;
-    // The first partition says for all whether it may be. A repetition of the call finds what it
-    // said, and goes on with the others.
+    // The first partition decides whether the purge is allowed. A retry gets the same decision and
+    // continues with the other partitions.
     for (number, partition) in queue.partitions.iter().enumerate() {
         if purge_partition(context, partition, number > 0).await? == Outcome::PurgeInProgress {
             return Err(errors::purge_queue_in_progress(input.queue.name.as_str()));
@@ -127,7 +127,7 @@ pub(super) async fn list_queues(
     let caller = &context.call.caller;
     let urls = Urls::new(context, &caller.region)?;
     let page = input.page(caller)?;
-    // Whoever has just created a queue through another node wants to see it here.
+    // The list must include a queue that was just created through another node.
     context.catch_up().await?;
     let first = ResourceKey {
         account: caller.account.to_string(),
@@ -157,15 +157,15 @@ pub(super) async fn list_dead_letter_source_queues(
     }))
 }
 
-/// Makes the URLs of queues in one region.
+/// Builds the URLs of queues in one region.
 struct Urls {
     endpoint: Endpoint,
-    /// The region as the URLs have it. They omit the default region.
+    /// The region in the URLs. The default region is omitted.
     region: Region,
 }
 
 impl Urls {
-    /// Fails if the request does not say where the caller reaches the service.
+    /// Fails if the service's endpoint cannot be determined from the request.
     pub(super) fn new(context: &Context<'_>, region: &Region) -> Result<Urls> {
         let agent = context.head.headers.get(USER_AGENT);
         let agent = agent.and_then(|agent| agent.to_str().ok());

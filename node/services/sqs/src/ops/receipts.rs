@@ -26,7 +26,7 @@ pub(super) async fn delete_message(
 ) -> Result<Done> {
     let handle = match input.receipt {
         Ok(handle) => handle,
-        // That there is no such queue comes first.
+        // A missing queue takes precedence over this error.
         Err(error) => return find_queue(context, &input.queue).await.and(Err(error)),
     };
     let queue = queue_of(context, &input.queue, iter::once(&handle)).await?;
@@ -64,7 +64,7 @@ pub(super) async fn change_message_visibility(
 ) -> Result<Done> {
     let change = match input.change {
         Ok(change) => change,
-        // That there is no such queue comes first.
+        // A missing queue takes precedence over this error.
         Err(error) => return find_queue(context, &input.queue).await.and(Err(error)),
     };
     let queue = queue_of(context, &input.queue, iter::once(&change.receipt)).await?;
@@ -97,7 +97,7 @@ fn change_command(changes: Vec<&Change>) -> QueueOp {
     })
 }
 
-/// What a handle stands for within its partition.
+/// Converts a handle to its partition-local receipt.
 pub(super) fn receipt(handle: &ReceiptHandle) -> Receipt {
     Receipt {
         sequence: handle.sequence,
@@ -105,8 +105,8 @@ pub(super) fn receipt(handle: &ReceiptHandle) -> Receipt {
     }
 }
 
-/// The queue with the partitions that gave these handles, as far as there are such partitions: one
-/// of them may be newer than what this node knows.
+/// Looks up the queue. Catches up with the catalog if a handle names an unknown partition, which
+/// may be new.
 async fn queue_of(
     context: &Context<'_>,
     name: &QueueRef,
@@ -119,13 +119,13 @@ async fn queue_of(
     current_queue(context, name).await
 }
 
-/// The partition that gave a handle; rejects one that another queue gave.
+/// Returns the partition that issued a handle. Rejects a handle from another queue.
 pub(super) fn partition<'a>(handle: &ReceiptHandle, queue: &'a QueueView) -> Result<&'a Partition> {
     let partition = queue.of_group(GroupId(handle.group));
     partition.ok_or_else(|| errors::receipt_handle_of_other_queue(handle))
 }
 
-/// The outcome of the one receipt of a command.
+/// The result of a command with a single receipt.
 fn single(answer: &QueueAnswer, handle: &ReceiptHandle, timeout_seconds: u32) -> Result<Done> {
     match answer {
         QueueAnswer::Outcomes(outcomes) if outcomes.outcomes.len() == 1 => {
@@ -135,7 +135,7 @@ fn single(answer: &QueueAnswer, handle: &ReceiptHandle, timeout_seconds: u32) ->
     }
 }
 
-/// What one outcome means for the client.
+/// Converts an outcome to the client's result.
 fn outcome(outcome: i32, handle: &ReceiptHandle, timeout_seconds: u32) -> Result<Done> {
     match Outcome::try_from(outcome) {
         Ok(Outcome::Done) => Ok(Done {}),
@@ -150,7 +150,7 @@ fn outcome(outcome: i32, handle: &ReceiptHandle, timeout_seconds: u32) -> Result
     }
 }
 
-/// The same for a batch's entry; some texts are shorter there.
+/// Like `outcome`, for a batch entry. Some error messages are shorter in batches.
 fn outcome_in_batch(code: i32, handle: &ReceiptHandle, timeout_seconds: u32) -> Result<Done> {
     match Outcome::try_from(code) {
         Ok(Outcome::ReceiptExpired) => Err(errors::receipt_handle_expired_in_batch()),
@@ -159,8 +159,7 @@ fn outcome_in_batch(code: i32, handle: &ReceiptHandle, timeout_seconds: u32) -> 
     }
 }
 
-/// Does a batch: of each partition, what it has to do with one command. `command` makes it from
-/// entries.
+/// Runs a batch with one command per partition. `command` builds it from the partition's entries.
 pub(super) async fn batch<T>(
     context: &Context<'_>,
     name: &QueueRef,
@@ -191,15 +190,15 @@ pub(super) async fn batch<T>(
     batch.finish(outcomes)
 }
 
-/// What the machine was asked for one entry: its handle and its new timeout in seconds.
+/// An entry's receipt handle and its new visibility timeout in seconds.
 type Asked = (ReceiptHandle, u32);
 
-/// A batch whose good entries are with the machine; the others are rejected already.
+/// A batch in progress. Valid entries await their outcomes; the others are already rejected.
 struct Batch {
     entries: Vec<(EntryId, Result<Asked>)>,
 }
 
-/// Divides a batch into what goes to the machine and what the answer needs.
+/// Splits a batch into the valid entries and the state needed to build the response.
 fn sort<T>(
     entries: Vec<Entry<T>>,
     queue: &QueueView,
@@ -220,7 +219,7 @@ fn sort<T>(
 }
 
 impl Batch {
-    /// The batch's answer, from what became of its good entries.
+    /// Builds the response from the outcomes of the valid entries.
     fn finish(self, outcomes: Vec<i32>) -> Result<BatchOutput<DoneEntry>> {
         let mut outcomes = outcomes.into_iter();
         let mut output = BatchOutput::default();

@@ -64,8 +64,8 @@ pub(super) async fn receive_message(
     }
 }
 
-/// The partitions for a partition's dead letters; none if the queue has no policy, or no
-/// dead-letter queue any more. On a FIFO queue the messages' groups choose.
+/// The target partitions for a partition's dead letters. Empty if the queue has no redrive policy
+/// or the dead-letter queue is gone. On a FIFO queue, the message group selects among them.
 fn dead_letters(context: &Context<'_>, queue: &QueueView, partition: &Partition) -> Vec<u64> {
     let target = queue.redrive.as_ref();
     let Some(target) =
@@ -89,7 +89,7 @@ fn delivered(
     message: Delivered,
 ) -> Result<receive_message::Delivered> {
     let receipt = message.receipt.unwrap_or_default();
-    // The node that sent it encoded them; what cannot be read is none.
+    // The sending node encoded the attributes. Treat undecodable ones as empty.
     let attributes = Attributes::decode(message.attributes).unwrap_or_default();
     Ok(receive_message::Delivered {
         receipt: ReceiptHandle {

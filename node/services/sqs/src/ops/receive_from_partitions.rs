@@ -1,25 +1,24 @@
-//! Receiving from all partitions of a queue.
+//! Receives from all partitions of a queue.
 //!
-//! Each receive begins at a partition that follows from the call, so that calls begin everywhere,
-//! and takes what all have together ([`gather`]). If there is nothing, all are waited for
-//! together; only then one is asked again. Waiting takes nothing: two partitions that have a
-//! message at the same moment would both give theirs, and one receive can have only so many.
+//! The first partition is derived from the call, which spreads receives evenly. The receive then
+//! collects messages across partitions ([`gather`]). If all are empty, it waits on all of them and
+//! then asks one again. Waiting takes no messages: two partitions could otherwise deliver at once
+//! and exceed the receive's maximum.
 //!
-//! A queue may grow meanwhile. Its partitions say so to whoever waits at them.
+//! If the queue grows meanwhile, its partitions notify the waiting receives.
 //!
-//! What an earlier try was given, whichever partitions that were, is asked for before anything
-//! else.
+//! A retry first asks all partitions for the messages that an earlier attempt received.
 //!
-//! One partition is asked for all that is wanted. Mostly it has that much, and one round trip is
-//! enough. If it has less, the leaders of the others say how much they have, all at once, and then
-//! give what is still wanted, all at once again.
+//! The first partition is asked for the full count, so one round trip is usually enough. If it
+//! returns fewer, the other leaders report their counts in parallel. They are then asked for the
+//! remainder, also in parallel.
 //!
-//! Nobody is asked for more than is still wanted: what is taken and not handed on would be hidden
-//! until its timeout. And nobody is asked twice: the second time would be a repetition of the call,
-//! and get the first answer.
+//! No partition is asked for more than the remainder: surplus messages would stay invisible until
+//! their timeout. No partition is asked twice: it would treat the second request as a retry and
+//! repeat its first reply.
 //!
-//! The partitions of a FIFO queue are asked in turn until one has messages. How many of its
-//! messages a receive can get depends on their groups, and a leader does not say.
+//! FIFO partitions are asked in turn until one returns messages. The number available depends on
+//! message groups, and leaders do not report it.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -40,38 +39,37 @@ use super::{
 };
 use crate::view::QueueView;
 
-/// How long a partition is asked for what an earlier try of the call was given. (Attempts must be
-/// known.)
+/// Timeout for recovering the messages of an earlier try. It does not apply to receives with an
+/// attempt id, which need a definite answer.
 const RECOLLECTION: Duration = Duration::from_secs(1);
 
-/// While a receive has messages already, it waits for other partitions' numbers no longer than
-/// this.
+/// Maximum wait for other partitions once a receive already has messages.
 const OTHERS_LIMIT: Duration = Duration::from_millis(250);
 
-/// What came of a receive.
+/// The result of a receive.
 pub(super) struct Taken {
     pub(super) queue: Arc<QueueView>,
     pub(super) answer: Answer,
 }
 
-/// What partitions answered together.
+/// The combined answer of the partitions.
 pub(super) enum Answer {
-    /// Messages, or none.
+    /// The received messages, possibly none.
     Received(Deliveries),
     /// The outcome with which the receive was rejected.
     Rejected(i32),
 }
 
-/// Whether the same may have been asked for before.
+/// Whether this receive may be a retry.
 #[derive(Clone, Copy)]
 pub(super) struct Again {
-    /// By an earlier try of the call.
+    /// The call itself may have been tried before.
     pub(super) call: bool,
-    /// FIFO: by another call with the same attempt id.
+    /// FIFO: another call may have used the same attempt id.
     pub(super) attempt: bool,
 }
 
-/// Takes what there is, waiting for so long. `command` is what to ask a partition for.
+/// Receives messages, waiting up to `wait`. `command` builds the request for a partition.
 pub(super) async fn take(
     context: &Context<'_>,
     name: &QueueRef,
@@ -93,7 +91,7 @@ pub(super) async fn take(
     }
 }
 
-/// The same from the partitions that are known. [`Outcome::QueueGrew`] says that there are more.
+/// Like `take`, for the known partitions only. [`Outcome::QueueGrew`] means that there are more.
 async fn take_from(
     context: &Context<'_>,
     queue: &QueueView,
@@ -122,15 +120,14 @@ async fn take_from(
         if left.is_zero() {
             return last_sweep(context, queue, command, first).await;
         }
-        // Those that have no leader now are left to the wait after it.
+        // Skip leaderless partitions. The wait below covers them.
         let may_be_led =
             |partition: &&Partition| context.backend.router.may_be_led(partition.group);
         let led = queue.partitions_from(first).filter(may_be_led);
         let gathered = gather(context, led, command, queue.settings.fifo).await;
         let is_full = gathered.rejection == Some(Outcome::TooManyInFlight.into());
         let is_rejected = gathered.rejection.is_some() && !is_full;
-        // A queue that is gone is gone; and one that has too much to do would be asked again and
-        // again.
+        // Do not retry if the queue is deleted or overloaded.
         let failure = gathered.failure.as_ref();
         let is_over =
             failure.is_some_and(|error| error.spec() != error::service_unavailable().spec());
@@ -147,12 +144,12 @@ async fn take_from(
     }
 }
 
-/// What was gathered as one answer. That a partition did not answer, or rejected, counts only if
-/// there are no messages; and that one has too many in flight, if that is true of all.
+/// Combines the results. A failure or rejection counts only if there are no messages. The in-flight
+/// limit counts only if all partitions have reached it.
 fn conclude(gathered: Gathered) -> Result<Answer> {
     let has_some = !gathered.deliveries.is_empty();
     let is_full = gathered.rejection == Some(Outcome::TooManyInFlight.into());
-    // Others have room, and nothing to give.
+    // Other partitions are below the limit but empty.
     let is_empty = is_full && gathered.had_none;
     match (gathered.failure, gathered.rejection) {
         (Some(error), _) if !has_some => Err(error),
@@ -161,8 +158,8 @@ fn conclude(gathered: Gathered) -> Result<Answer> {
     }
 }
 
-/// What the same receive was given before, if anything. An attempt had all from one partition; on a
-/// standard queue an earlier try may have been given messages by several.
+/// Returns the messages that an earlier try of this receive got, if any. A FIFO attempt got them
+/// from one partition. On a standard queue they may come from several.
 async fn given_before(
     context: &Context<'_>,
     queue: &QueueView,
@@ -184,7 +181,7 @@ async fn given_before(
     while let Ok(Some((group, answer))) = tokio::time::timeout(limit, asked.next()).await {
         given.add(group, answer);
         if let Some(outcome) = given.rejection {
-            // An attempt that has no room for its messages gets none, and no others either.
+            // An attempt whose messages would exceed the in-flight limit gets no messages at all.
             let is_full = outcome == i32::from(Outcome::TooManyInFlight);
             let nothing = Answer::Received(Vec::new());
             return Ok(Some(if is_full {
@@ -201,14 +198,14 @@ async fn given_before(
         }
     }
     if given.deliveries.is_empty() {
-        // Perhaps it was one that did not answer. Without an attempt id nobody relies on it.
+        // A partition that failed may have the messages. That matters only with an attempt id.
         return match given.failure {
             Some(error) if must_know => Err(error),
             _ => Ok(None),
         };
     }
-    // Two tries at the same time may have asked several partitions for different shares. What an
-    // attempt had is the same again, however many messages the repetition asks for.
+    // Two concurrent tries may have asked the partitions for different shares. A FIFO attempt
+    // returns the same messages, however many the retry asks for.
     if !queue.settings.fifo {
         let max = queue.partitions.first().map_or(0, |first| command(first).max);
         given.deliveries.truncate(max as usize);
@@ -216,8 +213,7 @@ async fn given_before(
     Ok(Some(Answer::Received(given.deliveries)))
 }
 
-/// Asks all partitions when there is no time to wait, those that have no leader now after the
-/// others.
+/// Asks all partitions when no wait time is left, leaderless ones last.
 async fn last_sweep(
     context: &Context<'_>,
     queue: &QueueView,
@@ -240,8 +236,8 @@ async fn last_sweep(
     conclude(gathered)
 }
 
-/// Returns when a partition seems to have a message, or after so long: the place of one, and what
-/// it said.
+/// Waits up to `wait` until a partition appears to have a message. Returns a partition's index and
+/// its answer.
 async fn wait_for_any(
     context: &Context<'_>,
     queue: &QueueView,
@@ -254,7 +250,7 @@ async fn wait_for_any(
         .iter()
         .enumerate()
         .map(async |(place, partition)| {
-            // To ask for no message is to ask to be told of one.
+            // A receive for zero messages only waits for a notification.
             let only_tell = Receive {
                 max: 0,
                 ..command(partition)
@@ -265,7 +261,7 @@ async fn wait_for_any(
         });
     let mut waiting: FuturesUnordered<_> = waiting.collect();
     let mut first = Err(error::service_unavailable());
-    // One that cannot be waited for does not end the wait for the others.
+    // Keep waiting for the others if one partition fails.
     while let Some(answer) = waiting.next().await {
         first = answer;
         if first.is_ok() {
@@ -276,23 +272,23 @@ async fn wait_for_any(
     first
 }
 
-/// Messages, each with the partition that gave it.
+/// Messages, each with its partition.
 type Deliveries = Vec<(GroupId, Delivered)>;
 
-/// What came of asking partitions.
+/// The accumulated answers of partitions.
 #[derive(Default)]
 struct Gathered {
     deliveries: Deliveries,
-    /// Whether one had nothing.
+    /// Whether any partition was empty.
     had_none: bool,
-    /// The outcome with which one rejected, other than that it had nothing.
+    /// A partition's rejection, if any. An empty result is not a rejection.
     rejection: Option<i32>,
-    /// Why one did not answer.
+    /// The error of a partition that did not answer.
     failure: Option<ApiError>,
 }
 
 impl Gathered {
-    /// Takes what a partition answered.
+    /// Records a partition's answer.
     fn add(&mut self, group: GroupId, answer: Result<QueueAnswer>) {
         match answer {
             Ok(QueueAnswer::Received(received)) => {
@@ -301,7 +297,7 @@ impl Gathered {
                 self.deliveries.extend(messages.map(|message| (group, message)));
             }
             Ok(QueueAnswer::Rejected(outcome)) => {
-                // That one is full says less than any other rejection.
+                // Any other rejection takes precedence over the in-flight limit.
                 let is_full = outcome == i32::from(Outcome::TooManyInFlight);
                 if !is_full || self.rejection.is_none() {
                     self.rejection = Some(outcome);
@@ -313,8 +309,8 @@ impl Gathered {
     }
 }
 
-/// Asks partitions, the first one first, until there are as many messages as `command` wants or all
-/// have been asked.
+/// Asks partitions, starting with the first, until `command`'s maximum is reached or all have been
+/// asked.
 async fn gather<'a>(
     context: &Context<'_>,
     partitions: impl Iterator<Item = &'a Partition>,
@@ -353,15 +349,14 @@ async fn gather<'a>(
         }
     }
     if !in_turn {
-        // A partition that an earlier try of the call had asked gives what it gave then, however
-        // little is asked for now.
+        // On a retry, a partition returns its earlier messages even if fewer are requested now.
         gathered.deliveries.truncate(wanted as usize);
     }
     gathered
 }
 
-/// Decides how many messages to ask each partition for, by what their leaders say that they have.
-/// Leaves those that have some and are not needed now.
+/// Decides how many messages to request from each partition, based on the leaders' counts.
+/// Non-empty partitions that are not needed yet stay in `left`.
 async fn share_out<'a>(
     context: &Context<'_>,
     left: &mut Vec<&'a Partition>,

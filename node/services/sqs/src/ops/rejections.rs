@@ -1,4 +1,4 @@
-//! What clients are told when the catalog rejects a command.
+//! Converts catalog rejections to API errors.
 
 use api_sqs::attributes::{POLICY_BYTES_MAX, STATEMENTS_MAX};
 use api_sqs::{dead_letters, errors};
@@ -7,8 +7,8 @@ use raft::command::catalog::{CatalogRejection, RejectionReason};
 
 use super::unexpected_reply;
 
-/// The error that the rejection of a queue's attributes is. Those about a redrive policy quote it
-/// as the caller wrote it.
+/// Converts a rejection of queue attributes to an error. Redrive policy errors quote the policy as
+/// the caller wrote it.
 pub(super) fn of_attributes(
     rejection: &CatalogRejection,
     redrive_policy: Option<&str>,
@@ -24,7 +24,7 @@ pub(super) fn of_attributes(
     quote(redrive_policy.unwrap_or(&rejection.subject))
 }
 
-/// The error that a rejection is.
+/// Converts a rejection to an error.
 pub(super) fn error(rejection: &CatalogRejection) -> ApiError {
     let subject = &rejection.subject;
     match rejection.reason() {

@@ -1,11 +1,12 @@
-//! Sends messages to the partitions where they belong.
+//! Routes sent messages to their partitions.
 //!
-//! - FIFO: a message group has one partition for good. A batch may concern several, each of which
-//!   takes its part for itself.
-//! - Standard: all messages of a call go to one partition, which follows from the call, so that a
-//!   repetition finds the first result there. A queue that has grown has other places for the same
-//!   calls: a repetition fences the call from those that it had before (`raft::machine::queue`,
-//!   fence) and only then goes to the one that it has now.
+//! On a FIFO queue, a message group has a fixed partition. A batch may span several partitions, and
+//! each handles its part independently.
+//!
+//! On a standard queue, all messages of a call go to one partition. It is derived from the call, so
+//! a retry finds the first result there. Growing the queue changes this mapping. A retry therefore
+//! fences the call on its earlier partitions (`raft::machine::queue`, fence) before it uses the
+//! current one.
 
 use std::collections::BTreeMap;
 
@@ -31,8 +32,8 @@ use super::{
 };
 use crate::view::{QueueView, QueueViewExt};
 
-/// How often a call looks for its place: once, and once more if this node did not know how the
-/// queue has grown.
+/// Attempts to find a call's partition. The second is needed if this node had not seen the queue
+/// grow.
 const ATTEMPTS_MAX: usize = 2;
 
 #[warn(clippy::large_futures, reason = "each send copies these futures")]
@@ -89,7 +90,8 @@ pub(super) struct Added {
     pub(super) sequence: Option<SequenceNumber>,
 }
 
-/// Adds messages; says of each what became of it, in order. An error is one of the whole call.
+/// Adds messages and returns one result per message, in order. The outer error fails the whole
+/// call.
 pub(super) async fn put(
     context: &Context<'_>,
     name: &QueueRef,
@@ -110,7 +112,7 @@ pub(super) async fn put(
     Ok(added.collect())
 }
 
-/// Each message where its group belongs.
+/// Sends each message to the partition of its message group.
 pub(super) async fn put_by_group(
     context: &Context<'_>,
     queue: &QueueView,
@@ -146,14 +148,14 @@ pub(super) async fn put_by_group(
     Ok(all.into_iter().flatten().collect())
 }
 
-/// If nothing was added, the SDK may as well repeat the whole call.
+/// Returns an error if nothing was added, so that the SDK can retry the whole call.
 fn failure_of_all<P, I>(done: &[(P, I, Result<Vec<SentEntry>>)]) -> Option<error::ApiError> {
     let mut failures = done.iter().filter_map(|(_, _, sent)| sent.as_ref().err());
     let first = failures.next()?;
     (failures.count() + 1 == done.len()).then(|| first.clone())
 }
 
-/// All messages in the partition that the call has; with that partition.
+/// Sends all messages to the call's partition. Returns that partition and its answer.
 async fn put_anywhere(
     context: &Context<'_>,
     name: &QueueRef,
@@ -161,14 +163,14 @@ async fn put_anywhere(
     entries: Vec<SendEntry>,
 ) -> Result<(Partition, QueueAnswer)> {
     let command = encode_command(context, QueueOp::Send(Send { entries }));
-    // Who made a call before may have known of a growth that this node does not know of yet.
+    // An earlier attempt may have seen a growth that this node has not seen yet.
     let mut newer = match context.may_be_retry() {
         true => Some(current_queue(context, name).await?),
         false => None,
     };
     for _ in 0..ATTEMPTS_MAX {
         let queue = newer.as_deref().unwrap_or(queue);
-        // The first time, if the call says that it is one, there is nothing to fence.
+        // A call that is known to be a first attempt needs no fencing.
         if newer.is_some() {
             for earlier in
                 queue.earlier_partitions(context.number(), context.backend.env.clock.now())

@@ -1,12 +1,11 @@
-//! Carries messages that leave a partition to the one that they go to: see `raft::machine::queue`,
+//! Transfers outgoing messages to their target partitions. See `raft::machine::queue` and
 //! `raft/machine/src/queue/outbox.rs`.
 //!
-//! The leader of the partition that they leave does so. It repeats itself until the other side has
-//! them, in the order in which they left; whoever leads next goes on from there. Nothing here has
-//! to be remembered.
+//! The leader of the source partition sends them in order and retries until the target has them. A
+//! new leader resumes from the outbox, so the worker keeps no state.
 //!
-//! It hears of them when the entry is applied that lets them go. It looks again by itself where
-//! messages were blocked on their way.
+//! The worker wakes when an applied entry adds messages to the outbox. It polls while a transfer is
+//! blocked.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -26,17 +25,17 @@ use raft::machine::catalog::arn;
 use raft::machine::queue::{OutboxEntry, Queue};
 use raft::types::GroupId;
 
-/// The pause after which messages are tried again that were blocked on their way.
+/// Delay before retrying a blocked transfer.
 const BLOCKED_PAUSE: Duration = Duration::from_millis(500);
-/// Messages carried at a time, and their bytes.
+/// Maximum messages and bytes per transfer.
 const MESSAGES_MAX: usize = 100;
 const BYTES_MAX: usize = 1 << 20;
 
-/// What it needs to know and to reach.
+/// The worker that drains partition outboxes.
 pub(crate) struct Courier {
-    /// Gives its commands.
+    /// Sends the worker's commands.
     pub internal: InternalClient,
-    /// Knows what this node leads.
+    /// The Raft groups on this node.
     pub groups: Arc<Groups>,
 }
 
@@ -78,7 +77,7 @@ impl Courier {
         self.groups.get(id).filter(|group| group.leadership().leads)
     }
 
-    /// Carries the next messages. Returns whether there were any, or `None` if they are blocked.
+    /// Transfers the next messages. Returns whether there were any, or `None` if they are blocked.
     async fn carry(&self, group: &Group, budget: &Budget) -> Option<bool> {
         let origin = group.id();
         let mut held = budget.reserve(BYTES_MAX).await;
@@ -89,12 +88,10 @@ impl Courier {
         let Some((entries, messages)) = batch else {
             return Some(false);
         };
-        // If they cannot be read, the replica stops; if nothing can read now, they are asked
-        // for again.
+        // A read error stops the replica. If reading is only unavailable, the worker retries.
         let messages = group.read_payloads(messages).await.ok()?;
         held.keep(messages.iter().map(Message::encoded_len).sum());
-        // What is for one partition goes there together, in its order; one that cannot be
-        // reached does not keep back the others.
+        // Send one ordered run per target, so that an unreachable target does not block the others.
         let mut runs: BTreeMap<GroupId, Vec<_>> = BTreeMap::new();
         for (entry, message) in entries.into_iter().zip(messages) {
             let run = runs.entry(entry.target).or_default();
@@ -109,7 +106,7 @@ impl Courier {
         Some(!carried.is_empty())
     }
 
-    /// Carries messages that go to one partition.
+    /// Transfers a run of messages to one partition.
     async fn carry_run(
         &self,
         origin: GroupId,
@@ -147,7 +144,7 @@ impl Courier {
 }
 
 fn incoming((entry, message): (OutboxEntry, Delivered), source: &str) -> Incoming {
-    // The node that sent it encoded them; what cannot be read is none.
+    // The sending node encoded the attributes. Treat undecodable ones as empty.
     let mut attributes = Attributes::decode(message.attributes).unwrap_or_default();
     let is_dead_letter = entry.task == 0;
     if is_dead_letter {
@@ -155,7 +152,7 @@ fn incoming((entry, message): (OutboxEntry, Delivered), source: &str) -> Incomin
         attributes.received_before =
             attributes.received_before.saturating_add(message.receive_count);
     } else {
-        // What is moved begins anew.
+        // A moved message starts over as a new one.
         attributes.dead_letter_source.clear();
         attributes.received_before = 0;
     }

@@ -1,10 +1,9 @@
-//! Gives standard queues more partitions.
+//! Adds partitions to saturated standard queues.
 //!
-//! A partition is saturated when its log takes batches as fast as it can, each is as large as a
-//! batch may be, and more commands wait: more clients would only wait longer. Short of that it
-//! takes more in simply by larger batches. The leader of a partition that has been saturated for a
-//! while has the catalog double the queue's partitions, up to a limit. New ones are led by the
-//! nodes that lead least.
+//! A partition is saturated when its log commits full batches back to back and commands still wait.
+//! More clients would then only add latency. Below that point, larger batches absorb more load.
+//! After sustained saturation, the leader asks the catalog to double the queue's partitions, up to
+//! a limit. The nodes that lead the fewest groups lead the new partitions.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -24,27 +23,27 @@ use raft::types::{GroupId, Millis};
 
 use crate::view::{Queue, QueueView, QueueViewExt};
 
-/// How often partitions are looked at.
+/// Interval between load checks.
 const INTERVAL: Duration = Duration::from_secs(1);
-/// Partitions for each node, unless another limit is set: more than one, because a partition uses
-/// one processor at a time.
+/// Default limit of partitions per node. It exceeds one because a partition uses one core at a
+/// time.
 const PER_NODE: u32 = 2;
 /// How long the catalog may take to catch up.
 const TIMEOUT: Duration = Duration::from_secs(2);
 
-/// What it needs to know and to reach.
+/// The worker that grows saturated queues.
 pub(crate) struct PartitionScaling {
-    /// Gives its commands.
+    /// Sends the worker's commands.
     pub internal: InternalClient,
-    /// Knows what this node leads.
+    /// The Raft groups on this node.
     pub groups: Arc<Groups>,
-    /// How many there may be, and when there are too few.
+    /// The partition limit and the saturation thresholds.
     pub partitions: Partitions,
     /// Counts the queues that grew.
     pub grown: Arc<AtomicU64>,
 }
 
-/// What is known of a partition that this node leads.
+/// The observed load of a partition that this node leads.
 #[derive(Default)]
 struct Seen {
     load: Load,
@@ -69,7 +68,7 @@ impl Sweep for PartitionScaling {
 }
 
 impl PartitionScaling {
-    /// The partitions that have been saturated for so long that their queues are to grow.
+    /// Returns the partitions that have been saturated long enough for their queues to grow.
     fn look(&self, updates: &mut Updates, seen: &mut BTreeMap<GroupId, Seen>) -> Vec<GroupId> {
         let UpdateBatch { open, closed } = updates.look(&self.groups);
         let (led, followed): (Vec<_>, Vec<_>) =
@@ -98,8 +97,7 @@ impl PartitionScaling {
         load.batches > 0 && load.full * 100 >= load.batches * percent
     }
 
-    /// Lets the queue of a partition grow, unless it has all that it may have, or has grown a
-    /// moment ago.
+    /// Grows a partition's queue, unless it is at the limit or grew recently.
     async fn grow(&self, group: GroupId) -> Result<(), RouteError> {
         let catalog = &self.internal.catalog;
         let record = catalog.read(|c| c.group(group).cloned());
@@ -141,9 +139,8 @@ impl PartitionScaling {
         Ok(())
     }
 
-    /// Tells the partitions at once. They would hear of it with their next commands, but receives
-    /// that wait at them must look for messages in the new ones, too. One that cannot be told now
-    /// hears of it in that way.
+    /// Sends the new partition count to all partitions now, because waiting receives must also
+    /// check the new ones. An unreachable partition gets it with its next command.
     async fn tell(&self, queue: &QueueView) {
         let configured = queue.partitions.iter().map(|partition| {
             let configure = QueueOp::Configure(queue.configure());

@@ -24,26 +24,27 @@ use super::retries::{FUNCTION_PAUSE, STRIKES_MAX, attempts_during};
 use super::state::EndpointState;
 use super::target::Target;
 
-/// The pause before something is tried again that did not fail for the endpoint's sake.
+/// Delay before retrying after a failure that the endpoint did not cause.
 const OWN_PAUSE: Duration = Duration::from_secs(5);
-/// The longest wait of a message for its call.
+/// Maximum time a message waits for its call to start.
 const WAIT_MAX: Duration = Duration::from_secs(12);
-/// The longest call. It may take two requests: one for a token or a challenge, and the real one.
+/// Maximum duration of a call. It may need two requests: one for a token or challenge, and the
+/// delivery.
 const CALL_MAX: Duration = Duration::from_secs(30);
 /// The longest pause between probes, unless the retry policy has only shorter delays.
 const PROBE_PAUSE_MAX: Duration = Duration::from_secs(20);
 /// The message on which this worker panics if [`Bug::PoisonPanics`] is planted.
 const POISON: &[u8] = b"poison: the worker panics on this message";
 
-/// What becomes of a message in its queue.
+/// The action to take on a message after an attempt.
 pub(super) enum Settled {
-    /// It goes.
+    /// Delete the message.
     Done(Receipt),
-    /// It is tried again.
+    /// Retry the message later.
     Later(VisibilityEntry),
 }
 
-/// A message that was received, with its place in its endpoint's lane.
+/// A received message, with its slot in the endpoint's lane.
 pub(super) struct Attempt<'a> {
     worker: &'a Endpoints,
     turn: &'a Turn,
@@ -55,7 +56,8 @@ pub(super) struct Attempt<'a> {
     receipt: Receipt,
 }
 
-/// An attempt that has nothing to say about its endpoint. The message returns after this time.
+/// An attempt that ended without a verdict on the endpoint. The message is retried after this
+/// delay.
 struct Postponed(Duration);
 
 impl<'a> Attempt<'a> {
@@ -79,8 +81,8 @@ impl<'a> Attempt<'a> {
         }
     }
 
-    /// Sends the message, unless its subscription has ended. A message on which that panics again
-    /// and again is given up.
+    /// Sends the message, unless its subscription has ended. A message that causes repeated panics
+    /// is abandoned.
     pub(super) async fn run(self, _share: Held) -> Settled {
         let (guard, group) = (self.turn.guard(), Some(self.turn.group));
         let settled = match guard.catch(group, self.deliver()).await {
@@ -186,7 +188,7 @@ impl<'a> Attempt<'a> {
         pause
     }
 
-    /// Puts back or gives up a message whose endpoint is down. It is signed only if it becomes a
+    /// Postpones or abandons a message whose endpoint is down. It is signed only if it becomes a
     /// dead letter.
     async fn spare(&self, target: &Target, outage: &Outage) -> Result<Settled, Postponed> {
         self.worker.metrics.spared();

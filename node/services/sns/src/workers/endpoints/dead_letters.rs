@@ -1,4 +1,4 @@
-//! What becomes of messages that an endpoint does not take.
+//! Handles messages that cannot be delivered to an endpoint.
 
 use api_sqs::body::sanitize;
 use bytes::Bytes;
@@ -14,11 +14,12 @@ use super::report::Ended;
 use crate::workers::topics::attributes_of;
 
 impl Endpoints {
-    /// Sends a message to the subscription's dead-letter queue, as it would have been delivered. If
-    /// it has none, or one that does not exist, the message is lost.
+    /// Sends a message to the subscription's dead-letter queue, as it would have been delivered.
+    /// Without such a queue, the message is lost.
     ///
     /// # Errors
-    /// If the queue does not answer. Then the message may be there nevertheless.
+    ///
+    /// If the queue does not answer. The message may still have arrived.
     pub(super) async fn bury(
         &self,
         group: GroupId,
@@ -36,7 +37,7 @@ impl Endpoints {
         let found = self.internal.catalog.resource::<Queue>(key, self.timeout);
         let queue = found.await;
         let queue = queue.map_err(|_| RouteError::Unavailable(GroupId::CATALOG))?;
-        // A FIFO queue needs a message group, which these have not.
+        // A FIFO queue needs a message group, which these messages lack.
         let Some(queue) = queue.filter(|queue| !queue.settings.fifo) else {
             self.metrics.lost();
             self.count(ended, |totals| totals.redrives_failed += 1);
@@ -52,7 +53,7 @@ impl Endpoints {
         let send = QueueOp::Send(Send {
             entries: vec![entry],
         });
-        // The first partition is there for good: it knows what it has.
+        // Always use the first partition: it is permanent, so it can detect duplicates.
         let to = queue.partitions[0].group;
         self.internal
             .queue_once(to, invocation(group, ended.message), send)

@@ -1,19 +1,19 @@
-//! Sends messages to endpoints that are no queues: HTTP servers, functions, people, and apps on
-//! devices.
+//! Sends messages to endpoints other than queues: HTTP servers, functions, email, SMS and mobile
+//! apps.
 //!
-//! A topic's deliveries are a queue that no client sees: a resource of their own, whose partition
-//! is a queue's machine. Topics put messages there as they do for queues that have subscribed
-//! (`workers/topics/post.rs`). Platform applications and an account's text messages have such
-//! queues, too, for what is published to a single endpoint. So the state of each delivery is agreed
-//! and on disk: what waits, how often it was tried, and when it is tried again.
+//! A topic's deliveries wait in a hidden queue, a separate resource backed by a queue machine.
+//! Topics write to it as they do to subscribed queues (`workers/topics/post.rs`). Platform
+//! applications and SMS have such queues too, for messages published directly to one endpoint.
+//! Delivery state is therefore replicated and durable: pending messages, attempt counts and retry
+//! times.
 //!
-//! The leader of such a partition receives messages, sends them, and deletes what has arrived
-//! ([`serve`]). After a failure a message is invisible until the subscription's policy has it tried
-//! again; when that gives up, it becomes a dead letter. A message may arrive more than once: a new
-//! leader sends again what the last one was sending ([`takeover`]).
+//! The partition's leader receives messages, sends them, and deletes the delivered ones
+//! ([`serve`]). A failed message stays invisible until the subscription's policy retries it. After
+//! the last retry it becomes a dead letter. A message may arrive more than once, because a new
+//! leader resends whatever was in flight ([`takeover`]).
 //!
-//! Each subscription is a message group, and has a lane (`workers::frame::lanes`). A slow or
-//! throttled endpoint occupies no more than that, and keeps nobody else waiting.
+//! Each subscription is a message group and has a lane (`workers::frame::lanes`). A slow or
+//! throttled endpoint fills only its own lane and does not delay others.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -51,20 +51,20 @@ use state::EndpointStates;
 use takeover::Takeovers;
 use target::Targets;
 
-/// The pause before a group is looked at again whose leader does not know the time yet, or cannot
-/// get a command done.
+/// Delay before rechecking a group whose leader does not know the time yet or cannot commit a
+/// command.
 const LEADER_PAUSE: Duration = Duration::from_secs(1);
 
-/// What it needs to know and to reach.
+/// The worker that delivers to endpoints.
 pub(crate) struct Endpoints {
     internal: InternalClient,
     groups: Arc<Groups>,
     signing: Arc<Signing>,
     metrics: Arc<Deliveries>,
     topics: Arc<Topics>,
-    /// Where links in messages lead.
+    /// The base URL of links in messages.
     endpoint: Endpoint,
-    /// How long a queue may take to be found.
+    /// Timeout for looking up a queue.
     timeout: Duration,
     gateways: Gateways,
     targets: Targets,
@@ -72,27 +72,27 @@ pub(crate) struct Endpoints {
     takeovers: Takeovers,
 }
 
-/// What makes a worker.
+/// The worker's dependencies.
 pub(crate) struct Parts {
-    /// Gives its commands.
+    /// Sends the worker's commands.
     pub internal: InternalClient,
-    /// Knows what this node leads.
+    /// The Raft groups on this node.
     pub groups: Arc<Groups>,
-    /// Signs what it sends.
+    /// Signs outgoing messages.
     pub signing: Arc<Signing>,
-    /// Counts what becomes of it.
+    /// Counts delivery outcomes.
     pub metrics: Arc<Deliveries>,
-    /// Counts the same for each topic.
+    /// Counts delivery outcomes per topic.
     pub topics: Arc<Topics>,
-    /// Where links in messages lead.
+    /// The base URL of links in messages.
     pub endpoint: Endpoint,
-    /// How long a queue may take to be found.
+    /// Timeout for looking up a queue.
     pub timeout: Duration,
-    /// How it connects.
+    /// Opens outgoing connections.
     pub net: Arc<dyn raft::env::Net>,
     /// Whether subscribers may have private addresses.
     pub allows_private: bool,
-    /// Services through which it reaches people, apps and functions.
+    /// External gateways: email, SMS, push and Lambda.
     pub gateways: config::Gateways,
 }
 
@@ -120,7 +120,7 @@ impl Endpoints {
         }
     }
 
-    /// The resource whose deliveries a group has.
+    /// The resource that owns a group's delivery queue.
     fn sender(&self, group: GroupId) -> Option<ResourceKey> {
         self.internal.catalog.read(|c| {
             let key = c.group(group)?.resource.as_ref()?;

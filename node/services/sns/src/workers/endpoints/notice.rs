@@ -1,4 +1,4 @@
-//! Notifications and confirmations, in the forms in which subscribers get them.
+//! Formats notifications and confirmations for subscribers.
 
 use anyhow::Context;
 use api_sns::notification::{
@@ -17,18 +17,18 @@ use super::target::Subscribed;
 use crate::signing::{Signature, Signing};
 use crate::workers::topics::attributes_of;
 
-/// What a subscriber is told.
+/// A notification or confirmation for one subscriber.
 pub(super) struct Notice<'a> {
     pub(super) subscribed: &'a Subscribed,
     pub(super) fields: &'a DeliveryFields,
     /// The message.
     pub(super) text: &'a Bytes,
-    /// Where links lead.
+    /// The base URL of links.
     pub(super) endpoint: &'a Endpoint,
 }
 
 impl Notice<'_> {
-    /// The body of a request: the message, or JSON around it.
+    /// The request body: the raw message or a JSON envelope.
     pub(super) async fn body(&self, signing: &Signing) -> anyhow::Result<Bytes> {
         match self.fields.kind() {
             DeliveryKind::Notification if self.subscribed.raw => Ok(self.text.clone()),

@@ -1,4 +1,5 @@
-//! What is sent to an endpoint, and on which way. Each attempt sends the same.
+//! Builds the payload and selects the transport for an endpoint. Every attempt sends the same
+//! payload.
 
 use anyhow::Context;
 use api_wire::endpoint::Endpoint;
@@ -16,14 +17,14 @@ use crate::phones::Phones;
 use crate::signing::Signing;
 use crate::workers::topics::attributes_of;
 
-/// A message on its way.
+/// A message that is ready to send.
 pub(super) struct Outbound {
-    /// What the endpoint gets, and a dead letter has.
+    /// The payload for the endpoint, also used for a dead letter.
     pub(super) body: Bytes,
     pub(super) way: Transport,
 }
 
-/// The way to an endpoint, with what is needed on it beside the message.
+/// The transport to an endpoint, with its parameters.
 pub(super) enum Transport {
     Http { url: String, headers: HeaderMap },
     Function { arn: String },
@@ -32,21 +33,22 @@ pub(super) enum Transport {
     Push(Push),
 }
 
-/// What parcels are made of.
+/// The inputs for building an `Outbound`.
 pub(super) struct Contents<'a> {
     pub(super) target: &'a Target,
     pub(super) fields: &'a DeliveryFields,
     /// The message.
     pub(super) text: &'a Bytes,
-    /// Where links lead.
+    /// The base URL of links.
     pub(super) endpoint: &'a Endpoint,
 }
 
 impl Contents<'_> {
-    /// Packs a message.
+    /// Builds the outbound message.
     ///
     /// # Errors
-    /// If it cannot be signed now, or makes no request.
+    ///
+    /// If signing is unavailable, or no valid request can be built.
     pub(super) async fn pack(&self, signing: &Signing) -> anyhow::Result<Outbound> {
         let (body, way) = match &self.target.to {
             Recipient::Url(url) => {
@@ -106,7 +108,7 @@ impl Contents<'_> {
     }
 }
 
-/// Whether a message asks about a subscription.
+/// Whether a message is a subscribe or unsubscribe confirmation.
 pub(super) fn is_confirmation(fields: &DeliveryFields) -> bool {
     fields.kind() != DeliveryKind::Notification
 }

@@ -1,4 +1,4 @@
-//! Who gets a message: what a subscription's protocol and address stand for.
+//! Resolves a subscription's protocol and address to a recipient.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use raft::command::catalog::ResourceKey;
 
 use crate::view::{TextMessages, text_messages_key};
 
-/// Who gets a message.
+/// The recipient of a message.
 pub(super) enum Recipient {
     Url(String),
     /// The ARN of a function.
@@ -27,7 +27,7 @@ pub(super) enum Recipient {
 }
 
 impl Recipient {
-    /// What a subscription calls it.
+    /// The address as it appears in a subscription.
     pub(super) fn address(&self) -> String {
         match self {
             Recipient::Url(address)
@@ -41,7 +41,7 @@ impl Recipient {
     }
 }
 
-/// Whose text message it is.
+/// The account that sends an SMS message.
 pub(super) struct Account {
     pub(super) key: ResourceKey,
     pub(super) settings: SmsSettings,
@@ -66,7 +66,7 @@ pub(super) fn recipient(
             account: Account::of(catalog, sender),
         },
         Protocol::Application => Recipient::Device(EndpointRef::read(&address)?),
-        // Topics hand messages to queues themselves, and nothing else can subscribe.
+        // Topics deliver to queues directly, and Firehose cannot be subscribed.
         Protocol::Sqs | Protocol::Firehose => return None,
     })
 }

@@ -1,4 +1,4 @@
-//! Says what became of a message: in its topic's numbers, and in the log that its topic wants.
+//! Reports delivery outcomes to the topic's metrics and its delivery status log.
 
 use api_sns::delivery_status::DeliveryStatus;
 use api_sns::endpoint::hide_password;
@@ -20,13 +20,13 @@ pub(super) struct Ended<'a> {
     pub(super) target: &'a Target,
     pub(super) fields: &'a DeliveryFields,
     pub(super) message: &'a Delivered,
-    /// What the endpoint answered.
+    /// The endpoint's response.
     pub(super) response: &'a str,
     pub(super) is_success: bool,
 }
 
 impl Endpoints {
-    /// Counts a message of a topic.
+    /// Updates the counters if the sender is a topic.
     pub(super) fn count(&self, ended: &Ended<'_>, count: impl FnOnce(&mut TopicTotals)) {
         if ended.sender.resource_type() == ResourceType::Topic {
             self.topics.count(ended.sender, count);
@@ -41,7 +41,7 @@ impl Endpoints {
             true => totals.delivered += 1,
             false => totals.failed += 1,
         });
-        // What was published to one endpoint alone has the id that its queue gave it.
+        // A direct message uses the id that its delivery queue assigned.
         let own = [&ended.fields.message_id, &ended.message.message_id];
         let id = own.iter().find_map(|id| id.as_ref().try_into().ok());
         let id = MessageId(id.unwrap_or_default());

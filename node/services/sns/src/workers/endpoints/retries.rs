@@ -1,12 +1,12 @@
-//! How attempts are counted where the number of receives does not tell.
+//! Counts attempts in cases where the receive count is not enough.
 
 use std::time::Duration;
 
 use api_sns::delivery_policy::RetryPolicy;
 use node_core::workers::frame::lanes::Outage;
 
-/// A message is given up after this many failures that it caused itself: errors of its function, or
-/// panics. Lambda, too, runs a function three times for an event.
+/// A message is abandoned after this many failures that it caused itself: function errors or
+/// panics. Lambda also runs a function three times for an event.
 pub(super) const STRIKES_MAX: u32 = 3;
 /// Lambda waits one minute after a function's first error, and two after the second.
 pub(super) const FUNCTION_PAUSE: Duration = Duration::from_secs(60);

@@ -1,5 +1,5 @@
-//! Serves the endpoints of a topic, or of another sender: receives messages, has them sent, and
-//! settles what became of them.
+//! The delivery loop for a topic or another sender: receives messages, sends them, and commits the
+//! outcomes.
 
 use std::time::Duration;
 
@@ -16,27 +16,28 @@ use super::Endpoints;
 use super::attempt::{Attempt, Settled};
 use super::commands::{RECEIVE_MAX, read, receive, settle};
 
-/// Messages of a group that are sent, or wait for their call, at a time.
+/// Maximum messages per group that are being sent or waiting for their call.
 const UNDER_WAY_MAX: usize = 1_024;
-/// Beyond this many, the rest is kept for endpoints that answer promptly.
+/// Above this count, the remaining capacity is reserved for endpoints that answer promptly.
 const CROWDED: usize = 256;
-/// What a message counts against the budget at most: SNS's limit, and the endpoint's answer.
+/// The most that a message counts against the budget: SNS's size limit plus the endpoint's
+/// response.
 const MESSAGE_BYTES_MAX: usize = (1 << 20) + ANSWER_BYTES_MAX;
-/// The longest pause in which nothing happens while messages wait.
+/// Maximum idle time while messages are waiting.
 const PAUSE: Duration = Duration::from_secs(1);
-/// The pause after all is sent. The next look finds out when a message is due again.
+/// The pause after everything is sent. The next check determines when a message is due again.
 const DONE_PAUSE: Duration = Duration::from_millis(1);
 
 type InFlight<'a> = FuturesUnordered<BoxFuture<'a, Settled>>;
 
 impl Endpoints {
-    /// Sends messages until no endpoint can get one, or another node leads. Returns the pause
-    /// before the next look.
+    /// Sends messages until no endpoint can take one or leadership is lost. Returns the delay
+    /// before the next check.
     pub(super) async fn serve(&self, turn: &Turn, sender: &ResourceKey) -> Duration {
         let (id, budget) = (turn.group, turn.budget());
         let mut under_way = InFlight::new();
         let mut rests_until = Instant::now();
-        // It outlives an iteration, so that it keeps its place in the budget's queue.
+        // The reservation outlives an iteration, so that it keeps its place in the budget's queue.
         let mut reserving = None;
         while let Some(group) = self.groups.get(id).filter(|group| group.leadership().leads) {
             let mut applied = group.replica().applied();
@@ -56,7 +57,7 @@ impl Endpoints {
             if !(has_more && has_room) {
                 reserving = None;
             }
-            // Its messages wait for somebody, and so it must not be parked.
+            // The group has pending messages, so it must not be parked.
             group.note_use();
             tokio::select! {
                 // Each receive is followed by a settlement, so neither starves the other.
@@ -67,7 +68,8 @@ impl Endpoints {
                     reserving = None;
                     let messages = receive(&group, max, busy).await;
                     if messages.is_empty() {
-                        // Those that were there were too old, or too many are in flight since.
+                        // The visible messages had expired, or the in-flight limit has been reached
+                        // since.
                         rests_until = after(Instant::now(), PAUSE);
                     }
                     for message in messages {
@@ -91,8 +93,8 @@ impl Endpoints {
     }
 }
 
-/// Waits for room for a receive, and says how many messages it may take. A receive cannot be
-/// limited for each endpoint, so it takes only one while room is scarce.
+/// Reserves budget for a receive, and returns how many messages it may take. A receive has no
+/// per-endpoint limit, so it takes only one message while the budget is scarce.
 async fn reserve(budget: &Budget) -> (u32, Held) {
     let max = if budget.is_scarce() { 1 } else { RECEIVE_MAX };
     (max, budget.reserve(max as usize * MESSAGE_BYTES_MAX).await)
@@ -103,7 +105,7 @@ fn has_visible(group: &Group, busy: &[String]) -> bool {
     read(group, |queue, now| queue.has_visible_except(busy, now)).unwrap_or_default()
 }
 
-/// What is done already.
+/// Collects the attempts that have already finished.
 fn ready(under_way: &mut InFlight<'_>) -> Vec<Settled> {
     let done = std::iter::from_fn(|| under_way.next().now_or_never().flatten());
     done.collect()

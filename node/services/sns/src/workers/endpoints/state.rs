@@ -1,5 +1,5 @@
-//! What a leader remembers of its endpoints between turns. A new leader starts without it, which
-//! costs a few more attempts.
+//! Endpoint state that a leader keeps between turns. A new leader starts without it, which costs a
+//! few extra attempts.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,7 +15,7 @@ const SWEEP_INTERVAL: Duration = Duration::from_secs(60);
 /// How long a message's strikes are kept after the latest one.
 const STRIKES_KEPT: Duration = Duration::from_secs(600);
 
-/// The memory of each group.
+/// The endpoint state of all groups.
 #[derive(Default)]
 pub(super) struct EndpointStates(Mutex<All>);
 
@@ -25,11 +25,11 @@ struct All {
     swept: Option<Instant>,
 }
 
-/// The memory of one group.
+/// The endpoint state of one group.
 #[derive(Default)]
 pub(super) struct EndpointState {
     pub(super) lanes: Lanes,
-    /// By a message's sequence: how many, and when the latest was.
+    /// The strike count and the time of the latest strike, by message sequence.
     strikes: Mutex<BTreeMap<u64, (u32, Instant)>>,
 }
 
@@ -41,7 +41,7 @@ impl EndpointStates {
             .is_none_or(|swept| now.duration_since(swept) >= SWEEP_INTERVAL)
         {
             all.swept = Some(now);
-            // A turn that holds a memory may still add to it.
+            // A turn that holds the state may still add to it.
             all.by_group
                 .retain(|_, memory| !memory.forget_old(now) || Arc::strong_count(memory) > 1);
         }
@@ -58,7 +58,7 @@ impl EndpointState {
         *count
     }
 
-    /// Returns whether nothing is left.
+    /// Removes old entries. Returns whether the state is now empty.
     fn forget_old(&self, now: Instant) -> bool {
         let mut strikes = self.strikes.lock();
         strikes.retain(|_, (_, latest)| now.duration_since(*latest) < STRIKES_KEPT);

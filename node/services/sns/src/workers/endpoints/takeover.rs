@@ -1,7 +1,7 @@
-//! A new leader of deliveries first frees what the last one was sending.
+//! A new leader of a delivery queue first releases the messages that its predecessor was sending.
 //!
-//! Those messages are invisible for as long as sending may take at worst. The last leader cannot
-//! say any more what became of them, so that nothing is won by waiting.
+//! Those messages are invisible for the worst-case delivery time. The previous leader can no longer
+//! report their outcomes, so waiting gains nothing.
 
 use std::collections::BTreeMap;
 
@@ -32,7 +32,8 @@ impl Takeovers {
         self.0.lock().by_group.get(&group.id()) != Some(&term)
     }
 
-    /// Takes a group over if that is due. Nothing of it may be in hand. Says whether it is done.
+    /// Takes over a group if needed. No delivery of the group may be in progress. Returns whether
+    /// it succeeded.
     pub(super) async fn take_over(&self, group: &Group, groups: &Groups) -> bool {
         if !self.is_due(group) {
             return true;
@@ -47,7 +48,7 @@ impl Takeovers {
 }
 
 impl Terms {
-    /// Groups that are not led here any more are swept out whenever the number has doubled.
+    /// Groups that this node no longer leads are removed whenever the map has doubled in size.
     fn insert(&mut self, id: GroupId, term: u64, groups: &Groups) {
         if self.by_group.len() >= GROUPS_MIN.max(2 * self.after_sweep) {
             let is_led = |id| groups.get(id).is_some_and(|group| group.leadership().leads);

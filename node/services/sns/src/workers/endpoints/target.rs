@@ -1,4 +1,4 @@
-//! Where a message goes, and how it is tried again.
+//! Resolves a message's destination and retry policy.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -26,25 +26,25 @@ use super::outbound::is_confirmation;
 use super::recipient::{Recipient, recipient};
 use crate::view::{Topic, TopicView, TopicViewExt, text_messages_key, topic_of};
 
-/// A subscription that has ended or changed may count as it was for so long.
+/// How long a subscription is cached. Changes and deletions may go unnoticed for this long.
 const FRESH: Duration = Duration::from_secs(5);
-/// Subscriptions that are known before old ones are swept out.
+/// The cache size at which stale subscriptions are removed.
 const KNOWN_MAX: usize = 10_000;
 
-/// Where a message goes.
+/// A message's destination and delivery settings.
 pub(super) struct Target {
     pub(super) to: Recipient,
     pub(super) retries: RetryPolicy,
     pub(super) per_second_max: Option<u32>,
     /// The queue for messages that cannot be delivered.
     pub(super) dead_letters: Option<ResourceKey>,
-    /// None for what was published to this endpoint alone.
+    /// `None` for a message published directly to the endpoint.
     pub(super) subscribed: Option<Subscribed>,
     /// Which deliveries are logged.
     pub(super) log: StatusLog,
 }
 
-/// What a message says of its subscription.
+/// The subscription details needed to format a message.
 pub(super) struct Subscribed {
     pub(super) topic_arn: String,
     pub(super) arn: String,
@@ -54,21 +54,21 @@ pub(super) struct Subscribed {
 }
 
 impl Target {
-    /// What logs call it.
+    /// The target's name in logs.
     pub(super) fn name(&self) -> String {
         match (&self.subscribed, &self.to) {
             (Some(subscribed), _) => subscribed.arn.clone(),
             (None, Recipient::Device(device)) => device.to_string(),
-            // Numbers are personal data.
+            // Phone numbers are personal data.
             (None, _) => "a phone".to_owned(),
         }
     }
 }
 
-/// What was found of a subscription: nothing if it has ended.
+/// The result of a subscription lookup: `None` if the subscription has ended.
 type Found = Arc<OnceCell<Option<Arc<Target>>>>;
 
-/// Subscriptions that topics were asked for a moment ago, by the topic's group and their id.
+/// Recently looked-up subscriptions, by topic group and subscription id.
 #[derive(Default)]
 pub(super) struct Targets(Mutex<BTreeMap<(GroupId, Bytes), (Instant, Found)>>);
 
@@ -89,9 +89,11 @@ impl Targets {
 }
 
 impl Endpoints {
-    /// Where a message of `sender` goes; nowhere if its subscription has ended.
+    /// Resolves the target of a message from `sender`. Returns `None` if its subscription has
+    /// ended.
     ///
     /// # Errors
+    ///
     /// If the topic does not answer.
     pub(super) async fn target(
         &self,
@@ -126,7 +128,7 @@ impl Endpoints {
     }
 }
 
-/// Where a notification goes.
+/// The target of a notification.
 fn subscribed(
     catalog: &CatalogView,
     topic: &ResourceKey,
@@ -160,7 +162,7 @@ fn subscribed(
     })
 }
 
-/// Where a confirmation goes: its subscription gets nothing yet, or has ended.
+/// The target of a confirmation, whose subscription is pending or has ended.
 fn confirmed(
     catalog: &CatalogView,
     topic: &ResourceKey,
@@ -183,7 +185,7 @@ fn confirmed(
     })
 }
 
-/// Where a message goes that was published to one endpoint alone.
+/// The target of a message published directly to one endpoint.
 fn alone(catalog: &CatalogView, sender: &ResourceKey, fields: &DeliveryFields) -> Option<Target> {
     let protocol = match sender.resource_type() {
         ResourceType::PlatformApplication => Protocol::Application,
@@ -204,7 +206,7 @@ fn alone(catalog: &CatalogView, sender: &ResourceKey, fields: &DeliveryFields) -
     })
 }
 
-/// Which text messages of an account are logged.
+/// The delivery status log settings for an account's SMS messages.
 fn of_texts(catalog: &CatalogView, sender: &ResourceKey) -> StatusLog {
     let key = text_messages_key(&sender.account, &sender.region);
     let log = catalog.read(|c| Some(StatusLog::of_text_messages(&c.resource(&key)?.attributes)));

@@ -1,4 +1,4 @@
-//! Who gets which messages of a topic.
+//! Matches a topic's messages to its subscribers.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Weak};
@@ -24,38 +24,38 @@ use tokio::task::{JoinError, spawn_blocking};
 
 use super::message::Message;
 
-/// A subscription, as far as delivering needs to know it.
+/// The parts of a subscription that delivery needs.
 pub(super) struct Subscriber {
     pub(super) number: u64,
-    /// So many subscriptions directly before it have ended.
+    /// The number of ended subscriptions directly before this one.
     pub(super) ended_before: u64,
-    /// What its ARN ends with.
+    /// The last part of the subscription's ARN.
     pub(super) id: SubscriptionId,
-    /// The protocol by which it gets the messages.
+    /// The delivery protocol.
     pub(super) protocol: Protocol,
-    /// What its own text is called in messages with several: the protocol, or an app's platform.
+    /// Selects the subscriber's text in a structured message: the protocol, or an app's platform.
     pub(super) text_key: &'static str,
-    /// The queue that gets them, if it is one. Others get them by way of the topic's deliveries.
+    /// The subscribed queue, if any. Other endpoints are served through the topic's delivery queue.
     pub(super) queue: Option<ResourceKey>,
-    /// The partitions of that queue that share them.
+    /// The queue's partitions over which messages are spread.
     pub(super) spreads: Vec<Spread>,
-    /// The account that has subscribed it.
+    /// The account that owns the subscription.
     pub(super) owner: String,
-    /// Whether it gets them without an envelope.
+    /// Whether messages are delivered without an envelope.
     pub(super) raw: bool,
-    /// The queue for messages that the first one cannot take.
+    /// The dead-letter queue.
     pub(super) dead_letters: Option<ResourceKey>,
     pub(super) unsubscribe_url: String,
     /// Messages up to this sequence are replayed to it.
     pub(super) replayed_until: u64,
-    /// It gets later messages than this one.
+    /// Only messages after this sequence are delivered.
     after: u64,
-    /// It gets no messages that were published later, if there is an end.
+    /// If set, messages published after this time are not delivered.
     until: Option<Millis>,
 }
 
 impl Subscriber {
-    /// Has a partition take in messages of the subscription, or those that it has given up.
+    /// The command that makes a partition accept the subscription's messages or dead letters.
     pub(super) fn accept(
         &self,
         topic: GroupId,
@@ -73,7 +73,7 @@ impl Subscriber {
         self.queue.is_some() && !self.raw
     }
 
-    /// Whether a message is one of those for which the subscription holds.
+    /// Whether a message is within the subscription's range.
     fn is_for(&self, message: &Message) -> bool {
         let is_too_late = self.until.is_some_and(|until| message.published() > until);
         self.after < message.sequence && !is_too_late
@@ -83,7 +83,7 @@ impl Subscriber {
 /// The subscribers of a topic.
 pub(super) struct Audience {
     pub(super) subscribers: BTreeMap<u64, Subscriber>,
-    /// Those that get all messages.
+    /// Subscribers without a filter policy.
     unfiltered: Vec<u64>,
     /// Whether a queue gets envelopes.
     has_envelopes: bool,
@@ -106,7 +106,7 @@ impl Audience {
             let Some(mut subscriber) = subscriber(topic, endpoint, subscription, &settings) else {
                 continue;
             };
-            // None of those that have ended is there any more.
+            // Gaps in the numbering are subscriptions that have ended.
             subscriber.ended_before = number - before - 1;
             match settings
                 .filter
@@ -114,8 +114,7 @@ impl Audience {
             {
                 None => unfiltered.push(number),
                 Some(Ok(policy)) => policies.push((number, policy)),
-                // The API takes no such policy. Not to know it is no reason to send what was not
-                // asked for.
+                // The API rejects such policies. Deliver nothing rather than unwanted messages.
                 Some(Err(error)) => {
                     tracing::error!(%topic, number, %error, "cannot parse a filter policy");
                 }
@@ -131,7 +130,7 @@ impl Audience {
         }
     }
 
-    /// Who gets a message.
+    /// Finds the subscribers that get a message.
     pub(super) fn of_message(&self, message: &Message) -> Receivers {
         let filtered = self.matcher.filter(&Published {
             attributes: &message.attributes,
@@ -147,15 +146,15 @@ impl Audience {
     }
 }
 
-/// Who gets a message.
+/// The subscribers that get a message.
 pub(super) struct Receivers {
     /// The numbers of the subscriptions.
     pub(super) numbers: Vec<u64>,
-    /// How many others do not because of their filter policy, by reason.
+    /// The number of subscribers excluded by their filter policy, by reason.
     pub(super) unmatched: Vec<(&'static str, u64)>,
 }
 
-/// What metrics call a reason.
+/// The metric label for a reason.
 fn name(why: Unmatched) -> &'static str {
     match why {
         Unmatched::ByAttributes => "attributes",
@@ -211,8 +210,8 @@ fn subscriber(
     })
 }
 
-/// More subscriptions keep a thread of the runtime for too long: a publisher whose answer waits
-/// there would notice.
+/// Maximum subscriptions to process inline. More would block a runtime thread long enough for
+/// publishers to notice.
 const AT_ONCE_MAX: usize = 256;
 
 /// Audiences by topic, until their subscriptions change.
@@ -220,20 +219,20 @@ const AT_ONCE_MAX: usize = 256;
 pub(super) struct Audiences(Mutex<BTreeMap<GroupId, Known>>);
 
 struct Known {
-    /// Versions of subscriptions count from when a replica was opened.
+    /// Subscription versions restart when a replica is opened.
     replica: Weak<Group>,
     version: u64,
     audience: Arc<Audience>,
 }
 
-/// The subscriptions of a topic at a moment.
+/// A snapshot of a topic's subscriptions.
 pub(super) enum Found {
     Known(Arc<Audience>),
     Changed(u64, Vec<Arc<Subscription>>),
 }
 
 impl Found {
-    /// Whether a queue may get envelopes. If that is not known yet, one may.
+    /// Whether any queue may get envelopes. True if that is not known yet.
     pub(super) fn may_have_envelopes(&self) -> bool {
         match self {
             Found::Known(audience) => audience.has_envelopes,
@@ -243,7 +242,7 @@ impl Found {
 }
 
 impl Audiences {
-    /// To be called where messages are read, so that both are of one moment.
+    /// Call this while reading the messages, so that both come from the same state.
     pub(super) fn find(&self, group: &Arc<Group>, topic: &Topic) -> Found {
         let version = topic.subscriptions_version();
         let all = self.0.lock();
@@ -256,10 +255,11 @@ impl Audiences {
         }
     }
 
-    /// The audience that was found.
+    /// Returns the cached audience, or builds a new one.
     ///
     /// # Errors
-    /// If the node ends meanwhile.
+    ///
+    /// If the node shuts down meanwhile.
     pub(super) async fn resolve(
         &self,
         group: &Arc<Group>,
@@ -285,7 +285,7 @@ impl Audiences {
             audience: audience.clone(),
         };
         let mut all = self.0.lock();
-        // Replicas that were closed need none any more.
+        // Drop the entries of closed replicas.
         all.retain(|_, known| known.replica.strong_count() > 0);
         all.insert(group.id(), known);
         Ok(audience)

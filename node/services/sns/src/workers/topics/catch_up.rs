@@ -1,4 +1,4 @@
-//! Subscribers that are behind catch up, each by itself.
+//! Catches up each lagging subscriber independently.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,15 +13,14 @@ use raft::machine::Wake;
 use super::message::Message;
 use super::{BYTES_MAX, Delivery, bytes_of};
 
-/// The pause before a queue is tried again that has not taken its messages.
+/// Delay before retrying a queue that did not accept its messages.
 const PAUSE: Duration = Duration::from_secs(1);
-/// Queues that are tried at a time.
+/// Number of queues served concurrently.
 const QUEUES_AT_ONCE: usize = 64;
-/// How long a queue may take for a portion of its messages. The others wait for it to be tried
-/// again.
+/// Timeout for delivering one batch to a queue. The other queues' retries wait for it.
 const TIMEOUT: Duration = Duration::from_secs(3);
 
-/// The worker of those that are behind.
+/// The worker for lagging subscribers.
 pub(crate) struct CatchUps(pub(crate) Arc<Delivery>);
 
 impl Worker for CatchUps {
@@ -56,7 +55,7 @@ impl Worker for CatchUps {
     }
 }
 
-/// The subscribers that have less than the others.
+/// Returns the lagging subscribers.
 fn behind(group: &Group) -> Vec<Behind> {
     group.replica().read(|machine| {
         let Some(topic) = machine.as_topic() else {
@@ -72,8 +71,8 @@ fn behind(group: &Group) -> Vec<Behind> {
 }
 
 impl Delivery {
-    /// Delivers what a subscriber lacks, portion by portion. Returns the pause before the next
-    /// try, or `None` if it has everything that the others have.
+    /// Delivers a subscriber's backlog in batches. Returns the delay before the next attempt, or
+    /// `None` once it has caught up.
     async fn catch_up(
         &self,
         group: &Arc<Group>,
@@ -105,8 +104,8 @@ impl Delivery {
         None
     }
 
-    /// Delivers messages after `done` to a subscriber. Returns how far it is then, or nothing if
-    /// its queue does not answer.
+    /// Delivers messages after `done` to a subscriber. Returns its new position, or `None` if its
+    /// queue does not answer.
     async fn portion(
         &self,
         group: &Arc<Group>,
@@ -130,7 +129,7 @@ impl Delivery {
             .ok()?;
         let messages = group.read_payloads(messages).await.ok()?;
         held.keep(bytes_of(&messages));
-        // The rest is for the rounds.
+        // Later messages are left to the rounds.
         let messages = messages.into_iter().take_while(|message| message.sequence <= end);
         let messages: Vec<Message> = messages.map(Message::new).collect();
         let to = messages.last().map_or(end, |last| last.sequence);
@@ -140,7 +139,7 @@ impl Delivery {
         };
         let own = messages.iter().filter(gets);
         let own: Vec<&Message> = own.collect();
-        // One that has ended gets nothing.
+        // An ended subscription gets nothing.
         if let Some(subscriber) = audience.subscribers.get(&subscription)
             && !own.is_empty()
         {

@@ -1,4 +1,4 @@
-//! Has a queue take in messages, each once.
+//! Delivers messages to a queue exactly once.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -23,10 +23,10 @@ use super::audience::Subscriber;
 use super::message::Message;
 use super::{Delivery, spread};
 
-/// Bytes that a queue takes in with one command, and one message more.
+/// Byte limit of one accept command. The last message may exceed it.
 const ACCEPT_BYTES: usize = 1 << 20;
 
-/// A topic as messages name it.
+/// The topic details that delivery needs.
 pub(super) struct Sender {
     pub(super) key: ResourceKey,
     pub(super) group: GroupId,
@@ -34,23 +34,24 @@ pub(super) struct Sender {
     pub(super) fifo: bool,
     /// Where the sequence numbers of a FIFO topic start.
     pub(super) first_number: SequenceNumber,
-    /// What its endpoints get.
+    /// The topic's delivery queue for endpoints.
     pub(super) deliveries: ResourceKey,
     /// How its messages to queues are signed, if they are.
     pub(super) signature: Option<SignatureVersion>,
     /// Which deliveries to queues are logged.
     pub(super) log: StatusLog,
-    /// What its subscribers may get, if the topic's policy says it.
+    /// The data protection policy, if it has outbound rules.
     pub(super) protection: Option<Arc<Protection>>,
 }
 
 impl Delivery {
-    /// Has the subscriber's queue take in messages that it may have. Those that it can never take
-    /// become dead letters, or are lost if there is no queue for them.
+    /// Delivers permitted messages to the subscriber's queue. Messages that it can never accept
+    /// become dead letters, or are lost without a dead-letter queue.
     ///
     /// # Errors
-    /// If a queue does not answer within `timeout`, or there is no key to sign with. All messages
-    /// may be delivered again then. The time for signatures does not count.
+    ///
+    /// If a queue does not answer within `timeout`, or there is no signing key. It is then safe to
+    /// deliver all messages again. Signing does not count toward the timeout.
     pub(super) async fn deliver_all(
         &self,
         topic: &Sender,
@@ -173,7 +174,7 @@ fn admits(queue: &ResourceKey, topic: &str) -> bool {
     })
 }
 
-/// Messages in portions for single commands.
+/// Splits messages into batches that each fit one command.
 pub(super) fn portions(messages: Vec<Incoming>) -> Vec<Vec<Incoming>> {
     let (mut portions, mut bytes) = (vec![Vec::new()], 0);
     for message in messages {

@@ -1,4 +1,4 @@
-//! Logs deliveries to queues, if the topic wants that.
+//! Logs deliveries to queues if the topic enables it.
 
 use api_sns::delivery_status::DeliveryStatus;
 use api_wire::arn::Arn;
@@ -11,7 +11,7 @@ use super::message::Message;
 use crate::workers::status_log;
 
 impl Delivery {
-    /// Says what became of messages.
+    /// Logs the delivery status of messages.
     pub(super) fn log(
         &self,
         topic: &Sender,

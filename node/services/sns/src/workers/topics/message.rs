@@ -1,4 +1,4 @@
-//! A message of a topic's log, in the forms in which queues get it.
+//! A message from a topic's log, and the formats in which queues get it.
 
 use std::sync::OnceLock;
 
@@ -21,7 +21,7 @@ use super::deliver::Sender;
 use super::protect::Forms;
 use crate::signing::Signature;
 
-/// A queue takes no more attributes.
+/// SQS's limit on message attributes.
 const ATTRIBUTES_MAX: usize = 10;
 
 /// A message that is to be delivered.
@@ -30,20 +30,20 @@ pub(super) struct Message {
     pub(super) attributes: Vec<MessageAttribute>,
     message: LogMessage,
     fields: MessageFields,
-    /// What says who sent it, and as part of which trace.
+    /// The sender id and the trace header.
     origin: Attributes,
-    /// Each made for the first queue that needs it: as a new message, and as a replayed one.
+    /// The envelopes for normal and replayed delivery, each built on first use.
     envelopes: [OnceLock<Envelope>; 2],
-    /// What queues with raw delivery get, made for the first of them.
+    /// The body for raw delivery, built on first use.
     raw: OnceLock<Bytes>,
-    /// Made for the first queue that gets a signed envelope.
+    /// Set for the first queue that gets a signed envelope.
     signature: OnceLock<Signature>,
-    /// What subscribers get that may not have all of it.
+    /// Variants for subscribers that may not see all of the data.
     pub(super) forms: Forms,
 }
 
 impl Message {
-    /// The node that published it encoded its parts; what cannot be read is none.
+    /// The publishing node encoded the fields. Undecodable ones are treated as empty.
     pub(super) fn new(message: LogMessage) -> Message {
         let fields = MessageFields::decode(message.fields.clone()).unwrap_or_default();
         let (attributes, origin) = attributes_of(&fields.attributes);
@@ -60,8 +60,8 @@ impl Message {
         }
     }
 
-    /// The message with another text for all. If that of `own` was changed, it stays the one that
-    /// was written for this key.
+    /// Returns a copy with `text` as the body for all subscribers. If `own` is set, the text
+    /// remains specific to that key.
     pub(super) fn with_text(&self, own: Option<&'static str>, text: Vec<u8>) -> Message {
         let message = LogMessage {
             body: text.into(),
@@ -73,7 +73,7 @@ impl Message {
         changed
     }
 
-    /// What queues get.
+    /// The text for queues.
     pub(super) fn text(&self) -> &[u8] {
         let own = self.fields.bodies.get(Protocol::Sqs.as_str());
         own.map_or(&self.message.body, |text| text.as_bytes())
@@ -85,17 +85,17 @@ impl Message {
             .get_or_init(|| sanitize(self.text_for(Protocol::Sqs.as_str())))
     }
 
-    /// Its id.
+    /// The message id.
     pub(super) fn id(&self) -> MessageId {
         MessageId(self.message.id.as_ref().try_into().unwrap_or_default())
     }
 
-    /// When it was published.
+    /// The publish time.
     pub(super) fn published(&self) -> Millis {
         self.message.published
     }
 
-    /// Whether a queue can take it. An envelope does not count.
+    /// Whether a queue can accept the message. The envelope does not count toward the size.
     pub(super) fn fits(&self, queue: &QueueView, raw: bool) -> bool {
         let attributes = self.attributes.iter().map(MessageAttribute::size).sum::<usize>();
         let has_group = !queue.settings.fifo || !self.message.group.is_empty();
@@ -105,7 +105,7 @@ impl Message {
             && (!raw || self.attributes.len() <= ATTRIBUTES_MAX)
     }
 
-    /// The message as a subscriber's queue takes it in.
+    /// Formats the message for a subscriber's queue.
     pub(super) fn incoming(&self, topic: &Sender, to: &Subscriber, queue: &QueueView) -> Incoming {
         let (body, attributes) = if to.raw {
             (self.raw().clone(), self.fields.attributes.clone())
@@ -127,15 +127,15 @@ impl Message {
             attributes,
             group,
             deduplication_id,
-            // A queue whose level is not set yet takes a published message for a moved one.
+            // A queue whose feature level is not set yet treats a published message as a moved one.
             made_new: true,
             published: true,
             ..Incoming::default()
         }
     }
 
-    /// The message as a topic's deliveries take it in. Those of a subscription are a message group,
-    /// so that none of them keeps the others waiting.
+    /// Formats the message for the topic's delivery queue. Each subscription is a message group, so
+    /// that none blocks the others.
     pub(super) fn for_endpoint(&self, to: &Subscriber) -> Incoming {
         let fields = DeliveryFields {
             kind: DeliveryKind::Notification.into(),
@@ -157,18 +157,18 @@ impl Message {
         }
     }
 
-    /// Whether a subscriber gets a text of its own.
+    /// Whether the message has a specific text for this key.
     pub(super) fn has_text_for(&self, text_key: &str) -> bool {
         self.fields.bodies.contains_key(text_key)
     }
 
-    /// What subscribers with this key get: that of their protocol, or of their platform.
+    /// The text for a protocol or platform key, or else the default body.
     pub(super) fn text_for(&self, text_key: &str) -> Bytes {
         let own = self.fields.bodies.get(text_key);
         own.map_or_else(|| self.message.body.clone(), |text| text.clone().into())
     }
 
-    /// What a signature for queues signs.
+    /// The string to sign for deliveries to queues.
     pub(super) fn string_to_sign(&self, topic: &Sender) -> String {
         self.notification(topic, false).string_to_sign()
     }
@@ -177,9 +177,9 @@ impl Message {
         self.signature.get().is_some()
     }
 
-    /// To be called before the message is delivered.
+    /// Sets the signature. Call this before delivering the message.
     pub(super) fn sign(&self, signature: Signature) {
-        // A second one would be the same.
+        // A second signature would be identical.
         let _ = self.signature.set(signature);
     }
 
@@ -207,7 +207,7 @@ impl Message {
     }
 }
 
-/// Message attributes as `api` has them, of encoded [`Attributes`], and the rest of these.
+/// Decodes [`Attributes`] into the API's message attributes and the remaining fields.
 pub(in crate::workers) fn attributes_of(encoded: &Bytes) -> (Vec<MessageAttribute>, Attributes) {
     let mut attributes = Attributes::decode(encoded.clone()).unwrap_or_default();
     let own = std::mem::take(&mut attributes.message).into_iter();

@@ -1,13 +1,12 @@
-//! Delivers what is published to topics.
+//! Delivers messages published to topics.
 //!
-//! The leader of a topic does so in rounds ([`rounds`]): it reads the next messages of the log,
-//! finds out who gets which ([`audience`]) and in which form ([`protect`]), and has each queue take
-//! them in ([`deliver`]). Then the topic notes how far all subscribers are. One that does not
-//! answer soon is left behind, and catches up by itself ([`catch_up`]), so that it costs the others
-//! nothing.
+//! A topic's leader works in rounds ([`rounds`]). It reads the next messages from the log and
+//! determines their recipients ([`audience`]) and form ([`protect`]). It sends them to each queue
+//! ([`deliver`]), and the topic then records the progress. A slow subscriber is left behind and
+//! catches up separately ([`catch_up`]), so it does not delay the others.
 //!
-//! Nothing here has to be remembered. Whoever leads next begins with what is not noted as done, and
-//! queues know which messages they have.
+//! The worker keeps no state of its own. A new leader resumes from the recorded progress, and
+//! queues detect duplicates.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -38,17 +37,17 @@ pub(crate) use catch_up::CatchUps;
 pub(in crate::workers) use message::attributes_of;
 pub(crate) use rounds::Rounds;
 
-/// Messages that are read at a time, and their bytes.
+/// Maximum messages and bytes per read.
 const MESSAGES_MAX: usize = 1_000;
 const BYTES_MAX: usize = 4 << 20;
 
-/// What delivering needs to know and to reach.
+/// State shared by the topic delivery workers.
 pub(crate) struct Delivery {
     internal: InternalClient,
     groups: Arc<Groups>,
-    /// How long a queue may take to be found.
+    /// Timeout for looking up a queue.
     timeout: Duration,
-    /// Where links in messages lead.
+    /// The base URL of links in messages.
     endpoint: Endpoint,
     signing: Arc<Signing>,
     audiences: Audiences,
@@ -80,7 +79,7 @@ impl Delivery {
     }
 }
 
-/// What messages count against a worker's budget.
+/// The bytes that messages count against a worker's budget.
 fn bytes_of(messages: &[LogMessage]) -> usize {
     let sizes = messages
         .iter()

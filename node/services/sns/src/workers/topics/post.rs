@@ -1,5 +1,5 @@
-//! Puts messages among a topic's deliveries: for endpoints that are no queues. The node that leads
-//! these sends them ([`endpoints`](crate::workers::endpoints)).
+//! Puts messages for endpoints other than queues into the topic's delivery queue. That queue's
+//! leader sends them ([`endpoints`](crate::workers::endpoints)).
 
 use node_core::routing::router::RouteError;
 
@@ -10,8 +10,8 @@ use super::message::Message;
 use crate::view::{Deliveries, Topic};
 
 impl Delivery {
-    /// The messages are as they were published. What is sent depends on the subscription as it is
-    /// by then, and is signed by who sends it: the other subscribers do not wait for that.
+    /// Enqueues messages as published. The sending node formats them for the subscription's
+    /// settings at that time and signs them. Other subscribers do not wait for that.
     pub(super) async fn post(
         &self,
         topic: &Sender,
@@ -20,7 +20,7 @@ impl Delivery {
     ) -> Result<(), RouteError> {
         let catalog = &self.internal.catalog;
         let found = catalog.resource::<Deliveries<Topic>>(&topic.deliveries, self.timeout);
-        // They are there before the first such subscription.
+        // The delivery queue is created before the first such subscription.
         let deliveries = found.await.ok().flatten();
         let deliveries = deliveries.ok_or(RouteError::Unavailable(topic.group))?;
         let messages = messages.iter().map(|message| message.for_endpoint(to)).collect();

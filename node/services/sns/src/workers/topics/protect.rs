@@ -1,7 +1,7 @@
-//! Applies a topic's data protection policy to what its subscribers get.
+//! Applies a topic's data protection policy to outgoing messages.
 //!
-//! Most subscribers of a topic may have the same. So each message is looked at once for all of
-//! them, and those that get it without some data share one changed message, with its envelope.
+//! Most subscribers of a topic have the same rules, so each message is searched once for all of
+//! them. Subscribers that get a redacted message share one copy and its envelope.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,24 +19,24 @@ use super::message::Message;
 use super::{BYTES_MAX, Delivery};
 use crate::protection::look;
 
-/// Bytes that are read at a time if they are searched. It keeps a round short.
+/// Maximum bytes per read when messages are searched. This keeps a round short.
 const PROTECTED_BYTES_MAX: usize = 256 << 10;
 
-/// In which form subscribers get a message.
+/// The form in which subscribers get a message.
 #[derive(Clone)]
 enum Form {
-    /// As it is.
+    /// Unchanged.
     Whole,
-    /// Without some data.
+    /// Redacted.
     Changed(Arc<Message>),
-    /// Not at all.
+    /// Not delivered.
     Denied,
 }
 
-/// For whom a form is: the rules for a subscriber, and the key of its own text if it has one.
+/// Identifies a form: the subscriber's rules, and its text key if the message has a specific text.
 type Key = (Rules, Option<&'static str>);
 
-/// The forms of a message, each made once.
+/// The forms of a message, each built once.
 #[derive(Default)]
 pub(super) struct Forms(Mutex<BTreeMap<Key, Arc<OnceCell<Form>>>>);
 
@@ -44,7 +44,8 @@ impl Message {
     /// The form in which a subscriber gets the message.
     ///
     /// # Errors
-    /// If the node ends meanwhile.
+    ///
+    /// If the node shuts down meanwhile.
     async fn form(
         &self,
         protection: &Arc<Protection>,
@@ -64,7 +65,7 @@ impl Message {
             let bytes = text.len();
             let judge = move |protection: &Protection| protection.judge(&rules, &text);
             let verdict = look(protection, bytes, judge).await?;
-            // A thousand messages take a while, in which this thread has other things to do.
+            // Searching a thousand messages takes a while, so let other tasks run.
             yield_now().await;
             Ok(match verdict {
                 Verdict::Unchanged => Form::Whole,
@@ -77,7 +78,7 @@ impl Message {
 }
 
 impl Sender {
-    /// Bytes of messages that are read at a time.
+    /// Maximum bytes of messages per read.
     pub(super) fn bytes_max(&self) -> usize {
         match self.protection {
             Some(_) => PROTECTED_BYTES_MAX,
@@ -87,12 +88,14 @@ impl Sender {
 }
 
 impl Delivery {
-    /// Delivers what a subscriber may have of messages. The rest counts as failed. It becomes no
-    /// dead letter: that would be another way to the subscriber.
+    /// Delivers what the policy allows a subscriber to see. Denied messages count as failed. They
+    /// do not become dead letters, which the subscriber could also read.
     ///
     /// # Errors
-    /// If the queue does not answer within `timeout`. All messages may be delivered again then.
-    /// Searching and signing do not count: they cannot be cancelled, and a retry would repeat them.
+    ///
+    /// If the queue does not answer within `timeout`. It is then safe to deliver all messages
+    /// again. Searching and signing do not count toward the timeout: they cannot be cancelled, and
+    /// a retry would repeat them.
     pub(super) async fn deliver(
         &self,
         topic: &Sender,

@@ -24,23 +24,23 @@ use super::message::Message;
 use super::{Delivery, bytes_of};
 use crate::view::{self, TopicView, TopicViewExt, deliveries_key, topic_of};
 
-/// A queue that does not take its messages for so long is behind.
+/// A queue that does not accept its messages within this time is left behind.
 const TIMEOUT: Duration = Duration::from_millis(500);
-/// Queues that take messages at a time. With four times as many, ten thousand queues have a message
-/// an eighth sooner, and the next one takes four times as long to publish.
+/// Number of queues served concurrently. With 10,000 queues, four times as many cut delivery time
+/// by an eighth, but make the next publish four times slower.
 const QUEUES_AT_ONCE: usize = 16;
-/// The pause after which a round is tried again that could not end.
+/// Delay before retrying a failed round.
 const PAUSE: Duration = Duration::from_millis(500);
 
-/// The worker of rounds.
+/// The worker that runs rounds.
 pub(crate) struct Rounds(pub(crate) Arc<Delivery>);
 
-/// What a round begins with.
+/// The topic's state at the start of a round.
 struct Round {
     number: u64,
     done: u64,
     messages: Undelivered,
-    /// Subscribers that are behind, and how far they are.
+    /// Lagging subscribers and their positions.
     behind: BTreeMap<u64, u64>,
     found: Found,
 }
@@ -57,8 +57,8 @@ impl Round {
         }
     }
 
-    /// Whether there is a reason for a round: new messages, a subscriber that has caught up with
-    /// the others, which the round takes back, or messages that the archive keeps no longer.
+    /// Whether a round is needed: for new messages, for a subscriber that has caught up and can
+    /// rejoin, or for expired archive messages.
     fn is_due(topic: &Topic, now: Millis) -> bool {
         let has_caught_up = topic.behind().values().any(|done| *done >= topic.done());
         topic.has_new() || has_caught_up || topic.has_expired(now)
@@ -99,15 +99,14 @@ impl Worker for Rounds {
     }
 }
 
-/// What a topic's policy says of deliveries. A topic whose policy cannot be read takes no messages.
-/// What it had before goes as it did when nobody looked at policies.
+/// The topic's policy, if it has outbound rules. A topic with an unreadable policy accepts no new
+/// messages. Its existing messages are delivered unchecked, as before policies were enforced.
 fn outbound(topic: &TopicView) -> Option<Arc<Protection>> {
     let protection = topic.protection().ok().flatten();
     protection.filter(|protection| protection.has_outbound()).cloned()
 }
 
-/// The messages that each subscriber is to get, by its number, and how many no filter lets through,
-/// by reason.
+/// Returns the messages for each subscriber number, and the counts of filtered messages by reason.
 async fn share<'a>(
     messages: &'a [Message],
     audience: &Audience,
@@ -129,8 +128,8 @@ async fn share<'a>(
 }
 
 impl Delivery {
-    /// Delivers the next messages. Returns whether there were any, or nothing if that has to be
-    /// tried again.
+    /// Delivers the next messages. Returns whether there were any, or `None` if the round must be
+    /// retried.
     async fn round(&self, group: &Arc<Group>, budget: &Budget) -> Option<bool> {
         let (sender, topic) = self.sender(group.id())?;
         let mut held = budget.reserve(sender.bytes_max()).await;
@@ -195,7 +194,7 @@ impl Delivery {
         Some(true)
     }
 
-    /// Delivers messages to a subscriber. Returns its number if it did not get them soon.
+    /// Delivers messages to a subscriber. Returns its number if that fails or times out.
     async fn deliver_soon(
         &self,
         topic: &Sender,
@@ -206,7 +205,7 @@ impl Delivery {
         delivered.is_err().then_some(to.number)
     }
 
-    /// What messages say of their topic.
+    /// Looks up the topic details for a group.
     pub(super) fn sender(&self, group: GroupId) -> Option<(Sender, TopicRef)> {
         let record = self.internal.catalog.read(|c| c.group(group).cloned())?;
         let key = record.resource?;

@@ -14,21 +14,21 @@ use super::deliver::Sender;
 use super::message::Message;
 use super::{Delivery, MESSAGES_MAX};
 
-/// Signatures that are asked for at a time.
+/// Number of concurrent signing requests.
 const AT_ONCE: usize = 8;
-/// Messages that are signed in one round: they take a few tenths of a second.
+/// Maximum messages signed in one round. They take a few tenths of a second.
 const SIGNED_MAX: usize = 100;
 /// How long a delivery waits for the key. The other subscribers of its round wait, too.
 const KEY_TIMEOUT: Duration = Duration::from_millis(500);
 
 impl Sender {
-    /// Whether a subscriber gets signed envelopes from the topic's leader. Other endpoints than
-    /// queues get their signatures from the node that calls them.
+    /// Whether the topic's leader signs envelopes for a subscriber. For endpoints other than
+    /// queues, the sending node signs.
     pub(super) fn signs_for(&self, to: &Subscriber) -> bool {
         self.signature.is_some() && to.is_queue_with_envelopes()
     }
 
-    /// Messages that are read at a time for these subscribers.
+    /// Maximum messages per read for these subscribers.
     pub(super) fn messages_max(&self, found: &Found) -> usize {
         match self.signature.is_some() && found.may_have_envelopes() {
             true => SIGNED_MAX,
@@ -38,8 +38,8 @@ impl Sender {
 }
 
 impl Delivery {
-    /// Signs what a round's subscribers need, given their messages by their numbers. This comes
-    /// before the deliveries, which would otherwise each hash every message to find its signature.
+    /// Signs the messages that a round's subscribers need. Without this step, each delivery would
+    /// hash every message to find its signature.
     pub(super) async fn sign_ahead(
         &self,
         topic: &Sender,

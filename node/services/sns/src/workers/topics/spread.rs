@@ -28,7 +28,7 @@ impl Delivery {
     }
 }
 
-/// The index of a message's partition among `partitions`. None if this node has yet to hear of the
+/// The index of a message's partition in `partitions`. `None` if this node does not yet know the
 /// partitions that the spread names.
 pub(super) fn place(
     spreads: &[Spread],
@@ -44,7 +44,7 @@ pub(super) fn place(
         .position(|group| *group == spread.last_partition)
     {
         Some(last) => Some((sequence / RUN % (last as u64 + 1)) as usize),
-        // The spread is that of an earlier queue with the same name.
+        // The spread belongs to an earlier queue with the same name.
         None => was_deleted(GroupId(spread.last_partition)).then_some(0),
     }
 }

@@ -1,4 +1,4 @@
-//! Where moved messages go.
+//! Chooses the destinations of moved messages.
 
 use node_core::routing::catalog::CatalogView;
 use prost::Message;
@@ -9,14 +9,14 @@ use raft::machine::catalog::arn;
 
 use crate::view::{Queue, QueueViewExt};
 
-/// Why a task fails if a message was sent to the queue by a client, so that it has no queue to go
-/// back to. SQS calls it so.
+/// SQS's failure reason for a message that a client sent directly, and that therefore has no source
+/// queue.
 const NO_SOURCE: &str = "CouldNotDetermineMessageSource";
-/// Why it fails if the queue that a message should go to is no more.
+/// The failure reason if the destination queue no longer exists.
 const NO_QUEUE: &str = "AWS.SimpleQueueService.NonExistentQueue";
 
-/// The first messages of a run with their destinations, up to one that has none, and why that one
-/// has none.
+/// Resolves destinations in order. Stops at the first message without one and also returns the
+/// reason.
 pub(super) fn of(
     task: &MoveTask,
     messages: &[Delivered],
@@ -54,7 +54,7 @@ fn of_message(
     })
 }
 
-/// The queue that a message left as a dead letter.
+/// The source queue of a dead letter.
 fn source(message: &Delivered) -> Option<ResourceKey> {
     let attributes = Attributes::decode(message.attributes.clone()).ok()?;
     arn::queue(&attributes.dead_letter_source)

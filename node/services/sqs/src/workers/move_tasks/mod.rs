@@ -1,10 +1,9 @@
-//! Carries out message move tasks: decides which messages leave a queue for dead letters, and for
-//! where.
+//! Runs message move tasks: selects the messages that leave a dead-letter queue, and their
+//! destinations.
 //!
-//! The catalog says which tasks run. The leader of each of the source's partitions lets messages go
-//! a few at a time (`raft::machine::queue`, moves), no more than may be under way, and reports how
-//! far it has got. Getting them to the other side is the courier's business. Whoever leads next
-//! goes on from what the partition has counted.
+//! The catalog lists the running tasks. The leader of each source partition releases messages in
+//! small batches (`raft::machine::queue`, moves) and reports its progress. The number in transit is
+//! bounded. The courier transfers them. A new leader resumes from the partition's counters.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -21,23 +20,23 @@ mod destinations;
 mod pace;
 mod partition_task;
 
-/// The pause before a part goes on that something was in the way of. The catalog's replica here may
-/// also have yet to hear that the part has ended.
+/// Delay before resuming a blocked partition task. The local catalog replica may also not have seen
+/// it end yet.
 const PAUSE: Duration = Duration::from_millis(500);
 
-/// What it needs to know and to reach.
+/// The worker that runs move tasks.
 pub(crate) struct MoveTaskRunner {
-    /// Gives its commands.
+    /// Sends the worker's commands.
     pub internal: InternalClient,
-    /// Knows what this node leads.
+    /// The Raft groups on this node.
     pub groups: Arc<Groups>,
-    /// Learns that messages leave.
+    /// Brings a partition up to the current time before messages move.
     pub polls: Arc<Polls>,
 }
 
 impl Worker for MoveTaskRunner {
     const NAME: &'static str = "move_tasks";
-    /// Most parts of tasks sleep most of the time.
+    /// Partition tasks sleep most of the time.
     const TURNS_MAX: usize = 1_024;
     const BYTES_MAX: usize = 256 << 20;
 

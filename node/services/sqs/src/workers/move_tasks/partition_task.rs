@@ -1,4 +1,4 @@
-//! One partition's part in one move task.
+//! Runs a move task on one partition.
 
 use std::time::Duration;
 
@@ -16,9 +16,9 @@ use tokio::time::Instant;
 use super::pace::Pace;
 use super::{MoveTaskRunner, destinations};
 
-/// Messages on their way at a time: enough to keep the courier busy.
+/// Maximum messages in transit: enough to keep the courier busy.
 const UNDER_WAY_MAX: usize = 1_000;
-/// SQS's limit of a message.
+/// SQS's message size limit.
 const MESSAGE_BYTES_MAX: usize = 1 << 20;
 /// How long to wait for a change before looking again.
 const PAUSE: Duration = Duration::from_millis(200);
@@ -28,20 +28,20 @@ const REPORT_INTERVAL: Duration = Duration::from_secs(1);
 const TIMEOUT: Duration = Duration::from_secs(2);
 /// SQS ends a task that takes longer.
 const SPAN: Millis = Millis(36 * 60 * 60 * 1000);
-/// What SQS says then is not known; this is ours.
+/// The failure reason for that timeout. SQS's wording is unknown, so this one is ours.
 const TOO_LONG: &str = "TaskTimedOut";
 
-/// What to do next.
+/// The next action of a partition task.
 enum Next {
-    /// Another step at once.
+    /// Run another step immediately.
     Step,
-    /// A step when something has changed.
+    /// Wait for a change, then run another step.
     Wait,
-    /// Nothing: the part has ended.
+    /// Stop: this partition is finished.
     End,
 }
 
-/// When and what was reported last.
+/// The time and content of the last progress report.
 #[derive(Default)]
 struct Reported {
     at: Option<Instant>,
@@ -49,8 +49,8 @@ struct Reported {
 }
 
 impl MoveTaskRunner {
-    /// Moves messages until the part has ended, this node leads no more, something is in the
-    /// way, or the turn is over.
+    /// Moves messages until the partition is finished, leadership is lost, a step fails, or the
+    /// turn ends.
     pub(super) async fn run_partition_task(&self, number: u64, turn: &Turn) {
         let origin = turn.group;
         let task = |runner: &MoveTaskRunner| {
@@ -75,7 +75,7 @@ impl MoveTaskRunner {
             {
                 Ok(Next::Step) => {}
                 Ok(Next::Wait) => {
-                    // Whether something has changed or not, it looks again.
+                    // Check again even if nothing has changed.
                     let _ = tokio::time::timeout(PAUSE, applied.changed()).await;
                 }
                 Ok(Next::End) => return,
@@ -95,8 +95,8 @@ impl MoveTaskRunner {
         pace: &mut Pace,
         reported: &mut Reported,
     ) -> Result<Next, RouteError> {
-        // Messages that are too old and still there are passed over one by one, while the state is
-        // locked: no more of them than a batch leaves.
+        // Expired messages are skipped one by one under the state lock. Catch up first, so that
+        // only the leftovers of one batch remain.
         self.polls.catch_up_with_time(group).await;
         if self.polls.is_behind(group) {
             return Ok(Next::Wait);
@@ -131,7 +131,7 @@ impl MoveTaskRunner {
         let is_over = !goes_on || failure.is_some() || !progress.some_left;
         let closed = progress.closed || (is_over && planted(Bug::MoveUnclosed));
         if is_over && !closed {
-            // Another leader, who does not know that yet, must not go on.
+            // Close the move, so that a new leader with a stale catalog does not continue it.
             self.command(group, task, Vec::new(), true).await?;
             return Ok(Next::Step);
         }
@@ -141,7 +141,8 @@ impl MoveTaskRunner {
         Ok(if end { Next::End } else { Next::Wait })
     }
 
-    /// Lets some messages go. Returns how many, and why the next one cannot go, if it cannot.
+    /// Releases up to `max` messages. Returns their count, and the failure reason if the next one
+    /// cannot move.
     async fn move_some(
         &self,
         group: &Group,
@@ -161,7 +162,7 @@ impl MoveTaskRunner {
         let catalog = &self.internal.catalog;
         let (mut moved, mut failure) = destinations::of(task, &messages, catalog);
         if failure.is_some() && moved.is_empty() {
-            // Before a task fails for a queue that is not known here, it is asked for.
+            // Catch up with the catalog before failing the task for an unknown queue.
             let caught_up = catalog.catch_up(TIMEOUT).await;
             caught_up.map_err(|_| RouteError::Unavailable(GroupId::CATALOG))?;
             (moved, failure) = destinations::of(task, &messages, catalog);
@@ -173,7 +174,7 @@ impl MoveTaskRunner {
         Ok((count, failure))
     }
 
-    /// Lets messages go, and nothing after them if that is to be all.
+    /// Releases messages. With `close`, no more may follow.
     async fn command(
         &self,
         group: &Group,
@@ -189,8 +190,8 @@ impl MoveTaskRunner {
         self.internal.queue(group.id(), QueueOp::Move(command)).await
     }
 
-    /// Reports how far the part has got: from time to time, or with `end` at once: whether it has
-    /// ended, and why it fails.
+    /// Reports progress periodically, or immediately if `end` is set. `end` holds whether the
+    /// partition is finished, and the failure reason.
     async fn report(
         &self,
         group: &Group,

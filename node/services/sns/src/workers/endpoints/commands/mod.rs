@@ -1,5 +1,4 @@
-//! Commands to the queue that has a topic's deliveries. Nobody but its leader's worker receives
-//! messages there.
+//! Commands to a topic's delivery queue. Only the worker on the queue's leader receives from it.
 
 use std::time::Duration;
 
@@ -15,17 +14,16 @@ use raft::types::Millis;
 
 use super::attempt::Settled;
 
-/// Messages that are received at a time, at most.
+/// Maximum messages per receive.
 pub(super) const RECEIVE_MAX: u32 = 10;
-/// For how long a message is invisible while it is sent: it waits up to 12 seconds for its call,
-/// which takes up to 30. If its leader ends before, the next one makes it visible
-/// ([`free_unanswered`]).
+/// The visibility timeout during a delivery: up to 12 seconds of waiting, plus up to 30 for the
+/// call. After a failover, the new leader makes the message visible ([`free_unanswered`]).
 const VISIBILITY: Duration = Duration::from_secs(45);
 const VISIBILITY_MS: u64 = VISIBILITY.as_millis() as u64;
 /// How long a command may wait for its commit. The worker holds part of the node's budget
 /// meanwhile, and a group without a majority must not keep that from the others.
 const COMMIT_TIMEOUT: Duration = Duration::from_secs(10);
-/// Messages that one command makes visible.
+/// Maximum messages that one command makes visible.
 const FREED_AT_ONCE: usize = 1_000;
 
 /// Reads the queue, at the leader's time.
@@ -34,11 +32,11 @@ pub(super) fn read<T>(group: &Group, read: impl Fn(&Queue, Millis) -> T) -> Opti
     replica.read(|machine| Some(read(machine.as_queue()?, group.time(machine))))
 }
 
-/// Takes some messages; none if the group has another leader by now.
+/// Receives messages. Returns none if leadership was lost.
 ///
-/// A queue has a limit of messages in flight, and those that wait for another attempt count. They
-/// must not keep other endpoints waiting. So when the limit is reached, messages are received
-/// without a timeout, which the limit allows, and are hidden before they are sent.
+/// Messages that await a retry count toward the queue's in-flight limit, but must not block other
+/// endpoints. At the limit, messages are therefore received without a visibility timeout, which the
+/// limit allows. They are then hidden before they are sent.
 pub(super) async fn receive(group: &Group, max: u32, busy: Vec<String>) -> Vec<Delivered> {
     let is_full = read(group, Queue::is_full).unwrap_or_default();
     let receive = QueueOp::Receive(Receive {
@@ -60,9 +58,9 @@ pub(super) async fn receive(group: &Group, max: u32, busy: Vec<String>) -> Vec<D
     messages
 }
 
-/// Makes visible what an earlier leader was sending when its leadership ended. What waits for
-/// another attempt goes on waiting, and so does what was received beyond the limit: that was hidden
-/// in the same way. Says whether it is done.
+/// Makes the messages visible that the previous leader was still sending. Messages that await a
+/// retry stay hidden. So do those received beyond the limit, which were hidden the same way.
+/// Returns whether it succeeded.
 pub(super) async fn free_unanswered(group: &Group) -> bool {
     let unanswered = read(group, |queue, now| queue.unanswered(now, Millis(VISIBILITY_MS)));
     for receipts in unanswered.unwrap_or_default().chunks(FREED_AT_ONCE) {
@@ -87,7 +85,7 @@ async fn change_visibility(
     propose(group, change).await.is_some()
 }
 
-/// Notes what became of messages. If that fails, they are sent again.
+/// Commits the outcomes of attempts. If that fails, the messages are sent again.
 pub(super) async fn settle(group: &Group, settled: Vec<Settled>) {
     let (mut receipts, mut entries) = (Vec::new(), Vec::new());
     for settled in settled {

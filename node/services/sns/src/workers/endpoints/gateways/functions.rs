@@ -1,4 +1,4 @@
-//! Functions: where the Invoke API of Lambda is served.
+//! Invokes functions through Lambda's Invoke API.
 
 use api_sns::delivery_policy::Outcome;
 use api_wire::foreign;
@@ -11,10 +11,10 @@ use tokio::sync::OwnedSemaphorePermit;
 use super::Sent;
 use crate::config::{CallLimit, Gateways};
 
-/// What a function's ARN says before its name.
+/// The part of a function's ARN that precedes its name.
 const KIND: &str = "function:";
 
-/// Where a function is invoked; nowhere if no operator has said so.
+/// The URL that invokes a function, if the operator has configured one.
 pub(crate) fn invoke_url(gateways: &Gateways, arn: &str) -> Option<String> {
     let (_, name) = arn.split_once(KIND)?;
     let (name, qualifier) = match name.split_once(':') {
@@ -79,7 +79,7 @@ impl super::Gateways {
     }
 }
 
-/// The function is invoked without waiting for what it returns.
+/// Headers for an asynchronous invocation.
 fn headers() -> HeaderMap {
     let mut headers = HeaderMap::new();
     headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/json"));

@@ -1,4 +1,4 @@
-//! Emails, by way of the operator's mail server.
+//! Sends emails through the operator's mail server.
 
 use api_sns::delivery_policy::Outcome;
 use lettre::message::header::ContentType;
@@ -14,7 +14,7 @@ pub(in crate::workers::endpoints) struct Letter {
     pub(in crate::workers::endpoints) subject: String,
 }
 
-/// Sends emails, on connections that it keeps for a while.
+/// Sends emails over pooled connections.
 pub(super) struct Mail {
     server: AsyncSmtpTransport<Tokio1Executor>,
     from: Mailbox,
@@ -22,7 +22,8 @@ pub(super) struct Mail {
 
 impl Mail {
     /// # Errors
-    /// If the server's URL or the sender's address is none.
+    ///
+    /// If the server's URL or the sender's address is invalid.
     pub(super) fn new(gateway: &config::Mail) -> anyhow::Result<Mail> {
         let server = AsyncSmtpTransport::<Tokio1Executor>::from_url(&gateway.url)?;
         Ok(Mail {

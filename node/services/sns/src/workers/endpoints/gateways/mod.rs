@@ -1,4 +1,4 @@
-//! The ways on which a message reaches its endpoint.
+//! The transports that deliver a message to its endpoint.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -24,27 +24,27 @@ use mail::Mail;
 use push::Pushes;
 pub(super) use sms::Text;
 
-/// How they are reached.
+/// The clients of all transports.
 pub(super) struct Gateways {
     config: config::Gateways,
     internal: InternalClient,
     groups: Arc<Groups>,
-    /// For addresses that subscribers have chosen.
+    /// The client for addresses chosen by subscribers.
     subscribers: Client,
-    /// For those that the operator has chosen.
+    /// The client for addresses chosen by the operator.
     own: Client,
     mail: Option<anyhow::Result<Mail>>,
     pushes: Pushes,
 }
 
-/// What became of a message that was sent.
+/// The result of sending a message.
 pub(super) struct Sent {
     pub(super) outcome: Outcome,
-    /// For how long the endpoint wants to be left alone.
+    /// The delay that the endpoint requested before the next attempt.
     pub(super) retry_after: Option<Duration>,
     /// Whether the endpoint works, and its own code failed on this message.
     pub(super) is_function_error: bool,
-    /// For people.
+    /// A human-readable description.
     pub(super) reason: String,
 }
 
@@ -58,7 +58,7 @@ impl Sent {
         }
     }
 
-    /// What the answer to a request says of its message.
+    /// Derives the result from an HTTP response.
     fn of_answer(answer: Result<Answer, String>) -> Sent {
         match answer {
             Ok(answer) => Sent {
@@ -92,7 +92,7 @@ impl Gateways {
         }
     }
 
-    /// Sends a message once. `permit` is that of a function with a limit of calls.
+    /// Sends a message once. `permit` is set for a function with a concurrency limit.
     pub(super) async fn send(
         &self,
         parcel: &Outbound,
@@ -117,7 +117,7 @@ impl Gateways {
         }
     }
 
-    /// Puts a message for which `flag` names no gateway into the inbox, if there is one.
+    /// Stores a message in the inbox, if there is one. `flag` names the missing gateway's option.
     fn keep(&self, to: &str, subject: Option<&str>, message: &[u8], flag: &str) -> Sent {
         let Some(inbox) = &self.config.inbox else {
             return missing(flag);
@@ -131,7 +131,7 @@ impl Gateways {
     }
 }
 
-/// Other nodes may have been started with the flag, or this one soon is.
+/// Retryable: other nodes may have the flag, or this one may be restarted with it.
 fn missing(flag: &str) -> Sent {
     Sent::new(Outcome::Retry, format!("this node runs without {flag}"))
 }

@@ -1,8 +1,8 @@
-//! Text messages, by way of the operator's gateway.
+//! Sends SMS messages through the operator's gateway.
 //!
-//! A text goes out as a POST with JSON. The gateway may answer what it cost, as `priceInUSD`. With
-//! the status 410 it says that the phone's owner wants no more messages: the number is opted out
-//! until `OptInPhoneNumber`.
+//! Each message is a POST with a JSON body. The gateway may report the cost as `priceInUSD`. Status
+//! 410 means that the recipient has opted out. The number then stays opted out until
+//! `OptInPhoneNumber`.
 
 use api_sns::delivery_policy::Outcome;
 use api_sns::sms::{SmsSettings, SmsType};
@@ -13,17 +13,17 @@ use serde::Serialize;
 use super::{Gateways, Sent};
 use crate::phones::Phones;
 
-/// A text message to one phone.
+/// An SMS message to one phone.
 pub(in crate::workers::endpoints) struct Text {
-    /// Whose message it is.
+    /// The phone numbers of the sending account.
     pub(in crate::workers::endpoints) phones: Phones,
     pub(in crate::workers::endpoints) number: String,
-    /// The account's settings, and what the message says of its own.
+    /// The account's settings, with the message's overrides.
     pub(in crate::workers::endpoints) settings: SmsSettings,
     pub(in crate::workers::endpoints) message_id: String,
 }
 
-/// What a gateway gets.
+/// The request body for the gateway.
 #[derive(Serialize)]
 #[serde(rename_all = "PascalCase")]
 struct Request<'a> {

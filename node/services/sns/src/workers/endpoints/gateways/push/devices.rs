@@ -1,4 +1,4 @@
-//! The endpoints of platform applications, as their group has them.
+//! Reads and disables the endpoints of platform applications.
 
 use api_sns::platform::EndpointRef;
 use bytes::Bytes;
@@ -12,9 +12,10 @@ use crate::phones::key;
 use crate::view::ApplicationView;
 
 impl Gateways {
-    /// An endpoint, if it exists. What a replica on this node knows is recent enough.
+    /// Looks up an endpoint. A local replica is considered fresh enough.
     ///
     /// # Errors
+    ///
     /// If the group does not answer.
     pub(super) async fn device(
         &self,
@@ -50,8 +51,8 @@ impl Gateways {
         }
     }
 
-    /// An endpoint whose token is worth nothing gets no messages until it has another one. If the
-    /// group does not answer, the next message finds out the same.
+    /// Disables an endpoint with an invalid token, until it gets a new one. If the group does not
+    /// answer, the next message triggers this again.
     pub(super) async fn switch_off(
         &self,
         application: &ApplicationView,
@@ -62,7 +63,7 @@ impl Gateways {
         let Ok(Some(item)) = self.read(group, endpoint).await else {
             return;
         };
-        // Its owner may have given it another token meanwhile.
+        // The owner may have replaced the token meanwhile.
         let now = Device::decode(item.value.clone()).ok();
         if now.as_ref() != Some(device) {
             return;

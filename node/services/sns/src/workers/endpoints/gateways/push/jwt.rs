@@ -1,5 +1,5 @@
-//! Signed tokens (JWT, RFC 7519), by which push services know who sends. Libraries for them would
-//! bring a second implementation of the same cryptography.
+//! JSON Web Tokens (RFC 7519) that authenticate senders to push services. A JWT library would add a
+//! second implementation of the same cryptography.
 
 use anyhow::Context;
 use base64::Engine;
@@ -20,10 +20,11 @@ struct Header<'a> {
     typ: &'static str,
 }
 
-/// Signs claims with an RSA key, which is PKCS #8 in PEM.
+/// Signs claims with an RSA key in PKCS #8 PEM format.
 ///
 /// # Errors
-/// If the key is none.
+///
+/// If the key is invalid.
 pub(super) fn rs256(claims: &impl Serialize, key: &str) -> anyhow::Result<String> {
     let key = PrivatePkcs8KeyDer::from_pem_slice(key.as_bytes())?;
     let key = RsaKeyPair::from_pkcs8(key.secret_pkcs8_der());
@@ -41,10 +42,11 @@ pub(super) fn rs256(claims: &impl Serialize, key: &str) -> anyhow::Result<String
     Ok(signed(text, &signature))
 }
 
-/// Signs claims with a P-256 key, which is PKCS #8 in PEM and has this id.
+/// Signs claims with a P-256 key in PKCS #8 PEM format, identified by `key_id`.
 ///
 /// # Errors
-/// If the key is none.
+///
+/// If the key is invalid.
 pub(super) fn es256(claims: &impl Serialize, key: &str, key_id: &str) -> anyhow::Result<String> {
     let key = PrivatePkcs8KeyDer::from_pem_slice(key.as_bytes())?;
     let random = SystemRandom::new();

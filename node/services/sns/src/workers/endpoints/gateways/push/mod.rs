@@ -1,4 +1,4 @@
-//! Mobile push: notifications for apps, by way of Google's service and Apple's.
+//! Mobile push notifications through FCM and APNs.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -42,19 +42,19 @@ pub(in crate::workers::endpoints) struct Push {
     pub(in crate::workers::endpoints) published_ms: u64,
 }
 
-/// What is kept of push services between notifications.
+/// Clients and tokens that are cached between notifications.
 pub(super) struct Pushes {
     net: Arc<dyn Net>,
     tokens: Tokens,
-    /// To Apple's service, for applications with a token.
+    /// The APNs client for applications that authenticate with a token.
     apple: Client,
-    /// The same for those with a certificate, by application and the version of its record.
+    /// APNs clients for applications with a certificate, each with the version of its record.
     certified: Mutex<BTreeMap<ResourceKey, (u64, Arc<Client>)>>,
     /// When deleted applications were last removed from `tokens` and `certified`.
     swept: Mutex<Option<Instant>>,
 }
 
-/// An application as it sends.
+/// The sending application and its credentials.
 struct Sender<'a> {
     key: ResourceKey,
     view: &'a ApplicationView,
@@ -83,7 +83,7 @@ impl Pushes {
         }
     }
 
-    /// The client that proves by a certificate who sends.
+    /// Returns the client that authenticates with the application's certificate.
     fn certified(&self, sender: &Sender<'_>, certificate: &str, key: &str) -> Arc<Client> {
         let version = sender.view.record.version;
         let mut known = self.certified.lock();
@@ -205,7 +205,7 @@ impl Gateways {
         Ok(apns::outcome(answer.status.as_u16(), &answer.body))
     }
 
-    /// The headers of a request that proves by a token who sends.
+    /// The headers of a request that authenticates with a bearer token.
     async fn bearer(&self, sender: &Sender<'_>) -> anyhow::Result<HeaderMap> {
         let (version, now) = (sender.view.record.version, self.now());
         let tokens = &self.pushes.tokens;
@@ -221,7 +221,7 @@ impl Gateways {
         Ok(headers)
     }
 
-    /// An answer that may say that the token is worth nothing any more.
+    /// Checks a response, and drops the cached token if it has expired.
     fn checked(
         &self,
         sender: &Sender<'_>,
@@ -239,8 +239,8 @@ impl Gateways {
     }
 }
 
-/// Whether the sender has to prove anew who it is. Google answers 401. Apple answers 403 for other
-/// reasons, too, and rejects senders that make new tokens all the time.
+/// Whether the sender needs a new token. Google answers 401. Apple answers 403, but also for other
+/// reasons, and it rejects senders that renew tokens too often.
 fn is_token_old(answer: &Answer) -> bool {
     let says_expired = || {
         let reason = b"ExpiredProviderToken";

@@ -1,4 +1,4 @@
-//! What proves to push services who sends. Each proof is used until it is old.
+//! Authentication tokens for push services. Each is cached until it expires.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -20,17 +20,17 @@ use tokio::time::Instant;
 
 use super::jwt;
 
-/// Apple takes a token for an hour, and no new one more than every 20 minutes.
+/// Apple accepts a token for an hour, and allows a new one at most every 20 minutes.
 const PROVIDER_TOKEN_SPAN: Duration = Duration::from_secs(50 * 60);
-/// An access token of Google counts as old so long before it is.
+/// Google's access tokens are renewed this long before they expire.
 const MARGIN: Duration = Duration::from_secs(60);
-/// How Google calls the exchange of a signed token for an access token (RFC 7523).
+/// The grant type for exchanging a JWT for an access token (RFC 7523).
 const GRANT: &str = "urn:ietf:params:oauth:grant-type:jwt-bearer";
 
-/// A proof, and when it is old.
+/// A token and its expiry time.
 #[derive(Clone)]
 struct Token {
-    /// The version of the application's record that it was made for.
+    /// The version of the application record that the token was created for.
     version: u64,
     text: String,
     until: Instant,
@@ -38,15 +38,17 @@ struct Token {
 
 type Place = Arc<tokio::sync::Mutex<Option<Token>>>;
 
-/// Proofs by platform application.
+/// Tokens by platform application.
 #[derive(Default)]
 pub(super) struct Tokens(Mutex<BTreeMap<ResourceKey, Place>>);
 
 impl Tokens {
-    /// The proof of an application. `client` connects to where the application's owner wants.
+    /// Returns an application's token. `client` connects to an address chosen by the application's
+    /// owner.
     ///
     /// # Errors
-    /// If the credentials do not sign, or Google does not take them.
+    ///
+    /// If signing with the credentials fails, or Google rejects them.
     pub(super) async fn get(
         &self,
         application: &ResourceKey,
@@ -56,7 +58,7 @@ impl Tokens {
         now: Timestamp,
     ) -> anyhow::Result<String> {
         let place = self.0.lock().entry(application.clone()).or_default().clone();
-        // Others wait for the same token.
+        // Concurrent callers wait for the same token.
         let mut token = place.lock().await;
         if let Some(known) = token.as_ref()
             && known.version == version
@@ -75,12 +77,12 @@ impl Tokens {
         Ok(text)
     }
 
-    /// Keeps only the proofs of applications that still exist.
+    /// Keeps only the tokens of applications that still exist.
     pub(super) fn retain(&self, exists: impl Fn(&ResourceKey) -> bool) {
         self.0.lock().retain(|application, _| exists(application));
     }
 
-    /// The service does not take the proof any more.
+    /// Drops a token that the service no longer accepts.
     pub(super) fn forget(&self, application: &ResourceKey) {
         self.0.lock().remove(application);
     }
