@@ -1,5 +1,5 @@
-//! Amazon DynamoDB on a node: tables for leases. The catalog has the tables, and each has a group
-//! with its items (`raft::machine::items`).
+//! Amazon DynamoDB on a node: tables for leases. The catalog stores the tables. Each has a group
+//! that stores its items (`raft::machine::items`).
 
 use api_dynamodb::errors;
 use api_wire::error::ApiError;
@@ -9,7 +9,7 @@ use raft::command::catalog::{QuotaExceeded, ResourceKey};
 mod ops;
 mod view;
 
-/// The service.
+/// The DynamoDB service.
 pub struct DynamoDb;
 
 impl Service for DynamoDb {

@@ -1,4 +1,4 @@
-//! A table as requests need it.
+//! The parsed view of a table.
 
 use api_dynamodb::table::{TableRef, TableSettings};
 use node_core::routing::catalog::{Resource, View};
@@ -6,11 +6,11 @@ use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 
 /// A table's attributes in typed form.
 pub(crate) struct Table {
-    /// Its schema and settings. None if a later version wrote them otherwise.
+    /// The schema and settings. `None` if a later version wrote them in another format.
     pub settings: Option<TableSettings>,
 }
 
-/// A table as requests need it. Its only partition has its items.
+/// A table's view. Its only partition stores its items.
 pub(crate) type TableView = View<Table>;
 
 impl Resource for Table {
@@ -23,7 +23,7 @@ impl Resource for Table {
     }
 }
 
-/// The resource that a table is.
+/// The catalog key of a table.
 pub(crate) fn table_key(table: &TableRef) -> ResourceKey {
     ResourceKey {
         resource_type: ResourceType::Table.into(),

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-/// How much shards take, and when streams get more of them.
+/// Shard throughput limits and automatic scaling.
 #[derive(Clone, Copy, Debug)]
 pub struct KinesisConfig {
     /// Whether shards of provisioned streams have AWS's throughput limits.
     pub limits_shards: bool,
-    /// When on-demand streams get more shards, or fewer.
+    /// The timing of automatic splits and merges in on-demand streams.
     pub shard_scaling: ShardScaling,
 }
 
@@ -20,12 +20,14 @@ impl Default for KinesisConfig {
     }
 }
 
-/// When on-demand streams get more shards, or fewer.
+/// The timing of automatic splits and merges in on-demand streams.
 #[derive(Clone, Copy, Debug)]
 pub struct ShardScaling {
-    /// A shard is split that took more than half of what a provisioned one may, for so long.
+    /// A shard is split if its load over this period exceeds half of a provisioned shard's
+    /// capacity.
     pub split_after: Duration,
-    /// Two neighbours are merged that took less than a quarter of that together, for so long.
+    /// Two adjacent shards are merged if their combined load over this period is below a quarter of
+    /// that capacity.
     pub merge_after: Duration,
 }
 

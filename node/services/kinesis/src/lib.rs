@@ -30,14 +30,14 @@ use view::{Stream, StreamViewExt};
 use workers::resharding::Resharding;
 use workers::shard_scaling::ShardScaling;
 
-/// The service.
+/// The Kinesis service.
 pub struct Kinesis {
     config: KinesisConfig,
     streams: Arc<Streams>,
 }
 
 impl Kinesis {
-    /// The service of one node.
+    /// Creates the service for one node.
     pub fn new(config: KinesisConfig) -> Kinesis {
         let streams = Arc::default();
         Kinesis { config, streams }

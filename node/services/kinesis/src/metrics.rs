@@ -1,5 +1,5 @@
-//! What went into streams and out of them: the numbers that CloudWatch has of shards. The node that
-//! answers a call counts it.
+//! Per-shard read and write counters, matching CloudWatch's shard metrics. The node that answers a
+//! call counts it.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -32,37 +32,37 @@ node_core::declare_metrics! {
         "Shards without their own series because the limit was reached.";
 }
 
-/// Shards that have lines of their own.
+/// Maximum number of shards with their own series.
 const SHARDS_MAX: usize = 1_000;
-/// For how long the age of an iterator is told.
+/// The window over which the maximum iterator age is tracked.
 const AGE_SPAN: Duration = Duration::from_secs(60);
 
-/// What a node has counted of one shard.
+/// This node's counters for one shard.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ShardTotals {
     /// Records that were put.
     pub(crate) records_in: u64,
     /// The bytes of their data and partition keys.
     pub(crate) bytes_in: u64,
-    /// Records that readers got.
+    /// Records returned to readers.
     pub(crate) records_out: u64,
     /// The bytes of their data and partition keys.
     pub(crate) bytes_out: u64,
-    /// Records that were rejected for want of throughput.
+    /// Records rejected by the throughput limit.
     pub(crate) writes_throttled: u64,
-    /// Reads that were rejected for want of throughput.
+    /// Reads rejected by the throughput limit.
     pub(crate) reads_throttled: u64,
     age: Age,
 }
 
 impl ShardTotals {
-    /// Somebody has read as far as a record that came so long ago.
+    /// Records how far a reader is behind.
     pub(crate) fn read(&mut self, behind: Duration) {
         self.age.note(behind, Instant::now());
     }
 }
 
-/// The greatest age of the last minute or two.
+/// The maximum age over the last one to two minutes.
 #[derive(Clone, Copy, Debug, Default)]
 struct Age {
     began: Option<Instant>,
@@ -93,12 +93,12 @@ impl Age {
 
 type Shards = BTreeMap<u32, ShardTotals>;
 
-/// The streams for which this node has done something.
+/// The counters of all streams that this node has served.
 #[derive(Default)]
 pub(crate) struct Streams(Mutex<BTreeMap<ResourceKey, Shards>>);
 
 impl Streams {
-    /// Counts something of a shard.
+    /// Updates a shard's counters.
     pub(crate) fn count(
         &self,
         stream: Option<&ResourceKey>,
@@ -116,8 +116,8 @@ impl Streams {
         }
     }
 
-    /// Puts the numbers of shards that exist onto a page, and forgets the others. `first` has the
-    /// number of a stream's oldest shard, if there is such a stream.
+    /// Writes the counters of existing shards to `page`, and drops the others. `first` returns the
+    /// number of a stream's oldest shard, if the stream exists.
     pub(crate) fn collect(&self, first: impl Fn(&ResourceKey) -> Option<u32>, page: &mut Page) {
         let mut streams = self.0.lock();
         streams.retain(|stream, shards| match first(stream) {

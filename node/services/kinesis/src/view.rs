@@ -1,4 +1,4 @@
-//! A stream as requests need it.
+//! The parsed view of a stream.
 
 use api_kinesis::{HashKey, HashRange, StreamMode, StreamRef, StreamSettings};
 use node_core::routing::catalog::{Partition, Resource, View};
@@ -8,18 +8,18 @@ use raft::command::catalog::{
 use raft::command::shard::Configure;
 use raft::types::{GroupId, Millis};
 
-/// A stream's attributes in typed form, and which shard has which hash keys.
+/// A stream's attributes in typed form, and an index from hash keys to shards.
 pub(crate) struct Stream {
-    /// What can be set of it.
+    /// The stream's settings.
     pub settings: StreamSettings,
-    /// The shards that take records, by the greatest hash key of each: its place among the shards,
-    /// and among the partitions.
+    /// The shards that accept records, sorted by last hash key, each with its shard index and
+    /// partition index.
     by_last_key: Vec<(HashKey, usize, usize)>,
     /// When the last shard closed; 0 if none did.
     pub last_closed_ms: u64,
 }
 
-/// A stream as requests need it.
+/// A stream's record, partitions and parsed attributes.
 pub(crate) type StreamView = View<Stream>;
 
 impl Resource for Stream {
@@ -28,7 +28,7 @@ impl Resource for Stream {
     fn parse(record: &ResourceRecord) -> Stream {
         let mut by_last_key = Vec::new();
         let shards = record.stream.iter().flat_map(|stream| &stream.shards);
-        // Shards that only stand between others have no group.
+        // Intermediate shards have no group.
         let mut partition = 0;
         for (place, shard) in shards.enumerate() {
             if takes_records(shard) {
@@ -47,22 +47,22 @@ impl Resource for Stream {
     }
 }
 
-/// What follows from a stream's settings and its record together.
+/// Values derived from a stream's settings and record.
 pub(crate) trait StreamViewExt {
-    /// Its shards and consumers.
+    /// The stream's shards and consumers.
     fn content(&self) -> &StreamRecord;
 
-    /// The shard that has a hash key now, and its partition.
+    /// The shard that currently covers a hash key, and its partition.
     fn shard_of(&self, key: HashKey) -> Option<(&ShardRecord, &Partition)>;
 
     /// How long records are kept.
     fn retention(&self) -> Millis;
 
-    /// The shard of a number, and its partition if it has one.
+    /// The shard with this number, and its partition if it has one.
     fn shard(&self, number: u32) -> Option<(&ShardRecord, Option<&Partition>)>;
 
-    /// What the machine of each shard has to know of the settings. `is_limited` says whether
-    /// provisioned shards take only as much as AWS's.
+    /// The settings that each shard's state machine needs. `is_limited` enforces AWS's throughput
+    /// limits on provisioned shards.
     fn configure(&self, is_limited: bool) -> Configure;
 }
 
@@ -114,11 +114,11 @@ impl StreamViewExt for StreamView {
     }
 }
 
-/// What a provisioned shard takes in a second.
+/// A provisioned shard's write capacity per second.
 pub(crate) const SHARD_RECORDS_PER_SECOND: u32 = 1_000;
 pub(crate) const SHARD_BYTES_PER_SECOND: u64 = 1 << 20;
 
-/// Whether a shard takes records, as far as the catalog knows.
+/// Whether a shard accepts records, according to the catalog.
 fn takes_records(shard: &ShardRecord) -> bool {
     matches!(shard.phase(), ShardPhase::Open | ShardPhase::Closing)
 }
@@ -132,7 +132,7 @@ pub(crate) fn range_of(shard: &ShardRecord) -> HashRange {
     }
 }
 
-/// The resource that a stream is.
+/// The catalog key of a stream.
 pub(crate) fn stream_key(stream: &StreamRef) -> ResourceKey {
     ResourceKey {
         resource_type: ResourceType::Stream.into(),

@@ -28,7 +28,6 @@ impl Phones {
     /// Returns the reason if a number must not get messages.
     ///
     /// # Errors
-    ///
     /// If the numbers cannot be read now.
     pub(crate) async fn may_get(
         &self,
@@ -59,7 +58,6 @@ impl Phones {
     /// Marks a number as opted out.
     ///
     /// # Errors
-    ///
     /// If the write fails.
     pub(crate) async fn opt_out(
         &self,
@@ -83,7 +81,6 @@ impl Phones {
     /// Adds a message's cost to this month's spending.
     ///
     /// # Errors
-    ///
     /// If the write fails.
     pub(crate) async fn spend(&self, client: &InternalClient, usd: f64) -> Result<(), RouteError> {
         let more = (usd * MICRO).round() as u64;

@@ -22,7 +22,6 @@ static SEARCHES: LazyLock<Semaphore> = LazyLock::new(|| {
 /// not add a timeout: a retry would run alongside the first search.
 ///
 /// # Errors
-///
 /// If the node shuts down meanwhile.
 pub(crate) async fn look<T: Send + 'static>(
     protection: &Arc<Protection>,

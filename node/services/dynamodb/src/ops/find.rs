@@ -9,10 +9,10 @@ use super::records::{Record, list_records, write_records};
 use super::{Context, Known, Result, find_table, now_seconds};
 use crate::view::TableView;
 
-/// After so long, no transaction needs the decision that it does not take place.
+/// An abort decision is no longer needed after this time.
 const DECISION_SECONDS: u64 = 3_600;
 
-/// Looks at everything that the query may find: tables are small.
+/// Reads all candidate items, because tables are small.
 pub(super) async fn query(context: &Context<'_>, input: query::Input) -> Result<Page> {
     let (table, places) = table(context, &input.table, &input.find).await?;
     let mut pager = input.find.pager(&table.settings, now_seconds(context))?;
@@ -27,7 +27,7 @@ pub(super) async fn scan(context: &Context<'_>, input: scan::Input) -> Result<Pa
     let (table, places) = table(context, &input.table, &input.find).await?;
     let mut pager = input.find.pager(&table.settings, now_seconds(context))?;
     let mut left = places;
-    // A page needs an item, with which the next one can begin.
+    // A page needs at least one item, from which the next page continues.
     while let Some(places) = left.filter(|_| pager.is_empty()) {
         let max = input.find.limit().unwrap_or(usize::MAX);
         left = next(context, &table, places, max, &mut pager).await?;
@@ -35,7 +35,8 @@ pub(super) async fn scan(context: &Context<'_>, input: scan::Input) -> Result<Pa
     Ok(pager.finish(&table.table, left.is_some()))
 }
 
-/// The table, and where to look. An index may be newer than what this node knows of the table.
+/// Looks up the table and the range to read. Catches up with the catalog if this node does not know
+/// the index yet.
 async fn table(
     context: &Context<'_>,
     table: &TableRef,
@@ -50,7 +51,7 @@ async fn table(
     Ok((known, places))
 }
 
-/// Adds the next items at some places to a page. Returns where there may be others.
+/// Adds the next items in a range to a page. Returns the remaining range, if any.
 async fn next(
     context: &Context<'_>,
     table: &Known,
@@ -82,15 +83,14 @@ async fn next(
     Ok(rest)
 }
 
-/// Whether it is a decision that nobody needs: its transaction ended long ago, without effect.
+/// Whether a record is the decision of a transaction that aborted long ago.
 fn is_forgotten(record: &Record, now_seconds: u64) -> bool {
     record.stored.decision.is_some_and(|decision| {
         !decision.committed && decision.at_seconds + DECISION_SECONDS < now_seconds
     })
 }
 
-/// Drops what has expired, if nobody has changed it since. If that fails, whoever meets it next
-/// tries again.
+/// Deletes expired records unless they have changed. If that fails, the next reader retries.
 pub(super) async fn drop_records(context: &Context<'_>, table: &TableView, records: Vec<Record>) {
     let gone = records.iter().filter(|record| !record.is_pending);
     let writes: Vec<_> = gone.map(|record| record.replaced(None)).collect();

@@ -34,7 +34,7 @@ pub(super) async fn batch_get_item(
     Ok(output)
 }
 
-/// Reads until nothing has changed between two looks: so it all was at one moment.
+/// Reads until two consecutive passes match, which proves that they form a consistent snapshot.
 pub(super) async fn transact_get_items(
     context: &Context<'_>,
     input: transact_get_items::Input,

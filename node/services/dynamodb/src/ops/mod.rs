@@ -1,4 +1,4 @@
-//! The operations: the list of their handlers, and what those share.
+//! The table of operation handlers, and their shared helpers.
 
 use std::sync::Arc;
 
@@ -22,8 +22,8 @@ mod write_item;
 type Context<'a> = node_core::service::Context<'a, DynamoDb>;
 type Result<T> = std::result::Result<T, ApiError>;
 
-/// How often a write is tried again because others have changed the item meanwhile. Of those that
-/// compete for an item, one succeeds each time.
+/// Maximum number of attempts when an item is modified concurrently. One of the competing writers
+/// succeeds each time.
 const ATTEMPTS_MAX: usize = 256;
 
 node_core::handlers! {
@@ -52,7 +52,7 @@ node_core::handlers! {
     UpdateTimeToLive => tables::update_time_to_live,
 }
 
-/// A table that exists.
+/// An existing table with its parsed settings.
 #[derive(Clone)]
 struct Known {
     table: TableRef,
@@ -61,7 +61,7 @@ struct Known {
     keys: Keys,
 }
 
-/// A table that must exist.
+/// Looks up a table. Fails with `missing` if it does not exist.
 async fn find_table(
     context: &Context<'_>,
     table: &TableRef,
@@ -79,7 +79,7 @@ async fn find_table(
     })
 }
 
-/// The same, as it is now.
+/// Like `find_table`, but catches up with the catalog first.
 async fn current_table(context: &Context<'_>, table: &TableRef) -> Result<Known> {
     context.catch_up().await?;
     find_table(context, table, || errors::table_not_found(table.name())).await
@@ -90,12 +90,12 @@ fn now_seconds(context: &Context<'_>) -> u64 {
     context.backend.catalog.time().0 / 1_000
 }
 
-/// Other calls have come first, again and again.
+/// The error for a call that lost too many races.
 fn gives_up(context: &Context<'_>) -> ApiError {
     context.call.framing.throttled()
 }
 
-/// A table was deleted while it was used. The next call finds that out.
+/// The error for a table that was deleted during the call. The next call detects the deletion.
 fn is_gone() -> ApiError {
     error::service_unavailable()
 }

@@ -1,12 +1,12 @@
-//! Records that wait for the decision about a transaction over several tables.
+//! Pending writes of transactions that span several tables.
 //!
-//! One of the tables is the transaction's home. The writes of all others are first put beside the
-//! items that they change. Then one command writes the items of the home table, together with the
-//! decision. After that the others take the place of their items, and the decision goes.
+//! One table is the transaction's home. Writes to the other tables are first stored as pending,
+//! next to their items. One command then writes the home table's items together with the decision.
+//! Finally, the pending writes replace their items and the decision is deleted.
 //!
-//! Whoever meets a pending write looks for the decision. Without one, the transaction has not taken
-//! place: readers see the item from before, and writers decide that it never will. So nobody waits
-//! for a node that is gone. What it leaves is a decision of a few bytes.
+//! A call that finds a pending write looks up the decision. Without one, the transaction has not
+//! committed: readers see the old item, and writers abort the transaction. No call therefore waits
+//! for a failed node. Such a node leaves behind only a decision of a few bytes.
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ use super::records::{Outcome, Record, read_record, write_anyway};
 use super::{ATTEMPTS_MAX, Context, Result, gives_up, now_seconds, unexpected_reply};
 use crate::view::{Table, TableView};
 
-/// What is at a place, as a reader sees it.
+/// Reads the record at a place, as a reader sees it.
 pub(super) async fn visible_record_at(
     context: &Context<'_>,
     table: &TableView,
@@ -28,7 +28,7 @@ pub(super) async fn visible_record_at(
     visible_record(context, table, record).await
 }
 
-/// A record as a reader sees it: a pending write counts if its transaction took place.
+/// Resolves a record for a reader: a pending write counts if its transaction committed.
 pub(super) async fn visible_record(
     context: &Context<'_>,
     table: &TableView,
@@ -42,7 +42,8 @@ pub(super) async fn visible_record(
             record.stored = decided(record.stored, pending, decision.committed);
             return Ok(record);
         }
-        // A decision goes once nothing waits for it. If the record still does, there was none.
+        // A decision is deleted only once no write is pending. If the record is unchanged, there
+        // was no decision.
         let now = read_record(context, table, record.place).await?;
         if now.version == record.version {
             return Ok(record);
@@ -52,7 +53,7 @@ pub(super) async fn visible_record(
     Err(gives_up(context))
 }
 
-/// What is at a place, for somebody who will write there: nothing is pending any more.
+/// Reads the record at a place for a writer, after resolving any pending write.
 pub(super) async fn settled_record(
     context: &Context<'_>,
     table: &TableView,
@@ -69,7 +70,7 @@ pub(super) async fn settled_record(
     Err(gives_up(context))
 }
 
-/// Ends the wait of a record, unless that has changed meanwhile.
+/// Applies or discards a record's pending write, unless the record has changed meanwhile.
 pub(super) async fn settle(
     context: &Context<'_>,
     table: &TableView,
@@ -85,7 +86,8 @@ pub(super) async fn settle(
     write_anyway(context, table, write).await
 }
 
-/// What became of a transaction, for good: if nothing did yet, it does not take place.
+/// Returns whether a transaction committed. Aborts it if it is still undecided, so the result is
+/// final.
 pub(super) async fn decide(context: &Context<'_>, pending: &PendingWrite) -> Result<bool> {
     for _ in 0..ATTEMPTS_MAX {
         let Some((home, record)) = find_home(context, pending).await? else {
@@ -103,7 +105,7 @@ pub(super) async fn decide(context: &Context<'_>, pending: &PendingWrite) -> Res
     Err(gives_up(context))
 }
 
-/// Forgets a decision for which nothing waits any more.
+/// Deletes a decision once no pending write depends on it.
 pub(super) async fn forget_decision(context: &Context<'_>, pending: &PendingWrite) -> Result<()> {
     if let Some((home, record)) = find_home(context, pending).await? {
         write_anyway(context, &home, record.replaced(None)).await?;
@@ -111,7 +113,7 @@ pub(super) async fn forget_decision(context: &Context<'_>, pending: &PendingWrit
     Ok(())
 }
 
-/// What stands at the place of a decision.
+/// Builds the record that stores a decision.
 pub(super) fn decision_record(context: &Context<'_>, committed: bool) -> TableItem {
     TableItem {
         decision: Some(Decision {
@@ -127,8 +129,8 @@ async fn read_decision(context: &Context<'_>, pending: &PendingWrite) -> Result<
     Ok(home.and_then(|(_, record)| record.stored.decision))
 }
 
-/// The home of a transaction, and what is there at the place of the decision. None if that
-/// table is gone, with all that it knew.
+/// Returns the transaction's home table and the record at the decision's place. `None` if that
+/// table was deleted.
 async fn find_home(
     context: &Context<'_>,
     pending: &PendingWrite,
@@ -145,7 +147,7 @@ async fn find_home(
     Ok(Some((home, record)))
 }
 
-/// A record once its transaction is decided.
+/// A record's content once its transaction is decided.
 fn decided(stored: TableItem, pending: PendingWrite, committed: bool) -> TableItem {
     match committed {
         true => TableItem {

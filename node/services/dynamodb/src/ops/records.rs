@@ -1,4 +1,4 @@
-//! What the group of a table has: items, and what transactions leave there.
+//! Reads and writes the records in a table's group: items, pending writes and decisions.
 
 use api_dynamodb::errors;
 use api_dynamodb::item::Places;
@@ -15,27 +15,27 @@ use super::transact_write_items::Token;
 use super::{Context, Result, is_gone, unexpected_reply};
 use crate::view::TableView;
 
-/// Items that a table may have.
+/// Maximum items per table.
 const ITEMS_MAX: u32 = 10_000;
-/// What they may take together, in bytes.
+/// Maximum total size of a table's items, in bytes.
 const BYTES_MAX: u64 = 64 << 20;
 
-/// What is at a place.
+/// The record stored at a place.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Record {
     pub(super) place: Place,
-    /// 0 if nothing is there.
+    /// 0 if the record does not exist.
     pub(super) version: u64,
     pub(super) stored: TableItem,
-    /// Whether a transaction waits here, as the group has it.
+    /// Whether the stored record has a pending write.
     pub(super) is_pending: bool,
 }
 
-/// What became of writes.
+/// The result of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Outcome {
     Done,
-    /// Something has another version by now. Nothing was written.
+    /// A record's version has changed. Nothing was written.
     Conflict,
 }
 
@@ -51,7 +51,7 @@ impl Record {
         })
     }
 
-    /// The item, if there is one. Whether it has expired does not matter.
+    /// The item, if there is one, even if it has expired.
     pub(super) fn item(&self) -> Result<Option<Item>> {
         match self.stored.attributes.is_empty() {
             true => Ok(None),
@@ -69,7 +69,7 @@ impl Record {
         }
     }
 
-    /// One that demands that it stays.
+    /// A write that only asserts that this record is unchanged.
     pub(super) fn kept(&self) -> ItemWrite {
         ItemWrite {
             stays: true,
@@ -78,12 +78,12 @@ impl Record {
     }
 }
 
-/// An item as a record has it; nothing if there is none.
+/// Encodes an item for storage. Empty if there is no item.
 pub(super) fn text(item: Option<&Item>) -> Bytes {
     item.map_or_else(Bytes::new, |item| item_text(item).into())
 }
 
-/// What is at a place of a table.
+/// Reads the record at a place.
 pub(super) async fn read_record(
     context: &Context<'_>,
     table: &TableView,
@@ -104,7 +104,7 @@ pub(super) async fn read_record(
     }
 }
 
-/// The next records at some places, and whether there are more.
+/// Reads the next records in a range, and whether there are more.
 pub(super) async fn list_records(
     context: &Context<'_>,
     table: &TableView,
@@ -121,7 +121,7 @@ pub(super) async fn list_records(
     Ok((records.collect::<Result<_>>()?, found.more))
 }
 
-/// What a table's group answers to a command that reads.
+/// Runs a read command on a table's group.
 pub(super) async fn find_items(
     context: &Context<'_>,
     table: &TableView,
@@ -134,7 +134,7 @@ pub(super) async fn find_items(
     }
 }
 
-/// Writes records of one table, all or none.
+/// Writes records of one table atomically.
 pub(super) async fn write_records(
     context: &Context<'_>,
     table: &TableView,
@@ -150,7 +150,7 @@ pub(super) async fn write_records(
     send_write(context, table, write).await
 }
 
-/// Writes records of one table, unless it has done that under the same token.
+/// Writes records of one table, at most once per token.
 pub(super) async fn write_once(
     context: &Context<'_>,
     table: &TableView,
@@ -167,8 +167,8 @@ pub(super) async fn write_once(
     send_write(context, table, write).await
 }
 
-/// Whether a table has done a write under this token. The question is a write that expects a
-/// version which no item has, so only a remembered token makes it succeed.
+/// Whether a table has applied a write with this token. The probe expects a version that no item
+/// has, so only a remembered token makes it succeed.
 pub(super) async fn has_written(
     context: &Context<'_>,
     table: &TableView,
@@ -181,7 +181,7 @@ pub(super) async fn has_written(
     Ok(write_once(context, table, vec![impossible.kept()], token).await? == Outcome::Done)
 }
 
-/// Writes a record for which there has to be room.
+/// Writes a record regardless of the table's size limits.
 pub(super) async fn write_anyway(
     context: &Context<'_>,
     table: &TableView,

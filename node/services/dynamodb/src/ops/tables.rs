@@ -18,8 +18,8 @@ use super::records::find_items;
 use super::{Context, Known, Result, current_table, unexpected_reply};
 use crate::view::{Table, table_key};
 
-/// A table that exists is rejected, whatever it is like. Each table has an id, by which a
-/// repetition of the call knows its own one.
+/// Fails if the table exists, whatever its settings. Each table has an id, by which a retry
+/// recognizes the table that it created.
 pub(super) async fn create_table(
     context: &Context<'_>,
     input: create_table::Input,
@@ -83,7 +83,7 @@ pub(super) async fn describe_table(
     })
 }
 
-/// A table as clients see it.
+/// Builds a table's API description.
 async fn table_description(context: &Context<'_>, table: &Known) -> Result<TableDescription> {
     let nothing = ListItems {
         first: vec![0; 16].into(),
@@ -119,7 +119,7 @@ pub(super) async fn list_tables(
     Ok(list_tables::Output::new(&input, names))
 }
 
-/// Indexes are there at once: they are views of the table.
+/// Indexes are available immediately, because they are views of the table.
 pub(super) async fn update_table(
     context: &Context<'_>,
     input: update_table::Input,
@@ -130,7 +130,7 @@ pub(super) async fn update_table(
     })
 }
 
-/// Changes a table's settings. Gives the table as it is then.
+/// Changes a table's settings and returns the updated table.
 async fn change_table(
     context: &Context<'_>,
     table: &TableRef,

@@ -1,7 +1,7 @@
 //! TransactWriteItems.
 //!
-//! A transaction takes effect once because of its `ClientRequestToken`, or else the call's
-//! idempotency key. The transaction's home table remembers that with the write that decides it.
+//! A transaction takes effect once per `ClientRequestToken`, or else per idempotency key of the
+//! call. The home table remembers the token with the write that decides the transaction.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Write as _};
@@ -19,16 +19,16 @@ use super::pending::{decide, decision_record, forget_decision, settle, settled_r
 use super::records::{Outcome, Record, has_written, read_record, text, write_once, write_records};
 use super::{ATTEMPTS_MAX, Context, Known, Result, find_table, gives_up, now_seconds};
 
-/// What a transaction makes of a record.
+/// A transaction's change to one record.
 struct Change {
     record: Record,
-    /// The attributes then; nothing if there is no item.
+    /// The new attributes; empty if there is no item afterwards.
     attributes: Bytes,
-    /// Whether it only has to stay as it is.
+    /// Whether the record only has to stay unchanged.
     stays: bool,
 }
 
-/// A table and what changes there.
+/// A table and its changes.
 type Part<'a> = (&'a Known, Vec<Change>);
 
 pub(super) async fn transact_write_items(
@@ -61,7 +61,7 @@ pub(super) async fn transact_write_items(
     Err(gives_up(context))
 }
 
-/// What the writes change, by table. None if an earlier attempt of the call took place.
+/// Computes the changes by table. Returns `None` if an earlier attempt of the call committed.
 async fn changes<'a>(
     context: &Context<'_>,
     tables: &'a BTreeMap<&TableRef, Known>,
@@ -116,7 +116,7 @@ async fn changes<'a>(
 }
 
 impl Change {
-    /// The change at once.
+    /// The write that applies the change directly.
     fn write(&self, writer: &Bytes) -> ItemWrite {
         let is_nothing = self.attributes.is_empty() && self.record.version == 0;
         if self.stays || is_nothing {
@@ -131,7 +131,7 @@ impl Change {
         self.record.replaced(stored.as_ref())
     }
 
-    /// The change beside the item, until there is a decision.
+    /// The write that stores the change as pending, next to the item.
     fn prepare(&self, pending: &PendingWrite) -> ItemWrite {
         let pending = PendingWrite {
             attributes: self.attributes.clone(),
@@ -144,7 +144,7 @@ impl Change {
     }
 }
 
-/// Does all of it, or nothing.
+/// Commits all changes atomically.
 async fn commit(context: &Context<'_>, mut parts: Vec<Part<'_>>, token: &Token) -> Result<Outcome> {
     let writer = &token.writer;
     let Some((home, changes)) = parts.pop() else {
@@ -174,9 +174,9 @@ async fn commit(context: &Context<'_>, mut parts: Vec<Part<'_>>, token: &Token) 
         writes.push(decision.replaced(Some(&decision_record(context, true))));
         is_done = write_once(context, &home.view, writes, token).await? == Outcome::Done;
     }
-    // The command may have been done although a repetition of it was rejected.
+    // The command may have been applied even though its retry was rejected.
     let committed = decide(context, &pending).await?;
-    // Whoever needs an item that is left over does the same.
+    // If this fails, the next writer of each remaining item completes it.
     if let Err(error) = finish(context, &parts, &pending, committed).await {
         tracing::info!(%error, "a decided transaction will be completed later");
     }
@@ -188,7 +188,7 @@ async fn commit(context: &Context<'_>, mut parts: Vec<Part<'_>>, token: &Token) 
     })
 }
 
-/// Ends the wait of all records, and forgets the decision.
+/// Resolves all pending writes and deletes the decision.
 async fn finish(
     context: &Context<'_>,
     parts: &[Part<'_>],
@@ -213,7 +213,7 @@ pub(super) struct Token {
     pub(super) invocation: Bytes,
     /// A digest of the parsed writes, so the order of members in the request does not matter.
     pub(super) parameters: u64,
-    /// What items note as their last writer. It depends on both of the above.
+    /// The value that items store as their last writer. It depends on both fields above.
     pub(super) writer: Bytes,
 }
 

@@ -1,7 +1,8 @@
 //! Writes and deletes items outside of transactions.
 //!
-//! The item is read with its version, and written if it still has that. Otherwise the write begins
-//! again. An item knows the call that wrote it last, so that a repetition finds its answer.
+//! An item is read with its version, and written only if the version is unchanged. Otherwise the
+//! write starts over. An item records the call that wrote it last, so that a retry finds its
+//! answer.
 
 use api_dynamodb::item::{ConsumedCapacity, ReturnValues, Write, WriteInput, WriteOutput};
 use api_dynamodb::value::{Item, read_item};
@@ -73,7 +74,7 @@ async fn write_one(
         let is_nothing = stored.is_none() && record.version == 0;
         let write = record.replaced(stored.as_ref());
         let consumed_capacity = capacity(before.as_ref(), after.as_ref());
-        // The writes of a batch wait together, and must not all hold their items meanwhile.
+        // A batch's writes wait concurrently, and must not all keep their items in memory.
         drop((before, after, record, stored));
         if is_nothing || write_records(context, &table.view, vec![write]).await? == Outcome::Done {
             return Ok(WriteOutput {
@@ -85,7 +86,7 @@ async fn write_one(
     Err(gives_up(context))
 }
 
-/// Writes without conditions, each for itself.
+/// Applies unconditional writes independently of each other.
 pub(super) async fn batch_write_item(
     context: &Context<'_>,
     input: batch_write_item::Input,

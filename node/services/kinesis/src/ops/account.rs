@@ -1,4 +1,4 @@
-//! What an account may have, and what it has set for all its streams of a region.
+//! An account's limits and its settings for all streams in a region.
 
 use api_kinesis::{
     Commitment, CommitmentStatus, DescribeAccountSettingsInput, DescribeAccountSettingsOutput,
@@ -15,7 +15,7 @@ use raft::command::catalog::{
 use super::Result;
 use crate::ops::Context;
 
-/// The attributes that say since when an account has a commitment, and until when it had one.
+/// The attributes that store the start and end times of an account's commitment.
 const STARTED: &str = "CommitmentStartedMs";
 const ENDED: &str = "CommitmentEndedMs";
 
@@ -45,7 +45,7 @@ pub(super) async fn describe_account_settings(
     })
 }
 
-/// The commitment of the caller's account, as it is now.
+/// The current commitment of the caller's account.
 pub(super) async fn commitment(context: &Context<'_>) -> Result<Commitment> {
     context.catch_up().await?;
     let key = own_key(context, ResourceType::StreamAccount);
@@ -97,8 +97,8 @@ pub(super) async fn update_account_settings(
     }
 }
 
-/// What comes before all resources of a type that the caller has, and the name of the one of
-/// which there is only one.
+/// The caller's key with an empty name. It sorts before all of the caller's resources of a type,
+/// and names a singleton resource.
 pub(super) fn own_key(context: &Context<'_>, resource_type: ResourceType) -> ResourceKey {
     let caller = &context.call.caller;
     ResourceKey {

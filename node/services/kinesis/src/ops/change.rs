@@ -1,5 +1,5 @@
-//! Changes of streams: what a stream is to be is worked out here, and written with the version that
-//! it was made from.
+//! Updates streams optimistically: computes the new state and writes it with the version it was
+//! based on.
 
 use std::sync::Arc;
 
@@ -15,17 +15,17 @@ use super::{Result, current_stream, find_stream};
 use crate::ops::Context;
 use crate::view::{StreamView, stream_key};
 
-/// How often a change is worked out anew because the stream has changed meanwhile.
+/// Maximum number of attempts when the stream is modified concurrently.
 const TRIES: u32 = 16;
 
-/// What is to change. What is none stays.
+/// An update to a stream. Fields that are `None` stay unchanged.
 #[derive(Default)]
 pub(super) struct Change {
     pub(super) content: Option<StreamRecord>,
     pub(super) settings: Option<StreamSettings>,
 }
 
-/// Changes a stream. `work_out` says from what it is and the time what it is to be, or rejects.
+/// Updates a stream. `work_out` computes the change from the current state and time, or rejects it.
 pub(super) async fn change_stream(
     context: &Context<'_>,
     stream: &StreamRef,
@@ -36,7 +36,7 @@ pub(super) async fn change_stream(
         let view = current_stream(context, stream).await?;
         let change = match work_out(&view, context.backend.catalog.time()) {
             Ok(change) => change,
-            // A repeated call finds what the first one has done.
+            // A retry sees the effect of its first attempt.
             Err(_) if context.may_be_retry() && has_changed(context, &key).await? => {
                 return Ok(view);
             }
@@ -73,8 +73,8 @@ pub(super) async fn change_stream(
     Err(error::service_unavailable())
 }
 
-/// Whether the same call has changed the stream before. The catalog remembers that. If it has
-/// not, this names no version, and changes nothing.
+/// Whether this call has already changed the stream, according to the catalog's remembered answers.
+/// The probe names no version, so it never changes anything.
 async fn has_changed(
     context: &Context<'_>,
     key: &raft::command::catalog::ResourceKey,
@@ -87,7 +87,7 @@ async fn has_changed(
     Ok(matches!(answer, CatalogAnswer::Resource(_)))
 }
 
-/// Returns when this node's catalog has a record, or a later one.
+/// Waits until this node's catalog has this version of the record or a later one.
 async fn until_known(context: &Context<'_>, record: &ResourceRecord) -> Result<()> {
     let key = record.key.clone().unwrap_or_default();
     let until = tokio::time::Instant::now() + context.backend.limits.timeout;

@@ -15,9 +15,9 @@ use super::{Result, account, current_stream};
 use crate::ops::Context;
 use crate::view::{StreamView, StreamViewExt};
 
-/// Consumers that a stream may have.
+/// Maximum consumers per stream.
 const CONSUMERS_MAX: usize = 20;
-/// The same for a stream on demand whose account has a commitment: "On-demand Advantage".
+/// The limit for an on-demand stream whose account has a commitment ("On-demand Advantage").
 const ADVANTAGE_CONSUMERS_MAX: usize = 50;
 
 pub(super) async fn register_stream_consumer(
@@ -86,8 +86,8 @@ pub(super) async fn deregister_stream_consumer(
         .map(|_| Done {})
 }
 
-/// Waits until the second has passed in which a stream's newest consumer was registered. Only that
-/// second tells a consumer's ARN from the ARN of the next consumer with the same name.
+/// Waits out the second in which the stream's newest consumer was registered. Only that timestamp
+/// distinguishes its ARN from that of a later consumer with the same name.
 pub(super) async fn until_arns_are_spent(context: &Context<'_>, view: &StreamView) {
     let consumers = view.content().consumers.iter();
     let next_second = consumers.map(|consumer| (consumer.created_ms / 1000 + 1) * 1000);
@@ -128,7 +128,7 @@ pub(super) async fn list_stream_consumers(
     ListStreamConsumersOutput::new(&input.page, consumers, now.0)
 }
 
-/// The consumer that a request means.
+/// Finds the consumer that a request names.
 pub(super) fn find(view: &StreamView, id: &ConsumerId) -> Result<ConsumerRef> {
     let consumers = view.content().consumers.iter();
     let mut consumers = consumers.map(|consumer| reference(id.stream(), consumer));

@@ -9,8 +9,8 @@ use crate::ops::Context;
 use crate::streams::{SHARDS_MAX, first_shards};
 use crate::view::stream_key;
 
-/// The attribute that names the call which has made a stream. Another call finds that the stream
-/// exists.
+/// The attribute that identifies the call that created a stream. Any other call finds that the
+/// stream exists.
 const MADE_BY: &str = "MadeBy";
 
 pub(super) async fn create_stream(context: &Context<'_>, input: CreateStream) -> Result<Done> {

@@ -1,4 +1,4 @@
-//! What exists: streams and their shards.
+//! Describes and lists streams and their shards.
 
 use api_kinesis::{
     DescribeStream, DescribeStreamOutput, DescribeStreamSummaryInput, DescribeStreamSummaryOutput,
@@ -101,7 +101,7 @@ fn status(is_resharding: bool) -> StreamStatus {
     }
 }
 
-/// A stream as outputs describe it.
+/// A stream's state for API responses.
 pub(super) fn state(view: &StreamView, stream: &StreamRef) -> StreamState {
     StreamState {
         stream: stream.clone(),
@@ -111,14 +111,14 @@ pub(super) fn state(view: &StreamView, stream: &StreamRef) -> StreamState {
     }
 }
 
-/// The shards that take records. Together they have each hash key.
+/// The open shards. Together they cover all hash keys.
 pub(super) fn open_shards(view: &StreamView) -> impl Iterator<Item = &ShardRecord> {
     let content = view.content();
     let shards = content.shards.iter();
     shards.filter(|shard| streams::is_open(content, shard))
 }
 
-/// The shards that clients see: those that have been open, and may still have records.
+/// The shards visible to clients: those that have opened and have not expired.
 fn shards(
     view: &StreamView,
     after: Option<ShardId>,

@@ -1,4 +1,4 @@
-//! The operations: one handler for each, with its name, and what the handlers share.
+//! The operation handlers, each named after its operation, and their shared helpers.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -58,19 +58,19 @@ fn check_active(view: &StreamView, stream: &StreamRef) -> Result<()> {
     }
 }
 
-/// A stream that must exist.
+/// Looks up a stream. Fails if it does not exist.
 async fn find_stream(context: &Context<'_>, stream: &StreamRef) -> Result<Arc<StreamView>> {
     let found = context.resource(&stream_key(stream)).await?;
     found.ok_or_else(|| errors::stream_not_found(stream))
 }
 
-/// The same, as it is now: after the catalog has caught up.
+/// Like `find_stream`, but catches up with the catalog first.
 async fn current_stream(context: &Context<'_>, stream: &StreamRef) -> Result<Arc<StreamView>> {
     context.catch_up().await?;
     find_stream(context, stream).await
 }
 
-/// A stream of which the caller knows a shard: this node may not have heard of that yet.
+/// Looks up a stream. Catches up with the catalog if this node does not know the shard yet.
 async fn stream_with_shard(
     context: &Context<'_>,
     stream: &StreamRef,
@@ -89,7 +89,7 @@ fn is_replaced(context: &Context<'_>, view: &StreamView) -> bool {
     first.is_some_and(|first| first.owner.is_replaced(&context.backend.catalog))
 }
 
-/// Gets something done by a shard; none if the shard is gone.
+/// Runs an operation on a shard. Returns `None` if the shard is gone.
 fn shard_answer(
     context: &Context<'_>,
     shard: &Partition,
@@ -98,7 +98,7 @@ fn shard_answer(
     ask_shard(context, shard, op, None)
 }
 
-/// Reads what a shard has now; none if the shard is gone.
+/// Reads from a shard without waiting for records. Returns `None` if the shard is gone.
 async fn shard_read(
     context: &Context<'_>,
     shard: &Partition,

@@ -1,4 +1,4 @@
-//! Where the records of a call were put.
+//! Tracks the shard and sequence number of each record in a call.
 
 use api_kinesis::{SequenceNumber, ShardId};
 use raft::command::catalog::ShardRecord;
@@ -6,10 +6,10 @@ use raft::command::shard::Placed;
 
 use super::Result;
 
-/// The shard that has a record, and the record's place.
+/// A record's shard and sequence number.
 pub(super) type Place = (ShardId, SequenceNumber);
 
-/// Notes what became of records, by their numbers in the call.
+/// Stores the results of records by their index in the call.
 pub(super) fn fill(
     places: &mut [Option<Result<Place>>],
     found: impl IntoIterator<Item = (usize, Result<Place>)>,
@@ -21,7 +21,7 @@ pub(super) fn fill(
     }
 }
 
-/// Where records were put, by their numbers in the call.
+/// The places of stored records, by their index in the call.
 pub(super) fn places_of(
     shard: &ShardRecord,
     placed: &Placed,

@@ -1,9 +1,9 @@
-//! `PutRecord` and `PutRecords`: each record goes to the shard that has its hash key.
+//! `PutRecord` and `PutRecords`: each record goes to the shard that covers its hash key.
 //!
-//! While a shard is being replaced, it takes records until its group has closed. What it rejects
-//! then waits for its children to open. Another attempt at the call may have found other shards, so
-//! a call that is repeated, or has waited, asks closed ones first what they have of it. So does one
-//! that was signed before a shard closed.
+//! A shard that is being replaced accepts records until its group closes. Records that it rejects
+//! wait for its children to open. Another attempt of the call may have used different shards. A
+//! call that is a retry, or has waited, therefore first asks closed shards which of its records
+//! they have. So does a call that was signed before a shard closed.
 
 use std::sync::Arc;
 
@@ -27,8 +27,7 @@ use super::{Result, find_stream, is_replaced, shard_answer};
 use crate::ops::Context;
 use crate::view::{StreamView, StreamViewExt, range_of};
 
-/// A repeated call comes within this time after the first attempt. Shards remember calls for five
-/// minutes.
+/// A retry arrives within this time of the first attempt. Shards remember calls for five minutes.
 const REPEATED: Millis = Millis(10 * 60 * 1000);
 
 /// How far a client's clock may be ahead of the cluster's.
@@ -62,7 +61,7 @@ pub(super) async fn put_records(
         return Err(errors::dry_run());
     }
     let places = call.put(view).await?;
-    // If nothing could be put because no shard answers, the whole call can be repeated.
+    // If no shard answered, fail the whole call so that it can be retried.
     let unavailable = |place: &Result<Place>| match place {
         Err(error) => !error.is(&errors::PROVISIONED_THROUGHPUT_EXCEEDED),
         Ok(_) => false,
@@ -92,10 +91,10 @@ struct Call<'a> {
     records: Vec<(HashKey, Entry)>,
 }
 
-/// None if the shard is gone.
+/// A shard's answer; `None` if the shard is gone.
 type Answer = Result<Option<ShardAnswer>>;
 
-/// A record's number in its call, and the shard that it goes to.
+/// A record's index in its call, and its target shard.
 struct Routed<'a> {
     number: usize,
     shard: &'a ShardRecord,
@@ -120,7 +119,7 @@ impl<'a> Call<'a> {
             let key = match record.hash_key {
                 Some(key) if !is_auto => key,
                 None if !is_auto => return Err(errors::partition_key_missing(stream)),
-                // The same for repetitions of the call.
+                // Retries of the call derive the same key.
                 _ => HashKey::of(&format!("{:x?} {place}", context.invocation)),
             };
             Ok((key, record))
@@ -133,7 +132,7 @@ impl<'a> Call<'a> {
         })
     }
 
-    /// Puts the records. Returns what became of each.
+    /// Puts the records and returns the result of each.
     async fn put(&self, mut view: Arc<StreamView>) -> Result<Vec<Result<Place>>> {
         let mut places = vec![None; self.records.len()];
         let mut may_be_there = self.context.may_be_retry() || self.may_be_late(&view);
@@ -161,7 +160,7 @@ impl<'a> Call<'a> {
         }
     }
 
-    /// Puts the records that have no place yet, to all their shards at once.
+    /// Puts the records that have no place yet, to all their shards in parallel.
     async fn put_missing(&self, view: &StreamView, places: &mut [Option<Result<Place>>]) {
         let missing = (0..self.records.len()).filter(|number| places[*number].is_none());
         let routed = missing.filter_map(|number| {
@@ -180,7 +179,7 @@ impl<'a> Call<'a> {
             let answer = self.put_to(view, &routed).await;
             return self.note(&routed, answer, places);
         }
-        // Boxed: on its way into `join_all` a future is copied four times.
+        // Boxed, because passing a future into `join_all` copies it four times.
         let puts: Vec<_> = by_shard()
             .map(|records| Box::pin(self.put_to(view, records)))
             .collect();
@@ -209,7 +208,7 @@ impl<'a> Call<'a> {
         answer
     }
 
-    /// Notes a shard's answer. Records that belong to its children stay without a place.
+    /// Records a shard's answer. Records that belong to its children remain unplaced.
     fn note(&self, records: &[Routed], answer: Answer, places: &mut [Option<Result<Place>>]) {
         let shard = records[0].shard;
         let failure = match answer {
@@ -244,8 +243,8 @@ impl<'a> Call<'a> {
         });
     }
 
-    /// Whether the network may have held this first attempt back for so long that another one came
-    /// before it, and put records to a shard that has closed since.
+    /// Whether this first attempt may have been delayed long enough for a retry to overtake it.
+    /// That retry may have written to a shard that has closed since.
     fn may_be_late(&self, view: &StreamView) -> bool {
         let closed = Millis(view.last_closed_ms);
         if closed.after(REPEATED) <= self.context.backend.catalog.time() {
@@ -255,7 +254,7 @@ impl<'a> Call<'a> {
         signed.is_none_or(|signed| Millis(signed.as_millis()) <= closed.after(CLOCKS_APART))
     }
 
-    /// What another attempt of the call has put to shards that have closed since.
+    /// Finds the records that another attempt put to shards that have closed since.
     async fn recall(&self, view: &StreamView) -> Result<Vec<(usize, Result<Place>)>> {
         let now = self.context.backend.catalog.time();
         let closed = view.content().shards.iter().filter(|shard| {
@@ -279,8 +278,8 @@ impl<'a> Call<'a> {
     }
 }
 
-/// Returns when this node's catalog has another version of a stream, or has none any more. Says
-/// whether that is before `until`.
+/// Waits until the stream changes or disappears in this node's catalog. Returns whether that
+/// happened before `until`.
 async fn until_other(context: &Context<'_>, view: &StreamView, until: Instant) -> bool {
     let key = view.record.key.clone().unwrap_or_default();
     let version = view.record.version;

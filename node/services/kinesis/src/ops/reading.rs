@@ -21,7 +21,7 @@ use crate::metrics::Streams;
 use crate::ops::Context;
 use crate::view::{StreamView, StreamViewExt, range_of};
 
-/// An answer ends with the record that reaches this. AWS gives 10 MiB at most.
+/// A response ends with the record that reaches this size. AWS returns at most 10 MiB.
 const BYTES_MAX: u64 = 9 << 20;
 
 /// How long `GetShardIterator` waits for the catalog before it asks the shard instead.
@@ -59,7 +59,7 @@ pub(super) async fn get_records(
     let (stream, id) = (&iterator.stream, ShardId(iterator.shard));
     let mut view = stream_with_shard(context, stream, id).await?;
     if view.record.created_ms < iterator.stream_created_ms {
-        // This node has not heard yet that the stream was created again.
+        // This node has not yet seen that the stream was recreated.
         view = current_stream(context, stream).await?;
     }
     if view.record.created_ms != iterator.stream_created_ms {
@@ -95,7 +95,7 @@ pub(super) async fn get_records(
     count(streams, key, id, &read, behind);
     let records = shown(&view, shard, read);
     if records.is_empty() && span.is_closed && next >= span.end {
-        // This node may not have heard of its children.
+        // This node may not know the shard's children yet.
         let view = current_stream(context, stream).await?;
         let (shard, _) = view.shard(iterator.shard).unwrap_or((shard, None));
         return Ok(GetRecordsOutput::end(children(&view, shard)));
@@ -108,7 +108,7 @@ pub(super) async fn get_records(
     Ok(GetRecordsOutput::new(records, &next, behind))
 }
 
-/// Counts what a reader got.
+/// Updates the read metrics.
 pub(super) fn count(
     streams: &Streams,
     stream: Option<&ResourceKey>,
@@ -124,7 +124,7 @@ pub(super) fn count(
     });
 }
 
-/// How much older than now the next record is that was not read.
+/// The age of the next unread record in milliseconds, or 0 if there is none.
 pub(super) fn behind(read: &Records, span: &Span) -> u64 {
     match read.next_arrived_ms {
         0 => 0,
@@ -132,7 +132,7 @@ pub(super) fn behind(read: &Records, span: &Span) -> u64 {
     }
 }
 
-/// Records as clients see them.
+/// Converts records to their API form.
 pub(super) fn shown(view: &StreamView, shard: &ShardRecord, read: Records) -> Vec<Record> {
     let encryption = view.settings.encryption_type;
     let encryption_type = (encryption != EncryptionType::None).then_some(encryption);
@@ -151,7 +151,7 @@ pub(super) fn shown(view: &StreamView, shard: &ShardRecord, read: Records) -> Ve
     records.collect()
 }
 
-/// The shards that take the place of a closed one.
+/// The shards that replace a closed one.
 pub(super) fn children(view: &StreamView, shard: &ShardRecord) -> Vec<ChildShard> {
     let shards = view.content().shards.iter();
     let children = shards.filter(|child| child.parents.contains(&shard.number));
@@ -163,8 +163,8 @@ pub(super) fn children(view: &StreamView, shard: &ShardRecord) -> Vec<ChildShard
     children.collect()
 }
 
-/// The stream that has this name now. An iterator of a deleted one would fail on other nodes.
-/// While the catalog is away, the shard's leader confirms that its stream still exists.
+/// Looks up the current stream with this name. An iterator for a deleted stream would fail on other
+/// nodes. If the catalog is unavailable, the shard's leader confirms that its stream still exists.
 async fn stream_confirmed(
     context: &Context<'_>,
     stream: &StreamRef,
@@ -178,7 +178,7 @@ async fn stream_confirmed(
     Ok(view)
 }
 
-/// Where reading begins: the index of the first record, and how old it may be.
+/// Resolves a starting position to the first record's index and the earliest arrival time.
 pub(super) async fn start_position(
     context: &Context<'_>,
     view: &StreamView,
@@ -204,7 +204,7 @@ pub(super) async fn start_position(
             (number, number.index_after().saturating_sub(again))
         }
     };
-    // From beyond the end, a reader would pass over the next records without a word.
+    // A reader that starts beyond the end would silently skip the next records.
     if number.born_seconds != shard.born_seconds || !number.is_within(end().await?) {
         return Err(errors::foreign_starting_number(number, id, stream));
     }
@@ -214,7 +214,7 @@ pub(super) async fn start_position(
     Ok((from, 0))
 }
 
-/// Reads records of a shard, as many as there are now.
+/// Reads the records that a shard has now, without waiting.
 pub(super) async fn read_records(
     context: &Context<'_>,
     stream: &StreamRef,

@@ -1,5 +1,5 @@
-//! `SplitShard`, `MergeShards` and `UpdateShardCount`. The catalog writes down what is to be; the
-//! shards' leaders carry it out (`workers/resharding.rs`).
+//! `SplitShard`, `MergeShards` and `UpdateShardCount`. The catalog records the plan, and the shard
+//! leaders carry it out (`workers/resharding.rs`).
 
 use api_kinesis::scaling::{self, NewShard, Parent};
 use api_kinesis::{
@@ -16,7 +16,7 @@ use crate::ops::Context;
 use crate::streams::{self, SHARDS_MAX};
 use crate::view::{StreamView, StreamViewExt, range_of};
 
-/// How often a stream can be scaled within a day.
+/// Maximum number of times a stream can be scaled per day.
 const SCALINGS_MAX: usize = 10;
 const DAY: Millis = Millis(24 * 60 * 60 * 1000);
 
@@ -90,7 +90,7 @@ pub(super) async fn update_shard_count(
     Ok(UpdateShardCountOutput::new(input, open))
 }
 
-/// The shards of a provisioned stream can be changed while no others are.
+/// Resharding requires a provisioned stream that is not already resharding.
 fn check_changeable(view: &StreamView, stream: &StreamRef) -> Result<()> {
     if view.settings.mode == StreamMode::OnDemand {
         return Err(errors::stream_is_on_demand(stream));
@@ -98,7 +98,7 @@ fn check_changeable(view: &StreamView, stream: &StreamRef) -> Result<()> {
     super::check_active(view, stream)
 }
 
-/// An open shard of a stream whose shards can be changed.
+/// Finds an open shard in a stream that can be resharded.
 fn changeable<'a>(
     view: &'a StreamView,
     stream: &StreamRef,

@@ -1,4 +1,4 @@
-//! Changes of how long a stream keeps its records.
+//! Changes a stream's retention period.
 
 use api_kinesis::{
     DecreaseStreamRetentionPeriodInput, Done, IncreaseStreamRetentionPeriodInput, OnStream,
@@ -12,7 +12,7 @@ use super::{Result, current_stream, shard_answer};
 use crate::ops::Context;
 use crate::view::StreamViewExt;
 
-/// Shards that are configured at a time. Most of them may have to be woken.
+/// Number of shards configured concurrently. Most of them may have to be woken.
 const AT_ONCE_MAX: usize = 64;
 
 pub(super) async fn increase_stream_retention_period(
@@ -45,10 +45,10 @@ pub(super) async fn decrease_stream_retention_period(
     configure_shards(context, &input.stream).await
 }
 
-/// Gives all shards the stream's settings. Otherwise a shard gets them with its next command, from
-/// its leader's replica of the catalog. That replica may be behind when the old retention ends.
+/// Sends the stream's settings to all shards. Otherwise a shard gets them with its next command,
+/// from its leader's catalog replica. That replica may lag when the old retention ends.
 ///
-/// The call fails if a shard does not answer. It can be repeated with the same hours.
+/// The call fails if a shard does not answer. It can be retried with the same hours.
 async fn configure_shards(context: &Context<'_>, stream: &StreamRef) -> Result<Done> {
     let view = current_stream(context, stream).await?;
     let mut result = Ok(Done {});

@@ -1,4 +1,4 @@
-//! Changes of a stream's settings.
+//! Changes a stream's settings.
 
 use api_kinesis::{
     DisableEnhancedMonitoringInput, DisableEnhancedMonitoringOutput, Done,
@@ -15,7 +15,7 @@ use super::{Result, check_active, current_stream};
 use crate::ops::Context;
 use crate::view::{StreamView, StreamViewExt};
 
-/// How often a stream's mode can be changed within a day.
+/// Maximum number of mode changes per stream and day.
 const MODE_CHANGES_MAX: usize = 2;
 const DAY: Millis = Millis(24 * 60 * 60 * 1000);
 

@@ -1,7 +1,7 @@
-//! `SubscribeToShard`: records are sent as they come, for five minutes at most.
+//! `SubscribeToShard`: streams records as they arrive, for at most five minutes.
 //!
-//! A consumer has one subscription to a shard. The shard's leader knows which one that is
-//! (`routing::readers`): each read says which subscription it is for.
+//! A consumer has one subscription per shard. The shard's leader tracks the current one
+//! (`routing::readers`), and each read names its subscription.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -34,20 +34,20 @@ use crate::view::{Stream as StreamType, StreamView, StreamViewExt, stream_key};
 
 /// How long a subscription lasts.
 const LASTS: Duration = Duration::from_secs(5 * 60);
-/// An event comes after this time even if there are no records: clients take silence for the end.
+/// An event is sent after this time even without records, because clients treat silence as the end.
 const SILENCE_MAX: Duration = Duration::from_secs(5);
 /// How long a subscription stays open after the shard's last event. Flink's connector does not read
 /// an event if the stream ends right after it (FLINK-39540).
 const LINGER: Duration = Duration::from_secs(3);
-/// Bytes of an event's records, and one record more.
+/// Byte limit of an event's records. The last record may exceed it.
 const BYTES_MAX: u64 = 1 << 20;
-/// Records of an event.
+/// Maximum records per event.
 const RECORDS_MAX: u32 = 10_000;
-/// How often a shard without a leader is asked again before the subscription ends. Each time, the
-/// router has waited for one.
+/// Attempts to reach a leaderless shard before the subscription ends. The router waits for a leader
+/// on each.
 const TRIES: u32 = 3;
 
-/// The answer is a stream of events, or a rejection.
+/// Responds with an event stream, or an error.
 pub(super) async fn subscribe_to_shard(
     context: &Context<'_>,
     input: SubscribeToShard,
@@ -60,16 +60,16 @@ pub(super) async fn subscribe_to_shard(
     )))
 }
 
-/// Who reads which shard, and how far that is.
+/// A consumer's subscription to a shard, and its read position.
 struct Subscription {
     client: InternalClient,
     streams: Arc<Streams>,
     consumer: ConsumerRef,
     shard: ShardRecord,
-    /// None if the shard never had records.
+    /// `None` if the shard never had records.
     partition: Option<Partition>,
     question: ReadRecords,
-    /// What it was given in the last second, if that has a limit.
+    /// Limits the read throughput, if a limit applies.
     given: Option<RateLimiter>,
     until: Instant,
     /// How long the next event waits for records. The first one does not: a consumer that begins
@@ -86,13 +86,13 @@ enum Progress {
     /// All records of the closed shard were sent. The end follows in an event of its own, because
     /// some readers drop the records of an event without a continuation.
     Drained,
-    /// The end was sent, too.
+    /// The end event was sent.
     Ended,
 }
 
 async fn begin(context: &Context<'_>, input: SubscribeToShard) -> Result<Subscription> {
     let stream = &input.consumer.stream;
-    // Another node may have registered the consumer, or heard of the shard, a moment ago.
+    // Another node may have just registered the consumer or learned of the shard.
     let view = current_stream(context, stream).await?;
     consumers::find(&view, &ConsumerId::Arn(input.consumer.clone()))?;
     input.position.check_time(context.backend.catalog.time().0)?;
@@ -133,7 +133,7 @@ async fn begin(context: &Context<'_>, input: SubscribeToShard) -> Result<Subscri
     Ok(subscription)
 }
 
-/// Tells the consumers of a stream apart, also those that have one name after the other.
+/// Identifies a consumer within its stream, even if it reuses an earlier consumer's name.
 fn number(consumer: &ConsumerRef) -> u64 {
     let name = crc32c::crc32c(consumer.name.as_bytes());
     u64::from(name) << 32 | consumer.created_seconds & u64::from(u32::MAX)
@@ -149,7 +149,8 @@ fn events(
 }
 
 impl Subscription {
-    /// Has the shard know the subscription. One that is not known yet will be with the first read.
+    /// Registers the subscription with the shard. If the shard is unreachable, the first read
+    /// registers it.
     async fn register(&self) -> Result<()> {
         let Some(partition) = &self.partition else {
             return Ok(());
@@ -165,7 +166,7 @@ impl Subscription {
         }
     }
 
-    /// The next event; none once the subscription has ended.
+    /// The next event; `None` once the subscription has ended.
     async fn next(&mut self) -> Result<Option<SubscribeToShardEvent>> {
         match self.progress {
             Progress::Reading => {}
@@ -231,7 +232,7 @@ impl Subscription {
         })
     }
 
-    /// The same consumer has another subscription, which counts.
+    /// The error for a consumer that has another active subscription.
     fn is_another(&self) -> ApiError {
         errors::already_subscribed(&self.consumer, ShardId(self.shard.number))
     }
@@ -256,7 +257,7 @@ impl Subscription {
         Ok(SubscribeToShardEvent::end(reading::children(&view, &self.shard)))
     }
 
-    /// Tells the shard's leader that the consumer may subscribe again at once.
+    /// Notifies the shard's leader that the consumer may subscribe again immediately.
     fn release(&mut self) {
         let (client, partition) = (self.client.clone(), self.partition.take());
         let (Some(partition), Some(subscription)) = (partition, self.question.subscription) else {

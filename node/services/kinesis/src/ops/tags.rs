@@ -112,7 +112,7 @@ pub(super) async fn delete_resource_policy(
     set_policy(context, &input.resource, "").await
 }
 
-/// A consumer as the catalog has it.
+/// Finds a consumer's catalog record.
 fn record<'a>(view: &'a StreamView, id: &ConsumerId) -> Result<&'a ConsumerRecord> {
     let consumer = consumers::find(view, id)?;
     let mut consumers = view.content().consumers.iter();
@@ -120,7 +120,7 @@ fn record<'a>(view: &'a StreamView, id: &ConsumerId) -> Result<&'a ConsumerRecor
     found.ok_or_else(|| id.not_found())
 }
 
-/// Sets a resource's policy. An empty `policy` deletes the one that it must have.
+/// Sets a resource's policy. An empty `policy` deletes it, and fails if there is none.
 async fn set_policy(context: &Context<'_>, resource: &Resource, policy: &str) -> Result<Done> {
     let check = |before: &str| match before.is_empty() && policy.is_empty() {
         true => Err(errors::no_policy(resource)),

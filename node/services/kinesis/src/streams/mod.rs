@@ -1,5 +1,5 @@
-//! How the shards of a stream change: pure functions from what the catalog has to what it is to
-//! have. Whoever calls them writes the result with the version that it was made from.
+//! Resharding logic: pure functions from a stream's current catalog record to its next one. The
+//! caller writes the result with the version it was based on.
 
 use api_kinesis::HashRange;
 use api_kinesis::scaling::{NewShard, Parent};
@@ -16,7 +16,7 @@ mod tests;
 
 pub(crate) use openings::openings;
 
-/// Shards that a stream may have, with those that are closed.
+/// Maximum shards per stream, including closed ones.
 pub(crate) const SHARDS_MAX: usize = 1_000;
 
 /// The shards of a new stream.
@@ -36,8 +36,8 @@ pub(crate) fn is_resharding(stream: &StreamRecord) -> bool {
     stream.shards.iter().any(is_changing)
 }
 
-/// Begins to replace shards by others. `open` has the numbers of the shards that the plan's parents
-/// stand for. They take records until their groups have closed.
+/// Starts replacing shards according to `plan`. `open` has the shard numbers that the plan's
+/// parents refer to. The parents accept records until their groups have closed.
 pub(crate) fn reshard(
     before: &StreamRecord,
     open: &[u32],
@@ -67,7 +67,8 @@ pub(crate) fn reshard(
     stream
 }
 
-/// The group of a shard has closed, with this span. Children whose ancestors are all closed open.
+/// Records that a shard's group has closed with `span`. Opens the children whose ancestors are all
+/// closed.
 pub(crate) fn close(before: &StreamRecord, group: u64, span: &Span, now: Millis) -> StreamRecord {
     let mut stream = before.clone();
     let closing = stream.shards.iter_mut().find(|shard| shard.group == group);
@@ -106,8 +107,8 @@ fn ancestors_are_closed(stream: &StreamRecord, shard: &ShardRecord) -> bool {
     })
 }
 
-/// Whether a shard takes records, or has taken some: clients see it then. One that stands between
-/// others counts once these have closed.
+/// Whether a shard is or was open, which makes it visible to clients. An intermediate shard counts
+/// once its ancestors have closed.
 pub(crate) fn has_opened(stream: &StreamRecord, shard: &ShardRecord) -> bool {
     match shard.phase() {
         ShardPhase::Awaited => false,
@@ -117,8 +118,8 @@ pub(crate) fn has_opened(stream: &StreamRecord, shard: &ShardRecord) -> bool {
 }
 
 /// Whether clients see a shard as open. A closed one counts as open until its children open, so
-/// each hash key has exactly one open shard at any time. The Kinesis Producer Library would give
-/// the keys in a gap to the next shard, and the Kinesis Client Library does not take them there.
+/// each hash key always has exactly one open shard. The Kinesis Producer Library would assign keys
+/// in a gap to the next shard, where the Kinesis Client Library does not accept them.
 pub(crate) fn is_open(stream: &StreamRecord, shard: &ShardRecord) -> bool {
     has_opened(stream, shard) && !has_ended(stream, shard)
 }
@@ -130,7 +131,7 @@ fn has_ended(stream: &StreamRecord, shard: &ShardRecord) -> bool {
     shard.phase() == ShardPhase::Closed && children.all(|child| has_opened(stream, child))
 }
 
-/// Whether a shard has ended and its records are all too old.
+/// Whether a shard has ended and all its records are past retention.
 pub(crate) fn has_expired(
     stream: &StreamRecord,
     shard: &ShardRecord,
@@ -140,7 +141,7 @@ pub(crate) fn has_expired(
     Millis(shard.closed_ms).after(retention) <= now && has_ended(stream, shard)
 }
 
-/// Leaves out the shards that have expired.
+/// Removes expired shards.
 pub(crate) fn without_expired(
     before: &StreamRecord,
     retention: Millis,

@@ -1,4 +1,4 @@
-//! When the shards of a stream were open, as the filters of `ListShards` see it.
+//! The periods in which a stream's shards were open, for the filters of `ListShards`.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ pub(crate) fn openings(stream: &StreamRecord) -> BTreeMap<u32, Opening> {
             .parents
             .iter()
             .filter_map(|parent| openings.get(parent)?.closed_ms);
-        // Without parents, it is as old as any record of the stream.
+        // A shard without parents was open before any record of the stream.
         let opened_ms = closed.max().unwrap_or(0);
         for parent in &shard.parents {
             if let Some(parent) = openings.get_mut(parent) {

@@ -1,4 +1,4 @@
-//! Which shards of on-demand streams are split or merged. Pure, as all here is.
+//! Pure functions that decide which shards of on-demand streams to split or merge.
 
 use std::time::Duration;
 
@@ -11,15 +11,15 @@ use raft::types::Millis;
 use super::{SHARDS_MAX, reshard};
 use crate::view::{SHARD_BYTES_PER_SECOND, SHARD_RECORDS_PER_SECOND, range_of};
 
-/// A shard that takes a greater share than this is split.
+/// A shard is split above this share of a provisioned shard's capacity.
 const SPLIT_ABOVE: f64 = 0.5;
-/// Neighbours that take a smaller share than this together are merged. Their child is far from
-/// being split.
+/// Adjacent shards are merged below this combined share. Their child stays well below the split
+/// threshold.
 const MERGE_BELOW: f64 = 0.25;
-/// Open shards that an on-demand stream has at most.
+/// Maximum open shards of an on-demand stream.
 const OPEN_MAX: usize = 200;
 
-/// What came within some time, as a share of what a provisioned shard takes in it.
+/// The load over a period, as a share of a provisioned shard's capacity.
 pub(crate) fn share(load: Load, within: Duration) -> f64 {
     let seconds = within.as_secs_f64().max(1.0);
     let records = load.records as f64 / f64::from(SHARD_RECORDS_PER_SECOND);
@@ -32,7 +32,7 @@ fn open(stream: &StreamRecord) -> impl Iterator<Item = &ShardRecord> {
     shards.filter(|shard| shard.phase() == ShardPhase::Open)
 }
 
-/// The stream after the split of a shard in the middle, if a shard with this share is to be split.
+/// Splits a shard in the middle if its `share` calls for it, and returns the new stream record.
 pub(crate) fn split(
     before: &StreamRecord,
     shard: &ShardRecord,
@@ -53,7 +53,7 @@ pub(crate) fn split(
     Some(reshard(before, &[shard.number], &plan, now))
 }
 
-/// The open shard that has the next hash keys, if a shard with this share may be merged.
+/// The open shard with the next hash key range, if `share` is low enough for a merge.
 pub(crate) fn partner<'a>(
     stream: &'a StreamRecord,
     shard: &ShardRecord,
@@ -67,7 +67,8 @@ pub(crate) fn partner<'a>(
     open(stream).find(|other| own.ends_before(&range_of(other)))
 }
 
-/// The stream after the merge of two neighbours, if two with this share together are to be merged.
+/// Merges two adjacent shards if their combined `share` calls for it, and returns the new stream
+/// record.
 pub(crate) fn merge(
     before: &StreamRecord,
     (low, high): (&ShardRecord, &ShardRecord),

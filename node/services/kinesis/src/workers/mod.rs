@@ -1,6 +1,6 @@
 //! Background work for streams.
 
-// Operators on times panic on overflow: see `node/core/src/workers/mod.rs`.
+// Time arithmetic panics on overflow: see `node/core/src/workers/mod.rs`.
 #![cfg_attr(not(test), warn(clippy::arithmetic_side_effects))]
 
 pub(crate) mod resharding;

@@ -1,7 +1,7 @@
-//! Carries out splits and merges. The catalog says which shards are to close. The leader of such a
-//! shard closes it, and tells the catalog where it ended: then its children take records.
+//! Carries out splits and merges. The catalog marks the shards to close. The leader of such a shard
+//! closes it and reports its end to the catalog. Its children then accept records.
 //!
-//! It also has closed shards leave the stream once all their records are too old.
+//! The worker also removes closed shards from the stream once all their records have expired.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -21,26 +21,26 @@ use raft::types::{GroupId, Millis};
 use crate::streams;
 use crate::view::Stream;
 
-/// The pause before something is tried again that did not work.
+/// Delay before retrying after a failure.
 const PAUSE: Duration = Duration::from_millis(500);
-/// How often it is tried without a pause: half the shards of a stream may close at the same time.
+/// Attempts without a pause. Half of a stream's shards may close at the same time.
 const TRIES: u32 = 64;
 
-/// What it needs to know and to reach.
+/// The worker that closes and removes shards.
 pub(crate) struct Resharding {
-    /// The catalog, and the shard itself.
+    /// Sends commands to the catalog and the shard.
     pub internal: InternalClient,
-    /// Knows what this node leads.
+    /// The Raft groups on this node.
     pub groups: Arc<Groups>,
 }
 
-/// What a shard needs.
+/// The action that a shard needs.
 enum Change {
-    /// To be closed.
+    /// Close the shard.
     Close,
-    /// To be closed although the catalog says that it is: a recovery has lost that entry.
+    /// Close the shard again: the catalog lists it as closed, but a recovery lost that entry.
     CloseAgain,
-    /// To leave the stream.
+    /// Remove the shard from the stream.
     Leave,
 }
 
@@ -93,7 +93,7 @@ impl Worker for Resharding {
 }
 
 impl Resharding {
-    /// What the catalog's record of its stream asks of a shard.
+    /// The action that the stream's catalog record requires of a shard.
     fn change(&self, id: GroupId) -> Option<(ResourceRecord, Change)> {
         let catalog = &self.internal.catalog;
         let record = catalog.read(|c| c.resource(c.group(id)?.resource.as_ref()?).cloned())?;
@@ -118,8 +118,7 @@ impl Resharding {
             .is_some_and(|group| group.replica().read(is_open))
     }
 
-    /// Has the catalog write down what has become of the shard. Nothing if that has to be tried
-    /// again.
+    /// Records the shard's new state in the catalog. Returns `None` if that must be retried.
     async fn tell(&self, id: GroupId, record: ResourceRecord, span: Option<Span>) -> Option<()> {
         let (now, retention) = (self.internal.catalog.time(), retention(&record));
         let before = record.stream.unwrap_or_default();

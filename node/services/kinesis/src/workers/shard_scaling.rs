@@ -1,8 +1,7 @@
-//! Gives on-demand streams more shards when load comes, and fewer once it has gone.
+//! Splits and merges the shards of on-demand streams as their load changes.
 //!
-//! How much a shard took is known from its records alone, and so by any leader. The leader of a
-//! shard has it split, or merged with the shard behind it. Parked shards are left as they are: they
-//! cost nothing.
+//! A shard's load is computed from its records alone, so any leader knows it. The leader requests a
+//! split, or a merge with the next shard. Parked shards cost nothing and are left alone.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -26,22 +25,22 @@ use crate::config;
 use crate::streams::{scaling, without_expired};
 use crate::view::{Stream, StreamView, StreamViewExt};
 
-/// How often shards are looked at, at most and at least.
+/// The shortest and longest interval between checks.
 const INTERVALS: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(10)];
-/// Looks at a shard within the time for which it must be busy to be split.
+/// Number of checks per `split_after` period.
 const LOOKS: u32 = 6;
-/// Shards that are looked at together.
+/// Number of shards checked concurrently.
 const AT_ONCE: usize = 16;
 
-/// What it needs to know and to reach.
+/// The worker that scales on-demand streams.
 pub(crate) struct ShardScaling {
-    /// Gives its commands.
+    /// Sends the worker's commands.
     pub internal: InternalClient,
-    /// Knows what this node leads.
+    /// The Raft groups on this node.
     pub groups: Arc<Groups>,
-    /// How long it watches.
+    /// The observation periods for splits and merges.
     pub after: config::ShardScaling,
-    /// Replicas of new shards.
+    /// The replica count of new shards.
     pub replicas: u32,
 }
 
@@ -58,7 +57,7 @@ impl Sweep for ShardScaling {
             let open = self.groups.list().into_iter();
             let shards = open.filter(|group| group.kind() == MachineKind::Shard);
             let shards: Vec<Arc<Group>> = shards.filter(|group| group.leadership().leads).collect();
-            // In boxes, because the compiler cannot tell that such a future can be sent.
+            // Boxed, because the compiler cannot prove that these futures are `Send`.
             let looks = shards
                 .iter()
                 .map(|group| guard.run(group.id(), self.look(group)).boxed());
@@ -69,8 +68,8 @@ impl Sweep for ShardScaling {
 }
 
 impl ShardScaling {
-    /// Has a shard split or merged if it is time. Nothing if it is not, or if something was in the
-    /// way: it is looked at again.
+    /// Splits or merges a shard if its load calls for it. Returns `None` otherwise, or on a
+    /// failure, which the next check retries.
     async fn look(&self, group: &Group) -> Option<()> {
         let catalog = &self.internal.catalog;
         let key = catalog.read(|c| c.group(group.id())?.resource.clone())?;
@@ -79,7 +78,8 @@ impl ShardScaling {
             return None;
         }
         let now = catalog.time();
-        // Expired shards that are parked leave with the next change. They take no room from it.
+        // The next change removes parked expired shards, so they do not count toward the shard
+        // limit.
         let stream = &without_expired(view.content(), view.retention(), now);
         let mut shards = stream.shards.iter();
         let shard = shards.find(|shard| shard.group == group.id().0)?;
@@ -111,7 +111,7 @@ impl ShardScaling {
         Some(())
     }
 
-    /// What another shard took while it was watched for a merge, as its leader knows.
+    /// Another shard's load share over the merge period, as reported by its leader.
     async fn share_of(&self, view: &StreamView, shard: &ShardRecord, now: Millis) -> Option<f64> {
         let span = self.after.merge_after;
         if !is_as_old(shard, span, now) {
@@ -127,7 +127,8 @@ impl ShardScaling {
         Some(scaling::share(load, span))
     }
 
-    /// Has the catalog write down what a stream is to be. Nothing if it has changed meanwhile.
+    /// Writes the new stream record to the catalog. Returns `None` if the stream has changed
+    /// meanwhile.
     async fn set(&self, view: &StreamView, stream: StreamRecord) -> Option<()> {
         let set = SetStream {
             key: view.record.key.clone(),

@@ -44,7 +44,6 @@ pub(super) async fn find_or_make<R: Resource>(
 /// version would mistake an email address for a URL.
 ///
 /// # Errors
-///
 /// `ServiceUnavailable` if a node still runs such a version.
 pub(super) async fn until_all_deliver(context: &Context<'_>) -> Result<()> {
     let until = Instant::now() + context.backend.limits.timeout;

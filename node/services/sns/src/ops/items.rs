@@ -44,7 +44,6 @@ pub(super) async fn all_items<R>(context: &Context<'_>, resource: &View<R>) -> R
 /// Writes an item, or returns the conflicting one.
 ///
 /// # Errors
-///
 /// `ServiceUnavailable` if the resource was deleted meanwhile. The next call detects the deletion.
 pub(super) async fn put_item<R>(
     context: &Context<'_>,

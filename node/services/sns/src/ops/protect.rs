@@ -20,7 +20,6 @@ pub(super) struct Admitted {
 /// Removes the data that the publisher may not send.
 ///
 /// # Errors
-///
 /// If the policy denies the message. An unreadable policy denies all messages.
 pub(super) async fn admit(
     context: &Context<'_>,

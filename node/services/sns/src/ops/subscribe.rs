@@ -197,7 +197,6 @@ fn asks_endpoint(context: &Context<'_>, subscription: &Subscription) -> bool {
 /// Checks that this node has a gateway for a protocol.
 ///
 /// # Errors
-///
 /// `InvalidParameter`, naming the flag that configures the gateway.
 pub(super) fn check_gateway(context: &Context<'_>, protocol: Protocol) -> Result<()> {
     let gateways = &context.service.config.gateways;

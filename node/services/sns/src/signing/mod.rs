@@ -118,7 +118,6 @@ impl Signing {
     /// Signs a message's string to sign.
     ///
     /// # Errors
-    ///
     /// If the cluster has no key yet and the catalog cannot store one.
     pub(crate) async fn sign(
         &self,

@@ -57,7 +57,6 @@ pub(crate) trait TopicViewExt {
     /// The topic's data protection policy, if it has one.
     ///
     /// # Errors
-    ///
     /// If an earlier version stored a policy that this version rejects.
     fn protection(&self) -> Result<Option<&Arc<Protection>>, ApiError>;
 

@@ -18,7 +18,6 @@ impl Endpoints {
     /// Without such a queue, the message is lost.
     ///
     /// # Errors
-    ///
     /// If the queue does not answer. The message may still have arrived.
     pub(super) async fn bury(
         &self,

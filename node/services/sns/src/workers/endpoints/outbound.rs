@@ -47,7 +47,6 @@ impl Contents<'_> {
     /// Builds the outbound message.
     ///
     /// # Errors
-    ///
     /// If signing is unavailable, or no valid request can be built.
     pub(super) async fn pack(&self, signing: &Signing) -> anyhow::Result<Outbound> {
         let (body, way) = match &self.target.to {

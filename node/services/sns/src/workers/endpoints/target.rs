@@ -93,7 +93,6 @@ impl Endpoints {
     /// ended.
     ///
     /// # Errors
-    ///
     /// If the topic does not answer.
     pub(super) async fn target(
         &self,

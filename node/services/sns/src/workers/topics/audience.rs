@@ -258,7 +258,6 @@ impl Audiences {
     /// Returns the cached audience, or builds a new one.
     ///
     /// # Errors
-    ///
     /// If the node shuts down meanwhile.
     pub(super) async fn resolve(
         &self,

@@ -49,7 +49,6 @@ impl Delivery {
     /// become dead letters, or are lost without a dead-letter queue.
     ///
     /// # Errors
-    ///
     /// If a queue does not answer within `timeout`, or there is no signing key. It is then safe to
     /// deliver all messages again. Signing does not count toward the timeout.
     pub(super) async fn deliver_all(

@@ -44,7 +44,6 @@ impl Message {
     /// The form in which a subscriber gets the message.
     ///
     /// # Errors
-    ///
     /// If the node shuts down meanwhile.
     async fn form(
         &self,
@@ -92,7 +91,6 @@ impl Delivery {
     /// do not become dead letters, which the subscriber could also read.
     ///
     /// # Errors
-    ///
     /// If the queue does not answer within `timeout`. It is then safe to deliver all messages
     /// again. Searching and signing do not count toward the timeout: they cannot be cancelled, and
     /// a retry would repeat them.

@@ -22,7 +22,6 @@ pub(super) struct Mail {
 
 impl Mail {
     /// # Errors
-    ///
     /// If the server's URL or the sender's address is invalid.
     pub(super) fn new(gateway: &config::Mail) -> anyhow::Result<Mail> {
         let server = AsyncSmtpTransport::<Tokio1Executor>::from_url(&gateway.url)?;

@@ -15,7 +15,6 @@ impl Gateways {
     /// Looks up an endpoint. A local replica is considered fresh enough.
     ///
     /// # Errors
-    ///
     /// If the group does not answer.
     pub(super) async fn device(
         &self,

@@ -23,7 +23,6 @@ struct Header<'a> {
 /// Signs claims with an RSA key in PKCS #8 PEM format.
 ///
 /// # Errors
-///
 /// If the key is invalid.
 pub(super) fn rs256(claims: &impl Serialize, key: &str) -> anyhow::Result<String> {
     let key = PrivatePkcs8KeyDer::from_pem_slice(key.as_bytes())?;
@@ -45,7 +44,6 @@ pub(super) fn rs256(claims: &impl Serialize, key: &str) -> anyhow::Result<String
 /// Signs claims with a P-256 key in PKCS #8 PEM format, identified by `key_id`.
 ///
 /// # Errors
-///
 /// If the key is invalid.
 pub(super) fn es256(claims: &impl Serialize, key: &str, key_id: &str) -> anyhow::Result<String> {
     let key = PrivatePkcs8KeyDer::from_pem_slice(key.as_bytes())?;

@@ -47,7 +47,6 @@ impl Tokens {
     /// owner.
     ///
     /// # Errors
-    ///
     /// If signing with the credentials fails, or Google rejects them.
     pub(super) async fn get(
         &self,
