@@ -1,4 +1,4 @@
-//! The table of all [`services`], and one name for the crates that describe what clients see.
+//! The table of all [`services`], and re-exports of the crates that define the client-facing API.
 //!
 //! `api-wire` has the protocols and names no service. Each service is a crate in `api/services`.
 //! Code that serves one service depends on those two crates, not on this one. A new service is a

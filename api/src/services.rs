@@ -1,10 +1,9 @@
 //! The table of services: the only place that names them all.
 //!
-//! A request goes to the service that it names, whether that is served or not. Otherwise SNS's
-//! `AddPermission` would run as that of SQS, because the query protocol has one name for both. The
-//! services that are known and not served are those that Millrace is to serve, and those that their
-//! client libraries call, too: one variable, `AWS_ENDPOINT_URL`, sends them all here. Each of them
-//! rejects every operation in its own protocol.
+//! A request goes to the service that it names, even if that service is not served. Otherwise SNS's
+//! `AddPermission` would run as SQS's, because both have the same name in the query protocol. The
+//! table also lists unserved services that are planned or that client libraries call, because
+//! `AWS_ENDPOINT_URL` sends them all here. They reject every operation in their own protocol.
 
 use bytes::Bytes;
 use http::request::Parts;
@@ -18,19 +17,19 @@ use crate::{cloudwatch, dynamodb, kinesis, sns, sqs, sts};
 /// An operation of any service that is served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Operation {
-    /// Of the Simple Queue Service.
+    /// An SQS operation.
     Sqs(sqs::Operation),
-    /// Of the Simple Notification Service.
+    /// An SNS operation.
     Sns(sns::Operation),
-    /// Of Kinesis Data Streams.
+    /// A Kinesis Data Streams operation.
     Kinesis(kinesis::Operation),
-    /// Of DynamoDB.
+    /// A DynamoDB operation.
     DynamoDb(dynamodb::Operation),
-    /// Of CloudWatch.
+    /// A CloudWatch operation.
     CloudWatch(cloudwatch::Operation),
-    /// Of the Security Token Service.
+    /// An STS operation.
     Sts(sts::Operation),
-    /// Of a service that exists in tests only.
+    /// An operation of a test-only service.
     #[cfg(feature = "counter")]
     Counter(counter::Operation),
 }
@@ -54,7 +53,7 @@ impl protocol::Operation for Operation {
 /// A request whose operation and caller are known.
 pub type Call = protocol::Call<Operation>;
 
-/// A request's body as it was before the client compressed it.
+/// Decompresses a request body.
 ///
 /// # Errors
 /// If it cannot be unpacked, or is longer than `bytes_max` then.
@@ -62,7 +61,7 @@ pub fn decompress(head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, 
     protocol::decompress(SERVICES, head, body, bytes_max)
 }
 
-/// Finds out what a request asks for.
+/// Determines the requested operation.
 ///
 /// # Errors
 /// If it names no operation of a service that is served.
@@ -73,7 +72,7 @@ pub fn recognise<'a>(
     protocol::recognise(SERVICES, head, body)
 }
 
-/// How to answer a request of which only the head is known, such as one whose body is too long.
+/// The response framing when only the request head is known, for example if the body is too long.
 pub fn framing_of(head: &Parts) -> Framing {
     protocol::framing_of(SERVICES, head)
 }

@@ -1,6 +1,6 @@
-//! Base64 in requests, read as AWS reads it: what is no digit is skipped, so that line breaks and
-//! missing padding do no harm, and bits that make no whole byte are dropped. Both alphabets are
-//! known. No text is rejected; one without two digits is empty.
+//! Lenient base64 decoding of requests, as on AWS. Characters outside both alphabets are skipped,
+//! so line breaks and missing padding are harmless. Leftover bits are dropped. No input is
+//! rejected; fewer than two digits decode to nothing.
 
 use base64::Engine;
 use base64::alphabet::STANDARD;
@@ -13,9 +13,9 @@ const LENIENT: GeneralPurpose = GeneralPurpose::new(
         .with_decode_padding_mode(DecodePaddingMode::Indifferent),
 );
 
-/// The bytes of a text.
+/// Decodes a base64 string.
 pub fn decode(text: &str) -> Vec<u8> {
-    // What SDKs write needs no second look.
+    // Fast path for the standard encoding that SDKs write.
     if let Ok(bytes) = base64_simd::STANDARD.decode_to_vec(text) {
         return bytes;
     }

@@ -1,12 +1,11 @@
-//! Where clients reach the service: what every address in an answer begins with.
+//! The base URL at which clients reach the service. Every address in a response starts with it.
 
 use std::fmt;
 use std::net::Ipv6Addr;
 
 use crate::types::{AccountId, Region};
 
-/// What stands before a region in a resource's path. Without it, a region could not be told from an
-/// account's name.
+/// The path segment before a region. It distinguishes a region from an account name.
 pub const REGION_MARK: &str = "queue";
 
 /// A URL without a slash at its end, such as `http://localhost:4566` or
@@ -14,7 +13,7 @@ pub const REGION_MARK: &str = "queue";
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Endpoint(String);
 
-/// How clients speak to the service.
+/// The URL scheme that clients use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scheme {
     /// Plain HTTP.
@@ -90,7 +89,7 @@ fn is_host_byte(byte: u8) -> bool {
 }
 
 impl Endpoint {
-    /// Puts an address together. `path` is what stands between the host and a resource's own path.
+    /// Builds an endpoint. `path` is the prefix between the host and a resource's own path.
     pub fn new(scheme: Scheme, host: &Host, path: &str) -> Endpoint {
         let (scheme, name, path) = (scheme.name(), &host.name, path.trim_end_matches('/'));
         Endpoint(match host.port {
@@ -108,7 +107,8 @@ impl Endpoint {
     }
 }
 
-/// Whether this can be an endpoint's path: empty, or `/` with more of what URLs spell as it is.
+/// Whether this is a valid endpoint path: empty, or `/` followed by characters that need no
+/// escaping.
 pub fn is_path(path: &str) -> bool {
     let is_plain = |b: u8| b.is_ascii_alphanumeric() || b"/-._~%+@:".contains(&b);
     path.is_empty() || (path.starts_with('/') && path.bytes().all(is_plain))
@@ -127,7 +127,7 @@ pub fn path_of(path: &str) -> &str {
     }
 }
 
-/// What stands before the region of a queue's path, if it names one.
+/// Strips the region, if any, from the end of a queue's path prefix.
 fn without_region(path: &str) -> &str {
     let region = path.rsplit_once('/');
     let region = region.filter(|(_, region)| Region::parse(region).is_some());

@@ -1,16 +1,15 @@
-//! The one error that leaves the API, in a shape that every protocol can spell.
+//! The API's single error type, which every protocol can encode.
 //!
-//! An [`ErrorSpec`] is a row of a service's error table: how the error is called in the JSON
-//! protocols, how in the query protocol, and with which statuses. An [`ApiError`] is a row and the
-//! message of this occurrence. The rows here are those that all services share; each service's own
-//! are in its module `errors`.
+//! An [`ErrorSpec`] is a row of a service's error table: the error's names and statuses in the JSON
+//! and query protocols. An [`ApiError`] is a row plus a message. This module has the rows that all
+//! services share. Each service has its own in its `errors` module.
 
 use std::borrow::Cow;
 use std::fmt;
 
 use crate::json::ErrorMembers;
 
-/// Whose fault an error is; decides whether SDKs blame the caller.
+/// The party at fault. It decides whether SDKs blame the caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
     /// The caller's.
@@ -32,20 +31,20 @@ impl Fault {
 /// One kind of error, as a row of a table.
 #[derive(Debug, PartialEq, Eq)]
 pub struct ErrorSpec {
-    /// The shape's name in the service model: what JSON's `__type` says after the `#`.
+    /// The shape's name in the service model. In JSON it follows the `#` in `__type`.
     pub shape: &'static str,
     /// The code in the query protocol, in `x-amzn-query-error` and in failed batch entries.
     pub query_code: &'static str,
-    /// What it says in the query protocol, if that is not what this occurrence says.
+    /// A fixed message that replaces the error's own in the query protocol.
     pub query_message: Option<&'static str>,
     /// HTTP status in AWS JSON and CBOR.
     pub json_status: u16,
     /// HTTP status in the query protocol and in REST protocols.
     pub query_status: u16,
-    /// Whose fault it is.
+    /// The party at fault.
     pub fault: Fault,
-    /// Whether the shape belongs to the service's own model; the others are of AWS's common
-    /// framework and carry its name space.
+    /// Whether the shape belongs to the service's own model. Other shapes belong to AWS's common
+    /// framework and use its namespace.
     pub modelled: bool,
 }
 
@@ -63,38 +62,38 @@ impl ErrorSpec {
         }
     }
 
-    /// The same row with another query code.
+    /// Sets the query code.
     pub const fn query_code(mut self, code: &'static str) -> ErrorSpec {
         self.query_code = code;
         self
     }
 
-    /// The same row with a text of its own in the query protocol.
+    /// Sets a fixed message for the query protocol.
     pub const fn query_message(mut self, message: &'static str) -> ErrorSpec {
         self.query_message = Some(message);
         self
     }
 
-    /// The same row with this status in every protocol.
+    /// Sets the status in every protocol.
     pub const fn status(mut self, status: u16) -> ErrorSpec {
         self.json_status = status;
         self.query_status = status;
         self
     }
 
-    /// The same row with another status in the query protocol only.
+    /// Sets the status in the query protocol only.
     pub const fn query_status(mut self, status: u16) -> ErrorSpec {
         self.query_status = status;
         self
     }
 
-    /// The same row as a fault of the service, with this status in every protocol.
+    /// Marks the error as the service's fault, and sets the status in every protocol.
     pub const fn receiver(mut self, status: u16) -> ErrorSpec {
         self.fault = Fault::Receiver;
         self.status(status)
     }
 
-    /// The same row as one of the common framework, with this status in every protocol.
+    /// Marks the error as part of the common framework, and sets the status in every protocol.
     pub const fn common(mut self, status: u16) -> ErrorSpec {
         self.modelled = false;
         if status >= 500 {
@@ -104,7 +103,7 @@ impl ErrorSpec {
     }
 }
 
-/// An error as it goes to a client.
+/// An error that is sent to a client.
 #[derive(Clone, PartialEq, Eq)]
 pub struct ApiError {
     spec: &'static ErrorSpec,
@@ -122,23 +121,23 @@ impl ApiError {
         }
     }
 
-    /// The same with further members, which the JSON protocols show beside the message.
+    /// Adds members that the JSON protocols show next to the message.
     pub fn with_members(mut self, members: ErrorMembers) -> ApiError {
         self.members = Some(Box::new(members));
         self
     }
 
-    /// Its further members, if it has some.
+    /// The additional members, if any.
     pub fn members(&self) -> Option<&ErrorMembers> {
         self.members.as_deref()
     }
 
-    /// Its row.
+    /// The kind of error.
     pub fn spec(&self) -> &'static ErrorSpec {
         self.spec
     }
 
-    /// What it says to a human.
+    /// The human-readable message.
     pub fn message(&self) -> &str {
         &self.message
     }
@@ -177,15 +176,15 @@ specs! {
     INVALID_ACTION = ErrorSpec::sender("InvalidAction").common(400);
     /// The operation's name is unknown (JSON), or the request names none (query).
     UNKNOWN_OPERATION = ErrorSpec::sender("UnknownOperationException").query_code("InvalidAction").common(400).query_status(404);
-    /// A form is none.
+    /// The form is malformed.
     MALFORMED_QUERY = ErrorSpec::sender("MalformedQueryString").common(400);
     /// The body is compressed.
     UNSUPPORTED_MEDIA_TYPE = ErrorSpec::sender("UnsupportedMediaTypeException").common(415);
-    /// The body is no JSON, or a member is of another type.
+    /// The body is not JSON, or a member has the wrong type.
     SERIALIZATION = ErrorSpec::sender("SerializationException").query_code("MalformedInput").common(400);
-    /// The body is longer than the server takes.
+    /// The body exceeds the server's size limit.
     REQUEST_TOO_LARGE = ErrorSpec::sender("RequestEntityTooLargeException").query_code("RequestEntityTooLarge").common(413);
-    /// A header that the answer depends on makes no sense.
+    /// A header that the response depends on is malformed.
     MALFORMED_HTTP_REQUEST = ErrorSpec::sender("MalformedHttpRequestException").common(400);
     /// The body did not arrive in time.
     REQUEST_TIMEOUT = ErrorSpec::sender("RequestTimeoutException").query_code("RequestTimeout").common(408);
@@ -201,20 +200,20 @@ specs! {
     INVALID_SECURITY = ErrorSpec::sender("InvalidSecurity").common(403);
     /// The caller may not do this.
     ACCESS_DENIED = ErrorSpec::sender("AccessDeniedException").query_code("AccessDenied").common(403);
-    /// There is too much to do; SDKs try again.
+    /// The server is overloaded. SDKs retry.
     THROTTLING = ErrorSpec::sender("ThrottlingException").query_code("Throttling").common(400);
     /// The server failed; the call may have had its effect.
     INTERNAL_FAILURE = ErrorSpec::sender("InternalFailure").common(500);
-    /// No majority can be reached in time; SDKs try again.
+    /// No majority is reachable in time. SDKs retry.
     SERVICE_UNAVAILABLE = ErrorSpec::sender("ServiceUnavailable").common(503);
 }
 
-/// [`THROTTLING`]: what services answer that have no error of their own for it.
+/// [`THROTTLING`], for services that have no throttling error of their own.
 pub fn throttling() -> ApiError {
     ApiError::new(&THROTTLING, "Rate exceeded")
 }
 
-/// [`INTERNAL_FAILURE`]. The reason belongs into the log, not to the client.
+/// [`INTERNAL_FAILURE`]. Log the reason instead of sending it to the client.
 pub fn internal_failure() -> ApiError {
     ApiError::new(
         &INTERNAL_FAILURE,
@@ -265,7 +264,7 @@ pub fn https_required() -> ApiError {
     ApiError::new(&INVALID_SECURITY, "The request must be made over HTTPS.")
 }
 
-/// [`ACCESS_DENIED`] to the resource that the message names.
+/// [`ACCESS_DENIED`], with the resource named in the message.
 pub fn access_denied(resource: &str) -> ApiError {
     ApiError::new(
         &ACCESS_DENIED,
@@ -293,7 +292,7 @@ pub fn invalid_value(
     )
 }
 
-/// The same where AWS does not quote the value.
+/// `INVALID_PARAMETER_VALUE` for cases where AWS does not quote the value.
 pub fn invalid(member: &str, reason: impl fmt::Display) -> ApiError {
     let message = format!("Value for parameter {member} is invalid. Reason: {reason}");
     ApiError::new(&INVALID_PARAMETER_VALUE, message)

@@ -4,8 +4,7 @@ use std::fmt;
 
 use serde::de::{self, Deserialize, Deserializer, Unexpected, Visitor};
 
-/// A whole number. JSON may write it as `5.0`; a form may leave it empty, which is as good as
-/// absent.
+/// An integer. JSON may write it as `5.0`. An empty form value counts as absent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Integer(Option<i64>);
 
@@ -33,7 +32,7 @@ impl<'de> Deserialize<'de> for Integer {
             }
             fn visit_f64<E: de::Error>(self, number: f64) -> Result<Integer, E> {
                 if number.fract() == 0.0 {
-                    // What is too great becomes the greatest integer, which no member takes.
+                    // Overflow saturates to the largest integer, which no member accepts.
                     Ok(Integer(Some(number as i64)))
                 } else {
                     Err(E::invalid_type(Unexpected::Float(number), &self))
@@ -47,7 +46,7 @@ impl<'de> Deserialize<'de> for Integer {
     }
 }
 
-/// A number between two others, or absent. Rejected with the number that does not fit.
+/// Checks that an optional number is within bounds. The error is the offending number.
 #[inline]
 pub fn in_range(value: Option<Integer>, min: u32, max: u32) -> Result<Option<u32>, i64> {
     let Some(Integer(Some(number))) = value else {

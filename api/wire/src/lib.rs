@@ -11,8 +11,9 @@
 //! call.fail(&error, request_id)
 //! ```
 //!
-//! Protocols know no service, and operations know no protocol. What differs between services is
-//! data: [`protocol::Service`], [`protocol::OperationSpec`] and [`error::ErrorSpec`].
+//! Protocols are independent of services, and operations are independent of protocols. Differences
+//! between services are data: [`protocol::Service`], [`protocol::OperationSpec`] and
+//! [`error::ErrorSpec`].
 //!
 //! Absent on purpose, here and in the services' crates: I/O, `async`, clocks and randomness.
 //! Signatures are parsed, not verified.

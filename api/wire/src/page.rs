@@ -1,36 +1,37 @@
-//! Tokens of lists that come in pages.
+//! Pagination tokens.
 //!
-//! To clients a token is opaque text. It holds the last name of its page, not a position: what is
-//! created or deleted meanwhile moves nothing. It belongs to one list, and says so when it is used
-//! for another. The checksum finds made-up tokens. It protects nothing, because a caller who may
-//! list names may start the list at any name.
+//! A token is opaque to clients. It holds the last name of its page instead of a position, so
+//! concurrent creations and deletions do not shift pages. A token is valid for one list only. The
+//! checksum detects made-up tokens. It is not a security measure: a caller who may list names may
+//! start at any name.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
-/// The layout of tokens: this number, the list's checksum, the name, a checksum of all of these.
+/// The token format's version. A token holds the version, the list's checksum, the name, and a
+/// checksum of all three.
 const VERSION: u8 = 1;
 
-/// A list, known by a checksum of what names it in full.
+/// A list, identified by a checksum of its full name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct List(u32);
 
-/// Why a token is not taken.
+/// The reason why a token is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BadToken {
     /// No list issued it.
     Unknown,
-    /// It is another list's.
+    /// It belongs to another list.
     WrongList,
 }
 
 impl List {
-    /// The list that these parts name together.
+    /// The list identified by these parts.
     pub fn of(parts: &[&str]) -> List {
         List(crc32c::crc32c(parts.join("\0").as_bytes()))
     }
 
-    /// The token for what comes after a name.
+    /// The token for the page that follows `name`.
     pub fn token(self, name: &str) -> String {
         let mut bytes = vec![VERSION];
         bytes.extend(self.0.to_be_bytes());
@@ -60,7 +61,7 @@ fn decode(token: &str) -> Option<(List, String)> {
     (*version == VERSION && whole).then_some((List(u32::from_be_bytes(*list)), name))
 }
 
-/// At most `size` items, and whether there are others. Reads one item more than it gives.
+/// Returns at most `size` items, and whether more remain. Reads one extra item.
 pub fn take<T>(items: impl Iterator<Item = T>, size: usize) -> (Vec<T>, bool) {
     let mut rest = items.peekable();
     let page = rest.by_ref().take(size).collect();

@@ -1,8 +1,8 @@
-//! Who calls, as the request's credentials say. Nothing is verified here: any secret will do, and
-//! a request without credentials is the default account's.
+//! Identifies the caller from a request's credentials. Nothing is verified: any secret is accepted,
+//! and a request without credentials belongs to the default account.
 //!
-//! The credential stands in the `Authorization` header or, in presigned URLs, in
-//! `X-Amz-Credential`: `<access key>/<date>/<region>/<service>/aws4_request`.
+//! The credential is in the `Authorization` header or, in presigned URLs, in `X-Amz-Credential`:
+//! `<access key>/<date>/<region>/<service>/aws4_request`.
 
 use std::borrow::Cow;
 
@@ -18,7 +18,7 @@ const ALGORITHM: &str = "AWS4-HMAC-SHA256";
 /// IAM's limit.
 const USER_NAME_LENGTH_MAX: usize = 64;
 
-/// What a request is signed with: its credential as it was sent, if it has one.
+/// A request's credential as it was sent, if it has one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Signature<'a>(Option<Cow<'a, str>>);
 
@@ -73,7 +73,7 @@ pub fn signed_at(headers: &HeaderMap) -> Option<Timestamp> {
     Timestamp::parse(&date).filter(|_| text.len() == 16)
 }
 
-/// Who calls, and for which region.
+/// The caller's identity and region.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Caller {
     /// The account whose resources are meant.

@@ -1,4 +1,4 @@
-//! Tags of resources. Services have similar rules for them, but differ in symbols, in errors and in
+//! Resource tags. Services have similar rules for them, but differ in symbols, in errors and in
 //! which broken rule they report first. So each service lists its rules as data.
 
 use std::collections::BTreeMap;
@@ -53,7 +53,7 @@ pub enum Rule {
     NoReservedPrefixInAnyCase,
 }
 
-/// Where a rule was broken, for the error message.
+/// The location of a violation, for the error message.
 #[derive(Clone, Copy, Debug)]
 pub struct Broken<'a> {
     /// The key of the first tag that breaks the rule.

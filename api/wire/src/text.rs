@@ -1,5 +1,5 @@
-//! Text that shares its bytes, so that the body of a message is not copied where it need not be: on
-//! its way out of the log, and on its way in out of the request.
+//! A string type that shares its bytes. It avoids copying message bodies out of requests and out of
+//! the log.
 
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -21,8 +21,8 @@ thread_local! {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Text(pub Bytes);
 
-/// Reads something from the body of a request. A [`Text`] in it is a part of that body if it is
-/// written there as it is, without escapes. Otherwise it is a copy.
+/// Runs a parser over a request body. A [`Text`] without escapes shares the body's memory. Other
+/// strings are copied.
 pub(crate) fn with_request_body<T>(request: &Bytes, read: impl FnOnce() -> T) -> T {
     REQUEST.set(request.clone());
     let value = read();
@@ -55,7 +55,7 @@ struct TextVisitor;
 impl<'de> Visitor<'de> for TextVisitor {
     type Value = Text;
 
-    /// As `String` says it.
+    /// Uses the same wording as `String`.
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("a string")
     }

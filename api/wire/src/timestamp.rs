@@ -9,7 +9,7 @@ use ciborium::tag::{Captured, Required};
 use serde::de::{self, Deserialize, Deserializer, Visitor};
 use serde::ser::{Serialize, Serializer};
 
-/// What a [`Timestamp`] is called towards serializers, for those that write dates.
+/// The name that a [`Timestamp`] passes to serializers, so that they can write dates.
 pub(crate) const NAME: &str = "Timestamp";
 
 /// The last millisecond of the year 9999. Dates have four digits for the year.

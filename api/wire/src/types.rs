@@ -79,7 +79,7 @@ pub use text;
 
 text!(AccountId, Region);
 
-/// The id of a message: 16 bytes, shown as a UUID is.
+/// A message id: 16 bytes, formatted like a UUID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct MessageId(pub [u8; 16]);
 
@@ -119,7 +119,7 @@ impl Serialize for MessageId {
 }
 
 /// Bytes that travel as they are in CBOR, and as base64 text in JSON, in forms and in XML. See
-/// `base64_text.rs` for what is read.
+/// `base64_text.rs` for the accepted syntax.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Blob(pub Bytes);
 

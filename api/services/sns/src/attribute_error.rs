@@ -1,11 +1,11 @@
-//! Why an attribute of a topic or a subscription is rejected. AWS words it in one way when the
-//! attribute comes with others for something new, and in another when it is set alone.
+//! Errors for topic and subscription attributes. AWS words them differently on creation and when a
+//! single attribute is set.
 
 use api_wire::error::ApiError;
 
 use super::errors::{invalid, invalid_because};
 
-/// What is wrong with an attribute.
+/// The reason why an attribute is rejected.
 #[derive(Debug)]
 pub(super) enum AttributeError {
     /// Resources of this kind have no attribute of that name.

@@ -1,5 +1,5 @@
-//! Logs of deliveries, as topics, platform applications and text messages ask for them: which
-//! deliveries are logged, and what is said of each.
+//! Delivery status logging for topics, platform applications and SMS: which deliveries are logged,
+//! and the format of a log line.
 
 use std::fmt::{self, Display};
 
@@ -11,17 +11,17 @@ use serde::Serialize;
 use super::endpoint::Protocol;
 use super::topic_attributes::Map;
 
-/// Which deliveries are logged.
+/// The selection of deliveries to log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct StatusLog {
-    /// How many of a hundred that succeeded.
+    /// The percentage of successful deliveries to log.
     success_percent: u8,
-    /// Whether those that failed for good.
+    /// Whether permanent failures are logged.
     failures: bool,
 }
 
 impl StatusLog {
-    /// What a topic wants to know of its deliveries by a protocol.
+    /// A topic's logging settings for a protocol.
     pub fn of_topic(attributes: &Map, protocol: Protocol) -> StatusLog {
         let prefix = match protocol {
             Protocol::Application => "Application",
@@ -29,18 +29,18 @@ impl StatusLog {
             Protocol::Http | Protocol::Https => "HTTP",
             Protocol::Lambda => "Lambda",
             Protocol::Sqs => "SQS",
-            // AWS has no such logs of emails, and an account's settings say it of text messages.
+            // AWS has no such logs for email. SMS logging is an account setting.
             Protocol::Email | Protocol::EmailJson | Protocol::Sms => return StatusLog::default(),
         };
         StatusLog::of_feedback(attributes, prefix)
     }
 
-    /// What a platform application wants to know of messages to its endpoints.
+    /// A platform application's logging settings.
     pub fn of_application(attributes: &Map) -> StatusLog {
         StatusLog::of_feedback(attributes, "")
     }
 
-    /// What an account wants to know of its text messages.
+    /// An account's logging settings for SMS.
     pub fn of_text_messages(attributes: &Map) -> StatusLog {
         let has_role = has(attributes, "DeliveryStatusIAMRole");
         let percent = percent(attributes, "DeliveryStatusSuccessSamplingRate");
@@ -60,7 +60,7 @@ impl StatusLog {
         }
     }
 
-    /// Whether the delivery of a message is logged. The same ones are on every node.
+    /// Whether the delivery of a message is logged. Every node makes the same choice.
     pub fn has(self, message_id: MessageId, is_success: bool) -> bool {
         let draw = || {
             let bytes = message_id.0.iter();
@@ -83,24 +83,24 @@ fn percent(attributes: &Map, name: &str) -> u8 {
     rate.map_or(100, |rate| rate.parse().unwrap_or(100))
 }
 
-/// What is said of a delivery, as a line of JSON with the members that AWS writes.
+/// A delivery's log entry: one line of JSON with the same members as on AWS.
 #[derive(Clone, Copy, Debug)]
 pub struct DeliveryStatus<'a> {
     /// The message that was published.
     pub message_id: MessageId,
-    /// Its text, of which the line has a digest.
+    /// The message body. The log line contains its digest.
     pub text: &'a [u8],
-    /// The topic; none for what was published to one endpoint alone.
+    /// The topic, or `None` for a message published directly to an endpoint.
     pub topic_arn: Option<&'a str>,
     /// When it was published.
     pub published: Timestamp,
     /// When its delivery ended.
     pub ended: Timestamp,
-    /// Where it went.
+    /// The destination's address.
     pub destination: &'a str,
-    /// What the endpoint answered.
+    /// The endpoint's response.
     pub response: &'a str,
-    /// How often it was tried.
+    /// The number of attempts.
     pub attempts: u32,
     /// Whether it arrived.
     pub is_success: bool,

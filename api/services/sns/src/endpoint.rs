@@ -1,4 +1,4 @@
-//! What can be subscribed to a topic: a protocol and an address that fits it.
+//! Subscription endpoints: a protocol and a matching address.
 
 use std::fmt;
 
@@ -12,7 +12,7 @@ use super::sms::PhoneNumber;
 use super::topic_name::TopicName;
 use super::wire::required;
 
-/// How messages are delivered.
+/// A delivery protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Protocol {
     /// To a platform endpoint.
@@ -29,14 +29,14 @@ pub enum Protocol {
     Https,
     /// To a function.
     Lambda,
-    /// As a text message.
+    /// As an SMS.
     Sms,
     /// To a queue.
     Sqs,
 }
 
 impl Protocol {
-    /// All of them.
+    /// All protocols.
     pub const ALL: [Protocol; 9] = [
         Protocol::Application,
         Protocol::Email,
@@ -97,17 +97,17 @@ impl fmt::Display for Protocol {
     }
 }
 
-/// Where messages are delivered.
+/// The destination of a subscription's messages.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Endpoint {
-    /// How.
+    /// The delivery protocol.
     pub protocol: Protocol,
     /// The URL, the ARN, the phone number or the address.
     pub address: String,
 }
 
 impl Endpoint {
-    /// Checks what is to be subscribed to a topic.
+    /// Validates an endpoint for a subscription to a topic.
     pub(super) fn check(
         protocol: Option<String>,
         address: Option<String>,
@@ -172,7 +172,7 @@ pub fn hide_password(address: &str) -> String {
     hidden().unwrap_or_else(|| address.to_owned())
 }
 
-/// An address as it is kept. Phone numbers lose what only people need.
+/// Validates and normalises an address. Phone numbers lose their separators.
 fn check_address(protocol: Protocol, address: String) -> Result<String, ApiError> {
     let (fits, rejection) = match protocol {
         Protocol::Application => {
@@ -230,7 +230,7 @@ fn is_resource(arn: &str, service: &str, kind: &str) -> bool {
     })
 }
 
-/// A phone number without the signs that stand alone between its digits.
+/// A phone number without the single separators between its digits.
 fn phone_number(text: &str) -> Option<String> {
     let digits = text.strip_prefix('+').unwrap_or(text);
     let groups: Vec<&str> = digits.split(['-', ' ', '.', '/']).collect();

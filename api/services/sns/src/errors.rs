@@ -1,15 +1,14 @@
-//! SNS's own errors: a row for each, and a constructor with AWS's wording for each way it comes
-//! about.
+//! SNS errors: a row for each kind, and a constructor with AWS's wording for each cause.
 //!
-//! Codes and statuses are the `error` traits of the service model of 2010-03-31. What AWS was seen
-//! to answer goes before it: the code of a `ValidationException` is `ValidationError`.
+//! Codes and statuses are the `error` traits of the service model of 2010-03-31. Observed AWS
+//! behaviour overrides the model: the code of a `ValidationException` is `ValidationError`.
 
 use std::fmt::Display;
 
 use api_wire::error::{ApiError, ErrorSpec, specs};
 use api_wire::validation::{Quoted, Violations};
 
-/// A row whose shape is called like its code, but for the word at the end.
+/// A row whose shape name is its code plus `Exception`.
 macro_rules! exception {
     ($code:literal) => {
         ErrorSpec::sender(concat!($code, "Exception")).query_code($code)
@@ -35,14 +34,14 @@ specs! {
     INTERNAL_ERROR = ErrorSpec::sender("InternalErrorException")
         .query_code("InternalError")
         .receiver(500);
-    /// The id of a batch entry has other characters, or too many.
+    /// The id of a batch entry has invalid characters or is too long.
     INVALID_BATCH_ENTRY_ID = exception!("InvalidBatchEntryId");
     /// A parameter is wrong. Most rejections are this one.
     INVALID_PARAMETER = exception!("InvalidParameter");
     /// An attribute of a message is wrong.
     INVALID_PARAMETER_VALUE = ErrorSpec::sender("InvalidParameterValueException")
         .query_code("ParameterValueInvalid");
-    /// The request's credentials are not taken.
+    /// The request's credentials are rejected.
     INVALID_SECURITY = exception!("InvalidSecurity").status(403);
     /// The resource is not in a state for this.
     INVALID_STATE = exception!("InvalidState");
@@ -60,7 +59,7 @@ specs! {
     KMS_THROTTLING = exception!("KMSThrottling");
     /// There is no such topic or subscription.
     NOT_FOUND = exception!("NotFound").status(404);
-    /// The owner of a phone wants no text messages.
+    /// The phone's owner has opted out of SMS.
     OPTED_OUT = exception!("OptedOut");
     /// A platform application does not take messages.
     PLATFORM_APPLICATION_DISABLED = exception!("PlatformApplicationDisabled");
@@ -72,7 +71,7 @@ specs! {
     SUBSCRIPTION_LIMIT_EXCEEDED = exception!("SubscriptionLimitExceeded").status(403);
     /// A topic would have more tags than it may.
     TAG_LIMIT_EXCEEDED = exception!("TagLimitExceeded");
-    /// There is too much to do.
+    /// The server is overloaded.
     THROTTLED = exception!("Throttled").status(429);
     /// A batch has more than ten entries.
     TOO_MANY_ENTRIES_IN_BATCH_REQUEST = exception!("TooManyEntriesInBatchRequest");
@@ -91,7 +90,7 @@ pub(crate) fn invalid(what: impl Display) -> ApiError {
     ApiError::new(&INVALID_PARAMETER, format!("Invalid parameter: {what}"))
 }
 
-/// The same with the name of a parameter and a reason.
+/// `INVALID_PARAMETER` with a parameter name and a reason.
 pub(crate) fn invalid_because(parameter: &str, reason: impl Display) -> ApiError {
     invalid(format_args!("{parameter} Reason: {reason}"))
 }
@@ -107,7 +106,7 @@ pub(crate) fn constraint(value: &str, place: &str, must: impl Display) -> ApiErr
     Violations::single(&VALIDATION_ERROR, |all| all.add(place, Quoted(value), constraint))
 }
 
-/// [`VALIDATION_ERROR`]: a member that must be there is not.
+/// [`VALIDATION_ERROR`]: a required member is missing.
 pub(crate) fn missing(place: &str) -> ApiError {
     Violations::single(&VALIDATION_ERROR, |all| all.missing(place))
 }
@@ -148,7 +147,7 @@ pub fn subscription_has_other_attributes() -> ApiError {
     invalid_because("Attributes", reason)
 }
 
-/// Only who gets the confirmation can end a subscription that is not confirmed.
+/// Only the recipient of the confirmation can end a pending subscription.
 pub fn subscription_is_pending() -> ApiError {
     let reason = "Cannot unsubscribe a subscription that is pending confirmation";
     invalid_because("SubscriptionArn", reason)
@@ -271,7 +270,7 @@ pub fn not_delivered(protocol: impl Display) -> ApiError {
     invalid_because("Protocol", reason)
 }
 
-/// The operator has not set up a way to endpoints of this protocol. `flag` does it.
+/// The operator has configured no gateway for this protocol. `flag` configures one.
 pub fn no_gateway(protocol: impl Display, flag: &str) -> ApiError {
     let reason = format!("Millrace has no way to {protocol} endpoints; start it with {flag}");
     invalid_because("Protocol", reason)

@@ -1,5 +1,5 @@
-//! Attributes about logs of deliveries: the role that may write them, and how many of the
-//! successful deliveries they have. Topics, platform applications and text messages have them.
+//! Delivery logging attributes: the role that writes logs, and the sample rate for successful
+//! deliveries. Topics, platform applications and SMS settings have them.
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;

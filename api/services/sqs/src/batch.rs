@@ -1,4 +1,4 @@
-//! What batches have in common: up to ten entries with ids, of which some may fail alone.
+//! Shared batch handling. A batch has up to ten entries with ids, which can fail individually.
 
 use api_wire::error::{ApiError, Fault};
 use api_wire::types::text;
@@ -16,7 +16,7 @@ pub const ID_LENGTH_MAX: usize = 80;
 pub struct EntryId(String);
 
 impl EntryId {
-    /// The id if `text` is one.
+    /// Parses an entry id.
     pub fn parse(text: String) -> Option<EntryId> {
         let valid = (1..=ID_LENGTH_MAX).contains(&text.len())
             && text
@@ -25,7 +25,7 @@ impl EntryId {
         valid.then_some(EntryId(text))
     }
 
-    /// The id as text.
+    /// The id as a string.
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -33,18 +33,17 @@ impl EntryId {
 
 text!(EntryId);
 
-/// An entry whose id is good, and whose content is good or rejected alone.
+/// An entry with a valid id. Its content may be rejected individually.
 #[derive(Debug)]
 pub struct Entry<T> {
     /// Its id.
     pub id: EntryId,
-    /// Its content, or why the reply lists it as failed.
+    /// The content, or the error that the response lists for it.
     pub content: Result<T, ApiError>,
 }
 
-/// Checks a batch as a whole: the number of its entries and their ids. `item` is what the query
-/// protocol calls an entry; `split` gives the id and the checked content of an entry, of which it
-/// is told the place, from 1.
+/// Checks the number of a batch's entries and their ids. `item` is the query protocol's name for an
+/// entry. `split` gets an entry and its 1-based position, and returns the id and checked content.
 pub fn check<W, T>(
     entries: Option<Vec<W>>,
     item: &str,
@@ -107,10 +106,10 @@ impl Failed {
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct BatchOutput<T> {
-    /// Entries that were done.
+    /// The successful entries.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub successful: Vec<T>,
-    /// Entries that were not.
+    /// The failed entries.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub failed: Vec<Failed>,
 }
@@ -124,7 +123,7 @@ impl<T> Default for BatchOutput<T> {
     }
 }
 
-/// An entry that was done, where there is no more to say.
+/// A successful entry without further output.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct DoneEntry {
     /// Its id.

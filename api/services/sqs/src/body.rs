@@ -1,10 +1,10 @@
-//! Which characters a message may have: those of XML 1.0, because XML replies must carry them.
+//! The characters allowed in messages. They are those of XML 1.0, because XML responses carry them.
 
 use std::fmt;
 
 use bytes::Bytes;
 
-/// A character that no message may have, shown as AWS shows it: `#x1F`.
+/// A forbidden character, formatted as on AWS: `#x1F`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BadCharacter(char);
 
@@ -14,9 +14,9 @@ impl fmt::Display for BadCharacter {
     }
 }
 
-/// The first character of a text in UTF-8 that no message may have.
+/// The first forbidden character in a UTF-8 string.
 ///
-/// UTF-8 has no surrogates, so what is left to reject are control characters and the two
+/// UTF-8 has no surrogates, so this only needs to reject control characters and the two
 /// non-characters U+FFFE and U+FFFF, whose UTF-8 is `EF BF BE` and `EF BF BF`.
 pub fn bad_character(text: &[u8]) -> Option<BadCharacter> {
     let is_bad = |at: &usize| match text[*at] {
@@ -38,9 +38,8 @@ pub fn bad_character(text: &[u8]) -> Option<BadCharacter> {
     rest.chars().next().map(BadCharacter)
 }
 
-/// The text with U+FFFD for each character that no message may have. Whatever puts text into a
-/// queue without rejecting it must call this: XML replies replace such characters, and the checksum
-/// would no longer fit.
+/// Replaces forbidden characters with U+FFFD. Code that enqueues a string without validating it
+/// must call this. XML responses replace such characters, which would break the checksum.
 pub fn sanitize(text: Bytes) -> Bytes {
     if bad_character(&text).is_none() {
         return text;
@@ -51,11 +50,10 @@ pub fn sanitize(text: Bytes) -> Bytes {
     String::from_utf8_lossy(&text).replace(is_bad, "\u{fffd}").into()
 }
 
-/// So many bytes are looked at together: one at a time took a twentieth of a node under sends.
+/// The number of bytes checked at once. A bytewise check took 5% of a node's time under send load.
 const BLOCK_BYTES: usize = 64;
 
-/// Whether there is nothing to look at more closely. Without a branch for each byte, so that the
-/// compiler makes vectors of it.
+/// Whether a block needs no closer check. It is branch-free so that the compiler vectorises it.
 fn is_plain(block: &[u8]) -> bool {
     let suspects = block.iter().map(|byte| (*byte < 0x20) | (*byte == 0xef));
     !suspects.fold(false, |any, suspect| any | suspect)

@@ -1,5 +1,5 @@
-//! Why a queue may not send its dead letters where its redrive policy says. Whether it may depends
-//! on the other queue, which only the catalog knows.
+//! Errors for invalid dead-letter targets. Validity depends on the target queue, which only the
+//! catalog knows.
 
 use api_wire::error::{ApiError, invalid_value};
 
@@ -16,12 +16,12 @@ macro_rules! rejections {
 rejections! {
     /// There is no such queue.
     target_does_not_exist = "Dead letter target does not exist.";
-    /// It is somebody else's.
+    /// The target belongs to another account.
     target_of_other_account = "Dead-letter target owner should be same as the source.";
-    /// It is elsewhere.
+    /// The target is in another region.
     target_of_other_region = "Dead-letter target must be in same region as the source.";
-    /// FIFO queues need FIFO queues for their dead letters, standard queues standard ones. The text
-    /// ends in two dots on AWS, too.
+    /// The target must have the same type as the source, FIFO or standard. AWS's message also ends
+    /// in two dots.
     target_of_other_type = "Dead-letter queue must be same type of queue as the source..";
 }
 

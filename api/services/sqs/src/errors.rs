@@ -1,10 +1,9 @@
-//! SQS's own errors: a row for each, and a constructor with AWS's wording for each way it comes
-//! about.
+//! SQS errors: a row for each kind, and a constructor with AWS's wording for each cause.
 //!
-//! Query codes and statuses are the `error` traits of the service model while it still was a query
-//! model (2012-11-05); the JSON model has no statuses, which means 400. What AWS was seen to answer
-//! goes before the models: it is 403 in JSON too for `PurgeQueueInProgress` and `OverLimit`, and
-//! 404 for a wrong receipt handle.
+//! Query codes and statuses come from the `error` traits of the former query model (2012-11-05).
+//! The JSON model has no statuses, which means 400. Observed AWS behaviour overrides the models:
+//! JSON also uses 403 for `PurgeQueueInProgress` and `OverLimit`, and 404 for an invalid receipt
+//! handle.
 
 use std::fmt::Display;
 
@@ -28,19 +27,19 @@ specs! {
     BATCH_REQUEST_TOO_LONG = legacy!("BatchRequestTooLong");
     /// A batch has no entries.
     EMPTY_BATCH_REQUEST = legacy!("EmptyBatchRequest");
-    /// A queue URL is none.
+    /// The queue URL is invalid.
     INVALID_ADDRESS = ErrorSpec::sender("InvalidAddress").query_status(404);
     /// There is no such queue attribute, or not for queues of this type.
     INVALID_ATTRIBUTE_NAME = ErrorSpec::sender("InvalidAttributeName");
     /// A queue attribute cannot have this value.
     INVALID_ATTRIBUTE_VALUE = ErrorSpec::sender("InvalidAttributeValue");
-    /// The id of a batch entry has other characters, or too many.
+    /// The id of a batch entry has invalid characters or is too long.
     INVALID_BATCH_ENTRY_ID = legacy!("InvalidBatchEntryId");
     /// A message has characters that XML cannot carry.
     INVALID_MESSAGE_CONTENTS = ErrorSpec::sender("InvalidMessageContents");
     /// A message is visible again.
     MESSAGE_NOT_INFLIGHT = legacy!("MessageNotInflight");
-    /// Too many messages are in flight, or a policy has too much of something.
+    /// Too many messages are in flight, or a policy exceeds a limit.
     OVER_LIMIT = ErrorSpec::sender("OverLimit").status(403);
     /// A queue was purged a moment ago.
     PURGE_QUEUE_IN_PROGRESS = legacy!("PurgeQueueInProgress").status(403);
@@ -53,17 +52,17 @@ specs! {
         .query_message("The specified queue does not exist for this wsdl version.");
     /// A queue of this name exists with other attributes.
     QUEUE_NAME_EXISTS = ErrorSpec::sender("QueueNameExists").query_code("QueueAlreadyExists");
-    /// A receipt handle is none of ours.
+    /// The receipt handle was not issued by Millrace.
     RECEIPT_HANDLE_IS_INVALID = ErrorSpec::sender("ReceiptHandleIsInvalid").status(404);
-    /// The server is overloaded; SDKs slow down and try again.
+    /// The server is overloaded; SDKs slow down and retry.
     REQUEST_THROTTLED = ErrorSpec::sender("RequestThrottled").query_status(403);
     /// A batch has more than ten entries.
     TOO_MANY_ENTRIES_IN_BATCH_REQUEST = legacy!("TooManyEntriesInBatchRequest");
     /// A queue or a move task that a member names does not exist.
     RESOURCE_NOT_FOUND = ErrorSpec::sender("ResourceNotFoundException").status(404);
-    /// An entry of a batch lacks what it must have. Only failed entries have this code.
+    /// An entry of a batch lacks a required member. Only failed entries have this code.
     EMPTY_VALUE = ErrorSpec::sender("EmptyValue");
-    /// What is asked for exists in the model but not in the service.
+    /// The feature exists in the model but not in the service.
     UNSUPPORTED_OPERATION = legacy!("UnsupportedOperation");
 }
 
@@ -80,7 +79,7 @@ pub fn batch_request_too_long(bytes: usize, bytes_max: usize) -> ApiError {
     ApiError::new(&BATCH_REQUEST_TOO_LONG, message)
 }
 
-/// [`EMPTY_BATCH_REQUEST`]; `entry` is what the query protocol calls an entry.
+/// [`EMPTY_BATCH_REQUEST`]; `entry` is the query protocol's name for an entry.
 pub(crate) fn empty_batch_request(entry: &str) -> ApiError {
     ApiError::new(
         &EMPTY_BATCH_REQUEST,
@@ -160,7 +159,8 @@ pub(crate) fn bad_character_in_body(bad: BadCharacter) -> ApiError {
     ApiError::new(&INVALID_MESSAGE_CONTENTS, message)
 }
 
-/// The same of an attribute's type or value. AWS has another code for it than for a body.
+/// An attribute's type or value has a forbidden character. AWS uses a different code than for
+/// bodies.
 pub(crate) fn bad_character_in_attribute(attribute: &str, bad: BadCharacter) -> ApiError {
     invalid_message_attribute(format!(
         "Invalid binary character '{bad}' was found in the message (user) attribute '{attribute}', the set of \
@@ -169,7 +169,7 @@ pub(crate) fn bad_character_in_attribute(attribute: &str, bad: BadCharacter) -> 
 }
 
 /// [`EMPTY_VALUE`]: the entry at `place`, from 1, has no such member, or an empty one. `entry` is
-/// what the query protocol calls an entry.
+/// the query protocol's name for an entry.
 pub(crate) fn empty_value(entry: &str, place: usize, member: &str) -> ApiError {
     ApiError::new(
         &EMPTY_VALUE,
@@ -177,7 +177,7 @@ pub(crate) fn empty_value(entry: &str, place: usize, member: &str) -> ApiError {
     )
 }
 
-/// What a batch as a whole is rejected with if one of its entries is at fault.
+/// Converts an entry's error into the error for the whole batch.
 pub(crate) fn as_batch_error(entry: ApiError) -> ApiError {
     if entry.is(&EMPTY_VALUE) {
         ApiError::new(&INVALID_PARAMETER_VALUE, entry.message().to_owned())
@@ -199,7 +199,7 @@ pub fn too_many_in_flight() -> ApiError {
     )
 }
 
-/// A receive with this attempt id was made before, and its messages are not as it left them.
+/// This attempt id was used before, and the messages of that receive have changed since.
 pub fn attempt_not_retryable(attempt_id: &str) -> ApiError {
     invalid_value(
         attempt_id,
@@ -252,7 +252,7 @@ pub fn receipt_handle_is_invalid() -> ApiError {
     ApiError::new(&RECEIPT_HANDLE_IS_INVALID, "The input receipt handle is invalid.")
 }
 
-/// The same of a batch's entry, where AWS quotes the handle.
+/// A batch entry has an invalid receipt handle. AWS quotes the handle here.
 pub(crate) fn receipt_handle_is_invalid_in_batch(handle: &str) -> ApiError {
     let message = format!("The input receipt handle \"{handle}\" is not a valid receipt handle.");
     ApiError::new(&RECEIPT_HANDLE_IS_INVALID, message)
@@ -263,7 +263,7 @@ pub fn receipt_handle_expired(handle: impl Display) -> ApiError {
     invalid_value(handle, "ReceiptHandle", "The receipt handle has expired.")
 }
 
-/// The same of a batch's entry, where AWS has another code and says no more than this.
+/// A batch entry has an expired receipt handle. AWS uses a different code and a short message here.
 pub fn receipt_handle_expired_in_batch() -> ApiError {
     ApiError::new(&RECEIPT_HANDLE_IS_INVALID, "The receipt handle has expired")
 }
@@ -274,7 +274,7 @@ pub fn message_does_not_exist(handle: impl Display) -> ApiError {
     invalid_value(handle, "ReceiptHandle", reason)
 }
 
-/// The same of a batch's entry.
+/// The message of a batch entry no longer exists.
 pub fn message_is_gone_in_batch() -> ApiError {
     let message = "Message does not exist or is not available for visibility timeout change";
     ApiError::new(&RECEIPT_HANDLE_IS_INVALID, message)
@@ -294,7 +294,7 @@ pub fn request_throttled() -> ApiError {
     )
 }
 
-/// A message is longer than its queue allows. AWS has another text for it in a batch.
+/// A message is longer than its queue allows. AWS has another message for it in a batch.
 pub fn message_too_long(bytes_max: usize, in_batch: bool) -> ApiError {
     let what = if in_batch {
         "cannot be validated"
@@ -317,7 +317,7 @@ pub(crate) fn message_group_missing(in_batch: bool) -> ApiError {
     ApiError::new(spec, "The request must contain the parameter MessageGroupId.")
 }
 
-/// A message to a FIFO queue has nothing to know its duplicates by.
+/// A message to a FIFO queue has no deduplication id, given or derived.
 pub(crate) fn deduplication_id_missing() -> ApiError {
     ApiError::new(
         &INVALID_PARAMETER_VALUE,
@@ -341,29 +341,28 @@ pub(crate) fn unknown_action(action: impl Display) -> ApiError {
     invalid_value(action, "ActionName", reason)
 }
 
-/// [`OVER_LIMIT`]: a policy would have more of something than it may. AWS ends the text with a
-/// space.
+/// [`OVER_LIMIT`]: a policy would exceed a limit. AWS ends the message with a space.
 pub fn too_much_in_policy(what: &str, found: impl Display, max: impl Display) -> ApiError {
     let message = format!("{found} {what} were found, maximum allowed is {max}. ");
     ApiError::new(&OVER_LIMIT, message)
 }
 
-/// A permission of this label is there.
+/// A permission with this label already exists.
 pub fn label_exists(label: &str) -> ApiError {
     invalid_value(label, "Label", "Already exists.")
 }
 
-/// A permission of this label is not there.
+/// No permission has this label.
 pub fn no_such_label(label: &str) -> ApiError {
     invalid_value(label, "Label", "can't find label on existing policy.")
 }
 
-/// There are no permissions that one could be removed from.
+/// The queue has no policy to remove a permission from.
 pub fn no_policy(label: &str) -> ApiError {
     invalid_value(label, "Label", "can't find label.")
 }
 
-/// AWS keeps some beginnings of tags' keys for itself.
+/// The tag key has a prefix that AWS reserves.
 pub(crate) fn system_tag() -> ApiError {
     let message = "Caller is an end user and not allowed to mutate system tags";
     ApiError::new(&INVALID_PARAMETER_VALUE, message)
@@ -394,7 +393,7 @@ pub fn no_such_move_task() -> ApiError {
     ApiError::new(&RESOURCE_NOT_FOUND, "Task does not exist.")
 }
 
-/// A task handle is none of ours.
+/// The task handle was not issued by Millrace.
 pub(crate) fn task_handle_is_invalid() -> ApiError {
     ApiError::new(
         &INVALID_PARAMETER_VALUE,
@@ -402,7 +401,7 @@ pub(crate) fn task_handle_is_invalid() -> ApiError {
     )
 }
 
-/// Only queues that others have for their dead letters can be a move task's source.
+/// The source of a move task must be a dead-letter queue.
 pub fn not_a_dead_letter_queue() -> ApiError {
     let message = "Source queue must be configured as a Dead Letter Queue.";
     ApiError::new(&INVALID_PARAMETER_VALUE, message)

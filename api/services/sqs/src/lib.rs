@@ -1,8 +1,7 @@
-//! The Simple Queue Service: its table of operations, and what its operations share.
+//! The Simple Queue Service: its operation table and the code that operations share.
 //!
-//! A module for each operation (in `ops`), with its `Input` (checked in two steps: what can be said
-//! without the queue when it is decoded, the rest against [`attributes::QueueSettings`]) and its
-//! `Output`.
+//! Each operation has a module in `ops` with an `Input` and an `Output`. An input is checked in two
+//! steps: during decoding without the queue, then against [`attributes::QueueSettings`].
 
 use api_wire::protocol::{Codec, Member, Service, operations};
 
@@ -29,7 +28,7 @@ pub(crate) mod wire;
 
 pub use ops::*;
 
-/// How the protocols serve this service.
+/// The service description for the protocol layer.
 pub const SERVICE: Service = Service {
     title: "Amazon SQS",
     signing_name: "sqs",
@@ -50,7 +49,7 @@ pub const SERVICE: Service = Service {
     invalid: &api_wire::error::INVALID_PARAMETER_VALUE,
 };
 
-/// How lists and maps are called in forms and in XML, as the service model of 2012-11-05 has it.
+/// Names of lists and maps in forms and XML, from the service model of 2012-11-05.
 const MEMBERS: &[Member] = &[
     Member::list("AWSAccountIds", "AWSAccountId"),
     Member::list("Actions", "ActionName"),
@@ -72,12 +71,12 @@ const MEMBERS: &[Member] = &[
     Member::list("StringListValues", "StringListValue"),
     Member::list("TagKeys", "TagKey"),
     Member::map("Tags", "Tag", "Key", "Value"),
-    // Two members of the model begin with a small letter.
+    // Two members of the model begin with a lower-case letter.
     Member::list("queueUrls", "QueueUrl"),
     Member::map("tags", "Tag", "Key", "Value"),
 ];
 
-/// Lists that begin with a small letter where the query protocol answers in JSON.
+/// Lists that begin with a lower-case letter where the query protocol answers in JSON.
 const QUERY_JSON_NAMES: &[(&str, &str)] = &[("Messages", "messages"), ("QueueUrls", "queueUrls")];
 
 /// The output of operations that answer nothing but success.

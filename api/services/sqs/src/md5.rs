@@ -12,14 +12,14 @@ use super::message_attributes::{MessageAttribute, Transport};
 pub struct Md5Hex([u8; 16]);
 
 impl Md5Hex {
-    /// Of a body.
+    /// The digest of a body.
     pub fn of_body(body: &[u8]) -> Md5Hex {
         Md5Hex(Md5::digest(body).into())
     }
 
-    /// Of attributes sorted by name: for each of them its name, its full data type, one byte for
-    /// how its value travels and the value, texts and values after their lengths in 4 bytes
-    /// big-endian. None if there are no attributes.
+    /// The digest of attributes sorted by name, or `None` if there are none. It covers each one's
+    /// name, full data type, transport byte and value. Strings and values are prefixed with a
+    /// 4-byte big-endian length.
     pub fn of_attributes<'a>(
         attributes: impl Iterator<Item = &'a MessageAttribute>,
     ) -> Option<Md5Hex> {

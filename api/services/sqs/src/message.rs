@@ -1,4 +1,4 @@
-//! A message on its way in, in the two steps of its validation.
+//! A message being sent, in its two validation stages.
 
 use std::collections::BTreeMap;
 
@@ -18,7 +18,7 @@ pub const BYTES_MAX: usize = 1 << 20;
 const ID_LENGTH_MAX: usize = 128;
 const DELAY_SECONDS_MAX: u32 = 900;
 
-/// What the wire says of a message, for single sends and batch entries alike.
+/// The wire form of a message, for single sends and batch entries.
 #[derive(Debug, Default)]
 pub struct MessageWire {
     /// `MessageBody`.
@@ -35,7 +35,7 @@ pub struct MessageWire {
     pub group: Option<String>,
 }
 
-/// A message of which all is right that can be judged without its queue.
+/// A message that passed all checks that do not need its queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OutgoingMessage {
     body: Bytes,
@@ -49,7 +49,7 @@ pub struct OutgoingMessage {
     deduplication_id: Option<String>,
 }
 
-/// A message that its queue takes.
+/// A message that its queue accepts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PreparedMessage {
     /// The body, UTF-8.
@@ -58,7 +58,7 @@ pub struct PreparedMessage {
     pub attributes: Vec<MessageAttribute>,
     /// The X-Ray header.
     pub trace_header: Option<String>,
-    /// How long it stays invisible at first; the queue's own delay is taken into account.
+    /// The initial delay, taking the queue's default into account.
     pub delay_ms: u64,
     /// Its group; empty for none.
     pub group: String,
@@ -71,15 +71,15 @@ pub struct PreparedMessage {
 /// The digests of a message that a reply to its sender carries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Digests {
-    /// Of the body.
+    /// The digest of the body.
     pub body: Md5Hex,
-    /// Of the message attributes, if there are any.
+    /// The digest of the message attributes, if any.
     pub attributes: Option<Md5Hex>,
-    /// Of the system attributes, if there are any.
+    /// The digest of the system attributes, if any.
     pub system_attributes: Option<Md5Hex>,
 }
 
-/// How a message came: some rejections have other codes in a batch.
+/// The operation that sent a message. Some errors have different codes in a batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SentBy {
     /// `SendMessage`.
@@ -89,7 +89,7 @@ pub enum SentBy {
 }
 
 impl MessageWire {
-    /// What the message adds to the size of a batch, whether or not it is otherwise right.
+    /// The message's contribution to the batch size, whether or not it is valid.
     pub fn size(&self) -> usize {
         let attributes = self.attributes.iter().flatten();
         let attributes: usize = attributes.map(|(name, value)| name.len() + value.size()).sum();
@@ -129,8 +129,7 @@ impl OutgoingMessage {
         }
     }
 
-    /// The same message as part of the trace that its request belongs to, unless it says itself to
-    /// which it does.
+    /// Attaches the request's trace, unless the message has its own.
     pub fn traced(mut self, header: Option<&str>) -> OutgoingMessage {
         if self.given_trace.is_none() {
             let header = header.filter(|header| trace_header::is_trace(header));
@@ -216,7 +215,7 @@ impl OutgoingMessage {
     }
 }
 
-/// The trace that an attribute names. One that names none does no harm, on AWS neither.
+/// The trace in an attribute. An invalid one is ignored, as on AWS.
 fn trace_of(attribute: &MessageAttribute) -> Option<String> {
     let text = std::str::from_utf8(&attribute.value).ok()?;
     let is_trace = attribute.data_type == "String" && trace_header::is_trace(text);

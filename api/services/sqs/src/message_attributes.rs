@@ -29,7 +29,7 @@ pub struct MessageAttribute {
     pub value: Bytes,
 }
 
-/// How a value travels.
+/// The wire field that carries a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Transport {
     /// As `StringValue`.
@@ -39,7 +39,7 @@ pub enum Transport {
 }
 
 impl MessageAttribute {
-    /// How the value travels, which the type's first part says.
+    /// The wire field of the value, determined by the type's first part.
     pub fn transport(&self) -> Transport {
         let base = self.data_type.split('.').next();
         if base == Some("Binary") {
@@ -59,13 +59,13 @@ impl MessageAttribute {
         self
     }
 
-    /// What it adds to a message's size.
+    /// Its contribution to the message size.
     pub fn size(&self) -> usize {
         self.name.len() + self.data_type.len() + self.value.len()
     }
 }
 
-/// A value as requests have it.
+/// A value in a request.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct ValueWire {
@@ -77,7 +77,7 @@ pub struct ValueWire {
 }
 
 impl ValueWire {
-    /// What it adds to a message's size: its type and its value.
+    /// Its contribution to the message size: type plus value.
     pub fn size(&self) -> usize {
         let text = |text: &Option<String>| text.as_ref().map_or(0, String::len);
         let binary = self.binary_value.as_ref().map_or(0, |blob| blob.0.len());
@@ -85,7 +85,7 @@ impl ValueWire {
     }
 }
 
-/// A value as replies have it.
+/// A value in a response.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct ValueOutput {
@@ -128,8 +128,8 @@ pub fn check(wire: Option<BTreeMap<String, ValueWire>>) -> Result<Vec<MessageAtt
     wire.into_iter().map(check).collect()
 }
 
-/// Checks the system attributes of a message: the X-Ray header, if there is one. Whether it is one
-/// is for [`trace_header`] to say.
+/// Checks a message's system attributes and returns the X-Ray header, if any. [`trace_header`]
+/// checks the header's format.
 pub(crate) fn check_system(
     wire: Option<BTreeMap<String, ValueWire>>,
 ) -> Result<Option<MessageAttribute>, ApiError> {
@@ -178,7 +178,7 @@ fn check_name(name: &str) -> Result<(), ApiError> {
     Err(invalid(rejection))
 }
 
-/// What a type begins with.
+/// The base of a data type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Base {
     Binary,
@@ -209,7 +209,7 @@ impl Base {
     }
 }
 
-/// `kind` is what errors call such an attribute.
+/// `kind` is the attribute's description in error messages.
 fn check_value(kind: &str, name: String, wire: ValueWire) -> Result<MessageAttribute, ApiError> {
     let lists = wire.string_list_values.is_some_and(|list| !list.is_empty())
         || wire.binary_list_values.is_some_and(|list| !list.is_empty());

@@ -1,4 +1,4 @@
-//! What the operations about message move tasks share.
+//! Types shared by the message move task operations.
 
 use api_wire::base64_text;
 use api_wire::error::ApiError;
@@ -12,11 +12,10 @@ use super::errors;
 use super::queue_arn::QueueArn;
 use super::wire;
 
-/// How many tasks of an account may run at a time.
+/// The maximum number of concurrent tasks per account.
 pub const TASKS_MAX: u32 = 100;
 
-/// What a client calls a task: base64 of a JSON document, as AWS has it, which some tools look
-/// into.
+/// A task's handle: base64-encoded JSON as on AWS, because some tools decode it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TaskHandle {
     /// The task's id; shown as a UUID.
@@ -34,7 +33,7 @@ struct Document {
 
 impl TaskHandle {
     /// The handle of a member. Fails with `MissingParameter`, or with `InvalidParameterValue` if it
-    /// is none of ours.
+    /// was not issued by Millrace.
     pub fn parse(handle: Option<String>) -> Result<TaskHandle, ApiError> {
         let handle = wire::required(handle, "TaskHandle")?;
         TaskHandle::read(&handle).ok_or_else(errors::task_handle_is_invalid)
@@ -63,17 +62,17 @@ impl Serialize for TaskHandle {
     }
 }
 
-/// Where a task is.
+/// The state of a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "UPPERCASE")]
 pub enum Status {
-    /// Messages move.
+    /// Messages are being moved.
     Running,
-    /// It is about to end early.
+    /// The task is being cancelled.
     Cancelling,
-    /// All have moved.
+    /// All messages were moved.
     Completed,
-    /// It ended early, as somebody wished.
+    /// The task was cancelled.
     Cancelled,
     /// It ended early for another reason.
     Failed,

@@ -1,12 +1,12 @@
-//! Numbers among the attributes of messages.
+//! Numeric message attributes.
 //!
-//! AWS gives them back in plain notation, without zeros that say nothing: `1e3` as `1000`, `1.50`
-//! as `1.5`. The digest in the reply to the sender is still of what was sent.
+//! AWS returns them in plain notation without redundant zeros: `1e3` as `1000`, `1.50` as `1.5`.
+//! The digest in the send response still covers the original value.
 
 /// A number with a greater exponent stays as it came: written out, it would be long and all zeros.
 const EXPONENT_MAX: u32 = 400;
 
-/// Whether a text is a decimal number, perhaps with a fraction and an exponent.
+/// Whether a string is a decimal number, perhaps with a fraction and an exponent.
 pub fn is_number(text: &str) -> bool {
     let spelled = text
         .bytes()
@@ -14,15 +14,15 @@ pub fn is_number(text: &str) -> bool {
     spelled && text.parse::<f64>().is_ok_and(f64::is_finite)
 }
 
-/// How many digits a number has, without zeros that it begins with and without its exponent.
+/// The number of digits, excluding leading zeros and the exponent.
 pub fn digits(number: &str) -> usize {
     let number = number.split(['e', 'E']).next().unwrap_or_default();
     let digits = number.bytes().filter(u8::is_ascii_digit);
     digits.skip_while(|&digit| digit == b'0').count()
 }
 
-/// The power of ten that the first digit of a number stands for: 2 for 100, and 0 for 0. Absent if
-/// the text is no number.
+/// The power of ten that the first digit of a number stands for: 2 for 100, and 0 for 0. `None` if
+/// the string is not a number.
 pub fn scale(number: &str) -> Option<i64> {
     let (mantissa, exponent) = number.split_once(['e', 'E']).unwrap_or((number, "0"));
     if !is_number(mantissa) {
@@ -49,7 +49,7 @@ pub(super) fn plain(number: &str) -> String {
     let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
     let whole = whole.trim_start_matches(['+', '-']);
     let digits = format!("{whole}{fraction}");
-    // Where the point stands, counted from the first digit.
+    // The position of the decimal point, counted from the first digit.
     let point = whole.len() as i64 + i64::from(exponent);
     let kept = digits.trim_start_matches('0');
     let point = point - (digits.len() - kept.len()) as i64;

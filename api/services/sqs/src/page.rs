@@ -1,4 +1,4 @@
-//! Pages of lists of names: where a page begins, how long it is, and the token for the next one.
+//! Pagination of name lists: page start, page size and the next token.
 
 use api_wire::error::{ApiError, INVALID_PARAMETER_VALUE, invalid};
 use api_wire::page::{self, BadToken, List};
@@ -8,10 +8,10 @@ use super::wire;
 /// A page has at most this many names, whether or not the caller says so.
 const RESULTS_MAX: u32 = 1000;
 
-/// The page that a request asks for, before it is known of which list.
+/// A page request that is not yet bound to a list.
 #[derive(Debug)]
 pub(crate) struct PageRequest {
-    /// How many names the caller asked for; only then is there a token for more.
+    /// The requested page size. A next token is returned only if this is set.
     results_max: Option<u32>,
     token: Option<String>,
 }
@@ -30,8 +30,8 @@ impl PageRequest {
         })
     }
 
-    /// The page of a list, which `parts` name in full. Fails with `InvalidParameterValue` if the
-    /// token is none, or another list's.
+    /// The page of the list that `parts` identify. Fails with `InvalidParameterValue` if the token
+    /// is invalid or belongs to another list.
     pub(super) fn of(&self, parts: &[&str]) -> Result<Page, ApiError> {
         let list = List::of(parts);
         let after = self.token.as_deref().map(|token| list.open(token));
@@ -63,14 +63,13 @@ pub struct Page {
 }
 
 impl Page {
-    /// The last name of the page before: only names behind it are of interest.
+    /// The last name of the previous page. This page starts after it.
     pub fn after(&self) -> Option<&str> {
         self.after.as_deref()
     }
 
-    /// Fills the page from the list's names, which are in ascending order and all behind
-    /// [`Page::after`]. Reads no more than the page has, and one to know whether there are others.
-    /// Gives the names and the token for the next page.
+    /// Fills the page from names in ascending order, all after [`Page::after`]. Reads one extra
+    /// name to detect further pages. Returns the names and the next token.
     pub(super) fn fill<'a>(
         &self,
         names: impl Iterator<Item = &'a str>,

@@ -16,7 +16,7 @@ pub struct QueueArn(pub QueueRef);
 
 impl QueueArn {
     /// The queue that a member names. Fails with `MissingParameter`, or with
-    /// `InvalidParameterValue` if it is no queue's ARN.
+    /// `InvalidParameterValue` if it is not a queue ARN.
     pub fn parse(arn: Option<String>, member: &str) -> Result<QueueArn, ApiError> {
         let arn = arn.ok_or_else(|| missing_parameter(member))?;
         QueueArn::read(&arn).ok_or_else(|| {

@@ -13,7 +13,7 @@ const LENGTH_MAX: usize = 80;
 pub struct QueueName(String);
 
 impl QueueName {
-    /// The name if it is one.
+    /// Parses a queue name.
     pub fn parse(text: &str) -> Option<QueueName> {
         let stem = text.strip_suffix(FIFO_SUFFIX).unwrap_or(text);
         let valid = !stem.is_empty()
@@ -41,7 +41,7 @@ impl QueueName {
         self.0.ends_with(FIFO_SUFFIX)
     }
 
-    /// The name as text.
+    /// The name as a string.
     pub fn as_str(&self) -> &str {
         &self.0
     }

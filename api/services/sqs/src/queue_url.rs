@@ -1,9 +1,9 @@
 //! Queue URLs: `<endpoint>/<account>/<queue>`, and in other regions than the default one
 //! `<endpoint>/queue/<region>/<account>/<queue>`.
 //!
-//! The endpoint is the one that the client used, because that is the one it can reach. On the way
-//! in only the path counts: clients may keep URLs while the cluster moves, or send none but the
-//! path. A queue's name alone means the caller's own queue, as on AWS.
+//! The endpoint is the one that the client used, so the client can reach it. In requests only the
+//! path matters: clients may keep URLs after the cluster moves, or send only the path. A bare queue
+//! name means the caller's own queue, as on AWS.
 
 use api_wire::arn::Arn;
 use api_wire::endpoint::{Endpoint, REGION_MARK};
@@ -32,12 +32,12 @@ pub(super) fn queue_arn<'a>(
     Arn::new("sqs", region.as_str(), account.as_str(), name.as_str())
 }
 
-/// Which queue an operation is for.
+/// The queue that an operation targets.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct QueueRef {
-    /// Where it is.
+    /// The queue's region.
     pub region: Region,
-    /// Whose queue.
+    /// The queue's owner.
     pub account: AccountId,
     /// Its name.
     pub name: QueueName,

@@ -1,7 +1,7 @@
-//! Receipt handles: what stands for one delivery of one message.
+//! Receipt handles, each of which identifies one delivery of one message.
 //!
-//! To clients a handle is opaque text. The checksum tells a mistyped or foreign handle from one of
-//! ours; it is no protection, and needs none: a handle only helps those who may use the queue.
+//! A handle is opaque to clients. The checksum detects mistyped or foreign handles. It is not a
+//! security measure: a handle is only useful to callers who may use the queue.
 
 use std::fmt;
 
@@ -12,13 +12,13 @@ use serde::{Serialize, Serializer};
 
 use super::errors;
 
-/// The layout below; another one would be another number.
+/// The version of the layout below.
 const VERSION: u8 = 1;
 /// Version, group, sequence, delivery, checksum.
 const BYTES: usize = 1 + 8 + 8 + 4 + 4;
 
-/// How long a handle is as text. What comes after it does not matter, as on AWS: some programs read
-/// handles from lines and leave the line's end there.
+/// The length of an encoded handle. Trailing characters are ignored, as on AWS, because some
+/// programs leave a newline there.
 const TEXT: usize = (BYTES * 8).div_ceil(6);
 
 /// One delivery of one message.

@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Serialize, Serializer};
 
-/// Where the numbers begin, so that all have 20 digits and text sorts as they do.
+/// The first number. It gives all numbers 20 digits, so they sort correctly as strings.
 const FIRST: u128 = 10_000_000_000_000_000_000;
 
 /// A message's number within its queue, shown to clients as 20 digits. Strictly rises within a

@@ -5,8 +5,8 @@
 /// The system attribute's name, the only one that a sender may set.
 pub const NAME: &str = "AWSTraceHeader";
 
-/// Whether a text names a trace: `Root=1-<8 digits>-<24 digits>`, and perhaps more. AWS takes
-/// messages with any other text as well, and drops it.
+/// Whether a string is a trace header: `Root=1-<8 digits>-<24 digits>`, optionally with more. AWS
+/// accepts messages with any other value, and drops the value.
 pub fn is_trace(text: &str) -> bool {
     let mut members = text.split(';');
     members.any(|member| member.trim().strip_prefix("Root=").is_some_and(is_trace_id))

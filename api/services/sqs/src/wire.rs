@@ -26,7 +26,7 @@ pub(super) fn queue(url: Option<String>, caller: &Caller) -> Result<QueueRef, Ap
     QueueRef::parse(&required(url, "QueueUrl")?, caller)
 }
 
-/// A number between two others, or absent.
+/// Checks that an optional number is within bounds.
 pub(super) fn ranged(
     value: Option<Integer>,
     member: &str,

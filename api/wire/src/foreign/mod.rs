@@ -1,8 +1,8 @@
-//! Reads the answers of foreign servers: subscribers, functions, gateways and token services.
+//! Reads the responses of external servers: subscribers, functions, gateways and token services.
 //!
-//! A client often chooses the server, so an answer is as untrusted as a request. Every number and
+//! A client often chooses the server, so a response is as untrusted as a request. Every number and
 //! string that leaves this module has a bound. The fuzz target `answers` checks that, and also
-//! covers the answers of push services (`api_sns::push`).
+//! covers the responses of push services (`api_sns::push`).
 
 #![cfg_attr(not(test), warn(clippy::arithmetic_side_effects))]
 
@@ -17,9 +17,9 @@ mod credentials;
 
 pub use credentials::Credentials;
 
-/// The longest time that a foreign server can name: a pause, or the lifetime of a token.
+/// The longest pause or token lifetime that an external server can specify.
 pub const SPAN_MAX: Duration = Duration::from_secs(3_600);
-/// The highest price of a text message. A wrong one must not use up an account's monthly limit.
+/// The highest price of an SMS. A wrong one must not use up an account's monthly limit.
 pub const PRICE_USD_MAX: f64 = 10.0;
 /// The length of an [`excerpt`].
 pub const EXCERPT_CHARS_MAX: usize = 300;
@@ -41,7 +41,7 @@ pub fn access_token(body: &[u8]) -> Option<(String, Duration)> {
     Some((granted.access_token, span(granted.expires_in)))
 }
 
-/// What a gateway says that a text message cost, or zero.
+/// The price of an SMS as reported by the gateway, or zero.
 pub fn text_price_usd(body: &[u8]) -> f64 {
     #[derive(Deserialize)]
     struct Receipt {

@@ -30,7 +30,7 @@ impl<'de, T: Deserialize<'de>, const JSON: bool> Deserialize<'de> for Guarded<T,
 /// Wraps a deserializer, a seed or a visitor.
 pub(super) struct Guard<X, const JSON: bool>(pub(super) X, pub(super) Role);
 
-/// What is being parsed.
+/// The kind of value being parsed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Role {
     Value,
@@ -121,7 +121,7 @@ impl<'de, D: Deserializer<'de>, const JSON: bool> Deserializer<'de> for Guard<D,
         self.deserialize_any(Variant(visitor))
     }
 
-    /// What is skipped takes no memory.
+    /// Skipped values take no memory.
     fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Self::Error> {
         self.0.deserialize_ignored_any(visitor).map_err(RewordedError)
     }

@@ -12,9 +12,9 @@ use crate::error::{self, ApiError};
 use crate::json::ErrorMembers;
 use crate::parsing;
 
-/// The name space of errors of AWS's common framework.
+/// The namespace of errors of AWS's common framework.
 const COMMON_NAMESPACE: &str = "com.amazon.coral.service";
-/// The shape of the framework that has a name space of its own, and that name space.
+/// The one framework shape that has its own namespace, and that namespace.
 const VALIDATION: (&str, &str) = ("ValidationException", "com.amazon.coral.validate");
 
 /// Reads an operation's input. An empty body is an empty object.
@@ -34,8 +34,8 @@ pub(super) fn decode<T: DeserializeOwned>(body: &[u8]) -> Result<T, ApiError> {
     })
 }
 
-/// Reads an input with members of the same name, of which the last one counts, as with most
-/// parsers. serde's structures reject such members, so this is a second try.
+/// Parses an input with duplicate members. The last one wins, as in most parsers. serde's structs
+/// reject duplicates, so this is a second attempt.
 fn decode_with_duplicates<T: DeserializeOwned>(body: &[u8]) -> serde_json::Result<T> {
     let unique = serde_json::to_vec(&parsing::json_in_budget::<Value>(body)?)?;
     parsing::json_in_budget(&unique)
@@ -48,10 +48,10 @@ pub(super) fn encode<T: Serialize>(output: &T) -> serde_json::Result<Vec<u8>> {
     Ok(body)
 }
 
-/// An error as JSON and CBOR have it.
+/// An error in JSON or CBOR.
 #[derive(Serialize)]
 pub(super) struct ErrorObject<'a> {
-    /// AWS JSON 1.0 and Smithy's RPC name the shape in full, the others without a name space.
+    /// AWS JSON 1.0 and Smithy's RPC name the shape in full, the others without a namespace.
     __type: Cow<'a, str>,
     message: &'a str,
     #[serde(flatten)]

@@ -1,5 +1,4 @@
-//! The body of a reply: whole, or a stream of events that begin to be sent before the last one is
-//! known.
+//! A response body: either complete, or a stream of events that are sent as they occur.
 
 use std::convert::Infallible;
 use std::fmt;
@@ -12,14 +11,14 @@ use http_body::{Frame, SizeHint};
 
 /// A reply's body, as HTTP servers take it.
 pub enum Body {
-    /// All of it.
+    /// A complete body.
     Whole(Bytes),
     /// Framed events as they come.
     Events(Pin<Box<dyn Stream<Item = Bytes> + Send>>),
 }
 
 impl Body {
-    /// The bytes of a body that is no stream.
+    /// The body's bytes, unless it is a stream.
     pub fn whole(&self) -> Option<&Bytes> {
         match self {
             Body::Whole(bytes) => Some(bytes),

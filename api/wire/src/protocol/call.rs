@@ -1,4 +1,4 @@
-//! A request on its way to an operation: recognised, then authenticated, then decoded.
+//! The stages of a request: recognised, then authenticated, then decoded.
 
 use futures::Stream;
 use http::Response;
@@ -15,15 +15,14 @@ use crate::error::ApiError;
 use crate::parsing::budget;
 use crate::sigv4::{Caller, Signature};
 
-/// A request whose operation is known, and whose caller is not. Nothing of its input can be read
-/// yet.
+/// A request whose operation is known but whose caller is not. Its input cannot be read yet.
 #[derive(Debug)]
 pub struct Recognised<'a, O> {
-    /// What is asked for.
+    /// The requested operation.
     pub operation: O,
-    /// How to answer.
+    /// The framing of the response.
     pub framing: Framing,
-    /// What the request is signed with.
+    /// The request's signature.
     pub signature: Signature<'a>,
     pub(super) invocation: Option<[u8; 16]>,
     pub(super) attempt: Option<u32>,
@@ -34,15 +33,15 @@ pub struct Recognised<'a, O> {
 /// A request whose operation and caller are known.
 #[derive(Debug)]
 pub struct Call<O> {
-    /// What is asked for.
+    /// The requested operation.
     pub operation: O,
-    /// Who asks.
+    /// The caller.
     pub caller: Caller,
-    /// How to answer.
+    /// The framing of the response.
     pub framing: Framing,
-    /// The id that an SDK gives to all tries of one call (`amz-sdk-invocation-id`).
+    /// The id that an SDK gives to all attempts of one call (`amz-sdk-invocation-id`).
     pub invocation: Option<[u8; 16]>,
-    /// Which of the tries of the call this is, from 1 (`amz-sdk-request`), if the SDK says so.
+    /// The attempt number, starting at 1, if the SDK sends it (`amz-sdk-request`).
     pub attempt: Option<u32>,
     /// The X-Ray trace that the request belongs to (`X-Amzn-Trace-Id`).
     pub trace: Option<String>,
@@ -52,9 +51,9 @@ pub struct Call<O> {
 /// A request that is answered without being dispatched.
 #[derive(Debug)]
 pub struct Rejected {
-    /// How to answer.
+    /// The framing of the response.
     pub framing: Framing,
-    /// What to answer.
+    /// The error to return.
     pub error: ApiError,
 }
 
@@ -66,8 +65,8 @@ impl Rejected {
 }
 
 impl<O: Operation> Recognised<'_, O> {
-    /// Finds out who asks. This is the place of authentication: only a [`Call`] can be decoded, and
-    /// only this makes one. Signatures are not verified yet.
+    /// Identifies the caller. Only a [`Call`] can be decoded, and only this method creates one, so
+    /// authentication belongs here. Signatures are not verified yet.
     ///
     /// # Errors
     /// If the request has credentials that cannot be read.
@@ -88,15 +87,15 @@ impl<O: Operation> Recognised<'_, O> {
 
 /// The input of one operation: read from its wire form, valid by construction.
 pub trait Input: Sized {
-    /// What the wire says, unchecked.
+    /// The unchecked wire form.
     type Wire: DeserializeOwned;
 
-    /// Checks all that can be checked without knowing the resource. What the caller leaves out of a
-    /// resource's name, such as its account, is the caller's own.
+    /// Runs all checks that do not need the resource. Omitted parts of a resource name, such as the
+    /// account, default to the caller's.
     fn check(wire: Self::Wire, caller: &Caller) -> Result<Self, ApiError>;
 
-    /// The resource that the operation is about, as policies name it. None if it is about all
-    /// resources of an account.
+    /// The operation's resource, as policies name it. `None` if the operation covers all resources
+    /// of an account.
     fn resource<'a>(&'a self, caller: &'a Caller) -> Option<Arn<'a>>;
 }
 
@@ -123,7 +122,7 @@ impl<O: Operation> Call<O> {
         })
     }
 
-    /// The same call with its operation in another type, such as that of a single service.
+    /// Converts the operation to another type, such as that of a single service.
     pub fn with_operation<P>(self, operation: P) -> Call<P> {
         Call {
             operation,
@@ -156,8 +155,8 @@ impl<O: Operation> Call<O> {
             .reply::<P, T>(self.operation.spec(), output, request_id)
     }
 
-    /// The response to a success that goes on with events. `first` is the output as far as it is
-    /// known at once. The stream ends with the first error.
+    /// A successful response that continues with events. `first` is the initial output. The first
+    /// error ends the stream.
     pub fn stream<T: Serialize, E: Serialize + 'static>(
         &self,
         first: &T,

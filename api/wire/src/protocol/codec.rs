@@ -1,6 +1,6 @@
-//! The protocols of the wire, by the form of their requests and replies.
+//! The wire protocols, classified by the format of their requests and responses.
 
-/// The protocols of the wire.
+/// A wire protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Codec {
     /// AWS JSON 1.0.
@@ -14,7 +14,7 @@ pub enum Codec {
     RpcCbor,
     /// A form in, XML out.
     Query,
-    /// A form in, JSON out: what callers of the query protocol get who accept `application/json`.
+    /// A form in, JSON out. Used for query protocol callers that accept `application/json`.
     QueryInJson,
     /// Methods and paths, with JSON in bodies.
     RestJson,
@@ -41,7 +41,7 @@ impl Codec {
         matches!(self, Codec::AwsJson10 | Codec::AwsJson11 | Codec::Cbor)
     }
 
-    /// Whether each error has a status of its own there, as AWS JSON has it.
+    /// Whether errors use their AWS JSON status in this protocol.
     pub(super) fn has_json_status(self) -> bool {
         self.has_target() || self == Codec::RpcCbor
     }

@@ -5,22 +5,22 @@ use std::io;
 
 use bytes::{Buf, Bytes, BytesMut};
 
-/// What stands before the headers of a message: its length, theirs, and a checksum of both.
+/// The size of a message's prelude: total length, header length, and a checksum of both.
 const PRELUDE_BYTES: usize = 12;
 const CHECKSUM_BYTES: usize = 4;
-/// The type of a header's value that is a text.
+/// The type tag of a string header value.
 const TEXT: u8 = 7;
 /// Longer than any message of AWS: they have at most 16 MiB.
 const MESSAGE_BYTES_MAX: usize = 64 << 20;
 
-/// What has come of an event stream, and was not read yet.
+/// A buffer of event stream bytes that were received but not yet parsed.
 #[derive(Debug, Default)]
 pub struct EventReader(BytesMut);
 
 /// One message of an event stream.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EventMessage {
-    /// Names and values of the headers that are texts.
+    /// Names and values of the headers that are strings.
     pub headers: Vec<(String, String)>,
     /// The members of the event, in the protocol's form.
     pub payload: Bytes,
@@ -35,15 +35,15 @@ impl EventMessage {
 }
 
 impl EventReader {
-    /// Adds what has come.
+    /// Appends received bytes.
     pub fn add(&mut self, bytes: &[u8]) {
         self.0.extend_from_slice(bytes);
     }
 
-    /// The next message, once all of it has come.
+    /// The next message, once it is complete.
     ///
     /// # Errors
-    /// `InvalidData` if this is no event stream.
+    /// `InvalidData` if this is not an event stream.
     pub fn next_message(&mut self) -> io::Result<Option<EventMessage>> {
         let mut prelude = &self.0[..];
         if prelude.len() < PRELUDE_BYTES {
@@ -69,7 +69,7 @@ impl EventReader {
     }
 }
 
-/// None if they end in the middle, or have values of other types.
+/// Returns `None` if the headers are truncated or have non-string values.
 fn headers_of(mut bytes: Bytes) -> Option<Vec<(String, String)>> {
     let mut headers = Vec::new();
     let text = |bytes: &mut Bytes, length: usize| {

@@ -25,7 +25,7 @@ use crate::error::{self, ApiError};
 /// The media type of a body of events.
 pub(super) const CONTENT_TYPE: &str = "application/vnd.amazon.eventstream";
 
-/// What the first message of a stream is called, which holds the operation's output.
+/// The name of a stream's first message, which holds the operation's output.
 const INITIAL: &str = "initial-response";
 
 /// One event of a reply that is a stream.
@@ -37,8 +37,8 @@ pub struct Event<T> {
     pub members: T,
 }
 
-/// The messages of a reply. An error is the last one. None if the caller's protocol begins no
-/// stream with the output, as only those with targets do, or if the output has no form in it.
+/// The messages of a response. An error ends them. Returns `None` if the output cannot be encoded,
+/// or if the protocol has no initial response. Only protocols with targets have one.
 pub(super) fn messages<O: Operation, T: Serialize, E: Serialize + 'static>(
     framing: Framing,
     first: &T,
@@ -86,9 +86,9 @@ fn content_type(framing: Framing) -> &'static str {
 
 /// The lengths, and the checksums after them and after the payload.
 const FRAMING_BYTES: usize = 16;
-/// What a header has besides its name and its text.
+/// The overhead of a header beyond its name and value.
 const HEADER_BYTES: usize = 4;
-/// The type of a header's value: a text.
+/// The type tag of a string header value.
 const TEXT: u8 = 7;
 
 /// One message. Names and values of headers are short: all are ours.

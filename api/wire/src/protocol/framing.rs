@@ -1,4 +1,4 @@
-//! How a reply is put into HTTP: the codec that the caller speaks and the service it speaks to.
+//! HTTP framing of responses, determined by the caller's codec and the service.
 
 use futures::Stream;
 use http::header::{CONTENT_TYPE, HeaderName};
@@ -18,11 +18,11 @@ use crate::error::{self, ApiError};
 pub struct Framing {
     /// The codec that the caller speaks.
     pub codec: Codec,
-    /// The service it speaks to.
+    /// The service being called.
     pub service: &'static Service,
 }
 
-/// What `smithy-protocol` says of Smithy RPC v2 with CBOR.
+/// The value of `smithy-protocol` for Smithy RPC v2 with CBOR.
 pub(super) const RPC_V2_CBOR: &str = "rpc-v2-cbor";
 const SMITHY_PROTOCOL: HeaderName = HeaderName::from_static("smithy-protocol");
 const REQUEST_ID: HeaderName = HeaderName::from_static("x-amzn-requestid");
@@ -30,8 +30,8 @@ const ERROR_TYPE: HeaderName = HeaderName::from_static("x-amzn-errortype");
 const QUERY_ERROR: HeaderName = HeaderName::from_static("x-amzn-query-error");
 
 impl Framing {
-    /// A success. An output that has no form on the wire, which no test lets pass, is an internal
-    /// failure.
+    /// A successful response. An output that cannot be encoded is an internal failure, which tests
+    /// rule out.
     pub(super) fn reply<O: Operation, T: Serialize>(
         self,
         operation: &'static OperationSpec,
@@ -79,8 +79,8 @@ impl Framing {
         }
     }
 
-    /// A success that goes on with events: `first` is the operation's output, as far as it is known
-    /// at once. The stream ends with the first error.
+    /// A successful response that continues with events. `first` is the initial output. The first
+    /// error ends the stream.
     pub(super) fn stream<O: Operation, T: Serialize, E: Serialize + 'static>(
         self,
         first: &T,
@@ -97,8 +97,8 @@ impl Framing {
         response
     }
 
-    /// An error. Its row goes with the response as an extension, for whoever counts errors; it is
-    /// not sent.
+    /// An error response. The error's row is attached as an extension for error metrics, and is not
+    /// sent.
     pub fn fail(self, error: &ApiError, request_id: &str) -> Response<Body> {
         if self.codec == Codec::QueryInJson && error.is(&error::UNKNOWN_OPERATION) {
             // The form of a reply is an operation's, and there is none.
@@ -129,7 +129,7 @@ impl Framing {
         response
     }
 
-    /// What the service answers when there is too much to do.
+    /// The service's throttling error.
     pub fn throttled(self) -> ApiError {
         (self.service.throttled)()
     }
@@ -140,7 +140,7 @@ impl Framing {
         ApiError::new(self.service.invalid, message)
     }
 
-    /// How the operation's lists and maps are called.
+    /// The names of the operation's lists and maps.
     pub(super) fn members(self, operation: &'static OperationSpec) -> Members {
         Members {
             operation: operation.members,
@@ -148,8 +148,8 @@ impl Framing {
         }
     }
 
-    /// A structure in the object format of the caller's protocol. None if that has no such format,
-    /// or the structure no form in it.
+    /// Encodes a structure in the object format of the caller's protocol. Returns `None` if the
+    /// protocol has no such format or encoding fails.
     pub(super) fn object<O: Operation, T: Serialize>(self, structure: &T) -> Option<Vec<u8>> {
         match self.codec {
             Codec::AwsJson10 | Codec::AwsJson11 | Codec::RestJson

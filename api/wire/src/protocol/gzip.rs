@@ -15,8 +15,8 @@ pub(super) const GZIP: &str = "gzip";
 /// A body may grow to this plus twice its compressed length. CloudWatch takes 1 MB of metrics.
 const UNPACKED_BASE_BYTES: usize = 2 << 20;
 
-/// A request's body as it was before the client compressed it. The head has to name a service that
-/// takes compressed bodies; all others are left as they are.
+/// Decompresses a request body if the head names a service that accepts compression. Other bodies
+/// are returned unchanged.
 ///
 /// # Errors
 /// If the body cannot be unpacked, or is then longer than `bytes_max`, or than 2 MiB plus twice its
@@ -40,7 +40,7 @@ pub fn decompress<O>(
 
 fn unpack(body: &[u8], bytes_max: usize) -> Result<Bytes, ApiError> {
     let mut plain = Vec::new();
-    // One byte more shows that there are more.
+    // Reading one extra byte detects an oversized body.
     let mut unpacked = MultiGzDecoder::new(body).take(bytes_max as u64 + 1);
     match unpacked.read_to_end(&mut plain) {
         Ok(length) if length > bytes_max => Err(error::request_too_large(bytes_max)),

@@ -1,4 +1,4 @@
-//! An operation's input as it came, until it is read.
+//! An operation's input before it is decoded.
 
 use bytes::Bytes;
 use serde::de::DeserializeOwned;
@@ -31,10 +31,10 @@ pub(super) enum OutsideBody {
     BoundMembers(BoundMembers),
 }
 
-/// What belongs to a form besides the body.
+/// The parts of a form that are outside the body.
 #[derive(Debug, Default)]
 pub(super) struct FormParts {
-    /// How the body's text is written.
+    /// The body's character set.
     pub(super) charset: Charset,
     /// The URL's query, which may hold (part of) the form.
     pub(super) url_query: Option<String>,

@@ -1,6 +1,6 @@
-//! How a service names the members of its lists and maps where a format has no lists and maps.
+//! Names of list items and map entries in formats that have no native lists or maps.
 //!
-//! JSON needs nothing of this. The query protocol writes `Attribute.1.Name=…` for the first pair of
+//! JSON needs none of this. The query protocol writes `Attribute.1.Name=…` for the first pair of
 //! the map `Attributes`, and XML replies repeat an element for each item. AWS models call this
 //! *flattened*; the names are each model's `locationName`s and follow no rule, so they are rows.
 //!
@@ -12,15 +12,15 @@
 pub struct Member {
     /// The member's name in the model, which is its name in JSON.
     pub name: &'static str,
-    /// What one item of it is called in a form and in XML.
+    /// The name of one item in a form and in XML.
     pub item: &'static str,
-    /// What it holds.
+    /// The kind of collection.
     pub kind: Kind,
-    /// Whether the items stand inside the member's own name.
+    /// Whether the items are nested inside the member's own name.
     pub wrapped: bool,
 }
 
-/// What a member holds.
+/// The kind of collection that a member holds.
 #[derive(Debug)]
 pub enum Kind {
     /// Items.
@@ -76,13 +76,13 @@ impl Member {
         }
     }
 
-    /// What the member's keys in a form begin with.
+    /// The prefix of the member's keys in a form.
     pub(super) fn form_name(&self) -> &'static str {
         if self.wrapped { self.name } else { self.item }
     }
 }
 
-/// The rows that hold for one operation: its own come before its service's.
+/// The rows that apply to one operation. Its own rows take precedence over its service's.
 #[derive(Clone, Copy, Debug)]
 pub struct Members {
     /// Rows of the operation.

@@ -1,7 +1,7 @@
 //! Wire protocols: which operation a request asks for, and how inputs, outputs and errors look.
 //!
-//! Knows no service and no operation: all that differs between them comes from a table that is
-//! handed in ([`Entry`], [`Service`], [`OperationSpec`], [`Member`]).
+//! This module is independent of services and operations. Their differences come from a table that
+//! is passed in ([`Entry`], [`Service`], [`OperationSpec`], [`Member`]).
 
 mod aws_json;
 mod body;
@@ -36,7 +36,7 @@ pub use recognise::{framing_of, recognise};
 pub use route::{Binding, Place, Route, Scalar};
 pub use service::{Entry, Operation, OperationSpec, Service};
 
-/// A body without the byte order mark that some programs begin UTF-8 with.
+/// Strips the UTF-8 byte order mark that some programs send.
 fn without_bom(body: &[u8]) -> &[u8] {
     body.strip_prefix(b"\xef\xbb\xbf").unwrap_or(body)
 }

@@ -1,4 +1,4 @@
-//! The table of a service's operations, from which its enumeration is made.
+//! The macro that generates a service's `Operation` enum from a table.
 
 /// Declares `Operation`, with a variant and a row for each operation. The root of the calling
 /// crate must have the constant `SERVICE`.
@@ -20,7 +20,7 @@ macro_rules! operations {
         }
 
         impl Operation {
-            /// All of them.
+            /// All operations.
             pub const ALL: &[Operation] = &[$(Operation::$name),*];
 
             /// Its row in the table.

@@ -1,7 +1,7 @@
-//! Replies of the query protocol as JSON, for callers who accept `application/json`. They are not
-//! AWS JSON: the XML envelopes are kept, a map is a list of pairs, and what is absent is `null`.
+//! Replies of the query protocol as JSON, for callers that accept `application/json`. They are not
+//! AWS JSON: the XML envelopes are kept, a map is a list of pairs, and absent members are `null`.
 //!
-//! A serde serializer that makes a [`Value`], because only a serializer is told of absent members.
+//! A serde serializer that makes a [`Value`], because only a serializer sees absent members.
 
 use serde::Serialize;
 use serde::ser::{self, Error as _, Impossible};
@@ -12,7 +12,7 @@ use super::members::{Kind, Member, Members};
 use super::service::OperationSpec;
 use crate::error::ApiError;
 
-/// The output in the envelope that XML has, too.
+/// Wraps the output in the same envelope as in XML.
 pub(super) fn reply<T: Serialize>(
     framing: Framing,
     operation: &'static OperationSpec,
@@ -47,7 +47,7 @@ pub(super) fn error(error: &ApiError, request_id: &str) -> Vec<u8> {
     body.to_string().into_bytes()
 }
 
-/// A result with the names that its service gives to some members here only.
+/// Applies the member names that a service uses only in this format.
 fn renamed(result: Value, names: &[(&str, &str)]) -> Value {
     let Value::Object(mut members) = result else {
         return result;

@@ -1,16 +1,15 @@
-//! Finds out which service, protocol and operation a request is for.
+//! Determines the service, protocol and operation of a request.
 //!
-//! Four things name the service, and the first one that is in the table decides: the prefix of
-//! `X-Amz-Target` (or the service in the path of Smithy RPC v2), the service that the request is
-//! signed for, the `Version` of a form, and its `Action`. Programs sign with odd or no credentials,
-//! so none of them must be there. A request that names nothing is for the first service of the
-//! table.
+//! Four things can name the service. The first one found in the table decides. They are the prefix
+//! of `X-Amz-Target` (or the service in a Smithy RPC v2 path), the signing name, a form's
+//! `Version`, and its `Action`. All are optional, because programs sign with odd or no credentials.
+//! A request that names no service goes to the table's first service.
 //!
-//! A call of Smithy RPC v2 says which protocol it speaks, and names service and operation in its
-//! path. `X-Amz-Target` makes a request AWS JSON, or CBOR. Anything else is a form with an
-//! `Action`, in the body or in the URL, at `/` or at a resource's own path. Some programs and
-//! proxies set headers on all requests that fit only some: then an `Action` decides. Services of
-//! REST protocols have neither: their operations are methods and paths.
+//! A Smithy RPC v2 call declares its protocol, and names the service and operation in its path.
+//! `X-Amz-Target` marks a request as AWS JSON or CBOR. Anything else is a form with an `Action`, in
+//! the body or the URL, at `/` or at a resource's own path. Some programs and proxies set the same
+//! headers on all requests; an `Action` then takes precedence. REST services have neither: they
+//! identify operations by method and path.
 
 use std::borrow::Cow;
 
@@ -33,13 +32,13 @@ use crate::types::parse_uuid;
 
 const FORM: &str = "application/x-www-form-urlencoded";
 
-/// Answers for a service that is in no table.
+/// The fallback for services that are not in the table.
 static UNKNOWN: Service = Service::UNKNOWN;
 
-/// How to answer a request of which only the head is known, such as one whose body is too long.
+/// The response framing when only the request head is known, for example if the body is too long.
 pub fn framing_of<O: Operation>(table: &'static [Entry<O>], head: &Parts) -> Framing {
     let request = Request::of(head, &[]);
-    // A body that is called a form most likely is one.
+    // A body that is labelled as a form most likely is one.
     let is_form = request.media_type().eq_ignore_ascii_case(FORM);
     let action = request
         .parameter("Action")
@@ -47,7 +46,7 @@ pub fn framing_of<O: Operation>(table: &'static [Entry<O>], head: &Parts) -> Fra
     choose(table, &request, action.as_deref(), &request.signature()).1
 }
 
-/// Finds out what a request asks for. Its body is kept, not read, if it is no form.
+/// Determines the requested operation. The body is not parsed unless it is a form.
 ///
 /// # Errors
 /// If the request names no operation of a service that is served.
@@ -84,7 +83,7 @@ pub fn recognise<'a, O: Operation>(
     })
 }
 
-/// How to answer a request whose body is still compressed, and its `Content-Encoding`.
+/// The response framing and `Content-Encoding` of a request whose body is still compressed.
 pub(super) fn framing_and_encoding<'a, O>(
     table: &'static [Entry<O>],
     head: &'a Parts,
@@ -95,7 +94,7 @@ pub(super) fn framing_and_encoding<'a, O>(
     (framing, request.content_encoding.unwrap_or_default().trim())
 }
 
-/// The service, if it is in the table, and how to answer.
+/// The service, if it is in the table, and the response framing.
 fn choose<O>(
     table: &'static [Entry<O>],
     request: &Request<'_>,
@@ -158,7 +157,8 @@ fn codec(service: &Service, request: &Request<'_>, has_action: bool) -> Codec {
     }
 }
 
-/// SDKs compress only what a service's model lets them. That was undone by [`decompress`].
+/// SDKs compress only if the service's model allows it. [`decompress`] has already handled those
+/// cases.
 ///
 /// [`decompress`]: super::decompress
 fn check_encoding(request: &Request<'_>, service: &Service) -> Result<(), ApiError> {
@@ -173,7 +173,7 @@ fn check_encoding(request: &Request<'_>, service: &Service) -> Result<(), ApiErr
     ))
 }
 
-/// An operation, and what of its input is not in the body.
+/// An operation, and the parts of its input that are outside the body.
 type Found<O> = Result<(O, OutsideBody), ApiError>;
 
 /// The operation of a target.
@@ -248,7 +248,7 @@ fn rest_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O
     })
 }
 
-/// What the rejection of an operation adds if all of its service is missing here.
+/// The suffix of the error message if the whole service is not served.
 fn not_served<O>(entry: Option<&Entry<O>>) -> String {
     let absent = entry.filter(|entry| entry.operation.is_none());
     let text = absent.map(|entry| format!(" {} is not served here.", entry.service.title));
@@ -272,9 +272,9 @@ struct Request<'a> {
     headers: &'a HeaderMap,
     target: Option<&'a str>,
     content_encoding: Option<&'a str>,
-    /// The id that an SDK gives to all tries of one call.
+    /// The id that an SDK gives to all attempts of one call.
     invocation: Option<&'a str>,
-    /// Which of the tries this is.
+    /// The attempt number.
     attempt: Option<&'a str>,
     trace: Option<&'a str>,
     path: &'a str,
@@ -340,7 +340,7 @@ impl<'a> Request<'a> {
         first_media_type(self.content_type)
     }
 
-    /// Whether a caller of the query protocol would rather have JSON than XML.
+    /// Whether a caller of the query protocol prefers JSON to XML.
     fn accepts_json(&self) -> bool {
         first_media_type(self.accept).eq_ignore_ascii_case("application/json")
     }
@@ -351,8 +351,8 @@ impl<'a> Request<'a> {
         query::value_of(self.body, name).or_else(in_url)
     }
 
-    /// The charset that a form is said to have. Only the one that older programs use instead of
-    /// UTF-8 is known.
+    /// The form's declared charset. Besides UTF-8, only the one that older programs use is
+    /// supported.
     fn charset(&self) -> Charset {
         let content_type = self.content_type.unwrap_or_default().to_ascii_lowercase();
         let mut parameters = content_type
@@ -366,7 +366,7 @@ impl<'a> Request<'a> {
         }
     }
 
-    /// What the request is signed with.
+    /// The request's signature.
     fn signature(&self) -> Signature<'a> {
         Signature::of(self.authorization, self.url_query)
     }

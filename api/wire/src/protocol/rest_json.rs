@@ -1,4 +1,4 @@
-//! REST with JSON bodies, as AWS Lambda has it. Replies and errors look as those of AWS JSON.
+//! REST with JSON bodies, as in AWS Lambda. Responses and errors look like those of AWS JSON.
 
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
@@ -7,7 +7,7 @@ use super::aws_json;
 use super::route::BoundMembers;
 use crate::error::ApiError;
 
-/// Reads an input whose members stand in the body and outside it. Those outside come first.
+/// Decodes an input with members inside and outside the body. Those outside take precedence.
 pub(super) fn decode<T: DeserializeOwned>(
     body: &[u8],
     bound: &BoundMembers,

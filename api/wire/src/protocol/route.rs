@@ -1,5 +1,5 @@
-//! Where the operations of REST protocols are, as data: a method and a path for each, and the
-//! members of its input that stand in the path, in the URL's query or in headers.
+//! Routes of REST operations: a method, a path, and the input members that are bound to the path,
+//! the query string or headers.
 
 use std::borrow::Cow;
 
@@ -16,12 +16,12 @@ pub struct Route {
     pub operation: &'static str,
     /// Its HTTP method.
     pub method: &'static str,
-    /// Its path, such as `/functions/{FunctionName}/policy`: what stands in braces is the member
-    /// that this part of a path gives a value to.
+    /// The path, such as `/functions/{FunctionName}/policy`. Braces name the member that a segment
+    /// is bound to.
     pub path: &'static str,
     /// The status of a success.
     pub status: u16,
-    /// The members that stand neither in the path nor in the body.
+    /// The members that are in neither the path nor the body.
     pub bindings: &'static [Binding],
 }
 
@@ -30,25 +30,25 @@ pub struct Route {
 pub struct Binding {
     /// The member's name in the model.
     pub member: &'static str,
-    /// Where it stands.
+    /// The member's location.
     pub place: Place,
-    /// What its text means.
+    /// The member's type.
     pub kind: Scalar,
 }
 
-/// Where a member stands.
+/// The location of a member.
 #[derive(Debug)]
 pub enum Place {
     /// In the URL's query, by this name.
     Query(&'static str),
-    /// In the header of this name, in small letters.
+    /// In the header of this name, in lower case.
     Header(&'static str),
 }
 
-/// What the text of a member means.
+/// The type of a bound member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scalar {
-    /// Itself.
+    /// A string.
     Text,
     /// A whole number.
     Integer,
@@ -97,7 +97,7 @@ impl Route {
 }
 
 impl Scalar {
-    /// A text that has no such meaning stays a text, which the operation's input then rejects.
+    /// A value that does not parse stays a string, which the operation's input then rejects.
     fn value(self, text: &str) -> Value {
         let value = match self {
             Scalar::Text => None,

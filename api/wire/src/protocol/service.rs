@@ -1,5 +1,5 @@
-//! What protocols must know of services and their operations, as data. The table of services is
-//! handed in: nothing here names one.
+//! Descriptions of services and operations for the protocol layer. The service table is passed in,
+//! so nothing here names a service.
 
 use std::fmt::Debug;
 
@@ -13,21 +13,21 @@ use crate::error::{self, ApiError, ErrorSpec};
 /// A service as protocols see it.
 #[derive(Debug)]
 pub struct Service {
-    /// What people call it, such as `Amazon SQS`.
+    /// The display name, such as `Amazon SQS`.
     pub title: &'static str,
     /// Its name in credential scopes, such as `sqs`.
     pub signing_name: &'static str,
-    /// What `X-Amz-Target` says before the dot, such as `AmazonSQS`. Empty if it has no targets.
+    /// The part of `X-Amz-Target` before the dot, such as `AmazonSQS`. Empty if it has no targets.
     pub target_prefix: &'static str,
     /// The `Version` of its query protocol. Empty if it has none.
     pub version: &'static str,
-    /// The protocols it speaks. The first one that fits answers requests that do not say which.
+    /// The supported protocols. The first suitable one is the default for requests that name none.
     pub protocols: &'static [Codec],
-    /// The name space of its own error shapes in the `__type` of AWS JSON 1.0.
+    /// The namespace of its own error shapes in the `__type` of AWS JSON 1.0.
     pub json_namespace: &'static str,
     /// Whether its JSON errors carry the query protocol's code in `x-amzn-query-error`.
     pub query_compatible: bool,
-    /// The name space of its XML replies. Empty if it has none.
+    /// The namespace of its XML replies. Empty if it has none.
     pub xml_namespace: &'static str,
     /// Whether its XML errors have an element `Detail`, which is empty.
     pub xml_errors_have_detail: bool,
@@ -37,21 +37,21 @@ pub struct Service {
     pub query_json_names: &'static [(&'static str, &'static str)],
     /// The member that a resource's own path stands for, if resources have paths.
     pub resource_member: Option<&'static str>,
-    /// Where its operations are in REST protocols. The first row that fits a request counts.
+    /// The routes of its REST operations. The first matching row wins.
     pub routes: &'static [Route],
     /// Whether it takes bodies that are compressed with gzip, as its model says.
     pub takes_gzip: bool,
     /// Whether operations without output answer with an empty body instead of an empty object.
     pub omits_empty_output: bool,
-    /// What it answers when there is too much to do.
+    /// Its throttling error.
     pub throttled: fn() -> ApiError,
     /// Its error for a parameter whose value it does not accept.
     pub invalid: &'static ErrorSpec,
 }
 
 impl Service {
-    /// Stands for a service that is in no table: its errors are those of AWS's common framework.
-    /// It is also what rows begin with, as `..Service::UNKNOWN`.
+    /// The placeholder for a service that is not in the table. It uses the errors of AWS's common
+    /// framework. Rows also take their defaults from it, as `..Service::UNKNOWN`.
     pub const UNKNOWN: Service = Service {
         title: "",
         signing_name: "",
@@ -82,15 +82,14 @@ impl Service {
         self.protocols.contains(&codec)
     }
 
-    /// The codec of a request that names its operation by a target: what it says, if the service
-    /// speaks that.
+    /// The codec of a request with a target: the declared one, if the service supports it.
     pub(super) fn target_codec(&self, said: Option<Codec>) -> Codec {
         let spoken = said.filter(|codec| self.speaks(*codec));
         let own = || self.protocols.iter().copied().find(|codec| codec.has_target());
         spoken.or_else(own).unwrap_or(Codec::AwsJson10)
     }
 
-    /// The operation at a path, and the members that stand in the path.
+    /// The operation at a path, and the members bound to the path.
     pub(super) fn route(
         &self,
         method: &Method,
@@ -106,7 +105,7 @@ impl Service {
 pub struct Entry<O: 'static> {
     /// The service.
     pub service: Service,
-    /// Finds its operation of a name. Absent if the service is known and not served.
+    /// Looks up an operation by name. `None` if the service is known but not served.
     pub operation: Option<fn(&str) -> Option<O>>,
 }
 
@@ -132,10 +131,10 @@ pub trait Operation: Copy + Debug + 'static {
 pub struct OperationSpec {
     /// Its name in the service's model.
     pub name: &'static str,
-    /// Whether it is addressed to a resource, whose own path is an address for it as well.
+    /// Whether it targets a resource, so that it can also be sent to the resource's own path.
     pub on_resource: bool,
     /// Whether its output has members; one without has no result element in XML.
     pub has_result: bool,
-    /// Lists and maps that it alone names so.
+    /// List and map names that are specific to this operation.
     pub members: &'static [Member],
 }

@@ -1,4 +1,4 @@
-//! Audits: what is noted of the data in messages. The data itself never is.
+//! Audits record where messages contain sensitive data. They never record the data itself.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -9,10 +9,10 @@ use super::Protection;
 use super::statement::Direction;
 use crate::message::Published;
 
-/// Places that are noted of each kind of data.
+/// The maximum number of locations recorded for each kind of data.
 const PLACES_MAX: usize = 100;
 
-/// What an audit has found in a message, in AWS's form.
+/// An audit's findings for a message, in AWS's format.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
 pub struct Audit(pub Vec<Found>);
@@ -24,11 +24,11 @@ pub struct Found {
     pub name: String,
     /// How often it was found before the search ended or ran out of its budget.
     pub count: usize,
-    /// Where the first ones are.
+    /// The locations of the first matches.
     pub detections: Vec<Place>,
 }
 
-/// Bytes of a text, from 0 on.
+/// A zero-based byte range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Place {
     /// The first byte.
@@ -38,8 +38,8 @@ pub struct Place {
 }
 
 impl Protection {
-    /// Looks at a message as an account publishes it, if the policy has it audited. `draw` is a
-    /// random number: so many messages are looked at as the policy wants.
+    /// Audits a message that an account publishes, if the policy requires it. `draw` is a random
+    /// number for the policy's sampling rate.
     pub fn audit(&self, account: &str, message: &Published, draw: u64) -> Option<Audit> {
         let statement = self
             .statements

@@ -14,9 +14,9 @@ const REGEX_LENGTH_MAX: usize = 200;
 /// Memory that a compiled expression may take. One that takes more may need seconds for a long
 /// message.
 const REGEX_BYTES_MAX: usize = 16 << 10;
-/// What a byte may cost at worst, compared with expressions that we have chosen.
+/// The worst-case cost per byte, relative to the managed expressions.
 const COST: usize = 512;
-/// What an expression may have besides letters and digits. It has no groups.
+/// The symbols allowed in an expression besides letters and digits. Groups are not allowed.
 const REGEX_SYMBOLS: &str = r"_#=@/;,- ^$?[]{}|\*+.";
 
 /// Identifiers that a policy defines itself.

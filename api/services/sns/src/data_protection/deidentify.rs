@@ -1,8 +1,8 @@
-//! Takes data from a text.
+//! Masks or redacts sensitive data in a string.
 
 use std::ops::Range;
 
-/// How data is taken from a text.
+/// The way in which data is removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Method {
     /// Each character becomes this one.
@@ -11,8 +11,8 @@ pub(super) enum Method {
     Redact,
 }
 
-/// The text without its data. Where parts overlap, the first one goes first, and the rest of the
-/// next one follows.
+/// Removes the given ranges. Of overlapping ranges, the first is applied whole, then the remainder
+/// of the next.
 pub(super) fn apply(text: &[u8], mut parts: Vec<(Range<usize>, Method)>) -> Vec<u8> {
     parts.sort_by_key(|(range, _)| range.start);
     let mut changed = Vec::with_capacity(text.len());

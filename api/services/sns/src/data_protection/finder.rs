@@ -1,4 +1,4 @@
-//! Finds one kind of data in a text.
+//! Finds one kind of data in a string.
 
 use std::ops::Range;
 
@@ -8,17 +8,17 @@ use super::deidentify::continues;
 use super::keywords::Keywords;
 use super::metered::{Metered, SearchResult};
 
-/// Memory in which a thread remembers how an expression runs.
+/// The size of a thread's regex cache.
 pub(super) const CACHE_BYTES_MAX: usize = 256 << 10;
-/// Matches that one text may have. Each takes memory until the text is changed.
+/// The maximum number of matches in one string. Each takes memory until the string is rewritten.
 pub(super) const MATCHES_MAX: usize = 1 << 16;
 
-/// Finds one kind of data in a text.
+/// Finds one kind of data in a string.
 #[derive(Debug)]
 pub(super) struct Finder {
-    /// What findings call it.
+    /// The name shown in findings.
     pub(super) name: String,
-    /// What a byte costs, compared with others.
+    /// The relative cost per byte.
     pub(super) cost: usize,
     /// It is found if any of these is.
     pub(super) forms: Vec<Form>,
@@ -28,13 +28,13 @@ pub(super) struct Finder {
 #[derive(Debug)]
 pub(super) struct Form {
     pub(super) pattern: Pattern,
-    /// Whether the pattern takes in what separates a value from others.
+    /// Whether the pattern includes the delimiters around a value.
     pub(super) has_edges: bool,
-    /// Whether a value may begin within what was taken for one.
+    /// Whether a value may start inside a rejected candidate.
     pub(super) restarts: bool,
     /// Checksums and the like.
     pub(super) check: fn(&[u8]) -> bool,
-    /// Words that must stand near by, if any.
+    /// Keywords that must appear nearby, if any.
     pub(super) keywords: Option<Keywords>,
 }
 
@@ -47,7 +47,7 @@ pub(super) enum Pattern {
     Custom(Metered),
 }
 
-/// Where a text has one kind of data.
+/// The locations of one kind of data in a string.
 #[derive(Debug, Default)]
 pub(super) struct Matches {
     pub(super) ranges: Vec<Range<usize>>,
@@ -68,7 +68,7 @@ pub(super) fn compile(
 }
 
 impl Finder {
-    /// Where a text has such data.
+    /// Finds this kind of data in a string.
     pub(super) fn find(&self, text: &[u8]) -> Matches {
         let mut found = Matches::default();
         for form in &self.forms {
@@ -119,7 +119,7 @@ impl Form {
             };
             let value = self.value(text, next.clone());
             let is_it = !value.is_empty() && (self.check)(&text[value.clone()]);
-            // Only a text with such values is searched for keywords, and only once.
+            // Keywords are searched at most once, and only if there are candidate values.
             let is_near = |keywords: &Keywords, places: &mut Option<Vec<_>>| {
                 let places = places.get_or_insert_with(|| keywords.find(text));
                 Keywords::any_near(places, &value)

@@ -1,4 +1,4 @@
-//! What becomes of a message on its way into a topic.
+//! Applies data protection to messages that are published to a topic.
 
 use bytes::Bytes;
 
@@ -6,8 +6,8 @@ use super::protection::{Protection, Rules, Verdict};
 use crate::message::Published;
 
 impl Protection {
-    /// The message as its topic may have it, if it may: each of its texts without the data that
-    /// the publisher may not send.
+    /// Removes the data that the publisher may not send from each of the message's bodies. Returns
+    /// `None` if the message is denied.
     pub fn admit(&self, rules: &Rules, mut message: Published) -> Option<Published> {
         for text in message.texts_mut() {
             match self.judge(rules, text) {

@@ -1,4 +1,4 @@
-//! Words that must stand near a value. Without them, a number is just a number.
+//! Keywords that must appear near a value for it to match.
 
 use std::ops::Range;
 
@@ -9,7 +9,7 @@ use super::finder::CACHE_BYTES_MAX;
 /// Bytes between a value and its keyword.
 const DISTANCE_MAX: usize = 50;
 
-/// Words that must stand near a value.
+/// Keywords that must appear near a value.
 #[derive(Debug)]
 pub(super) struct Keywords(Regex);
 
@@ -30,7 +30,7 @@ impl Keywords {
         Ok(Keywords(builder.build()?))
     }
 
-    /// Where they stand in a text.
+    /// The locations of the keywords in a string.
     pub(super) fn find(&self, text: &[u8]) -> Vec<Range<usize>> {
         let (mut found, mut at) = (Vec::new(), 0);
         while let Some(next) = self.0.find_at(text, at) {

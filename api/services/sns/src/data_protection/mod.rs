@@ -1,8 +1,8 @@
 //! Data protection policies of topics: what happens to messages with personal data.
 //!
-//! A [`Protection`] is a policy that is ready for use. Its statements name kinds of data
-//! ([`identifiers`]), which [`finder`] looks for in the text of a message. Subject and attributes
-//! are not looked at: AWS documents policies for the payload only.
+//! A [`Protection`] is a compiled policy. Its statements name kinds of data ([`identifiers`]),
+//! which [`finder`] searches for in the message body. The subject and attributes are not searched:
+//! AWS documents policies for the payload only.
 
 use api_wire::error::ApiError;
 
@@ -27,12 +27,12 @@ mod tests;
 pub use audit::{Audit, Found};
 pub use protection::{Protection, Rules, Verdict};
 
-/// The name under which a topic's policy is kept. It is no attribute for clients.
+/// The name under which a topic's policy is kept. Clients do not see it as an attribute.
 pub const ATTRIBUTE: &str = "DataProtectionPolicy";
 /// A policy is at most this long.
 pub(crate) const POLICY_BYTES_MAX: usize = 30_720;
 
-/// Why a policy is rejected.
+/// A result whose error is the reason for rejecting a policy.
 type Rejected<T> = Result<T, String>;
 
 /// Checks a policy. An empty one removes the topic's.

@@ -1,29 +1,29 @@
-//! What a statement does with the data that it finds.
+//! The actions that a statement can take on matched data.
 
 use serde_json::Value;
 
 use super::Rejected;
 use super::deidentify::Method;
 
-/// What a statement does with the data that it finds.
+/// The action that a statement takes on matched data.
 #[derive(Debug)]
 pub(super) enum Operation {
-    /// Notes it.
+    /// Records it.
     Audit(AuditRule),
-    /// Takes it from the message.
+    /// Removes it from the message.
     Deidentify(Method),
     /// Stops the message.
     Deny,
 }
 
-/// Which messages are audited, and what is noted.
+/// The sampling rate and the recorded results of an audit.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct AuditRule {
-    /// So many of a hundred messages are looked at.
+    /// The percentage of messages to audit.
     pub(super) percent: u8,
-    /// Messages with such data are noted.
+    /// Messages with such data are recorded.
     pub(super) findings: bool,
-    /// Messages without are noted.
+    /// Messages without such data are recorded.
     pub(super) no_findings: bool,
 }
 
@@ -44,7 +44,7 @@ impl Operation {
 }
 
 impl AuditRule {
-    /// Destinations are not read: what is found goes to the node's log.
+    /// Destinations are ignored: findings go to the node's log.
     fn read(value: &Value) -> Rejected<AuditRule> {
         let rate = value.get("SampleRate");
         let number = rate.and_then(|rate| match rate {

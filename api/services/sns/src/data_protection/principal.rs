@@ -1,4 +1,4 @@
-//! For whom a statement holds. There are no users here, so a principal stands for its account.
+//! The principals of a statement. Millrace has no users, so a principal means its account.
 
 use api_wire::types::AccountId;
 use serde_json::Value;
@@ -6,7 +6,7 @@ use serde_json::Value;
 use super::Rejected;
 use super::statement::strings;
 
-/// For whom a statement holds.
+/// The principals that a statement applies to.
 #[derive(Debug)]
 pub(super) enum Principals {
     Everybody,

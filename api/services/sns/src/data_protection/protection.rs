@@ -1,4 +1,4 @@
-//! A policy that is ready for use.
+//! A compiled data protection policy.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -17,26 +17,26 @@ const VERSION: &str = "2021-06-01";
 
 type Object = serde_json::Map<String, Value>;
 
-/// A policy that is ready for use.
+/// A compiled data protection policy.
 #[derive(Debug)]
 pub struct Protection {
     pub(super) statements: Vec<Statement>,
-    /// What the statements look for, each once.
+    /// The distinct finders that the statements use.
     pub(super) finders: Vec<Arc<Finder>>,
 }
 
-/// The statements that hold for a publisher or a subscriber.
+/// The statements that apply to a publisher or a subscriber.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Rules(Vec<usize>);
 
-/// What becomes of a text.
+/// The result of applying rules to a string.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It goes as it is.
+    /// It passes unchanged.
     Unchanged,
-    /// It goes like this, UTF-8.
+    /// It is replaced by this UTF-8 string.
     Changed(Vec<u8>),
-    /// It does not go.
+    /// It is blocked.
     Denied,
 }
 
@@ -81,29 +81,29 @@ impl Protection {
         })
     }
 
-    /// What holds for what an account publishes.
+    /// The rules for messages that an account publishes.
     pub fn for_publisher(&self, account: &str) -> Option<Rules> {
         self.rules(Direction::Inbound, account)
     }
 
-    /// What holds for what is delivered to an account's subscriptions.
+    /// The rules for deliveries to an account's subscriptions.
     pub fn for_subscriber(&self, account: &str) -> Option<Rules> {
         self.rules(Direction::Outbound, account)
     }
 
-    /// Whether anything is looked for in what is delivered.
+    /// Whether the policy inspects deliveries.
     pub fn has_outbound(&self) -> bool {
         let mut statements = self.statements.iter();
         statements.any(|one| one.direction == Direction::Outbound)
     }
 
-    /// The cost of searching a text of this many bytes. A cost of 250,000 takes about 1 ms.
+    /// The cost of searching a string of this many bytes. A cost of 250,000 takes about 1 ms.
     pub fn cost(&self, bytes: usize) -> usize {
         let costs = self.finders.iter().map(|finder| finder.cost);
         bytes.saturating_mul(costs.sum())
     }
 
-    /// Audits are no rules: they change nothing.
+    /// Excludes audits, because they change nothing.
     fn rules(&self, direction: Direction, account: &str) -> Option<Rules> {
         let holds = |one: &Statement| one.audit().is_none() && one.is_for(direction, account);
         let statements = self.statements.iter().enumerate();
@@ -112,9 +112,9 @@ impl Protection {
         (!rules.is_empty()).then_some(Rules(rules))
     }
 
-    /// What becomes of a text. All statements see it as it came, so that none hides from the next
-    /// one what that needs. A text of which nothing is left is denied. So is one whose search ran
-    /// out of its budget: the rest of it may have data that must not pass.
+    /// Applies the rules to a string. Every statement sees the original, so none can hide data from
+    /// another. A string that ends up empty is denied. So is one whose search exceeded its budget,
+    /// because the rest may contain forbidden data.
     pub fn judge(&self, rules: &Rules, text: &[u8]) -> Verdict {
         // Whether the text has each identifier's data, once that is known.
         let mut has_data: Vec<Option<bool>> = vec![None; self.finders.len()];

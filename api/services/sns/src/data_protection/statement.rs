@@ -10,7 +10,7 @@ use super::principal::Principals;
 
 type Object = serde_json::Map<String, Value>;
 
-/// Which way messages go.
+/// The direction of messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Direction {
     /// From publishers to the topic.
@@ -24,7 +24,7 @@ pub(super) enum Direction {
 pub(super) struct Statement {
     pub(super) direction: Direction,
     principals: Principals,
-    /// What it looks for: places in the policy's list of finders.
+    /// The identifiers to search for, as indexes into the policy's finders.
     pub(super) identifiers: Vec<usize>,
     pub(super) operation: Operation,
 }
@@ -48,7 +48,7 @@ pub(super) fn statements(document: &Object) -> Rejected<Vec<(Direction, &Object)
 }
 
 impl Statement {
-    /// `find` gives the place of what looks for an identifier.
+    /// `find` returns the index of an identifier's finder.
     pub(super) fn read(
         direction: Direction,
         members: &Object,
@@ -77,12 +77,12 @@ impl Statement {
         })
     }
 
-    /// Whether it holds for what goes that way, from or to an account.
+    /// Whether the statement applies to this direction and account.
     pub(super) fn is_for(&self, direction: Direction, account: &str) -> bool {
         self.direction == direction && self.principals.have(account)
     }
 
-    /// How it audits, if it does.
+    /// Its audit rule, if any.
     pub(super) fn audit(&self) -> Option<&AuditRule> {
         match &self.operation {
             Operation::Audit(rule) => Some(rule),

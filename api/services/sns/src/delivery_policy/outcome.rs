@@ -1,4 +1,4 @@
-//! What the status of an endpoint's response means for a message.
+//! Maps an endpoint's response status to a delivery outcome.
 
 /// The result of one attempt to deliver to an HTTP(S) endpoint. A timeout or a broken connection
 /// counts as [`Outcome::Retry`].

@@ -1,11 +1,11 @@
-//! Reads JSON objects member by member, with AWS's error texts.
+//! Reads JSON objects member by member, with AWS's error messages.
 
 use std::fmt::{self, Display};
 
 use api_wire::parsing;
 use serde_json::{Map, Value};
 
-/// Why a policy is rejected. AWS puts `Invalid parameter: ` before the text, and
+/// The reason why a policy is rejected. AWS puts `Invalid parameter: ` before the text, and
 /// `Invalid parameter: Attributes Reason: ` in `CreateTopic` and `Subscribe`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InvalidPolicy(String);
@@ -20,7 +20,7 @@ impl std::error::Error for InvalidPolicy {}
 
 /// The unread members of an object.
 pub(super) struct Members {
-    /// Where the object is, such as `http.defaultHealthyRetryPolicy`. Empty for the whole policy.
+    /// The object's path, such as `http.defaultHealthyRetryPolicy`. Empty for the whole policy.
     path: String,
     map: Map<String, Value>,
 }

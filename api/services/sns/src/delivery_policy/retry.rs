@@ -1,4 +1,5 @@
-//! Retries in four phases: at once, at the least delay, with growing delays, at the greatest delay.
+//! Retries in four phases: immediate, at the minimum delay, with back-off, and at the maximum
+//! delay.
 
 use std::time::Duration;
 
@@ -16,17 +17,17 @@ const TOTAL_MAX: Duration = Duration::from_secs(3600);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RetryPolicy {
-    /// The least delay, in seconds.
+    /// The minimum delay, in seconds.
     pub min_delay_target: u32,
-    /// The greatest delay, in seconds.
+    /// The maximum delay, in seconds.
     pub max_delay_target: u32,
     /// All retries. Those of no other phase form the back-off phase.
     pub num_retries: u32,
-    /// How many retries the last phase has, each after the greatest delay.
+    /// The number of retries in the last phase, at the maximum delay.
     pub num_max_delay_retries: u32,
-    /// How many retries the first phase has, each at once.
+    /// The number of immediate retries in the first phase.
     pub num_no_delay_retries: u32,
-    /// How many retries the second phase has, each after the least delay.
+    /// The number of retries in the second phase, at the minimum delay.
     pub num_min_delay_retries: u32,
     /// How delays grow in the third phase.
     pub backoff_function: BackoffFunction,
@@ -48,8 +49,8 @@ impl Default for RetryPolicy {
 }
 
 impl RetryPolicy {
-    /// What AWS does for endpoints that have no policies. Services that it runs itself, such as
-    /// functions, get 100,015 retries in 23 days. Servers of others get 50 retries in 6 hours.
+    /// AWS's fixed policy for endpoints without delivery policies. AWS-managed services, such as
+    /// Lambda, get 100,015 retries in 23 days. External servers get 50 retries in 6 hours.
     pub fn of(protocol: Protocol) -> RetryPolicy {
         match protocol {
             Protocol::Http | Protocol::Https => RetryPolicy::default(),

@@ -3,10 +3,10 @@
 //! `{"a": {"x": [1], "y": [2]}}` thus matches `{"a": [{"x": 1, "y": 2}]}`, but does not match
 //! `{"a": [{"x": 1}, {"y": 2}]}`.
 //!
-//! Trying all combinations of values could take forever. Instead, elements of arrays are visited
-//! from the inside out, and each one says which sets of conditions it can fulfil alone. A policy
-//! has at most five keys, so that there are at most 32 sets, and all of them fit into the bits of a
-//! number. The work grows with the number of fields only.
+//! Trying all combinations of values would be too slow. Instead, array elements are visited from
+//! the inside out, and each reports which sets of conditions it can satisfy alone. A policy has at
+//! most five keys, so there are at most 32 sets, which fit into one bit mask. The work grows only
+//! with the number of fields.
 
 use std::collections::BTreeMap;
 
@@ -29,7 +29,7 @@ type Sets = u32;
 
 const _: () = assert!(1 << KEYS_MAX <= Sets::BITS);
 
-/// What a part of a message can do for a branch.
+/// The conditions of a branch that a part of a message can satisfy.
 ///
 /// A set has those conditions on values that the part fulfils, and those conditions on absence that
 /// it breaks.
@@ -77,7 +77,7 @@ pub(super) fn agree(
 }
 
 impl Coverage {
-    /// That of the values directly in an element: each of them may be used or not.
+    /// The coverage of the values directly in an element: each of them may be used or not.
     fn of_values(conditions: Set, wanted: Set) -> Coverage {
         let present = conditions & !wanted;
         let subsets = (0..=wanted).filter(|set| set & !(conditions & wanted) == 0);
@@ -87,7 +87,7 @@ impl Coverage {
         }
     }
 
-    /// That of two parts which may be used together.
+    /// The coverage of two parts which may be used together.
     fn and(self, other: Coverage) -> Coverage {
         let mut sets = 0;
         for one in members(self.sets) {
@@ -101,7 +101,7 @@ impl Coverage {
         }
     }
 
-    /// That of two elements of which one may be used.
+    /// The coverage of two elements of which one may be used.
     fn or(self, other: Coverage) -> Coverage {
         Coverage {
             sets: self.sets | other.sets,
@@ -109,8 +109,8 @@ impl Coverage {
         }
     }
 
-    /// That of an array, from that of its elements together. An absence is judged by the used
-    /// element alone only if an earlier condition uses it, otherwise by all elements.
+    /// The coverage of an array, from the combined coverage of its elements. An absence is judged
+    /// by the used element alone only if an earlier condition uses it, otherwise by all elements.
     fn of_array(self, wanted: Set) -> Coverage {
         let broken = |set: Set| {
             let used = set & wanted;
@@ -124,7 +124,7 @@ impl Coverage {
     }
 }
 
-/// The sets among some sets.
+/// Iterates over the sets in a bit mask.
 fn members(sets: Sets) -> impl Iterator<Item = Set> {
     (0..1 << KEYS_MAX).filter(move |set| sets & (1 << set) != 0)
 }

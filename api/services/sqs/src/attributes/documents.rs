@@ -12,11 +12,11 @@ use super::super::errors::invalid_attribute_value_because;
 use super::super::queue_arn::QueueArn;
 
 const RECEIVES_MAX: u64 = 1000;
-/// A queue for dead letters names at most this many queues that may use it.
+/// The maximum number of source queues that a dead-letter queue can list.
 const SOURCES_MAX: usize = 10;
 
-/// Where messages go that were received too often. Clients send the count as a number or as text,
-/// and get a number back. The order in which AWS looks at the document is that of the checks here.
+/// Checks a redrive policy, in the same order as AWS. Clients send the count as a number or a
+/// string, and get a number back.
 pub(super) fn redrive_policy(text: &str) -> Result<String, ApiError> {
     const NAME: &str = "RedrivePolicy";
     const COUNT: &str = "maxReceiveCount";
@@ -54,7 +54,7 @@ pub(super) fn redrive_policy(text: &str) -> Result<String, ApiError> {
     }
 }
 
-/// Whether a text is an ARN with no part missing and a plain name at its end.
+/// Whether a string is a complete ARN that ends in a plain name.
 fn is_arn(text: &str) -> bool {
     Arn::parse(text).is_some_and(|arn| {
         let parts = [arn.partition, arn.service, arn.region, arn.account, arn.resource];
@@ -78,11 +78,11 @@ enum RedrivePermission {
     ByQueue,
 }
 
-/// The attribute that says who may use a queue for dead letters.
+/// The attribute that controls which queues may use this one as their dead-letter queue.
 pub(super) const ALLOW_POLICY: &str = "RedriveAllowPolicy";
 const REJECTED: &str = "Amazon SQS can't create the redrive allow policy";
 
-/// Checks that a redrive allow policy, which is right otherwise, names no queue of another region.
+/// Checks that an otherwise valid redrive allow policy names no queue in another region.
 pub(super) fn check_sources(text: &str, region: &Region) -> Result<(), ApiError> {
     let policy: Option<RedriveAllowPolicy> = parsing::json(text).ok();
     let sources = policy
@@ -97,7 +97,7 @@ pub(super) fn check_sources(text: &str, region: &Region) -> Result<(), ApiError>
     Err(invalid_value(text, ALLOW_POLICY, format!("{REJECTED}. {wrong}")))
 }
 
-/// Which queues may send messages here that were received too often.
+/// Checks a redrive allow policy, which lists the queues that may send dead letters here.
 pub(super) fn redrive_allow_policy(text: &str) -> Result<String, ApiError> {
     let policy: Result<RedriveAllowPolicy, _> = parsing::json(text);
     let mut policy = policy.map_err(|_| {

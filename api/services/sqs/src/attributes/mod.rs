@@ -1,7 +1,7 @@
-//! Attributes of queues: how a new queue's come about and how a queue's change.
+//! Queue attributes: validation, defaults and changes.
 //!
-//! Values are text, and each has one canonical form, so that "the same attributes" is equality. A
-//! queue's map holds every settable attribute that applies to it, defaults included.
+//! Values are strings with one canonical form, so attributes can be compared by equality. A queue's
+//! map holds every settable attribute that applies to it, including defaults.
 
 use std::collections::BTreeMap;
 
@@ -33,9 +33,9 @@ pub type Map = BTreeMap<String, String>;
 /// The attributes of a queue to be created.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewAttributes {
-    /// Those that the caller gave, in canonical form: what an existing queue is compared with.
+    /// The caller's attributes in canonical form. An existing queue is compared with these.
     pub given: Map,
-    /// The given ones over the defaults: what the new queue gets.
+    /// The given attributes merged over the defaults. The new queue gets these.
     pub complete: Map,
 }
 
@@ -45,15 +45,13 @@ pub(crate) fn requests_fifo(given: &Map) -> bool {
     asked.is_some_and(|value| value.eq_ignore_ascii_case("true"))
 }
 
-/// Checks what depends on the queue's region: a redrive allow policy, which is right otherwise,
-/// names queues of this one only.
+/// Checks that an otherwise valid redrive allow policy names only queues in this region.
 pub(crate) fn check_region(given: &Map, region: &Region) -> Result<(), ApiError> {
     let policy = given.get(documents::ALLOW_POLICY);
     policy.map_or(Ok(()), |policy| documents::check_sources(policy, region))
 }
 
-/// Attributes as a queue shows them: how long a data key may be used is of interest only if there
-/// is a key.
+/// The attributes that clients see. The data key reuse period is shown only if there is a key.
 pub fn shown(attributes: &Map) -> impl Iterator<Item = (&String, &String)> {
     let has_key = attributes.contains_key(KMS_KEY);
     attributes
@@ -63,7 +61,7 @@ pub fn shown(attributes: &Map) -> impl Iterator<Item = (&String, &String)> {
 
 /// Checks the attributes of a new queue and completes them.
 pub fn of_new_queue(given: Map, fifo: bool) -> Result<NewAttributes, ApiError> {
-    // A standard queue is one that does not have the attribute, not one that denies it.
+    // A standard queue must omit the attribute instead of setting it to false.
     if !fifo && given.contains_key(FIFO_QUEUE) {
         return Err(errors::unknown_attribute(FIFO_QUEUE));
     }
@@ -89,11 +87,11 @@ pub fn complete(given: &Map, fifo: bool) -> Map {
     complete
 }
 
-/// Changes of a queue's attributes, each of them right by itself; an empty value removes one.
+/// Individually validated changes to a queue's attributes. An empty value removes an attribute.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Changes(Map);
 
-/// Checks changes of the attributes of a queue of which only the type is known, by its name.
+/// Checks attribute changes, knowing only the queue's type from its name.
 pub fn changes(given: Map, fifo: bool) -> Result<Changes, ApiError> {
     // Standard queues do not even know the attribute.
     if fifo && given.contains_key(FIFO_QUEUE) && !requests_fifo(&given) {
@@ -114,8 +112,7 @@ impl Changes {
         Ok(())
     }
 
-    /// What to change of a queue that now has the attributes `current`: the changes and what
-    /// follows from them.
+    /// The changes to make to a queue with the attributes `current`, including implied ones.
     pub fn apply_to(self, current: &Map) -> Result<Map, ApiError> {
         let mut changes = self.0;
         let mut after = current.clone();
@@ -169,7 +166,7 @@ fn canonical(given: Map, fifo: bool) -> Result<Map, ApiError> {
     given.into_iter().map(check).collect()
 }
 
-/// Checks what depends on more than one attribute.
+/// Checks constraints that involve several attributes.
 fn check_together(given: &Map, after: &Map) -> Result<(), ApiError> {
     let is = |map: &Map, name: &str, value: &str| map.get(name).is_some_and(|v| v == value);
     if is(after, THROUGHPUT, "perMessageGroupId") && !is(after, CONTENT_SCOPE, "messageGroup") {

@@ -1,7 +1,7 @@
-//! The attribute `Policy`: who may do what with a queue. Here its form is checked and put in order;
-//! what it says is for those who enforce it to judge.
+//! The `Policy` attribute: a queue's access policy. This module validates and normalises it, but
+//! does not evaluate it.
 //!
-//! The bounds and their texts are those that AWS's emulator evaluation suite has recorded.
+//! The limits and error messages are those recorded by AWS's emulator evaluation suite.
 
 use std::collections::BTreeSet;
 
@@ -26,8 +26,8 @@ const NAME: &str = "Policy";
 /// The canonical form of a policy.
 ///
 /// # Errors
-/// `OverLimit` if it has too much of something, `InvalidParameterValue` if an action is none of
-/// SQS, `InvalidAttributeValue` if it is no policy.
+/// `OverLimit` if it exceeds a limit, `InvalidParameterValue` if an action is not an SQS action,
+/// `InvalidAttributeValue` if it is not a policy.
 pub(super) fn canonical(text: &str) -> Result<String, ApiError> {
     canonical_in(text, &Region::default_region())
 }
@@ -100,8 +100,8 @@ fn check(statement: &Map<String, Value>) -> Result<(), ApiError> {
     Ok(())
 }
 
-/// Whether a text names an operation of SQS, or all of them as `sqs:*`. Letter case does not
-/// matter. AWS takes no other wildcard, and a batch is granted with its single action.
+/// Whether a string is an SQS action or `sqs:*`, ignoring case. AWS accepts no other wildcard. A
+/// batch operation is granted through its single-message action.
 fn is_action(text: &str) -> bool {
     let Some((service, name)) = text.split_once(':') else {
         return false;

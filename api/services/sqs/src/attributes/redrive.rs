@@ -1,4 +1,4 @@
-//! What a queue's `RedrivePolicy` demands, as those need it who carry it out.
+//! A queue's parsed `RedrivePolicy`, for the code that enforces it.
 
 use api_wire::parsing;
 use serde_json::Value;
@@ -6,10 +6,10 @@ use serde_json::Value;
 use super::{Map, REDRIVE_POLICY};
 use crate::queue_arn::QueueArn;
 
-/// When messages leave a queue as dead letters, and for where.
+/// The threshold and destination for dead letters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Redrive {
-    /// A message that was received so often leaves instead of being received once more
+    /// After this many receives, a message is dead-lettered instead of delivered again
     /// (`maxReceiveCount`).
     pub receives_max: u32,
     /// The dead-letter queue.
@@ -17,7 +17,7 @@ pub struct Redrive {
 }
 
 impl Redrive {
-    /// Reads a queue's attributes. Without a policy, nothing leaves.
+    /// Reads the policy from a queue's attributes, if there is one.
     pub fn of(attributes: &Map) -> Option<Redrive> {
         Redrive::read(attributes.get(REDRIVE_POLICY)?)
     }

@@ -1,4 +1,4 @@
-//! The settings that sending and receiving obey, as numbers instead of text.
+//! The queue settings that govern sends and receives, parsed from strings.
 
 use super::Map;
 use super::table::{
@@ -6,7 +6,7 @@ use super::table::{
     VISIBILITY, WAIT, row,
 };
 
-/// What a queue's attributes demand.
+/// A queue's parsed attributes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct QueueSettings {
     /// Whether messages keep their order within their groups.
@@ -23,9 +23,9 @@ pub struct QueueSettings {
     pub message_bytes_max: usize,
     /// The age at which messages are dropped.
     pub retention_ms: u64,
-    /// How long a receive waits that does not say so itself.
+    /// The default wait time of a receive.
     pub receive_wait_ms: u64,
-    /// How long received messages are invisible if the receive does not say so itself.
+    /// The default visibility timeout of a receive.
     pub visibility_timeout_ms: u64,
 }
 

@@ -1,11 +1,11 @@
-//! The table of settable queue attributes: names, defaults, and what values they take.
+//! The table of settable queue attributes: names, defaults, and allowed values.
 
 use api_wire::error::ApiError;
 
 use super::super::errors;
 use super::{documents, policy};
 
-/// Where messages go that were received too often.
+/// The attribute that configures the dead-letter queue.
 pub const REDRIVE_POLICY: &str = "RedrivePolicy";
 /// Whether the queue is FIFO.
 pub(super) const FIFO_QUEUE: &str = "FifoQueue";
@@ -28,15 +28,15 @@ pub(super) const VISIBILITY: &str = "VisibilityTimeout";
 pub(super) struct Row {
     pub(super) name: &'static str,
     values: Values,
-    /// What a new queue has if nothing is given.
+    /// The default for a new queue.
     pub(super) default: Option<&'static str>,
-    /// Whether standard queues do not know it.
+    /// Whether only FIFO queues have it.
     pub(super) fifo_only: bool,
     /// Whether an empty value removes it.
     pub(super) clearable: bool,
 }
 
-/// What values an attribute takes.
+/// The allowed values of an attribute.
 #[derive(Debug)]
 enum Values {
     Integer(u32, u32),
@@ -107,7 +107,7 @@ pub(super) fn row(name: &str) -> Option<&'static Row> {
     TABLE.iter().find(|row| row.name == name)
 }
 
-/// Whether there is an attribute of that name that a queue can be given.
+/// Whether this is the name of a settable attribute.
 pub fn is_settable(name: &str) -> bool {
     row(name).is_some()
 }

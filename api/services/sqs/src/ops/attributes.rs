@@ -16,7 +16,7 @@ use crate::{errors, wire};
 pub mod get_queue_attributes {
     use super::*;
 
-    /// What to tell of which queue.
+    /// The queue and the attributes to return.
     #[derive(Debug)]
     pub struct Input {
         pub queue: QueueRef,
@@ -64,9 +64,9 @@ pub mod get_queue_attributes {
         pub not_visible: u64,
         /// Messages whose delay has not ended.
         pub delayed: u64,
-        /// When it was created.
+        /// The creation time.
         pub created_ms: u64,
-        /// When its attributes last changed.
+        /// The time of the last attribute change.
         pub modified_ms: u64,
     }
 
@@ -89,8 +89,7 @@ pub mod get_queue_attributes {
     ];
 
     impl Input {
-        /// Whether the counts of messages, which every partition must be asked for, are wanted at
-        /// all.
+        /// Whether message counts are requested. They require a call to every partition.
         pub fn wants_counts(&self) -> bool {
             self.names
                 .iter()
@@ -101,7 +100,7 @@ pub mod get_queue_attributes {
             self.names.iter().any(|wanted| wanted == name || wanted == "All")
         }
 
-        /// What was asked for of the queue.
+        /// The requested attributes of the queue.
         pub fn output(&self, queue: &QueueState) -> Output {
             let settable = attributes::shown(&queue.attributes)
                 .map(|(name, value)| (name.clone(), value.clone()));
@@ -129,7 +128,7 @@ pub mod get_queue_attributes {
 pub mod set_queue_attributes {
     use super::*;
 
-    /// What to change of which queue.
+    /// The queue and its attribute changes.
     #[derive(Debug)]
     pub struct Input {
         pub queue: QueueRef,

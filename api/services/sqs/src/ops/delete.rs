@@ -19,8 +19,8 @@ pub mod delete_message {
     #[derive(Debug)]
     pub struct Input {
         pub queue: QueueRef,
-        /// A delivery of the message, or why the handle is none. That is for callers who have found
-        /// the queue: a missing queue is the graver error.
+        /// The receipt handle or its parse error. Report the error only after finding the queue,
+        /// because a missing queue takes precedence.
         pub receipt: Result<ReceiptHandle, ApiError>,
     }
 
@@ -55,7 +55,7 @@ pub mod delete_message {
 pub mod delete_message_batch {
     use super::*;
 
-    /// What the query protocol calls an entry.
+    /// The query protocol's name for an entry.
     const ENTRY: &str = "DeleteMessageBatchRequestEntry";
 
     /// The messages to delete.
@@ -96,6 +96,6 @@ pub mod delete_message_batch {
         }
     }
 
-    /// What became of the entries.
+    /// The results of the entries.
     pub type Output = BatchOutput<DoneEntry>;
 }

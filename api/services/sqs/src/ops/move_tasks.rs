@@ -14,17 +14,17 @@ use crate::wire;
 pub mod start_message_move_task {
     use super::*;
 
-    /// Messages a second that a caller may ask for.
+    /// The highest rate that a caller may request, in messages per second.
     const RATE_MAX: u32 = 500;
 
-    /// What to move, and how.
+    /// The source, destination and rate of the move.
     #[derive(Debug)]
     pub struct Input {
-        /// The queue for dead letters that they are in.
+        /// The dead-letter queue to move messages from.
         pub source: QueueArn,
-        /// Where they go; without one, each goes to the queue that it left as a dead letter.
+        /// The destination. By default, each message returns to its original queue.
         pub destination: Option<QueueArn>,
-        /// Messages a second, 1 to 500; without a number, as fast as it goes.
+        /// Messages per second, 1 to 500. Unlimited if absent.
         pub rate_max: Option<u32>,
     }
 
@@ -57,7 +57,7 @@ pub mod start_message_move_task {
         }
     }
 
-    /// What the task is called from now on.
+    /// The new task's handle.
     #[derive(Debug, Serialize)]
     #[serde(rename_all = "PascalCase")]
     pub struct Output {
@@ -69,7 +69,7 @@ pub mod start_message_move_task {
 pub mod cancel_message_move_task {
     use super::*;
 
-    /// The task that is to end. What has left the queue already still arrives.
+    /// The task to cancel. Messages that already left the source still arrive.
     #[derive(Debug)]
     pub struct Input {
         pub task: TaskHandle,
@@ -95,7 +95,7 @@ pub mod cancel_message_move_task {
         }
     }
 
-    /// What the task has got done.
+    /// The task's progress.
     #[derive(Debug, Serialize)]
     #[serde(rename_all = "PascalCase")]
     pub struct Output {
@@ -110,12 +110,12 @@ pub mod list_message_move_tasks {
 
     const RESULTS_MAX: u32 = 10;
 
-    /// Whose tasks to list.
+    /// The queue whose tasks to list.
     #[derive(Debug)]
     pub struct Input {
         /// The queue that messages move from.
         pub source: QueueArn,
-        /// How many at most, the latest first: 1 to 10.
+        /// The maximum number of tasks, 1 to 10, latest first.
         pub results_max: u32,
     }
 
@@ -135,7 +135,7 @@ pub mod list_message_move_tasks {
             let results_max = results_max.map_err(|_| invalid("MaxResults", reason))?;
             Ok(Input {
                 source: QueueArn::parse(wire.source_arn, "SourceArn")?,
-                // AWS tells of the latest one only, unless more are asked for.
+                // AWS returns only the latest task by default.
                 results_max: results_max.unwrap_or(1),
             })
         }
@@ -161,19 +161,19 @@ pub mod list_message_move_tasks {
         /// Its handle, as long as it can be cancelled.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub task_handle: Option<TaskHandle>,
-        /// Where it is.
+        /// The task's state.
         pub status: Status,
         /// The queue that messages move from.
         pub source_arn: QueueArn,
         /// The queue that they move to, if it is the same for all.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub destination_arn: Option<QueueArn>,
-        /// Messages a second, if the caller said so.
+        /// Messages per second, if the caller set a rate.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub max_number_of_messages_per_second: Option<u32>,
         /// Messages that have arrived.
         pub approximate_number_of_messages_moved: u64,
-        /// Messages that were there when it began, once it has.
+        /// The number of messages when the task began, once it has begun.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub approximate_number_of_messages_to_move: Option<u64>,
         /// Why it failed, if it did.

@@ -15,11 +15,11 @@ pub mod add_permission {
     use super::*;
 
     const ACTIONS_MAX: usize = 7;
-    /// Of a whole policy, as the quotas have it; a statement cannot have more.
+    /// The quota for a whole policy, which also bounds one statement.
     const ACCOUNTS_MAX: usize = 50;
     const LABEL_LENGTH_MAX: usize = 80;
 
-    /// What can be granted. A batch is granted with its single action, not by its own name.
+    /// The grantable actions. A batch operation is granted through its single-message action.
     const GRANTABLE: [&str; 9] = [
         "*",
         "ChangeMessageVisibility",
@@ -31,8 +31,7 @@ pub mod add_permission {
         "ReceiveMessage",
         "SendMessage",
     ];
-    /// What is for the queue's owner only: the actions that cross-account permissions do not apply
-    /// to.
+    /// Owner-only actions, to which cross-account permissions do not apply.
     const FOR_OWNERS: [&str; 12] = [
         "AddPermission",
         "CancelMessageMoveTask",
@@ -48,15 +47,15 @@ pub mod add_permission {
         "UntagQueue",
     ];
 
-    /// Who may do what with which queue.
+    /// The permission to add to a queue.
     #[derive(Debug)]
     pub struct Input {
         pub queue: QueueRef,
-        /// What the permission is called.
+        /// The permission's label.
         pub label: String,
-        /// Who may, at least one.
+        /// The accounts that get access, at least one.
         pub accounts: Vec<AccountId>,
-        /// What they may do, at least one: names of operations, or `*`.
+        /// The granted actions, at least one: operation names or `*`.
         pub actions: Vec<String>,
     }
 
@@ -147,11 +146,11 @@ pub mod add_permission {
 pub mod remove_permission {
     use super::*;
 
-    /// Which permission to take back.
+    /// The permission to remove.
     #[derive(Debug)]
     pub struct Input {
         pub queue: QueueRef,
-        /// What the permission is called. No other than its policy knows what is a label.
+        /// The permission's label. It is only checked against the queue's policy.
         pub label: String,
     }
 

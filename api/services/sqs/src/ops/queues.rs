@@ -66,7 +66,7 @@ pub mod create_queue {
         }
     }
 
-    /// That a policy has too much of something has another code here than when it is set later.
+    /// A policy over its limits gets a different code here than when it is set later.
     fn over_limit(error: ApiError) -> ApiError {
         if error.is(&OVER_LIMIT) {
             ApiError::new(&INVALID_PARAMETER_VALUE, error.message().to_owned())
@@ -83,7 +83,7 @@ pub mod create_queue {
 pub mod get_queue_url {
     use super::*;
 
-    /// Which queue.
+    /// The queue to look up.
     #[derive(Debug)]
     pub struct Input {
         pub name: QueueName,
@@ -110,7 +110,7 @@ pub mod get_queue_url {
                     .ok_or_else(|| invalid_value(&owner, "QueueOwnerAWSAccountId", reason))
             });
             Ok(Input {
-                // No queue can have a name that is none.
+                // No queue can have an invalid name.
                 name: QueueName::parse(&name).ok_or_else(errors::queue_does_not_exist)?,
                 owner: owner.transpose()?,
             })
@@ -135,10 +135,10 @@ pub mod get_queue_url {
 pub mod list_queues {
     use super::*;
 
-    /// Which of the caller's queues to list.
+    /// A filter for the caller's queues.
     #[derive(Debug)]
     pub struct Input {
-        /// How their names begin.
+        /// The name prefix.
         pub prefix: String,
         page: PageRequest,
     }
@@ -185,8 +185,8 @@ pub mod list_queues {
     }
 
     impl Output {
-        /// The page of the queues of these names, which are in ascending order and all behind
-        /// [`Page::after`]; `url` makes the URL of one.
+        /// Builds a page from names in ascending order, all after [`Page::after`]. `url` builds a
+        /// queue's URL.
         pub fn new<'a>(
             page: &Page,
             names: impl Iterator<Item = &'a str>,
@@ -205,7 +205,7 @@ pub mod list_queues {
 pub mod list_dead_letter_source_queues {
     use super::*;
 
-    /// Whose sources to list.
+    /// The dead-letter queue whose sources to list.
     #[derive(Debug)]
     pub struct Input {
         /// The queue that dead letters go to.
@@ -245,7 +245,7 @@ pub mod list_dead_letter_source_queues {
     }
 
     /// A page of queues. The list is there even if it is empty: the model demands it. Its name
-    /// begins with a small letter, unlike all others.
+    /// begins with a lower-case letter, unlike all others.
     #[derive(Debug, Serialize)]
     pub struct Output {
         #[serde(rename = "queueUrls")]
@@ -255,8 +255,8 @@ pub mod list_dead_letter_source_queues {
     }
 
     impl Output {
-        /// The page of the queues of these names, which are in ascending order and all behind
-        /// [`Page::after`]; `url` makes the URL of one.
+        /// Builds a page from names in ascending order, all after [`Page::after`]. `url` builds a
+        /// queue's URL.
         pub fn new<'a>(
             page: &Page,
             names: impl Iterator<Item = &'a str>,

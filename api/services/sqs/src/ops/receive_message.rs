@@ -19,7 +19,7 @@ use crate::receipt::ReceiptHandle;
 use crate::sequence_number::SequenceNumber;
 use crate::wire;
 
-/// What to receive, and what of it to tell.
+/// The parameters of a receive.
 #[derive(Debug)]
 pub struct Input {
     pub queue: QueueRef,
@@ -29,10 +29,9 @@ pub struct Input {
     pub visibility_timeout_seconds: Option<u32>,
     /// How long to wait for a message, 0 to 20; the queue's value if absent.
     pub wait_seconds: Option<u32>,
-    /// The id under which the consumer makes this call again if it must. For FIFO queues; on others
-    /// SQS neither rejects it nor takes notice of it.
+    /// The id that identifies retries of this call on FIFO queues. SQS ignores it on other queues.
     pub attempt_id: Option<String>,
-    /// What to tell of each message.
+    /// The attributes to return with each message.
     pub selection: Selection,
 }
 
@@ -100,7 +99,7 @@ impl protocol::Input for Input {
 /// One delivery of one message, as the node has it.
 #[derive(Clone, Debug)]
 pub struct Delivered {
-    /// What the receipt handle stands for.
+    /// The delivery's receipt handle.
     pub receipt: ReceiptHandle,
     /// The message's id.
     pub message_id: MessageId,
@@ -157,7 +156,7 @@ fn non_empty(text: &str) -> Option<String> {
     (!text.is_empty()).then(|| text.to_owned())
 }
 
-/// What a receiver wants to be told of each message.
+/// The attributes that a receiver requests for each message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Selection {
     /// Bit i stands for row i of [`SYSTEM_ATTRIBUTES`].
@@ -166,7 +165,7 @@ pub struct Selection {
     message: Vec<String>,
 }
 
-/// Names that are none select nothing.
+/// Unknown names select nothing.
 fn select_system(names: impl Iterator<Item = String>) -> u16 {
     let bits =
         names.map(
@@ -180,8 +179,8 @@ fn select_system(names: impl Iterator<Item = String>) -> u16 {
 }
 
 impl Selection {
-    /// Whether a message attribute is wanted: by its name, by `All`, or by how it begins. The dot
-    /// of `foo.*` belongs to the wildcard, so that it stands for `food` as well.
+    /// Whether a message attribute is selected by name, by `All`, or by prefix. The dot in `foo.*`
+    /// is part of the wildcard, so it also matches `food`.
     fn wants(&self, name: &str) -> bool {
         self.message
             .iter()
@@ -200,7 +199,7 @@ pub struct Output {
 }
 
 impl Output {
-    /// What of the delivered messages the receiver asked for.
+    /// Builds the output with the attributes that the receiver requested.
     pub fn new(delivered: Vec<Delivered>, selection: &Selection) -> Output {
         Output {
             messages: delivered
@@ -211,7 +210,7 @@ impl Output {
     }
 }
 
-/// A message as replies have it.
+/// A message in a response.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "PascalCase")]
 struct Message {
@@ -247,7 +246,8 @@ impl Message {
                 .filter_map(|(_, (name, value))| Some((*name, value(&message)?)))
                 .collect(),
             body: Text(message.body),
-            // Only what is returned is digested, because only that can the receiver check.
+            // The digest covers only returned attributes, because the receiver can verify only
+            // those.
             md5_of_message_attributes: Md5Hex::of_attributes(chosen.iter()),
             message_attributes: chosen,
         }

@@ -23,7 +23,7 @@ use crate::{errors, wire};
 pub mod send_message {
     use super::*;
 
-    /// What to send where.
+    /// The message and its queue.
     #[derive(Debug)]
     pub struct Input {
         pub queue: QueueRef,
@@ -109,21 +109,20 @@ pub mod send_message {
 pub mod send_message_batch {
     use super::*;
 
-    /// What the query protocol calls an entry.
+    /// The query protocol's name for an entry.
     const ENTRY: &str = "SendMessageBatchRequestEntry";
 
-    /// What to send where.
+    /// The messages and their queue.
     #[derive(Debug)]
     pub struct Input {
         pub queue: QueueRef,
-        /// The messages, those that are right yet to be [prepared](OutgoingMessage::prepare).
+        /// The messages. Valid ones still have to be [prepared](OutgoingMessage::prepare).
         pub entries: Vec<Entry<OutgoingMessage>>,
     }
 
     impl Input {
-        /// The messages as their queue takes them, or why it does not take one. A FIFO queue takes
-        /// all or none: what is sent again would come after what was to follow it. `trace` is the
-        /// one of the request.
+        /// Validates each message against the queue. A FIFO queue accepts all or none, because a
+        /// resent message would arrive out of order. `trace` is the request's trace.
         pub fn prepare(
             self,
             queue: &QueueSettings,
@@ -212,7 +211,7 @@ pub mod send_message_batch {
         }
     }
 
-    /// What became of the messages.
+    /// The results of the entries.
     pub type Output = BatchOutput<Sent>;
 
     /// A message that was sent.

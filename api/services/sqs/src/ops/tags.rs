@@ -14,7 +14,7 @@ use crate::wire;
 pub mod tag_queue {
     use super::*;
 
-    /// Which tags to give which queue. A tag that it has gets the new value.
+    /// The tags to set on a queue. Existing keys get the new value.
     #[derive(Debug)]
     pub struct Input {
         pub queue: QueueRef,
@@ -52,7 +52,7 @@ pub mod tag_queue {
 pub mod untag_queue {
     use super::*;
 
-    /// Which tags to take from which queue.
+    /// The tags to remove from a queue.
     #[derive(Debug)]
     pub struct Input {
         pub queue: QueueRef,

@@ -20,8 +20,8 @@ pub mod change_message_visibility {
     #[derive(Debug)]
     pub struct Input {
         pub queue: QueueRef,
-        /// The delivery and its new timeout, or why the receipt handle is none. That is for callers
-        /// who have found the queue: a missing queue is the graver error.
+        /// The change, or the receipt handle's parse error. Report the error only after finding the
+        /// queue, because a missing queue takes precedence.
         pub change: Result<Change, ApiError>,
     }
 
@@ -87,7 +87,7 @@ pub mod change_message_visibility {
 pub mod change_message_visibility_batch {
     use super::*;
 
-    /// What the query protocol calls an entry.
+    /// The query protocol's name for an entry.
     const ENTRY: &str = "ChangeMessageVisibilityBatchRequestEntry";
 
     /// The messages whose visibility is to change.
@@ -137,6 +137,6 @@ pub mod change_message_visibility_batch {
         }
     }
 
-    /// What became of the entries.
+    /// The results of the entries.
     pub type Output = BatchOutput<DoneEntry>;
 }

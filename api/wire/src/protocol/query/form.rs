@@ -25,17 +25,17 @@ fn pairs(form: &[u8]) -> impl Iterator<Item = (&[u8], &[u8])> {
         })
 }
 
-/// How the text of a form is written.
+/// The character set of a form.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::protocol) enum Charset {
-    /// As every SDK writes it.
+    /// The character set of all SDKs.
     #[default]
     Utf8,
     /// ISO 8859-1, whose bytes are the first characters of Unicode.
     Latin1,
 }
 
-/// The text of a key or a value; nothing if it is not in that charset.
+/// Decodes a key or a value. Returns `None` if it is invalid in that charset.
 fn decode(bytes: &[u8], charset: Charset) -> Option<Cow<'_, str>> {
     let spaced = bytes.contains(&b'+').then(|| {
         let spaced = bytes.iter().map(|&b| if b == b'+' { b' ' } else { b });
@@ -91,7 +91,7 @@ impl<'a> Form<'a> {
         Ok(())
     }
 
-    /// Gives a member a value unless it has one that is not empty.
+    /// Sets a member unless it already has a non-empty value.
     pub(in crate::protocol) fn imply(&mut self, member: &'a str, value: &'a str) {
         match self.0.iter_mut().find(|(key, _)| key == member) {
             Some((_, given)) if given.is_empty() => *given = value.into(),

@@ -1,8 +1,8 @@
-//! The query protocol's requests: a form, in the body or in the URL, whose dotted keys are paths
-//! such as `MessageAttribute.1.Value.StringValue`. A serde deserializer over the tree they make.
+//! A serde deserializer for query protocol requests. A request is a form, in the body or in the
+//! URL. Its dotted keys are paths in a tree, such as `MessageAttribute.1.Value.StringValue`.
 //!
-//! Not only what AWS's documentation shows today is read, but also what older clients send: a list
-//! or map of one item without its number (`AttributeName=All`, `Attribute.Name=…`).
+//! The syntax of older clients is also accepted: a list or map of one item without an index
+//! (`AttributeName=All`, `Attribute.Name=…`).
 
 use std::fmt::Display;
 
@@ -61,7 +61,7 @@ pub(super) fn from_form<'de, T: de::Deserialize<'de>>(
 struct Value<'de> {
     form: Node<'de>,
     members: Members,
-    /// What the member is called, for messages.
+    /// The member's name, for error messages.
     name: &'de str,
     /// The table's row for it, if it is a list or a map.
     member: Option<&'static Member>,
@@ -95,7 +95,7 @@ impl<'de> Value<'de> {
 impl<'de> Deserializer<'de> for Value<'de> {
     type Error = QueryError;
 
-    /// Without a number, white space apart, the member is as good as absent.
+    /// An empty or blank value counts as absent.
     fn deserialize_i64<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, QueryError> {
         let text = self.text()?.trim();
         if text.is_empty() {
@@ -131,7 +131,7 @@ impl<'de> Deserializer<'de> for Value<'de> {
 
     fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, QueryError> {
         let items = match self.form.value {
-            // How some clients write an empty list.
+            // Some clients write an empty list this way.
             Some("") => Vec::new(),
             Some(_) => vec![self.form],
             None => self.items(),

@@ -34,8 +34,8 @@ pub(super) fn reply<T: Serialize>(
     Ok(out.into_bytes())
 }
 
-/// `<ErrorResponse>`, or less if no operation was asked for: then the answer is not the service's
-/// own.
+/// An `<ErrorResponse>`. It is shorter if the request named no operation, because that error does
+/// not come from the service.
 pub(super) fn error(service: &Service, error: &ApiError, request_id: &str) -> Vec<u8> {
     let spec = error.spec();
     if error.is(&UNKNOWN_OPERATION) {

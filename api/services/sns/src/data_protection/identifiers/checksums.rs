@@ -1,4 +1,4 @@
-//! Checksums and other rules that a value keeps. They tell it from a number that only looks alike.
+//! Checksums and other rules that distinguish real identifiers from similar numbers.
 
 /// The digits of a value; what separates them does not count.
 pub(super) fn digits(value: &[u8]) -> Vec<u32> {
@@ -19,7 +19,7 @@ pub(super) fn number(digits: &[u32]) -> u64 {
         .fold(0, |number, digit| number * 10 + u64::from(*digit))
 }
 
-/// The formula of Luhn: of credit cards, and of Canada's social insurance.
+/// The Luhn check, used by credit cards and Canadian social insurance numbers.
 pub(super) fn luhn(value: &[u8]) -> bool {
     is_luhn(&digits(value))
 }
@@ -58,7 +58,7 @@ pub(super) fn is_uniform(digits: &[u32]) -> bool {
     digits.windows(2).all(|pair| pair[0] == pair[1])
 }
 
-/// A value with as many digits as a document has: a word has none.
+/// Whether a value has at least four digits, which rules out ordinary words.
 pub(super) fn four_digits(value: &[u8]) -> bool {
     digits(value).len() >= 4
 }

@@ -1,8 +1,8 @@
-//! Credentials: the whole key, as far as it is there.
+//! Credentials. A match covers as much of the key as is present.
 
 use super::Row;
 
-/// What stands between the lines that begin and end a key. It stops at the next such line.
+/// Matches the content between a key's begin and end lines. It stops at the next such line.
 macro_rules! key {
     ($kind:literal) => {
         concat!(

@@ -1,5 +1,5 @@
-//! Driver's licences. Their numbers have a form in each country, and in some one in each region, so
-//! any code with four digits counts that stands near one of the country's keywords.
+//! Driver's licences. Formats vary by country and sometimes by region. Any code with four digits
+//! near one of the country's keywords therefore matches.
 
 use super::Row;
 use super::checksums::four_digits;

@@ -110,7 +110,7 @@ fn drug_enforcement(value: &[u8]) -> bool {
     weighted(&digits, [1, 2, 1, 2, 1, 2]) % 10 == digits[6]
 }
 
-/// The formula of Luhn, with the prefix for health in the United States.
+/// The Luhn check, with the prefix for health in the United States.
 fn provider(value: &[u8]) -> bool {
     is_luhn(&[&[8, 0, 8, 4, 0], digits(value).as_slice()].concat())
 }

@@ -1,4 +1,4 @@
-//! Numbers by which states know people: identity cards, social security, and passports.
+//! Government identifiers: identity cards, social security numbers and passports.
 
 use super::Row;
 use super::checksums::{digits, letters_and_digits, luhn, number};
@@ -265,7 +265,7 @@ fn italian(value: &[u8]) -> bool {
     u32::from(letter - b'A') == sum % 26
 }
 
-/// Numbers that were never given.
+/// Rejects numbers that were never issued.
 fn social_security(value: &[u8]) -> bool {
     let digits = digits(value);
     let area = number(&digits[..3]);

@@ -1,7 +1,8 @@
-//! The data identifiers that AWS manages: what each looks like, and which keywords it needs.
+//! AWS's managed data identifiers: their patterns and required keywords.
 //!
-//! Their names and keywords are those of AWS's documentation. Its tables are the files here. What
-//! no expression finds is rejected: a policy that names it would let such data through.
+//! Names and keywords come from AWS's documentation, with one file for each of its tables.
+//! Identifiers that no expression can find are rejected, because a policy with them would let such
+//! data through.
 
 use std::sync::{Arc, LazyLock, OnceLock};
 
@@ -21,7 +22,7 @@ mod taxes;
 #[cfg(test)]
 mod tests;
 
-/// What AWS finds with machine learning, or in a form that it does not document.
+/// Identifiers that AWS finds with machine learning or by an undocumented format.
 const NOT_FOUND: [&str; 3] = ["Address", "ElectoralRollNumber-GB", "Name"];
 /// Memory that a compiled expression may take.
 const REGEX_BYTES_MAX: usize = 1 << 20;
@@ -32,18 +33,18 @@ const PHONE_NUMBER: &str = "PhoneNumber";
 #[derive(Clone, Copy)]
 struct Row {
     name: &'static str,
-    /// Its case does not count.
+    /// Matched case-insensitively.
     pattern: &'static str,
-    /// Whether it begins and ends with letters or digits, and stands by itself.
+    /// Whether it begins and ends with letters or digits, and is a separate word.
     is_word: bool,
-    /// Whether a value may begin within what fails the check.
+    /// Whether a value may start inside a candidate that failed the check.
     restarts: bool,
     keywords: &'static [&'static str],
     check: fn(&[u8]) -> bool,
 }
 
 impl Row {
-    /// A value that begins and ends with letters or digits, and stands by itself.
+    /// A value that begins and ends with letters or digits, and is a separate word.
     const fn word(name: &'static str, pattern: &'static str) -> Row {
         Row {
             name,
@@ -55,7 +56,7 @@ impl Row {
         }
     }
 
-    /// A value that says by itself where it begins and ends.
+    /// A value whose pattern defines its own boundaries.
     const fn free(name: &'static str, pattern: &'static str) -> Row {
         Row {
             is_word: false,
@@ -64,7 +65,7 @@ impl Row {
         }
     }
 
-    /// What fails the check has no value within it.
+    /// Disables searching inside candidates that fail the check.
     const fn whole(self) -> Row {
         Row {
             restarts: false,
@@ -72,12 +73,12 @@ impl Row {
         }
     }
 
-    /// One of these words must stand near by.
+    /// Requires one of these keywords nearby.
     const fn near(self, keywords: &'static [&'static str]) -> Row {
         Row { keywords, ..self }
     }
 
-    /// What looks like it must also pass this check.
+    /// Requires candidates to pass this check.
     const fn checked(self, check: fn(&[u8]) -> bool) -> Row {
         Row { check, ..self }
     }
@@ -99,7 +100,7 @@ impl Row {
     }
 }
 
-/// What finds an identifier: compiled for the first policy that names it, and then shared by all.
+/// An identifier's finder. It is compiled on first use and shared by all policies.
 struct CachedFinder {
     name: &'static str,
     rows: Vec<Row>,
@@ -141,7 +142,7 @@ pub(super) fn is_managed(name: &str) -> bool {
     NOT_FOUND.contains(&name) || KNOWN.iter().any(|known| known.name == name)
 }
 
-/// What finds the data of an identifier: `arn:aws:dataprotection::aws:data-identifier/<name>`.
+/// The finder for an identifier: `arn:aws:dataprotection::aws:data-identifier/<name>`.
 pub(super) fn managed(identifier: &str) -> Rejected<Arc<Finder>> {
     let unknown = || format!("Unknown data identifier {identifier}");
     let name = name(identifier).ok_or_else(unknown)?;

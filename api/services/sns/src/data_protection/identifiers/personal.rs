@@ -1,4 +1,4 @@
-//! Where people are and can be reached, when they were born, and what they drive.
+//! Personal data: locations, contact details, birth dates and vehicles.
 
 use std::net::{Ipv4Addr, Ipv6Addr};
 use std::str;
@@ -38,7 +38,7 @@ pub(super) const ROWS: &[Row] = &[
             r"@(?:[a-z0-9\x80-\xff][a-z0-9\x80-\xff-]*\.)+[a-z\x80-\xff]{2,}"
         ),
     ),
-    // What has more than four parts is something else.
+    // More than four parts is not an IP address.
     Row::word("IpAddress", r"\d{1,3}(?:\.\d{1,3}){3,}")
         .checked(parses::<Ipv4Addr>)
         .whole(),

@@ -1,4 +1,4 @@
-//! Numbers of taxpayers, people and companies.
+//! Tax identifiers of people and companies.
 
 use super::Row;
 use super::checksums::{digits, is_uniform, number, weighted};

@@ -1,6 +1,6 @@
-//! XML as the query protocol answers: a serde serializer without attributes, name spaces or
-//! `null`s. Lists and maps have an element for each item, named by the service's table. If the
-//! table says that they are wrapped, one more element surrounds the items.
+//! A serde serializer for the query protocol's XML, without attributes, namespaces or `null`s.
+//! Lists and maps have an element for each item, named by the service's table. If the table says
+//! that they are wrapped, one more element surrounds the items.
 
 use std::fmt::{self, Display, Write};
 
@@ -13,7 +13,7 @@ mod parts;
 
 use parts::{Fields, Items, Pairs, Wrapper};
 
-/// Why a value could not be written: it has a form that no output has. A fault of ours.
+/// A value has a shape that XML output does not support. This is a bug in Millrace.
 #[derive(Debug)]
 pub(crate) struct XmlError(String);
 
@@ -47,10 +47,9 @@ pub(super) fn element<T: Serialize + ?Sized>(
     })
 }
 
-/// Writes text with what XML keeps for itself, and the carriage return that parsers would turn into
-/// a line feed, as references. Characters that XML cannot hold in any way, which an error may quote
-/// from its request, become the replacement character: parsers reject a whole document for one of
-/// them.
+/// Escapes XML's reserved characters, and carriage returns, which parsers would turn into line
+/// feeds. An error may quote characters that XML cannot represent. They become the replacement
+/// character, because parsers would reject the whole document.
 pub(super) fn escape(out: &mut String, text: &str) {
     let mut rest = text;
     while let Some(at) = rest.find(|c| escape_sequence(c).is_some()) {
@@ -63,7 +62,7 @@ pub(super) fn escape(out: &mut String, text: &str) {
     out.push_str(rest);
 }
 
-/// What is written for a character that cannot stand for itself.
+/// The escape sequence of a character, if it needs one.
 fn escape_sequence(c: char) -> Option<&'static str> {
     Some(match c {
         '&' => "&amp;",

@@ -1,4 +1,4 @@
-//! What elements hold: the members of structures, the items of lists, the pairs of maps.
+//! The contents of XML elements: structure members, list items and map entries.
 
 use std::fmt::Write;
 
@@ -10,7 +10,7 @@ use crate::protocol::members::{Member, Members};
 /// The members of a structure, inside its element.
 pub(super) struct Fields<'a> {
     pub(super) out: &'a mut String,
-    /// Where in `out` the first member begins.
+    /// The offset of the first member in `out`.
     pub(super) begin: usize,
     pub(super) members: Members,
     pub(super) name: &'a str,
