@@ -1,4 +1,4 @@
-//! The errors of DynamoDB, with AWS's texts.
+//! The errors of DynamoDB, with AWS's messages.
 
 use std::fmt::Display;
 
@@ -15,19 +15,19 @@ specs! {
     VALIDATION = ErrorSpec::sender("ValidationException").common(400);
     /// There is no such table, or no such resource.
     RESOURCE_NOT_FOUND = ErrorSpec::sender("ResourceNotFoundException");
-    /// There is such a table.
+    /// The table already exists.
     RESOURCE_IN_USE = ErrorSpec::sender("ResourceInUseException");
-    /// The item is not as the condition says.
+    /// The item does not satisfy the condition.
     CONDITIONAL_CHECK_FAILED = ErrorSpec::sender("ConditionalCheckFailedException");
-    /// A write of a transaction could not be done, and so none was.
+    /// One write of a transaction failed, so none was applied.
     TRANSACTION_CANCELED = ErrorSpec::sender("TransactionCanceledException");
-    /// The account has as many tables as it may.
+    /// The account has the maximum number of tables.
     LIMIT_EXCEEDED = ErrorSpec::sender("LimitExceededException");
     /// A transaction's token was used with other parameters.
     IDEMPOTENT_PARAMETER_MISMATCH = ErrorSpec::sender("IdempotentParameterMismatchException");
-    /// A table is full. SDKs repeat calls that get other errors of limits.
+    /// A table is full. SDKs would retry on the other limit errors.
     TABLE_FULL = ErrorSpec::sender("ItemCollectionSizeLimitExceededException");
-    /// There is too much to do; SDKs try again.
+    /// The server is overloaded. SDKs retry.
     THROUGHPUT_EXCEEDED = ErrorSpec::sender("ProvisionedThroughputExceededException");
 }
 
@@ -36,7 +36,7 @@ pub fn invalid(message: impl Into<Cow<'static, str>>) -> ApiError {
     ApiError::new(&VALIDATION, message)
 }
 
-/// [`VALIDATION`] with the words that AWS puts before most reasons.
+/// [`VALIDATION`] with the prefix that AWS puts before most reasons.
 pub(crate) fn invalid_parameters(reason: impl std::fmt::Display) -> ApiError {
     invalid(format!("One or more parameter values were invalid: {reason}"))
 }

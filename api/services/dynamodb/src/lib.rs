@@ -1,5 +1,5 @@
-//! Amazon DynamoDB, as far as the Kinesis Client Library and the DynamoDB lock client call it:
-//! tables for leases, locks and the state of workers. They are small, and what stands here is pure.
+//! The subset of Amazon DynamoDB that the Kinesis Client Library and the DynamoDB lock client use.
+//! It serves small tables of leases, locks and worker state. The code here is pure.
 
 use api_wire::protocol::{Codec, Service, operations};
 use serde::Serialize;
@@ -40,7 +40,7 @@ operations! {
     UpdateTimeToLive { on_resource: false, has_result: true, members: &[] }
 }
 
-/// How the protocols serve this service.
+/// The service description for the protocol layer.
 pub const SERVICE: Service = Service {
     title: "Amazon DynamoDB",
     signing_name: "dynamodb",

@@ -32,7 +32,7 @@ fn bad_length(Broken { key, .. }: Broken<'_>) -> ApiError {
     )
 }
 
-/// The table would have more tags than it may.
+/// The table would have too many tags.
 pub fn too_many() -> ApiError {
     invalid(format!("Too many tags: a table has at most {TAGS_MAX}"))
 }

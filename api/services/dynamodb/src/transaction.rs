@@ -1,4 +1,4 @@
-//! Why a transaction was not done.
+//! Transaction limits and cancellation reasons.
 
 use api_wire::error::ApiError;
 use api_wire::json::Json;
@@ -32,19 +32,19 @@ pub fn canceled(reasons: &[Reason]) -> ApiError {
     );
     let members = [
         ("CancellationReasons", Json::of(&reasons)),
-        // The model writes it so, for this error alone.
+        // The model capitalises this member for this error only.
         ("Message", Json::of(&message)),
     ];
     ApiError::new(&errors::TRANSACTION_CANCELED, message).with_members(members.into())
 }
 
-/// `CancellationReason`: what one write of a transaction says.
+/// `CancellationReason`: the result of one write in a transaction.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct Reason {
     /// `None` if the write could have been done.
     code: &'static str,
-    /// The item that is not as its condition says, if the caller wants to see it.
+    /// The item that failed its condition, if the caller requested it.
     #[serde(skip_serializing_if = "Option::is_none")]
     item: Option<Json>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -52,7 +52,7 @@ pub struct Reason {
 }
 
 impl Reason {
-    /// What became of a write.
+    /// The reason for a write's outcome.
     ///
     /// # Errors
     /// The error itself, if it concerns the whole request and not just one write.

@@ -1,4 +1,4 @@
-//! How requests name a consumer: by its ARN, or by its stream and its name.
+//! Consumer references in requests: an ARN, or a stream and a name.
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
@@ -8,7 +8,7 @@ use super::consumer_ref::ConsumerRef;
 use super::errors;
 use super::stream_ref::StreamRef;
 
-/// Which consumer an operation is for.
+/// The consumer that an operation targets.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ConsumerId {
     /// Exactly this one.
@@ -31,7 +31,7 @@ impl ConsumerId {
         }
     }
 
-    /// Whether a consumer of [`ConsumerId::stream`] is meant.
+    /// Whether this identifies the given consumer of [`ConsumerId::stream`].
     pub fn is(&self, consumer: &ConsumerRef) -> bool {
         match self {
             ConsumerId::Arn(own) => own == consumer,
@@ -50,7 +50,7 @@ impl ConsumerId {
     }
 }
 
-/// A consumer that a request names, and what policies call it.
+/// A consumer that a request names, with its resource name for policies.
 #[derive(Debug)]
 pub struct NamedConsumer {
     /// The consumer.
@@ -62,7 +62,7 @@ impl NamedConsumer {
     pub(super) fn new(id: ConsumerId) -> NamedConsumer {
         let resource = match &id {
             ConsumerId::Arn(consumer) => consumer.resource(),
-            // Nobody knows yet when it was registered.
+            // The registration time is not known yet.
             ConsumerId::Name { stream, name } => {
                 format!("{}/consumer/{name}:*", stream.name.as_resource())
             }
@@ -103,7 +103,7 @@ impl NamedConsumer {
     }
 }
 
-/// The consumer of an ARN that keeps the bounds of the model.
+/// Parses a consumer ARN that satisfies the model's constraints.
 pub(super) fn consumer(arn: &str) -> Result<ConsumerRef, ApiError> {
     ConsumerRef::read(arn).ok_or_else(|| errors::invalid_arn("ConsumerARN", arn))
 }

@@ -10,14 +10,14 @@ use super::stream_ref::StreamRef;
 const LENGTH_MAX: usize = 128;
 const TYPE: &str = "/consumer/";
 
-/// Which consumer an operation is for.
+/// The consumer that an operation targets.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ConsumerRef {
     /// The stream that it reads.
     pub stream: StreamRef,
     /// Its name: 1 to 128 of `[a-zA-Z0-9_.-]`.
     pub name: String,
-    /// When it was registered, in seconds since 1970. It tells consumers of one name apart.
+    /// The registration time in seconds since 1970. It distinguishes consumers with the same name.
     pub created_seconds: u64,
 }
 
@@ -36,7 +36,7 @@ impl ConsumerRef {
         valid.then_some(consumer)
     }
 
-    /// What its ARN says after the account, for [`StreamRef::arn_of`].
+    /// The resource part of its ARN, for [`StreamRef::arn_of`].
     pub(super) fn resource(&self) -> String {
         let stream = self.stream.name.as_resource();
         format!("{stream}{TYPE}{}:{}", self.name, self.created_seconds)

@@ -56,7 +56,7 @@ impl DescribeStreamConsumerOutput {
     }
 }
 
-/// Which consumers to list of which stream.
+/// The stream whose consumers to list, and the page.
 #[derive(Debug)]
 pub struct ListStreamConsumers {
     /// The stream.
@@ -100,7 +100,7 @@ impl ListStreamConsumers {
 }
 
 impl ListStreamConsumersOutput {
-    /// Fills the page from the stream's consumers, which are sorted by name and all behind
+    /// Fills the page from the stream's consumers, which are sorted by name and all after
     /// [`Page::after`].
     ///
     /// # Errors

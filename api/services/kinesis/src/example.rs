@@ -1,4 +1,4 @@
-//! What the tests of this service share.
+//! Shared fixtures for this service's tests.
 
 use api_wire::error::ApiError;
 use api_wire::protocol::Input;
@@ -37,7 +37,7 @@ pub(super) fn input<I: Input>(wire: serde_json::Value) -> Result<I, ApiError> {
     I::check(serde_json::from_value(wire).unwrap(), &caller())
 }
 
-/// What a rejection says, after the shape of its error.
+/// An error's shape, followed by its message.
 pub(super) fn rejection<I: Input>(wire: serde_json::Value) -> String {
     input::<I>(wire)
         .err()
@@ -45,7 +45,7 @@ pub(super) fn rejection<I: Input>(wire: serde_json::Value) -> String {
         .unwrap_or_default()
 }
 
-/// SplitMix64. Seeds are fixed, so that a failure comes back.
+/// SplitMix64. Seeds are fixed, so failures are reproducible.
 pub(super) struct Random(pub(super) u64);
 
 impl Random {

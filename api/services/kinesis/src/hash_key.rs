@@ -1,21 +1,21 @@
-//! Hash keys: what decides which shard has a record.
+//! Hash keys, which assign records to shards.
 
 use std::fmt;
 
 use md5::{Digest, Md5};
 use serde::{Serialize, Serializer};
 
-/// A number of 128 bits. Each shard has those of a range.
+/// A 128-bit number. Each shard owns a range of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct HashKey(pub u128);
 
 impl HashKey {
-    /// The least one.
+    /// The smallest hash key.
     pub const MIN: HashKey = HashKey(0);
-    /// The greatest one.
+    /// The largest hash key.
     pub const MAX: HashKey = HashKey(u128::MAX);
 
-    /// That of a partition key: its MD5 digest, the most significant byte first.
+    /// The hash key of a partition key: its MD5 digest, big-endian.
     pub fn of(partition_key: &str) -> HashKey {
         HashKey(u128::from_be_bytes(Md5::digest(partition_key).into()))
     }
@@ -28,7 +28,7 @@ impl HashKey {
         number.map(HashKey)
     }
 
-    /// 16 bytes, the most significant first: they sort as the keys do.
+    /// 16 big-endian bytes, which sort like the keys.
     pub fn to_bytes(self) -> [u8; 16] {
         self.0.to_be_bytes()
     }

@@ -7,17 +7,17 @@ use super::hash_key::HashKey;
 /// The hash keys of a shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct HashRange {
-    /// The least one.
+    /// The smallest key.
     #[serde(rename = "StartingHashKey")]
     pub first: HashKey,
-    /// The greatest one.
+    /// The largest key.
     #[serde(rename = "EndingHashKey")]
     pub last: HashKey,
 }
 
 impl HashRange {
-    /// All hash keys in that many ranges, as AWS divides them: all are equally wide, and the last
-    /// one also has what is left over.
+    /// Divides all hash keys into equally wide ranges, as AWS does. The last range also gets the
+    /// remainder.
     pub fn evenly(ranges: usize) -> Vec<HashRange> {
         let count = ranges as u128;
         // The number of all hash keys has one bit more than fits.
@@ -50,7 +50,7 @@ impl HashRange {
         self.ends_before(other) || other.ends_before(self)
     }
 
-    /// Whether another one begins right behind it.
+    /// Whether another range starts right after this one.
     pub fn ends_before(&self, other: &HashRange) -> bool {
         self.last.0.checked_add(1) == Some(other.first.0)
     }
@@ -68,7 +68,8 @@ impl HashRange {
         (width > 0).then(|| self.cut(HashKey(self.first.0 + width / 2 + 1)))
     }
 
-    /// Two ranges, of which the second one begins with a key behind the first key of this one.
+    /// Cuts the range in two. `second` starts the second part and must be greater than the first
+    /// key.
     pub(super) fn cut(&self, second: HashKey) -> (HashRange, HashRange) {
         let last = HashKey(second.0 - 1);
         let (first, second) = (

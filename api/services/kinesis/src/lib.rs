@@ -67,7 +67,7 @@ pub use stream_settings::{Attributes, StreamSettings};
 pub use streams::{CreateStream, DescribeStream, ListStreams, ON_DEMAND_SHARDS, StreamState};
 pub use target::{OnConsumer, OnResource, OnStream};
 
-/// How the protocols serve this service.
+/// The service description for the protocol layer.
 pub const SERVICE: Service = Service {
     title: "Amazon Kinesis",
     signing_name: "kinesis",

@@ -1,4 +1,4 @@
-//! Pages of lists, and the tokens that lead to the next ones. A token is good for five minutes.
+//! Pagination and its tokens. A token is valid for five minutes.
 
 use std::fmt::Display;
 
@@ -9,11 +9,11 @@ use super::errors;
 
 const TOKEN_AGE_MS_MAX: u64 = 300_000;
 
-/// What a token stands for.
+/// The contents of a token.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Token {
     issued_ms: u64,
-    /// Where the list goes on.
+    /// The position at which the list continues.
     pub(super) place: String,
 }
 
@@ -31,7 +31,7 @@ impl Token {
         content.and_then(read).ok_or_else(errors::invalid_next_token)
     }
 
-    /// The text of a new token of that list.
+    /// Encodes a new token for that list.
     pub(super) fn seal(list: List, place: impl Display, now_ms: u64) -> String {
         list.token(&format!("{now_ms} {place}"))
     }
@@ -45,7 +45,7 @@ impl Token {
     }
 }
 
-/// A page yet to be filled, of a list that is sorted by `K`.
+/// An unfilled page, of a list that is sorted by `K`.
 #[derive(Debug)]
 pub struct Page<K> {
     list: List,
@@ -55,7 +55,7 @@ pub struct Page<K> {
 }
 
 impl<K: Display> Page<K> {
-    /// The page of a list, which `parts` name in full; `read` is the reverse of `Display`.
+    /// The page of the list that `parts` identify. `read` is the inverse of `Display`.
     pub(super) fn check(
         token: Option<&str>,
         parts: &[&str],
@@ -76,20 +76,19 @@ impl<K: Display> Page<K> {
         })
     }
 
-    /// The page that begins behind `start`, if there is no token.
+    /// The page that begins after `start`, if there is no token.
     pub(super) fn or_after(self, start: Option<K>) -> Page<K> {
         let after = self.after.or(start);
         Page { after, ..self }
     }
 
-    /// Only items behind this one are of interest.
+    /// The page starts after this item.
     pub fn after(&self) -> Option<&K> {
         self.after.as_ref()
     }
 
-    /// Fills the page from the list's items, which are in ascending order and all behind
-    /// [`Page::after`]. Reads at most one item more than the page holds. Gives the items and the
-    /// token for the next page.
+    /// Fills the page from items in ascending order, all after [`Page::after`]. Reads at most one
+    /// extra item. Returns the items and the next token.
     ///
     /// # Errors
     /// `ExpiredNextTokenException`.

@@ -29,7 +29,7 @@ pub(super) fn is_resource_arn(arn: &str) -> bool {
     types.iter().any(|name| has_resource(arn, &[name]))
 }
 
-/// Whether a text is a decimal number without a leading zero, of at most `digits_max` digits.
+/// Whether a string is a decimal number without a leading zero, of at most `digits_max` digits.
 fn is_number(text: &str, digits_max: usize) -> bool {
     let has_zero = text.len() > 1 && text.starts_with('0');
     let is_number = !text.is_empty() && text.bytes().all(|digit| digit.is_ascii_digit());
@@ -37,7 +37,7 @@ fn is_number(text: &str, digits_max: usize) -> bool {
 }
 
 /// Whether this is an ARN of Kinesis whose resource has these parts, in this order and with
-/// something behind each.
+/// something after each.
 fn has_resource(arn: &str, parts: &[&str]) -> bool {
     let Some(arn) = Arn::parse(arn) else {
         return false;

@@ -1,4 +1,4 @@
-//! Resource policies of streams and consumers. A policy is kept, and shown as it came.
+//! Resource policies of streams and consumers. A policy is stored and returned verbatim.
 
 use api_policy::Document;
 use api_wire::error::ApiError;

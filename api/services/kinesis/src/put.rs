@@ -1,4 +1,4 @@
-//! `PutRecord` and `PutRecords`. The data of a record is moved on its way here, and never copied.
+//! `PutRecord` and `PutRecords`. Record data is moved, never copied.
 
 use api_wire::arn::Arn;
 use api_wire::error::{self, ApiError};
@@ -24,10 +24,11 @@ const BYTES_MAX: usize = 10 << 20;
 pub struct Entry {
     /// Its content.
     pub data: Bytes,
-    /// Its partition key. Only streams that distribute records themselves take some without one.
+    /// Its partition key. Only streams that distribute records themselves accept records without
+    /// one.
     pub partition_key: Option<String>,
-    /// What decides which shard gets it: the explicit hash key, or else that of the partition key.
-    /// None without a partition key.
+    /// The hash key that selects the shard: the explicit one, or else that of the partition key.
+    /// `None` without a partition key.
     pub hash_key: Option<HashKey>,
 }
 
@@ -45,7 +46,7 @@ impl Entry {
         })
     }
 
-    /// What counts towards the limits: its data and its partition key.
+    /// The size that counts towards limits: data plus partition key.
     pub fn bytes(&self) -> usize {
         self.data.len() + self.partition_key.as_ref().map_or(0, String::len)
     }
@@ -58,10 +59,10 @@ pub struct PutRecord {
     pub stream: StreamRef,
     /// The record.
     pub record: Entry,
-    /// An earlier record of the same client and partition key. All records of a shard are in the
-    /// order in which they arrive, so there is nothing more to do about it.
+    /// An earlier record of the same client and partition key. Shards keep arrival order, so this
+    /// needs no further handling.
     pub after: Option<SequenceNumber>,
-    /// Whether nothing is to be done.
+    /// Whether this is a dry run.
     pub dry_run: bool,
 }
 
@@ -96,7 +97,7 @@ impl FromRequest for PutRecord {
 }
 
 impl PutRecord {
-    /// Rejects a record that is to come after one that is yet to arrive.
+    /// Rejects a record whose predecessor's sequence number is in the future.
     ///
     /// # Errors
     /// `InvalidArgumentException`.
@@ -117,7 +118,7 @@ pub struct PutRecords {
     pub stream: StreamRef,
     /// The records.
     pub records: Vec<Entry>,
-    /// Whether nothing is to be done.
+    /// Whether this is a dry run.
     pub dry_run: bool,
 }
 
@@ -143,14 +144,14 @@ impl FromRequest for PutRecords {
     }
 }
 
-/// What became of a record.
+/// The result of putting a record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
 pub enum Outcome {
     /// It was put.
     #[serde(rename_all = "PascalCase")]
     Put {
-        /// Its place.
+        /// Its sequence number.
         sequence_number: SequenceNumber,
         /// Its shard.
         shard_id: ShardId,
@@ -160,13 +161,13 @@ pub enum Outcome {
     Failed {
         /// The name of the error.
         error_code: &'static str,
-        /// What it says.
+        /// The error message.
         error_message: String,
     },
 }
 
 impl From<ApiError> for Outcome {
-    /// Clients know two errors here: that a shard has no room, and that the server failed.
+    /// Clients know two errors here: throughput exceeded and internal failure.
     fn from(error: ApiError) -> Outcome {
         match error.is(&errors::PROVISIONED_THROUGHPUT_EXCEEDED) {
             true => Outcome::Failed {

@@ -22,16 +22,16 @@ use super::stream_ref::StreamRef;
 /// The limit of a `GetRecords` that has none.
 const RECORDS_MAX: u32 = 10_000;
 
-/// Where to begin in which shard.
+/// The shard and the position to start at.
 #[derive(Debug)]
 pub struct GetShardIterator {
     /// The stream.
     pub stream: StreamRef,
     /// The shard.
     pub shard: ShardId,
-    /// The place in it.
+    /// The position in the shard.
     pub position: StartingPosition,
-    /// Whether nothing is to be done.
+    /// Whether this is a dry run.
     pub dry_run: bool,
 }
 
@@ -58,14 +58,14 @@ impl FromRequest for GetShardIterator {
     }
 }
 
-/// Where to read.
+/// The position to read from, and the limit.
 #[derive(Debug)]
 pub struct GetRecords {
-    /// The place. Its age is yet to be checked.
+    /// The position. Its age has not been checked yet.
     pub iterator: ShardIterator,
-    /// How many records at most.
+    /// The maximum number of records.
     pub limit: u32,
-    /// Whether nothing is to be done.
+    /// Whether this is a dry run.
     pub dry_run: bool,
 }
 
@@ -114,16 +114,16 @@ impl GetRecordsOutput {
     }
 }
 
-/// Who wants the records of which shard.
+/// The consumer and the shard to subscribe to.
 #[derive(Debug)]
 pub struct SubscribeToShard {
     /// The consumer.
     pub consumer: ConsumerRef,
     /// The shard.
     pub shard: ShardId,
-    /// Where to begin.
+    /// The starting position.
     pub position: StartingPosition,
-    /// Whether nothing is to be done.
+    /// Whether this is a dry run.
     pub dry_run: bool,
     named: NamedConsumer,
 }

@@ -15,7 +15,7 @@ use super::shard_id::ShardId;
 use super::stream_ref::StreamRef;
 use super::target::{OnStream, addressed};
 
-/// Where to split which shard.
+/// The shard to split, and the split point.
 #[derive(Debug)]
 pub struct SplitShard {
     /// The stream.
@@ -102,7 +102,7 @@ addressed! {
 }
 
 impl UpdateShardCountInput {
-    /// Rejects a number that is too far from that of the shards that are open.
+    /// Rejects a target that is too far from the number of open shards.
     ///
     /// # Errors
     /// `InvalidArgumentException`.

@@ -1,4 +1,4 @@
-//! What can have tags and a policy: streams and consumers, named by `ResourceARN`.
+//! Resources that can have tags and a policy: streams and consumers, named by `ResourceARN`.
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;

@@ -1,9 +1,9 @@
-//! How `UpdateShardCount` gets from the open shards to as many as are wanted, all equally wide.
+//! Plans how `UpdateShardCount` turns the open shards into the target number of equally wide ones.
 //!
-//! AWS scales by splits and merges only, and clients follow them: a shard has one parent, or two
-//! that were next to each other, and a parent that was split has two children. So shards are cut
-//! where the wanted ones begin, and the pieces of each wanted one are merged. What comes between
-//! takes no records: it only stands in the lineage.
+//! AWS scales only by splits and merges, and clients follow that lineage. A shard has one parent or
+//! two adjacent ones, and a split parent has two children. So shards are cut at the target
+//! boundaries, and the pieces of each target shard are merged. Intermediate shards take no records
+//! and exist only in the lineage.
 
 use super::hash_key::HashKey;
 use super::hash_range::HashRange;
@@ -12,29 +12,28 @@ use super::hash_range::HashRange;
 /// shard before it.
 const ROUNDING_KEYS_MAX: u128 = 10_000;
 
-/// A shard to be made.
+/// A shard to create.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewShard {
     /// Its hash keys.
     pub range: HashRange,
     /// The shard that was split, or the two that were merged, the lower one first.
     pub parents: Vec<Parent>,
-    /// Whether it only stands between others, and never takes records.
+    /// Whether it is an intermediate shard, which never takes records.
     pub is_passing: bool,
 }
 
-/// A shard that a new one comes from.
+/// A parent of a new shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Parent {
-    /// An open shard, by its place among them.
+    /// An open shard, by index.
     Old(usize),
-    /// A new shard, by its place among them, which is before that of its children.
+    /// A new shard, by index. Parents come before their children.
     New(usize),
 }
 
-/// The shards to be made so that there are `target` equally wide ones. The ranges of the open
-/// shards have each hash key once, in any order. Those that are right as they are stay open: they
-/// are nobody's parents.
+/// Plans the shards to create so that there are `target` equally wide ones. `open` must cover each
+/// hash key once, in any order. Open shards that already fit stay open and get no children.
 pub fn plan(open: &[HashRange], target: usize) -> Vec<NewShard> {
     let wanted = nearly_even(open, target);
     let mut steps = Steps::default();
@@ -66,8 +65,8 @@ pub fn plan(open: &[HashRange], target: usize) -> Vec<NewShard> {
     steps.new
 }
 
-/// Even ranges, but for boundaries that nearly exist already. Divisions are rounded: three even
-/// ranges end a few keys from where six do. Each such difference would cost a split and a merge.
+/// Even ranges, snapped to nearby existing boundaries. Divisions are rounded: three even ranges end
+/// a few keys from where six do. Each such difference would cost a split and a merge.
 fn nearly_even(open: &[HashRange], target: usize) -> Vec<HashRange> {
     let mut ranges = HashRange::evenly(target);
     for place in 1..ranges.len() {
@@ -81,7 +80,7 @@ fn nearly_even(open: &[HashRange], target: usize) -> Vec<HashRange> {
     ranges
 }
 
-/// What has been planned so far.
+/// The plan so far.
 #[derive(Default)]
 struct Steps {
     new: Vec<NewShard>,
@@ -99,7 +98,7 @@ impl Steps {
         Parent::New(self.new.len() - 1)
     }
 
-    /// Splits a shard in two until it has come apart into these ranges.
+    /// Splits a shard repeatedly until it consists of these ranges.
     fn split(&mut self, shard: Parent, parts: &[HashRange]) {
         let (low, high) = parts.split_at(parts.len() / 2);
         if let (Some(low_range), Some(high_range)) = (hull(low), hull(high)) {

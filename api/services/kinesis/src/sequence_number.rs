@@ -1,7 +1,7 @@
 //! Sequence numbers of records: 56 decimal digits, which rise within a shard.
 //!
-//! Programs of AWS read the shard and the time out of them, so they are made as AWS makes them. As
-//! a hexadecimal number of 47 digits one is
+//! AWS's programs extract the shard and the time from them, so they use AWS's layout. As 47
+//! hexadecimal digits, a sequence number is
 //!
 //! ```text
 //! 2  when the shard was born (9)  0  index (16)  00  when the record arrived (9)  shard (8)  2
@@ -9,8 +9,8 @@
 //!
 //! where times are seconds since 1970. 9 digits are enough for 2100 years.
 //!
-//! Some numbers lie between records. Their time of arrival is one that no record has: 0 for the
-//! place before the record with their index, and the greatest time for the place behind it.
+//! Some numbers lie between records. They have an arrival time that no record has. Zero means
+//! before the record with that index, and the maximum means after it.
 
 use std::fmt;
 
@@ -20,7 +20,7 @@ use super::shard_id::ShardId;
 
 /// Decimal digits of all sequence numbers.
 const DIGITS: usize = 56;
-/// How many of them one part has while digits are made and read.
+/// The number of digits in one part, for formatting and parsing.
 const PART_DIGITS: usize = 19;
 const PART: u64 = 10_u64.pow(PART_DIGITS as u32);
 /// Bits of a time.
@@ -28,12 +28,12 @@ const SECONDS: u64 = (1 << 36) - 1;
 /// The greatest index that AWS knows. No record has it.
 const INDEX_MAX: u64 = i64::MAX as u64;
 
-/// The place of a record in the stream. Its order is that of the numbers.
+/// The position of a record in the stream. It sorts like the decimal numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SequenceNumber {
-    /// When the shard was made, in seconds since 1970.
+    /// The shard's creation time, in seconds since 1970.
     pub born_seconds: u64,
-    /// How many records the shard had before.
+    /// The number of earlier records in the shard.
     pub index: u64,
     /// When the record arrived, in seconds since 1970.
     pub arrived_seconds: u64,
@@ -42,7 +42,7 @@ pub struct SequenceNumber {
 }
 
 impl SequenceNumber {
-    /// Where a shard begins: its `StartingSequenceNumber`, which is before all its records.
+    /// The start of a shard: its `StartingSequenceNumber`, which is before all its records.
     pub fn first(shard: ShardId, born_seconds: u64) -> SequenceNumber {
         SequenceNumber {
             born_seconds,
@@ -74,7 +74,7 @@ impl SequenceNumber {
         self.index.saturating_add(u64::from(self.arrived_seconds != 0))
     }
 
-    /// Where a closed shard ends: its `EndingSequenceNumber`, which is behind all its records. Open
+    /// The end of a closed shard: its `EndingSequenceNumber`, which is after all its records. Open
     /// shards have none.
     pub fn last(shard: ShardId, born_seconds: u64, closed_seconds: u64) -> SequenceNumber {
         SequenceNumber {
@@ -85,7 +85,7 @@ impl SequenceNumber {
         }
     }
 
-    /// Whether a shard that has had `records` records can have given out this number.
+    /// Whether a shard that has had `records` records can have issued this number.
     pub fn is_within(self, records: u64) -> bool {
         self.is_last() || self.index_after() <= records
     }
@@ -101,7 +101,7 @@ impl SequenceNumber {
         digits.len() < DIGITS || (digits.len() == DIGITS && digits < lowest().as_str())
     }
 
-    /// Reads the digits. None if they have another form than those made here.
+    /// Parses the digits. Returns `None` unless they have the layout that Millrace generates.
     pub fn read(text: &str) -> Option<SequenceNumber> {
         let is_number = text.len() == DIGITS && text.bytes().all(|digit| digit.is_ascii_digit());
         let (high, rest) = text.split_at_checked(DIGITS - 2 * PART_DIGITS)?;
@@ -136,7 +136,7 @@ impl SequenceNumber {
     }
 }
 
-/// Puts digits behind those of a number. What has 56 digits fits.
+/// Appends digits to a number. Any 56-digit number fits.
 fn add_part(limbs: &mut [u64; 3], digits: u64) {
     let mut carry = digits;
     for limb in limbs.iter_mut().rev() {
@@ -145,7 +145,7 @@ fn add_part(limbs: &mut [u64; 3], digits: u64) {
     }
 }
 
-/// Takes the last digits away from a number, and gives them.
+/// Removes and returns the last digits of a number.
 fn take_part(limbs: &mut [u64; 3]) -> u64 {
     let mut rest = 0;
     for limb in limbs {

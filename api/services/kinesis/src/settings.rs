@@ -41,10 +41,10 @@ fn retention(hours: i64) -> Result<u32, ApiError> {
 }
 
 impl OnStream<IncreaseStreamRetentionPeriodInput> {
-    /// The new hours of a stream that has `existing` hours now.
+    /// The new retention of a stream that now retains `existing` hours.
     ///
     /// # Errors
-    /// `InvalidArgumentException` if they are fewer.
+    /// `InvalidArgumentException` if it is shorter.
     pub fn new_hours(&self, existing: u32) -> Result<u32, ApiError> {
         match retention(self.request.retention_period_hours)? {
             hours if hours >= existing => Ok(hours),
@@ -54,10 +54,10 @@ impl OnStream<IncreaseStreamRetentionPeriodInput> {
 }
 
 impl OnStream<DecreaseStreamRetentionPeriodInput> {
-    /// The new hours of a stream that has `existing` hours now.
+    /// The new retention of a stream that now retains `existing` hours.
     ///
     /// # Errors
-    /// `InvalidArgumentException` if they are more.
+    /// `InvalidArgumentException` if it is longer.
     pub fn new_hours(&self, existing: u32) -> Result<u32, ApiError> {
         match retention(self.request.retention_period_hours)? {
             hours if hours <= existing => Ok(hours),

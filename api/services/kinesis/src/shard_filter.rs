@@ -1,4 +1,4 @@
-//! Which shards of a stream are listed.
+//! Filters for listing the shards of a stream.
 
 use std::fmt;
 
@@ -16,7 +16,7 @@ use super::stream_ref::StreamRef;
 pub enum ShardFilter {
     /// Those with greater numbers.
     AfterShardId(ShardId),
-    /// Those that were open when the oldest records were put that are still kept.
+    /// Those that were open when the oldest retained records were put.
     AtTrimHorizon,
     /// All that may have records.
     FromTrimHorizon,
@@ -28,12 +28,12 @@ pub enum ShardFilter {
     FromTimestamp(Timestamp),
 }
 
-/// When a shard took records, in milliseconds since 1970.
+/// The period in which a shard took records, in milliseconds since 1970.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Opening {
-    /// From then on.
+    /// The time at which it opened.
     pub opened_ms: u64,
-    /// Until then, if it is closed.
+    /// The time at which it closed, if it has.
     pub closed_ms: Option<u64>,
 }
 
@@ -79,7 +79,7 @@ impl ShardFilter {
     }
 }
 
-/// How tokens of lists keep a filter.
+/// The encoding of a filter in pagination tokens.
 impl fmt::Display for ShardFilter {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (kind, value) = match self {

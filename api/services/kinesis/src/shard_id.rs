@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Serialize, Serializer};
 
-/// The greatest number of a shard: AWS counts them with a sign.
+/// The largest shard number. AWS uses a signed integer.
 const NUMBER_MAX: u32 = i32::MAX as u32;
 
 /// A shard by its number within the stream, shown as `shardId-000000000007`.
@@ -12,8 +12,8 @@ const NUMBER_MAX: u32 = i32::MAX as u32;
 pub struct ShardId(pub u32);
 
 impl ShardId {
-    /// The shard that a request means. AWS looks only at the number behind the last hyphen, so that
-    /// `7` and `x-7` are this shard, too.
+    /// Parses a shard id. AWS reads only the number after the last hyphen, so `7` and `x-7` name
+    /// the same shard.
     pub fn read(text: &str) -> Option<ShardId> {
         let digits = text.rsplit('-').next()?;
         let is_number = !digits.is_empty() && digits.bytes().all(|digit| digit.is_ascii_digit());

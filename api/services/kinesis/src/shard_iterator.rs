@@ -1,5 +1,5 @@
-//! Shard iterators: where in a shard to read on. All of it stands in the text that clients have, so
-//! that a server has to remember nothing.
+//! Shard iterators: read positions in a shard. The client's string holds all state, so the server
+//! stores nothing.
 
 use api_wire::error::ApiError;
 use base64::Engine;
@@ -11,31 +11,32 @@ use super::stream_ref::StreamRef;
 
 /// The layout of iterators: this number, the shard, four numbers, the stream's ARN, a checksum.
 const VERSION: u8 = 1;
-/// What checksums begin with. It is no secret: who may read a stream may read all of it.
+/// The checksum's prefix. It is not a secret: a caller who may read a stream may read all of it.
 const SALT: &[u8] = b"millrace shard iterator";
 const CHECKSUM_BYTES: usize = 8;
-/// An iterator is good for this long.
+/// The lifetime of an iterator.
 const AGE_MS_MAX: u64 = 300_000;
 
-/// A place in a shard, and when it was given out.
+/// A position in a shard, and the time at which it was issued.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShardIterator {
     /// The stream.
     pub stream: StreamRef,
-    /// When it was created, in milliseconds since 1970. Another stream may have its name by now.
+    /// The stream's creation time, in milliseconds since 1970. Another stream may have its name by
+    /// now.
     pub stream_created_ms: u64,
     /// The number of the shard.
     pub shard: u32,
     /// The index of the first record.
     pub from: u64,
-    /// Records that arrived earlier are passed over, in milliseconds since 1970.
+    /// Records that arrived before this time are skipped. In milliseconds since 1970.
     pub since_ms: u64,
-    /// When it was given out, in milliseconds since 1970.
+    /// The issue time, in milliseconds since 1970.
     pub issued_ms: u64,
 }
 
 impl ShardIterator {
-    /// The text that clients get.
+    /// The string that clients get.
     pub fn encode(&self) -> String {
         let mut bytes = vec![VERSION];
         bytes.extend(self.shard.to_be_bytes());
@@ -47,15 +48,15 @@ impl ShardIterator {
         URL_SAFE_NO_PAD.encode(bytes)
     }
 
-    /// Reads the text of a client. Some send it in quotes, as a command line printed it.
+    /// Parses a client's iterator. Some clients send it in quotes, as a command line printed it.
     ///
     /// # Errors
-    /// `InvalidArgumentException` if it is none of ours.
+    /// `InvalidArgumentException` if Millrace did not issue it.
     pub fn read(text: &str) -> Result<ShardIterator, ApiError> {
         decode(text.trim_matches('"')).ok_or_else(errors::invalid_iterator)
     }
 
-    /// Rejects an iterator that was given out more than five minutes ago.
+    /// Rejects an iterator that was issued more than five minutes ago.
     ///
     /// # Errors
     /// `ExpiredIteratorException`.

@@ -17,14 +17,14 @@ use super::stream_ref::StreamRef;
 /// A page never has more shards, whatever the request asks for.
 const SHARDS_MAX: u32 = 1000;
 
-/// Which shards to list of which stream.
+/// The stream and the shards to list.
 #[derive(Debug)]
 pub struct ListShards {
     /// The stream.
     pub stream: StreamRef,
-    /// Only shards with greater numbers are of interest.
+    /// The list starts after this shard.
     pub after: Option<ShardId>,
-    /// Which of them to list; all if there is none.
+    /// The filter. Without one, all shards are listed.
     pub filter: Option<ShardFilter>,
     created: Option<Timestamp>,
     length: u32,
@@ -75,7 +75,7 @@ impl FromRequest for ListShards {
 }
 
 impl ListShards {
-    /// The page that a token leads to. It names the stream, and what else the first request had.
+    /// The page for a token. The token holds the stream and the first request's other parameters.
     fn next(token: &str, length: u32, caller: &Caller) -> Result<ListShards, ApiError> {
         let token = Token::open(list(), token)?;
         let read = || {
@@ -105,13 +105,13 @@ impl ListShards {
     }
 }
 
-/// Tokens are for the lists of all streams, because each of them says which one it is for.
+/// All streams share one list id, because each token names its stream.
 fn list() -> List {
     List::of(&["ListShards"])
 }
 
 impl ListShardsOutput {
-    /// Fills the page from the shards that are wanted. They are in ascending order, and all behind
+    /// Fills the page from the shards that are wanted. They are in ascending order, and all after
     /// [`ListShards::after`].
     ///
     /// # Errors

@@ -1,4 +1,4 @@
-//! Where reading a shard begins, as iterators and subscriptions have it.
+//! Starting positions for shard iterators and subscriptions.
 
 use api_wire::error::ApiError;
 use api_wire::timestamp::Timestamp;
@@ -9,7 +9,7 @@ use super::sequence_number::SequenceNumber;
 use super::shard_id::ShardId;
 use super::stream_ref::StreamRef;
 
-/// Where to begin.
+/// The position at which reading starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StartingPosition {
     /// With the oldest record that is kept.
@@ -20,17 +20,17 @@ pub enum StartingPosition {
     AtTimestamp(Timestamp),
     /// With the record of that number.
     AtSequenceNumber(SequenceNumber),
-    /// With the record behind that one.
+    /// With the record after that one.
     AfterSequenceNumber(SequenceNumber),
 }
 
 impl StartingPosition {
-    /// The position in a shard. Its parts keep the bounds of the model. A sequence number of no
-    /// other kind than the service's own can be read.
+    /// Parses a position whose parts satisfy the model's constraints. Only sequence numbers in
+    /// Millrace's layout are accepted.
     ///
     /// # Errors
-    /// `InvalidArgumentException` if a part is missing or too much, or if the sequence number is
-    /// none, or another shard's.
+    /// `InvalidArgumentException` if a part is missing or superfluous, or if the sequence number is
+    /// malformed or belongs to another shard.
     pub(super) fn check(
         kind: ShardIteratorType,
         number: Option<&str>,
@@ -61,7 +61,7 @@ impl StartingPosition {
         Ok(position)
     }
 
-    /// Rejects a time that is yet to come.
+    /// Rejects a time in the future.
     ///
     /// # Errors
     /// `InvalidArgumentException`.

@@ -5,18 +5,18 @@ use serde::{Serialize, Serializer};
 
 use super::patterns::is_name;
 
-/// What ARNs say before a stream's name.
+/// The prefix of a stream's name in ARNs.
 const TYPE: &str = "stream/";
 const LENGTH_MAX: usize = 128;
 
 /// A stream's name: 1 to 128 of `[a-zA-Z0-9_.-]`.
 ///
-/// Kept as ARNs have it, after `stream/`, because each call needs the stream's ARN.
+/// It is stored with the prefix `stream/`, because each call needs the stream's ARN.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct StreamName(String);
 
 impl StreamName {
-    /// The name if it is one.
+    /// Parses a stream name.
     pub fn parse(text: &str) -> Option<StreamName> {
         let valid = (1..=LENGTH_MAX).contains(&text.len()) && is_name(text);
         valid.then(|| StreamName([TYPE, text].concat()))
@@ -27,7 +27,7 @@ impl StreamName {
         StreamName::parse(resource.strip_prefix(TYPE)?)
     }
 
-    /// The name as text.
+    /// The name as a string.
     pub fn as_str(&self) -> &str {
         &self.0[TYPE.len()..]
     }

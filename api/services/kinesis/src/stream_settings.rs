@@ -20,7 +20,7 @@ const WARM_THROUGHPUT_MIBPS: &str = "WarmThroughputMiBps";
 const RECORD_DISTRIBUTION_STRATEGY: &str = "RecordDistributionStrategy";
 const POLICY: &str = "Policy";
 
-/// What can be set of a stream. What the catalog does not have is as by default.
+/// A stream's settings. Those missing from the catalog have their defaults.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StreamSettings {
     /// How long records are kept.
@@ -28,9 +28,9 @@ pub struct StreamSettings {
     /// Records that arrived before this time were too old when the retention last grew, and stay
     /// so. In milliseconds since the Unix epoch.
     pub kept_since_ms: u64,
-    /// Who says how many shards there are.
+    /// The capacity mode, which decides who sets the shard count.
     pub mode: StreamMode,
-    /// The greatest record, with its partition key.
+    /// The maximum size of a record, including its partition key.
     pub max_record_size_kib: u32,
     /// How records are encrypted.
     pub encryption_type: EncryptionType,
@@ -40,7 +40,7 @@ pub struct StreamSettings {
     pub shard_level_metrics: BTreeSet<ShardLevelMetric>,
     /// The traffic that an on-demand stream is always ready for.
     pub warm_throughput_mibps: Option<u32>,
-    /// What decides which shard gets a record.
+    /// The strategy that assigns records to shards.
     pub record_distribution_strategy: RecordDistributionStrategy,
     /// The stream's resource policy.
     pub policy: Option<String>,
@@ -64,7 +64,7 @@ impl Default for StreamSettings {
 }
 
 impl StreamSettings {
-    /// The settings that these attributes stand for.
+    /// Parses the settings from attributes.
     pub fn of(attributes: &Attributes) -> StreamSettings {
         let default = StreamSettings::default();
         let text = |name: &str| attributes.get(name).filter(|value| !value.is_empty());
@@ -92,7 +92,7 @@ impl StreamSettings {
         u64::from(self.retention_hours) * 60 * 60 * 1000
     }
 
-    /// The attributes that stand for these settings. What is as by default has none.
+    /// The attributes for these settings. Default values are omitted.
     pub fn attributes(&self) -> Attributes {
         let all = self.all();
         let default = StreamSettings::default().all();
@@ -103,8 +103,8 @@ impl StreamSettings {
         set.map(|((name, value), _)| (name.to_owned(), value)).collect()
     }
 
-    /// What to change of the attributes that stand for these settings to get others. An empty value
-    /// removes the attribute.
+    /// The attribute changes that turn these settings into `new`. An empty value removes an
+    /// attribute.
     pub fn changes_to(&self, new: &StreamSettings) -> Attributes {
         let (before, mut changes) = (self.attributes(), new.attributes());
         for name in before.keys() {

@@ -99,20 +99,20 @@ fn check_mode(settings: &StreamSettings, shards: Option<u32>) -> Result<u32, Api
 pub struct StreamState {
     /// The stream.
     pub stream: StreamRef,
-    /// Where it is in its life.
+    /// Its lifecycle status.
     pub status: StreamStatus,
-    /// When it was created.
+    /// The creation time.
     pub created: Timestamp,
     /// Its settings.
     pub settings: StreamSettings,
 }
 
-/// Which shards to show of which stream.
+/// The stream and the page of shards to describe.
 #[derive(Debug)]
 pub struct DescribeStream {
     /// The stream.
     pub stream: StreamRef,
-    /// Only shards with greater numbers are of interest.
+    /// The page starts after this shard.
     pub after: Option<ShardId>,
     limit: u32,
 }
@@ -202,7 +202,7 @@ fn monitoring(settings: &StreamSettings) -> Vec<EnhancedMetrics> {
     }]
 }
 
-/// Which of the caller's streams to list.
+/// The page of the caller's streams to list.
 #[derive(Debug)]
 pub struct ListStreams {
     /// The page, by name.

@@ -34,7 +34,7 @@ addressed! {
     UntagResourceInput => Resource::from_arn(resource_arn);
 }
 
-/// Checks what tags of a request are made of.
+/// Checks the contents of a request's tags.
 ///
 /// # Errors
 /// `InvalidArgumentException`.
@@ -49,10 +49,10 @@ pub(super) fn check_initial(tags: Option<&Tags>) -> Result<(), ApiError> {
     with(&Tags::new(), tags).map(drop)
 }
 
-/// The tags of a resource that gets others.
+/// A resource's tags after new ones are added.
 ///
 /// # Errors
-/// `InvalidArgumentException` if there are too many then.
+/// `InvalidArgumentException` if the result has too many tags.
 pub fn with(existing: &Tags, new: &Tags) -> Result<Tags, ApiError> {
     let mut tags = existing.clone();
     tags.extend(new.clone());

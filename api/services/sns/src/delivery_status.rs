@@ -92,7 +92,7 @@ pub struct DeliveryStatus<'a> {
     pub text: &'a [u8],
     /// The topic, or `None` for a message published directly to an endpoint.
     pub topic_arn: Option<&'a str>,
-    /// When it was published.
+    /// The publish time.
     pub published: Timestamp,
     /// When its delivery ended.
     pub ended: Timestamp,

@@ -28,7 +28,7 @@ specs! {
     EMPTY_BATCH_REQUEST = exception!("EmptyBatchRequest");
     /// A platform endpoint does not take messages.
     ENDPOINT_DISABLED = exception!("EndpointDisabled");
-    /// An account has as many filter policies as it may.
+    /// An account has the maximum number of filter policies.
     FILTER_POLICY_LIMIT_EXCEEDED = exception!("FilterPolicyLimitExceeded").status(403);
     /// The server failed.
     INTERNAL_ERROR = ErrorSpec::sender("InternalErrorException")
@@ -63,19 +63,19 @@ specs! {
     OPTED_OUT = exception!("OptedOut");
     /// A platform application does not take messages.
     PLATFORM_APPLICATION_DISABLED = exception!("PlatformApplicationDisabled");
-    /// A topic has as many replays as it may.
+    /// A topic has the maximum number of replays.
     REPLAY_LIMIT_EXCEEDED = exception!("ReplayLimitExceeded").status(403);
     /// There is no such resource to tag.
     RESOURCE_NOT_FOUND = exception!("ResourceNotFound").status(404);
-    /// A topic has as many subscriptions as it may.
+    /// A topic has the maximum number of subscriptions.
     SUBSCRIPTION_LIMIT_EXCEEDED = exception!("SubscriptionLimitExceeded").status(403);
-    /// A topic would have more tags than it may.
+    /// A topic would have too many tags.
     TAG_LIMIT_EXCEEDED = exception!("TagLimitExceeded");
     /// The server is overloaded.
     THROTTLED = exception!("Throttled").status(429);
     /// A batch has more than ten entries.
     TOO_MANY_ENTRIES_IN_BATCH_REQUEST = exception!("TooManyEntriesInBatchRequest");
-    /// An account has as many topics as it may.
+    /// An account has the maximum number of topics.
     TOPIC_LIMIT_EXCEEDED = exception!("TopicLimitExceeded").status(403);
     /// The state of the caller's sandbox does not allow this.
     USER_ERROR = exception!("UserError");
@@ -248,7 +248,7 @@ pub fn phone_number_not_in_sandbox() -> ApiError {
     ApiError::new(&RESOURCE_NOT_FOUND, message)
 }
 
-/// [`USER_ERROR`]: the sandbox has as many phone numbers as it may.
+/// [`USER_ERROR`]: the sandbox has the maximum number of phone numbers.
 pub fn too_many_sandbox_numbers() -> ApiError {
     ApiError::new(&USER_ERROR, "The SMS sandbox has as many phone numbers as it may")
 }

@@ -1,10 +1,9 @@
-//! JSON documents that are kept as text, so that their members keep their order.
+//! JSON documents that are stored as strings to preserve member order.
 
 use api_wire::parsing;
 use serde_json::Value;
 
-/// A document without the white space between its parts, as AWS gives most of them back. The text
-/// must be JSON.
+/// Removes whitespace between tokens, as AWS does for most documents. The input must be valid JSON.
 pub(super) fn compact(json: &str) -> String {
     let (mut in_string, mut escaped) = (false, false);
     let keep = |c: &char| {

@@ -1,9 +1,9 @@
-//! The Simple Notification Service: its table of operations, and what its operations share.
+//! The Simple Notification Service: its operation table and the code that operations share.
 //!
-//! A module for each operation (in `ops`), with its `Input` (checked in two steps: what can be said
-//! without the topic when it is decoded, the rest against [`topic_attributes::TopicSettings`]) and
-//! its `Output`. Those on mobile push are in [`platform`], those on text messages in [`sms`]. What
-//! is delivered to queues is made of the types of [`api_sqs`].
+//! Each operation has a module in `ops` with an `Input` and an `Output`. An input is checked in two
+//! steps: during decoding without the topic, then against [`topic_attributes::TopicSettings`].
+//! Mobile push operations are in [`platform`], and SMS operations in [`sms`]. Deliveries to queues
+//! use the types of [`api_sqs`].
 
 use api_wire::protocol::{Codec, Member, Service, operations};
 
@@ -36,7 +36,7 @@ mod wire;
 
 pub use ops::*;
 
-/// How the protocols serve this service.
+/// The service description for the protocol layer.
 pub const SERVICE: Service = Service {
     title: "Amazon SNS",
     signing_name: "sns",
@@ -49,7 +49,7 @@ pub const SERVICE: Service = Service {
     ..Service::UNKNOWN
 };
 
-/// How lists and maps are called in forms and in XML, as the service model of 2010-03-31 has it.
+/// Names of lists and maps in forms and XML, from the service model of 2010-03-31.
 const MEMBERS: &[Member] = &[
     Member::wrapped_list("AWSAccountId"),
     Member::wrapped_list("ActionName"),
@@ -70,7 +70,7 @@ const MEMBERS: &[Member] = &[
     Member::wrapped_list("phoneNumbers"),
 ];
 
-/// The output of operations that answer nothing but success.
+/// The output of operations that return nothing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
 pub struct Done {}
 

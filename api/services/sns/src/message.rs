@@ -1,4 +1,4 @@
-//! A message on its way in, in the two steps of its validation.
+//! A message being published, in its two validation stages.
 
 use std::collections::BTreeMap;
 
@@ -19,7 +19,7 @@ const SUBJECT_LENGTH_MAX: usize = 100;
 /// Message group ids and deduplication ids are at most this long.
 const ID_LENGTH_MAX: usize = 128;
 
-/// What the wire says of a message, for single ones and batch entries alike.
+/// The wire form of a message, for single publishes and batch entries.
 #[derive(Debug, Default)]
 pub(super) struct MessageWire {
     pub(super) message: Option<Text>,
@@ -28,16 +28,16 @@ pub(super) struct MessageWire {
     pub(super) attributes: Option<BTreeMap<String, ValueWire>>,
     pub(super) deduplication_id: Option<String>,
     pub(super) message_group_id: Option<String>,
-    /// The key of the only text that matters, if it goes to a single endpoint.
+    /// The key of the only relevant body, if the message goes to a single endpoint.
     pub(super) only_key: Option<&'static str>,
 }
 
-/// A message of which all is right that can be judged without its topic.
+/// A message that passed all checks that do not need its topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Published {
-    /// The message, UTF-8: all of it if it has texts by protocol.
+    /// The message in UTF-8. For a message with per-protocol bodies, this is the whole document.
     pub body: Bytes,
-    /// Its texts by protocol, if it has them.
+    /// The per-protocol bodies, if any.
     pub structure: Option<ByProtocol>,
     /// Its subject.
     pub subject: Option<String>,
@@ -45,17 +45,17 @@ pub struct Published {
     pub attributes: Vec<MessageAttribute>,
     /// Its deduplication id.
     pub deduplication_id: Option<String>,
-    /// Its group. Standard topics hand it on to queues.
+    /// Its group. Standard topics pass it on to queues.
     pub message_group_id: Option<String>,
 }
 
-/// The rejection of a subject. It is the one with which AWS fails a batch's entry alone.
+/// The error for an invalid subject. On AWS it is the only error that fails a single batch entry.
 pub(super) fn invalid_subject() -> ApiError {
     invalid("Subject")
 }
 
 impl Published {
-    /// The first step of validation. `place` is where the message stands in the request.
+    /// The first step of validation. `place` is the message's path in the request.
     pub(super) fn check(message: MessageWire, place: &str) -> Result<Published, ApiError> {
         let Text(body) = required(message.message, &format!("{place}message"))?;
         if body.is_empty() {
@@ -85,18 +85,18 @@ impl Published {
         self.body.len() + self.attributes.iter().map(MessageAttribute::size).sum::<usize>()
     }
 
-    /// What subscribers of a protocol get.
+    /// The body for subscribers of a protocol.
     pub fn text(&self, protocol: Protocol) -> &Bytes {
         let texts = self.structure.as_ref();
         texts.map_or(&self.body, |texts| texts.text(protocol))
     }
 
-    /// The bytes of all texts that subscribers may get.
+    /// The total size of all bodies that subscribers may get.
     pub fn text_bytes(&self) -> usize {
         self.texts().iter().map(|text| text.len()).sum()
     }
 
-    /// All texts that subscribers may get.
+    /// All bodies that subscribers may get.
     pub(super) fn texts(&self) -> Vec<&Bytes> {
         match &self.structure {
             Some(texts) => texts.all().collect(),
@@ -104,7 +104,7 @@ impl Published {
         }
     }
 
-    /// The same, to be changed.
+    /// Mutable references to all bodies that subscribers may get.
     pub(super) fn texts_mut(&mut self) -> Vec<&mut Bytes> {
         match &mut self.structure {
             Some(texts) => texts.all_mut().collect(),
@@ -116,7 +116,7 @@ impl Published {
     /// group and a deduplication id.
     ///
     /// # Errors
-    /// `InvalidParameter` if it is too long, or has not what its topic's type demands.
+    /// `InvalidParameter` if it is too long, or lacks what its topic's type requires.
     pub fn prepare(mut self, topic: &TopicSettings) -> Result<Published, ApiError> {
         if self.size() > topic.message_bytes_max {
             return Err(errors::message_too_long());
@@ -152,7 +152,7 @@ pub fn trace(header: Option<&str>) -> Option<&str> {
     header.filter(|header| trace_header::is_trace(header))
 }
 
-/// Whether a text can be a subject. It is a line of an email.
+/// Whether a string is a valid subject. It must fit an email's subject line.
 fn is_subject(text: &str) -> bool {
     let fits = text.chars().count() <= SUBJECT_LENGTH_MAX;
     let is_line = text.chars().all(|c| c == '\t' || !c.is_ascii_control());

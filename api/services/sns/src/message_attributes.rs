@@ -1,5 +1,6 @@
-//! Attributes of messages: names, types, values and their rules. The rules are those of SQS, in
-//! other words; lists are a type of their own, `String.Array`, whose values are not looked at.
+//! Message attributes: names, types, values and their rules. The rules are those of SQS, with
+//! different error messages. Lists have their own type, `String.Array`, whose values are not
+//! validated.
 
 use std::collections::BTreeMap;
 
@@ -20,7 +21,7 @@ const NUMBER_DIGITS_MAX: usize = 38;
 const SCALE_MIN: i64 = -128;
 const SCALE_END: i64 = 126;
 
-/// A value as requests have it.
+/// A value in a request.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
 pub(crate) struct ValueWire {
@@ -29,8 +30,8 @@ pub(crate) struct ValueWire {
     binary_value: Option<Blob>,
 }
 
-/// Checks the attributes of a message; they come out sorted by name. `place` is where the message
-/// stands in the request.
+/// Checks a message's attributes and sorts them by name. `place` is the message's path in the
+/// request.
 pub(super) fn check(
     wire: Option<BTreeMap<String, ValueWire>>,
     place: &str,
@@ -77,8 +78,7 @@ fn check_name(name: &str) -> Result<(), ApiError> {
     Err(reject(rejection))
 }
 
-/// Whether a reserved name is one of those that say how push notifications and text messages are
-/// delivered.
+/// Whether a reserved name is one that controls push or SMS delivery.
 fn is_known(name: &str) -> bool {
     let groups = ["AWS.SNS.MOBILE.", "AWS.SNS.SMS.", "AWS.MM.SMS."];
     groups.iter().any(|group| name.starts_with(group))

@@ -1,4 +1,4 @@
-//! Messages with a text for each protocol: `MessageStructure=json`.
+//! Messages with a body for each protocol: `MessageStructure=json`.
 
 use std::collections::BTreeMap;
 
@@ -11,10 +11,10 @@ use super::endpoint::Protocol;
 use super::errors::invalid;
 use super::platform::Platform;
 
-/// The key of the text for all protocols that have none of their own.
+/// The key of the body for protocols that have none of their own.
 const DEFAULT: &str = "default";
 
-/// Texts by protocol. Platforms of apps have keys of their own, such as `GCM`, in this case only.
+/// Bodies by protocol. Push platforms have their own case-sensitive keys, such as `GCM`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ByProtocol {
     default: Bytes,
@@ -22,9 +22,8 @@ pub struct ByProtocol {
 }
 
 impl ByProtocol {
-    /// Reads a message. The last one of several members of a name counts, and members that are no
-    /// texts do not. A message for a single endpoint needs no default if it has a text of the
-    /// endpoint's own key, `only_key`.
+    /// Parses a message. The last duplicate member wins, and non-string members are ignored. A
+    /// message for a single endpoint needs no default if it has a body under `only_key`.
     pub(super) fn read(message: &[u8], only_key: Option<&str>) -> Result<ByProtocol, ApiError> {
         let reject = |reason: &str| invalid(format_args!("Message Structure - {reason}"));
         let members: BTreeMap<String, Value> =
@@ -48,7 +47,7 @@ impl ByProtocol {
         })
     }
 
-    /// The default, and the texts for single protocols and platforms.
+    /// The default, and the bodies for single protocols and platforms.
     pub fn into_parts(self) -> (Bytes, BTreeMap<String, String>) {
         let text = |text: Bytes| String::from_utf8_lossy(&text).into_owned();
         let others = self.others.into_iter();
@@ -58,29 +57,29 @@ impl ByProtocol {
         )
     }
 
-    /// All texts.
+    /// All bodies.
     pub(super) fn all(&self) -> impl Iterator<Item = &Bytes> {
         std::iter::once(&self.default).chain(self.others.values())
     }
 
-    /// The same, to be changed.
+    /// Mutable references to all bodies.
     pub(super) fn all_mut(&mut self) -> impl Iterator<Item = &mut Bytes> {
         std::iter::once(&mut self.default).chain(self.others.values_mut())
     }
 
-    /// The text for a protocol.
+    /// The body for a protocol.
     pub fn text(&self, protocol: Protocol) -> &Bytes {
         self.text_for(protocol.as_str())
     }
 
-    /// The text for a platform of apps, and whether it is the platform's own: then it is what the
-    /// push service is to get.
+    /// The body for a push platform, and whether it is specific to that platform. If so, it is the
+    /// push service's payload.
     pub fn for_platform(&self, platform: Platform) -> (&Bytes, bool) {
         let own = self.others.get(platform.as_str());
         (own.unwrap_or(&self.default), own.is_some())
     }
 
-    /// The text for a key, which may be a platform of apps.
+    /// The body for a key, which may be a push platform.
     pub fn text_for(&self, key: &str) -> &Bytes {
         self.others.get(key).unwrap_or(&self.default)
     }

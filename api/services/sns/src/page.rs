@@ -1,4 +1,4 @@
-//! Pages of lists. Callers can choose the length of few of them.
+//! Pagination. Only a few lists let the caller choose the page size.
 
 use std::fmt::Display;
 
@@ -8,10 +8,10 @@ use api_wire::page::{self, List};
 
 use super::errors::{constraint, invalid};
 
-/// A page has at most this many items, if the caller does not say it.
+/// The default page size.
 pub const PAGE_LENGTH: usize = 100;
 
-/// A page yet to be filled, of a list that is sorted by `K`.
+/// An unfilled page, of a list that is sorted by `K`.
 #[derive(Debug)]
 pub struct Page<K> {
     list: List,
@@ -20,7 +20,7 @@ pub struct Page<K> {
 }
 
 impl<K: Display> Page<K> {
-    /// The page of a list, which `parts` name in full; `read` is the reverse of `Display`.
+    /// The page of the list that `parts` identify. `read` is the inverse of `Display`.
     ///
     /// # Errors
     /// `InvalidParameter` if the token is made up or belongs to another list.
@@ -43,7 +43,7 @@ impl<K: Display> Page<K> {
         })
     }
 
-    /// The page with as many items as `MaxResults` says, which may be up to `most`.
+    /// Sets the page size from `MaxResults`, which may be up to `most`.
     pub(super) fn of_length(
         self,
         max_results: Option<Integer>,
@@ -62,14 +62,13 @@ impl<K: Display> Page<K> {
         })
     }
 
-    /// The last item of the page before: only items behind it are of interest.
+    /// The last item of the previous page. This page starts after it.
     pub fn after(&self) -> Option<&K> {
         self.after.as_ref()
     }
 
-    /// Fills the page from the list's items, which are in ascending order and all behind
-    /// [`Page::after`]. Reads at most one item more than the page holds. Gives the items and the
-    /// token for the next page.
+    /// Fills the page from items in ascending order, all after [`Page::after`]. Reads at most one
+    /// extra item. Returns the items and the next token.
     pub(super) fn fill<T>(
         &self,
         items: impl Iterator<Item = T>,

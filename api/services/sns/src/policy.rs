@@ -1,5 +1,4 @@
-//! The access policies of topics: how they are checked, and the default one. What a policy
-//! permits is decided elsewhere.
+//! Topic access policies: validation and the default policy. This module does not evaluate them.
 
 use std::collections::BTreeSet;
 
@@ -21,7 +20,8 @@ const ATTRIBUTE: &str = "Policy";
 /// A policy is at most this long.
 pub(crate) const POLICY_BYTES_MAX: usize = 30_720;
 
-/// What can be granted for a topic. `SNS:*` cannot: it has operations that are about no topic.
+/// The actions that can be granted on a topic. `SNS:*` cannot, because it includes operations
+/// without a topic.
 const ACTIONS: [&str; 12] = [
     "AddPermission",
     "DeleteTopic",
@@ -93,7 +93,7 @@ fn is_granted(action: &str) -> bool {
     parts.is_some_and(|(service, name)| service.eq_ignore_ascii_case("sns") && is_action(name))
 }
 
-/// The attributes of a topic whose policy has got another statement.
+/// The topic's attributes after a statement is added to its policy.
 ///
 /// # Errors
 /// `InvalidParameter` if it has one with that label, or would become too long.
@@ -121,7 +121,7 @@ pub fn with_permission(
     }
 }
 
-/// The attributes of a topic whose policy has lost the statement of that label, if it had one.
+/// The topic's attributes after the statement with that label, if any, is removed from its policy.
 pub fn without_permission(attributes: &Map, permission: &remove_permission::Input) -> Map {
     let mut policy = edit(attributes, &permission.topic);
     policy.remove(&permission.label);

@@ -11,7 +11,7 @@ use serde::{Serialize, Serializer};
 use super::errors::invalid;
 use super::topic_arn::{TopicRef, check_region, parts};
 
-/// The id of a subscription: 16 bytes, shown as a UUID is.
+/// A subscription id: 16 bytes, formatted like a UUID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SubscriptionId(pub [u8; 16]);
 
@@ -28,12 +28,12 @@ impl fmt::Display for SubscriptionId {
     }
 }
 
-/// Which subscription an operation is for. They sort by topic.
+/// The subscription that an operation targets. These sort by topic.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SubscriptionRef {
     /// The topic.
     pub topic: TopicRef,
-    /// Which of the topic's subscriptions.
+    /// The subscription's id within the topic.
     pub id: SubscriptionId,
 }
 
@@ -41,8 +41,8 @@ impl SubscriptionRef {
     /// The subscription that the parameter `SubscriptionArn` names.
     ///
     /// # Errors
-    /// `InvalidParameter` if it is no subscription's ARN, or names one of another region than the
-    /// request is signed for.
+    /// `InvalidParameter` if it is not a subscription ARN, or if its region differs from the one
+    /// that the request is signed for.
     pub fn parse(arn: Option<&str>, caller: &Caller) -> Result<SubscriptionRef, ApiError> {
         const PARAMETER: &str = "SubscriptionArn";
         let arn = parts(arn, PARAMETER)?;

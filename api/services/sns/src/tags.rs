@@ -50,7 +50,7 @@ pub(super) fn check(wire: Vec<TagWire>) -> Result<Tags, ApiError> {
     tags::check(RULES, tags, "")
 }
 
-/// Checks the keys of tags to remove. Whether there are such tags does not matter.
+/// Checks the keys of tags to remove. The tags need not exist.
 pub(super) fn check_keys(keys: Vec<String>) -> Result<Vec<String>, ApiError> {
     for (place, key) in (1..).zip(&keys) {
         check_key(key, &format!("tagKeys.{place}.member"))?;

@@ -14,12 +14,12 @@ use super::topic_name::TopicName;
 /// An ARN has at least this many parts between colons.
 const PARTS_MIN: usize = 6;
 
-/// Which topic an operation is for.
+/// The topic that an operation targets.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TopicRef {
-    /// Where it is.
+    /// The topic's region.
     pub region: Region,
-    /// Whose topic.
+    /// The topic's owner.
     pub account: AccountId,
     /// Its name.
     pub name: TopicName,
@@ -29,8 +29,8 @@ impl TopicRef {
     /// The topic that `parameter` names.
     ///
     /// # Errors
-    /// `InvalidParameter` if it is no topic's ARN, or names a topic of another region than the one
-    /// that the request is signed for.
+    /// `InvalidParameter` if it is not a topic ARN, or if its region differs from the one that the
+    /// request is signed for.
     pub fn parse(
         arn: Option<&str>,
         parameter: &str,
@@ -81,7 +81,7 @@ pub(super) fn topic_arn<'a>(
     Arn::new("sns", region.as_str(), account.as_str(), name.as_str())
 }
 
-/// The parts of an ARN that must be there.
+/// The required parts of an ARN.
 pub(super) fn parts<'a>(arn: Option<&'a str>, parameter: &str) -> Result<Arn<'a>, ApiError> {
     let arn = arn.ok_or_else(|| no_value(parameter))?;
     let parts = arn.split(':').count();
@@ -92,8 +92,8 @@ pub(super) fn parts<'a>(arn: Option<&'a str>, parameter: &str) -> Result<Arn<'a>
     Arn::parse(arn).ok_or_else(|| invalid(parameter))
 }
 
-/// Each region serves its own topics only. A request without credentials is for no region: the link
-/// in a confirmation is followed like that.
+/// Each region serves only its own topics. Unsigned requests, such as confirmation links, are not
+/// bound to a region.
 pub(super) fn check_region(
     region: &Region,
     parameter: &str,

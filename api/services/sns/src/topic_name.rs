@@ -13,7 +13,7 @@ const LENGTH_MAX: usize = 256;
 pub struct TopicName(String);
 
 impl TopicName {
-    /// The name if it is one.
+    /// Parses a topic name.
     pub fn parse(text: &str) -> Option<TopicName> {
         let stem = text.strip_suffix(FIFO_SUFFIX).unwrap_or(text);
         let is_allowed = |b: u8| b.is_ascii_alphanumeric() || b == b'_' || b == b'-';
@@ -35,7 +35,7 @@ impl TopicName {
         self.0.ends_with(FIFO_SUFFIX)
     }
 
-    /// The name as text.
+    /// The name as a string.
     pub fn as_str(&self) -> &str {
         &self.0
     }

@@ -48,12 +48,12 @@ pub(super) fn resource(arn: Option<String>, caller: &Caller) -> Result<TopicRef,
     TopicRef::parse(arn.as_deref(), "ResourceArn", caller)
 }
 
-/// A member that must be there. `place` is its name as AWS quotes it, with a small first letter.
+/// A required member. `place` is its name as AWS quotes it, with a lower-case first letter.
 pub(super) fn required<T>(value: Option<T>, place: &str) -> Result<T, ApiError> {
     value.ok_or_else(|| errors::missing(place))
 }
 
-/// A flag that is written as text.
+/// A flag that is written as a string.
 pub(super) fn flag(value: Option<String>) -> bool {
     value.is_some_and(|value| value.eq_ignore_ascii_case("true"))
 }

@@ -368,7 +368,7 @@ pub(crate) fn system_tag() -> ApiError {
     ApiError::new(&INVALID_PARAMETER_VALUE, message)
 }
 
-/// A queue would have more tags than it may.
+/// A queue would have too many tags.
 pub fn too_many_tags(queue: &str) -> ApiError {
     ApiError::new(
         &INVALID_PARAMETER_VALUE,

@@ -79,7 +79,7 @@ const MEMBERS: &[Member] = &[
 /// Lists that begin with a lower-case letter where the query protocol answers in JSON.
 const QUERY_JSON_NAMES: &[(&str, &str)] = &[("Messages", "messages"), ("QueueUrls", "queueUrls")];
 
-/// The output of operations that answer nothing but success.
+/// The output of operations that return nothing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
 pub struct Done {}
 

@@ -54,7 +54,7 @@ fn reject(token: BadToken) -> ApiError {
     ApiError::new(&INVALID_PARAMETER_VALUE, message)
 }
 
-/// A page yet to be filled.
+/// An unfilled page.
 #[derive(Debug)]
 pub struct Page {
     list: List,

@@ -60,7 +60,7 @@ fn renamed(result: Value, names: &[(&str, &str)]) -> Value {
     Value::Object(members)
 }
 
-/// One value yet to be written.
+/// One value to write.
 #[derive(Clone, Copy)]
 struct Json {
     members: Members,

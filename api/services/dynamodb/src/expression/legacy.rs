@@ -1,5 +1,6 @@
-//! What there was before expressions: `Expected`, `AttributeUpdates` and their like. The Kinesis
-//! Client Library renews its leases with them. They become what expressions become.
+//! The legacy parameters that predate expressions, such as `Expected` and `AttributeUpdates`. The
+//! Kinesis Client Library renews its leases with them. They are converted to the same types as
+//! expressions.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +14,7 @@ use crate::errors::{invalid_parameters, not_in_enum};
 use crate::value::AttributeValue;
 use crate::value::wire::{self, Wire};
 
-/// What is expected of an attribute.
+/// A legacy condition on one attribute.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(rename_all = "PascalCase", default)]
 pub(crate) struct Expectation {
@@ -23,7 +24,7 @@ pub(crate) struct Expectation {
     attribute_value_list: Option<Vec<Wire>>,
 }
 
-/// What becomes of an attribute.
+/// A legacy update of one attribute.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(rename_all = "PascalCase", default)]
 pub(crate) struct AttributeUpdate {

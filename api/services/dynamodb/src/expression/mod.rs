@@ -1,5 +1,5 @@
-//! The language of expressions: conditions and filters, updates and projections. Pure, and bounded
-//! in size and depth.
+//! The expression language: conditions, filters, updates and projections. The code is pure, and
+//! expressions are bounded in size and depth.
 
 pub(crate) mod condition;
 pub(crate) mod legacy;

@@ -1,4 +1,4 @@
-//! What all kinds of expressions are read with.
+//! The parser that all kinds of expressions share.
 
 use api_wire::error::ApiError;
 use api_wire::parsing::budget;
@@ -16,12 +16,12 @@ const DEPTH_MAX: usize = 32;
 /// The memory that a token takes in a parsed expression, roughly.
 const TOKEN_BYTES: usize = 64;
 
-/// Words that stand between others and are no names.
+/// Keywords, which cannot be used as names.
 const KEYWORDS: [&str; 9] = [
     "AND", "OR", "NOT", "BETWEEN", "IN", "SET", "REMOVE", "ADD", "DELETE",
 ];
 
-/// An expression that is being read.
+/// The state of parsing one expression.
 pub(super) struct Parser<'a> {
     /// The member of the request that has it, such as `ConditionExpression`.
     member: &'static str,
@@ -68,7 +68,7 @@ impl<'a> Parser<'a> {
         invalid(format!("Invalid {}: {reason}", self.member))
     }
 
-    /// The next word does not fit.
+    /// The error for an unexpected next token.
     pub(super) fn syntax_error(&self) -> ApiError {
         let last = self.tokens.len() - 1;
         let first = self.tokens[self.at.saturating_sub(1)].start;
@@ -109,7 +109,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// Reads something that may hold others of its kind.
+    /// Parses a construct that can nest.
     pub(super) fn nested<T>(
         &mut self,
         read: impl FnOnce(&mut Parser<'a>) -> Result<T, ApiError>,
@@ -123,7 +123,7 @@ impl<'a> Parser<'a> {
         read
     }
 
-    /// One or more things with commas between them.
+    /// Parses one or more comma-separated items.
     pub(super) fn list<T>(
         &mut self,
         mut read: impl FnMut(&mut Parser<'a>) -> Result<T, ApiError>,

@@ -4,12 +4,12 @@ use std::fmt;
 
 use crate::value::{AttributeValue, Item};
 
-/// Where a value is in an item.
+/// The location of a value in an item.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Path {
     /// The attribute of the item.
     pub(crate) root: String,
-    /// The way from there.
+    /// The steps from that attribute.
     pub(crate) steps: Vec<Step>,
 }
 
@@ -22,7 +22,7 @@ pub(crate) enum Step {
     Index(usize),
 }
 
-/// There is no place for a value, as what it would be a member of does not exist.
+/// A value cannot be set because its parent does not exist.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct MissingParent;
 
@@ -45,7 +45,7 @@ impl Path {
         })
     }
 
-    /// Puts a value there. One behind the end of a list becomes its last member.
+    /// Sets the value at this path. An index past the end of a list appends.
     pub(crate) fn set(&self, item: &mut Item, value: AttributeValue) -> Result<(), MissingParent> {
         let Some((last, before)) = self.steps.split_last() else {
             item.insert(self.root.clone(), value);
@@ -64,7 +64,7 @@ impl Path {
         Ok(())
     }
 
-    /// Takes a value away, if there is one.
+    /// Removes the value, if there is one.
     pub(crate) fn remove(&self, item: &mut Item) -> Result<(), MissingParent> {
         let Some((last, before)) = self.steps.split_last() else {
             item.remove(&self.root);
@@ -93,7 +93,7 @@ impl Path {
         })
     }
 
-    /// Whether one of the two leads through the other, or they are the same.
+    /// Whether one path is a prefix of the other, or they are equal.
     pub(crate) fn overlaps(&self, other: &Path) -> bool {
         let both = self.steps.iter().zip(&other.steps);
         self.root == other.root && both.into_iter().all(|(own, other)| own == other)

@@ -1,4 +1,4 @@
-//! What stands for names and values in the expressions of a request.
+//! Placeholders for names and values in a request's expressions.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -65,7 +65,7 @@ impl Placeholders {
         Some(value)
     }
 
-    /// Checks that no expression has left one out, once all are read.
+    /// Checks that every placeholder was used. Call it after parsing all expressions.
     pub(crate) fn finish(&self) -> Result<(), ApiError> {
         let unused = |keys: Vec<&String>| {
             let keys = keys.into_iter().filter(|key| !self.used.contains(*key));

@@ -1,4 +1,4 @@
-//! Projections: the part of an item that is asked for.
+//! Projections: the part of an item to return.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +26,7 @@ pub(crate) fn read(text: &str, placeholders: &mut Placeholders) -> Result<Vec<Pa
     })
 }
 
-/// What is at these paths. Members of lists move up.
+/// The values at these paths. List elements are shifted to close gaps.
 pub(crate) fn project<'a>(item: &Item, paths: impl IntoIterator<Item = &'a Path>) -> Item {
     let mut asked: BTreeMap<&str, Vec<&[Step]>> = BTreeMap::new();
     for path in paths {
@@ -39,7 +39,7 @@ pub(crate) fn project<'a>(item: &Item, paths: impl IntoIterator<Item = &'a Path>
     found.collect()
 }
 
-/// The part of a value to which some ways lead. None if none does.
+/// The part of a value that the paths select, or `None` if they select nothing.
 fn part(value: &AttributeValue, ways: &[&[Step]]) -> Option<AttributeValue> {
     if ways.iter().any(|way| way.is_empty()) {
         return Some(value.clone());

@@ -1,6 +1,6 @@
-//! The words of an expression.
+//! The tokenizer for expressions.
 
-/// What kind of word it is.
+/// The kind of a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     /// A keyword, a function or the name of an attribute.
@@ -13,13 +13,13 @@ pub(super) enum Kind {
     Number,
     /// An operator or a bracket.
     Symbol,
-    /// What no expression has.
+    /// A character that is invalid in expressions.
     Unknown,
-    /// Behind the last one.
+    /// The end of the input.
     End,
 }
 
-/// A word and where it stands.
+/// A token and its position.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Token<'a> {
     pub(super) kind: Kind,
@@ -29,7 +29,7 @@ pub(super) struct Token<'a> {
 }
 
 impl Token<'_> {
-    /// Whether it is this keyword, however that is written.
+    /// Whether it is this keyword, ignoring case.
     pub(super) fn is_keyword(&self, keyword: &str) -> bool {
         self.kind == Kind::Word && self.text.eq_ignore_ascii_case(keyword)
     }
@@ -44,7 +44,7 @@ const SYMBOLS: [&str; 14] = [
     "<>", "<=", ">=", "<", ">", "=", "(", ")", "[", "]", ",", ".", "+", "-",
 ];
 
-/// All words, and the end.
+/// All tokens, including the end marker.
 pub(super) fn tokens(text: &str) -> Vec<Token<'_>> {
     let (mut found, mut rest) = (Vec::new(), text.trim_start());
     while !rest.is_empty() {
@@ -66,7 +66,7 @@ pub(super) fn tokens(text: &str) -> Vec<Token<'_>> {
     found
 }
 
-/// The kind and the length of the first word.
+/// The kind and the length of the first token.
 fn first(text: &str) -> (Kind, usize) {
     let is_word = |c: char| c.is_ascii_alphanumeric() || c == '_';
     let word = |text: &str| text.find(|c| !is_word(c)).unwrap_or(text.len());

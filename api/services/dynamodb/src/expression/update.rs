@@ -1,4 +1,4 @@
-//! Updates: what becomes of an item's attributes.
+//! Update expressions, which change an item's attributes.
 
 use api_wire::error::ApiError;
 
@@ -10,20 +10,20 @@ use crate::value::{AttributeValue, Item, check_memory, check_size};
 
 const MEMBER: &str = "UpdateExpression";
 
-/// What is done to an item. No two paths overlap.
+/// The changes to an item. No two paths overlap.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Update {
     /// Attributes that get a value.
     pub(crate) set: Vec<(Path, Source)>,
-    /// Attributes that go.
+    /// Attributes to remove.
     pub(crate) remove: Vec<Path>,
-    /// Numbers that grow, and sets that get members.
+    /// Numbers to increment, and sets to extend.
     pub(crate) add: Vec<(Path, AttributeValue)>,
     /// Sets that lose members.
     pub(crate) delete: Vec<(Path, AttributeValue)>,
 }
 
-/// Where a new value comes from.
+/// The source of a new value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Source {
     Value(AttributeValue),
@@ -40,7 +40,7 @@ impl Update {
         Parser::read(MEMBER, text, placeholders, sections)
     }
 
-    /// All that changes.
+    /// All paths that the update changes.
     pub(crate) fn paths(&self) -> impl Iterator<Item = &Path> {
         let set = self.set.iter().map(|(path, _)| path);
         let changed = self.add.iter().chain(&self.delete).map(|(path, _)| path);
@@ -72,7 +72,7 @@ impl Update {
                 None => {}
             }
         }
-        // The later members of a list first: the others stay where they are.
+        // Remove later list elements first, so the other indexes stay valid.
         let mut removed: Vec<&Path> = self.remove.iter().collect();
         removed.sort_by(|left, right| right.steps.cmp(&left.steps));
         for path in removed {
@@ -129,7 +129,7 @@ fn wrong_type() -> ApiError {
     invalid("An operand in the update expression has an incorrect data type")
 }
 
-/// A sum, or a set with more members. What does not exist yet counts as nothing.
+/// Adds numbers or unites sets. A missing value counts as zero or empty.
 fn add(before: Option<&AttributeValue>, more: &AttributeValue) -> Result<AttributeValue, ApiError> {
     let Some(before) = before else {
         return Ok(more.clone());
@@ -258,7 +258,7 @@ fn source(parser: &mut Parser<'_>) -> Result<Source, ApiError> {
     }
 }
 
-/// A path and what is added there, or taken away.
+/// A path and the value to add or delete there.
 fn change(parser: &mut Parser<'_>, keyword: &str) -> Result<(Path, AttributeValue), ApiError> {
     let path = parser.path()?;
     let value = parser.value()?.ok_or_else(|| parser.syntax_error())?;

@@ -1,4 +1,4 @@
-//! Capacity that a call would take on AWS. Nothing is counted by it here.
+//! The capacity that a call would consume on AWS. Millrace reports it but does not enforce it.
 
 use api_wire::error::ApiError;
 use serde::{Deserialize, Serialize};
@@ -7,14 +7,14 @@ use crate::errors::not_in_enum;
 use crate::table::TableRef;
 use crate::value::{Item, item_bytes};
 
-/// `ReturnConsumedCapacity` as it comes.
+/// The wire form of `ReturnConsumedCapacity`.
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "PascalCase", default)]
 pub(crate) struct WireCapacity {
     return_consumed_capacity: Option<String>,
 }
 
-/// Whether the caller wants to know.
+/// Whether the caller requested the consumed capacity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ShowsCapacity(bool);
 
@@ -46,7 +46,8 @@ impl ShowsCapacity {
         self.of(table, 0.5 * bytes.div_ceil(4 << 10).max(1) as f64)
     }
 
-    /// What writing an item takes: a unit for each KiB of its greater state.
+    /// The capacity that a write consumes: one unit for each KiB of the larger of the old and new
+    /// item.
     pub fn of_write(
         self,
         table: &TableRef,

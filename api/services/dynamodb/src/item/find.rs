@@ -1,4 +1,4 @@
-//! What `Query` and `Scan` have in common, and what becomes of it once the table is known.
+//! The parameters that `Query` and `Scan` share, and their resolution against a table.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ use crate::table::{Keys, Place, TableSettings};
 use crate::value::wire::{self, WireItem};
 use crate::value::{AttributeValue, Item};
 
-/// Members that both have, as they come.
+/// The wire form of the shared members.
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "PascalCase", default)]
 pub(crate) struct WireFind {
@@ -33,7 +33,7 @@ pub(crate) struct WireFind {
     key_condition_expression: Option<String>,
     expression_attribute_names: Option<BTreeMap<String, String>>,
     expression_attribute_values: Option<WireItem>,
-    /// The older language, in which each operation has a name of its own for its filter.
+    /// The legacy filter, which has a different name in each operation.
     #[serde(alias = "ScanFilter")]
     query_filter: Option<BTreeMap<String, Expectation>>,
     key_conditions: Option<BTreeMap<String, Expectation>>,
@@ -41,28 +41,28 @@ pub(crate) struct WireFind {
     capacity: WireCapacity,
 }
 
-/// Items that are looked for.
+/// The parameters of a query or scan.
 #[derive(Debug)]
 pub struct Find {
-    /// The index that has them, if not the table itself.
+    /// The index to read, or `None` for the table itself.
     pub(crate) index: Option<String>,
-    /// Only the keys of queries say more than where to look.
+    /// The key condition. Only queries have one.
     pub(crate) keys: Option<Condition>,
     pub(crate) filter: Option<Condition>,
     /// None for all attributes.
     pub(crate) projection: Option<Vec<Path>>,
     pub(crate) only_counts: bool,
-    /// Items that are looked at, at most.
+    /// The maximum number of items to evaluate.
     pub(crate) limit: Option<usize>,
     pub(crate) after: Option<Item>,
     pub(crate) is_consistent: bool,
     pub(crate) is_backward: bool,
-    /// Which part of how many a scan is for.
+    /// A parallel scan's segment and total number of segments.
     pub(crate) segment: Option<(u32, u32)>,
     pub(crate) capacity: ShowsCapacity,
 }
 
-/// Where to look: the first and the last place.
+/// The range of places to search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Places {
     /// The first one.
@@ -72,7 +72,7 @@ pub struct Places {
 }
 
 impl Places {
-    /// Those behind one of them.
+    /// The part of the range after `place`.
     pub fn after(self, place: Place) -> Option<Places> {
         let next = u128::from_be_bytes(place).checked_add(1)?;
         let first = self.first.max(next.to_be_bytes());
@@ -147,18 +147,18 @@ impl WireFind {
 }
 
 impl Find {
-    /// How many items one page has, at most.
+    /// The maximum number of items in a page.
     pub fn limit(&self) -> Option<usize> {
         self.limit
     }
 
-    /// Whether the table has the index that has the items, if it is not the table itself.
+    /// Whether the table has the requested index, if one is requested.
     pub fn has_index(&self, settings: &TableSettings) -> bool {
         let index = self.index.as_ref();
         index.is_none_or(|name| settings.index(name).is_ok())
     }
 
-    /// The keys by which the items are looked for: the table's, or those of the index.
+    /// The keys to search by: the table's or the index's.
     pub(crate) fn keys_in(&self, settings: &TableSettings) -> Result<Keys, ApiError> {
         let Some(name) = &self.index else {
             return settings.keys();
@@ -173,7 +173,7 @@ impl Find {
         settings.keys_of(index)
     }
 
-    /// Where the items are that it may find.
+    /// The range of places that may hold matching items.
     ///
     /// # Errors
     /// If it does not fit the table.
@@ -195,7 +195,7 @@ impl Find {
             let Some(end) = begin(segment + 1).checked_sub(1) else {
                 return Ok(None);
             };
-            // What begins behind the last place has none.
+            // A segment that starts after the last place is empty.
             let (Ok(begin), Ok(end)) = (u32::try_from(begin(segment)), u32::try_from(end)) else {
                 return Ok(None);
             };
@@ -216,8 +216,7 @@ impl Find {
     }
 }
 
-/// The value that a query has for the partition key. Beside it there may be one condition for the
-/// sort key.
+/// A query's partition key value. The query may also have one condition on the sort key.
 fn partition<'a>(condition: &'a Condition, keys: &Keys) -> Result<&'a AttributeValue, ApiError> {
     let conditions = match condition {
         Condition::All(conditions) => &conditions[..],
@@ -266,7 +265,7 @@ fn missed(keys: &Keys, has_partition: bool) -> ApiError {
     invalid(format!("Query condition missed key schema element: {name}"))
 }
 
-/// The filter of a query is for what keys do not say.
+/// A query's filter may not refer to key attributes.
 fn check_filter(filter: &Condition, keys: &Keys) -> Result<(), ApiError> {
     match keys.names().find(|name| filter.depends_on(name)) {
         Some(name) => Err(invalid(format!(

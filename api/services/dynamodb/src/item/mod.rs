@@ -1,4 +1,4 @@
-//! Items: how they are written, and how they are found.
+//! Writing and finding items.
 
 pub(crate) mod capacity;
 pub(crate) mod find;
@@ -23,20 +23,20 @@ pub struct WriteInput {
     pub table: TableRef,
     /// The write.
     pub write: Write,
-    /// What to answer.
+    /// The attributes to return.
     pub returns: ReturnValues,
-    /// Whether to say what it took.
+    /// Whether to return the consumed capacity.
     pub capacity: ShowsCapacity,
 }
 
-/// What these three answer.
+/// The output of `PutItem`, `UpdateItem` and `DeleteItem`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct WriteOutput {
-    /// The attributes that were asked for.
+    /// The attributes that were requested.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub attributes: Option<Item>,
-    /// What it took.
+    /// The consumed capacity.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub consumed_capacity: Option<ConsumedCapacity>,
 }

@@ -19,7 +19,7 @@ const BYTES_MAX: usize = 1 << 20;
 /// They also stop at this much JSON, which only items of many tiny values reach first.
 const JSON_BYTES_MAX: usize = 4 << 20;
 
-/// What `Query` and `Scan` answer.
+/// The output of `Query` and `Scan`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct Page {
@@ -133,7 +133,7 @@ impl Pager<'_> {
         }
     }
 
-    /// The page. `more` says whether there are items behind those that were added.
+    /// The page. `more` says whether there are items after those that were added.
     pub fn finish(self, table: &TableRef, more: bool) -> Page {
         let mut entries: Vec<Entry> = self.entries.into_values().collect();
         if self.find.is_backward {

@@ -1,5 +1,5 @@
-//! What requests that write an item have in common: conditions and updates in either language, and
-//! what is to be answered.
+//! The parameters that item writes share: conditions and updates in expression or legacy form, and
+//! return values.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use crate::expression::placeholders::Placeholders;
 use crate::expression::update::Update;
 use crate::value::wire::WireItem;
 
-/// These members as they come.
+/// The wire form of the shared members.
 #[derive(Debug, Default, Deserialize)]
 #[serde(rename_all = "PascalCase", default)]
 pub(crate) struct Parameters {
@@ -28,7 +28,7 @@ pub(crate) struct Parameters {
     return_values_on_condition_check_failure: Option<String>,
 }
 
-/// The same, read.
+/// The parsed members.
 pub(crate) struct Checked {
     pub(crate) condition: Option<Condition>,
     pub(crate) update: Option<Update>,
@@ -89,7 +89,7 @@ impl Parameters {
     }
 }
 
-/// Rejects a request that speaks both languages.
+/// Rejects a request that mixes legacy parameters and expressions.
 pub(crate) fn check_mix(older: &[(&str, bool)], newer: &[(&str, bool)]) -> Result<(), ApiError> {
     let used = |members: &[(&str, bool)]| {
         let used = members.iter().filter(|(_, is_used)| *is_used);

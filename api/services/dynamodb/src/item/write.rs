@@ -1,4 +1,4 @@
-//! What a write does to an item.
+//! The effect of a write on an item.
 
 use api_wire::error::ApiError;
 
@@ -12,45 +12,45 @@ use crate::value::Item;
 /// A write of one item.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Write {
-    /// What it does.
+    /// The action.
     pub action: Action,
-    /// What the item must be for it.
+    /// The condition that the item must satisfy.
     pub condition: Option<Condition>,
-    /// Whether the caller wants to see an item that is not so.
+    /// Whether to return the item if the condition fails.
     pub shows_item: bool,
 }
 
-/// What becomes of an item.
+/// The action of a write.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
-    /// It is this one.
+    /// Replaces the item with this one.
     Put(Item),
-    /// The item of this key changes, or comes.
+    /// Updates or creates the item with this key.
     Update(Item, Update),
-    /// The item of this key goes.
+    /// Deletes the item with this key.
     Delete(Item),
-    /// The item of this key stays.
+    /// Only checks the item with this key.
     Check(Item),
 }
 
-/// Which attributes a write answers.
+/// The attributes that a write returns.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ReturnValues {
     /// None.
     #[default]
     None,
-    /// The item from before.
+    /// The item before the write.
     AllOld,
-    /// What was updated, from before.
+    /// The old values of the updated attributes.
     UpdatedOld,
-    /// The item as it is now.
+    /// The item after the write.
     AllNew,
-    /// What was updated, as it is now.
+    /// The new values of the updated attributes.
     UpdatedNew,
 }
 
 impl Write {
-    /// Checks the key of the item, and gives it.
+    /// Checks and returns the item's key.
     ///
     /// # Errors
     /// If it does not fit the table.

@@ -25,20 +25,20 @@ pub mod batch_get_item {
     /// The items of one reply have at most 16 MiB, as on AWS. They are measured as JSON.
     const BYTES_MAX: usize = 16 << 20;
 
-    /// Items that are asked for.
+    /// The requested items.
     #[derive(Debug)]
     pub struct Input {
         /// By table.
         pub tables: Vec<Asked>,
     }
 
-    /// Items of a table that are asked for.
+    /// The requested items of one table.
     #[derive(Debug)]
     pub struct Asked {
         pub table: TableRef,
         /// The items' keys.
         pub keys: Vec<Item>,
-        /// As the request names the table.
+        /// The table's name as the request gives it.
         name: String,
         shown: Shown,
         options: Options,
@@ -100,7 +100,7 @@ pub mod batch_get_item {
         }
     }
 
-    /// The items that there are.
+    /// The items that exist.
     #[derive(Debug, Default, Serialize)]
     #[serde(rename_all = "PascalCase")]
     pub struct Output {
@@ -151,7 +151,7 @@ pub mod batch_write_item {
     /// Writes of one request.
     const WRITES_MAX: usize = 25;
 
-    /// Items that are to come or to go, each for itself.
+    /// Independent puts and deletes.
     #[derive(Debug)]
     pub struct Input {
         /// By table.
@@ -210,7 +210,7 @@ pub mod batch_write_item {
         }
     }
 
-    /// All is done.
+    /// The output after all writes were applied.
     #[derive(Debug, Default, Serialize)]
     #[serde(rename_all = "PascalCase")]
     pub struct Output {

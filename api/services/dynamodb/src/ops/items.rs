@@ -23,7 +23,7 @@ use crate::value::{Item, item_bytes};
 pub mod get_item {
     use super::*;
 
-    /// An item that is asked for.
+    /// The requested item.
     #[derive(Debug)]
     pub struct Input {
         pub table: TableRef,
@@ -44,7 +44,7 @@ pub mod get_item {
         capacity: WireCapacity,
     }
 
-    /// Which attributes are asked for, as it comes.
+    /// The wire form of the projection.
     #[derive(Clone, Debug, Default, Deserialize, Serialize)]
     #[serde(rename_all = "PascalCase", default)]
     pub(crate) struct WireShown {
@@ -56,7 +56,7 @@ pub mod get_item {
         expression_attribute_names: Option<BTreeMap<String, String>>,
     }
 
-    /// Which attributes are asked for; none for all.
+    /// The attributes to return, or `None` for all.
     #[derive(Clone, Debug, Default)]
     pub(crate) struct Shown(Option<Vec<Path>>);
 
@@ -119,7 +119,7 @@ pub mod get_item {
     }
 
     impl Output {
-        /// What was found.
+        /// Builds the output from the item, if one was found.
         pub fn new(input: &Input, item: Option<Item>) -> Output {
             let bytes = item.as_ref().map_or(0, item_bytes);
             Output {
@@ -134,7 +134,7 @@ pub mod get_item {
 pub mod put_item {
     use super::*;
 
-    /// An item that is to be written.
+    /// The item to write.
     #[derive(Debug)]
     pub struct Input(pub WriteInput);
 
@@ -174,7 +174,7 @@ pub mod put_item {
         }
     }
 
-    /// The attributes that were asked for.
+    /// The attributes that were requested.
     pub type Output = WriteOutput;
 }
 
@@ -182,7 +182,7 @@ pub mod put_item {
 pub mod update_item {
     use super::*;
 
-    /// An item that is to change.
+    /// The item to update.
     #[derive(Debug)]
     pub struct Input(pub WriteInput);
 
@@ -222,7 +222,7 @@ pub mod update_item {
         }
     }
 
-    /// The attributes that were asked for.
+    /// The attributes that were requested.
     pub type Output = WriteOutput;
 }
 
@@ -230,7 +230,7 @@ pub mod update_item {
 pub mod delete_item {
     use super::*;
 
-    /// An item that is to go.
+    /// The item to delete.
     #[derive(Debug)]
     pub struct Input(pub WriteInput);
 
@@ -270,6 +270,6 @@ pub mod delete_item {
         }
     }
 
-    /// The attributes that were asked for.
+    /// The attributes that were requested.
     pub type Output = WriteOutput;
 }

@@ -1,5 +1,5 @@
-//! A module for each operation, in files by subject. Each has an `Input` and an `Output`. `Wire`
-//! is the request before it is checked.
+//! One module per operation, grouped into files by subject. Each has an `Input` and an `Output`.
+//! `Wire` is the request before it is checked.
 
 #![allow(missing_docs, reason = "these names mean the same in every operation")]
 

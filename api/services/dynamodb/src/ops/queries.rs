@@ -16,11 +16,11 @@ use crate::table::TableRef;
 pub mod query {
     use super::*;
 
-    /// Items of one partition key that are asked for.
+    /// A query for the items of one partition key.
     #[derive(Debug)]
     pub struct Input {
         pub table: TableRef,
-        /// What is looked for.
+        /// The search parameters.
         pub find: Find,
     }
 
@@ -61,14 +61,14 @@ pub mod query {
 pub mod scan {
     use super::*;
 
-    /// Parts into which a scan may be divided.
+    /// The maximum number of segments in a scan.
     const SEGMENTS_MAX: u32 = 1_000_000;
 
-    /// Any items that are asked for.
+    /// A scan of a table or an index.
     #[derive(Debug)]
     pub struct Input {
         pub table: TableRef,
-        /// What is looked for.
+        /// The search parameters.
         pub find: Find,
     }
 

@@ -16,7 +16,7 @@ pub mod describe_time_to_live {
 
     pub use crate::describe_table::Input;
 
-    /// The attribute that says when an item ends.
+    /// The attribute that holds an item's expiry time.
     #[derive(Debug, Serialize)]
     #[serde(rename_all = "PascalCase")]
     pub struct Output {
@@ -32,7 +32,7 @@ pub mod describe_time_to_live {
     }
 
     impl Output {
-        /// What a table's settings say.
+        /// Builds the output from a table's settings.
         pub fn new(settings: &TableSettings) -> Output {
             let attribute_name = settings.time_to_live.clone();
             let status = if attribute_name.is_some() {
@@ -68,7 +68,7 @@ pub mod update_time_to_live {
         time_to_live_specification: Option<Specification>,
     }
 
-    /// The setting as it comes, and as it is answered.
+    /// The wire form of the setting, in requests and responses.
     #[derive(Clone, Debug, Serialize, Deserialize)]
     #[serde(rename_all = "PascalCase")]
     struct Specification {
@@ -96,7 +96,7 @@ pub mod update_time_to_live {
         /// Changes a table's settings.
         ///
         /// # Errors
-        /// If they are so already, or another attribute has the time.
+        /// If the setting already has this value, or another attribute holds the expiry time.
         pub fn change(&self, settings: &mut TableSettings) -> Result<(), ApiError> {
             let (name, before) = (&self.specification.attribute_name, &settings.time_to_live);
             settings.time_to_live = match (before, self.specification.enabled) {
@@ -115,7 +115,7 @@ pub mod update_time_to_live {
             Ok(())
         }
 
-        /// What is answered then.
+        /// The output after the change.
         pub fn output(self) -> Output {
             Output {
                 time_to_live_specification: self.specification,
@@ -137,7 +137,7 @@ pub mod describe_continuous_backups {
 
     pub use crate::describe_table::Input;
 
-    /// What is kept of the setting. There are no backups.
+    /// The stored setting. There are no backups.
     #[derive(Debug, Serialize)]
     #[serde(rename_all = "PascalCase")]
     pub struct Output {
@@ -160,7 +160,7 @@ pub mod describe_continuous_backups {
     }
 
     impl Output {
-        /// What a table's settings say.
+        /// Builds the output from a table's settings.
         pub fn new(settings: &TableSettings) -> Output {
             let is_on = settings.recovery_days.is_some();
             Output {
@@ -176,18 +176,18 @@ pub mod describe_continuous_backups {
     }
 }
 
-/// `UpdateContinuousBackups`. The setting is kept and shown; there are no backups.
+/// `UpdateContinuousBackups`. The setting is stored and returned; there are no backups.
 pub mod update_continuous_backups {
     use super::*;
 
-    /// Days for which a table can be restored, if a request does not say.
+    /// The default recovery period in days.
     const DAYS: u32 = 35;
 
     /// A table's new setting.
     #[derive(Debug)]
     pub struct Input {
         pub table: TableRef,
-        /// For how many days it can be restored; none to switch that off.
+        /// The recovery period in days, or `None` to disable recovery.
         pub recovery_days: Option<u32>,
     }
 
@@ -198,7 +198,7 @@ pub mod update_continuous_backups {
         point_in_time_recovery_specification: Option<Specification>,
     }
 
-    /// The setting as it comes.
+    /// The wire form of the setting.
     #[derive(Debug, Deserialize)]
     #[serde(rename_all = "PascalCase")]
     struct Specification {

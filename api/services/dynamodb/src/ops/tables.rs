@@ -57,7 +57,7 @@ pub mod create_table {
         tags: Vec<Tag>,
     }
 
-    /// Whether changes are to be published, as it comes.
+    /// The wire form of a table's stream setting.
     #[derive(Debug, Deserialize)]
     #[serde(rename_all = "PascalCase")]
     pub(crate) struct StreamSpecification {
@@ -66,7 +66,7 @@ pub mod create_table {
     }
 
     impl StreamSpecification {
-        /// Nobody would read what is published.
+        /// Rejects an enabled stream, because nothing could read it.
         pub(crate) fn check(specification: Option<&Self>) -> Result<(), ApiError> {
             match specification.is_some_and(|specification| specification.stream_enabled) {
                 true => Err(invalid_parameters("Streams of tables are not served here")),
@@ -82,7 +82,7 @@ pub mod create_table {
         })
     }
 
-    /// The capacity of a table; none if it is paid by request.
+    /// The capacity of a table; `None` if it is billed per request.
     pub(crate) fn throughput(
         billing_mode: Option<&str>,
         throughput: Option<Throughput>,
@@ -152,7 +152,7 @@ pub mod create_table {
     #[derive(Debug, Serialize)]
     #[serde(rename_all = "PascalCase")]
     pub struct Output {
-        /// As it is.
+        /// The table's description.
         pub table_description: TableDescription,
     }
 }
@@ -190,7 +190,7 @@ pub mod describe_table {
     #[derive(Debug, Serialize)]
     #[serde(rename_all = "PascalCase")]
     pub struct Output {
-        /// As it is.
+        /// The table's description.
         pub table: TableDescription,
     }
 }
@@ -199,13 +199,13 @@ pub mod describe_table {
 pub mod list_tables {
     use super::*;
 
-    /// Names of a page.
+    /// The maximum number of names in a page.
     const PAGE_LENGTH: usize = 100;
 
-    /// Tables that are asked for.
+    /// The page of tables to list.
     #[derive(Debug)]
     pub struct Input {
-        /// Only those behind this name.
+        /// The list starts after this name.
         pub after: Option<String>,
         /// The maximum number of tables to return.
         pub limit: usize,
@@ -245,7 +245,7 @@ pub mod list_tables {
     }
 
     impl Output {
-        /// A page of these names, of which there is one more if there is a next page.
+        /// Builds a page. `names` has one extra name if there is a next page.
         pub fn new(input: &Input, mut names: Vec<String>) -> Output {
             let more = names.len() > input.limit;
             names.truncate(input.limit);
@@ -263,11 +263,11 @@ pub mod delete_table {
 
     pub use crate::describe_table::Input;
 
-    /// The table that is gone.
+    /// The deleted table.
     #[derive(Debug, Serialize)]
     #[serde(rename_all = "PascalCase")]
     pub struct Output {
-        /// As it was.
+        /// The table's last description.
         pub table_description: TableDescription,
     }
 }

@@ -44,7 +44,7 @@ pub mod tag_resource {
         }
     }
 
-    /// Nothing more to say.
+    /// An empty output.
     pub type Output = crate::Done;
 }
 
@@ -52,7 +52,7 @@ pub mod tag_resource {
 pub mod untag_resource {
     use super::*;
 
-    /// Tags that a table is to lose.
+    /// The tags to remove from a table.
     #[derive(Debug)]
     pub struct Input {
         pub table: TableRef,
@@ -83,7 +83,7 @@ pub mod untag_resource {
         }
     }
 
-    /// Nothing more to say.
+    /// An empty output.
     pub type Output = crate::Done;
 }
 
@@ -125,7 +125,7 @@ pub mod list_tags_of_resource {
     }
 
     impl Output {
-        /// These tags.
+        /// Builds the output from these tags.
         pub fn new(tags: Tags) -> Output {
             Output {
                 tags: to_list(tags),

@@ -21,14 +21,14 @@ use crate::value::wire::{self, WireItem};
 pub mod transact_get_items {
     use super::*;
 
-    /// Items that are asked for as they are at one moment.
+    /// The items to read from one consistent snapshot.
     #[derive(Debug)]
     pub struct Input {
         /// The items.
         pub items: Vec<Asked>,
     }
 
-    /// An item that is asked for.
+    /// A requested item.
     #[derive(Debug)]
     pub struct Asked {
         /// Its table.
@@ -123,7 +123,7 @@ pub mod transact_write_items {
     /// Writes of one transaction.
     pub(crate) const WRITES_MAX: usize = 100;
 
-    /// Writes that are done all together, or not at all.
+    /// Writes that are applied atomically.
     #[derive(Debug)]
     pub struct Input {
         /// Each with its table.
@@ -139,7 +139,7 @@ pub mod transact_write_items {
         client_request_token: Option<String>,
     }
 
-    /// One of these is there.
+    /// Exactly one of these members must be set.
     #[derive(Debug, Deserialize)]
     #[serde(rename_all = "PascalCase")]
     struct WireItems {
@@ -216,6 +216,6 @@ pub mod transact_write_items {
         }
     }
 
-    /// Nothing more to say.
+    /// An empty output.
     pub type Output = crate::Done;
 }

@@ -34,7 +34,7 @@ pub struct Wire {
     changes: Changes,
 }
 
-/// The changes. What is missing stays as it is.
+/// The changes. Omitted settings stay unchanged.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct Changes {
@@ -52,7 +52,7 @@ struct Changes {
     deletion_protection_enabled: Option<bool>,
 }
 
-/// What becomes of one index.
+/// The change to one index.
 #[derive(Clone, Debug, Deserialize)]
 enum IndexUpdate {
     Create(Index),

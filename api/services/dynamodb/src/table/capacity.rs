@@ -1,4 +1,4 @@
-//! The capacity of a table or a global index. It is kept and shown, and limits nothing.
+//! The capacity of a table or a global index. It is stored and returned, but not enforced.
 
 use api_wire::error::ApiError;
 use serde::{Deserialize, Serialize};

@@ -9,7 +9,7 @@ use super::keys::{AttributeDefinition, KeySchemaElement};
 use super::name::TableRef;
 use super::settings::TableSettings;
 
-/// A table, and what it has.
+/// The item count and size of a table.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Contents {
     /// Its items.
@@ -142,7 +142,7 @@ impl TableDescription {
         }
     }
 
-    /// The same of a table that was just deleted.
+    /// Marks the description as that of a table that was just deleted.
     pub fn deleted(mut self) -> TableDescription {
         self.table_status = "DELETING";
         self

@@ -1,4 +1,4 @@
-//! The KMS key of a table. It is kept and shown, and changes nothing on disk.
+//! The KMS key of a table. It is stored and returned, but changes nothing on disk.
 
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
@@ -12,7 +12,7 @@ const DEFAULT_KEY: &str = "alias/aws/dynamodb";
 /// KMS's limit for the id of a key.
 const KEY_BYTES_MAX: usize = 2_048;
 
-/// `SSESpecification` as it comes.
+/// The wire form of `SSESpecification`.
 #[derive(Clone, Debug, Deserialize)]
 pub(crate) struct SseSpecification {
     #[serde(rename = "Enabled")]

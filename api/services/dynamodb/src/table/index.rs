@@ -15,23 +15,23 @@ use crate::expression::path::Path;
 pub struct Index {
     /// Its name.
     pub index_name: String,
-    /// What its items are found by.
+    /// The index's key attributes.
     pub key_schema: Vec<KeySchemaElement>,
-    /// Which attributes it shows.
+    /// The projected attributes.
     #[serde(default)]
     pub projection: Projection,
-    /// Kept and shown only.
+    /// Only stored and returned.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub provisioned_throughput: Option<Throughput>,
-    /// Kept and shown only.
+    /// Only stored and returned.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) on_demand_throughput: Option<OnDemand>,
-    /// Kept and shown only.
+    /// Only stored and returned.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) warm_throughput: Option<Warm>,
 }
 
-/// Which attributes an index shows.
+/// The attributes that an index projects.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct Projection {
@@ -62,7 +62,7 @@ impl Index {
         }
     }
 
-    /// What it shows of an item, given the names of all keys. None if that is everything.
+    /// The projected attributes, given the names of all keys. `None` means all attributes.
     pub(crate) fn shown<'a>(&'a self, keys: impl Iterator<Item = &'a str>) -> Option<Vec<Path>> {
         let others = match self.projection.projection_type.as_deref() {
             Some("KEYS_ONLY") => &[][..],

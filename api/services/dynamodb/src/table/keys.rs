@@ -1,4 +1,4 @@
-//! Primary keys: which attributes they are made of, and where an item is by its key.
+//! Primary keys: their attributes, and the mapping from a key to an item's place.
 
 use api_wire::error::ApiError;
 use serde::{Deserialize, Serialize};
@@ -7,7 +7,7 @@ use sha2::{Digest, Sha256};
 use crate::errors::{invalid, invalid_parameters, length_not_within};
 use crate::value::{AttributeValue, Item};
 
-/// The greatest size of a partition key's value, and of a sort key's, in bytes.
+/// The maximum size of a partition key's value, and of a sort key's, in bytes.
 const VALUE_BYTES_MAX: [usize; 2] = [2_048, 1_024];
 /// The part of an item's place that its partition key decides, in bytes.
 const PARTITION_BYTES: usize = 4;
@@ -36,7 +36,7 @@ pub struct KeySchemaElement {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Keys(Vec<AttributeDefinition>);
 
-/// Where an item is among those of its table. Items with the same partition key are side by side.
+/// An item's position in its table. Items with the same partition key are adjacent.
 pub type Place = [u8; 16];
 
 impl Keys {
@@ -96,7 +96,8 @@ impl Keys {
         self.names().nth(1)
     }
 
-    /// The key of an item. None if it lacks a part, as items may that are not in an index.
+    /// The key of an item. `None` if a key attribute is missing, as for items that are not in an
+    /// index.
     pub(crate) fn of_item(&self, item: &Item) -> Option<Item> {
         let parts = self.0.iter().map(|part| {
             let value = item.get(&part.attribute_name)?;
@@ -167,7 +168,7 @@ impl Keys {
         Ok(())
     }
 
-    /// Checks the types of the attributes of an index, of which an item may have any.
+    /// Checks the types of an item's index key attributes. Each may be absent.
     pub(super) fn check_index(&self, index: &str, item: &Item) -> Result<(), ApiError> {
         for part in &self.0 {
             let name = &part.attribute_name;
@@ -182,7 +183,7 @@ impl Keys {
         Ok(())
     }
 
-    /// Where the item of a valid key is.
+    /// The place of the item with this valid key.
     pub fn place(&self, key: &Item) -> Place {
         let mut place = Place::default();
         let mut digest = Sha256::new();

@@ -7,15 +7,15 @@ use api_wire::types::{AccountId, Region};
 
 use crate::errors::{self, missing, violation};
 
-/// What stands before a table's name in its ARN.
+/// The prefix of a table's name in its ARN.
 const PREFIX: &str = "table/";
 
 /// A table, which need not exist.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct TableRef {
-    /// Where it is.
+    /// The table's region.
     pub region: Region,
-    /// Whose it is.
+    /// The table's owner.
     pub account: AccountId,
     /// `table/` and its name, as its ARN has it.
     resource: String,

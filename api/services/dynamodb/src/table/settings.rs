@@ -1,4 +1,4 @@
-//! What the catalog keeps of a table.
+//! The table settings that the catalog stores.
 
 use std::collections::BTreeMap;
 
@@ -25,7 +25,7 @@ const EXPIRY_AGE_MAX_SECONDS: u64 = (5 * 365 + 1) * 86_400;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct TableSettings {
-    /// What tells it from earlier tables of its name.
+    /// The id that distinguishes it from earlier tables with the same name.
     #[serde(default)]
     pub(crate) table_id: Option<String>,
     /// The types of all attributes that keys use.
@@ -38,34 +38,34 @@ pub struct TableSettings {
     /// Indexes with any keys.
     #[serde(default)]
     pub global_secondary_indexes: Vec<Index>,
-    /// Kept and shown only. None if the table is paid by request.
+    /// Only stored and returned. None if the table is billed per request.
     #[serde(default)]
     pub provisioned_throughput: Option<Throughput>,
-    /// Kept and shown only.
+    /// Only stored and returned.
     #[serde(default)]
     pub(crate) on_demand_throughput: Option<OnDemand>,
-    /// Kept and shown only.
+    /// Only stored and returned.
     #[serde(default)]
     pub(crate) warm_throughput: Option<Warm>,
-    /// The id, alias or ARN of a KMS key. Kept and shown only.
+    /// The id, alias or ARN of a KMS key. Only stored and returned.
     #[serde(default)]
     pub(crate) kms_key: Option<String>,
-    /// Kept and shown only.
+    /// Only stored and returned.
     #[serde(default)]
     pub table_class: Option<String>,
     /// Whether the table cannot be deleted.
     #[serde(default)]
     pub deletion_protection_enabled: bool,
-    /// The attribute that says when an item ends, in seconds since the Unix epoch.
+    /// The attribute that holds an item's expiry time, in seconds since the Unix epoch.
     #[serde(default)]
     pub time_to_live: Option<String>,
-    /// For how many days the table could be restored. Kept and shown only.
+    /// The recovery period in days. Only stored and returned.
     #[serde(default)]
     pub recovery_days: Option<u32>,
 }
 
 impl TableSettings {
-    /// The same of a table with this id.
+    /// Sets the table id.
     pub fn with_id(self, id: MessageId) -> TableSettings {
         TableSettings {
             table_id: Some(id.to_string()),
@@ -75,7 +75,7 @@ impl TableSettings {
 
     /// The attributes that the catalog keeps: each member as JSON.
     pub fn into_attributes(self) -> BTreeMap<String, String> {
-        // Texts, numbers and lists of them have a form in JSON.
+        // Strings, numbers and lists of them always serialize to JSON.
         let members = match serde_json::to_value(self) {
             Ok(Value::Object(members)) => members,
             _ => Map::new(),
@@ -84,7 +84,7 @@ impl TableSettings {
         members.map(|(name, value)| (name, value.to_string())).collect()
     }
 
-    /// The reverse. None if a later version wrote something else.
+    /// Parses the catalog's attributes. Returns `None` if a later version wrote an unknown format.
     pub fn of(attributes: &BTreeMap<String, String>) -> Option<TableSettings> {
         let members = attributes.iter();
         let members = members.map(|(name, value)| {

@@ -23,28 +23,28 @@ const ITEM_MEMORY_MAX: usize = 2 << 20;
 const ENTRY_BYTES: usize = size_of::<(String, AttributeValue)>();
 const MAP_BYTES: usize = 11 * ENTRY_BYTES;
 
-/// The value of an attribute. Members of sets are in their order.
+/// The value of an attribute. Sets are sorted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AttributeValue {
-    /// A text.
+    /// A string.
     S(String),
     /// A number.
     N(Number),
     /// Bytes.
     B(Vec<u8>),
-    /// A set of texts.
+    /// A set of strings.
     SS(Vec<String>),
     /// A set of numbers.
     NS(Vec<Number>),
     /// A set of byte strings.
     BS(Vec<Vec<u8>>),
-    /// Attributes.
+    /// A map.
     M(Item),
     /// A list.
     L(Vec<AttributeValue>),
     /// True or false.
     Bool(bool),
-    /// Nothing.
+    /// The null value.
     Null,
 }
 
@@ -68,7 +68,7 @@ impl AttributeValue {
         }
     }
 
-    /// Which of two values is the greater one, if they have one type, and that has an order.
+    /// Compares two values, if they have the same type and that type is ordered.
     pub(crate) fn order(&self, other: &AttributeValue) -> Option<Ordering> {
         match (self, other) {
             (AttributeValue::S(left), AttributeValue::S(right)) => Some(left.cmp(right)),
@@ -98,7 +98,7 @@ impl AttributeValue {
         (1 + children) * size_of::<Self>() + self.bytes()
     }
 
-    /// What it counts for in an item's size.
+    /// Its contribution to an item's size.
     pub(crate) fn bytes(&self) -> usize {
         match self {
             AttributeValue::S(text) => text.len(),
@@ -148,16 +148,16 @@ pub(crate) fn check_limits(item: &Item) -> Result<(), ApiError> {
     check_memory(2 * item_text(item).len())
 }
 
-/// An item as text, which [`read_item`] reads.
+/// Serializes an item for [`read_item`].
 pub fn item_text(item: &Item) -> Vec<u8> {
-    // Names are texts, so that every item has a form in JSON.
+    // Names are strings, so every item serializes to JSON.
     serde_json::to_vec(item).unwrap_or_default()
 }
 
-/// The reverse.
+/// Parses a serialized item.
 ///
 /// # Errors
-/// If it is no item.
+/// If the input is not an item.
 pub fn read_item(text: &[u8]) -> Result<Item, ApiError> {
     let read = serde_json::from_slice(text);
     let read =

@@ -13,16 +13,16 @@ const DIGITS_MAX: usize = 38;
 const EXPONENT_MAX: i64 = 126;
 /// The least positive number is 10 to the power before this one.
 const EXPONENT_MIN: i64 = -129;
-/// No number needs a longer text; one with thousands of zeros is rejected.
+/// No number needs a longer string. One with thousands of zeros is rejected.
 const TEXT_BYTES_MAX: usize = 512;
 
 /// A number. Equal ones are the same, however they were written.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Number {
     is_negative: bool,
-    /// From the first to the last that is no zero; none if the number is 0.
+    /// The digits without leading and trailing zeros. Empty if the number is 0.
     digits: Vec<u8>,
-    /// Where the decimal point is: the number is `0.<digits>` times 10 to this power.
+    /// The position of the decimal point: the number is `0.<digits>` times 10 to this power.
     exponent: i64,
 }
 
@@ -30,7 +30,7 @@ impl Number {
     /// Reads a number such as `-12`, `0.5` or `1.5E+10`.
     ///
     /// # Errors
-    /// `ValidationException` if the text is not a number, or the number is out of range.
+    /// `ValidationException` if the string is not a number, or the number is out of range.
     pub(crate) fn parse(text: &str) -> Result<Number, ApiError> {
         let none = || {
             invalid(format!(
@@ -101,7 +101,7 @@ impl Number {
             Ordering::Less => (other, self),
             _ => (self, other),
         };
-        // One digit more, for what is carried.
+        // One extra digit for the carry.
         let point = greater.exponent + 1;
         let end = |number: &Number| number.exponent - number.digits.len() as i64;
         let len = (point - end(greater).min(end(less))) as usize;
@@ -132,7 +132,7 @@ impl Number {
         })
     }
 
-    /// So many digits, of which the first stands before `point`.
+    /// The digits padded with zeros to `len`, aligned to the exponent `point`.
     fn padded(&self, point: i64, len: usize) -> Vec<u8> {
         let mut digits = vec![0; (point - self.exponent) as usize];
         digits.extend(&self.digits);
@@ -149,7 +149,7 @@ impl Number {
         order.then_with(|| self.digits.cmp(&other.digits))
     }
 
-    /// What it counts for in an item's size.
+    /// Its contribution to an item's size.
     pub(super) fn bytes(&self) -> usize {
         self.digits.len().div_ceil(2) + 1 + usize::from(self.is_negative)
     }

@@ -1,4 +1,4 @@
-//! Attribute values as AWS JSON has them: an object with one member, whose name is the type.
+//! Attribute values in AWS JSON: an object with one member, whose name is the type.
 
 use std::collections::BTreeMap;
 
@@ -12,8 +12,8 @@ use super::number::Number;
 use super::{AttributeValue, DEPTH_MAX, Item};
 use crate::errors::{invalid, invalid_parameters};
 
-/// An attribute value as it comes, unchecked. It is a sixth the size of its [`Members`], so that
-/// long lists fit the budget of a request.
+/// An unchecked attribute value. It is a sixth the size of its [`Members`], so that long lists fit
+/// the budget of a request.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(from = "Members")]
 pub(crate) enum Wire {
@@ -82,7 +82,7 @@ impl From<Members> for Wire {
     }
 }
 
-/// Attributes as they come.
+/// Unchecked attributes.
 pub(crate) type WireItem = BTreeMap<String, Wire>;
 
 /// Checks attributes.
@@ -141,7 +141,7 @@ fn binary(text: &str) -> Result<Vec<u8>, ApiError> {
     bytes.map_err(|_| invalid("The parameter cannot be converted to a binary value: no base64"))
 }
 
-/// Members of a set in their order. The article is AWS's.
+/// Sorts the members of a set. The article in the error message is AWS's.
 fn set<T: Ord>(
     kind: &str,
     texts: Vec<String>,

@@ -1,4 +1,4 @@
-//! Rejections that are about consumers with enhanced fan-out.
+//! Errors about consumers with enhanced fan-out.
 
 use std::fmt::Display;
 
@@ -31,7 +31,7 @@ pub fn already_subscribed(consumer: &ConsumerRef, shard: ShardId) -> ApiError {
     ApiError::new(&RESOURCE_IN_USE, message)
 }
 
-/// [`LIMIT_EXCEEDED`]: the stream has as many consumers as it may.
+/// [`LIMIT_EXCEEDED`]: the stream has the maximum number of consumers.
 pub fn too_many_consumers(stream: &StreamRef, consumers_max: usize) -> ApiError {
     let message = format!(
         "Stream {} has the maximum number of registered consumers, which is {consumers_max}.",

@@ -35,12 +35,12 @@ pub(super) fn not_together(one: &str, other: &str) -> ApiError {
     invalid(format!("{one} and {other} cannot be provided together."))
 }
 
-/// [`INVALID_ARGUMENT`]: one of these has to be there.
+/// [`INVALID_ARGUMENT`]: one of these members is required.
 pub(super) fn one_of_needed(members: &str) -> ApiError {
     invalid(format!("Either {members} should be provided."))
 }
 
-/// [`INVALID_ARGUMENT`]: a member has the form of an ARN, and names nothing that can be here.
+/// [`INVALID_ARGUMENT`]: a member looks like an ARN, but cannot name a resource here.
 pub(super) fn invalid_arn(member: &str, arn: impl Display) -> ApiError {
     invalid(format!("Invalid {member} {arn}."))
 }

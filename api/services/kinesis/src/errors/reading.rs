@@ -1,4 +1,4 @@
-//! Rejections of places to read from: iterators, positions and the tokens of lists.
+//! Errors about read positions: iterators, starting positions and pagination tokens.
 
 use api_wire::error::ApiError;
 
@@ -39,12 +39,12 @@ pub(crate) fn expired_next_token(max_ms: u64) -> ApiError {
     ApiError::new(&EXPIRED_NEXT_TOKEN, message)
 }
 
-/// [`INVALID_ARGUMENT`]: the position is a record's, and none is named.
+/// [`INVALID_ARGUMENT`]: the iterator type requires a sequence number.
 pub(crate) fn sequence_number_missing(kind: ShardIteratorType) -> ApiError {
     position_mismatch(kind, "no StartingSequenceNumber")
 }
 
-/// [`INVALID_ARGUMENT`]: the position is no record's, and one is named.
+/// [`INVALID_ARGUMENT`]: the iterator type does not allow a sequence number.
 pub(crate) fn sequence_number_unwanted(kind: ShardIteratorType) -> ApiError {
     position_mismatch(kind, "also a StartingSequenceNumber")
 }
@@ -57,7 +57,7 @@ fn position_mismatch(kind: ShardIteratorType, what: &str) -> ApiError {
     ))
 }
 
-/// [`INVALID_ARGUMENT`]: the position is a time, and none is named.
+/// [`INVALID_ARGUMENT`]: the iterator type requires a timestamp.
 pub(crate) fn timestamp_missing() -> ApiError {
     ApiError::new(
         &INVALID_ARGUMENT,
@@ -66,7 +66,7 @@ pub(crate) fn timestamp_missing() -> ApiError {
     )
 }
 
-/// [`INVALID_ARGUMENT`]: nothing can be read from then on yet.
+/// [`INVALID_ARGUMENT`]: the timestamp is in the future.
 pub(crate) fn timestamp_in_future(time_ms: u64, now_ms: u64) -> ApiError {
     invalid(format!(
         "The timestampInMillis parameter cannot be greater than the currentTimestampInMillis. \
@@ -74,7 +74,7 @@ pub(crate) fn timestamp_in_future(time_ms: u64, now_ms: u64) -> ApiError {
     ))
 }
 
-/// [`INVALID_ARGUMENT`]: what is called a sequence number is none.
+/// [`INVALID_ARGUMENT`]: the sequence number is malformed.
 pub(crate) fn invalid_starting_number(
     number: &str,
     shard: ShardId,
@@ -87,8 +87,8 @@ pub(crate) fn invalid_starting_number(
     ))
 }
 
-/// [`INVALID_ARGUMENT`]: the sequence number is that of a shard which another stream of this name
-/// had, or lies beyond the shard's records.
+/// [`INVALID_ARGUMENT`]: the sequence number belongs to another stream with this name, or lies
+/// beyond the shard's records.
 pub fn foreign_starting_number(
     number: SequenceNumber,
     shard: ShardId,
@@ -111,7 +111,7 @@ pub fn after_end_of_shard() -> ApiError {
     )
 }
 
-/// [`INVALID_ARGUMENT`]: the sequence number is that of another shard.
+/// [`INVALID_ARGUMENT`]: the sequence number belongs to another shard.
 pub(crate) fn number_of_other_shard(other: ShardId, shard: ShardId) -> ApiError {
     invalid(format!(
         "Invalid StartingSequenceNumber. It encodes {other}, while it was used in a call to a \
@@ -119,7 +119,7 @@ pub(crate) fn number_of_other_shard(other: ShardId, shard: ShardId) -> ApiError 
     ))
 }
 
-/// [`INVALID_ARGUMENT`]: a filter of shards lacks what its type needs.
+/// [`INVALID_ARGUMENT`]: a shard filter lacks a member that its type requires.
 pub(crate) fn incomplete_shard_filter(kind: ShardFilterType) -> ApiError {
     let member = match kind {
         ShardFilterType::AfterShardId => "ShardId",

@@ -1,4 +1,4 @@
-//! Rejections of records that are put.
+//! Errors about putting records.
 
 use api_wire::error::ApiError;
 
@@ -21,7 +21,7 @@ pub(crate) fn records_too_large(bytes_max: usize) -> ApiError {
     invalid(format!("Records size exceeds {} MB limit", bytes_max >> 20))
 }
 
-/// [`INVALID_ARGUMENT`](super::INVALID_ARGUMENT): a hash key of 39 digits is greater than all.
+/// [`INVALID_ARGUMENT`](super::INVALID_ARGUMENT): a 39-digit hash key exceeds the maximum.
 pub(crate) fn invalid_explicit_hash_key(key: &str) -> ApiError {
     invalid(format!(
         "Invalid ExplicitHashKey. ExplicitHashKey must be in the range: [0, 2^128-1]. Specified \
@@ -30,7 +30,7 @@ pub(crate) fn invalid_explicit_hash_key(key: &str) -> ApiError {
 }
 
 /// [`INVALID_ARGUMENT`](super::INVALID_ARGUMENT): only streams that distribute records themselves
-/// take some without a partition key.
+/// accept records without a partition key.
 pub fn partition_key_missing(stream: &StreamRef) -> ApiError {
     invalid(format!(
         "PartitionKey is required, because stream {} distributes records by it.",
@@ -38,8 +38,8 @@ pub fn partition_key_missing(stream: &StreamRef) -> ApiError {
     ))
 }
 
-/// [`INVALID_ARGUMENT`](super::INVALID_ARGUMENT): the number of an earlier record is none, or of
-/// one that is yet to come.
+/// [`INVALID_ARGUMENT`](super::INVALID_ARGUMENT): the sequence number for ordering is malformed or
+/// in the future.
 pub(crate) fn invalid_number_for_ordering(number: &str, stream: &StreamRef) -> ApiError {
     invalid(format!(
         "ExclusiveMinimumSequenceNumber {number} used in PutRecord on stream {} is invalid.",

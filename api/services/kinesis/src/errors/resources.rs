@@ -1,11 +1,11 @@
-//! Rejections of resources by their ARN, and of policies.
+//! Errors about resource ARNs and policies.
 
 use api_wire::error::ApiError;
 
 use super::{INVALID_ARGUMENT, RESOURCE_NOT_FOUND};
 use crate::Resource;
 
-/// [`RESOURCE_NOT_FOUND`]: the ARN is that of no stream and no consumer.
+/// [`RESOURCE_NOT_FOUND`]: the ARN names neither a stream nor a consumer.
 pub(crate) fn resource_not_found(arn: &str) -> ApiError {
     ApiError::new(&RESOURCE_NOT_FOUND, format!("Resource {arn} not found."))
 }
@@ -16,7 +16,7 @@ pub fn no_policy(resource: &Resource) -> ApiError {
     ApiError::new(&RESOURCE_NOT_FOUND, message)
 }
 
-/// [`INVALID_ARGUMENT`]: what is called a policy is none.
+/// [`INVALID_ARGUMENT`]: the policy is malformed.
 pub(crate) fn invalid_policy() -> ApiError {
     ApiError::new(
         &INVALID_ARGUMENT,

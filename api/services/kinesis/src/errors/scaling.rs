@@ -1,4 +1,4 @@
-//! Rejections of numbers of shards.
+//! Errors about shard counts.
 
 use api_wire::error::ApiError;
 
@@ -6,7 +6,7 @@ use super::streams::named;
 use super::{LIMIT_EXCEEDED, invalid};
 use crate::stream_ref::StreamRef;
 
-/// [`LIMIT_EXCEEDED`]: the account would have more shards than it may.
+/// [`LIMIT_EXCEEDED`]: the account would have too many shards.
 pub fn too_many_shards(stream: &StreamRef, now: usize, more: usize, shards_max: usize) -> ApiError {
     shard_limit_exceeded(
         stream.account.as_str(),
@@ -17,7 +17,7 @@ pub fn too_many_shards(stream: &StreamRef, now: usize, more: usize, shards_max: 
     )
 }
 
-/// The same for an account and a region.
+/// The shard limit error for an account and a region.
 pub fn shard_limit_exceeded(
     account: &str,
     region: &str,

@@ -1,4 +1,4 @@
-//! Rejections that are about shards.
+//! Errors about shards.
 
 use api_wire::error::ApiError;
 
@@ -9,7 +9,7 @@ use crate::hash_range::HashRange;
 use crate::shard_id::ShardId;
 use crate::stream_ref::StreamRef;
 
-/// [`RESOURCE_NOT_FOUND`] for a text that no shard can have as its id.
+/// [`RESOURCE_NOT_FOUND`] for a malformed shard id.
 pub(crate) fn no_shard_id(text: &str, stream: &StreamRef) -> ApiError {
     let message = format!("Could not find shard {text} in stream {}.", named(stream));
     ApiError::new(&RESOURCE_NOT_FOUND, message)

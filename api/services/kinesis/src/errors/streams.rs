@@ -1,4 +1,4 @@
-//! Rejections that are about a stream.
+//! Errors about streams.
 
 use api_wire::error::ApiError;
 
@@ -53,7 +53,7 @@ pub fn stream_has_consumers(stream: &StreamRef) -> ApiError {
     ApiError::new(&RESOURCE_IN_USE, message)
 }
 
-/// [`VALIDATION`]: only the owner of a provisioned stream says how many shards it has.
+/// [`VALIDATION`]: only provisioned streams have a settable shard count.
 pub fn stream_is_on_demand(stream: &StreamRef) -> ApiError {
     let message = format!(
         "Request is invalid. Stream {} is in On-Demand mode.",
@@ -80,13 +80,13 @@ pub fn mode_changed_too_often(stream: &StreamRef, changes_max: usize) -> ApiErro
     ApiError::new(&LIMIT_EXCEEDED, message)
 }
 
-/// [`LIMIT_EXCEEDED`]: there are too many calls that are about the stream itself.
+/// [`LIMIT_EXCEEDED`]: there are too many calls on the stream itself.
 pub fn rate_exceeded(stream: &StreamRef) -> ApiError {
     let message = format!("Rate exceeded for stream {}.", named(stream));
     ApiError::new(&LIMIT_EXCEEDED, message)
 }
 
-/// [`INVALID_ARGUMENT`]: the retention period is shorter than any.
+/// [`INVALID_ARGUMENT`]: the retention period is below the minimum.
 pub(crate) fn retention_too_short(hours: i64, hours_min: u32) -> ApiError {
     invalid(format!(
         "Minimum allowed retention period is {hours_min} hours. Requested retention period \
@@ -94,7 +94,7 @@ pub(crate) fn retention_too_short(hours: i64, hours_min: u32) -> ApiError {
     ))
 }
 
-/// [`INVALID_ARGUMENT`]: the retention period is longer than any.
+/// [`INVALID_ARGUMENT`]: the retention period is above the maximum.
 pub(crate) fn retention_too_long(hours: i64, hours_max: u32) -> ApiError {
     invalid(format!(
         "Maximum allowed retention period is {hours_max} hours. Requested retention period \
@@ -127,7 +127,7 @@ pub(crate) fn not_in_mode(member: &str, mode: StreamMode) -> ApiError {
     ))
 }
 
-/// [`INVALID_ARGUMENT`]: the owner of a provisioned stream has to say how many shards it has.
+/// [`INVALID_ARGUMENT`]: a provisioned stream requires a shard count.
 pub(crate) fn shard_count_missing() -> ApiError {
     ApiError::new(
         &INVALID_ARGUMENT,
@@ -135,7 +135,7 @@ pub(crate) fn shard_count_missing() -> ApiError {
     )
 }
 
-/// [`INVALID_ARGUMENT`]: only a key of the key service encrypts a stream.
+/// [`INVALID_ARGUMENT`]: the encryption type must be KMS.
 pub(crate) fn no_encryption_type() -> ApiError {
     ApiError::new(&INVALID_ARGUMENT, "EncryptionType must be KMS.")
 }

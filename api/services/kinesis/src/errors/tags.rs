@@ -1,4 +1,4 @@
-//! Rejections of tags.
+//! Errors about tags.
 
 use api_wire::error::ApiError;
 
@@ -18,7 +18,7 @@ pub(crate) fn reserved_tag(key: &str) -> ApiError {
     invalid(format!("Tag key {key} begins with aws:, which is reserved."))
 }
 
-/// [`INVALID_ARGUMENT`]: a resource would have more tags than it may.
+/// [`INVALID_ARGUMENT`]: a resource would have too many tags.
 pub(crate) fn too_many_tags(tags_max: usize) -> ApiError {
     invalid(format!(
         "A resource cannot have more than {tags_max} tags associated with it."

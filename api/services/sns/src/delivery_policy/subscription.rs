@@ -17,13 +17,13 @@ const BAD_RAW_TYPE: &str = "Content-Type is not supported.";
 pub struct SubscriptionPolicy {
     /// When to retry failed deliveries.
     pub healthy_retry_policy: Option<GivenRetryPolicy>,
-    /// Kept and shown, but without effect: AWS does not document it.
+    /// Stored and returned, but without effect: AWS does not document it.
     pub sickly_retry_policy: Option<GivenRetryPolicy>,
     /// The rate of deliveries.
     pub throttle_policy: Option<ThrottlePolicy>,
     /// The content type of requests.
     pub request_policy: Option<RequestPolicy>,
-    /// Kept and shown, but without effect: AWS does not document it.
+    /// Stored and returned, but without effect: AWS does not document it.
     pub guaranteed: bool,
 }
 

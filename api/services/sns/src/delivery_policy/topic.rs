@@ -17,7 +17,7 @@ pub struct TopicPolicy {
     /// For subscriptions without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub default_healthy_retry_policy: Option<GivenRetryPolicy>,
-    /// Kept and shown, but without effect: AWS does not document it.
+    /// Stored and returned, but without effect: AWS does not document it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub default_sickly_retry_policy: Option<GivenRetryPolicy>,
     /// Whether the policies of subscriptions are ignored.

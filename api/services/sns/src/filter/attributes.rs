@@ -1,4 +1,4 @@
-//! The fields that a message's attributes make.
+//! Extracts filter fields from a message's attributes.
 
 use api_sqs::message_attributes::MessageAttribute;
 use api_wire::parsing;
@@ -8,7 +8,7 @@ use super::json::Node;
 use super::matcher::Unmatched;
 use super::value::{Number, Value};
 
-/// The fields, and how a policy that they do not match counts.
+/// The fields, and the reason to report for a policy that does not match them.
 ///
 /// # Errors
 /// A message without attributes matches no policy, not even one that asks for absence.

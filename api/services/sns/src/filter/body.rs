@@ -1,4 +1,4 @@
-//! The fields that a message's body makes.
+//! Extracts filter fields from a message's body.
 
 use std::borrow::Cow;
 use std::fmt::{self, Formatter};
@@ -13,7 +13,7 @@ use super::value::{Number, Value};
 /// Values and array elements under the keys that policies name. Each takes about 50 bytes.
 const FIELDS_MAX: usize = 1 << 16;
 
-/// The fields of a body, unless it is no JSON object or has too many. Parts that no policy names
+/// The fields of a body, unless it is not a JSON object or has too many. Parts that no policy names
 /// are skipped.
 ///
 /// Keys of nested objects are joined by dots, as in policies: `{"a": {"b": 1}}` and `{"a.b": 1}`
@@ -44,7 +44,7 @@ struct Reader<'k, 'a> {
     /// The keys that lead to the current value.
     path: String,
     fields: Fields<'a>,
-    /// How many arrays there were.
+    /// The number of arrays so far.
     arrays: usize,
 }
 
@@ -53,7 +53,7 @@ struct ValueReader<'r, 'k, 'a> {
     reader: &'r mut Reader<'k, 'a>,
     /// The element that the value is in.
     element: ElementId,
-    /// The array that has the value, if it stands in an array.
+    /// The array that contains the value, if any.
     array: Option<usize>,
 }
 

@@ -1,4 +1,4 @@
-//! What a policy asks of a message: conditions on keys, made of tests of single values.
+//! The conditions of a policy: requirements on keys, built from tests of single values.
 
 use std::collections::BTreeSet;
 
@@ -6,12 +6,12 @@ use super::operators::{Network, Range, Wildcard};
 use super::subject::Subject;
 use super::value::Value;
 
-/// What a policy asks of one key.
+/// A policy's requirement on one key.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Condition {
     /// The key. In a nested policy, the keys that lead to it, joined by dots.
     pub(super) path: String,
-    /// What must be found there.
+    /// The requirement on the key's values.
     pub(super) wants: Requirement,
 }
 
@@ -27,7 +27,7 @@ impl Condition {
     }
 }
 
-/// What must be found at a key.
+/// A requirement on the values at a key.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Requirement {
     /// A value that passes one of these tests.
@@ -36,18 +36,18 @@ pub(super) enum Requirement {
     Absence,
 }
 
-/// One test of a value. Tests of texts pass for strings only.
+/// One test of a value. String tests fail for other types.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Test {
     /// Any value at all.
     Anything,
     /// Any value but `null`.
     Exists,
-    /// This very value.
+    /// Exactly this value.
     Equal(Value<'static>),
-    /// A text.
+    /// A whole string, a prefix or a suffix.
     Text(Text),
-    /// A text with gaps.
+    /// A string pattern with wildcards.
     Wildcard(Wildcard),
     /// A number within bounds.
     Numeric(Range),
@@ -59,14 +59,14 @@ pub(super) enum Test {
     Not(Vec<Test>),
 }
 
-/// A text that a string equals, begins with or ends with.
+/// A string to match as a whole, as a prefix or as a suffix.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Text {
     /// Which part of the string it is.
     pub(super) part: Part,
-    /// Whether letter case counts.
+    /// Whether the match is case-sensitive.
     pub(super) case: Case,
-    /// The text, in lower case if case does not count.
+    /// The string, in lower case if case is ignored.
     pub(super) text: String,
 }
 
@@ -110,13 +110,13 @@ impl Test {
     }
 }
 
-/// The signature lets a set of owned values be asked for a borrowed one.
+/// The signature allows looking up a borrowed value in a set of owned ones.
 fn contains<'a>(values: &BTreeSet<Value<'a>>, value: &Value<'a>) -> bool {
     values.contains(value)
 }
 
 impl Text {
-    /// A text to look for.
+    /// A string to look for.
     pub(super) fn new(part: Part, case: Case, text: &str) -> Text {
         let text = match case {
             Case::Sensitive => text.to_owned(),

@@ -1,15 +1,15 @@
-//! Why a filter policy is rejected.
+//! Errors for invalid filter policies.
 
 use std::fmt::{self, Display, Formatter};
 
 /// The reason why a policy is rejected, as AWS words it.
 ///
-/// It prints without what the operation puts in front: `Invalid parameter: ` and, for `Subscribe`,
+/// It is displayed without the operation's prefix: `Invalid parameter: ` and, for `Subscribe`,
 /// `Attributes Reason: `.
 ///
-/// AWS adds a second line to most reasons that a policy's structure gives. It quotes the policy and
-/// says where the parser stood: ` at [Source: (String)"{...}"; line: 1, column: 20]`. Of a text
-/// that is not JSON, AWS also says what its parser expected. Both are left out here.
+/// AWS adds a second line to most reasons that concern a policy's structure. It quotes the policy
+/// and gives the parser's position: ` at [Source: (String)"{...}"; line: 1, column: 20]`. For
+/// invalid JSON, AWS also says what its parser expected. Both are left out here.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PolicyError(String);
 

@@ -4,26 +4,26 @@ use std::collections::BTreeMap;
 
 use super::value::Value;
 
-/// The number of a key that some policy names.
+/// The id of a key that some policy names.
 pub(super) type KeyId = usize;
 
-/// The keys that policies name. Nothing else of a message is looked at.
+/// The keys that policies name. The rest of a message is ignored.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Keys(BTreeMap<String, KeyId>);
 
 impl Keys {
-    /// The number of a key, which may be new.
+    /// Returns a key's id, adding the key if it is new.
     pub(super) fn add(&mut self, path: &str) -> KeyId {
         let next = self.0.len();
         *self.0.entry(path.to_owned()).or_insert(next)
     }
 
-    /// The number of a key, if it has one.
+    /// The id of a key, if it has one.
     pub(super) fn find(&self, path: &str) -> Option<KeyId> {
         self.0.get(path).copied()
     }
 
-    /// Whether some key begins with a text.
+    /// Whether any key starts with this prefix.
     pub(super) fn have_prefix(&self, text: &str) -> bool {
         let from = (std::ops::Bound::Included(text), std::ops::Bound::Unbounded);
         let next = self.0.range::<str, _>(from).next();
@@ -46,7 +46,7 @@ pub(super) struct Field<'a> {
 /// An element has a smaller number than those inside it.
 pub(super) type ElementId = usize;
 
-/// The message itself, which is no element of any array.
+/// The message itself, which is not an element of any array.
 pub(super) const ROOT: ElementId = 0;
 
 /// An element of an array.
@@ -58,7 +58,7 @@ pub(super) struct Element {
     pub(super) parent: ElementId,
 }
 
-/// What policies may look at in a message.
+/// The parts of a message that policies can inspect.
 #[derive(Debug)]
 pub(super) struct Fields<'a> {
     /// The values.

@@ -1,8 +1,8 @@
 //! Many policies compiled together.
 //!
-//! Each condition stands here once, however many policies have it, and each test of a key once. A
-//! message is first asked which conditions its values meet. Only a branch whose conditions on
-//! values are all met is looked at further.
+//! Each condition, and each test of a key, is stored once however many policies use it. Matching
+//! first finds the conditions that a message's values meet. A branch is examined further only if
+//! all its value conditions are met.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -86,7 +86,7 @@ impl Index {
         self.branches.push(compiled);
     }
 
-    /// The number of a condition, which may be new.
+    /// Returns a condition's id, adding the condition if it is new.
     fn condition(&mut self, condition: &Arc<Condition>) -> ConditionId {
         if let Some(id) = self.ids.get(condition) {
             return *id;
@@ -100,7 +100,7 @@ impl Index {
             Requirement::Value(tests) => {
                 tests.iter().for_each(|test| self.tests[key].add(test, id))
             }
-            // It is met where it is broken.
+            // An absence condition is marked as met when it is violated.
             Requirement::Absence => self.tests[key].add(&Test::Anything, id),
         }
         self.ids.insert(Arc::clone(condition), id);
@@ -131,7 +131,7 @@ impl Index {
         policies
     }
 
-    /// Finds out which conditions the values of a message meet.
+    /// Determines which conditions the values of a message meet.
     fn meet(&self, fields: &Fields<'_>) -> MatchedConditions {
         let mut met = MatchedConditions {
             conditions: vec![false; self.conditions.len()],
@@ -140,7 +140,7 @@ impl Index {
         };
         for field in &fields.values {
             let tests = &self.tests[field.key];
-            // The type lets a map of owned values be asked for a borrowed one.
+            // The type allows looking up a borrowed value in a map of owned ones.
             let equal: &BTreeMap<Value<'_>, _> = &tests.equal;
             if let Some(conditions) = equal.get(&field.value) {
                 met.add(conditions, &self.users);
@@ -171,9 +171,10 @@ impl Index {
     }
 }
 
-/// What the values of a message meet.
+/// The conditions that a message's values meet.
 struct MatchedConditions {
-    /// Whether each condition is met anywhere. One on absence is met where it is broken.
+    /// Whether each condition is met anywhere. An absence condition is marked as met when it is
+    /// violated.
     conditions: Vec<bool>,
     /// How many conditions on values each branch still lacks.
     missing: Vec<u8>,

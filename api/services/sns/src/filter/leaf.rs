@@ -7,7 +7,7 @@ use super::error::PolicyError;
 use super::json::Node;
 use super::operators::{self, Element};
 
-/// A key, and what its array asks for.
+/// A key and the requirements in its array.
 pub(super) struct Leaf {
     /// The key. In a nested policy, the keys that lead to it, joined by dots.
     pub(super) path: String,
@@ -47,8 +47,8 @@ impl Leaf {
         Ok(leaf)
     }
 
-    /// The conditions, of which one must hold. Equal leaves have equal conditions: order and
-    /// repetitions in the array are gone.
+    /// The alternative conditions, of which one must hold. Order and duplicates are removed, so
+    /// equal leaves have equal conditions.
     pub(super) fn into_alternatives(mut self) -> Vec<Arc<Condition>> {
         self.tests.sort_unstable();
         self.tests.dedup();

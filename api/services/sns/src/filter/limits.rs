@@ -1,4 +1,4 @@
-//! How large and how complex a policy may be.
+//! Limits on the size and complexity of a policy.
 
 use std::collections::BTreeSet;
 

@@ -10,7 +10,7 @@ use super::policy::FilterPolicy;
 use super::scope::Scope;
 use super::{attributes, body};
 
-/// What policies look at in a published message.
+/// The parts of a published message that policies inspect.
 #[derive(Clone, Copy, Debug)]
 pub struct Published<'a> {
     /// Its attributes.
@@ -19,30 +19,30 @@ pub struct Published<'a> {
     pub body: &'a [u8],
 }
 
-/// Why a policy does not match a message.
+/// The reason why a policy does not match a message.
 ///
 /// AWS has a metric for each: `NumberOfNotificationsFilteredOut` with one of these endings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Unmatched {
-    /// `-MessageAttributes`: the attributes are others than the policy wants.
+    /// `-MessageAttributes`: the attributes do not match the policy.
     ByAttributes,
     /// `-NoMessageAttributes`: there are none.
     NoAttributes,
     /// `-InvalidAttributes`: one that policies name is malformed, such as a `String.Array` that is
-    /// no JSON array.
+    /// not a JSON array.
     InvalidAttributes,
-    /// `-MessageBody`: the body is another than the policy wants.
+    /// `-MessageBody`: the body does not match the policy.
     ByBody,
-    /// `-InvalidMessageBody`: it is no JSON object.
+    /// `-InvalidMessageBody`: it is not a JSON object.
     InvalidBody,
 }
 
-/// What the policies of a topic say of a message.
+/// The result of filtering a message with a topic's policies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Filtered<T> {
     /// The subscriptions that get it, in ascending order.
     pub matching: Vec<T>,
-    /// How many of the others do not get it for which reason. Every number is greater than 0.
+    /// The number of other subscriptions for each reason. Every count is greater than 0.
     pub unmatched: BTreeMap<Unmatched, usize>,
 }
 
@@ -125,7 +125,7 @@ impl<T: Copy> Group<T> {
         }
     }
 
-    /// Adds what this scope's policies say of a message, which nothing matches if it has no fields.
+    /// Adds the results of this scope's policies. A message without fields matches nothing.
     fn filter(
         &self,
         fields: Result<(Fields<'_>, Unmatched), Unmatched>,

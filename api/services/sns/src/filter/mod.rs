@@ -18,8 +18,8 @@
 //! - `exists: true` does not match `null`.
 //! - The network `0.0.0.0/0` includes IPv6 addresses.
 //!
-//! What is absent: how many policies a topic may have, and when a changed policy takes effect. An
-//! empty text or `{}` removes a policy on AWS, and never gets here.
+//! This module does not limit the number of policies per topic, or decide when a change takes
+//! effect. An empty string or `{}` removes a policy on AWS, and never reaches this module.
 
 mod arrays;
 mod attributes;

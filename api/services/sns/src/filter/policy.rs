@@ -1,4 +1,4 @@
-//! Filter policies as subscriptions have them.
+//! Parses and validates the filter policies of subscriptions.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -10,7 +10,7 @@ use super::leaf::Leaf;
 use super::limits;
 use super::scope::Scope;
 
-/// What event-ruler reserves for operators inside of `$or`.
+/// The names that event-ruler reserves for operators inside `$or`.
 const RESERVED: [&str; 24] = [
     "exactly",
     "equals-ignore-case",
@@ -41,7 +41,7 @@ const RESERVED: [&str; 24] = [
 /// Conditions that must hold together, in the order of their paths. There is one for each key.
 pub(super) type Branch = Vec<Arc<Condition>>;
 
-/// A filter policy that has been checked. Policies that ask for the same in other words are equal.
+/// A validated filter policy. Equivalent policies compare equal, however they are written.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FilterPolicy {
     scope: Scope,
@@ -70,7 +70,7 @@ impl FilterPolicy {
         Ok(FilterPolicy { scope, branches })
     }
 
-    /// What the policy looks at.
+    /// The part of a message that the policy inspects.
     pub fn scope(&self) -> Scope {
         self.scope
     }
@@ -95,7 +95,7 @@ struct Reader {
     has_too_many_branches: bool,
 }
 
-/// Where in a policy an object stands.
+/// The position of an object in a policy.
 #[derive(Clone, Copy, Default)]
 struct Place<'a> {
     /// The keys that lead there, joined by dots.
@@ -225,8 +225,8 @@ impl Reader {
     }
 }
 
-/// The branches that a branch becomes if each has one alternative of each key. There are no more of
-/// them than the branch has combinations.
+/// Expands a branch into one branch for each choice of alternatives. The result is bounded by the
+/// branch's combinations.
 fn expand<'a>(leaves: impl Iterator<Item = &'a Vec<Arc<Condition>>>) -> Vec<Branch> {
     let mut branches = vec![Branch::new()];
     for alternatives in leaves {

@@ -1,4 +1,4 @@
-//! What a filter policy looks at.
+//! The part of a message that a filter policy inspects.
 
 use std::fmt::{self, Display, Formatter};
 use std::str::FromStr;
@@ -39,7 +39,7 @@ impl FromStr for Scope {
     }
 }
 
-/// A text that names no scope. It prints as the reason that AWS gives.
+/// An invalid scope name. It is displayed as AWS's error reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnknownScope(String);
 

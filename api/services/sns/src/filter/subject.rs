@@ -1,4 +1,4 @@
-//! A message's value together with what tests derive from it.
+//! A message value, with cached forms that tests derive from it.
 
 use std::cell::OnceCell;
 
@@ -29,7 +29,7 @@ impl<'a> Subject<'a> {
         self.lower_case.get_or_init(make).as_deref()
     }
 
-    /// The IP address that a string spells.
+    /// The string as an IP address.
     pub(super) fn address(&self) -> Option<&Address> {
         let make = || self.value.as_str().and_then(Address::parse);
         self.address.get_or_init(make).as_ref()

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::fmt::{self, Display, Formatter};
 
-/// Up to here a double holds every integer.
+/// A double represents every integer up to this one exactly.
 const INTEGER_MAX: u128 = 1 << 53;
 
 /// One value. Values of different types are never equal: `"1"` is not `1`.

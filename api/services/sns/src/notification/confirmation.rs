@@ -14,7 +14,7 @@ const FRAME_BYTES: usize = 3072;
 /// visiting `SubscribeURL`.
 #[derive(Clone, Copy, Debug)]
 pub struct Confirmation<'a> {
-    /// What is to be confirmed.
+    /// The kind of confirmation.
     pub kind: ConfirmationKind<'a>,
     /// The id of this message.
     pub message_id: MessageId,
@@ -28,7 +28,7 @@ pub struct Confirmation<'a> {
     pub timestamp: Timestamp,
 }
 
-/// What a [`Confirmation`] confirms.
+/// The event that a [`Confirmation`] is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConfirmationKind<'a> {
     /// A new subscription.
@@ -63,7 +63,7 @@ impl Confirmation<'_> {
         object.close().into()
     }
 
-    /// The text to sign.
+    /// The string to sign.
     pub fn string_to_sign(&self) -> String {
         StringToSign::default()
             .member("Message", self.message())

@@ -2,7 +2,7 @@
 
 use super::{Confirmation, ConfirmationKind, Notification};
 
-/// AWS: what an email is called whose message has no subject.
+/// AWS's email subject for a message that has none.
 const SUBJECT: &str = "AWS Notification Message";
 
 /// An email to one subscriber.
@@ -29,8 +29,8 @@ impl Notification<'_> {
 }
 
 impl Confirmation<'_> {
-    /// The question whether a subscription is wanted, or the notice that it has ended, with a link
-    /// that says yes to the first and undoes the second.
+    /// The email that asks to confirm a subscription or reports its end. Its link confirms or
+    /// restores the subscription.
     pub fn email(&self) -> Email {
         let (topic, url) = (self.topic_arn, self.subscribe_url);
         let (subject, text) = match self.kind {

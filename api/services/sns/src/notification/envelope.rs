@@ -51,7 +51,7 @@ impl Notification<'_> {
         }
     }
 
-    /// The text to sign.
+    /// The string to sign.
     pub fn string_to_sign(&self) -> String {
         let mut text = StringToSign::default()
             .member("Message", self.message)

@@ -69,7 +69,7 @@ impl Headers<'_> {
         map.insert(CONTENT_TYPE, HeaderValue::from_str(content_type)?);
         map.insert(USER_AGENT, HeaderValue::from_static(AGENT));
         map.insert(CONNECTION, HeaderValue::from_static("Keep-Alive"));
-        // The body of the answer is ignored, so any encoding will do.
+        // The response body is ignored, so any encoding is acceptable.
         map.insert(ACCEPT_ENCODING, HeaderValue::from_static("gzip,deflate"));
         Ok(map)
     }

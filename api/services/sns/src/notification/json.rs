@@ -17,13 +17,13 @@ impl Object {
         Object { text }
     }
 
-    /// A member whose value is text.
+    /// Writes a string member.
     pub(super) fn member(&mut self, name: &str, value: &str) {
         self.name(name);
         push_string(&mut self.text, value);
     }
 
-    /// A member whose value is shown as text.
+    /// Writes a member whose value is formatted as a string.
     pub(super) fn display(&mut self, name: &str, value: impl Display) {
         self.member(name, &value.to_string());
     }
@@ -39,7 +39,7 @@ impl Object {
         self.text.extend_from_slice(b" : ");
     }
 
-    /// What is written so far. The object is still open.
+    /// The output so far, without the closing brace.
     pub(super) fn into_open(self) -> Vec<u8> {
         self.text
     }
@@ -51,8 +51,8 @@ impl Object {
     }
 }
 
-/// Appends a text with its quotes. Only quotes, backslashes and control characters are escaped,
-/// and U+FFFE and U+FFFF, which a queue's message may not contain.
+/// Appends a quoted string. It escapes only quotes, backslashes, control characters, and U+FFFE and
+/// U+FFFF, which queues forbid.
 pub(super) fn push_string(to: &mut Vec<u8>, text: &str) {
     let start = to.len();
     serde_json::to_writer(&mut *to, text).expect("a vector takes every text");

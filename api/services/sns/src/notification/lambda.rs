@@ -1,4 +1,4 @@
-//! The event that a subscribed function gets. Its members are spelled otherwise than those of
+//! The event that a subscribed function gets. Its members are spelled differently than in
 //! envelopes: `SigningCertUrl`, `UnsubscribeUrl`.
 
 use std::collections::BTreeMap;

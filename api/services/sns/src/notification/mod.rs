@@ -1,4 +1,4 @@
-//! What SNS sends to its subscribers: envelopes, confirmations, headers.
+//! The messages that SNS sends to subscribers: envelopes, confirmations and headers.
 //!
 //! A message is signed once. Each subscriber then receives its own body, because `UnsubscribeURL`
 //! differs:
@@ -11,7 +11,7 @@
 //! SQS, HTTP(S) and `email-json` receive the same text. Its layout, spaces included, matches bodies
 //! that AWS sent to queues and to HTTPS endpoints.
 //!
-//! What is absent: I/O, clocks, randomness and keys. The caller passes a function that signs.
+//! This module has no I/O, clocks, randomness or keys. The caller passes a signing function.
 
 mod confirmation;
 mod email;
@@ -37,15 +37,15 @@ use api_wire::types::MessageId;
 /// A published message, as subscribers of one protocol see it.
 #[derive(Clone, Copy, Debug)]
 pub struct Notification<'a> {
-    /// The same for all subscribers and for every retry.
+    /// The message id, which is the same for all subscribers and retries.
     pub message_id: MessageId,
     /// The topic that it was published to.
     pub topic_arn: &'a str,
     /// The publisher's `Subject`.
     pub subject: Option<&'a str>,
-    /// The text for this protocol. `MessageStructure=json` may choose it.
+    /// The body for this protocol. `MessageStructure=json` may choose it.
     pub message: &'a str,
-    /// When it was published.
+    /// The publish time.
     pub timestamp: Timestamp,
     /// Present for FIFO topics, whose messages AWS does not sign.
     pub sequence_number: Option<SequenceNumber>,

@@ -1,7 +1,7 @@
-//! Signatures, and the text that they cover.
+//! Signatures, and the string that they cover.
 //!
-//! The text holds the names and values of certain members, sorted by name, each followed by a line
-//! feed (AWS: "Verifying the signatures of Amazon SNS messages"). `UnsubscribeURL` and
+//! The string holds the names and values of certain members, sorted by name, each followed by a
+//! line feed (AWS: "Verifying the signatures of Amazon SNS messages"). `UnsubscribeURL` and
 //! `MessageAttributes` are not among them, so one signature serves all subscribers.
 
 use std::fmt::Write;
@@ -44,7 +44,7 @@ pub struct Signer<'a> {
     pub version: SignatureVersion,
     /// Where receivers download the key's certificate.
     pub certificate_url: &'a str,
-    /// Returns the signature of a text, in base64.
+    /// Returns the signature of a string, in base64.
     pub sign: &'a dyn Fn(&str) -> String,
 }
 
@@ -57,7 +57,7 @@ impl Signer<'_> {
     }
 }
 
-/// Builds the text to sign. Members must come sorted by name.
+/// Builds the string to sign. Members must come sorted by name.
 #[derive(Default)]
 pub(super) struct StringToSign(String);
 

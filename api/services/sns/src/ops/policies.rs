@@ -19,15 +19,15 @@ pub mod add_permission {
     /// and above the 80 characters of SQS.
     const LABEL_LENGTH_MAX: usize = 100;
 
-    /// Who may do what with which topic.
+    /// The permission to add to a topic.
     #[derive(Debug)]
     pub struct Input {
         pub topic: TopicRef,
-        /// What the permission is called.
+        /// The permission's label.
         pub label: String,
-        /// Who may, at least one.
+        /// The accounts that get access, at least one.
         pub accounts: Vec<AccountId>,
-        /// What they may do, at least one: names of operations.
+        /// The granted operation names, at least one.
         pub actions: Vec<String>,
     }
 
@@ -82,11 +82,11 @@ pub mod add_permission {
 pub mod remove_permission {
     use super::*;
 
-    /// Which permission to take back. It does not matter whether it is there.
+    /// The permission to remove. It need not exist.
     #[derive(Debug)]
     pub struct Input {
         pub topic: TopicRef,
-        /// What the permission is called.
+        /// The permission's label.
         pub label: String,
     }
 
@@ -119,7 +119,7 @@ pub mod remove_permission {
 pub mod put_data_protection_policy {
     use super::*;
 
-    /// Which policy to give which topic.
+    /// The policy to set on a topic.
     #[derive(Debug)]
     pub struct Input {
         pub topic: TopicRef,

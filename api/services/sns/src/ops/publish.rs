@@ -19,19 +19,19 @@ use crate::platform::EndpointRef;
 use crate::sms::PhoneNumber;
 use crate::topic_arn::{TopicRef, parts};
 
-/// Who gets a message.
+/// The recipient of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Target {
     /// All subscribers of a topic.
     Topic(TopicRef),
     /// An app on a device.
     Endpoint(EndpointRef),
-    /// A phone, as a text message.
+    /// A phone, by SMS.
     Phone(PhoneNumber),
 }
 
 impl Target {
-    /// The key of the only text that matters, if the message has a text for each protocol.
+    /// The key of the only relevant body, if the message has per-protocol bodies.
     fn only_key(&self) -> Option<&'static str> {
         match self {
             Target::Topic(_) => None,
@@ -41,12 +41,12 @@ impl Target {
     }
 }
 
-/// What to publish where.
+/// The message and its target.
 #[derive(Debug)]
 pub struct Input {
-    /// Where.
+    /// The target.
     pub target: Target,
-    /// The message. One for a topic is yet to be [prepared](Published::prepare).
+    /// The message. One for a topic still has to be [prepared](Published::prepare).
     pub message: Published,
 }
 
@@ -140,7 +140,7 @@ pub struct Output {
 }
 
 impl Output {
-    /// Of a message to one endpoint alone.
+    /// The output for a message that was published directly to an endpoint.
     pub fn alone(message_id: MessageId) -> Output {
         Output {
             message_id,

@@ -25,20 +25,20 @@ pub use api_sqs::batch::{Entry, EntryId, Failed};
 
 const ENTRIES_MAX: usize = 10;
 
-/// What to publish where.
+/// The messages and their topic.
 #[derive(Debug)]
 pub struct Input {
     pub topic: TopicRef,
-    /// The messages, those that are right yet to be [prepared](Input::prepare).
+    /// The messages. Valid ones still have to be [prepared](Input::prepare).
     pub entries: Vec<Entry<Published>>,
 }
 
 impl Input {
-    /// The messages as their topic takes them.
+    /// Validates the messages against their topic.
     ///
     /// # Errors
-    /// If the topic does not take one of them, or if they are too long together: it takes all that
-    /// are right, or none.
+    /// If the topic rejects one of them, or if they are too long together. It accepts all valid
+    /// entries or none.
     pub fn prepare(self, topic: &TopicSettings) -> Result<Vec<Entry<Published>>, ApiError> {
         let messages = self.entries.iter().flat_map(|entry| &entry.content);
         if messages.map(Published::size).sum::<usize>() > topic.message_bytes_max {
@@ -75,7 +75,7 @@ struct EntryWire {
 }
 
 impl EntryWire {
-    /// Checks an entry. Only its subject can be wrong without harm to the others.
+    /// Checks an entry. Only an invalid subject fails the entry without failing the batch.
     fn check(self, place: &str) -> Result<Entry<Published>, ApiError> {
         let id = check_id(wire::required(self.id, &format!("{place}id"))?)?;
         let message = MessageWire {
@@ -138,7 +138,7 @@ impl protocol::Input for Input {
     }
 }
 
-/// What became of the messages. Both lists are there, even if they are empty.
+/// The results of the entries. Both lists are present even if empty.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "PascalCase")]
 pub struct Output {

@@ -20,21 +20,20 @@ use crate::wire;
 pub mod subscribe {
     use super::*;
 
-    /// What to subscribe to which topic. It is yet to be checked [with](Input::check_with) the
-    /// topic.
+    /// The subscription to create. It still has to be checked [with](Input::check_with) the topic.
     #[derive(Debug)]
     pub struct Input {
         pub topic: TopicRef,
-        /// Where its messages go.
+        /// The destination of its messages.
         pub endpoint: Endpoint,
-        /// The subscription's attributes, as far as the caller gives them.
+        /// The attributes that the caller set.
         pub attributes: Map,
-        /// Whether the reply has the ARN of a subscription that is yet to be confirmed.
+        /// Whether the reply has the ARN of a subscription that still has to be confirmed.
         pub return_arn: bool,
     }
 
     impl Input {
-        /// Checks what depends on the topic's attributes.
+        /// Runs the checks that depend on the topic's attributes.
         pub fn check_with(&self, topic: &TopicSettings) -> Result<(), ApiError> {
             subscription_attributes::check_with_topic(&self.attributes, &self.endpoint, topic)
         }
@@ -74,7 +73,7 @@ pub mod subscribe {
         }
     }
 
-    /// The subscription's ARN, or that it is yet to be confirmed.
+    /// The subscription's ARN, or that it still has to be confirmed.
     #[derive(Debug, Serialize)]
     #[serde(rename_all = "PascalCase")]
     pub struct Output {
@@ -82,7 +81,7 @@ pub mod subscribe {
     }
 
     impl Output {
-        /// `return_arn` is what the [`Input`] says.
+        /// `return_arn` comes from the [`Input`].
         pub fn new(subscription: &SubscriptionRef, pending: bool, return_arn: bool) -> Output {
             Output {
                 subscription_arn: if pending && !return_arn {
@@ -99,7 +98,7 @@ pub mod subscribe {
 pub mod confirm_subscription {
     use super::*;
 
-    /// Which subscription to confirm.
+    /// The subscription to confirm.
     #[derive(Debug)]
     pub struct Input {
         /// A topic. The token alone says which subscription is meant, even if it is another
@@ -152,7 +151,7 @@ pub mod confirm_subscription {
 pub mod unsubscribe {
     use super::*;
 
-    /// Which subscription to end. It does not matter whether it is there.
+    /// The subscription to end. It need not exist.
     #[derive(Debug)]
     pub struct Input {
         pub subscription: SubscriptionRef,
@@ -181,11 +180,11 @@ pub mod unsubscribe {
     pub type Output = crate::Done;
 }
 
-/// `ListSubscriptions`, and what it has in common with `ListSubscriptionsByTopic`.
+/// `ListSubscriptions`, and the types that it shares with `ListSubscriptionsByTopic`.
 pub mod list_subscriptions {
     use super::*;
 
-    /// Which of the caller's subscriptions to list.
+    /// The page of the caller's subscriptions to list.
     #[derive(Debug)]
     pub struct Input {
         /// The page, by topic.
@@ -220,13 +219,13 @@ pub mod list_subscriptions {
     /// A subscription to list.
     #[derive(Clone, Debug)]
     pub struct Listed {
-        /// Which it is.
+        /// The subscription's ARN.
         pub subscription: SubscriptionRef,
         /// The account that subscribed.
         pub owner: AccountId,
-        /// What is subscribed.
+        /// The subscribed endpoint.
         pub endpoint: Endpoint,
-        /// Whether it waits for a confirmation: then the list does not tell its ARN.
+        /// Whether it awaits confirmation. If so, the list omits its ARN.
         pub pending: bool,
     }
 
@@ -250,7 +249,7 @@ pub mod list_subscriptions {
     }
 
     impl Output {
-        /// Fills the page from the list's subscriptions, which are sorted and all behind
+        /// Fills the page from the list's subscriptions, which are sorted and all after
         /// [`Page::after`].
         pub fn new(
             page: &Page<SubscriptionRef>,
@@ -286,7 +285,7 @@ pub mod list_subscriptions {
 pub mod list_subscriptions_by_topic {
     use super::*;
 
-    /// Whose subscriptions to list.
+    /// The topic whose subscriptions to list.
     #[derive(Debug)]
     pub struct Input {
         pub topic: TopicRef,
@@ -326,7 +325,7 @@ pub mod get_subscription_attributes {
 
     pub use crate::unsubscribe::Input;
 
-    /// All that the subscription [shows](crate::subscription_attributes::shown).
+    /// All attributes that the subscription [shows](crate::subscription_attributes::shown).
     #[derive(Debug, Serialize)]
     #[serde(rename_all = "PascalCase")]
     pub struct Output {
@@ -338,11 +337,11 @@ pub mod get_subscription_attributes {
 pub mod set_subscription_attributes {
     use super::*;
 
-    /// What to change of which subscription.
+    /// The subscription and its attribute change.
     #[derive(Debug)]
     pub struct Input {
         pub subscription: SubscriptionRef,
-        /// The change, which is yet to be [applied](Change::apply_to) to the subscription.
+        /// The change, which still has to be [applied](Change::apply_to) to the subscription.
         pub change: Change,
     }
 

@@ -15,7 +15,7 @@ use crate::wire::{self, OnlyResource};
 pub mod tag_resource {
     use super::*;
 
-    /// Which tags to give which topic. A tag that it has gets the new value.
+    /// The tags to set on a topic. Existing keys get the new value.
     #[derive(Debug)]
     pub struct Input {
         pub topic: TopicRef,
@@ -51,11 +51,11 @@ pub mod tag_resource {
 pub mod untag_resource {
     use super::*;
 
-    /// Which tags to take from which topic.
+    /// The tags to remove from a topic.
     #[derive(Debug)]
     pub struct Input {
         pub topic: TopicRef,
-        /// The keys of the tags. It does not matter whether the topic has them.
+        /// The tag keys. The topic need not have them.
         pub tag_keys: Vec<String>,
     }
 
@@ -89,7 +89,7 @@ pub mod list_tags_for_resource {
     use super::*;
     use api_wire::tags::Tags;
 
-    /// Whose tags to list.
+    /// The topic whose tags to list.
     #[derive(Debug)]
     pub struct Input {
         pub topic: TopicRef,

@@ -27,7 +27,7 @@ pub mod create_topic {
         pub attributes: NewAttributes,
         /// Its data protection policy.
         pub data_protection_policy: Option<String>,
-        /// Its tags, if the caller says which.
+        /// Its tags, if the caller set any.
         pub tags: Option<Tags>,
     }
 
@@ -74,7 +74,7 @@ pub mod create_topic {
 pub mod delete_topic {
     use super::*;
 
-    /// Which topic to delete. It does not matter whether it is there.
+    /// The topic to delete. It need not exist.
     #[derive(Debug)]
     pub struct Input {
         pub topic: TopicRef,
@@ -101,7 +101,7 @@ pub mod delete_topic {
 pub mod list_topics {
     use super::*;
 
-    /// Which of the caller's topics to list.
+    /// The page of the caller's topics to list.
     #[derive(Debug)]
     pub struct Input {
         /// The page, by name.
@@ -145,7 +145,7 @@ pub mod list_topics {
     }
 
     impl Output {
-        /// Fills the page from the caller's topics, which are sorted by name and all behind
+        /// Fills the page from the caller's topics, which are sorted by name and all after
         /// [`Page::after`].
         pub fn new(page: &Page<TopicName>, topics: impl Iterator<Item = TopicRef>) -> Output {
             let topics = topics.map(|topic_arn| Topic { topic_arn });
@@ -161,7 +161,7 @@ pub mod get_topic_attributes {
 
     pub use crate::delete_topic::Input;
 
-    /// All that the topic [shows](crate::topic_attributes::shown).
+    /// All attributes that the topic [shows](crate::topic_attributes::shown).
     #[derive(Debug, Serialize)]
     #[serde(rename_all = "PascalCase")]
     pub struct Output {
@@ -173,11 +173,11 @@ pub mod get_topic_attributes {
 pub mod set_topic_attributes {
     use super::*;
 
-    /// What to change of which topic.
+    /// The topic and its attribute change.
     #[derive(Debug)]
     pub struct Input {
         pub topic: TopicRef,
-        /// The change, which is yet to be [applied](Change::apply_to) to the topic.
+        /// The change, which still has to be [applied](Change::apply_to) to the topic.
         pub change: Change,
     }
 

@@ -1,7 +1,7 @@
-//! Attributes of platform applications: which there are, what they may be, and what is shown.
+//! Platform application attributes: their names, valid values and visibility.
 //!
-//! The credentials are among them. They are kept as they came, because the push service takes
-//! nothing else, and are never shown.
+//! They include the credentials. Those are stored verbatim because the push service needs them, and
+//! are never shown.
 
 use std::fmt;
 
@@ -26,7 +26,7 @@ pub(super) const ENABLED: &str = "Enabled";
 /// The attributes that make up the credentials: one of them alone is never changed.
 const CREDENTIALS: [&str; 4] = [CREDENTIAL, PRINCIPAL, TEAM_ID, BUNDLE_ID];
 
-/// Attributes that are right by themselves, in canonical form. An empty value removes one.
+/// Individually validated attributes in canonical form. An empty value removes one.
 #[derive(Clone, PartialEq, Eq)]
 pub struct ApplicationAttributes(Map);
 
@@ -45,7 +45,7 @@ impl ApplicationAttributes {
         Ok(ApplicationAttributes(checked))
     }
 
-    /// A change of an application's attributes. New credentials come as a whole.
+    /// A change of an application's attributes. New credentials must be complete.
     pub(super) fn of_change(
         given: Map,
         application: &ApplicationRef,
@@ -70,15 +70,15 @@ impl ApplicationAttributes {
         after
     }
 
-    /// All attributes of the new application: what is kept, and what one of the same name must have
-    /// for `CreatePlatformApplication` to find it.
+    /// All attributes of the new application. `CreatePlatformApplication` returns an existing
+    /// application only if it has the same ones.
     pub fn into_map(self) -> Map {
         self.0
     }
 }
 
 impl fmt::Debug for ApplicationAttributes {
-    /// Shows no credentials.
+    /// Hides the credentials.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let hidden = |name: &str| matches!(name, CREDENTIAL | PRINCIPAL);
         let shown = |(name, value)| {
@@ -136,8 +136,8 @@ fn canonical(name: &str, value: String, account: &AccountId) -> Result<String, A
     })
 }
 
-/// Checks that the credentials are there as a whole and have the form that the platform wants. The
-/// push service is not asked.
+/// Checks that the credentials are complete and in the platform's format. The push service is not
+/// contacted.
 fn check_credentials(attributes: &Map, application: &ApplicationRef) -> Result<(), ApiError> {
     let platform = application.platform;
     let is_apple = platform.is_apple();
@@ -182,12 +182,12 @@ pub(super) fn shown(attributes: &Map) -> Map {
     shown
 }
 
-/// The settings that delivering obeys.
+/// The settings that govern delivery.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ApplicationSettings {
     /// Whether its endpoints get notifications.
     pub enabled: bool,
-    /// What the push service knows the sender by. `None` if Millrace cannot use them.
+    /// The sender's credentials for the push service. `None` if Millrace cannot use them.
     pub credentials: Option<Credentials>,
 }
 

@@ -27,7 +27,7 @@ impl ApplicationName {
     /// The name of a new application.
     ///
     /// # Errors
-    /// `InvalidParameter` with what is wrong with it.
+    /// `InvalidParameter` with the reason.
     pub(super) fn check(text: &str) -> Result<ApplicationName, ApiError> {
         let is_allowed = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'_' | b'-' | b'.');
         let reason = if text.is_empty() {
@@ -43,7 +43,7 @@ impl ApplicationName {
         Err(invalid_because(text, reason))
     }
 
-    /// The text.
+    /// The name as a string.
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -51,19 +51,19 @@ impl ApplicationName {
 
 text!(ApplicationName);
 
-/// Which platform application an operation is for. Those of an account in a region sort as their
-/// ARNs do.
+/// The platform application that an operation targets. Within an account and region, these sort
+/// like their ARNs.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ApplicationRef {
-    /// Where it is.
+    /// The application's region.
     pub region: Region,
-    /// Whose application.
+    /// The application's owner.
     pub account: AccountId,
-    /// The service that brings notifications to it.
+    /// The push service that delivers its notifications.
     pub platform: Platform,
-    /// Its name, of which each platform has its own.
+    /// Its name, which is unique per platform.
     pub name: ApplicationName,
-    /// What its ARN ends with.
+    /// The resource part of its ARN.
     resource: String,
 }
 
@@ -93,8 +93,8 @@ impl ApplicationRef {
     /// The application that `parameter` names.
     ///
     /// # Errors
-    /// `InvalidParameter` if it is no application's ARN, or names one of another region than the
-    /// one that the request is signed for.
+    /// `InvalidParameter` if it is not an application ARN, or if its region differs from the one
+    /// that the request is signed for.
     pub fn parse(
         arn: Option<&str>,
         parameter: &str,

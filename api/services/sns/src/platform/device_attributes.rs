@@ -1,5 +1,5 @@
-//! Attributes of platform endpoints: the device's token, data of the caller's, and whether the
-//! endpoint gets notifications.
+//! Platform endpoint attributes: the device token, custom user data, and whether the endpoint is
+//! enabled.
 
 use api_wire::error::ApiError;
 
@@ -18,9 +18,9 @@ const APPLE_TOKEN_DIGITS_MAX: usize = 400;
 /// The attributes of an endpoint.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeviceAttributes {
-    /// What the push service knows the app on the device by.
+    /// The token that identifies the app on the device to the push service.
     pub token: String,
-    /// Data that only the caller knows; empty if there are none.
+    /// Opaque data of the caller. Empty if there is none.
     pub user_data: String,
     /// Whether it gets notifications.
     pub enabled: bool,
@@ -28,7 +28,7 @@ pub struct DeviceAttributes {
     pub baidu: Map,
 }
 
-/// New values for some of them.
+/// A partial update of an endpoint's attributes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DeviceChange {
     /// The new token.
@@ -42,8 +42,8 @@ pub struct DeviceChange {
 }
 
 impl DeviceAttributes {
-    /// The attributes of a new endpoint. What stands among `attributes` counts more than a member
-    /// of its own.
+    /// The attributes of a new endpoint. Entries in `attributes` override the request's dedicated
+    /// members.
     pub(super) fn of_new(
         platform: Platform,
         token: Option<String>,
@@ -73,7 +73,7 @@ impl DeviceAttributes {
         }
     }
 
-    /// The attributes as replies have them.
+    /// The attributes as responses show them.
     pub fn to_map(&self) -> Map {
         let mut map = Map::from([
             (TOKEN.to_owned(), self.token.clone()),
@@ -126,7 +126,7 @@ impl DeviceChange {
     }
 }
 
-/// Apple's tokens are hexadecimal, and AWS gives them back in lower case.
+/// Apple's tokens are hexadecimal, and AWS returns them in lower case.
 fn check_token(platform: Platform, token: String) -> Result<String, &'static str> {
     if token.is_empty() {
         return Err("cannot be empty");

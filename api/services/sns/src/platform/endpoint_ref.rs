@@ -14,17 +14,17 @@ use super::super::topic_arn::{check_region, parts};
 use super::application_ref::{ApplicationName, ApplicationRef, check_slashes};
 use super::platforms::Platform;
 
-/// What the resource of such an ARN begins with.
+/// The prefix of the resource part of such an ARN.
 const KIND: &str = "endpoint/";
 
-/// Which platform endpoint an operation is for.
+/// The platform endpoint that an operation targets.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct EndpointRef {
     /// The application that it belongs to.
     pub application: ApplicationRef,
-    /// Which of the application's endpoints.
+    /// The endpoint's id within the application.
     pub id: MessageId,
-    /// What its ARN ends with.
+    /// The resource part of its ARN.
     resource: String,
 }
 
@@ -47,8 +47,8 @@ impl EndpointRef {
     /// The endpoint that `parameter` names.
     ///
     /// # Errors
-    /// `InvalidParameter` if it is no endpoint's ARN, or names one of another region than the one
-    /// that the request is signed for.
+    /// `InvalidParameter` if it is not an endpoint ARN, or if its region differs from the one that
+    /// the request is signed for.
     pub fn parse(
         arn: Option<&str>,
         parameter: &str,

@@ -1,5 +1,5 @@
-//! Mobile push: platform applications, which stand for an app at a push service, and their
-//! endpoints, which are the devices that have the app.
+//! Mobile push. A platform application represents an app at a push service. Its endpoints are the
+//! devices that have the app.
 
 mod application_attributes;
 mod application_ref;

@@ -1,4 +1,4 @@
-//! The services that bring notifications to apps.
+//! The push services that deliver notifications to apps.
 
 use api_wire::error::ApiError;
 use api_wire::types::text;
@@ -16,7 +16,7 @@ pub enum Platform {
     ApnsSandbox,
     /// Apple's service for calls over the internet.
     ApnsVoip,
-    /// The same for apps under development.
+    /// Apple's VoIP service, for apps under development.
     ApnsVoipSandbox,
     /// Baidu Cloud Push.
     Baidu,
@@ -24,7 +24,7 @@ pub enum Platform {
     Gcm,
     /// Apple's service, for macOS.
     Macos,
-    /// The same for apps under development.
+    /// Apple's service for macOS, for apps under development.
     MacosSandbox,
     /// Microsoft's service for Windows Phone.
     Mpns,
@@ -33,7 +33,7 @@ pub enum Platform {
 }
 
 impl Platform {
-    /// All of them.
+    /// All platforms.
     pub const ALL: [Platform; 11] = [
         Platform::Adm,
         Platform::Apns,
@@ -48,8 +48,7 @@ impl Platform {
         Platform::Wns,
     ];
 
-    /// Its name in requests and ARNs, and the key of its text in a message with a text for each
-    /// protocol.
+    /// Its name in requests and ARNs, and its key in a message with per-protocol bodies.
     pub fn as_str(self) -> &'static str {
         match self {
             Platform::Adm => "ADM",

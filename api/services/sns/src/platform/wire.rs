@@ -35,7 +35,8 @@ impl OnlyEndpoint {
     }
 }
 
-/// The member `Attributes` where it is required. An empty map is no member in a form.
+/// The member `Attributes` where it is required. A form cannot distinguish an empty map from a
+/// missing one.
 pub(super) fn attributes(attributes: Option<Map>) -> Result<Map, ApiError> {
     required(
         attributes.filter(|attributes| !attributes.is_empty()),

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::super::platform::Platform;
 use super::{Message, PushOutcome, is_retryable};
 
-/// How long SNS lets a push service try if the message does not say it: four weeks.
+/// The default time for which a push service retries: four weeks.
 const TTL_SECONDS_DEFAULT: u64 = 28 * 24 * 3600;
 /// Members of a payload that users notice.
 const NOTICED: [&str; 3] = ["alert", "badge", "sound"];
@@ -25,7 +25,7 @@ pub fn host(platform: Platform) -> &'static str {
 pub struct ApnsRequest {
     /// The path on Apple's host.
     pub path: String,
-    /// The headers, except those that prove who sends.
+    /// The headers, except those for authentication.
     pub headers: Vec<(&'static str, String)>,
     /// The body, JSON.
     pub body: String,
@@ -49,13 +49,13 @@ pub fn request(
     };
     let own = |name: &str| {
         let text = message.attribute(&format!("AWS.SNS.MOBILE.APNS.{name}"))?;
-        // What cannot stand in a header would fail the whole request.
+        // A value that is invalid in a header would fail the whole request.
         let is_header = |b: u8| b == b' ' || b.is_ascii_graphic();
         let fits = !text.is_empty() && text.bytes().all(is_header);
         fits.then(|| text.to_owned())
     };
     let push_type = own("PUSH_TYPE").unwrap_or_else(|| push_type.to_owned());
-    // Apple refuses to hurry with what users do not notice.
+    // Apple rejects high priority for background notifications.
     let priority = if push_type == "background" { "5" } else { "10" };
     let topic = bundle_id.map(|id| {
         if is_call {
@@ -93,7 +93,7 @@ fn is_silent(payload: &Value) -> bool {
     is_available && NOTICED.iter().all(|name| aps[name].is_null())
 }
 
-/// Until when Apple keeps trying, in seconds since 1970. Zero means once.
+/// The time until which Apple retries, in seconds since 1970. Zero means a single attempt.
 fn expiration(platform: Platform, published: Timestamp, message: &Message<'_>) -> u64 {
     match message.ttl_seconds(platform).unwrap_or(TTL_SECONDS_DEFAULT) {
         0 => 0,
@@ -128,8 +128,8 @@ pub fn outcome(status: u16, body: &[u8]) -> PushOutcome {
     }
 }
 
-/// What a developer team signs to prove who sends: the provider token. It lasts an hour, and Apple
-/// does not want a new one more than every 20 minutes.
+/// The claims of a provider token, which a developer team signs to authenticate. A token lasts an
+/// hour. Apple allows a new one at most every 20 minutes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ApnsClaims<'a> {
     iss: &'a str,

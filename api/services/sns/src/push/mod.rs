@@ -1,5 +1,4 @@
-//! Requests to push services: what is published to an endpoint in the service's own form, and what
-//! the service's answer means for the endpoint.
+//! Builds requests in each push service's format, and interprets the responses.
 //!
 //! Nothing here connects or signs.
 
@@ -14,25 +13,25 @@ pub mod fcm;
 #[cfg(test)]
 mod nonsense;
 
-/// What is published to the endpoints of one platform.
+/// A message for the endpoints of one platform.
 #[derive(Clone, Copy, Debug)]
 pub struct Message<'a> {
-    /// The text for the platform.
+    /// The body for the platform.
     pub text: &'a str,
-    /// Whether the text is the platform's own. Then it is what the push service is to get.
+    /// Whether the body is specific to the platform. If so, it is the push service's payload.
     pub structured: bool,
     /// The message's attributes, some of which are for push services.
     pub attributes: &'a [MessageAttribute],
 }
 
-/// What became of a notification.
+/// The result of sending a notification.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PushOutcome {
-    /// The push service has it.
+    /// The push service accepted it.
     Delivered,
-    /// The push service may take it later, for this reason.
+    /// The push service may accept it later, for this reason.
     Retry(String),
-    /// The push service will never take it. The endpoint is not to blame.
+    /// The push service will never accept it. The endpoint is not to blame.
     Rejected(String),
     /// The device's token is no longer valid: the endpoint gets nothing until it has another one.
     Gone(String),

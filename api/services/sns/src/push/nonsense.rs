@@ -1,4 +1,4 @@
-//! Feeds nonsense to every reader of foreign answers, those of push services included.
+//! Feeds nonsense to every reader of external responses, those of push services included.
 
 use api_wire::foreign::*;
 use http::header::{RETRY_AFTER, WWW_AUTHENTICATE};

@@ -1,4 +1,4 @@
-//! Text messages: who may get them, and what an account's messages are like.
+//! SMS: recipients and account settings.
 
 mod ops;
 mod phone_number;

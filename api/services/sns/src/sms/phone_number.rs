@@ -1,4 +1,4 @@
-//! Phone numbers as E.164 has them, such as `+15551234567`.
+//! Phone numbers in E.164 format, such as `+15551234567`.
 
 use api_wire::error::ApiError;
 use api_wire::types::text;

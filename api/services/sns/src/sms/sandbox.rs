@@ -19,7 +19,7 @@ pub struct SandboxNumber {
     pub verified: bool,
 }
 
-/// What a phone got to verify its number: 5 to 8 digits.
+/// The password that verifies a phone number: 5 to 8 digits.
 #[derive(Clone, PartialEq, Eq)]
 pub struct OneTimePassword(String);
 
@@ -43,7 +43,7 @@ impl OneTimePassword {
 }
 
 impl fmt::Debug for OneTimePassword {
-    /// Shows no digit.
+    /// Hides the digits.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("OneTimePassword(..)")
     }

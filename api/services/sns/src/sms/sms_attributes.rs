@@ -1,4 +1,4 @@
-//! An account's settings for text messages, which `SetSMSAttributes` sets.
+//! An account's SMS settings, which `SetSMSAttributes` sets.
 
 use api_wire::error::ApiError;
 use api_wire::types::{AccountId, text};
@@ -63,7 +63,7 @@ fn canonical(name: &str, value: String, account: &AccountId) -> Result<String, A
     checked.ok_or_else(|| reject(format!("{name} is invalid")))
 }
 
-/// Whether phones can show a text as the sender of a message.
+/// Whether a string is a valid sender id.
 fn is_sender_id(text: &str) -> bool {
     (1..=11).contains(&text.len())
         && text.bytes().all(|b| b.is_ascii_alphanumeric())
@@ -76,7 +76,7 @@ fn is_bucket(name: &str) -> bool {
     (3..=63).contains(&name.len()) && name.bytes().all(is_allowed)
 }
 
-/// What a message is for, which decides its price and its priority.
+/// The purpose of a message, which determines its price and priority.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum SmsType {
     /// For something that can wait, such as advertising.
@@ -102,14 +102,14 @@ impl SmsType {
 
 text!(SmsType);
 
-/// The settings that sending obeys.
+/// The settings that govern sending.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SmsSettings {
     /// How much an account may spend in a month.
     pub spend_limit_usd: u32,
-    /// What phones show as the sender: a name, or a number of the account's.
+    /// The sender that phones show: a name, or one of the account's numbers.
     pub sender: Option<String>,
-    /// What messages are for.
+    /// The type of the messages.
     pub sms_type: SmsType,
 }
 
@@ -128,7 +128,7 @@ impl SmsSettings {
         }
     }
 
-    /// The settings for one message, whose attributes count more than its account's.
+    /// The settings for one message, whose attributes override its account's.
     pub fn for_message(self, attributes: &[MessageAttribute]) -> SmsSettings {
         let text = |name: &str| {
             let attribute = attributes.iter().find(|attribute| attribute.name == name)?;

@@ -11,15 +11,15 @@ use super::super::filter::{FilterPolicy, Scope};
 use super::super::json_text::{compact, object};
 use super::Replay;
 
-/// Checks a filter policy for that scope. Gives its canonical form.
+/// Checks a filter policy for that scope. Returns its canonical form.
 pub(super) fn check_filter_policy(text: &str, scope: Scope) -> Result<String, AttributeError> {
     let checked = FilterPolicy::parse(text, scope);
     checked.map_err(|error| AttributeError::Value(error.to_string()))?;
     Ok(compact(text))
 }
 
-/// Checks how deliveries are tried again. Which content types they may have depends on whether they
-/// are raw. Gives the canonical form.
+/// Checks a delivery policy and returns its canonical form. The allowed content types depend on
+/// whether delivery is raw.
 pub(super) fn check_delivery_policy(text: &str, raw: bool) -> Result<String, AttributeError> {
     let framing = if raw { Framing::Raw } else { Framing::Envelope };
     let policy = SubscriptionPolicy::parse(text, framing);
@@ -27,7 +27,7 @@ pub(super) fn check_delivery_policy(text: &str, raw: bool) -> Result<String, Att
     Ok(policy.to_json())
 }
 
-/// Checks the queue for messages that cannot be delivered. AWS keeps this text as it came.
+/// Checks a redrive policy. AWS stores this string verbatim.
 pub(super) fn check_redrive_policy(text: String) -> Result<String, AttributeError> {
     if text.is_empty() {
         return reject("RedrivePolicy: missing required value");
@@ -55,7 +55,7 @@ pub(super) fn dead_letter_queue(policy: &str) -> Option<QueueArn> {
     QueueArn::read(document.get("deadLetterTargetArn")?.as_str()?)
 }
 
-/// Checks where in a topic's archive a replay begins. AWS keeps this text, too.
+/// Checks a replay policy. AWS stores this string verbatim, too.
 pub(super) fn check_replay_policy(text: String) -> Result<String, AttributeError> {
     let Some(document) = object(&text) else {
         return reject("ReplayPolicy: Unable to parse JSON");
@@ -69,7 +69,7 @@ pub(super) fn check_replay_policy(text: String) -> Result<String, AttributeError
     }
 }
 
-/// What a replay policy asks for.
+/// Parses a replay policy.
 pub(super) fn replay(policy: &str) -> Option<Replay> {
     let document = object(policy)?;
     let time = |name| Some(document.get(name)?.as_str().and_then(Timestamp::parse));

@@ -1,6 +1,6 @@
-//! Attributes of subscriptions: how a new subscription's come about, how they change, and what is
-//! shown. A subscription's map holds what was set, in canonical form. That of a default is an empty
-//! text, so that to set it and to leave it out are the same.
+//! Subscription attributes: validation, changes and what clients see. A subscription's map holds
+//! the set attributes in canonical form. A default value is canonically the empty string, so
+//! setting it equals omitting it.
 
 use std::collections::BTreeMap;
 
@@ -60,7 +60,7 @@ pub(super) fn check_with_topic(
     check_large_messages(topic, [endpoint.protocol])
 }
 
-/// There are replays only of topics that keep their messages.
+/// Only topics with an archive support replays.
 fn check_archive(attributes: &Map, topic: &TopicSettings) -> Result<(), AttributeError> {
     let replays = SubscriptionSettings::of(attributes).replay.is_some();
     if replays && topic.archive_ms.is_none() {
@@ -153,7 +153,7 @@ fn is_role(arn: &str) -> bool {
     arn.is_some_and(|arn| arn.service == "iam" && arn.resource.starts_with("role/"))
 }
 
-/// Checks what depends on more than one attribute, on the endpoint or on the topic's type. Gives
+/// Checks constraints that involve several attributes, the endpoint or the topic's type. Returns
 /// the attributes in canonical form.
 fn check_together(
     mut attributes: Map,
@@ -191,24 +191,24 @@ fn check_together(
     Ok(attributes)
 }
 
-/// What is known of a subscription beside its attributes.
+/// A subscription's state apart from its attributes.
 #[derive(Clone, Debug)]
 pub struct SubscriptionInfo {
-    /// Which it is.
+    /// The subscription's ARN.
     pub subscription: SubscriptionRef,
     /// The account that subscribed.
     pub owner: AccountId,
     /// The ARN of the principal that subscribed. If it is unknown, the account's root is shown.
     pub principal: Option<String>,
-    /// What is subscribed.
+    /// The subscribed endpoint.
     pub endpoint: Endpoint,
     /// Whether it waits for a confirmation.
     pub pending: bool,
     /// Whether the confirmation was signed, so that only its owner can end the subscription.
     pub authenticated: bool,
-    /// How far a replay is, if there is one: whether it has not ended.
+    /// Whether the replay is still running, if there is one.
     pub is_replaying: Option<bool>,
-    /// How deliveries are tried again, all defaults included. For HTTP endpoints only.
+    /// The delivery policy with all defaults. For HTTP endpoints only.
     pub effective_delivery_policy: Option<String>,
 }
 
@@ -222,7 +222,7 @@ pub fn shown(attributes: &Map, described: &SubscriptionInfo) -> Map {
             .entry(FILTER_SCOPE.to_owned())
             .or_insert_with(|| scope.to_owned());
     } else {
-        // A scope of nothing is kept for the policy to come, and not shown.
+        // A scope without a policy is stored for a later policy, but not shown.
         shown.remove(FILTER_SCOPE);
     }
     let mut show = |name: &str, value: String| {
@@ -242,7 +242,7 @@ pub fn shown(attributes: &Map, described: &SubscriptionInfo) -> Map {
     show("Protocol", described.endpoint.protocol.to_string());
     show("Endpoint", described.endpoint.address.clone());
     show("PendingConfirmation", described.pending.to_string());
-    // What needs no confirmation counts as confirmed by its owner.
+    // A subscription that needs no confirmation counts as confirmed by its owner.
     let authenticated =
         described.authenticated || !described.endpoint.protocol.needs_confirmation();
     show("ConfirmationWasAuthenticated", authenticated.to_string());

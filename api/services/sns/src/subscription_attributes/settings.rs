@@ -1,4 +1,4 @@
-//! The settings that delivering obeys.
+//! The subscription settings that govern delivery.
 
 use api_sqs::queue_arn::QueueArn;
 use api_wire::timestamp::Timestamp;
@@ -11,29 +11,29 @@ use super::{
 use crate::delivery_policy::{EffectivePolicy, Framing, SubscriptionPolicy, TopicPolicy};
 use crate::filter::Scope;
 
-/// What a subscription's attributes demand.
+/// A subscription's parsed attributes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SubscriptionSettings {
     /// Whether messages come without the envelope around them.
     pub raw: bool,
-    /// Which messages the subscription gets, if not all, and what this is decided by.
+    /// The filter policy and its scope, if any.
     pub filter: Option<(String, Scope)>,
-    /// Where messages go that cannot be delivered.
+    /// The queue for undeliverable messages.
     pub dead_letters: Option<QueueArn>,
-    /// How deliveries are tried again.
+    /// The policy for retrying deliveries.
     pub delivery_policy: Option<String>,
     /// The role that writes to a delivery stream.
     pub role: Option<String>,
-    /// What to replay of the topic's archive.
+    /// The part of the topic's archive to replay.
     pub replay: Option<Replay>,
 }
 
-/// The time of a topic's archive that is replayed.
+/// The time range of a topic's archive to replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Replay {
-    /// From when on.
+    /// The start time.
     pub from: Timestamp,
-    /// Until when. Without an end, the subscription also gets what is published afterwards.
+    /// The end time. Without one, the subscription also gets messages published afterwards.
     pub until: Option<Timestamp>,
 }
 
@@ -57,7 +57,7 @@ impl SubscriptionSettings {
 }
 
 impl EffectivePolicy {
-    /// The policy of a subscription with these attributes, of a topic with those.
+    /// The effective policy for the given topic and subscription attributes.
     pub fn of_attributes(topic: &Map, subscription: &Map) -> EffectivePolicy {
         // A raw delivery may have more content types.
         let framing = match SubscriptionSettings::of(subscription).raw {

@@ -24,7 +24,7 @@ pub(super) fn canonical(text: &str) -> Result<String, AttributeError> {
     }
 }
 
-/// The days that a policy says, as a number or as text.
+/// The retention in days, which a policy gives as a number or a string.
 pub(super) fn days(policy: &str) -> Option<u64> {
     let document = object(policy)?;
     let days = document.get(DAYS)?;

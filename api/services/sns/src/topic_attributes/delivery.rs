@@ -1,4 +1,4 @@
-//! The attribute `DeliveryPolicy`: how deliveries to HTTP endpoints are tried again.
+//! The attribute `DeliveryPolicy`: how deliveries to HTTP endpoints are retried.
 
 use super::super::attribute_error::AttributeError;
 use super::super::delivery_policy::TopicPolicy;
@@ -11,7 +11,7 @@ pub(super) fn canonical(text: &str) -> Result<String, AttributeError> {
     Ok(policy.to_json())
 }
 
-/// What applies to a topic's HTTP endpoints that have no policy of their own.
+/// The effective policy for a topic's HTTP endpoints that have none of their own.
 pub(super) fn effective(attributes: &Map) -> String {
     let policy = attributes.get(DELIVERY_POLICY);
     let policy = policy.and_then(|policy| TopicPolicy::parse(policy).ok());

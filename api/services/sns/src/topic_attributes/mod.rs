@@ -1,8 +1,7 @@
-//! Attributes of topics: how a new topic's come about, how a topic's change, and what is shown.
+//! Topic attributes: validation, changes and what clients see.
 //!
-//! Values are text, and each has one canonical form, so that "the same attributes" is equality. A
-//! topic's map holds what was set; for the rest AWS shows nothing, or a value that is made up when
-//! it is asked for.
+//! Values are strings with one canonical form, so attributes can be compared by equality. A topic's
+//! map holds only what was set. AWS omits other attributes or computes them on request.
 
 use api_wire::error::ApiError;
 use api_wire::timestamp::Timestamp;
@@ -34,9 +33,9 @@ pub use crate::wire::Map;
 /// The attributes of a topic to be created.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewAttributes {
-    /// Those that the caller gave, in canonical form: what an existing topic is compared with.
+    /// The caller's attributes in canonical form. An existing topic is compared with these.
     pub given: Map,
-    /// What the new topic gets.
+    /// The attributes that the new topic gets.
     pub complete: Map,
 }
 
@@ -52,7 +51,7 @@ pub(super) fn of_new_topic(
     fifo: bool,
     account: &AccountId,
 ) -> Result<NewAttributes, ApiError> {
-    // Programs say of standard topics what they are not.
+    // Programs explicitly set FIFO attributes to false on standard topics.
     let denied = |name: &str| matches!(name, FIFO_TOPIC | CONTENT_BASED);
     given.retain(|name, value| fifo || !denied(name) || !value.eq_ignore_ascii_case("false"));
     let check = |(name, value): (String, String)| {
@@ -73,7 +72,7 @@ pub(super) fn of_new_topic(
     Ok(NewAttributes { given, complete })
 }
 
-/// A change of one attribute, which is right by itself; an empty value removes it.
+/// A validated change of one attribute. An empty value removes the attribute.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     name: String,
@@ -132,7 +131,7 @@ impl Change {
     }
 }
 
-/// Checks that a topic has no subscription that cannot take its greatest messages.
+/// Checks that all subscriptions can take the topic's largest messages.
 pub(crate) fn check_large_messages(
     topic: &TopicSettings,
     subscribed: impl IntoIterator<Item = Protocol>,

@@ -1,15 +1,15 @@
-//! The settings that publishing and delivering obey, as numbers instead of text.
+//! The topic settings that govern publishing and delivery, parsed from strings.
 
 use super::table::{
     ARCHIVE_POLICY, CONTENT_BASED, FIFO_TOPIC, MESSAGE_SIZE, SIGNATURE_VERSION, THROUGHPUT_SCOPE,
 };
 use super::{Map, archive};
 
-/// The greatest size of a message if the topic does not say it.
+/// The default maximum size of a message.
 pub(crate) const MESSAGE_BYTES_DEFAULT: usize = 262_144;
 const DAY_MS: u64 = 86_400_000;
 
-/// With which digest notifications are signed.
+/// The digest used to sign notifications.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SignatureVersion {
     /// SHA-1.
@@ -18,16 +18,16 @@ pub enum SignatureVersion {
     V2,
 }
 
-/// What a topic's attributes demand.
+/// A topic's parsed attributes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TopicSettings {
     /// Whether messages keep their order within their groups.
     pub fifo: bool,
-    /// Whether the body stands for a missing deduplication id.
+    /// Whether a missing deduplication id is derived from the body.
     pub content_based_deduplication: bool,
     /// Whether deduplication ids count within their group only.
     pub deduplicate_by_group: bool,
-    /// The greatest size of a message, attributes included.
+    /// The maximum size of a message, attributes included.
     pub message_bytes_max: usize,
     /// How notifications are signed.
     pub signature_version: SignatureVersion,

@@ -1,4 +1,4 @@
-//! The table of settable topic attributes: names, and what values they take.
+//! The table of settable topic attributes: names and allowed values.
 
 use api_wire::types::AccountId;
 
@@ -24,17 +24,17 @@ const MESSAGE_BYTES_MAX: u32 = 1_048_576;
 pub(super) struct Row {
     pub(super) name: &'static str,
     values: Values,
-    /// Whether standard topics do not know it.
+    /// Whether only FIFO topics have it.
     pub(super) fifo_only: bool,
     /// Whether an empty value removes it.
     clearable: bool,
 }
 
-/// What values an attribute takes.
+/// The allowed values of an attribute.
 #[derive(Debug)]
 enum Values {
     Bool,
-    /// Choices, and what comes before another value in the rejection.
+    /// The choices, and the error message's prefix for any other value.
     OneOf(&'static [&'static str], &'static str),
     SignatureVersion,
     MessageBytes,

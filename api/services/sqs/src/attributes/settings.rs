@@ -11,7 +11,7 @@ use super::table::{
 pub struct QueueSettings {
     /// Whether messages keep their order within their groups.
     pub fifo: bool,
-    /// Whether the body stands for a missing deduplication id.
+    /// Whether a missing deduplication id is derived from the body.
     pub content_based_deduplication: bool,
     /// Whether deduplication ids count within their group only.
     pub deduplicate_by_group: bool,
@@ -19,7 +19,7 @@ pub struct QueueSettings {
     pub throughput_by_group: bool,
     /// The delay of messages that come without one.
     pub delay_ms: u64,
-    /// The greatest size of a message, attributes included.
+    /// The maximum size of a message, attributes included.
     pub message_bytes_max: usize,
     /// The age at which messages are dropped.
     pub retention_ms: u64,

@@ -113,7 +113,7 @@ pub struct Delivered {
     pub sender_id: String,
     /// The ARN of the queue that it left as a dead letter; empty for none.
     pub dead_letter_source: String,
-    /// When it was sent.
+    /// The send time.
     pub sent_ms: u64,
     /// When it was first received.
     pub first_received_ms: u64,

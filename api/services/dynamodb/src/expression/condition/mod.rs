@@ -1,4 +1,4 @@
-//! Conditions: what an item must be for a write, or to be found.
+//! Conditions that an item must satisfy to be written or returned.
 
 use std::borrow::Cow;
 use std::cmp::Ordering;
@@ -9,7 +9,7 @@ use crate::value::{AttributeValue, Item};
 
 mod read;
 
-/// What is asked of an item.
+/// A condition on an item.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
     /// All of these.
@@ -18,7 +18,7 @@ pub enum Condition {
     Any(Vec<Condition>),
     /// Not this.
     Not(Box<Condition>),
-    /// How two values compare.
+    /// A comparison of two values.
     Compare(Operand, Comparison, Operand),
     /// A value that is not less than the second, and not greater than the third.
     Between(Operand, Operand, Operand),
@@ -28,20 +28,20 @@ pub enum Condition {
     Exists(Path),
     /// There is a value of the type of this name.
     HasType(Path, String),
-    /// A text or bytes that begin with others.
+    /// A string or binary value with this prefix.
     BeginsWith(Operand, Operand),
-    /// A text that has another in it, or a set or list with this member.
+    /// A string with this substring, or a set or list with this member.
     Contains(Operand, Operand),
 }
 
-/// What is compared.
+/// An operand of a comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Operand {
-    /// What is in the item.
+    /// A value in the item.
     Path(Path),
-    /// What the request says.
+    /// A value from the request.
     Value(AttributeValue),
-    /// How long a value in the item is.
+    /// The size of a value in the item.
     Size(Path),
 }
 
@@ -63,7 +63,7 @@ pub enum Comparison {
 }
 
 impl Condition {
-    /// Whether an item is so. One that does not exist has no attributes.
+    /// Whether an item satisfies the condition. A missing item has no attributes.
     pub fn holds(&self, item: &Item) -> bool {
         match self {
             Condition::All(all) => all.iter().all(|condition| condition.holds(item)),
@@ -157,7 +157,7 @@ impl Operand {
 }
 
 impl Comparison {
-    /// What does not exist equals nothing. Values of two types have no order.
+    /// A missing value equals nothing. Values of different types have no order.
     fn holds(self, left: Option<&AttributeValue>, right: Option<&AttributeValue>) -> bool {
         let (Some(left), Some(right)) = (left, right) else {
             return self == Comparison::NotEqual;

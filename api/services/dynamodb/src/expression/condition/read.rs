@@ -1,4 +1,4 @@
-//! How conditions are written.
+//! The parser for conditions.
 
 use api_wire::error::ApiError;
 

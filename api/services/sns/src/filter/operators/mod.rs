@@ -18,10 +18,10 @@ use super::json::Node;
 use super::value::Value;
 
 const ONE_KEY: &str = "Only one key allowed in match expression";
-/// What event-ruler says of a second key beside `numeric` or `anything-but`.
+/// event-ruler's message for a second key next to `numeric` or `anything-but`.
 const TOO_MANY: &str = "Too many elements in numeric expression";
 
-/// What one element of a key's array asks for.
+/// The requirement of one element of a key's array.
 pub(super) enum Element {
     /// A value that passes a test.
     Value(Test),
@@ -74,7 +74,7 @@ fn exists(operand: &Node<'_>) -> Result<Element, PolicyError> {
 
 fn test(name: &str, operand: &Node<'_>) -> Result<Test, PolicyError> {
     match name {
-        // AWS takes this one, too, although its documentation does not have it.
+        // AWS accepts this operator although it is undocumented.
         "exactly" => Ok(equal(string(operand, "exact")?)),
         "prefix" => affix(operand, name, Part::Prefix),
         "suffix" => affix(operand, name, Part::Suffix),
@@ -82,7 +82,7 @@ fn test(name: &str, operand: &Node<'_>) -> Result<Test, PolicyError> {
         "wildcard" => Ok(Test::Wildcard(Wildcard::parse(string(operand, name)?)?)),
         "numeric" => Ok(Test::Numeric(Range::read(operand)?)),
         "anything-but" => anything_but::read(operand),
-        // AWS speaks of a prefix here, too.
+        // AWS's error message says "prefix" here, too.
         "cidr" => Ok(Test::Network(Network::parse(string(operand, "prefix")?)?)),
         _ => {
             let reason = format!("Unrecognized match type {name}");
@@ -95,7 +95,7 @@ fn equal(text: &str) -> Test {
     Test::Equal(Value::String(text.to_owned().into()))
 }
 
-/// The operand of `prefix` or `suffix`: a text, or `{"equals-ignore-case": text}`.
+/// The operand of `prefix` or `suffix`: a string, or `{"equals-ignore-case": text}`.
 fn affix(operand: &Node<'_>, name: &str, part: Part) -> Result<Test, PolicyError> {
     let Node::Object(members) = operand else {
         let text = string(operand, name)?;
@@ -127,7 +127,7 @@ fn ignoring_case(operand: &Node<'_>, part: Part) -> Result<Test, PolicyError> {
     Ok(Test::Text(Text::new(part, Case::Ignored, text)))
 }
 
-/// The text of an operand that must be one. `name` is what AWS calls the operator.
+/// An operand that must be a string. `name` is AWS's name for the operator.
 fn string<'a>(operand: &'a Node<'_>, name: &str) -> Result<&'a str, PolicyError> {
     let text = match operand {
         Node::Value(value) => value.as_str(),

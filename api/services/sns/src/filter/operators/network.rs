@@ -1,4 +1,4 @@
-//! IP addresses and networks of them.
+//! IP addresses and networks.
 
 use std::net::IpAddr;
 
@@ -10,7 +10,7 @@ use crate::filter::error::PolicyError;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::filter) struct Address(Vec<u8>);
 
-/// The addresses from one to another.
+/// A range of addresses.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::filter) struct Network {
     first: Address,
@@ -18,7 +18,7 @@ pub(in crate::filter) struct Network {
 }
 
 impl Address {
-    /// The address that a text spells.
+    /// Parses an IP address.
     pub(in crate::filter) fn parse(text: &str) -> Option<Address> {
         parse_ip(text).map(Address::of)
     }
@@ -36,7 +36,7 @@ fn parse_ip(text: &str) -> Option<IpAddr> {
     Some(ip.to_canonical())
 }
 
-/// Whether a text is of the form that AWS tries to parse. Most texts are not, and cost little here.
+/// Whether a string has a form that AWS tries to parse. This rejects most strings cheaply.
 fn looks_like_one(text: &str) -> bool {
     if text.contains(':') {
         text.bytes().all(|b| b.is_ascii_hexdigit() || b == b':')

@@ -35,7 +35,7 @@ impl Range {
             "=" => bound().map(|rank| (rank, rank))?,
             "<" => (i64::MIN, bound()? - 1),
             "<=" => (i64::MIN, bound()?),
-            // These two may go on with an upper bound.
+            // These two may be followed by an upper bound.
             ">" | ">=" => {
                 let bottom = bound()?;
                 let least = if operator == ">" { bottom + 1 } else { bottom };
@@ -96,7 +96,7 @@ fn rank(term: Option<&Node<'_>>, operator: &str) -> Result<i64, PolicyError> {
     rank.ok_or_else(|| PolicyError::new(format!("Cannot compare number : {number}")))
 }
 
-/// What AWS quotes of a term: its first token, or the bracket that ends the array.
+/// The part of a term that AWS quotes: its first token, or the array's closing bracket.
 fn token(term: Option<&Node<'_>>) -> String {
     match term {
         None => "]".to_owned(),

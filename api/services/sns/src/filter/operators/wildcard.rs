@@ -1,11 +1,11 @@
-//! Texts with gaps: `*` stands for any characters, or none.
+//! Wildcard patterns, in which `*` matches zero or more characters.
 
 use crate::filter::error::PolicyError;
 
 /// A pattern, cut at its wildcards.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::filter) struct Wildcard {
-    /// The texts between the wildcards: always one more than there are wildcards.
+    /// The strings between the wildcards: always one more than there are wildcards.
     pieces: Vec<String>,
 }
 
@@ -45,7 +45,7 @@ impl Wildcard {
         self.pieces.len() - 1
     }
 
-    /// Whether a text fits. The first place where a piece fits is good enough for the rest.
+    /// Whether a string matches. Taking the first match of each piece is sufficient.
     pub(in crate::filter) fn matches(&self, text: &str) -> bool {
         let (first, last, middle) = match self.pieces.as_slice() {
             [only] => return text == only,

@@ -1,4 +1,4 @@
-//! What a certificate for a push service says: until when it is valid, and for which app.
+//! Reads the expiry date and the app's bundle id from a push certificate.
 
 use super::der::{Element, SEQUENCE, elements};
 use super::pem;
@@ -11,7 +11,7 @@ const LONG_DATE: u8 = 0x18;
 /// The name `UID` of a subject, where Apple writes the app's bundle id.
 const USER_ID: &[u8] = &[0x09, 0x92, 0x26, 0x89, 0x93, 0xf2, 0x2c, 0x64, 0x01, 0x01];
 
-/// What matters of a certificate.
+/// The relevant fields of a certificate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct CertificateInfo {
     /// When it expires, such as `2027-04-09T14:27:56Z`.

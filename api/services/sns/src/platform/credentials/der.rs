@@ -1,5 +1,4 @@
-//! The encoding of keys and certificates, as far as their form is checked: elements of a tag, a
-//! length and a content.
+//! Minimal DER parsing (tag, length, content), enough to check the format of keys and certificates.
 
 /// A list of elements.
 pub(super) const SEQUENCE: u8 = 0x30;

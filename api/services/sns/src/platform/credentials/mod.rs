@@ -1,4 +1,4 @@
-//! What a push service knows the sender of notifications by.
+//! Credentials that identify a sender to a push service.
 
 use std::fmt;
 
@@ -16,7 +16,7 @@ mod pem;
 
 #[cfg(test)]
 pub(super) mod examples {
-    //! Made for tests: no service knows them.
+    //! The examples are for tests only. No service accepts them.
     pub(in super::super) const KEY: &str = include_str!("examples/key.pem");
     pub(in super::super) const CERTIFICATE: &str = include_str!("examples/certificate.pem");
 }
@@ -30,11 +30,11 @@ const APPLE_ID_LENGTH: usize = 10;
 pub enum Credentials {
     /// A service account of Google, whose key signs for access tokens.
     ServiceAccount {
-        /// Who signs.
+        /// The service account's email address.
         client_email: String,
         /// The account's RSA key, PKCS #8.
         private_key: String,
-        /// Where access tokens come from.
+        /// The URL that issues access tokens.
         token_uri: String,
         /// The project whose apps get the notifications.
         project_id: String,
@@ -43,7 +43,7 @@ pub enum Credentials {
     SigningKey {
         /// The P-256 key, PKCS #8.
         key: String,
-        /// Which of the team's keys it is.
+        /// The key's id within the team.
         key_id: String,
         /// The team.
         team_id: String,
@@ -69,7 +69,7 @@ struct ServiceAccountFile {
 }
 
 impl Credentials {
-    /// Reads the credentials among an application's attributes; none if their form is wrong.
+    /// Parses the credentials in an application's attributes. Returns `None` if they are malformed.
     pub(super) fn of(attributes: &Map) -> Option<Credentials> {
         let text = |name| attributes.get(name).map(String::as_str);
         let credential = text(CREDENTIAL)?;
@@ -151,7 +151,7 @@ impl Credentials {
         }
     }
 
-    /// How AWS calls the way in which they prove who sends.
+    /// AWS's name for the authentication method.
     pub(super) fn method(&self) -> &'static str {
         match self {
             Credentials::Certificate { .. } => "Certificate",
@@ -160,14 +160,14 @@ impl Credentials {
     }
 }
 
-/// Whether a text can be an app's bundle id, which becomes a header.
+/// Whether a string can be an app's bundle id, which becomes a header.
 fn is_bundle_id(text: &str) -> bool {
     let is_allowed = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'.');
     !text.is_empty() && text.bytes().all(is_allowed)
 }
 
 impl fmt::Debug for Credentials {
-    /// Shows no key.
+    /// Hides the key.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Credentials::ServiceAccount {

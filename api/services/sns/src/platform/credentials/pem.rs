@@ -1,4 +1,4 @@
-//! Keys and certificates as text: base64 between two lines that name what it is.
+//! PEM: keys and certificates as base64 between two label lines.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -7,8 +7,8 @@ use super::der;
 
 const LINE_LENGTH: usize = 64;
 
-/// The first block of one of these kinds, such as `PRIVATE KEY`, in canonical form. What stands
-/// around it does not matter: exports of key chains have remarks and other blocks there.
+/// The first block of one of these kinds, such as `PRIVATE KEY`, in canonical form. Surrounding
+/// text is ignored, because keychain exports contain comments and other blocks.
 pub(super) fn block(text: &str, kinds: &[&str]) -> Option<String> {
     kinds.iter().find_map(|kind| {
         let (begin, end) = (format!("-----BEGIN {kind}-----"), format!("-----END {kind}-----"));

@@ -67,7 +67,7 @@ pub mod create_platform_application {
 pub mod delete_platform_application {
     use super::*;
 
-    /// What to delete, with its endpoints. It need not exist.
+    /// The application to delete, with its endpoints. It need not exist.
     #[derive(Debug)]
     pub struct Input {
         pub application: ApplicationRef,
@@ -94,7 +94,7 @@ pub mod delete_platform_application {
 pub mod list_platform_applications {
     use super::*;
 
-    /// Which of the caller's applications to list.
+    /// The page of the caller's applications to list.
     #[derive(Debug)]
     pub struct Input {
         /// The page, by ARN.
@@ -141,7 +141,7 @@ pub mod list_platform_applications {
 
     impl Output {
         /// Fills the page from the caller's applications with all their attributes. They are sorted
-        /// and all behind [`Page::after`].
+        /// and all after [`Page::after`].
         pub fn new(
             page: &Page<ApplicationRef>,
             applications: impl Iterator<Item = (ApplicationRef, Map)>,
@@ -165,7 +165,7 @@ pub mod get_platform_application_attributes {
 
     pub use crate::platform::delete_platform_application::Input;
 
-    /// All that the application shows.
+    /// The application's visible attributes.
     #[derive(Debug, Serialize)]
     #[serde(rename_all = "PascalCase")]
     pub struct Output {
@@ -173,7 +173,7 @@ pub mod get_platform_application_attributes {
     }
 
     impl Output {
-        /// Shows an application's attributes, all of which are given.
+        /// Builds the output from all of an application's attributes.
         pub fn new(attributes: &Map) -> Output {
             Output {
                 attributes: shown(attributes),
@@ -186,7 +186,7 @@ pub mod get_platform_application_attributes {
 pub mod set_platform_application_attributes {
     use super::*;
 
-    /// What to change of which application.
+    /// The application and its attribute changes.
     pub struct Input {
         pub application: ApplicationRef,
         /// The attributes as they were given, credentials included.
@@ -206,7 +206,7 @@ pub mod set_platform_application_attributes {
     }
 
     impl fmt::Debug for Input {
-        /// Shows no credentials.
+        /// Hides the credentials.
         fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
             let mut input = f.debug_struct("Input");
             input.field("application", &self.application);

@@ -20,7 +20,7 @@ pub mod create_platform_endpoint {
     /// The endpoint to create, or to find if the application has one with the same token.
     #[derive(Debug)]
     pub struct Input {
-        /// Whose endpoint.
+        /// The endpoint's application.
         pub application: ApplicationRef,
         pub attributes: DeviceAttributes,
     }
@@ -64,7 +64,7 @@ pub mod create_platform_endpoint {
 pub mod delete_endpoint {
     use super::*;
 
-    /// What to delete. It need not exist.
+    /// The endpoint to delete. It need not exist.
     #[derive(Debug)]
     pub struct Input {
         pub endpoint: EndpointRef,
@@ -91,7 +91,7 @@ pub mod delete_endpoint {
 pub mod list_endpoints_by_platform_application {
     use super::*;
 
-    /// Whose endpoints to list.
+    /// The application whose endpoints to list.
     #[derive(Debug)]
     pub struct Input {
         pub application: ApplicationRef,
@@ -141,7 +141,7 @@ pub mod list_endpoints_by_platform_application {
 
     impl Output {
         /// Fills the page from the application's endpoints with their numbers. They are sorted by
-        /// these and all behind [`Page::after`].
+        /// these and all after [`Page::after`].
         pub fn new(
             page: &Page<u64>,
             endpoints: impl Iterator<Item = (u64, EndpointRef, DeviceAttributes)>,
@@ -187,7 +187,7 @@ pub mod get_endpoint_attributes {
 pub mod set_endpoint_attributes {
     use super::*;
 
-    /// What to change of which endpoint.
+    /// The endpoint and its attribute changes.
     #[derive(Debug)]
     pub struct Input {
         pub endpoint: EndpointRef,

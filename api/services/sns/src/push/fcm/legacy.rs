@@ -1,5 +1,5 @@
-//! Payloads of FCM's former API, which Google takes no longer. SNS translates them, so that
-//! programs need not change: what all platforms know goes to all of them.
+//! Payloads of FCM's legacy API, which Google no longer accepts. SNS translates them so that
+//! programs need not change. Members common to all platforms are sent to all of them.
 
 use api_wire::parsing;
 use serde_json::{Map, Value, json};
@@ -56,7 +56,7 @@ const ANDROID_DELIVERY: &Names = &[
     ("direct_boot_ok", "direct_boot_ok"),
 ];
 
-/// The body of a request that says the same.
+/// Translates a legacy payload into an equivalent request body.
 pub(super) fn translate(former: Object) -> Object {
     let member = |name: &str| former.get(name).and_then(Value::as_object);
     let notification = member("notification").cloned().unwrap_or_default();
@@ -123,13 +123,13 @@ fn renamed(members: &Object, names: &Names) -> Object {
     names.iter().filter_map(rename).collect()
 }
 
-/// Lists of arguments could be written as text.
+/// The legacy API allowed argument lists as strings.
 fn list(value: Value) -> Value {
     let items = value.as_str().and_then(|text| parsing::json(text).ok());
     items.filter(Value::is_array).unwrap_or(value)
 }
 
-/// Data with texts as values. Others were made texts on the way to the device.
+/// Converts data values to strings, as the legacy API did on delivery.
 fn texts(data: &Object) -> Object {
     let text = |(name, value): (&String, &Value)| {
         let text = match value {
@@ -141,7 +141,7 @@ fn texts(data: &Object) -> Object {
     data.iter().map(text).collect()
 }
 
-/// A number, which could be written as text.
+/// A number, which the legacy API also allowed as a string.
 fn seconds(value: &Value) -> Option<u64> {
     value.as_u64().or_else(|| value.as_str()?.parse().ok())
 }

@@ -16,7 +16,7 @@ pub use outcome::outcome;
 const V1: &str = "fcmV1Message";
 /// FCM keeps trying for four weeks at most.
 const TTL_SECONDS_MAX: u64 = 28 * 24 * 3600;
-/// What an access token is for.
+/// The OAuth scope of an access token.
 const SCOPE: &str = "https://www.googleapis.com/auth/firebase.messaging";
 const ACCESS_SECONDS: u64 = 3600;
 
@@ -52,7 +52,7 @@ pub fn request(project_id: &str, token: &str, message: &Message<'_>) -> FcmReque
     }
 }
 
-/// The member of that name, which becomes an object if it is none.
+/// The member with that name. It is replaced by an object if it is not one.
 fn object<'a>(of: &'a mut Map<String, Value>, name: &str) -> &'a mut Map<String, Value> {
     let member = of.entry(name).or_insert(Value::Null);
     if !member.is_object() {
@@ -65,7 +65,7 @@ fn duration(seconds: u64) -> Value {
     format!("{}s", seconds.min(TTL_SECONDS_MAX)).into()
 }
 
-/// What a service account signs to get an access token from Google.
+/// The claims that a service account signs to get an access token from Google.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FcmClaims<'a> {
     iss: &'a str,

@@ -1,4 +1,4 @@
-//! What FCM's answers mean.
+//! Interprets FCM's responses.
 
 use serde::Deserialize;
 
@@ -60,7 +60,7 @@ pub fn outcome(status: u16, body: &[u8]) -> PushOutcome {
 }
 
 impl Failure {
-    /// Whether the device's token is wrong, not the rest of the message: the code is the same.
+    /// Whether the error concerns the device token. Other invalid members have the same code.
     fn is_bad_token(&self) -> bool {
         let mut violations = self.details.iter().flat_map(|detail| &detail.field_violations);
         violations.any(|violation| violation.field == "message.token")

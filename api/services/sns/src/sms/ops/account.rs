@@ -18,7 +18,7 @@ use crate::wire::required;
 pub mod get_sms_attributes {
     use super::*;
 
-    /// Which attributes of the caller's account to get.
+    /// The attributes of the caller's account to return.
     #[derive(Debug)]
     pub struct Input {
         /// Their names. Without any, all of them.
@@ -72,10 +72,10 @@ pub mod get_sms_attributes {
 pub mod set_sms_attributes {
     use super::*;
 
-    /// What to change for the caller's account.
+    /// The changes to the caller's account.
     #[derive(Debug)]
     pub struct Input {
-        /// The change, to be [applied](SmsAttributes::apply_to) to what there is.
+        /// The change, to be [applied](SmsAttributes::apply_to) to the current attributes.
         pub change: SmsAttributes,
     }
 
@@ -109,7 +109,7 @@ pub mod list_origination_numbers {
 
     const RESULTS_MAX: u32 = 30;
 
-    /// Which of the numbers to list that the caller's account sends from.
+    /// The page of the account's origination numbers to list.
     #[derive(Debug)]
     pub struct Input {
         /// The page, by number.
@@ -144,11 +144,11 @@ pub mod list_origination_numbers {
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub struct OriginationNumber {
         pub number: PhoneNumber,
-        /// Since when the account has it.
+        /// The time at which the account got it.
         pub created: Timestamp,
         /// The two letters of its country, if they are known.
         pub country: Option<String>,
-        /// Which messages it is for.
+        /// The type of messages that it sends.
         pub sms_type: SmsType,
     }
 
@@ -174,7 +174,7 @@ pub mod list_origination_numbers {
     }
 
     impl Output {
-        /// Fills the page from the account's numbers, which are sorted and all behind
+        /// Fills the page from the account's numbers, which are sorted and all after
         /// [`Page::after`].
         pub fn new(
             page: &Page<PhoneNumber>,

@@ -14,7 +14,7 @@ use crate::sms::wire::OnlyNumber;
 pub mod check_if_phone_number_is_opted_out {
     use super::*;
 
-    /// Which number to look up.
+    /// The number to look up.
     #[derive(Debug)]
     pub struct Input {
         pub number: PhoneNumber,
@@ -34,11 +34,11 @@ pub mod check_if_phone_number_is_opted_out {
         }
     }
 
-    /// Whether its owner wants no more messages of the account.
+    /// Whether the number's owner has opted out of the account's messages.
     #[derive(Debug, Serialize)]
     #[serde(rename_all = "camelCase")]
     pub struct Output {
-        /// Whether it is so.
+        /// True if the number has opted out.
         pub is_opted_out: bool,
     }
 }
@@ -54,7 +54,7 @@ pub mod opt_in_phone_number {
 pub mod list_phone_numbers_opted_out {
     use super::*;
 
-    /// Which of the numbers to list whose owners want no more messages of the account.
+    /// The page of the account's opted-out numbers to list.
     #[derive(Debug)]
     pub struct Input {
         /// The page, by number.
@@ -93,7 +93,7 @@ pub mod list_phone_numbers_opted_out {
     }
 
     impl Output {
-        /// Fills the page from the account's numbers, which are sorted and all behind
+        /// Fills the page from the account's numbers, which are sorted and all after
         /// [`Page::after`].
         pub fn new(page: &Page<PhoneNumber>, numbers: impl Iterator<Item = PhoneNumber>) -> Output {
             let (phone_numbers, next_token) = page.fill(numbers, PhoneNumber::clone);

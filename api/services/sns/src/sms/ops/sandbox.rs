@@ -15,7 +15,7 @@ use crate::sms::sandbox::{LanguageCode, OneTimePassword, SandboxNumber};
 pub mod get_sms_sandbox_account_status {
     use super::*;
 
-    /// Nothing: it is the caller's account.
+    /// Empty, because the operation applies to the caller's account.
     #[derive(Clone, Copy, Debug, Deserialize)]
     pub struct Input {}
 
@@ -35,7 +35,7 @@ pub mod get_sms_sandbox_account_status {
     #[derive(Debug, Serialize)]
     #[serde(rename_all = "PascalCase")]
     pub struct Output {
-        /// Whether it is so.
+        /// True if the account is in the sandbox.
         pub is_in_sandbox: bool,
     }
 }
@@ -44,7 +44,7 @@ pub mod get_sms_sandbox_account_status {
 pub mod create_sms_sandbox_phone_number {
     use super::*;
 
-    /// Which number to add to the sandbox.
+    /// The number to add to the sandbox.
     #[derive(Debug)]
     pub struct Input {
         /// The number, which gets a one-time password.
@@ -82,11 +82,11 @@ pub mod create_sms_sandbox_phone_number {
 pub mod verify_sms_sandbox_phone_number {
     use super::*;
 
-    /// Which number to verify.
+    /// The number to verify.
     #[derive(Debug)]
     pub struct Input {
         pub number: PhoneNumber,
-        /// What its owner got.
+        /// The password that was sent to the number.
         pub password: OneTimePassword,
     }
 
@@ -119,7 +119,7 @@ pub mod verify_sms_sandbox_phone_number {
 pub mod delete_sms_sandbox_phone_number {
     use super::*;
 
-    /// Which number to take from the sandbox.
+    /// The number to remove from the sandbox.
     #[derive(Debug)]
     pub struct Input {
         pub number: PhoneNumber,
@@ -154,7 +154,7 @@ pub mod list_sms_sandbox_phone_numbers {
 
     const RESULTS_MAX: u32 = 100;
 
-    /// Which numbers in the caller's sandbox to list.
+    /// The page of the caller's sandbox numbers to list.
     #[derive(Debug)]
     pub struct Input {
         /// The page, by number.
@@ -202,7 +202,7 @@ pub mod list_sms_sandbox_phone_numbers {
     }
 
     impl Output {
-        /// Fills the page from the sandbox's numbers, which are sorted and all behind
+        /// Fills the page from the sandbox's numbers, which are sorted and all after
         /// [`Page::after`].
         pub fn new(
             page: &Page<PhoneNumber>,

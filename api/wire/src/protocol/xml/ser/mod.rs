@@ -76,7 +76,7 @@ fn escape_sequence(c: char) -> Option<&'static str> {
     })
 }
 
-/// One element yet to be written.
+/// One element to write.
 struct Element<'a> {
     out: &'a mut String,
     members: Members,
