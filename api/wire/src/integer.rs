@@ -1,4 +1,4 @@
-//! Whole numbers in requests.
+//! Integers in requests.
 
 use std::fmt;
 

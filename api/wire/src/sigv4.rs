@@ -48,7 +48,7 @@ impl<'a> Signature<'a> {
         Some(self.credential()?.service)
     }
 
-    /// An access key may hold slashes in theory; the scope behind it has exactly four parts.
+    /// An access key may hold slashes in theory; the scope after it has exactly four parts.
     fn credential(&self) -> Option<Credential<'_>> {
         let mut parts = self.0.as_deref()?.rsplitn(5, '/');
         let (terminator, service, region, date) =

@@ -14,7 +14,7 @@ pub(crate) const NAME: &str = "Timestamp";
 
 /// The last millisecond of the year 9999. Dates have four digits for the year.
 const MILLIS_MAX: u64 = 253_402_300_799_999;
-/// The tag that CBOR gives to times. AWS counts milliseconds behind it, not seconds.
+/// The CBOR tag for times. AWS's tagged value is in milliseconds, not seconds.
 const CBOR_TAG: u64 = 1;
 
 /// A time in milliseconds since 1970. One from a request may lie beyond the year 9999.

@@ -32,7 +32,7 @@ pub struct StreamSettings {
     pub mode: StreamMode,
     /// The maximum size of a record, including its partition key.
     pub max_record_size_kib: u32,
-    /// How records are encrypted.
+    /// The encryption type of records.
     pub encryption_type: EncryptionType,
     /// The key they are encrypted with.
     pub key_id: Option<String>,

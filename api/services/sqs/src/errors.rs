@@ -45,8 +45,7 @@ specs! {
     PURGE_QUEUE_IN_PROGRESS = legacy!("PurgeQueueInProgress").status(403);
     /// A queue of this name was deleted a moment ago.
     QUEUE_DELETED_RECENTLY = legacy!("QueueDeletedRecently");
-    /// There is no such queue. The longer text of the query protocol is what many programs look
-    /// for.
+    /// The queue does not exist. Many programs match on the query protocol's longer message.
     QUEUE_DOES_NOT_EXIST = ErrorSpec::sender("QueueDoesNotExist")
         .query_code("AWS.SimpleQueueService.NonExistentQueue")
         .query_message("The specified queue does not exist for this wsdl version.");

@@ -145,8 +145,8 @@ pub(crate) fn check_system(
     Ok(header)
 }
 
-/// The rules and their texts are those of `message-attribute-name-rules-rejected` in AWS's emulator
-/// evaluation suite. Letters may be of any script.
+/// The rules and their error messages are those of `message-attribute-name-rules-rejected` in AWS's
+/// emulator evaluation suite. Letters may be of any script.
 fn check_name(name: &str) -> Result<(), ApiError> {
     let begins = |prefix: &str| {
         name.get(..prefix.len())

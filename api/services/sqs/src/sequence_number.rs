@@ -13,8 +13,8 @@ const FIRST: u128 = 10_000_000_000_000_000_000;
 pub struct SequenceNumber(pub u128);
 
 impl SequenceNumber {
-    /// Where a resource's numbers start, for any `seed` that distinguishes it from others. On AWS,
-    /// a topic and a queue give a message unrelated numbers, so programs must not find them equal
+    /// The first number of a resource, for any `seed` that distinguishes it from others. On AWS, a
+    /// topic and a queue give a message unrelated numbers, so programs must not find them equal
     /// here.
     ///
     /// The result lies between 10^18 and 5 × 10^18. That leaves room for more than 2^64 messages.

@@ -11,7 +11,7 @@ use crate::value::AttributeValue;
 
 /// Longer expressions are rejected, as on AWS.
 const BYTES_MAX: usize = 4 << 10;
-/// How deep brackets, functions and `NOT` may be nested.
+/// The maximum nesting depth of brackets, functions and `NOT`.
 const DEPTH_MAX: usize = 32;
 /// The memory that a token takes in a parsed expression, roughly.
 const TOKEN_BYTES: usize = 64;

@@ -12,7 +12,7 @@ pub(crate) mod wire;
 
 use number::Number;
 
-/// How deep maps and lists may be nested.
+/// The maximum nesting depth of maps and lists.
 const DEPTH_MAX: usize = 32;
 /// The size of the largest item, as [`item_bytes`] counts it.
 const ITEM_BYTES_MAX: usize = 64 << 10;

@@ -22,7 +22,7 @@ pub struct Audit(pub Vec<Found>);
 pub struct Found {
     /// The identifier's name.
     pub name: String,
-    /// How often it was found before the search ended or ran out of its budget.
+    /// The number of matches before the search ended or exceeded its budget.
     pub count: usize,
     /// The locations of the first matches.
     pub detections: Vec<Place>,

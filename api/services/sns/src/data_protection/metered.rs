@@ -15,7 +15,7 @@ use regex_automata::util::syntax;
 
 use super::finder::CACHE_BYTES_MAX;
 
-/// How often the searches of one text may read each of its bytes, on average.
+/// The number of times that searches may read each byte of a string, on average.
 const READS_MAX: usize = 64;
 /// The automaton's cache may be rebuilt once for this many bytes of text. One pass of the most
 /// complex expression needs less.
@@ -49,7 +49,7 @@ impl Metered {
     /// budget.
     pub(super) fn searcher<'a>(&'a self, text: &'a [u8]) -> impl FnMut(usize) -> SearchResult + 'a {
         let mut cache = self.caches.get();
-        // The cache may be nearly full from earlier texts.
+        // The cache may be nearly full from earlier strings.
         let rebuilds_max = rebuilds(&cache) + 2 + text.len() / BYTES_PER_REBUILD;
         let mut read = 0;
         move |at| {

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use super::fields::{Element, ElementId, ROOT};
 use super::limits::KEYS_MAX;
 
-/// Where a condition meets a message.
+/// The location at which a condition matches a message.
 pub(super) struct Place {
     /// The position of the condition in its branch, which is sorted by keys.
     pub(super) condition: usize,

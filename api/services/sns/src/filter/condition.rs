@@ -62,7 +62,7 @@ pub(super) enum Test {
 /// A string to match as a whole, as a prefix or as a suffix.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Text {
-    /// Which part of the string it is.
+    /// The part of the string to match.
     pub(super) part: Part,
     /// Whether the match is case-sensitive.
     pub(super) case: Case,

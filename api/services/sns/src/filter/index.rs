@@ -52,7 +52,7 @@ struct KeyTests {
 struct Compiled {
     policy: PolicyId,
     conditions: Vec<ConditionId>,
-    /// Which of the conditions are on values, as bits. The others are on absence.
+    /// A bit mask of the value conditions. The others are absence conditions.
     on_values: u8,
 }
 

@@ -11,7 +11,7 @@ use super::operators::{self, Element};
 pub(super) struct Leaf {
     /// The key. In a nested policy, the keys that lead to it, joined by dots.
     pub(super) path: String,
-    /// How deep the key is nested: 1 for a key at the top.
+    /// The key's nesting depth: 1 for a top-level key.
     pub(super) depth: usize,
     /// How many values the array has.
     pub(super) length: usize,

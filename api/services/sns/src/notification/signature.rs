@@ -42,7 +42,7 @@ impl SignatureVersion {
 pub struct Signer<'a> {
     /// The hash that [`Signer::sign`] uses.
     pub version: SignatureVersion,
-    /// Where receivers download the key's certificate.
+    /// The URL of the signing key's certificate.
     pub certificate_url: &'a str,
     /// Returns the signature of a string, in base64.
     pub sign: &'a dyn Fn(&str) -> String,

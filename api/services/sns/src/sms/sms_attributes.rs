@@ -105,7 +105,7 @@ text!(SmsType);
 /// The settings that govern sending.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SmsSettings {
-    /// How much an account may spend in a month.
+    /// The account's monthly spend limit.
     pub spend_limit_usd: u32,
     /// The sender that phones show: a name, or one of the account's numbers.
     pub sender: Option<String>,

@@ -29,7 +29,7 @@ pub struct TopicSettings {
     pub deduplicate_by_group: bool,
     /// The maximum size of a message, attributes included.
     pub message_bytes_max: usize,
-    /// How notifications are signed.
+    /// The signature version of notifications.
     pub signature_version: SignatureVersion,
     /// Whether the topic has the attribute `SignatureVersion`.
     pub sets_signature_version: bool,

@@ -117,7 +117,7 @@ pub struct Delivered {
     pub sent_ms: u64,
     /// When it was first received.
     pub first_received_ms: u64,
-    /// How often it was received, this time included.
+    /// The receive count, including this receive.
     pub receive_count: u32,
     /// Its group; empty for none.
     pub group: String,

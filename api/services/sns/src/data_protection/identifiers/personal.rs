@@ -42,7 +42,7 @@ pub(super) const ROWS: &[Row] = &[
     Row::word("IpAddress", r"\d{1,3}(?:\.\d{1,3}){3,}")
         .checked(parses::<Ipv4Addr>)
         .whole(),
-    // `std::fs` is no address, and `::` alone is any.
+    // `std::fs` is not an address, and `::` alone is the unspecified address.
     Row::free(
         "IpAddress",
         concat!(
