@@ -13,7 +13,7 @@ pub mod client;
 pub mod cluster;
 pub mod health;
 pub mod kubernetes;
-pub mod operator_tls;
+mod operator_tls;
 pub mod smoke;
 pub mod stream;
 pub mod telemetry;

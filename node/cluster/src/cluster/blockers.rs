@@ -13,7 +13,7 @@ const REPEAT: Duration = Duration::from_secs(10);
 
 /// The reason why a node is not ready, if any.
 #[derive(Default)]
-pub struct Blockers(Mutex<Option<Blocker>>);
+pub(crate) struct Blockers(Mutex<Option<Blocker>>);
 
 struct Blocker {
     since: Instant,
@@ -24,7 +24,7 @@ struct Blocker {
 
 impl Blockers {
     /// Records the reason for waiting, and logs it when due.
-    pub fn wait(&self, reason: String) {
+    pub(crate) fn wait(&self, reason: String) {
         let now = Instant::now();
         let mut wait = self.0.lock();
         let wait = wait.get_or_insert_with(|| Blocker {
@@ -41,12 +41,12 @@ impl Blockers {
     }
 
     /// Clears the reason.
-    pub fn end(&self) {
+    pub(crate) fn end(&self) {
         *self.0.lock() = None;
     }
 
     /// Returns the current reason.
-    pub fn reason(&self) -> Option<String> {
+    pub(crate) fn reason(&self) -> Option<String> {
         self.0.lock().as_ref().map(|wait| wait.reason.clone())
     }
 }

@@ -69,7 +69,7 @@ pub(crate) fn check_peer(peer: &NodeRecord) -> anyhow::Result<()> {
 }
 
 /// Dependencies of the task that raises feature levels.
-pub struct Levels {
+pub(crate) struct Levels {
     /// The catalog client.
     pub internal: InternalClient,
     /// The groups of this node.
@@ -84,7 +84,7 @@ pub struct Levels {
 ///
 /// # Errors
 /// If the data directory's level cannot be written.
-pub async fn run(levels: Levels, stop: CancellationToken) -> anyhow::Result<()> {
+pub(crate) async fn run(levels: Levels, stop: CancellationToken) -> anyhow::Result<()> {
     let mut interval = levels.internal.catalog.group().cadence().every(INTERVAL);
     let mut spread = Spread::new(&levels.groups);
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
@@ -197,7 +197,7 @@ impl Spread {
 
 /// A failure to hold or release the feature level.
 #[derive(Debug, thiserror::Error)]
-pub enum HoldError {
+pub(crate) enum HoldError {
     /// The catalog has no leader, or changed too often.
     #[error("the catalog is unreachable: {0}")]
     Unavailable(#[from] RouteError),
@@ -222,7 +222,7 @@ pub(crate) fn marked(record: &NodeRecord, held: bool) -> NodeRecord {
 ///
 /// # Errors
 /// See [`HoldError`].
-pub async fn hold(internal: &InternalClient, held: bool) -> Result<(), HoldError> {
+pub(crate) async fn hold(internal: &InternalClient, held: bool) -> Result<(), HoldError> {
     let catalog = &internal.catalog;
     for _ in 0..ROUNDS_MAX {
         let caught_up = catalog.catch_up(TIMEOUT).await;

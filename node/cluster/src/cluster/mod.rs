@@ -1,9 +1,9 @@
 //! Cluster membership: bootstrap and joining, the catalog's voters, peer requests and shutdown.
 
-pub mod blockers;
+pub(crate) mod blockers;
 pub mod bootstrap;
 pub mod bootstrap_policy;
-pub mod feature_levels;
+pub(crate) mod feature_levels;
 pub(crate) mod foreign_cluster;
 pub mod handshake_client;
 mod handshake_server;

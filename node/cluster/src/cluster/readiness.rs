@@ -50,7 +50,7 @@ struct State {
 
 impl Readiness {
     /// The reason why the node is not ready.
-    pub fn waits(&self) -> &Blockers {
+    pub(crate) fn waits(&self) -> &Blockers {
         &self.0.waits
     }
 
