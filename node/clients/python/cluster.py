@@ -131,6 +131,8 @@ def receive(sqs, url, most=10, wait=5, **arguments):
 def receive_exactly(sqs, url, count, **arguments):
     """Polls until so many messages have come; with none for a whole poll it fails."""
     messages = []
+    # The longest poll costs nothing when messages come, and a busy machine may need it.
+    arguments.setdefault("wait", 20)
     while len(messages) < count:
         some = receive(sqs, url, **arguments)
         assert some, f"{len(messages)} of {count} messages came"
