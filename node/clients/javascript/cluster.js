@@ -59,7 +59,7 @@ async function receive(sqs, QueueUrl, more = {}) {
 async function receiveExactly(sqs, url, count, more = {}) {
   const messages = [];
   while (messages.length < count) {
-    const some = await receive(sqs, url, more);
+    const some = await receive(sqs, url, { WaitTimeSeconds: 20, ...more });
     assert.ok(some.length > 0, `${messages.length} of ${count} messages came`);
     messages.push(...some);
   }
