@@ -5,12 +5,14 @@
 //! uses only the parked logs, so it also works after any node has restarted.
 //!
 //! An opened replica looks for a leader. That wakes the others, and their leader brings it up to
-//! date.
+//! date. A replica that has missed a change of members may be open and still wake nobody: it takes
+//! itself for a learner, or asks nodes that have left. Its node wakes the peer's replica instead.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use node_core::workers::frame;
+use raft::peers::pb::{self, frame::Body};
 use raft::types::{GroupId, NodeId};
 use tokio::time::Instant;
 
@@ -25,6 +27,8 @@ const OPENED_MAX: usize = 16;
 const PAUSE_MIN: Duration = Duration::from_secs(2);
 /// Comparisons never stop, because a peer may have lost its connection without this node noticing.
 const PAUSE_MAX: Duration = Duration::from_secs(300);
+/// Only the arrival of the call that wakes a peer's replica matters, not its reply.
+const WAKE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// When each connected peer is asked next, and the pause before that.
 type Schedule = BTreeMap<NodeId, (Instant, Duration)>;
@@ -37,7 +41,10 @@ impl Parking {
             interval.tick().await;
             for node in due(&mut schedule, &self.connected(), Instant::now()) {
                 match parked_on(&self.peers, node).await {
-                    Ok(theirs) => outdated.extend(theirs.into_iter().filter(|g| self.lacks(*g))),
+                    Ok(theirs) => {
+                        let ahead = theirs.into_iter().filter(|(id, last)| self.lacks(*id, *last));
+                        outdated.extend(ahead.map(|(id, last)| (id, (last, node))));
+                    }
                     Err(error) => {
                         tracing::debug!(%node, %error, "cannot compare parked groups");
                         schedule.remove(&node);
@@ -46,10 +53,23 @@ impl Parking {
             }
             // A client may have opened some of them meanwhile.
             let next = std::iter::from_fn(|| outdated.pop_first());
-            for (id, _) in next.filter(|group| self.lacks(*group)).take(OPENED_MAX) {
-                tracing::debug!(group = %id, "opening a parked replica that has missed entries");
-                self.groups.open_soon(id);
-            }
+            let next = next.filter(|(id, (last, _))| self.lacks(*id, *last));
+            let woken = next.take(OPENED_MAX).map(|(id, (_, peer))| self.wake(id, peer));
+            futures::future::join_all(woken).await;
+        }
+    }
+
+    /// Wakes a group whose replica here is behind the one that is parked at `peer`.
+    async fn wake(&self, id: GroupId, peer: NodeId) {
+        if self.groups.is_parked(id) {
+            tracing::debug!(group = %id, "opening a parked replica that has missed entries");
+            self.groups.open_soon(id);
+        } else if let Some(link) = self.peers.control(peer) {
+            tracing::debug!(group = %id, %peer, "waking a peer's replica that is ahead");
+            // The next comparison retries if the call is lost.
+            let _ = link
+                .call(id, Body::ReadIndex(pb::ReadIndex {}), WAKE_TIMEOUT)
+                .await;
         }
     }
 
@@ -60,8 +80,11 @@ impl Parking {
         others.filter(|node| is_connected(*node)).collect()
     }
 
-    /// Whether a group is parked here without the entry at an index.
-    fn lacks(&self, (id, index): (GroupId, u64)) -> bool {
+    /// Whether a group has a replica here, parked or open, without the entry at an index.
+    fn lacks(&self, id: GroupId, index: u64) -> bool {
+        if let Some(group) = self.groups.get(id) {
+            return group.last_entry().map_or(0, |(own, _term)| own) < index;
+        }
         let own = || self.groups.last_parked(id).map_or(0, |last| last.index);
         self.groups.is_parked(id) && own() < index
     }
