@@ -44,7 +44,8 @@ impl Limits {
 
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum StoreError {
-    /// The disk is full or the process has no file descriptors left. The database may be intact.
+    /// The disk is full, the process has no file descriptors left, or the directory cannot be
+    /// used. The database may be intact.
     #[error("{0}")]
     Exhausted(io::Error),
     #[error("{0}")]
@@ -57,6 +58,7 @@ impl From<io::Error> for StoreError {
         const EMFILE: i32 = 24;
         match (error.kind(), error.raw_os_error()) {
             (io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded, _)
+            | (io::ErrorKind::ReadOnlyFilesystem, _)
             | (_, Some(ENFILE | EMFILE)) => StoreError::Exhausted(error),
             _ => StoreError::Damaged(error.to_string()),
         }
@@ -98,7 +100,8 @@ struct Usage {
 impl Store {
     /// Opens the current database, and creates it if there is none.
     pub(crate) fn open(directory: &Path, limits: Limits) -> Result<Store, StoreError> {
-        let current = numbers(directory)?.pop().unwrap_or(1);
+        let mut numbers = numbers(directory).map_err(StoreError::Exhausted)?;
+        let current = numbers.pop().unwrap_or(1);
         Store::open_at(database_path(directory, current), limits)
     }
 

@@ -51,6 +51,13 @@ pub struct Flags {
 }
 
 pub(crate) async fn run(env: &Env, flags: Flags) -> anyhow::Result<()> {
+    if flags
+        .since
+        .zip(flags.until)
+        .is_some_and(|(since, until)| since > until)
+    {
+        anyhow::bail!("--since is later than --until");
+    }
     let mut client = AdminClient::connect(&flags.proof.bring(env)?, &flags.server).await?;
     let request = pb::EventsRequest {
         since_ms: flags.since.unwrap_or(0),
@@ -70,6 +77,9 @@ pub(crate) async fn run(env: &Env, flags: Flags) -> anyhow::Result<()> {
     let written = std::io::stdout().write_all(output.as_bytes());
     for (node, reason) in &reply.unanswered {
         eprintln!("millrace: the events of node {node} are missing: {reason}");
+    }
+    if reply.events.len() == flags.limit as usize {
+        eprintln!("millrace: there may be older events; raise --limit to see them");
     }
     match written {
         // The output is often piped into `head`.
@@ -95,7 +105,7 @@ fn table(events: &[pb::Event]) -> String {
 
 fn row(event: &pb::Event) -> [String; 6] {
     let time = Timestamp::from_millis(event.time_ms);
-    let fields = event.fields.iter().map(|(name, value)| format!("{name}={value}"));
+    let fields = event.fields.iter().map(|(name, value)| field(name, value));
     [
         time.map_or_else(|| event.time_ms.to_string(), |time| time.to_string()),
         event.node.to_string(),
@@ -104,6 +114,14 @@ fn row(event: &pb::Event) -> [String; 6] {
         event.subject.clone(),
         fields.collect::<Vec<_>>().join(" "),
     ]
+}
+
+/// Quotes a value that could pass for further fields. Clients choose some of the values.
+fn field(name: &str, value: &str) -> String {
+    match value.contains(|c: char| !c.is_ascii_graphic() || c == '=' || c == '"') {
+        true => format!("{name}={value:?}"),
+        false => format!("{name}={value}"),
+    }
 }
 
 /// Returns milliseconds since the Unix epoch.
@@ -119,4 +137,16 @@ fn parse_time(time: &str) -> Result<u64, &'static str> {
     relative
         .or_else(|| Timestamp::parse(time).map(Timestamp::as_millis))
         .ok_or("expected an age such as 15m, or a UTC time such as 2026-01-31T12:00:00Z")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_value_cannot_forge_a_field_or_steer_the_terminal() {
+        assert_eq!(field("key", "AKIA1"), "key=AKIA1");
+        assert_eq!(field("key", "x outcome=ok"), r#"key="x outcome=ok""#);
+        assert_eq!(field("key", "a\u{202e}b"), r#"key="a\u{202e}b""#);
+    }
 }

@@ -47,7 +47,7 @@ impl ManagementCall {
         }))
     }
 
-    /// Takes the outcome from the response: `ok`, or the error code.
+    /// Takes the outcome from the response: `ok`, or the error's name in AWS's model.
     pub(crate) fn finish(&mut self, response: &Response<Body>) {
         let error = response.extensions().get::<&'static ErrorSpec>();
         self.outcome = error.map_or("ok", |error| error.shape);

@@ -243,6 +243,7 @@ Paste this into another shell:
     export AWS_ENDPOINT_URL=http://127.0.0.1:{port}
     export AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test
     export AWS_REGION=us-east-1 AWS_DEFAULT_REGION=us-east-1
+    export MILLRACE_SERVER=127.0.0.1:{peer_port}
 
 The SDKs for Python, JavaScript, Java and Go need nothing else. To try it with the AWS CLI:
 
@@ -253,6 +254,7 @@ The SDKs for Python, JavaScript, Java and Go need nothing else. To try it with t
 (Version 1 of the AWS CLI needs --endpoint-url for SQS; version 2 and the SDKs need only the variable.)
 ",
         others.join(" and "),
+        peer_port = port + 1,
         certificate = certificate.display(),
         inbox = node_sns::inbox::PATH,
     );

@@ -41,8 +41,8 @@ pub struct Server {
     #[arg(long, env = "MILLRACE_ZONE")]
     #[arg(help_heading = "Node")]
     pub zone: Option<String>,
-    /// Read the zone from the topology.kubernetes.io/zone label of this Kubernetes node [default:
-    /// --zone].
+    /// Read the zone from the topology.kubernetes.io/zone label of this Kubernetes node. --zone
+    /// is the fallback.
     #[arg(long, env = "MILLRACE_ZONE_FROM_KUBERNETES_NODE")]
     #[arg(help_heading = "Node")]
     pub zone_from_kubernetes_node: Option<String>,
