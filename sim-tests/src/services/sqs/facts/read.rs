@@ -88,14 +88,18 @@ pub(super) fn entries(call: &Call) -> Vec<(&Value, Fate, &Value)> {
             Outcome::Unknown(_) => (entry, Fate::Unknown, &Value::Null),
             Outcome::Done(_) => match (find("Successful", entry), find("Failed", entry)) {
                 (Some(result), _) => (entry, Fate::Done, result),
-                (None, Some(result)) if result["SenderFault"] == true => {
-                    (entry, Fate::Rejected, result)
-                }
-                // Not the sender's fault: it may have been done.
+                (None, Some(result)) if is_final(result) => (entry, Fate::Rejected, result),
+                // This attempt or an earlier one may have taken effect.
                 _ => (entry, Fate::Unknown, &Value::Null),
             },
         })
         .collect()
+}
+
+/// Whether a failed entry is the sender's fault. SQS marks throttling so too, but it is as
+/// temporary for one partition of a batch as for a whole call.
+fn is_final(failed: &Value) -> bool {
+    failed["SenderFault"] == true && failed["Code"] != "RequestThrottled"
 }
 
 impl Facts {
