@@ -67,6 +67,24 @@ pub struct QuotaFlags {
         env = "MILLRACE_QUOTA_DELIVERY_STREAMS"
     )]
     pub delivery_streams: Option<u64>,
+    /// Lambda functions per account and region [default: 10000].
+    #[arg(long = "quota-functions", env = "MILLRACE_QUOTA_FUNCTIONS")]
+    pub functions: Option<u64>,
+    /// Event source mappings per account and region [default: 10000].
+    #[arg(
+        long = "quota-event-source-mappings",
+        env = "MILLRACE_QUOTA_EVENT_SOURCE_MAPPINGS"
+    )]
+    pub event_source_mappings: Option<u64>,
+    /// Log groups per account and region [default: 20000].
+    #[arg(long = "quota-log-groups", env = "MILLRACE_QUOTA_LOG_GROUPS")]
+    pub log_groups: Option<u64>,
+    /// Bytes of function code per account and region [default: 80530636800].
+    #[arg(
+        long = "quota-function-code-bytes",
+        env = "MILLRACE_QUOTA_FUNCTION_CODE_BYTES"
+    )]
+    pub function_code_bytes: Option<u64>,
 }
 
 /// Builds a struct whose fields are those of `$first`, with `$second` for the missing ones.
@@ -75,7 +93,8 @@ macro_rules! merged {
         merged!($type, $first.$or($second):
             queues topics fifo_topics subscriptions fifo_subscriptions platform_applications
             streams on_demand_streams shards tables keys key_aliases
-            buckets glue_objects delivery_streams)
+            buckets glue_objects delivery_streams
+            functions event_source_mappings log_groups function_code_bytes)
     };
     ($type:ident, $first:ident.$or:ident($second:ident): $($quota:ident)*) => {
         $type { $($quota: $first.$quota.$or($second.$quota),)* }

@@ -33,8 +33,10 @@ impl Level {
     pub const ELEVEN: Level = Level(11);
     /// Metrics are stored, and alarms scale groups of workers.
     pub const TWELVE: Level = Level(12);
+    /// Functions consume queues and streams, and their output is kept in log groups.
+    pub const THIRTEEN: Level = Level(13);
     /// The highest level that this binary reads, and writes once its cluster has agreed to it.
-    pub const LATEST: Level = Level::TWELVE;
+    pub const LATEST: Level = Level::THIRTEEN;
     /// The lowest level that this binary reads.
     pub const OLDEST: Level = Level::EIGHT;
 

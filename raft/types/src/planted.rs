@@ -112,6 +112,12 @@ pub enum Bug {
     StepRepeated,
     /// A queue's gauge is published although one of its partitions has not reported.
     GaugePartial,
+    /// A mapping deletes the messages that its function reported as failed.
+    FailedDeleted,
+    /// A mapping stores a position beyond a batch that has not finished.
+    PositionAhead,
+    /// A mapping reads a child shard before its parents have ended.
+    ChildFirst,
 }
 
 /// See [`Bug::PoisonPanics`].
@@ -174,6 +180,9 @@ pub const BUGS: &[Bug] = &[
     Bug::AlarmUnannounced,
     Bug::StepRepeated,
     Bug::GaugePartial,
+    Bug::FailedDeleted,
+    Bug::PositionAhead,
+    Bug::ChildFirst,
 ];
 
 #[cfg(feature = "planted-bugs")]

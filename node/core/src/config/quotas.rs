@@ -35,6 +35,14 @@ pub struct Quotas {
     pub glue_objects: u64,
     /// Delivery streams.
     pub delivery_streams: u64,
+    /// Lambda functions.
+    pub functions: u64,
+    /// Event source mappings.
+    pub event_source_mappings: u64,
+    /// Log groups.
+    pub log_groups: u64,
+    /// Bytes of function code.
+    pub function_code_bytes: u64,
 }
 
 impl Quotas {
@@ -54,13 +62,18 @@ impl Quotas {
             Quota::Buckets => self.buckets,
             Quota::GlueObjects => self.glue_objects,
             Quota::DeliveryStreams => self.delivery_streams,
+            Quota::Functions => self.functions,
+            Quota::EventSourceMappings => self.event_source_mappings,
+            Quota::LogGroups => self.log_groups,
+            Quota::FunctionCodeBytes => self.function_code_bytes,
         }
     }
 }
 
 impl Default for Quotas {
-    /// AWS's defaults in us-east-1. It has none for queues, platform applications, streams and
-    /// key aliases. Glue's is far lower here, because every node holds all tables.
+    /// AWS's defaults in us-east-1. It has none for queues, platform applications, streams, key
+    /// aliases, functions and mappings. Those for Glue and log groups are far lower here, because
+    /// every node holds all records.
     fn default() -> Quotas {
         Quotas {
             queues: 1_000_000,
@@ -78,6 +91,10 @@ impl Default for Quotas {
             buckets: 10_000,
             glue_objects: 10_000,
             delivery_streams: 5_000,
+            functions: 10_000,
+            event_source_mappings: 10_000,
+            log_groups: 20_000,
+            function_code_bytes: 75 << 30,
         }
     }
 }

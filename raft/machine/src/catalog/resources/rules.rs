@@ -89,6 +89,11 @@ impl Resources {
             ResourceType::Bucket => &mut self.signers,
             ResourceType::GlueDatabase | ResourceType::GlueTable => &mut self.signers,
             ResourceType::DeliveryStream => &mut self.delivery_streams,
+            ResourceType::Function | ResourceType::EventSourceMapping => &mut self.signers,
+            ResourceType::FunctionCode
+            | ResourceType::FunctionEvents
+            | ResourceType::FunctionCoordinators
+            | ResourceType::LogGroup => &mut self.others,
             #[cfg(feature = "counter")]
             ResourceType::Counter => &mut self.counters,
         };

@@ -40,6 +40,14 @@ pub enum Quota {
     GlueObjects = 11,
     /// Delivery streams.
     DeliveryStreams = 12,
+    /// Lambda functions.
+    Functions = 13,
+    /// Event source mappings.
+    EventSourceMappings = 14,
+    /// Log groups.
+    LogGroups = 15,
+    /// Bytes of the zip files of functions.
+    FunctionCodeBytes = 16,
 }
 
 /// Why a quota rejects a command.
@@ -102,8 +110,17 @@ impl ResourceRecord {
             ResourceType::Bucket => one(Quota::Buckets),
             ResourceType::GlueDatabase | ResourceType::GlueTable => one(Quota::GlueObjects),
             ResourceType::DeliveryStream => one(Quota::DeliveryStreams),
+            ResourceType::Function => one(Quota::Functions),
+            ResourceType::EventSourceMapping => one(Quota::EventSourceMappings),
+            ResourceType::LogGroup => one(Quota::LogGroups),
+            ResourceType::FunctionCode => {
+                let size = self.attributes.get("CodeSize").and_then(|size| size.parse().ok());
+                BTreeMap::from([(Quota::FunctionCodeBytes, size.unwrap_or(0))])
+            }
             // Each belongs to a resource that is counted.
-            ResourceType::Deliveries | ResourceType::PushDeliveries => BTreeMap::new(),
+            ResourceType::Deliveries
+            | ResourceType::PushDeliveries
+            | ResourceType::FunctionEvents => BTreeMap::new(),
             // IAM's quotas are conditions of its transactions.
             ResourceType::Account
             | ResourceType::User
@@ -121,6 +138,7 @@ impl ResourceRecord {
             | ResourceType::TextDeliveries
             | ResourceType::StreamAccount
             | ResourceType::Metrics
+            | ResourceType::FunctionCoordinators
             | ResourceType::Signer => BTreeMap::new(),
             #[cfg(feature = "counter")]
             ResourceType::Counter => BTreeMap::new(),

@@ -97,6 +97,19 @@ pub enum ResourceType {
     Metrics = 28,
     /// The alarms and Auto Scaling groups of an account in a region, as items.
     Alarms = 29,
+    /// A Lambda function, with its versions and aliases. It has no groups.
+    Function = 30,
+    /// An event source mapping. It has no groups.
+    EventSourceMapping = 31,
+    /// A zip file of a function, as the records of one shard.
+    FunctionCode = 32,
+    /// The queue of a function's asynchronous invocations.
+    FunctionEvents = 33,
+    /// The positions of all mappings, as items. The cluster has one such resource, and the leader
+    /// of each partition coordinates a share of the functions.
+    FunctionCoordinators = 34,
+    /// A log group. Its events are the records of one shard.
+    LogGroup = 35,
     /// A counter, which exists in tests only.
     #[cfg(feature = "counter")]
     Counter = 100,

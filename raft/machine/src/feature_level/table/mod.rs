@@ -131,6 +131,12 @@ pub(crate) const RESOURCE_TYPES: Tags = tags(
         (27, Level::ELEVEN),
         (28, Level::TWELVE),
         (29, Level::TWELVE),
+        (30, Level::THIRTEEN),
+        (31, Level::THIRTEEN),
+        (32, Level::THIRTEEN),
+        (33, Level::THIRTEEN),
+        (34, Level::THIRTEEN),
+        (35, Level::THIRTEEN),
     ],
 );
 
@@ -173,6 +179,10 @@ const COMMANDS: &[Tags] = &[
             (10, Level::ELEVEN),
             (11, Level::ELEVEN),
             (12, Level::ELEVEN),
+            (13, Level::THIRTEEN),
+            (14, Level::THIRTEEN),
+            (15, Level::THIRTEEN),
+            (16, Level::THIRTEEN),
         ],
     ),
     tags("command::catalog::QuotaExceeded", &[1..=4], &[]),
