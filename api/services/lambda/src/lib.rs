@@ -1,1 +1,3 @@
 //! Operations, checks and errors of AWS Lambda.
+
+pub mod runner;

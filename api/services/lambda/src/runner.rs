@@ -1,0 +1,228 @@
+//! The protocol between runners and a cluster. It is an extension of Lambda's API.
+//!
+//! Each call is a POST with a JSON body to any node, signed for the service `lambda`. A runner
+//! keeps one [`Poll`] open for each coordinator, and sends the next as soon as it has the answer.
+//! Polls also are its heartbeats.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use bytes::Bytes;
+use serde::{Deserialize, Serialize};
+
+/// `PollInvocations` takes a [`Poll`] and returns [`Work`].
+pub const POLL_PATH: &str = "/2026-12-01/runner/poll";
+/// `ReportInvocation` takes a [`Report`]. It is safe to retry.
+pub const REPORT_PATH: &str = "/2026-12-01/runner/report";
+/// `PutFunctionLogs` takes [`Logs`].
+pub const LOGS_PATH: &str = "/2026-12-01/runner/logs";
+/// `ReadFunctionCode` takes [`ReadCode`] and returns raw bytes of the zip file.
+pub const CODE_PATH: &str = "/2026-12-01/runner/code";
+
+/// The number of coordinators.
+pub const COORDINATORS: u32 = 4;
+/// The longest time that a coordinator keeps a poll waiting.
+pub const POLL_WAIT: Duration = Duration::from_secs(2);
+/// A runner ends a coordinator's invocations this long after it sent the last poll that was
+/// answered. The coordinator then gives them up, so a retry does not overlap with them.
+pub const LEASE: Duration = Duration::from_secs(8);
+/// The longest time that an invocation waits in a full runner. Then it is [`Ending::Busy`].
+pub const SLOT_WAIT: Duration = Duration::from_secs(1);
+/// The largest event or result.
+pub const PAYLOAD_BYTES_MAX: usize = 6 << 20;
+/// The largest [`Report::log_tail`].
+pub const TAIL_BYTES_MAX: usize = 4096;
+
+/// Asks one coordinator for invocations.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Poll {
+    /// The runner's id, which is new at each start. Up to 128 bytes.
+    pub runner: String,
+    /// The coordinator, below [`COORDINATORS`].
+    pub coordinator: u32,
+    /// Rises with each poll, also with a retry. Answers to earlier polls must be ignored.
+    pub sequence: u64,
+    /// The [families](family) of runtimes that the runner can start.
+    pub runtimes: Vec<String>,
+    /// What to install for each other family.
+    pub missing: BTreeMap<String, String>,
+    /// The runner's limit of concurrent invocations, less those of other coordinators. A
+    /// coordinator takes 0 as 1, so that others cannot starve it.
+    pub capacity: u32,
+    /// This coordinator's invocations, from their arrival until their report is acknowledged or
+    /// they are cancelled. The coordinator gives up all others.
+    pub running: Vec<String>,
+}
+
+/// The answer to a [`Poll`].
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Work {
+    /// Invocations to end without a report, before any new one starts.
+    pub cancel: Vec<String>,
+    /// Invocations to start.
+    pub invocations: Vec<Invocation>,
+}
+
+/// One attempt to run a function.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Invocation {
+    /// The attempt's id in this protocol.
+    pub id: String,
+    /// The id that the function sees. Retries of an event share it.
+    pub request_id: String,
+    /// The function's ARN, with the qualifier that the caller used.
+    pub invoked_arn: String,
+    /// The caller's `ClientContext`, as JSON.
+    pub client_context: Option<String>,
+    /// The X-Ray header.
+    pub trace: Option<String>,
+    /// Whether the caller wants [`Report::log_tail`].
+    pub wants_tail: bool,
+    /// The event.
+    #[serde(with = "base64_bytes")]
+    pub payload: Bytes,
+    /// How to start a process.
+    pub environment: Environment,
+}
+
+/// The settings of a function's processes.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Environment {
+    /// A process can be reused for the same id, while its credentials outlast the timeout.
+    pub id: String,
+    /// The function's account.
+    pub account: String,
+    /// The function's region.
+    pub region: String,
+    /// The function's name.
+    pub name: String,
+    /// `$LATEST` or a number.
+    pub version: String,
+    /// The runtime, such as `python3.13`.
+    pub runtime: String,
+    /// The handler.
+    pub handler: String,
+    /// The timeout of an invocation.
+    pub timeout_seconds: u32,
+    /// The configured memory.
+    pub memory_mb: u32,
+    /// The function's own environment variables.
+    pub variables: BTreeMap<String, String>,
+    /// The name of the log group.
+    pub log_group: String,
+    /// The zip file.
+    pub code: Code,
+    /// A session of the function's role.
+    pub credentials: Credentials,
+}
+
+/// A zip file.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Code {
+    /// Its name in [`ReadCode`].
+    pub id: String,
+    /// Its SHA-256, in Base64.
+    pub sha256: String,
+    /// Its size.
+    pub bytes: u64,
+}
+
+/// Temporary credentials.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub struct Credentials {
+    /// The access key id.
+    pub access_key_id: String,
+    /// The secret access key.
+    pub secret: String,
+    /// The session token.
+    pub token: String,
+    /// They are valid for at least this long after the invocation arrived.
+    pub valid_seconds: u64,
+}
+
+impl std::fmt::Debug for Credentials {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&self.access_key_id)
+    }
+}
+
+/// The end of an invocation.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Report {
+    /// The coordinator that handed it out.
+    pub coordinator: u32,
+    /// See [`Invocation::id`].
+    pub id: String,
+    /// How it ended.
+    pub ending: Ending,
+    /// See [`Ending`].
+    #[serde(with = "base64_bytes")]
+    pub payload: Bytes,
+    /// The time that the function ran.
+    pub duration_us: u64,
+    /// The end of its output, if the caller wants it.
+    pub log_tail: String,
+}
+
+/// How an invocation ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Ending {
+    /// The payload is the function's result.
+    Succeeded,
+    /// The function threw, exited, timed out or could not be loaded. The payload is JSON with
+    /// `errorType` and `errorMessage`.
+    Failed,
+    /// The runner is full or stopping. The coordinator hands the invocation out again.
+    Busy,
+    /// The runner failed, for example to download the code. The payload is the reason, as text.
+    Lost,
+}
+
+/// Output of one process: up to 1 MiB and 10,000 lines.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Logs {
+    /// The function's account.
+    pub account: String,
+    /// The function's region.
+    pub region: String,
+    /// See [`Environment::log_group`].
+    pub group: String,
+    /// The name of the log stream.
+    pub stream: String,
+    /// Each line with its time, in milliseconds since the Unix epoch.
+    pub lines: Vec<(u64, String)>,
+}
+
+/// Asks for the next part of a zip file, of a few MiB at most.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct ReadCode {
+    /// See [`Code::id`].
+    pub id: String,
+    /// The number of bytes that earlier calls returned.
+    pub offset: u64,
+}
+
+/// The leading letters of a runtime: `python`, `nodejs` or `provided`.
+pub fn family(runtime: &str) -> &str {
+    let mut parts = runtime.split(|c: char| !c.is_ascii_alphabetic());
+    parts.next().unwrap_or_default()
+}
+
+/// Serializes bytes as a Base64 string.
+pub mod base64_bytes {
+    use base64::Engine;
+    use base64::engine::general_purpose::STANDARD;
+    use bytes::Bytes;
+    use serde::{Deserialize, Deserializer, Serializer, de};
+
+    /// Encodes.
+    pub fn serialize<S: Serializer>(bytes: &Bytes, to: S) -> Result<S::Ok, S::Error> {
+        to.serialize_str(&STANDARD.encode(bytes))
+    }
+
+    /// Decodes.
+    pub fn deserialize<'a, D: Deserializer<'a>>(from: D) -> Result<Bytes, D::Error> {
+        let bytes = STANDARD.decode(String::deserialize(from)?);
+        bytes.map(Bytes::from).map_err(de::Error::custom)
+    }
+}
