@@ -20,6 +20,7 @@ mod full_disks;
 mod heavy;
 mod https;
 mod javascript;
+mod lambda;
 mod memory;
 mod metrics;
 mod python;
