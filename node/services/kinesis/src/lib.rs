@@ -30,6 +30,7 @@ mod workers;
 use config::KinesisConfig;
 pub use metrics::METRICS;
 use metrics::Streams;
+pub use permissions::target;
 pub use view::Stream;
 use view::StreamViewExt;
 use workers::resharding::Resharding;

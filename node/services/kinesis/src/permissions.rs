@@ -59,7 +59,7 @@ fn create(
 }
 
 /// A stream or a consumer. A request that gives a consumer's name has `*` for its creation time.
-pub(crate) fn target(catalog: &CatalogView, arn: Arn<'_>) -> Option<Arc<Target>> {
+pub fn target(catalog: &CatalogView, arn: Arn<'_>) -> Option<Arc<Target>> {
     let name = arn.resource.strip_prefix("stream/")?;
     let Some((stream, consumer)) = name.split_once("/consumer/") else {
         return Some(catalog.resource_at::<Stream>(arn, name)?.target(arn));
