@@ -16,6 +16,7 @@ pub use api_glue as glue;
 pub use api_iam as iam;
 pub use api_kinesis as kinesis;
 pub use api_kms as kms;
+pub use api_lambda as lambda;
 pub use api_logs as logs;
 pub use api_s3 as s3;
 pub use api_sns as sns;

@@ -1,19 +1,16 @@
 //! The table of services: the only place that names them all.
 //!
-//! A request goes to the service that it names, even if that service is not served. Otherwise SNS's
-//! `AddPermission` would run as SQS's, because both have the same name in the query protocol. The
-//! table also lists unserved services that are planned or that client libraries call, because
-//! `AWS_ENDPOINT_URL` sends them all here. They reject every operation in their own protocol.
+//! A request goes to the service that it names. Otherwise SNS's `AddPermission` would run as SQS's,
+//! because both have the same name in the query protocol.
 
 use bytes::Bytes;
 use http::request::Parts;
 
 #[cfg(feature = "counter")]
 use crate::counter;
-use crate::protocol::Codec::RestJson;
-use crate::protocol::{self, Entry, Framing, OperationSpec, Recognised, Rejected, Service};
+use crate::protocol::{self, Entry, Framing, OperationSpec, Recognised, Rejected};
 use crate::{
-    autoscaling, cloudwatch, dynamodb, firehose, glue, iam, kinesis, kms, logs, sns, sqs, sts,
+    autoscaling, cloudwatch, dynamodb, firehose, glue, iam, kinesis, kms, lambda, logs, sns, sqs, sts,
 };
 
 /// An operation of any service that is served.
@@ -39,6 +36,8 @@ pub enum Operation {
     Iam(iam::Operation),
     /// A KMS operation.
     Kms(kms::Operation),
+    /// A Lambda operation.
+    Lambda(lambda::Operation),
     /// A CloudWatch Logs operation.
     Logs(logs::Operation),
     /// An STS operation.
@@ -62,6 +61,7 @@ impl protocol::Operation for Operation {
             Operation::AutoScaling(operation) => operation.spec(),
             Operation::Iam(operation) => operation.spec(),
             Operation::Kms(operation) => operation.spec(),
+            Operation::Lambda(operation) => operation.spec(),
             Operation::Logs(operation) => operation.spec(),
             Operation::Sts(operation) => operation.spec(),
             #[cfg(feature = "counter")]
@@ -101,7 +101,12 @@ pub fn framing_of(head: &Parts) -> Framing {
     protocol::framing_of(SERVICES, head)
 }
 
-/// Whether a request is `PutRecord` or `PutRecords` of Kinesis. They have the longest bodies.
+/// The limit of a request's body, if its operation has one of its own.
+pub fn body_bytes_max(head: &Parts) -> Option<usize> {
+    protocol::body_bytes_max(SERVICES, head)
+}
+
+/// Whether a request is `PutRecord` or `PutRecords` of Kinesis. They have long bodies.
 pub fn puts_records(head: &Parts) -> bool {
     let target = head.headers.get("x-amz-target");
     let operation = |prefix: &str| target?.as_bytes().strip_prefix(prefix.as_bytes());
@@ -118,68 +123,59 @@ pub fn puts_records(head: &Parts) -> bool {
 static SERVICES: &[Entry<Operation>] = &[
     Entry {
         service: sqs::SERVICE,
-        operation: Some(|name| sqs::Operation::named(name).map(Operation::Sqs)),
+        operation: |name| sqs::Operation::named(name).map(Operation::Sqs),
     },
     Entry {
         service: sns::SERVICE,
-        operation: Some(|name| sns::Operation::named(name).map(Operation::Sns)),
+        operation: |name| sns::Operation::named(name).map(Operation::Sns),
     },
     Entry {
         service: dynamodb::SERVICE,
-        operation: Some(|name| dynamodb::Operation::named(name).map(Operation::DynamoDb)),
+        operation: |name| dynamodb::Operation::named(name).map(Operation::DynamoDb),
     },
     Entry {
         service: cloudwatch::SERVICE,
-        operation: Some(|name| cloudwatch::Operation::named(name).map(Operation::CloudWatch)),
+        operation: |name| cloudwatch::Operation::named(name).map(Operation::CloudWatch),
     },
     #[cfg(feature = "counter")]
     Entry {
         service: counter::SERVICE,
-        operation: Some(|name| counter::Operation::named(name).map(Operation::Counter)),
+        operation: |name| counter::Operation::named(name).map(Operation::Counter),
     },
     Entry {
         service: kinesis::SERVICE,
-        operation: Some(|name| kinesis::Operation::named(name).map(Operation::Kinesis)),
+        operation: |name| kinesis::Operation::named(name).map(Operation::Kinesis),
     },
     Entry {
         service: firehose::SERVICE,
-        operation: Some(|name| firehose::Operation::named(name).map(Operation::Firehose)),
+        operation: |name| firehose::Operation::named(name).map(Operation::Firehose),
     },
     Entry {
         service: glue::SERVICE,
-        operation: Some(|name| glue::Operation::named(name).map(Operation::Glue)),
+        operation: |name| glue::Operation::named(name).map(Operation::Glue),
     },
     Entry {
         service: sts::SERVICE,
-        operation: Some(|name| sts::Operation::named(name).map(Operation::Sts)),
+        operation: |name| sts::Operation::named(name).map(Operation::Sts),
     },
     Entry {
         service: iam::SERVICE,
-        operation: Some(|name| iam::Operation::named(name).map(Operation::Iam)),
+        operation: |name| iam::Operation::named(name).map(Operation::Iam),
     },
     Entry {
         service: kms::SERVICE,
-        operation: Some(|name| kms::Operation::named(name).map(Operation::Kms)),
+        operation: |name| kms::Operation::named(name).map(Operation::Kms),
     },
     Entry {
         service: logs::SERVICE,
-        operation: Some(|name| logs::Operation::named(name).map(Operation::Logs)),
+        operation: |name| logs::Operation::named(name).map(Operation::Logs),
     },
     Entry {
         service: autoscaling::SERVICE,
-        operation: Some(|name| autoscaling::Operation::named(name).map(Operation::AutoScaling)),
+        operation: |name| autoscaling::Operation::named(name).map(Operation::AutoScaling),
     },
-    not_served(Service {
-        title: "AWS Lambda",
-        signing_name: "lambda",
-        protocols: &[RestJson],
-        ..Service::UNKNOWN
-    }),
-];
-
-const fn not_served(service: Service) -> Entry<Operation> {
     Entry {
-        service,
-        operation: None,
-    }
-}
+        service: lambda::SERVICE,
+        operation: |name| lambda::Operation::named(name).map(Operation::Lambda),
+    },
+];

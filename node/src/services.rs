@@ -95,6 +95,10 @@ impl Registry for ServicesConfig {
         api::services::decompress(head, body, bytes_max)
     }
 
+    fn body_bytes_max(&self, head: &Parts) -> Option<usize> {
+        api::services::body_bytes_max(head)
+    }
+
     fn puts_records(&self, head: &Parts) -> bool {
         api::services::puts_records(head)
     }

@@ -6,7 +6,7 @@ use std::fmt::Write;
 use anyhow::{Context, Result, ensure};
 
 use crate::model::{Kind, Member, Operation};
-use crate::names;
+use crate::{names, routes};
 use crate::service::{Scope, Service};
 use crate::types::list;
 
@@ -35,6 +35,9 @@ pub(crate) fn file(service: &Service) -> Result<String> {
         names: RESERVED.split(' ').map(String::from).collect(),
     };
     file.operations()?;
+    if service.model.is_rest() {
+        file.out += &routes::table(service)?;
+    }
     file.handlers()?;
     file.errors()?;
     for name in service.in_requests.union(&service.in_responses) {
@@ -134,7 +137,9 @@ impl File<'_> {
     /// A member's name on the wire. A struct has only one, whatever the protocol.
     fn wire_name<'a>(&self, name: &'a str, member: &'a Member) -> Result<&'a str> {
         let is_query_only = self.service.model.metadata.protocols == ["query"];
-        let own = member.location_name.as_deref().unwrap_or(name);
+        // The names of headers and query parameters are in the routes.
+        let own = member.location_name.as_deref().filter(|_| member.location.is_none());
+        let own = own.unwrap_or(name);
         ensure!(
             own == name || is_query_only,
             "{name} has another name in each protocol"
@@ -191,6 +196,11 @@ macro_rules! with_handlers {
             let error = shape.and_then(|shape| shape.error.as_ref());
             if let Some(code) = error.and_then(|error| error.code.as_ref()) {
                 write!(self.out, ".query_code({code:?})")?;
+            }
+            if let Some(shape) = shape.filter(|_| service.model.is_rest()) {
+                let mut members = vec!["Type", "Message", "message"];
+                members.retain(|name| shape.members.iter().any(|(own, _)| own == name));
+                write!(self.out, ".rest_members(&{members:?})")?;
             }
             let default = if shape.is_some_and(|shape| shape.fault) {
                 500

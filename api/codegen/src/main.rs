@@ -7,6 +7,7 @@ mod emit;
 mod model;
 mod names;
 mod pattern;
+mod routes;
 mod service;
 mod types;
 
@@ -41,6 +42,9 @@ fn main() -> Result<()> {
             let file = fs::File::open(source).with_context(|| format!("cannot open {source}"))?;
             let json = std::io::read_to_string(flate2::read::GzDecoder::new(file))?;
             let mut model: Model = serde_json::from_str(&json)?;
+            if !model.is_rest() {
+                model.operations.values_mut().for_each(|operation| operation.http = None);
+            }
             if !operations.is_empty() {
                 model.keep_only(operations);
             }

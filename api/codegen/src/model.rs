@@ -32,11 +32,32 @@ pub(crate) struct Metadata {
 #[derive(Deserialize, Serialize)]
 pub(crate) struct Operation {
     #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) http: Option<Http>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) input: Option<Member>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) output: Option<Member>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) errors: Vec<Member>,
+}
+
+/// The route of a REST operation.
+#[derive(Deserialize, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Http {
+    pub(crate) method: String,
+    pub(crate) request_uri: String,
+    pub(crate) response_code: Option<u16>,
+}
+
+/// Where a member of a REST operation travels, if not in the body.
+#[derive(Clone, Copy, PartialEq, Deserialize, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum Location {
+    Uri,
+    Querystring,
+    Header,
+    StatusCode,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Deserialize, Serialize)]
@@ -67,6 +88,9 @@ pub(crate) struct Shape {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[serde(serialize_with = "write_members", deserialize_with = "read_members")]
     pub(crate) members: Vec<(String, Member)>,
+    /// The member that is the whole body in REST.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) payload: Option<String>,
     /// The items of a list.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) member: Option<Member>,
@@ -108,7 +132,9 @@ pub(crate) struct Shape {
 #[serde(default, rename_all = "camelCase")]
 pub(crate) struct Member {
     pub(crate) shape: String,
-    /// Its name in forms and in XML, if that differs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) location: Option<Location>,
+    /// Its name in forms, in XML or at its location, if that differs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) location_name: Option<String>,
     #[serde(skip_serializing_if = "is_false")]
@@ -124,6 +150,10 @@ pub(crate) struct QueryError {
 }
 
 impl Model {
+    pub(crate) fn is_rest(&self) -> bool {
+        self.metadata.protocols == ["rest-json"]
+    }
+
     pub(crate) fn extend(&mut self, extension: Extension) -> anyhow::Result<()> {
         for (name, operation) in extension.operations {
             let old = self.operations.insert(name.clone(), operation);

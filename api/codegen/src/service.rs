@@ -14,6 +14,9 @@ use crate::model::{Kind, Member, Model, Shape};
 pub(crate) struct Config {
     pub(crate) operations: BTreeMap<String, Scope>,
     #[serde(default)]
+    pub(crate) body_bytes_max: BTreeMap<String, usize>,
+    pub(crate) region_pattern: Option<String>,
+    #[serde(default)]
     ignored_members: Vec<String>,
     #[serde(default)]
     opaque_shapes: Vec<String>,
@@ -78,12 +81,7 @@ pub(crate) struct Service {
 
 impl Service {
     pub(crate) fn new(mut model: Model, config: Config) -> Result<Service> {
-        let is_rest = model
-            .metadata
-            .protocols
-            .iter()
-            .any(|name| name.starts_with("rest"));
-        ensure!(!is_rest, "REST protocols are not supported");
+        ensure!(model.metadata.protocols != ["rest-xml"], "REST with XML is not supported");
         for (name, changes) in &config.shapes {
             let shape = model.shapes.get_mut(name);
             changes.apply(shape.with_context(|| format!("the model has no shape {name}"))?);

@@ -106,9 +106,13 @@ impl Service {
         let Some(pattern) = &self.shape(name).pattern else {
             return Ok(String::new());
         };
+        let tested = match &self.config.region_pattern {
+            Some(region) => pattern.replace(region, "[a-z][a-z0-9-]*"),
+            None => pattern.clone(),
+        };
         let matcher = match self.overrides(name).and_then(|own| own.matcher.clone()) {
             Some(matcher) => matcher,
-            None => format!("regex!({:?})", pattern::translate(pattern)?),
+            None => format!("regex!({:?})", pattern::translate(&tested)?),
         };
         Ok(format!(".pattern({pattern:?}, {matcher})"))
     }

@@ -117,7 +117,7 @@ fn rest_json() {
     check_error(
         &get,
         404,
-        r#"{"__type":"NoSuchNote","message":"There is no such note."}"#,
+        r#"{"message":"There is no such note."}"#,
     );
     let wrong = call("GET /2026-01-01/notes/x?edition=last", "", "");
     assert!(

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use api::arn::Arn;
 use api::error::{ApiError, ErrorSpec, missing_parameter};
 use api::protocol::{
-    self, Binding, Codec, Entry, Member, OperationSpec, Place, Route, Scalar, Service,
+    self, Binding, Codec, Entry, Member, OperationSpec, Place, Route, BoundType, Service,
 };
 use api::sigv4::Caller;
 use api::timestamp::Timestamp;
@@ -46,33 +46,37 @@ pub(crate) static SERVICES: &[Entry<Operation>] = &[Entry {
                 method: "PUT",
                 path: "/2026-01-01/notes/{Name}",
                 status: 201,
-                bindings: &[],
+                body_bytes_max: None,
+ output: &[],
+ input: &[],
             },
             Route {
                 operation: "GetNote",
                 method: "GET",
                 path: "/2026-01-01/notes/{Name}",
                 status: 200,
-                bindings: &[
+                body_bytes_max: None,
+ output: &[],
+ input: &[
                     Binding {
                         member: "Edition",
                         place: Place::Query("edition"),
-                        kind: Scalar::Integer,
+                        kind: BoundType::Integer,
                     },
                     Binding {
                         member: "Draft",
                         place: Place::Header("x-notes-draft"),
-                        kind: Scalar::Boolean,
+                        kind: BoundType::Boolean,
                     },
                 ],
             },
         ],
     },
-    operation: Some(|name| match name {
+    operation: |name| match name {
         "PutNote" => Some(Operation::PutNote),
         "GetNote" => Some(Operation::GetNote),
         _ => None,
-    }),
+    },
 }];
 
 pub(crate) static NO_SUCH_NOTE: ErrorSpec = ErrorSpec::sender("NoSuchNote").query_status(404);

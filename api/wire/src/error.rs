@@ -46,6 +46,8 @@ pub struct ErrorSpec {
     /// Whether the shape belongs to the service's own model. Other shapes belong to AWS's common
     /// framework and use its namespace.
     pub modelled: bool,
+    /// Its members in REST with JSON: the message by its name there, and perhaps `Type`.
+    pub rest_members: &'static [&'static str],
 }
 
 impl ErrorSpec {
@@ -59,7 +61,14 @@ impl ErrorSpec {
             query_status: 400,
             fault: Fault::Sender,
             modelled: true,
+            rest_members: &["message"],
         }
+    }
+
+    /// Sets the members in REST with JSON.
+    pub const fn rest_members(mut self, members: &'static [&'static str]) -> ErrorSpec {
+        self.rest_members = members;
+        self
     }
 
     /// Sets the query code.

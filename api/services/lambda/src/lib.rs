@@ -1,3 +1,25 @@
-//! Operations, checks and errors of AWS Lambda.
+//! AWS Lambda: its requests, responses and errors.
+//!
+//! The wire types and the routes are generated from `operations.toml`.
 
+use api_wire::protocol::{Codec, Service};
+
+pub mod errors;
+#[rustfmt::skip]
+mod generated;
+mod patterns;
 pub mod runner;
+
+pub use generated::*;
+
+/// How the protocols serve this service.
+pub const SERVICE: Service = Service {
+    title: "AWS Lambda",
+    signing_name: "lambda",
+    protocols: &[Codec::RestJson],
+    routes: ROUTES,
+    clock_skew_minutes: 5,
+    throttled: errors::throttled,
+    invalid: &specs::INVALID_PARAMETER_VALUE,
+    ..Service::UNKNOWN
+};

@@ -94,7 +94,7 @@ impl Formats {
                 Codec::AwsJson10 | Codec::AwsJson11 => json = true,
                 Codec::Cbor | Codec::RpcCbor => cbor = true,
                 Codec::Query | Codec::QueryInJson => query = true,
-                Codec::RestJson => (json, rest) = (true, true),
+                Codec::RestJson => rest = true,
                 Codec::RestXml => {}
             }
             protocols = others;

@@ -10,7 +10,7 @@ use super::codec::{Codec, Formats};
 use super::event_stream::{self, Event};
 use super::members::Members;
 use super::service::{Operation, OperationSpec, Service};
-use super::{aws_json, cbor, query_json, xml};
+use super::{aws_json, cbor, query_json, rest_json, xml};
 use crate::error::{self, ApiError};
 
 /// A codec and a service: enough to answer with an error before anything else is known.
@@ -45,6 +45,12 @@ impl Framing {
             Codec::QueryInJson if const { Formats::of(O::PROTOCOLS).query } => {
                 query_json::reply(self, operation, output, request_id).ok()
             }
+            Codec::RestJson if const { Formats::of(O::PROTOCOLS).rest } => {
+                let mut routes = self.service.routes.iter();
+                let route = routes.find(|route| route.operation == operation.name);
+                let encoded = route.and_then(|route| rest_json::encode(route, output));
+                return self.succeed_in_rest(encoded, request_id);
+            }
             _ if self.service.omits_empty_output && !operation.has_result => Some(Vec::new()),
             _ => self.object::<O, T>(output),
         };
@@ -58,15 +64,7 @@ impl Framing {
         body: Option<Vec<u8>>,
         request_id: &str,
     ) -> Response<Body> {
-        let route = self
-            .service
-            .routes
-            .iter()
-            .find(|route| route.operation == operation.name);
-        let status = match route {
-            Some(route) if self.codec == Codec::RestJson => status(route.status),
-            _ => StatusCode::OK,
-        };
+        let status = StatusCode::OK;
         match body {
             // An operation without an output has an empty reply there.
             Some(_) if self.codec == Codec::RpcCbor && !operation.has_result => {
@@ -77,6 +75,15 @@ impl Framing {
             Some(body) => self.respond(status, body, request_id),
             None => self.fail(&error::internal_failure(), request_id),
         }
+    }
+
+    fn succeed_in_rest(self, encoded: Option<Response<Vec<u8>>>, request_id: &str) -> Response<Body> {
+        let Some((head, body)) = encoded.map(Response::into_parts) else {
+            return self.fail(&error::internal_failure(), request_id);
+        };
+        let mut response = self.respond(head.status, body, request_id);
+        response.headers_mut().extend(head.headers);
+        response
     }
 
     /// A successful response that continues with events. `first` is the initial output. The first
@@ -113,6 +120,7 @@ impl Framing {
         let body = match self.codec {
             Codec::Query => xml::error(self.service, error, request_id),
             Codec::QueryInJson => query_json::error(error, request_id),
+            Codec::RestJson => rest_json::error(error),
             Codec::RestXml => xml::rest_error(error, request_id),
             _ => self.error_object(error),
         };
@@ -153,7 +161,7 @@ impl Framing {
     /// protocol has no such format or encoding fails.
     pub(super) fn object<O: Operation, T: Serialize>(self, structure: &T) -> Option<Vec<u8>> {
         match self.codec {
-            Codec::AwsJson10 | Codec::AwsJson11 | Codec::RestJson
+            Codec::AwsJson10 | Codec::AwsJson11
                 if const { Formats::of(O::PROTOCOLS).json } =>
             {
                 aws_json::encode(structure).ok()

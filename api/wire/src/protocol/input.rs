@@ -6,7 +6,7 @@ use serde::de::DeserializeOwned;
 use super::codec::{Codec, Formats};
 use super::framing::Framing;
 use super::query::{self, Charset, Form};
-use super::route::BoundMembers;
+use super::route::{BoundMembers, Route};
 use super::service::{Operation, OperationSpec};
 use super::{aws_json, cbor, rest_json, without_bom};
 use crate::error::{self, ApiError};
@@ -28,7 +28,7 @@ pub(super) enum OutsideBody {
     /// Those of a form.
     Form(FormParts),
     /// Members in the path, in the URL's query and in headers.
-    BoundMembers(BoundMembers),
+    BoundMembers(&'static Route, BoundMembers),
 }
 
 /// The parts of a form that are outside the body.
@@ -55,8 +55,8 @@ impl RawInput {
             OutsideBody::Form(form) if const { Formats::of(O::PROTOCOLS).query } => {
                 form.read(body, framing, operation)
             }
-            OutsideBody::BoundMembers(bound) if const { Formats::of(O::PROTOCOLS).rest } => {
-                rest_json::decode(body, bound)
+            OutsideBody::BoundMembers(route, bound) if const { Formats::of(O::PROTOCOLS).rest } => {
+                rest_json::decode(route, bound, &self.body)
             }
             OutsideBody::Nothing if is_cbor && const { Formats::of(O::PROTOCOLS).cbor } => {
                 cbor::decode(framing.codec, &self.body)

@@ -32,8 +32,8 @@ pub use framing::Framing;
 pub use gzip::decompress;
 pub use members::{Kind, Member, Members};
 pub use operations::operations;
-pub use recognise::{framing_of, recognise};
-pub use route::{Binding, Place, Route, Scalar};
+pub use recognise::{body_bytes_max, framing_of, recognise};
+pub use route::{Binding, BoundType, Place, Route};
 pub use service::{Entry, Operation, OperationSpec, Service};
 
 /// Strips the UTF-8 byte order mark that some programs send.

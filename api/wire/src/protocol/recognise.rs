@@ -1,9 +1,9 @@
 //! Determines the service, protocol and operation of a request.
 //!
-//! Four things can name the service. The first one found in the table decides. They are the prefix
-//! of `X-Amz-Target` (or the service in a Smithy RPC v2 path), the signing name, a form's
-//! `Version`, and its `Action`. All are optional, because programs sign with odd or no credentials.
-//! A request that names no service goes to the table's first service.
+//! Five things can name the service. The first one found in the table decides. They are the prefix
+//! of `X-Amz-Target` (or the service in a Smithy RPC v2 path), the signing name, a REST route, a
+//! form's `Version`, and its `Action`. All are optional, because programs sign with odd or no
+//! credentials. A request that names no service goes to the table's first service.
 //!
 //! A Smithy RPC v2 call declares its protocol, and names the service and operation in its path.
 //! `X-Amz-Target` marks a request as AWS JSON or CBOR. Anything else is a form with an `Action`, in
@@ -46,6 +46,13 @@ pub fn framing_of<O: Operation>(table: &'static [Entry<O>], head: &Parts) -> Fra
     choose(table, &request, action.as_deref(), &request.signature()).1
 }
 
+/// The limit of a request's body, if its route has one of its own.
+pub fn body_bytes_max<O: Operation>(table: &'static [Entry<O>], head: &Parts) -> Option<usize> {
+    let path = Some(head.uri.path()).filter(|path| *path != "/")?;
+    let framing = Some(framing_of(table, head)).filter(|it| it.codec == Codec::RestJson)?;
+    framing.service.route(&head.method, path)?.0.body_bytes_max
+}
+
 /// Determines the requested operation. The body is not parsed unless it is a form.
 ///
 /// # Errors
@@ -69,11 +76,18 @@ pub fn recognise<'a, O: Operation>(
         Codec::RpcCbor => rpc_operation(entry, &request),
     };
     let (operation, outside_body) = found.map_err(reject)?;
+    let mut invocation = request.invocation.and_then(parse_uuid);
+    if let (Some(id), OutsideBody::BoundMembers(..)) = (&mut invocation, &outside_body) {
+        // A client may reuse one id for calls that differ only in their URLs.
+        let url = head.uri.path_and_query().map_or("", |url| url.as_str());
+        let checksum = u128::from(crc32c::crc32c(url.as_bytes()));
+        *id = (u128::from_be_bytes(*id) ^ checksum).to_be_bytes();
+    }
     Ok(Recognised {
         operation,
         framing,
         signature,
-        invocation: request.invocation.and_then(parse_uuid),
+        invocation,
         attempt: request.attempt.and_then(parse_attempt),
         trace: request.trace.map(str::to_owned),
         input: RawInput {
@@ -124,16 +138,15 @@ fn find<O>(
         let version = action.and_then(|_| request.parameter("Version"));
         named(|service| service.version, version.as_deref())
     };
-    let has_operation = |entry: &&Entry<O>| match action {
-        Some(action) => entry.named(action).is_some(),
-        None => entry.service.route(request.method, request.path).is_some(),
-    };
+    let has_route = |entry: &&Entry<O>| entry.service.route(request.method, request.path).is_some();
+    let has_action = |entry: &&Entry<O>| action.and_then(|name| entry.named(name)).is_some();
     let prefix = request.target.and_then(|target| target.split_once('.'));
     let prefix = prefix.or_else(|| request.rpc()).map(|(prefix, _)| prefix);
     named(|service| service.target_prefix, prefix)
         .or_else(|| named(|service| service.signing_name, signature.service()))
+        .or_else(|| table.iter().find(has_route))
         .or_else(by_version)
-        .or_else(|| table.iter().find(has_operation))
+        .or_else(|| table.iter().find(has_action))
 }
 
 fn codec(service: &Service, request: &Request<'_>, has_action: bool) -> Codec {
@@ -143,7 +156,10 @@ fn codec(service: &Service, request: &Request<'_>, has_action: bool) -> Codec {
     if request.rpc().is_some() && service.speaks(Codec::RpcCbor) {
         return Codec::RpcCbor;
     }
-    if has_target {
+    // The body of a REST call may have any media type, and may look like a form.
+    if service.protocols == [Codec::RestJson] {
+        Codec::RestJson
+    } else if has_target {
         service.target_codec(said)
     } else if service.speaks(Codec::Query) && (has_action || !has_routes) {
         match request.accepts_json() {
@@ -193,7 +209,7 @@ fn target_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found
     let found = found.map(|operation| (operation, OutsideBody::Nothing));
     found.ok_or_else(|| {
         let message = format!("The operation {target} is not known to this endpoint.");
-        unknown(message + &not_served(entry))
+        unknown(message)
     })
 }
 
@@ -207,7 +223,7 @@ fn rpc_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O>
     let found = found.map(|operation| (operation, OutsideBody::Nothing));
     found.ok_or_else(|| {
         let message = format!("The operation {service}.{name} is not known to this endpoint.");
-        ApiError::new(&error::UNKNOWN_OPERATION, message + &not_served(entry))
+        ApiError::new(&error::UNKNOWN_OPERATION, message)
     })
 }
 
@@ -230,7 +246,7 @@ fn query_operation<O: Operation>(
     let found = found.map(|operation| (operation, OutsideBody::Form(form_parts(request))));
     found.ok_or_else(|| {
         let message = format!("The action {action} is not valid for this endpoint.");
-        ApiError::new(&error::INVALID_ACTION, message + &not_served(entry))
+        ApiError::new(&error::INVALID_ACTION, message)
     })
 }
 
@@ -239,20 +255,13 @@ fn rest_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O
     let found = entry.and_then(|entry| {
         let (route, mut members) = entry.service.route(request.method, request.path)?;
         members.extend(route.bound(request.url_query, request.headers));
-        Some((entry.named(route.operation)?, OutsideBody::BoundMembers(members)))
+        Some((entry.named(route.operation)?, OutsideBody::BoundMembers(route, members)))
     });
     found.ok_or_else(|| {
         let (method, path) = (request.method, request.path);
         let message = format!("The operation {method} {path} is not known to this endpoint.");
-        ApiError::new(&error::UNKNOWN_OPERATION, message + &not_served(entry))
+        ApiError::new(&error::UNKNOWN_OPERATION, message)
     })
-}
-
-/// The suffix of the error message if the whole service is not served.
-fn not_served<O>(entry: Option<&Entry<O>>) -> String {
-    let absent = entry.filter(|entry| entry.operation.is_none());
-    let text = absent.map(|entry| format!(" {} is not served here.", entry.service.title));
-    text.unwrap_or_default()
 }
 
 fn form_parts(request: &Request<'_>) -> FormParts {

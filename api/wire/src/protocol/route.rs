@@ -1,7 +1,5 @@
-//! Routes of REST operations: a method, a path, and the input members that are bound to the path,
-//! the query string or headers.
-
-use std::borrow::Cow;
+//! Routes of REST operations: a method, a path, and the members that travel outside the JSON
+//! object of a request or a response.
 
 use http::{HeaderMap, Method};
 use percent_encoding::percent_decode_str;
@@ -21,11 +19,15 @@ pub struct Route {
     pub path: &'static str,
     /// The status of a success.
     pub status: u16,
-    /// The members that are in neither the path nor the body.
-    pub bindings: &'static [Binding],
+    /// The limit of a request's body, if it is not the node's general one.
+    pub body_bytes_max: Option<usize>,
+    /// The input's members that are in neither the path nor the JSON object.
+    pub input: &'static [Binding],
+    /// The output's members that are not in the JSON object.
+    pub output: &'static [Binding],
 }
 
-/// One member outside the body.
+/// One member outside the JSON object.
 #[derive(Debug)]
 pub struct Binding {
     /// The member's name in the model.
@@ -33,23 +35,29 @@ pub struct Binding {
     /// The member's location.
     pub place: Place,
     /// The member's type.
-    pub kind: Scalar,
+    pub kind: BoundType,
 }
 
 /// The location of a member.
-#[derive(Debug)]
+#[derive(Debug, PartialEq, Eq)]
 pub enum Place {
     /// In the URL's query, by this name.
     Query(&'static str),
     /// In the header of this name, in lower case.
     Header(&'static str),
+    /// The whole body. The member is a blob.
+    Payload,
+    /// The response's status.
+    Status,
 }
 
 /// The type of a bound member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Scalar {
-    /// A string.
+pub enum BoundType {
+    /// A string or a blob.
     Text,
+    /// Strings, as a query parameter that is repeated.
+    TextList,
     /// A whole number.
     Integer,
     /// `true` or `false`.
@@ -86,23 +94,33 @@ impl Route {
     /// The members in the URL's query and in headers.
     pub(super) fn bound(&self, url_query: Option<&str>, headers: &HeaderMap) -> BoundMembers {
         let value = |binding: &Binding| {
-            let text = match binding.place {
-                Place::Query(name) => query::value_of(url_query?.as_bytes(), name)?,
-                Place::Header(name) => Cow::Borrowed(headers.get(name)?.to_str().ok()?),
+            let value = match binding.place {
+                Place::Query(name) => {
+                    let mut values = query::values_of(url_query?.as_bytes(), name);
+                    let first = values.next()?;
+                    match binding.kind {
+                        BoundType::TextList => [first].into_iter().chain(values).collect(),
+                        kind => kind.value(&first),
+                    }
+                }
+                Place::Header(name) => {
+                    binding.kind.value(&String::from_utf8_lossy(headers.get(name)?.as_bytes()))
+                }
+                Place::Payload | Place::Status => return None,
             };
-            Some((binding.member, binding.kind.value(&text)))
+            Some((binding.member, value))
         };
-        self.bindings.iter().filter_map(value).collect()
+        self.input.iter().filter_map(value).collect()
     }
 }
 
-impl Scalar {
+impl BoundType {
     /// A value that does not parse stays a string, which the operation's input then rejects.
     fn value(self, text: &str) -> Value {
         let value = match self {
-            Scalar::Text => None,
-            Scalar::Integer => text.parse::<i64>().ok().map(Value::from),
-            Scalar::Boolean => text.parse::<bool>().ok().map(Value::from),
+            BoundType::Text | BoundType::TextList => None,
+            BoundType::Integer => text.parse::<i64>().ok().map(Value::from),
+            BoundType::Boolean => text.parse::<bool>().ok().map(Value::from),
         };
         value.unwrap_or_else(|| Value::from(text))
     }

@@ -114,14 +114,14 @@ impl Service {
 pub struct Entry<O: 'static> {
     /// The service.
     pub service: Service,
-    /// Looks up an operation by name. `None` if the service is known but not served.
-    pub operation: Option<fn(&str) -> Option<O>>,
+    /// Looks up an operation by name.
+    pub operation: fn(&str) -> Option<O>,
 }
 
 impl<O> Entry<O> {
     /// The service's operation of that name.
     pub(super) fn named(&self, name: &str) -> Option<O> {
-        self.operation?(name)
+        (self.operation)(name)
     }
 }
 

@@ -1,12 +1,12 @@
 //! The errors for callers that are not authenticated or not authorized.
 //!
-//! AWS has two families. Services that speak the query protocol answer with status 403, and the
-//! others with 400 and different names.
+//! AWS has two families. Services that speak REST or the query protocol answer with status 403,
+//! and the others with 400 and different names.
 
 use crate::error::{self, ApiError, AuthError, ErrorSpec};
 use crate::protocol::{Codec, Service};
 
-/// An error as services with the query protocol send it, and as the others do.
+/// An error as services with REST or the query protocol send it, and as the others do.
 type Pair = [ErrorSpec; 2];
 
 const fn pair(shape: &'static str, code: &'static str) -> Pair {
@@ -53,6 +53,7 @@ impl Service {
     }
 
     fn pick(&self, pair: &'static Pair) -> &'static ErrorSpec {
-        &pair[usize::from(!self.protocols.contains(&Codec::Query))]
+        let has_403 = |codec: &Codec| matches!(codec, Codec::Query | Codec::RestJson);
+        &pair[usize::from(!self.protocols.iter().any(has_403))]
     }
 }

@@ -159,6 +159,9 @@ pub trait Registry: Send + Sync {
     /// If the body cannot be decompressed, or is longer than `bytes_max` then.
     fn decompress(&self, head: &Parts, body: Bytes, bytes_max: usize) -> Result<Bytes, Rejected>;
 
+    /// See [`protocol::body_bytes_max`].
+    fn body_bytes_max(&self, head: &Parts) -> Option<usize>;
+
     /// Whether a request puts records, and so may have a larger body than others.
     fn puts_records(&self, head: &Parts) -> bool;
 }

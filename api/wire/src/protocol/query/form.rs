@@ -61,6 +61,15 @@ pub(in crate::protocol) fn value_of<'a>(form: &'a [u8], key: &str) -> Option<Cow
         .and_then(|(_, value)| decode(value, Charset::Utf8))
 }
 
+/// All values of a key. One that is not UTF-8 becomes U+FFFD, so that it does not count as absent.
+pub(in crate::protocol) fn values_of<'a>(
+    form: &'a [u8],
+    key: &'a str,
+) -> impl Iterator<Item = Cow<'a, str>> {
+    let named = pairs(form).filter(move |(name, _)| *name == key.as_bytes());
+    named.map(|(_, value)| decode(value, Charset::Utf8).unwrap_or("\u{fffd}".into()))
+}
+
 /// A key and its value, decoded.
 type Pair<'a> = (Cow<'a, str>, Cow<'a, str>);
 

@@ -16,7 +16,7 @@ use crate::protocol::members::{Kind, Member, Members};
 mod form;
 
 use form::Node;
-pub(super) use form::{Charset, Form, value_of};
+pub(super) use form::{Charset, Form, value_of, values_of};
 
 /// A form cannot be read: it is malformed, or a value is of another type.
 #[derive(Debug)]

@@ -187,9 +187,10 @@ impl Frontend {
     }
 
     fn body_bytes_max(&self, head: &Parts) -> usize {
+        let limits = &self.services.backend().limits;
         match self.registry.puts_records(head) {
-            true => self.services.backend().limits.records_body_bytes,
-            false => self.services.backend().limits.body_bytes,
+            true => limits.records_body_bytes,
+            false => self.registry.body_bytes_max(head).unwrap_or(limits.body_bytes),
         }
     }
 
