@@ -33,6 +33,8 @@ EXCEPTIONS = {
     ),
     # A shard's last event has no continuation. The Kinesis Client Library recognises the end by that.
     ("SubscribeToShardEvent", "ContinuationSequenceNumber", "missing"),
+    # Lambda has no ARN to return if a function has no such configuration, as recorded on AWS.
+    ("GetFunctionCodeSigningConfigResponse", "CodeSigningConfigArn", "missing"),
     # S3 capitalises these values, as recorded on AWS.
     *(("FilterRuleName", value, "unlisted") for value in ("Prefix", "Suffix")),
 }
@@ -118,6 +120,8 @@ def _before_parse(operation_model, response_dict, **_):
         _check_success(operation_model, protocol, body)
     elif protocol in ("json", "cbor") and "amz-" in response_dict["headers"].get("Content-Type", ""):
         _check_error(service, protocol, body)
+    elif protocol == "rest-json":
+        _check_rest_error(service, response_dict["headers"]["x-amzn-ErrorType"], json.loads(body))
     if protocol == "cbor" and body:
         response_dict["body"] = _in_json(body)
 
@@ -135,6 +139,12 @@ def _check_success(operation, protocol, body):
     if protocol == "rest-xml":
         # S3 Control's operations are in S3's table.
         service, document = "s3", _rest_result(operation, body)
+    elif protocol == "rest-json":
+        members = shape.members.items() if shape else ()
+        in_body = {name for name, member in members if "location" not in member.serialization}
+        assert in_body or not body, f"{operation.name} answered {body!r}"
+        document = json.loads(body) if in_body and not operation.has_streaming_output else {}
+        assert set(document) <= in_body, f"{operation.name} answered {body!r}"
     elif protocol == "query":
         document = _result(operation, body)
     elif shape is None:
@@ -153,6 +163,12 @@ def _check_error(service, protocol, body):
     assert isinstance(message, str), f"{name} has the message {message!r}"
     if document:
         _conforms(document, service.shape_for(name), protocol, name)
+
+
+def _check_rest_error(service, name, document):
+    assert document.get("message") or document.get("Message"), f"{name} has no message"
+    if name in service.shape_names:
+        _conforms(document, service.shape_for(name), "rest-json", name)
 
 
 def _conforms(document, shape, protocol, name):

@@ -34,7 +34,7 @@ def model(name):
         added = json.loads(extension.read_text())
         description["shapes"].update(added["shapes"])
         for own, operation in added["operations"].items():
-            operation["output"]["resultWrapper"] = f"{own}Result"
+            operation.get("output", {})["resultWrapper"] = f"{own}Result"
             description["operations"][own] = {"name": own, "http": {"method": "POST", "requestUri": "/"}, **operation}
     return ServiceModel(description, name)
 
@@ -103,7 +103,7 @@ class Signer:
             with mock.patch("botocore.auth.get_current_datetime", lambda: now):
                 SigV4Auth(Credentials(self.key, self.secret, self.token), service, REGION).add_auth(request)
         sent = request.prepare()
-        got = _connections.urlopen("POST", sent.url, body=sent.body, headers=dict(sent.headers), preload_content=False)
+        got = _connections.urlopen(sent.method, sent.url, body=sent.body, headers=dict(sent.headers), preload_content=False)
         if got.status == 200 and operation.has_event_stream_output:
             got.close()
             return Reply(200, None, "", {})
