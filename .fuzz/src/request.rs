@@ -45,7 +45,7 @@ pub fn check(text: &[u8], is_query: bool) -> bool {
     let content_type = response.headers()[CONTENT_TYPE].as_bytes();
     let body = response.body().whole().expect("no operation of SQS streams");
     if body.is_empty() {
-        // Operations of Kinesis that have no output.
+        // Operations of Kinesis and Lambda that have no output.
         assert!(!is_query && response.status().is_success());
     } else if content_type == b"text/xml" {
         let body = std::str::from_utf8(body).expect("XML is UTF-8");

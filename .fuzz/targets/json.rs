@@ -1,4 +1,4 @@
-//! Requests of the AWS JSON protocols: head and body as a client may send them.
+//! Requests of AWS JSON and of REST with JSON: head and body as a client may send them.
 
 #![no_main]
 

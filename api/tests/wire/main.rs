@@ -1,6 +1,6 @@
 //! The wire, as transcripts: requests as SDKs sent them and what is answered.
 //!
-//! A file of `testdata/{sqs,sns,kinesis,dynamodb,cloudwatch,sts,services}` holds cases. A case is
+//! A file of a service's directory in `testdata`, or of `testdata/services`, holds cases. A case is
 //! a request and, after `----`, how it was decoded and what was answered; `====` ends it. Lines
 //! before a request that begin with `#` say what it is about. CBOR stands there in hexadecimal
 //! digits. Of a stream of events, only the head of the reply does. `UPDATE_TRANSCRIPTS=1 cargo test
@@ -42,6 +42,7 @@ fn transcripts() {
     );
     let all = sqs.into_iter().chain(sns).chain(kinesis).chain(dynamodb);
     let all = all.chain(files("testdata/cloudwatch"));
+    let all = all.chain(files("testdata/lambda"));
     let all = all.chain(files("testdata/sts"));
     let all = all.chain(files("testdata/services"));
     let different: Vec<PathBuf> = all.filter(|file| !check(file)).collect();

@@ -37,6 +37,7 @@ macro_rules! decode {
 
 mod dynamodb;
 mod kinesis;
+mod lambda;
 mod platform;
 mod sms;
 mod sns;
@@ -109,6 +110,7 @@ impl Server {
             services::Operation::Sns(operation) => self.sns(operation),
             services::Operation::DynamoDb(operation) => self.dynamodb(operation),
             services::Operation::Kinesis(operation) => self.kinesis(operation),
+            services::Operation::Lambda(operation) => self.lambda(operation),
             services::Operation::CloudWatch(cloudwatch::Operation::PutMetricData) => {
                 let _: cloudwatch::put_metric_data::Input = self.decode()?;
                 self.reply(&cloudwatch::Done {})
