@@ -12,6 +12,7 @@ use tombstones::Tombstones;
 
 mod bounds;
 mod lifecycle;
+mod mappings;
 mod rules;
 mod tombstones;
 mod transaction;
@@ -33,6 +34,7 @@ pub(super) struct Resources {
     delivery_streams: DeliveryStreams,
     signers: Signers,
     others: (),
+    mappings: mappings::Mappings,
     #[cfg(feature = "counter")]
     counters: (),
 }

@@ -89,7 +89,8 @@ impl Resources {
             ResourceType::Bucket => &mut self.signers,
             ResourceType::GlueDatabase | ResourceType::GlueTable => &mut self.signers,
             ResourceType::DeliveryStream => &mut self.delivery_streams,
-            ResourceType::Function | ResourceType::EventSourceMapping => &mut self.signers,
+            ResourceType::Function => &mut self.signers,
+            ResourceType::EventSourceMapping => &mut self.mappings,
             ResourceType::FunctionCode
             | ResourceType::FunctionEvents
             | ResourceType::FunctionCoordinators

@@ -1,0 +1,32 @@
+//! The rule for event source mappings: a source and a function have at most one.
+
+use super::rules::{Attributes, Records, Rules};
+use crate::catalog::rejection;
+use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey};
+use crate::feature_level::Level;
+
+/// The attribute that names the source and the function.
+const PAIR: &str = "Pair";
+
+#[derive(Default)]
+pub(super) struct Mappings;
+
+impl Rules for Mappings {
+    /// The rejection names the other mapping. The account's quota bounds the scan.
+    fn check(&self, _: Level, records: &Records, key: &ResourceKey, attributes: &Attributes) -> Result<(), CatalogRejection> {
+        let Some(pair) = attributes.get(PAIR) else {
+            return Ok(());
+        };
+        let named = |name| ResourceKey { name, ..key.clone() };
+        for (other, record) in records.range(named(String::new())..named(char::MAX.into())) {
+            if record.attributes.get(PAIR) == Some(pair) && other != key {
+                return Err(rejection(RejectionReason::ResourceDiffers, &other.name));
+            }
+        }
+        Ok(())
+    }
+
+    fn has_groups(&self) -> bool {
+        false
+    }
+}
