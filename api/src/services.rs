@@ -10,7 +10,8 @@ use http::request::Parts;
 use crate::counter;
 use crate::protocol::{self, Entry, Framing, OperationSpec, Recognised, Rejected};
 use crate::{
-    autoscaling, cloudwatch, dynamodb, firehose, glue, iam, kinesis, kms, lambda, logs, sns, sqs, sts,
+    autoscaling, cloudwatch, dynamodb, firehose, glue, iam, kinesis, kms, lambda, logs, sns, sqs,
+    sts,
 };
 
 /// An operation of any service that is served.

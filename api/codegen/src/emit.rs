@@ -6,9 +6,9 @@ use std::fmt::Write;
 use anyhow::{Context, Result, ensure};
 
 use crate::model::{Kind, Member, Operation};
-use crate::{names, routes};
 use crate::service::{Scope, Service};
 use crate::types::list;
+use crate::{names, routes};
 
 /// Names that the generated code uses itself.
 const RESERVED: &str = "Box Deserialize Done Operation Option Result Serialize String Vec";
@@ -138,7 +138,10 @@ impl File<'_> {
     fn wire_name<'a>(&self, name: &'a str, member: &'a Member) -> Result<&'a str> {
         let is_query_only = self.service.model.metadata.protocols == ["query"];
         // The names of headers and query parameters are in the routes.
-        let own = member.location_name.as_deref().filter(|_| member.location.is_none());
+        let own = member
+            .location_name
+            .as_deref()
+            .filter(|_| member.location.is_none());
         let own = own.unwrap_or(name);
         ensure!(
             own == name || is_query_only,

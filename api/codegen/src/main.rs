@@ -43,7 +43,10 @@ fn main() -> Result<()> {
             let json = std::io::read_to_string(flate2::read::GzDecoder::new(file))?;
             let mut model: Model = serde_json::from_str(&json)?;
             if !model.is_rest() {
-                model.operations.values_mut().for_each(|operation| operation.http = None);
+                model
+                    .operations
+                    .values_mut()
+                    .for_each(|operation| operation.http = None);
             }
             if !operations.is_empty() {
                 model.keep_only(operations);

@@ -81,7 +81,10 @@ pub(crate) struct Service {
 
 impl Service {
     pub(crate) fn new(mut model: Model, config: Config) -> Result<Service> {
-        ensure!(model.metadata.protocols != ["rest-xml"], "REST with XML is not supported");
+        ensure!(
+            model.metadata.protocols != ["rest-xml"],
+            "REST with XML is not supported"
+        );
         for (name, changes) in &config.shapes {
             let shape = model.shapes.get_mut(name);
             changes.apply(shape.with_context(|| format!("the model has no shape {name}"))?);

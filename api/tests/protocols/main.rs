@@ -114,11 +114,7 @@ fn rest_json() {
     };
     assert_eq!(get.operation, Operation::GetNote);
     assert_eq!(get.decode::<Wanted>(), Ok(wanted));
-    check_error(
-        &get,
-        404,
-        r#"{"message":"There is no such note."}"#,
-    );
+    check_error(&get, 404, r#"{"message":"There is no such note."}"#);
     let wrong = call("GET /2026-01-01/notes/x?edition=last", "", "");
     assert!(
         wrong

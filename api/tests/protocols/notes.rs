@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use api::arn::Arn;
 use api::error::{ApiError, ErrorSpec, missing_parameter};
 use api::protocol::{
-    self, Binding, Codec, Entry, Member, OperationSpec, Place, Route, BoundType, Service,
+    self, Binding, BoundType, Codec, Entry, Member, OperationSpec, Place, Route, Service,
 };
 use api::sigv4::Caller;
 use api::timestamp::Timestamp;
@@ -47,8 +47,8 @@ pub(crate) static SERVICES: &[Entry<Operation>] = &[Entry {
                 path: "/2026-01-01/notes/{Name}",
                 status: 201,
                 body_bytes_max: None,
- output: &[],
- input: &[],
+                output: &[],
+                input: &[],
             },
             Route {
                 operation: "GetNote",
@@ -56,8 +56,8 @@ pub(crate) static SERVICES: &[Entry<Operation>] = &[Entry {
                 path: "/2026-01-01/notes/{Name}",
                 status: 200,
                 body_bytes_max: None,
- output: &[],
- input: &[
+                output: &[],
+                input: &[
                     Binding {
                         member: "Edition",
                         place: Place::Query("edition"),

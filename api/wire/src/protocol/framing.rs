@@ -77,7 +77,11 @@ impl Framing {
         }
     }
 
-    fn succeed_in_rest(self, encoded: Option<Response<Vec<u8>>>, request_id: &str) -> Response<Body> {
+    fn succeed_in_rest(
+        self,
+        encoded: Option<Response<Vec<u8>>>,
+        request_id: &str,
+    ) -> Response<Body> {
         let Some((head, body)) = encoded.map(Response::into_parts) else {
             return self.fail(&error::internal_failure(), request_id);
         };
@@ -161,9 +165,7 @@ impl Framing {
     /// protocol has no such format or encoding fails.
     pub(super) fn object<O: Operation, T: Serialize>(self, structure: &T) -> Option<Vec<u8>> {
         match self.codec {
-            Codec::AwsJson10 | Codec::AwsJson11
-                if const { Formats::of(O::PROTOCOLS).json } =>
-            {
+            Codec::AwsJson10 | Codec::AwsJson11 if const { Formats::of(O::PROTOCOLS).json } => {
                 aws_json::encode(structure).ok()
             }
             Codec::Cbor | Codec::RpcCbor if const { Formats::of(O::PROTOCOLS).cbor } => {

@@ -255,7 +255,10 @@ fn rest_operation<O>(entry: Option<&Entry<O>>, request: &Request<'_>) -> Found<O
     let found = entry.and_then(|entry| {
         let (route, mut members) = entry.service.route(request.method, request.path)?;
         members.extend(route.bound(request.url_query, request.headers));
-        Some((entry.named(route.operation)?, OutsideBody::BoundMembers(route, members)))
+        Some((
+            entry.named(route.operation)?,
+            OutsideBody::BoundMembers(route, members),
+        ))
     });
     found.ok_or_else(|| {
         let (method, path) = (request.method, request.path);

@@ -103,9 +103,9 @@ impl Route {
                         kind => kind.value(&first),
                     }
                 }
-                Place::Header(name) => {
-                    binding.kind.value(&String::from_utf8_lossy(headers.get(name)?.as_bytes()))
-                }
+                Place::Header(name) => binding
+                    .kind
+                    .value(&String::from_utf8_lossy(headers.get(name)?.as_bytes())),
                 Place::Payload | Place::Status => return None,
             };
             Some((binding.member, value))

@@ -13,11 +13,20 @@ pub(super) struct Mappings;
 
 impl Rules for Mappings {
     /// The rejection names the other mapping. The account's quota bounds the scan.
-    fn check(&self, _: Level, records: &Records, key: &ResourceKey, attributes: &Attributes) -> Result<(), CatalogRejection> {
+    fn check(
+        &self,
+        _: Level,
+        records: &Records,
+        key: &ResourceKey,
+        attributes: &Attributes,
+    ) -> Result<(), CatalogRejection> {
         let Some(pair) = attributes.get(PAIR) else {
             return Ok(());
         };
-        let named = |name| ResourceKey { name, ..key.clone() };
+        let named = |name| ResourceKey {
+            name,
+            ..key.clone()
+        };
         for (other, record) in records.range(named(String::new())..named(char::MAX.into())) {
             if record.attributes.get(PAIR) == Some(pair) && other != key {
                 return Err(rejection(RejectionReason::ResourceDiffers, &other.name));
