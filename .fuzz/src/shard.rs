@@ -37,6 +37,7 @@ fn op(recipe: &mut Recipe) -> ShardOp {
             records_per_second: recipe.small_number(),
             bytes_per_second: recipe.number(),
             kept_since_ms: recipe.number(),
+            bytes_max: recipe.number(),
         }),
         4 => ShardOp::Read(question(recipe)),
         5 => ShardOp::Put(PutRecords {

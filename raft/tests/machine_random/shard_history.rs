@@ -95,6 +95,7 @@ impl History {
             records_per_second: if is_limited { 100 } else { 0 },
             bytes_per_second: if is_limited { 2_000 } else { 0 },
             kept_since_ms: self.now.saturating_sub(1_000 + self.random.below(400_000)),
+            bytes_max: 0,
         }
     }
 

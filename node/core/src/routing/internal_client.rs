@@ -112,7 +112,22 @@ impl InternalClient {
     /// # Errors
     /// As for [`InternalClient::queue`].
     pub async fn shard(&self, group: GroupId, op: ShardOp) -> Result<ShardAnswer, RouteError> {
-        let reply = self.partition(group, ShardCommand::own(op)).await?;
+        self.shard_once(group, Bytes::new(), op).await
+    }
+
+    /// Like [`InternalClient::queue_once`], for a shard.
+    ///
+    /// # Errors
+    /// As for [`InternalClient::queue`].
+    pub async fn shard_once(
+        &self,
+        group: GroupId,
+        invocation: Bytes,
+        op: ShardOp,
+    ) -> Result<ShardAnswer, RouteError> {
+        let op = Some(op);
+        let command = ShardCommand { invocation, op }.encode_to_vec();
+        let reply = self.partition(group, command.into()).await?;
         let answer = reply.into_message().and_then(|reply: ShardReply| reply.answer);
         answer.ok_or(RouteError::Unavailable(group))
     }

@@ -32,6 +32,7 @@ pub mod client;
 pub mod create;
 pub mod destinations;
 mod dispatch;
+pub mod functions;
 mod management;
 mod request;
 mod streaming;
@@ -123,6 +124,11 @@ pub trait Service: Dispatch + Send + Sync {
 
     /// Adds the service's background workers.
     fn add_workers(&self, _backend: &Backend, _workers: &mut Workers) {}
+
+    /// This service, if it is the one that invokes functions.
+    fn function_host(&self) -> Option<&dyn functions::FunctionHost> {
+        None
+    }
 
     /// Reports gauges for CloudWatch, within a few seconds. Every node is asked every 10 seconds,
     /// and only one should report each resource.

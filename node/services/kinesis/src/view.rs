@@ -124,6 +124,7 @@ impl StreamViewExt for StreamView {
             records_per_second: records,
             bytes_per_second: bytes,
             kept_since_ms: self.settings.kept_since_ms,
+            bytes_max: 0,
         }
     }
 }

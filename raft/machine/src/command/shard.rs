@@ -108,6 +108,10 @@ pub struct Configure {
     /// milliseconds since the Unix epoch.
     #[prost(uint64, tag = "5")]
     pub kept_since_ms: u64,
+    /// The oldest blocks are dropped while the sealed ones have more bytes; 0 for no limit. Only
+    /// log groups set it, so every replica knows the field.
+    #[prost(uint64, tag = "6")]
+    pub bytes_max: u64,
 }
 
 /// Appends records. Replies `Placed`, or `Rejected` if the shard is closed. Each record over the

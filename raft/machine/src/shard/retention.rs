@@ -53,10 +53,11 @@ impl Shard {
         }
     }
 
-    /// Whether blocks are too old at `now`. The next command drops some of them.
+    /// Whether blocks are too old at `now`, or too many. The next command drops some of them.
     pub fn has_expired(&self, now: Millis) -> bool {
         let open = Some(self.open.summary()).filter(|open| open.count > 0);
         let oldest = self.blocks.front().or(open);
         oldest.is_some_and(|oldest| oldest.newest() < self.kept_since_at(now))
+            || (1..self.blocks.bytes()).contains(&self.settings.bytes_max)
     }
 }

@@ -50,6 +50,23 @@ fn records_that_are_too_old_are_hidden_and_dropped_with_their_block() {
 }
 
 #[test]
+fn the_oldest_blocks_beyond_a_limit_of_bytes_are_dropped() {
+    let mut shard = shard(1_000);
+    let settings = Configure {
+        version: 2,
+        bytes_max: 5 * LARGE as u64 / 2,
+        ..Configure::default()
+    };
+    apply(&mut shard, 10, b"", ShardOp::Configure(settings));
+    for _ in 0..5 {
+        put(&mut shard, 10, &[LARGE]);
+    }
+    let mut shard = reloaded(&shard);
+    expire(&mut shard, 10);
+    assert_eq!(indexes(&shard, 10, 0), [3, 4]);
+}
+
+#[test]
 fn a_longer_retention_brings_nothing_back() {
     let mut shard = shard(1_000);
     put(&mut shard, 10, &[1]);
