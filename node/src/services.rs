@@ -29,7 +29,7 @@ static SERVICES: &[Entry] = &[
         Box::new(node_firehose::Firehose::new(backend, &config.firehose, &config.s3))
     }),
     (&[], |_, _| Box::new(node_glue::Glue)),
-    (&[], |_, _| Box::new(node_logs::Logs)),
+    (node_logs::METRICS, |_, config| Box::new(node_logs::Logs::new(config.logs))),
     (&[], |_, _| Box::new(node_dynamodb::DynamoDb)),
     (&[], |backend, _| Box::new(node_kms::Kms::new(backend))),
     (node_cloudwatch::METRICS, |_, config| {
@@ -62,6 +62,8 @@ pub struct ServicesConfig {
     pub kinesis: KinesisConfig,
     /// The limits on metrics.
     pub cloudwatch: node_cloudwatch::Limits,
+    /// The bounds of log groups.
+    pub logs: node_logs::LogsConfig,
     /// The launch templates of Auto Scaling.
     pub scaling: node_autoscaling::Templates,
     /// Delivery stream settings.

@@ -231,4 +231,4 @@ def there_are_no_log_groups(cluster):
 
 if __name__ == "__main__":
     reads = [("cloudwatch", protocol, lambda name: name.startswith("GetMetric")) for protocol in PROTOCOLS]
-    main(covers=[*reads, ("logs", "json")])
+    main(covers=reads)

@@ -1,7 +1,11 @@
 //! Flags for CloudWatch.
 
+use std::num::{NonZeroU32, NonZeroU64};
+use std::time::Duration;
+
 use clap::Args;
 use node_cloudwatch::Limits;
+use node_logs::LogsConfig;
 use serde::Deserialize;
 
 /// Flags for CloudWatch. In a configuration file they form the table `cloudwatch`.
@@ -31,6 +35,20 @@ pub struct CloudWatchFlags {
         help_heading = "CloudWatch"
     )]
     history_bytes_max: Option<u64>,
+    /// How long a log group without a retention policy keeps events [default: 604800].
+    #[arg(
+        long,
+        env = "MILLRACE_LOGS_RETENTION_SECONDS",
+        help_heading = "CloudWatch"
+    )]
+    logs_retention_seconds: Option<NonZeroU32>,
+    /// Size beyond which a log group drops its oldest events [default: 64 MiB].
+    #[arg(
+        long,
+        env = "MILLRACE_LOGS_GROUP_BYTES_MAX",
+        help_heading = "CloudWatch"
+    )]
+    logs_group_bytes_max: Option<NonZeroU64>,
 }
 
 impl CloudWatchFlags {
@@ -40,10 +58,22 @@ impl CloudWatchFlags {
             custom_series_max: self.custom_series_max.or(file.custom_series_max),
             service_series_max: self.service_series_max.or(file.service_series_max),
             history_bytes_max: self.history_bytes_max.or(file.history_bytes_max),
+            logs_retention_seconds: self.logs_retention_seconds.or(file.logs_retention_seconds),
+            logs_group_bytes_max: self.logs_group_bytes_max.or(file.logs_group_bytes_max),
         }
     }
 
-    /// The settings.
+    /// The bounds of log groups.
+    pub(super) fn logs(&self) -> LogsConfig {
+        let usual = LogsConfig::default();
+        let span = |seconds: NonZeroU32| Duration::from_secs(seconds.get().into());
+        LogsConfig {
+            retention: self.logs_retention_seconds.map_or(usual.retention, span),
+            group_bytes_max: self.logs_group_bytes_max.map_or(usual.group_bytes_max, u64::from),
+        }
+    }
+
+    /// The limits on metrics.
     pub(super) fn resolve(&self) -> Limits {
         let usual = Limits::default();
         Limits {

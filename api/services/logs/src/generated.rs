@@ -12,7 +12,14 @@ use serde::Serialize;
 pub struct Done {}
 
 protocol::operations! {
+    CreateLogGroup { on_resource: false, has_result: false, members: &[] }
+    DeleteLogGroup { on_resource: false, has_result: false, members: &[] }
     DescribeLogGroups { on_resource: false, has_result: true, members: &[] }
+    DescribeLogStreams { on_resource: false, has_result: true, members: &[] }
+    FilterLogEvents { on_resource: false, has_result: true, members: &[] }
+    GetLogEvents { on_resource: false, has_result: true, members: &[] }
+    ListTagsForResource { on_resource: false, has_result: true, members: &[] }
+    PutRetentionPolicy { on_resource: false, has_result: false, members: &[] }
 }
 
 /// Calls a macro with its own arguments, and then a row `Operation => handler,` for each operation.
@@ -21,7 +28,14 @@ macro_rules! with_handlers {
     ($($callback:ident)::+! { $($arguments:tt)* }) => {
         $($callback)::+! {
             $($arguments)*
+            CreateLogGroup => create_log_group,
+            DeleteLogGroup => delete_log_group,
             DescribeLogGroups => describe_log_groups,
+            DescribeLogStreams => describe_log_streams,
+            FilterLogEvents => filter_log_events,
+            GetLogEvents => get_log_events,
+            ListTagsForResource => list_tags_for_resource,
+            PutRetentionPolicy => put_retention_policy,
         }
     };
 }
@@ -31,8 +45,34 @@ pub mod specs {
     use api_wire::error::ErrorSpec;
 
     pub static INVALID_PARAMETER: ErrorSpec = ErrorSpec::sender("InvalidParameterException");
+    pub static LIMIT_EXCEEDED: ErrorSpec = ErrorSpec::sender("LimitExceededException");
+    pub static OPERATION_ABORTED: ErrorSpec = ErrorSpec::sender("OperationAbortedException");
+    pub static RESOURCE_ALREADY_EXISTS: ErrorSpec = ErrorSpec::sender("ResourceAlreadyExistsException");
+    pub static RESOURCE_NOT_FOUND: ErrorSpec = ErrorSpec::sender("ResourceNotFoundException");
     pub static SERVICE_UNAVAILABLE: ErrorSpec = ErrorSpec::sender("ServiceUnavailableException").receiver(500);
     pub static VALIDATION: ErrorSpec = ErrorSpec::sender("ValidationException");
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct CreateLogGroupRequest {
+    pub log_group_name: String,
+    pub kms_key_id: Option<String>,
+    pub tags: Option<std::collections::BTreeMap<String, String>>,
+    pub log_group_class: Option<LogGroupClass>,
+    pub deletion_protection_enabled: Option<bool>,
+}
+
+impl validation::Validate for CreateLogGroupRequest {
+    type Unchecked = unchecked::CreateLogGroupRequest;
+
+    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+        let deletion_protection_enabled = violations.optional(at.member("deletionProtectionEnabled"), unchecked.deletion_protection_enabled, &rules::DELETION_PROTECTION_ENABLED);
+        let kms_key_id = violations.optional(at.member("kmsKeyId"), unchecked.kms_key_id, &rules::KMS_KEY_ID);
+        let log_group_class = violations.optional(at.member("logGroupClass"), unchecked.log_group_class, &rules::LOG_GROUP_CLASS);
+        let log_group_name = violations.required(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
+        let tags = violations.optional(at.member("tags"), unchecked.tags, &rules::TAGS);
+        Some(Self { log_group_name: log_group_name?, kms_key_id, tags, log_group_class, deletion_protection_enabled })
+    }
 }
 
 enumeration!(DataProtectionStatus {
@@ -41,6 +81,20 @@ enumeration!(DataProtectionStatus {
     Archived = "ARCHIVED",
     Disabled = "DISABLED",
 });
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct DeleteLogGroupRequest {
+    pub log_group_name: String,
+}
+
+impl validation::Validate for DeleteLogGroupRequest {
+    type Unchecked = unchecked::DeleteLogGroupRequest;
+
+    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+        let log_group_name = violations.required(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
+        Some(Self { log_group_name: log_group_name? })
+    }
+}
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct DescribeLogGroupsRequest {
@@ -78,9 +132,157 @@ pub struct DescribeLogGroupsResponse {
     pub next_token: Option<String>,
 }
 
+#[derive(Clone, Debug, PartialEq)]
+pub struct DescribeLogStreamsRequest {
+    pub log_group_name: Option<String>,
+    pub log_group_identifier: Option<String>,
+    pub log_stream_name_prefix: Option<String>,
+    pub order_by: Option<OrderBy>,
+    pub descending: Option<bool>,
+    pub next_token: Option<String>,
+    pub limit: Option<u32>,
+}
+
+impl validation::Validate for DescribeLogStreamsRequest {
+    type Unchecked = unchecked::DescribeLogStreamsRequest;
+
+    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+        let descending = violations.optional(at.member("descending"), unchecked.descending, &rules::DESCENDING);
+        let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::DESCRIBE_LIMIT);
+        let log_group_identifier = violations.optional(at.member("logGroupIdentifier"), unchecked.log_group_identifier, &rules::LOG_GROUP_IDENTIFIER);
+        let log_group_name = violations.optional(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
+        let log_stream_name_prefix = violations.optional(at.member("logStreamNamePrefix"), unchecked.log_stream_name_prefix, &rules::LOG_STREAM_NAME);
+        let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::NEXT_TOKEN);
+        let order_by = violations.optional(at.member("orderBy"), unchecked.order_by, &rules::ORDER_BY);
+        Some(Self { log_group_name, log_group_identifier, log_stream_name_prefix, order_by, descending, next_token, limit })
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct DescribeLogStreamsResponse {
+    #[serde(rename = "logStreams", skip_serializing_if = "Option::is_none")]
+    pub log_streams: Option<Vec<LogStream>>,
+    #[serde(rename = "nextToken", skip_serializing_if = "Option::is_none")]
+    pub next_token: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct FilterLogEventsRequest {
+    pub log_group_name: Option<String>,
+    pub log_group_identifier: Option<String>,
+    pub log_stream_names: Option<Vec<String>>,
+    pub log_stream_name_prefix: Option<String>,
+    pub start_time: Option<u64>,
+    pub end_time: Option<u64>,
+    pub filter_pattern: Option<String>,
+    pub next_token: Option<String>,
+    pub limit: Option<u32>,
+    pub start_from_head: Option<bool>,
+}
+
+impl validation::Validate for FilterLogEventsRequest {
+    type Unchecked = unchecked::FilterLogEventsRequest;
+
+    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+        let end_time = violations.optional(at.member("endTime"), unchecked.end_time, &rules::TIMESTAMP);
+        let filter_pattern = violations.optional(at.member("filterPattern"), unchecked.filter_pattern, &rules::FILTER_PATTERN);
+        let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::EVENTS_LIMIT);
+        let log_group_identifier = violations.optional(at.member("logGroupIdentifier"), unchecked.log_group_identifier, &rules::LOG_GROUP_IDENTIFIER);
+        let log_group_name = violations.optional(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
+        let log_stream_name_prefix = violations.optional(at.member("logStreamNamePrefix"), unchecked.log_stream_name_prefix, &rules::LOG_STREAM_NAME);
+        let log_stream_names = violations.optional(at.member("logStreamNames"), unchecked.log_stream_names, &rules::INPUT_LOG_STREAM_NAMES);
+        let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::NEXT_TOKEN);
+        let start_from_head = violations.optional(at.member("startFromHead"), unchecked.start_from_head, &rules::START_FROM_HEAD);
+        let start_time = violations.optional(at.member("startTime"), unchecked.start_time, &rules::TIMESTAMP);
+        Some(Self { log_group_name, log_group_identifier, log_stream_names, log_stream_name_prefix, start_time, end_time, filter_pattern, next_token, limit, start_from_head })
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct FilterLogEventsResponse {
+    #[serde(rename = "events", skip_serializing_if = "Option::is_none")]
+    pub events: Option<Vec<FilteredLogEvent>>,
+    #[serde(rename = "searchedLogStreams", skip_serializing_if = "Option::is_none")]
+    pub searched_log_streams: Option<Vec<SearchedLogStream>>,
+    #[serde(rename = "nextToken", skip_serializing_if = "Option::is_none")]
+    pub next_token: Option<String>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct FilteredLogEvent {
+    #[serde(rename = "logStreamName", skip_serializing_if = "Option::is_none")]
+    pub log_stream_name: Option<String>,
+    #[serde(rename = "timestamp", skip_serializing_if = "Option::is_none")]
+    pub timestamp: Option<u64>,
+    #[serde(rename = "message", skip_serializing_if = "Option::is_none")]
+    pub message: Option<String>,
+    #[serde(rename = "ingestionTime", skip_serializing_if = "Option::is_none")]
+    pub ingestion_time: Option<u64>,
+    #[serde(rename = "eventId", skip_serializing_if = "Option::is_none")]
+    pub event_id: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct GetLogEventsRequest {
+    pub log_group_name: Option<String>,
+    pub log_group_identifier: Option<String>,
+    pub log_stream_name: String,
+    pub start_time: Option<u64>,
+    pub end_time: Option<u64>,
+    pub next_token: Option<String>,
+    pub limit: Option<u32>,
+    pub start_from_head: Option<bool>,
+}
+
+impl validation::Validate for GetLogEventsRequest {
+    type Unchecked = unchecked::GetLogEventsRequest;
+
+    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+        let end_time = violations.optional(at.member("endTime"), unchecked.end_time, &rules::TIMESTAMP);
+        let limit = violations.optional(at.member("limit"), unchecked.limit, &rules::EVENTS_LIMIT);
+        let log_group_identifier = violations.optional(at.member("logGroupIdentifier"), unchecked.log_group_identifier, &rules::LOG_GROUP_IDENTIFIER);
+        let log_group_name = violations.optional(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
+        let log_stream_name = violations.required(at.member("logStreamName"), unchecked.log_stream_name, &rules::LOG_STREAM_NAME);
+        let next_token = violations.optional(at.member("nextToken"), unchecked.next_token, &rules::NEXT_TOKEN);
+        let start_from_head = violations.optional(at.member("startFromHead"), unchecked.start_from_head, &rules::START_FROM_HEAD);
+        let start_time = violations.optional(at.member("startTime"), unchecked.start_time, &rules::TIMESTAMP);
+        Some(Self { log_group_name, log_group_identifier, log_stream_name: log_stream_name?, start_time, end_time, next_token, limit, start_from_head })
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct GetLogEventsResponse {
+    #[serde(rename = "events", skip_serializing_if = "Option::is_none")]
+    pub events: Option<Vec<OutputLogEvent>>,
+    #[serde(rename = "nextForwardToken", skip_serializing_if = "Option::is_none")]
+    pub next_forward_token: Option<String>,
+    #[serde(rename = "nextBackwardToken", skip_serializing_if = "Option::is_none")]
+    pub next_backward_token: Option<String>,
+}
+
 enumeration!(InheritedProperty {
     AccountDataProtection = "ACCOUNT_DATA_PROTECTION",
 });
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct ListTagsForResourceRequest {
+    pub resource_arn: String,
+}
+
+impl validation::Validate for ListTagsForResourceRequest {
+    type Unchecked = unchecked::ListTagsForResourceRequest;
+
+    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+        let resource_arn = violations.required(at.member("resourceArn"), unchecked.resource_arn, &rules::AMAZON_RESOURCE_NAME);
+        Some(Self { resource_arn: resource_arn? })
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct ListTagsForResourceResponse {
+    #[serde(rename = "tags", skip_serializing_if = "Option::is_none")]
+    pub tags: Option<std::collections::BTreeMap<String, String>>,
+}
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct LogGroup {
@@ -121,6 +323,101 @@ enumeration!(LogGroupClass {
     Essentials = "ESSENTIALS",
 });
 
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct LogStream {
+    #[serde(rename = "logStreamName", skip_serializing_if = "Option::is_none")]
+    pub log_stream_name: Option<String>,
+    #[serde(rename = "creationTime", skip_serializing_if = "Option::is_none")]
+    pub creation_time: Option<u64>,
+    #[serde(rename = "firstEventTimestamp", skip_serializing_if = "Option::is_none")]
+    pub first_event_timestamp: Option<u64>,
+    #[serde(rename = "lastEventTimestamp", skip_serializing_if = "Option::is_none")]
+    pub last_event_timestamp: Option<u64>,
+    #[serde(rename = "lastIngestionTime", skip_serializing_if = "Option::is_none")]
+    pub last_ingestion_time: Option<u64>,
+    #[serde(rename = "uploadSequenceToken", skip_serializing_if = "Option::is_none")]
+    pub upload_sequence_token: Option<String>,
+    #[serde(rename = "arn", skip_serializing_if = "Option::is_none")]
+    pub arn: Option<String>,
+    #[serde(rename = "storedBytes", skip_serializing_if = "Option::is_none")]
+    pub stored_bytes: Option<u64>,
+}
+
+enumeration!(OrderBy {
+    LogStreamName = "LogStreamName",
+    LastEventTime = "LastEventTime",
+});
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct OutputLogEvent {
+    #[serde(rename = "timestamp", skip_serializing_if = "Option::is_none")]
+    pub timestamp: Option<u64>,
+    #[serde(rename = "message", skip_serializing_if = "Option::is_none")]
+    pub message: Option<String>,
+    #[serde(rename = "ingestionTime", skip_serializing_if = "Option::is_none")]
+    pub ingestion_time: Option<u64>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct PutRetentionPolicyRequest {
+    pub log_group_name: String,
+    pub retention_in_days: i32,
+}
+
+impl validation::Validate for PutRetentionPolicyRequest {
+    type Unchecked = unchecked::PutRetentionPolicyRequest;
+
+    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+        let log_group_name = violations.required(at.member("logGroupName"), unchecked.log_group_name, &rules::LOG_GROUP_NAME);
+        let retention_in_days = violations.required(at.member("retentionInDays"), unchecked.retention_in_days, &rules::DAYS);
+        Some(Self { log_group_name: log_group_name?, retention_in_days: retention_in_days? })
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct SearchedLogStream {
+    #[serde(rename = "logStreamName", skip_serializing_if = "Option::is_none")]
+    pub log_stream_name: Option<String>,
+    #[serde(rename = "searchedCompletely", skip_serializing_if = "Option::is_none")]
+    pub searched_completely: Option<bool>,
+}
+
+pub type CreateLogGroupInput = CreateLogGroupRequest;
+
+impl validation::Request for CreateLogGroupRequest {
+    const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
+}
+
+impl validation::FromRequest for CreateLogGroupRequest {
+    type Request = Self;
+
+    fn parse(request: Self, _: &api_wire::sigv4::Caller) -> Result<Self, api_wire::error::ApiError> {
+        Ok(request)
+    }
+
+    fn arn<'a>(&'a self, _: &'a api_wire::sigv4::Caller) -> Option<api_wire::arn::Arn<'a>> {
+        None
+    }
+}
+
+pub type DeleteLogGroupInput = DeleteLogGroupRequest;
+
+impl validation::Request for DeleteLogGroupRequest {
+    const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
+}
+
+impl validation::FromRequest for DeleteLogGroupRequest {
+    type Request = Self;
+
+    fn parse(request: Self, _: &api_wire::sigv4::Caller) -> Result<Self, api_wire::error::ApiError> {
+        Ok(request)
+    }
+
+    fn arn<'a>(&'a self, _: &'a api_wire::sigv4::Caller) -> Option<api_wire::arn::Arn<'a>> {
+        None
+    }
+}
+
 pub type DescribeLogGroupsInput = DescribeLogGroupsRequest;
 
 pub type DescribeLogGroupsOutput = DescribeLogGroupsResponse;
@@ -141,9 +438,127 @@ impl validation::FromRequest for DescribeLogGroupsRequest {
     }
 }
 
+pub type DescribeLogStreamsInput = DescribeLogStreamsRequest;
+
+pub type DescribeLogStreamsOutput = DescribeLogStreamsResponse;
+
+impl validation::Request for DescribeLogStreamsRequest {
+    const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
+}
+
+impl validation::FromRequest for DescribeLogStreamsRequest {
+    type Request = Self;
+
+    fn parse(request: Self, _: &api_wire::sigv4::Caller) -> Result<Self, api_wire::error::ApiError> {
+        Ok(request)
+    }
+
+    fn arn<'a>(&'a self, _: &'a api_wire::sigv4::Caller) -> Option<api_wire::arn::Arn<'a>> {
+        None
+    }
+}
+
+pub type FilterLogEventsInput = FilterLogEventsRequest;
+
+pub type FilterLogEventsOutput = FilterLogEventsResponse;
+
+impl validation::Request for FilterLogEventsRequest {
+    const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
+}
+
+impl validation::FromRequest for FilterLogEventsRequest {
+    type Request = Self;
+
+    fn parse(request: Self, _: &api_wire::sigv4::Caller) -> Result<Self, api_wire::error::ApiError> {
+        Ok(request)
+    }
+
+    fn arn<'a>(&'a self, _: &'a api_wire::sigv4::Caller) -> Option<api_wire::arn::Arn<'a>> {
+        None
+    }
+}
+
+pub type GetLogEventsInput = GetLogEventsRequest;
+
+pub type GetLogEventsOutput = GetLogEventsResponse;
+
+impl validation::Request for GetLogEventsRequest {
+    const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
+}
+
+impl validation::FromRequest for GetLogEventsRequest {
+    type Request = Self;
+
+    fn parse(request: Self, _: &api_wire::sigv4::Caller) -> Result<Self, api_wire::error::ApiError> {
+        Ok(request)
+    }
+
+    fn arn<'a>(&'a self, _: &'a api_wire::sigv4::Caller) -> Option<api_wire::arn::Arn<'a>> {
+        None
+    }
+}
+
+pub type ListTagsForResourceInput = ListTagsForResourceRequest;
+
+pub type ListTagsForResourceOutput = ListTagsForResourceResponse;
+
+impl validation::Request for ListTagsForResourceRequest {
+    const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
+}
+
+impl validation::FromRequest for ListTagsForResourceRequest {
+    type Request = Self;
+
+    fn parse(request: Self, _: &api_wire::sigv4::Caller) -> Result<Self, api_wire::error::ApiError> {
+        Ok(request)
+    }
+
+    fn arn<'a>(&'a self, _: &'a api_wire::sigv4::Caller) -> Option<api_wire::arn::Arn<'a>> {
+        None
+    }
+}
+
+pub type PutRetentionPolicyInput = PutRetentionPolicyRequest;
+
+impl validation::Request for PutRetentionPolicyRequest {
+    const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
+}
+
+impl validation::FromRequest for PutRetentionPolicyRequest {
+    type Request = Self;
+
+    fn parse(request: Self, _: &api_wire::sigv4::Caller) -> Result<Self, api_wire::error::ApiError> {
+        Ok(request)
+    }
+
+    fn arn<'a>(&'a self, _: &'a api_wire::sigv4::Caller) -> Option<api_wire::arn::Arn<'a>> {
+        None
+    }
+}
+
 /// Requests as they are decoded, before validation.
 pub mod unchecked {
     use serde::Deserialize;
+
+    #[derive(Default, Deserialize)]
+    pub struct CreateLogGroupRequest {
+        #[serde(rename = "logGroupName")]
+        pub log_group_name: Option<String>,
+        #[serde(rename = "kmsKeyId")]
+        pub kms_key_id: Option<String>,
+        #[serde(rename = "tags")]
+        pub tags: Option<std::collections::BTreeMap<String, String>>,
+        #[serde(rename = "logGroupClass")]
+        pub log_group_class: Option<String>,
+        #[serde(rename = "deletionProtectionEnabled")]
+        pub deletion_protection_enabled: Option<bool>,
+    }
+
+    #[derive(Default, Deserialize)]
+    pub struct DeleteLogGroupRequest {
+        #[serde(rename = "logGroupName")]
+        pub log_group_name: Option<String>,
+    }
 
     #[derive(Default, Deserialize)]
     pub struct DescribeLogGroupsRequest {
@@ -164,6 +579,82 @@ pub mod unchecked {
         #[serde(rename = "logGroupIdentifiers")]
         pub log_group_identifiers: Option<Vec<String>>,
     }
+
+    #[derive(Default, Deserialize)]
+    pub struct DescribeLogStreamsRequest {
+        #[serde(rename = "logGroupName")]
+        pub log_group_name: Option<String>,
+        #[serde(rename = "logGroupIdentifier")]
+        pub log_group_identifier: Option<String>,
+        #[serde(rename = "logStreamNamePrefix")]
+        pub log_stream_name_prefix: Option<String>,
+        #[serde(rename = "orderBy")]
+        pub order_by: Option<String>,
+        #[serde(rename = "descending")]
+        pub descending: Option<bool>,
+        #[serde(rename = "nextToken")]
+        pub next_token: Option<String>,
+        #[serde(rename = "limit")]
+        pub limit: Option<api_wire::integer::Integer>,
+    }
+
+    #[derive(Default, Deserialize)]
+    pub struct FilterLogEventsRequest {
+        #[serde(rename = "logGroupName")]
+        pub log_group_name: Option<String>,
+        #[serde(rename = "logGroupIdentifier")]
+        pub log_group_identifier: Option<String>,
+        #[serde(rename = "logStreamNames")]
+        pub log_stream_names: Option<Vec<String>>,
+        #[serde(rename = "logStreamNamePrefix")]
+        pub log_stream_name_prefix: Option<String>,
+        #[serde(rename = "startTime")]
+        pub start_time: Option<api_wire::integer::Integer>,
+        #[serde(rename = "endTime")]
+        pub end_time: Option<api_wire::integer::Integer>,
+        #[serde(rename = "filterPattern")]
+        pub filter_pattern: Option<String>,
+        #[serde(rename = "nextToken")]
+        pub next_token: Option<String>,
+        #[serde(rename = "limit")]
+        pub limit: Option<api_wire::integer::Integer>,
+        #[serde(rename = "startFromHead")]
+        pub start_from_head: Option<bool>,
+    }
+
+    #[derive(Default, Deserialize)]
+    pub struct GetLogEventsRequest {
+        #[serde(rename = "logGroupName")]
+        pub log_group_name: Option<String>,
+        #[serde(rename = "logGroupIdentifier")]
+        pub log_group_identifier: Option<String>,
+        #[serde(rename = "logStreamName")]
+        pub log_stream_name: Option<String>,
+        #[serde(rename = "startTime")]
+        pub start_time: Option<api_wire::integer::Integer>,
+        #[serde(rename = "endTime")]
+        pub end_time: Option<api_wire::integer::Integer>,
+        #[serde(rename = "nextToken")]
+        pub next_token: Option<String>,
+        #[serde(rename = "limit")]
+        pub limit: Option<api_wire::integer::Integer>,
+        #[serde(rename = "startFromHead")]
+        pub start_from_head: Option<bool>,
+    }
+
+    #[derive(Default, Deserialize)]
+    pub struct ListTagsForResourceRequest {
+        #[serde(rename = "resourceArn")]
+        pub resource_arn: Option<String>,
+    }
+
+    #[derive(Default, Deserialize)]
+    pub struct PutRetentionPolicyRequest {
+        #[serde(rename = "logGroupName")]
+        pub log_group_name: Option<String>,
+        #[serde(rename = "retentionInDays")]
+        pub retention_in_days: Option<api_wire::integer::Integer>,
+    }
 }
 
 /// The constraints of the shapes inside requests.
@@ -172,12 +663,27 @@ mod rules {
 
     pub(super) const ACCOUNT_ID: Text = Text::new(12, 12).pattern("^\\d{12}$", regex!("^(?:^[0-9]{12}$)$"));
     pub(super) const ACCOUNT_IDS: List<Text> = List(ACCOUNT_ID, 0, 20);
+    pub(super) const AMAZON_RESOURCE_NAME: Text = Text::new(1, 1011).pattern("[\\w#+=/:,.@-]*", regex!("^(?:[[[:word:]]#+=/:,.@-]*)$"));
+    pub(super) const DAYS: Whole<i32> = Whole(i32::MIN, 2147483647);
+    pub(super) const DELETION_PROTECTION_ENABLED: Any<bool> = Any::RULE;
+    pub(super) const DESCENDING: Any<bool> = Any::RULE;
     pub(super) const DESCRIBE_LIMIT: Whole<u32> = Whole(1, 50);
     pub(super) const DESCRIBE_LOG_GROUPS_LOG_GROUP_IDENTIFIERS: List<Text> = List(LOG_GROUP_IDENTIFIER, 1, 50);
+    pub(super) const EVENTS_LIMIT: Whole<u32> = Whole(1, 10000);
+    pub(super) const FILTER_PATTERN: Text = Text::new(0, 1024);
     pub(super) const INCLUDE_LINKED_ACCOUNTS: Any<bool> = Any::RULE;
+    pub(super) const INPUT_LOG_STREAM_NAMES: List<Text> = List(LOG_STREAM_NAME, 1, 100);
+    pub(super) const KMS_KEY_ID: Text = Text::new(0, 256);
     pub(super) const LOG_GROUP_CLASS: Enum<super::LogGroupClass> = Enum::RULE;
     pub(super) const LOG_GROUP_IDENTIFIER: Text = Text::new(1, 2048).pattern("[\\w#+=/:,.@-]*", regex!("^(?:[[[:word:]]#+=/:,.@-]*)$"));
     pub(super) const LOG_GROUP_NAME: Text = Text::new(1, 512).pattern("[\\.\\-_/#A-Za-z0-9]+", regex!("^(?:[\\.\\-_/#A-Za-z0-9]+)$"));
     pub(super) const LOG_GROUP_NAME_PATTERN: Text = Text::new(0, 512).pattern("[\\.\\-_/#A-Za-z0-9]*", regex!("^(?:[\\.\\-_/#A-Za-z0-9]*)$"));
+    pub(super) const LOG_STREAM_NAME: Text = Text::new(1, 512).pattern("[^:*]*", regex!("^(?:[^:*]*)$"));
     pub(super) const NEXT_TOKEN: Text = Text::new(1, usize::MAX);
+    pub(super) const ORDER_BY: Enum<super::OrderBy> = Enum::RULE;
+    pub(super) const START_FROM_HEAD: Any<bool> = Any::RULE;
+    pub(super) const TAG_KEY: Text = Text::new(1, 128).pattern("^([\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]+)$", crate::is_tag);
+    pub(super) const TAG_VALUE: Text = Text::new(0, 256).pattern("^([\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*)$", crate::is_tag);
+    pub(super) const TAGS: Map<Text, Text> = Map(TAG_KEY, TAG_VALUE, 1, 50);
+    pub(super) const TIMESTAMP: Whole<u64> = Whole(0, 9223372036854775807);
 }

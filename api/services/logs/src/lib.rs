@@ -1,13 +1,17 @@
-//! Amazon CloudWatch Logs, as far as the health check of Grafana's data source calls it.
+//! Amazon CloudWatch Logs, as far as it is needed to read the output of functions.
 //!
 //! The wire types are generated from `operations.toml`.
 
 use api_wire::protocol::{Codec, Service};
 
+mod checks;
 #[rustfmt::skip]
 mod generated;
+mod pattern;
 
+pub use checks::*;
 pub use generated::*;
+pub use pattern::Pattern;
 
 /// How the protocols serve this service.
 pub const SERVICE: Service = Service {

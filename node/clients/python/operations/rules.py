@@ -68,7 +68,7 @@ LEAVES_NO_TRACE = {
     # The number has not opted out.
     "sns:OptInPhoneNumber",
 }
-_READS = ("Get", "List", "Describe", "Check", "Query", "Scan", "BatchGet", "TransactGet", "Simulate")
+_READS = ("Get", "List", "Describe", "Check", "Query", "Scan", "BatchGet", "TransactGet", "Simulate", "Filter")
 # Members that differ from one read to the next.
 _FLEETING = {"ShardIterator", "NextShardIterator", "MillisBehindLatest", "Credentials"}
 

@@ -304,10 +304,25 @@ class CloudWatch(Scene):
 
 
 class Logs(Scene):
-    service = "logs"
+    """A log group without events."""
+
+    service, also = "logs", ("logGroupName",)
 
     def build(self, operation):
-        """No operation creates a log group."""
+        self.resources = {
+            "logStreamName": self.arn("log-group:old:log-stream:{}"),
+            "logGroupName": self.arn("log-group:{}:log-stream:"),
+            "resourceArn": "{}",
+            "limit": self.arn("log-group::log-stream:"),
+        }
+        arn = self.arn("log-group:old")
+        self.values.update(logGroupName="old", logStreamName="old", retentionInDays=1, resourceArn=arn)
+        self.special = {
+            "CreateLogGroup": {"logGroupName": "new"},
+            "DescribeLogGroups": {"limit": 50},
+            "GetLogEvents": {"startTime": 1},
+        }
+        self.do("CreateLogGroup", logGroupName="old", tags={"old": "value"})
 
 
 def trust(account):

@@ -1,35 +1,113 @@
-//! Amazon CloudWatch Logs on a node. No operation creates a log group, so there is no state.
+//! Amazon CloudWatch Logs on a node. Other services [`append`] events, and clients read them.
 
-use api_logs::{DescribeLogGroupsInput, DescribeLogGroupsOutput, specs};
+use std::time::Duration;
+
 use api_wire::error::ApiError;
-use node_core::access::{Keys, Target};
-use node_core::service::{Context, Service};
+use bytes::Bytes;
+use futures::future::BoxFuture;
+use node_core::metrics::Page;
+use node_core::routing::catalog::CatalogView;
+use node_core::service::{Backend, Service};
+use raft::command::catalog::{QuotaExceeded, ResourceKey, ResourceType};
+use raft::command::shard::ShardCommand;
+use raft::machine::Machine;
+use tokio::sync::Semaphore;
+
+mod append;
+mod control;
+mod events;
+mod group;
+mod permissions;
+mod scan;
+mod streams;
+
+pub use append::{Append, append};
+use control::*;
+use events::{filter_log_events, get_log_events};
+pub use group::Event;
+use streams::describe_log_streams;
+
+node_core::declare_metrics! {
+    /// The metrics of CloudWatch Logs.
+    METRICS;
+
+    GROUPS: Gauge One [] "millrace_log_groups" "Log groups in the cluster.";
+}
+
+/// The most scans at a time on a node. Others wait.
+const SCANS_MAX: usize = 8;
+
+type Context<'a> = node_core::service::Context<'a, Logs>;
+type Result<T> = std::result::Result<T, ApiError>;
+
+/// The bounds of each log group. A group adopts them at its first event, and when its retention
+/// policy is set.
+#[derive(Clone, Copy, Debug)]
+pub struct LogsConfig {
+    /// How long a group without a retention policy keeps events.
+    pub retention: Duration,
+    /// A group drops its oldest events beyond this size.
+    pub group_bytes_max: u64,
+}
+
+impl Default for LogsConfig {
+    fn default() -> LogsConfig {
+        LogsConfig {
+            retention: Duration::from_secs(7 * 24 * 60 * 60),
+            group_bytes_max: 64 << 20,
+        }
+    }
+}
 
 /// The service.
-pub struct Logs;
+pub struct Logs {
+    config: LogsConfig,
+    scans: Semaphore,
+}
 
-impl Service for Logs {}
+impl Logs {
+    /// Creates the service.
+    pub fn new(config: LogsConfig) -> Logs {
+        Logs {
+            config,
+            scans: Semaphore::new(SCANS_MAX),
+        }
+    }
+}
+
+impl Service for Logs {
+    fn data_operations(&self) -> &'static [&'static str] {
+        &["FilterLogEvents"]
+    }
+
+    fn over_quota(&self, _key: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
+        api_logs::too_many_groups(exceeded.limit)
+    }
+
+    fn newer_settings(
+        &self,
+        catalog: &CatalogView,
+        key: &ResourceKey,
+        machine: &Machine,
+    ) -> Option<Bytes> {
+        if key.resource_type() != ResourceType::LogGroup {
+            return None;
+        }
+        let known = machine.as_shard()?.config_version();
+        catalog.read(|c| {
+            let record = c.resource(key).filter(|record| record.version > known)?;
+            Some(ShardCommand::own(group::configure(record, self.config)))
+        })
+    }
+
+    fn collect<'a>(&'a self, backend: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+        page.gauge(
+            &GROUPS,
+            [],
+            backend.catalog.read(|c| c.all(ResourceType::LogGroup).count()),
+        );
+        Box::pin(async {})
+    }
+}
 
 api_logs::with_handlers!(node_core::handlers! { Logs serves api_logs; });
-
-node_core::permissions! { Logs, |context, input|
-    DescribeLogGroupsInput => {
-        context.authorize(&context.action(), &Target::any(), &Keys::default())
-    };
-}
-
-async fn describe_log_groups(
-    _: &Context<'_, Logs>,
-    input: DescribeLogGroupsInput,
-) -> Result<DescribeLogGroupsOutput, ApiError> {
-    if input.next_token.is_some() {
-        return Err(ApiError::new(
-            &specs::INVALID_PARAMETER,
-            "The nextToken is not valid.",
-        ));
-    }
-    Ok(DescribeLogGroupsOutput {
-        log_groups: Some(Vec::new()),
-        next_token: None,
-    })
-}

@@ -153,6 +153,7 @@ fn services(dev: &Dev, formats: Arc<dyn Formats>, s3: S3Config) -> ServicesConfi
     ServicesConfig {
         scaling: dev.scaling.checked(&mut ConfigErrors::default()).or_processes(),
         cloudwatch: dev.cloudwatch.resolve(),
+        logs: dev.cloudwatch.logs(),
         firehose: FirehoseConfig {
             formats,
             ..dev.firehose.resolve(&sns)

@@ -70,6 +70,7 @@ impl Server {
         let services = ServicesConfig {
             scaling: self.scaling.checked(wrong),
             cloudwatch: self.cloudwatch.resolve(),
+            logs: self.cloudwatch.logs(),
             firehose: self.firehose.resolve(&sns),
             sns,
             kinesis,

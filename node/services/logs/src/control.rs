@@ -1,0 +1,138 @@
+//! Creates, describes, configures and deletes log groups.
+
+use api_logs::*;
+use api_wire::error::{ApiError, internal_failure, service_unavailable};
+use api_wire::page::{self, List};
+use node_core::service::create::create_once_free;
+use raft::command::catalog::{CatalogAnswer, CatalogOp, ResourceRecord, SetAttributes};
+
+use crate::group::{self, RETENTION_DAYS, key_of};
+use crate::{Context, Result};
+
+/// The attribute that tells a retry of the creation from a second creation.
+const CREATOR: &str = "Creator";
+
+pub(crate) async fn create_log_group(
+    context: &Context<'_>,
+    input: CreateLogGroupInput,
+) -> Result<Done> {
+    input.check()?;
+    let mut create = group::creation(context.backend, key_of(context, &input.log_group_name)?);
+    create.given = [(CREATOR.to_owned(), format!("{:x}", context.invocation))].into();
+    create.complete = create.given.clone();
+    create.tags = input.tags.unwrap_or_default();
+    let exists = || {
+        ApiError::new(
+            &specs::RESOURCE_ALREADY_EXISTS,
+            "The specified log group already exists",
+        )
+    };
+    create_once_free(
+        context,
+        context.invocation.clone(),
+        create,
+        exists,
+        internal_failure,
+    )
+    .await?;
+    Ok(Done {})
+}
+
+pub(crate) async fn delete_log_group(
+    context: &Context<'_>,
+    input: DeleteLogGroupInput,
+) -> Result<Done> {
+    let key = key_of(context, &input.log_group_name)?;
+    match context.catalog_answer(CatalogOp::DeleteResource(key)).await? {
+        CatalogAnswer::Rejected(_) => Err(not_found("group")),
+        _ => Ok(Done {}),
+    }
+}
+
+pub(crate) async fn put_retention_policy(
+    context: &Context<'_>,
+    input: PutRetentionPolicyInput,
+) -> Result<Done> {
+    input.check()?;
+    let set = CatalogOp::SetAttributes(SetAttributes {
+        key: Some(key_of(context, &input.log_group_name)?),
+        changes: [(RETENTION_DAYS.to_owned(), input.retention_in_days.to_string())].into(),
+        version: 0,
+    });
+    if let CatalogAnswer::Rejected(_) = context.catalog_answer(set).await? {
+        return Err(not_found("group"));
+    }
+    // A quiet or parked shard would keep its old retention until its next event.
+    let group = group::find(context, &input.log_group_name).await?;
+    let configure = group::configure(&group.record, context.service.config);
+    let answer = context
+        .backend
+        .internal()
+        .shard(group.partition(0).group, configure)
+        .await;
+    answer.map(|_| Done {}).map_err(|_| service_unavailable())
+}
+
+pub(crate) async fn list_tags_for_resource(
+    context: &Context<'_>,
+    input: ListTagsForResourceInput,
+) -> Result<ListTagsForResourceOutput> {
+    let tags = Some(
+        group::find(context, &input.resource_arn)
+            .await?
+            .record
+            .tags
+            .clone(),
+    );
+    Ok(ListTagsForResourceOutput { tags })
+}
+
+pub(crate) async fn describe_log_groups(
+    context: &Context<'_>,
+    input: DescribeLogGroupsInput,
+) -> Result<DescribeLogGroupsOutput> {
+    input.check()?;
+    let first = key_of(
+        context,
+        input.log_group_name_prefix.as_deref().unwrap_or_default(),
+    )?;
+    let list = List::of(&["log groups", &first.name]);
+    let after = input.next_token.as_ref().map(|token| list.open(token));
+    let after = after.transpose().map_err(|_| invalid_token())?;
+    let named = input.log_group_identifiers.iter().flatten();
+    let named = named
+        .map(|one| key_of(context, one))
+        .collect::<Result<Vec<_>>>()?;
+    let is_wanted = |record: &&ResourceRecord| {
+        record.key.as_ref().is_some_and(|key| {
+            input.selects(&key.account, &key.name) && (named.is_empty() || named.contains(key))
+        })
+    };
+    context.catch_up().await?;
+    let (groups, has_more) = context.backend.catalog.read(|c| {
+        let all = c.resources(&first, after.as_deref()).filter(is_wanted);
+        page::take(all.map(describe), input.limit.unwrap_or(DESCRIBED_MAX) as usize)
+    });
+    let last = groups.last().and_then(|group| group.log_group_name.as_ref());
+    let next_token = last.filter(|_| has_more).map(|name| list.token(name));
+    Ok(DescribeLogGroupsOutput {
+        log_groups: Some(groups),
+        next_token,
+    })
+}
+
+fn describe(record: &ResourceRecord) -> LogGroup {
+    let key = record.key.clone().unwrap_or_default();
+    let arn = group::arn(&key, None);
+    LogGroup {
+        log_group_name: Some(key.name),
+        creation_time: Some(record.created_ms),
+        retention_in_days: group::retention_days(record).map(i32::from),
+        metric_filter_count: Some(0),
+        arn: Some(format!("{arn}:*")),
+        log_group_class: Some(LogGroupClass::Standard),
+        log_group_arn: Some(arn),
+        deletion_protection_enabled: Some(false),
+        ..LogGroup::default()
+    }
+}
