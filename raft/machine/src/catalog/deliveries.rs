@@ -122,6 +122,31 @@ mod tests {
     }
 
     #[test]
+    fn a_function_needs_its_code_and_its_events_go_with_it() {
+        let catalog = &mut catalog();
+        let works = |answer| !matches!(answer, CatalogAnswer::Rejected(_));
+        let (function, mut code) = (key(ResourceType::Function), key(ResourceType::FunctionCode));
+        code.name.push_str(".1");
+        let listing = |key: &ResourceKey| {
+            CatalogOp::CreateResource(CreateResource {
+                key: Some(key.clone()),
+                complete: Attributes::from([("Code".to_owned(), "news.1".to_owned())]),
+                replicas: 1,
+                ..CreateResource::default()
+            })
+        };
+        assert!(!works(create(catalog, ResourceType::FunctionEvents)));
+        assert!(!works(apply(catalog, listing(&function))));
+        assert!(works(apply(catalog, listing(&code))));
+        assert!(works(apply(catalog, listing(&function))));
+        assert!(works(create(catalog, ResourceType::FunctionEvents)));
+        assert!(!works(apply(catalog, CatalogOp::DeleteResource(code.clone()))));
+        assert!(works(apply(catalog, CatalogOp::DeleteResource(function))));
+        assert!(works(apply(catalog, CatalogOp::DeleteResource(code))));
+        assert_eq!(catalog.as_catalog().unwrap().groups().count(), 0);
+    }
+
+    #[test]
     fn deliveries_come_after_their_sender_and_go_with_it() {
         let mut catalog = catalog();
         let rejected = create(&mut catalog, ResourceType::Deliveries);

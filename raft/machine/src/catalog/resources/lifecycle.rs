@@ -6,6 +6,7 @@
 use raft_types::Millis;
 use raft_types::planted::{Bug, POISON_QUEUE, planted};
 
+use super::functions::is_code_in_use;
 use super::update::place_shards;
 use super::{Attributes, Resources, Rules};
 use crate::catalog::cluster::Cluster;
@@ -86,6 +87,9 @@ impl Resources {
         now: Millis,
         key: ResourceKey,
     ) -> Answer {
+        if is_code_in_use(&self.records, &key) {
+            return Err(rejection(RejectionReason::ResourceChanged, &key.name));
+        }
         let (_, rules) = self.with_rules(&key);
         let companion = rules.dependent(&key);
         let answer = self.delete_one(cluster, now, key)?;

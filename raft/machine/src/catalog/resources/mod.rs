@@ -11,6 +11,7 @@ use rules::{DeliveryStreams, Signers};
 use tombstones::Tombstones;
 
 mod bounds;
+mod functions;
 mod lifecycle;
 mod mappings;
 mod rules;
@@ -34,6 +35,8 @@ pub(super) struct Resources {
     delivery_streams: DeliveryStreams,
     signers: Signers,
     others: (),
+    functions: functions::Functions,
+    function_events: functions::Events,
     mappings: mappings::Mappings,
     #[cfg(feature = "counter")]
     counters: (),

@@ -1,0 +1,78 @@
+//! The rules for functions, their code and their queues of events.
+//!
+//! A function lists its code in one attribute. Listed code exists and cannot be deleted, so the
+//! removal of unused code cannot race with an upload.
+
+use super::rules::{Attributes, Records, Rules};
+use crate::catalog::rejection;
+use crate::command::catalog::{CatalogRejection, RejectionReason, ResourceKey, ResourceType};
+use crate::feature_level::Level;
+
+#[derive(Default)]
+pub(super) struct Functions;
+
+impl Rules for Functions {
+    fn check(
+        &self,
+        _: Level,
+        records: &Records,
+        key: &ResourceKey,
+        attributes: &Attributes,
+    ) -> Result<(), CatalogRejection> {
+        listed_code(attributes)
+            .try_for_each(|name| require(records, &named(key, ResourceType::FunctionCode, name)))
+    }
+
+    fn has_groups(&self) -> bool {
+        false
+    }
+
+    fn dependent(&self, key: &ResourceKey) -> Option<ResourceKey> {
+        Some(key.with_type(ResourceType::FunctionEvents))
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Events;
+
+impl Rules for Events {
+    fn check(
+        &self,
+        _: Level,
+        records: &Records,
+        key: &ResourceKey,
+        _: &Attributes,
+    ) -> Result<(), CatalogRejection> {
+        require(records, &key.with_type(ResourceType::Function))
+    }
+}
+
+/// Whether `key` is code that its function lists. Code is named `FUNCTION.UUID`.
+pub(super) fn is_code_in_use(records: &Records, key: &ResourceKey) -> bool {
+    let owner = key.name.rsplit_once('.');
+    let owner = owner.filter(|_| key.resource_type() == ResourceType::FunctionCode);
+    owner
+        .and_then(|(name, _)| records.get(&named(key, ResourceType::Function, name)))
+        .is_some_and(|function| listed_code(&function.attributes).any(|name| name == key.name))
+}
+
+fn listed_code(attributes: &Attributes) -> impl Iterator<Item = &str> {
+    attributes
+        .get("Code")
+        .map_or("", String::as_str)
+        .split_whitespace()
+}
+
+fn named(beside: &ResourceKey, resource_type: ResourceType, name: &str) -> ResourceKey {
+    ResourceKey {
+        name: name.to_owned(),
+        ..beside.with_type(resource_type)
+    }
+}
+
+fn require(records: &Records, key: &ResourceKey) -> Result<(), CatalogRejection> {
+    match records.contains_key(key) {
+        true => Ok(()),
+        false => Err(rejection(RejectionReason::NoSuchResource, &key.name)),
+    }
+}
