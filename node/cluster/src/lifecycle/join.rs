@@ -80,7 +80,7 @@ impl Core {
             core: self.clone(),
             catalog,
             internal,
-            services: Services::start(&*self.registry, backend),
+            services: Services::start(self.registry.clone(), backend),
         })
     }
 

@@ -33,6 +33,7 @@ pub mod create;
 pub mod destinations;
 mod dispatch;
 pub mod functions;
+mod internal_call;
 mod management;
 mod request;
 mod streaming;
@@ -45,6 +46,7 @@ pub use authorize::Permissions;
 pub use backend::Backend;
 use destinations::{Accepting, Transfer, TransferError};
 pub use dispatch::{Context, Dispatch, Output, Streamed};
+pub use internal_call::{CallError, CallInput, InternalCall};
 pub(crate) use management::ManagementCall;
 pub(crate) use request::invocation;
 pub use request::{Call, Operation, Request, Waited, fresh_invocation, random_id};
@@ -175,14 +177,19 @@ pub trait Registry: Send + Sync {
 /// The running services of a node. They are always asked in the registry's order.
 pub struct Services {
     backend: Backend,
+    registry: Arc<dyn Registry>,
     all: Vec<Box<dyn Service>>,
 }
 
 impl Services {
     /// Starts the registry's services, and lets them configure the catalog's resources.
-    pub fn start(registry: &dyn Registry, backend: Backend) -> Arc<Services> {
+    pub fn start(registry: Arc<dyn Registry>, backend: Backend) -> Arc<Services> {
         let all = registry.start(&backend);
-        let services = Arc::new(Services { backend, all });
+        let services = Arc::new(Services {
+            backend,
+            registry,
+            all,
+        });
         let settings = Arc::downgrade(&services);
         services.backend.destinations.provide(Arc::downgrade(&services));
         services.backend.catalog.set_settings(settings);

@@ -25,7 +25,8 @@ pub struct Held {
 }
 
 impl Budget {
-    pub(super) fn new(total: usize) -> Budget {
+    /// A budget of `total` bytes.
+    pub fn new(total: usize) -> Budget {
         Budget {
             free: Arc::new(Semaphore::new(total)),
             total,

@@ -1,0 +1,162 @@
+//! Runs an operation of another service in this process, as a given principal.
+//!
+//! The call takes a client's path from the handler's permissions onward. So policies, encryption,
+//! throttling and CloudWatch metrics apply. The edge's limits do not: the caller bounds the number
+//! of its calls and the bytes of their replies.
+
+use api_wire::arn::Arn;
+use api_wire::error::{self, ApiError, ErrorSpec, Fault};
+use api_wire::protocol::{Body, Framing};
+use api_wire::types::{AccountId, Region};
+use bytes::Bytes;
+use http::Response;
+use http::header::{ACCEPT, CONTENT_TYPE};
+use http::request::Parts;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use serde_json::Value;
+
+use super::{Backend, Checks, ManagementCall, Request, Waited, fresh_invocation, random_id};
+use crate::access::{Mode, Requester};
+use crate::admission::bodies::BodyBudget;
+
+/// The arguments of [`Backend::call`].
+pub struct InternalCall<'a> {
+    /// The principal that needs the permissions.
+    pub who: &'a Requester,
+    /// The call is made in this resource's account and region.
+    pub resource: Arn<'a>,
+    /// The operation and its input.
+    pub input: CallInput<'a>,
+    /// The idempotency key. A call with one is treated as a possible retry.
+    pub key: Option<[u8; 16]>,
+}
+
+/// An operation and its input, in a protocol of its service.
+pub enum CallInput<'a> {
+    /// AWS JSON.
+    Json {
+        /// The value of `X-Amz-Target`, such as `AmazonSQS.ReceiveMessage`.
+        target: &'a str,
+        /// The input.
+        body: &'a Value,
+    },
+    /// The parameters of the query protocol, with `Action` and `Version`.
+    Query(&'a [(&'a str, &'a str)]),
+}
+
+/// The error that a client would have received.
+#[derive(Clone, Debug, thiserror::Error)]
+#[error("{code}: {message}")]
+pub struct CallError {
+    /// The error's code in the query protocol.
+    pub code: &'static str,
+    /// The error's message.
+    pub message: String,
+    is_transient: bool,
+}
+
+impl Backend {
+    /// Runs an operation, and returns its output as JSON.
+    ///
+    /// # Errors
+    /// The operation's errors.
+    pub async fn call(&self, internal: InternalCall<'_>) -> Result<Bytes, CallError> {
+        let services = self.destinations.services();
+        let services = services.ok_or_else(error::service_unavailable)?;
+        let (head, body) = internal.input.encode()?;
+        let call = services.registry.recognise(&head, &body);
+        let mut call = call.map_err(|rejected| rejected.error)?;
+        // The operation itself rejects a malformed ARN.
+        let Arn {
+            account, region, ..
+        } = internal.resource;
+        call.caller.account = AccountId::parse(account).unwrap_or(call.caller.account);
+        call.caller.region = Region::parse(region).unwrap_or(call.caller.region);
+        call.invocation = internal.key;
+        let addressee = services.of(call.framing.service);
+        let addressee = addressee.ok_or_else(error::internal_failure)?;
+        let (request_id, bodies) = (random_id(&self.env).to_string(), BodyBudget::within(0, None));
+        let mut request = Request {
+            backend: self,
+            call,
+            requester: Requester {
+                // The call has no access key that a check could look up again.
+                has_known_key: false,
+                ..internal.who.clone()
+            },
+            head: &head,
+            request_id: &request_id,
+            invocation: match internal.key {
+                Some(key) => Bytes::copy_from_slice(&key),
+                None => fresh_invocation(&self.env),
+            },
+            waited: Waited::default(),
+            body: bodies.share(),
+            addressee,
+            services: &services,
+            checks: match self.access.mode() {
+                Mode::Off => Checks::Skipped,
+                Mode::Audit | Mode::Enforce => Checks::Final,
+            },
+            management: None,
+        };
+        request.bind_invocation();
+        request.management = ManagementCall::begin(&request);
+        let response = addressee.dispatch(&mut request).await;
+        request.finish(&response);
+        output(&response, request.call.framing)
+    }
+}
+
+impl CallInput<'_> {
+    fn encode(&self) -> Result<(Parts, Bytes), ApiError> {
+        let head = http::Request::post("/");
+        let request = match self {
+            CallInput::Json { target, body } => head
+                .header("x-amz-target", *target)
+                .header(CONTENT_TYPE, "application/x-amz-json-1.0")
+                .body(Bytes::from(body.to_string())),
+            CallInput::Query(parameters) => {
+                let pairs = parameters.iter().map(|(name, value)| {
+                    format!("{name}={}", utf8_percent_encode(value, NON_ALPHANUMERIC))
+                });
+                head.header(CONTENT_TYPE, "application/x-www-form-urlencoded")
+                    .header(ACCEPT, "application/json")
+                    .body(Bytes::from(pairs.collect::<Vec<_>>().join("&")))
+            }
+        };
+        Ok(request.map_err(|_| error::internal_failure())?.into_parts())
+    }
+}
+
+fn output(response: &Response<Body>, framing: Framing) -> Result<Bytes, CallError> {
+    let body = response.body().whole().ok_or_else(error::internal_failure)?;
+    let Some(spec) = response.extensions().get::<&'static ErrorSpec>() else {
+        return Ok(body.clone());
+    };
+    let error: Value = serde_json::from_slice(body).unwrap_or_default();
+    let places = ["/message", "/Message", "/Error/Message"];
+    let message = places.iter().find_map(|place| error.pointer(place)?.as_str());
+    Err(CallError {
+        code: spec.query_code,
+        message: message.unwrap_or_default().to_owned(),
+        is_transient: spec.fault == Fault::Receiver || framing.throttled().is(spec),
+    })
+}
+
+impl CallError {
+    /// Whether an SDK would retry: the service was unavailable, or it throttled the call.
+    pub fn is_transient(&self) -> bool {
+        self.is_transient
+    }
+}
+
+impl From<ApiError> for CallError {
+    fn from(error: ApiError) -> CallError {
+        CallError {
+            code: error.spec().query_code,
+            message: error.message().to_owned(),
+            is_transient: error.spec().fault == Fault::Receiver,
+        }
+    }
+}
