@@ -81,6 +81,25 @@ impl Objects {
         self.upload(cause, key, headers, body.into_stream()).await
     }
 
+    /// Checks the bucket and the permission for [`Objects::put`], and writes nothing.
+    ///
+    /// # Errors
+    /// S3's, such as `NoSuchBucket` or `AccessDenied`.
+    pub async fn check_put(
+        &self,
+        who: &Requester,
+        bucket: &str,
+        key: &str,
+    ) -> Result<(), ApiError> {
+        check_internal(
+            &self.access,
+            who,
+            "s3:PutObject",
+            &self.bucket(bucket).await?,
+            key,
+        )
+    }
+
     /// An existing bucket. A stale catalog could name the wrong owner, so it catches up first.
     pub(crate) async fn bucket(&self, name: &str) -> Result<Bucket, ApiError> {
         names::check_bucket(name)?;

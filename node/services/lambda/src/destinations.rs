@@ -1,0 +1,233 @@
+//! Sends a record about an invocation to a queue, a topic, a bucket or a function.
+
+use std::fmt;
+
+use api_lambda::ensure;
+use api_lambda::errors::invalid;
+use api_wire::arn::Arn;
+use api_wire::error::{self, ApiError, Fault};
+use api_wire::protocol::Body;
+use bytes::Bytes;
+use http::HeaderMap;
+use node_core::access::Requester;
+use node_core::service::destinations::{Transfer, TransferError};
+use node_core::service::{
+    Backend, CallError, CallInput, InternalCall, fresh_invocation, random_id,
+};
+use node_iam::service_roles::service_session;
+use serde_json::json;
+
+use crate::events::{self, Event};
+use crate::{Lambda, PRINCIPAL};
+
+/// The execution role of a function.
+#[derive(Clone, Copy)]
+pub(crate) struct Role<'a> {
+    pub(crate) function_arn: &'a str,
+    pub(crate) role_arn: &'a str,
+}
+
+/// What a destination gets.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Record<'a> {
+    pub(crate) body: &'a str,
+    /// Only for buckets.
+    pub(crate) object_key: &'a str,
+    /// The name, type and value of each message attribute. Only for queues and topics.
+    pub(crate) attributes: &'a [(&'a str, &'a str, &'a str)],
+    /// The idempotency key.
+    pub(crate) key: Option<[u8; 16]>,
+}
+
+/// Why a record was not delivered.
+#[derive(Debug)]
+pub(crate) struct DestinationError {
+    message: String,
+    /// Whether a retry can succeed without a change of settings.
+    pub(crate) is_transient: bool,
+}
+
+impl Role<'_> {
+    /// A session with the role's current policies.
+    pub(crate) fn session(self, backend: &Backend) -> Result<Requester, DestinationError> {
+        let Backend {
+            access, catalog, ..
+        } = backend;
+        let session = service_session(access, catalog, PRINCIPAL, self.function_arn, self.role_arn);
+        session.ok_or_else(|| DestinationError {
+            message: "The role defined for the function cannot be assumed by Lambda.".to_owned(),
+            is_transient: false,
+        })
+    }
+}
+
+/// Makes one attempt to deliver a record.
+pub(crate) async fn send(
+    lambda: &Lambda,
+    role: Role<'_>,
+    to_arn: &str,
+    record: Record<'_>,
+) -> Result<(), DestinationError> {
+    let (backend, key) = (&lambda.backend, record.key);
+    let who = &role.session(backend)?;
+    let resource = Arn::parse(to_arn).ok_or(TransferError::Missing)?;
+    let bytes = || Bytes::copy_from_slice(record.body.as_bytes());
+    match resource.service {
+        "sqs" => {
+            let mut body = json!({"QueueUrl": resource.resource, "MessageBody": record.body});
+            for (name, data_type, value) in record.attributes {
+                let attribute = json!({"DataType": data_type, "StringValue": value});
+                body["MessageAttributes"][name] = attribute;
+            }
+            let input = CallInput::Json {
+                target: "AmazonSQS.SendMessage",
+                body: &body,
+            };
+            backend
+                .call(InternalCall {
+                    who,
+                    resource,
+                    input,
+                    key,
+                })
+                .await?;
+        }
+        "sns" => {
+            let attributes = attribute_parameters(record);
+            let mut parameters = vec![("Action", "Publish"), ("Version", "2010-03-31")];
+            parameters.extend([("TopicArn", to_arn), ("Message", record.body)]);
+            parameters.extend(attributes.iter().map(|(name, value)| (name.as_str(), *value)));
+            let input = CallInput::Query(&parameters);
+            backend
+                .call(InternalCall {
+                    who,
+                    resource,
+                    input,
+                    key,
+                })
+                .await?;
+        }
+        "s3" => {
+            let (bucket, body) = (resource.resource, Body::Whole(bytes()));
+            lambda
+                .objects
+                .put(who, bucket, record.object_key, HeaderMap::new(), body)
+                .await?;
+        }
+        _ => {
+            let function = events::authorize(backend, who, to_arn).await?;
+            let event = Event {
+                qualifier: function.qualifier,
+                request_id: random_id(&backend.env).to_string(),
+                trace: None,
+                payload: bytes(),
+            };
+            let key = key.map_or_else(|| fresh_invocation(&backend.env), Bytes::from_owner);
+            events::enqueue(backend, &function.key, event, key).await?;
+        }
+    }
+    Ok(())
+}
+
+/// A record's attributes as parameters of SNS's `Publish`.
+fn attribute_parameters(record: Record<'_>) -> Vec<(String, &str)> {
+    let entries = (1..)
+        .zip(record.attributes)
+        .flat_map(|(number, &(name, data_type, value))| {
+            [
+                ("Name", name),
+                ("Value.DataType", data_type),
+                ("Value.StringValue", value),
+            ]
+            .map(|(member, text)| (format!("MessageAttributes.entry.{number}.{member}"), text))
+        });
+    entries.collect()
+}
+
+/// Checks that a destination of one of `services` exists, and that the role may write to it.
+pub(crate) async fn check(
+    lambda: &Lambda,
+    role: Role<'_>,
+    to_arn: &str,
+    services: &[&str],
+) -> Result<(), ApiError> {
+    let unusable = |why: &str| invalid(format!("The destination ARN {to_arn} is invalid: {why}"));
+    let to = Arn::parse(to_arn).filter(|arn| services.contains(&arn.service));
+    let to = to.ok_or_else(|| unusable(&format!("use one of {}", services.join(", "))))?;
+    ensure!(
+        to_arn.trim_end_matches(":$LATEST") != role.function_arn.trim_end_matches(":$LATEST"),
+        "You can't specify the function as a destination for itself."
+    );
+    let sender = &role
+        .session(&lambda.backend)
+        .map_err(|error| invalid(error.message))?;
+    let action = match to.service {
+        "s3" => {
+            let checked = lambda.objects.check_put(sender, to.resource, "aws/lambda/").await;
+            return checked.map_err(|error| match error.spec().fault {
+                Fault::Receiver => error::service_unavailable(),
+                Fault::Sender => unusable(error.message()),
+            });
+        }
+        _ if to_arn.ends_with(".fifo") => return Err(unusable("FIFO is not supported")),
+        "sqs" => "SendMessage on SQS",
+        "sns" => "Publish on SNS",
+        _ => "InvokeFunction on Lambda",
+    };
+    match lambda
+        .backend
+        .destinations
+        .transfer(Transfer {
+            sender,
+            to,
+            messages: &[],
+            subject: "",
+            partition: 0,
+            origin: 0,
+            ended_before: 0,
+        })
+        .await
+    {
+        Ok(_) => Ok(()),
+        Err(TransferError::Unavailable) => Err(error::service_unavailable()),
+        Err(TransferError::Denied) => Err(invalid(format!(
+            "The provided execution role does not have permissions to call {action}"
+        ))),
+        Err(error) => Err(unusable(&error.to_string())),
+    }
+}
+
+impl fmt::Display for DestinationError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.message)
+    }
+}
+
+impl From<CallError> for DestinationError {
+    fn from(error: CallError) -> DestinationError {
+        DestinationError {
+            message: error.to_string(),
+            is_transient: error.is_transient(),
+        }
+    }
+}
+
+impl From<ApiError> for DestinationError {
+    fn from(error: ApiError) -> DestinationError {
+        let is_throttled = error.is(api_lambda::errors::throttled().spec());
+        let error = DestinationError::from(CallError::from(error));
+        DestinationError {
+            is_transient: error.is_transient || is_throttled,
+            ..error
+        }
+    }
+}
+
+impl From<TransferError> for DestinationError {
+    fn from(error: TransferError) -> DestinationError {
+        DestinationError {
+            message: error.to_string(),
+            is_transient: error == TransferError::Unavailable,
+        }
+    }
+}

@@ -1,0 +1,366 @@
+//! Runs a function's asynchronous invocations: retries, maximum age, destinations, dead letters.
+//!
+//! An event's receive count is its number of attempts, so a receive that led to no result is
+//! undone. The event is deleted only after its destinations have answered.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_wire::timestamp::utc;
+use bytes::Bytes;
+use node_core::meters::Metric;
+use node_core::routing::catalog::{Resource, View};
+use node_core::service::{fresh_invocation, random_id};
+use node_core::workers::frame::Held;
+use raft::command::catalog::ResourceKey;
+use raft::command::queue::{Delete, Delivered, QueueAnswer, QueueOp, Receive};
+use raft::env::Backoff;
+use serde::{Deserialize, Serialize};
+use serde_json::value::{RawValue, to_raw_value};
+use serde_json::{Value, json};
+
+use crate::destinations::{self, Record, Role};
+use crate::events::{EVENT_BYTES_MAX, Event, EventQueue};
+use crate::function::{self, Function, FunctionName, Resolved};
+use crate::invoker::{Call, Outcome, Ran};
+use crate::meters::LAMBDA;
+use crate::polling::{
+    self, AFTER_ERROR, CONCURRENCY_MAX, Consumer, LONG_POLL, Lease, UNAVAILABLE, Verdict, ask,
+    has_message,
+};
+use crate::task::Task;
+
+/// AWS's defaults.
+const RETRIES: u32 = 2;
+const AGE_SECONDS_MAX: u32 = 6 * 60 * 60;
+/// AWS's delays for an event that is throttled.
+const POSTPONED: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(300));
+/// An event runs again this long after its coordinator was lost.
+const VISIBILITY: Duration = Duration::from_secs(20);
+const ERROR_CHARS_MAX: usize = 1_024;
+
+/// Runs the events of a function until the task is retired.
+pub(crate) async fn run(task: &Task, function: &ResourceKey) {
+    polling::run(task, &Poller { task, function }).await;
+}
+
+struct Poller<'a> {
+    task: &'a Task,
+    function: &'a ResourceKey,
+}
+
+struct Taken<'a> {
+    queue: Arc<View<EventQueue>>,
+    message: Delivered,
+    lease: Lease<'a>,
+    _memory: Held,
+}
+
+/// What becomes of an event after an attempt.
+enum Next {
+    Delete,
+    Retry(Duration),
+    /// The attempt does not count.
+    Postpone(Duration),
+}
+
+/// How an event ended, in AWS's words.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+enum Condition {
+    Success,
+    RetriesExhausted,
+    EventAgeExceeded,
+    ZeroReservedConcurrency,
+}
+
+struct Ending {
+    event: Event,
+    condition: Condition,
+    attempts: u32,
+    /// `None` if the event ended while it waited.
+    ran: Option<Ran>,
+}
+
+impl<'a> Consumer for Poller<'a> {
+    type Batch = Taken<'a>;
+
+    fn concurrency_max(&self) -> u32 {
+        let function = self.task.backend.catalog.resource_here::<Function>(self.function);
+        function
+            .and_then(|function| function.reserved_concurrency)
+            .unwrap_or(CONCURRENCY_MAX)
+    }
+
+    async fn wait(&self) -> Result<(), String> {
+        while !has_message(&self.task.backend, &self.queue()?.partitions, LONG_POLL).await? {}
+        Ok(())
+    }
+
+    async fn take(&self) -> Result<Option<Taken<'a>>, String> {
+        let (backend, queue) = (&self.task.backend, self.queue()?);
+        let mut memory = self.task.budget.reserve(EVENT_BYTES_MAX).await;
+        let (mut lease, key) = (Lease::new(backend, VISIBILITY), fresh_invocation(&backend.env));
+        let receive = QueueOp::Receive(Receive {
+            max: 1,
+            visibility_ms: VISIBILITY.as_millis() as u64,
+            partitions: 1,
+            ..Receive::default()
+        });
+        let answer = ask(backend, queue.partition(0), key, receive, Some(Duration::ZERO)).await;
+        let Some(QueueAnswer::Received(mut received)) = answer else {
+            return Err(UNAVAILABLE.to_owned());
+        };
+        Ok(received.messages.pop().map(|message| {
+            memory.keep(message.body.len());
+            lease.add(queue.partition(0), message.receipt.unwrap_or_default());
+            Taken {
+                queue,
+                message,
+                lease,
+                _memory: memory,
+            }
+        }))
+    }
+
+    fn is_full(_: &Taken<'a>) -> bool {
+        true
+    }
+
+    async fn process(&self, mut taken: Taken<'a>) -> Verdict {
+        match taken.lease.during(self.attempt(&taken.message)).await {
+            Next::Delete => {
+                let receipts = Vec::from_iter(taken.message.receipt);
+                let delete = QueueOp::Delete(Delete { receipts });
+                ask(
+                    &self.task.backend,
+                    taken.queue.partition(0),
+                    Bytes::new(),
+                    delete,
+                    None,
+                )
+                .await;
+            }
+            Next::Retry(delay) => {
+                taken.lease.hide(delay).await;
+            }
+            Next::Postpone(delay) => {
+                taken.lease.undo(delay).await;
+                return Verdict::NotRun;
+            }
+        }
+        Verdict::Done
+    }
+
+    fn report(&self, problem: &str) {
+        tracing::debug!(function = %self.function, problem, "cannot read asynchronous invocations");
+    }
+}
+
+impl Poller<'_> {
+    fn queue(&self) -> Result<Arc<View<EventQueue>>, String> {
+        let key = self.function.with_type(EventQueue::TYPE);
+        self.task
+            .backend
+            .catalog
+            .resource_here(&key)
+            .ok_or_else(|| UNAVAILABLE.to_owned())
+    }
+
+    async fn attempt(&self, message: &Delivered) -> Next {
+        let (task, backend, event) = (self.task, &self.task.backend, Event::of(message));
+        let age =
+            || Duration::from_millis(backend.env.clock.now().0.saturating_sub(message.sent_ms));
+        let postpone = || Next::Postpone(POSTPONED.clamp(age() / 4));
+        let name = FunctionName {
+            key: self.function.clone(),
+            qualifier: event.qualifier.clone(),
+        };
+        let resolved = match function::find(backend, &name).await {
+            Ok(resolved) => resolved,
+            Err(error) if error.is(name.not_found().spec()) => {
+                self.meter(LAMBDA.count("AsyncEventsDropped"), 1);
+                return Next::Delete;
+            }
+            Err(_) => return postpone(),
+        };
+        let config = resolved.event_config();
+        let age_max = Duration::from_secs(config.age_seconds_max.unwrap_or(AGE_SECONDS_MAX).into());
+        let (condition, ran) = if resolved.function.reserved_concurrency == Some(0) {
+            (Condition::ZeroReservedConcurrency, None)
+        } else if age() >= age_max {
+            (Condition::EventAgeExceeded, None)
+        } else {
+            self.meter(
+                LAMBDA.metric("AsyncEventAge", "Milliseconds"),
+                age().as_millis() as u64,
+            );
+            let call = Call {
+                request_id: event.request_id.clone(),
+                trace: event.trace.clone(),
+                ..Call::new(backend, name, event.payload.clone())
+            };
+            let is_last = message.receive_count > config.retries.unwrap_or(RETRIES);
+            let delay = task
+                .lambda
+                .config
+                .retry_delay
+                .saturating_mul(message.receive_count);
+            match task.invoke(call).await {
+                Outcome::Succeeded(ran) => (Condition::Success, Some(ran)),
+                Outcome::Failed(ran) if is_last => (Condition::RetriesExhausted, Some(ran)),
+                Outcome::Failed(_) if age() + delay < age_max => return Next::Retry(delay),
+                Outcome::Failed(ran) => (Condition::EventAgeExceeded, Some(ran)),
+                _ => return postpone(),
+            }
+        };
+        let attempts = message.receive_count.saturating_sub(ran.is_none().into());
+        self.finish(
+            &resolved,
+            Ending {
+                event,
+                condition,
+                attempts,
+                ran,
+            },
+        )
+        .await;
+        Next::Delete
+    }
+
+    /// Tells the function's destination and its dead-letter target.
+    async fn finish(&self, resolved: &Resolved, ending: Ending) {
+        let (config, request_id) = (resolved.event_config(), &ending.event.request_id);
+        let is_success = ending.condition == Condition::Success;
+        if let Some(to) = if is_success {
+            config.on_success
+        } else {
+            config.on_failure
+        } {
+            let now_ms = self.task.backend.env.clock.now().0;
+            let date = utc(now_ms).format("%Y/%m/%d/%Y-%m-%dT%H.%M.%S").to_string();
+            let record = Record {
+                body: &ending.record(&resolved.name, now_ms),
+                object_key: &format!("aws/lambda/async/{}/{date}-{request_id}", self.function.name),
+                ..Record::default()
+            };
+            self.send(resolved, &to, record, "DestinationDeliveryFailures")
+                .await;
+        }
+        if is_success {
+            return;
+        }
+        self.meter(LAMBDA.count("AsyncEventsDropped"), 1);
+        if let Some(to) = &resolved.version.config.dead_letter_arn {
+            let record = Record {
+                body: &String::from_utf8_lossy(&ending.event.payload),
+                attributes: &[
+                    ("RequestID", "String", request_id),
+                    (
+                        "ErrorCode",
+                        "Number",
+                        if ending.ran.is_some() { "200" } else { "429" },
+                    ),
+                    ("ErrorMessage", "String", &ending.error_message()),
+                ],
+                ..Record::default()
+            };
+            self.send(resolved, to, record, "DeadLetterErrors").await;
+        }
+    }
+
+    /// Retries while the destination is unavailable. A rejection counts in the metric `errors`.
+    async fn send(
+        &self,
+        resolved: &Resolved,
+        to: &str,
+        mut record: Record<'_>,
+        errors: &'static str,
+    ) {
+        let role = Role {
+            function_arn: &resolved.name.arn(),
+            role_arn: &resolved.version.config.role,
+        };
+        record.key = Some(random_id(&self.task.backend.env).0);
+        let mut pause = Duration::ZERO;
+        while let Err(error) = destinations::send(&self.task.lambda, role, to, record).await {
+            if !error.is_transient {
+                tracing::warn!(function = %self.function, to, %error, "a record was dropped");
+                return self.meter(LAMBDA.count(errors), 1);
+            }
+            pause = AFTER_ERROR.next(pause);
+            tokio::time::sleep(pause).await;
+        }
+    }
+
+    fn meter(&self, metric: Metric, value: u64) {
+        self.task
+            .backend
+            .meters
+            .record(Some(self.function), |events| events.add(metric, value));
+    }
+}
+
+/// What a destination gets. Payloads are not parsed, because their values could take much memory.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct InvocationRecord {
+    version: &'static str,
+    timestamp: String,
+    request_context: Value,
+    request_payload: Box<RawValue>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    response_context: Option<Value>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    response_payload: Option<Box<RawValue>>,
+}
+
+impl Ending {
+    fn record(&self, name: &FunctionName, now_ms: u64) -> String {
+        let qualifier = name.qualifier.as_deref().unwrap_or("$LATEST");
+        let record = InvocationRecord {
+            version: "1.0",
+            timestamp: utc(now_ms).format("%Y-%m-%dT%H:%M:%S%.3fZ").to_string(),
+            request_context: json!({
+                "requestId": self.event.request_id,
+                "functionArn": format!("{}:{qualifier}", name.unqualified_arn()),
+                "condition": self.condition,
+                "approximateInvokeCount": self.attempts,
+            }),
+            request_payload: json_or_string(&self.event.payload),
+            response_context: self.ran.as_ref().map(|ran| {
+                let mut context = json!({"statusCode": 200, "executedVersion": ran.version});
+                if self.condition != Condition::Success {
+                    context["functionError"] = "Unhandled".into();
+                }
+                context
+            }),
+            response_payload: self.ran.as_ref().map(|ran| json_or_string(&ran.payload)),
+        };
+        serde_json::to_string(&record).expect("a record has only JSON values")
+    }
+
+    /// The function's error as a valid attribute value, which must not be empty.
+    fn error_message(&self) -> String {
+        #[derive(Deserialize)]
+        struct Error {
+            #[serde(rename = "errorMessage")]
+            message: String,
+        }
+        let error = self
+            .ran
+            .as_ref()
+            .and_then(|ran| serde_json::from_slice(&ran.payload).ok());
+        let mut message = error.map_or_else(String::new, |error: Error| error.message);
+        message.retain(|c| matches!(c, '\n' | ' '..='\u{fffd}' | '\u{10000}'..));
+        match message.is_empty() {
+            true => format!("{:?}", self.condition),
+            false => message.chars().take(ERROR_CHARS_MAX).collect(),
+        }
+    }
+}
+
+fn json_or_string(payload: &[u8]) -> Box<RawValue> {
+    let json = serde_json::from_slice(payload);
+    json.or_else(|_| to_raw_value(&String::from_utf8_lossy(payload)))
+        .unwrap_or_default()
+}

@@ -1,0 +1,86 @@
+//! A message as `ReceiveMessage` returns it, and as a function gets it.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+/// The output of `ReceiveMessage`.
+#[derive(Deserialize)]
+pub(super) struct Received {
+    #[serde(rename = "Messages", default)]
+    pub(super) messages: Vec<Message>,
+}
+
+/// It is read with SQS's names, and written with Lambda's.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(
+    default,
+    rename_all(deserialize = "PascalCase", serialize = "camelCase")
+)]
+pub(super) struct Message {
+    pub(super) message_id: String,
+    pub(super) receipt_handle: String,
+    pub(super) body: String,
+    attributes: BTreeMap<String, String>,
+    message_attributes: BTreeMap<String, Attribute>,
+    /// Absent, null or a digest.
+    #[serde(
+        alias = "MD5OfMessageAttributes",
+        skip_serializing_if = "Option::is_none"
+    )]
+    md5_of_message_attributes: Option<Option<String>>,
+    #[serde(alias = "MD5OfBody")]
+    md5_of_body: String,
+    event_source: String,
+    #[serde(rename = "eventSourceARN")]
+    event_source_arn: String,
+    aws_region: String,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(
+    default,
+    rename_all(deserialize = "PascalCase", serialize = "camelCase")
+)]
+struct Attribute {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    string_value: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    binary_value: Option<String>,
+    string_list_values: Vec<String>,
+    binary_list_values: Vec<String>,
+    data_type: String,
+}
+
+/// What is kept of a message while its function runs.
+pub(super) struct Item {
+    pub(super) id: String,
+    pub(super) handle: String,
+    pub(super) group: Option<String>,
+    pub(super) sent_ms: Option<u64>,
+}
+
+impl Message {
+    /// Adds the members that SQS does not return.
+    pub(super) fn complete(&mut self, mapping: &super::Mapping) {
+        "aws:sqs".clone_into(&mut self.event_source);
+        self.event_source_arn.clone_from(&mapping.source_arn);
+        self.aws_region.clone_from(&mapping.region);
+        // Recorded on AWS: only a mapping with a window writes the null.
+        if mapping.batching_window_seconds > 0 {
+            self.md5_of_message_attributes.get_or_insert(None);
+        }
+    }
+
+    pub(super) fn into_item(mut self) -> Item {
+        Item {
+            id: self.message_id,
+            handle: self.receipt_handle,
+            group: self.attributes.remove("MessageGroupId"),
+            sent_ms: self
+                .attributes
+                .get("SentTimestamp")
+                .and_then(|ms| ms.parse().ok()),
+        }
+    }
+}

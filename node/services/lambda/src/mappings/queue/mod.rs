@@ -1,0 +1,396 @@
+//! A mapping of an SQS queue. It receives and deletes with SQS's own operations, as the function's
+//! role. All progress is in the queue, and a FIFO queue itself locks the groups that are in flight.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+
+use api_lambda::batch_response::failed_items;
+use api_lambda::runner::PAYLOAD_BYTES_MAX;
+use api_sqs::receipt::ReceiptHandle;
+use api_wire::arn::Arn;
+use bytes::Bytes;
+use futures::future::join_all;
+use node_core::access::Requester;
+use node_core::service::{CallInput, InternalCall};
+use node_core::workers::frame::Held;
+use node_sqs::view::QueueView;
+use raft::command::queue::Receipt;
+use raft::planted::{Bug, planted};
+use raft::types::GroupId;
+use serde_json::{Value, json};
+use tokio::time::{Instant, sleep, timeout_at};
+
+use super::filters::Filters;
+use super::record::{Mapping, Source};
+use super::status::Reporter;
+use crate::destinations::Role;
+use crate::function::{self, FunctionName};
+use crate::invoker::{Call, Outcome};
+use crate::polling::{
+    self, CONCURRENCY_MAX, Consumer, EMPTY_PAUSE, LONG_POLL, Lease, Verdict, has_message,
+    is_retired, unless_retired,
+};
+use crate::task::Task;
+
+mod message;
+
+use message::{Item, Received};
+
+/// SQS's limit on the messages of one receive or delete.
+const ENTRIES_MAX: usize = 10;
+const DELETES_AT_ONCE: usize = 16;
+/// Room for the members of a record other than its body.
+const METADATA_BYTES: usize = 2 << 10;
+const EVENT_START: &[u8] = br#"{"Records":["#;
+const EVENT_END: &[u8] = b"]}";
+
+/// Runs a mapping until its task is retired.
+pub(crate) async fn run(task: &Task, mapping: &Mapping) {
+    let function = FunctionName::from_arn(&mapping.function_arn);
+    let (Some(function), Some(source), Source::Queue(settings)) =
+        (function, Arn::parse(&mapping.source_arn), &mapping.source)
+    else {
+        return;
+    };
+    let poller = Poller {
+        task,
+        mapping,
+        function,
+        source,
+        concurrency_max: settings.maximum_concurrency.unwrap_or(CONCURRENCY_MAX),
+        filters: mapping.filters(),
+        status: Reporter::default(),
+        batches: AtomicU64::new(0),
+    };
+    tokio::select! {
+        biased;
+        () = polling::run(task, &poller) => {}
+        () = poller.status.publish(&task.backend, &mapping.uuid) => {}
+    }
+}
+
+struct Poller<'a> {
+    task: &'a Task,
+    mapping: &'a Mapping,
+    function: FunctionName,
+    source: Arn<'a>,
+    concurrency_max: u32,
+    filters: Filters,
+    status: Reporter,
+    /// Numbers the batches from 1, each as a source of lag. Source 0 is the wait for the function.
+    batches: AtomicU64,
+}
+
+struct Batch<'a> {
+    session: Requester,
+    lease: Lease<'a>,
+    /// The event, without its end.
+    event: Vec<u8>,
+    items: Vec<Item>,
+    memory: Vec<Held>,
+    is_full: bool,
+}
+
+impl<'a> Consumer for Poller<'a> {
+    type Batch = Batch<'a>;
+
+    fn concurrency_max(&self) -> u32 {
+        let resolved = function::resolve(&self.task.backend, &self.function);
+        let reserved = resolved.and_then(|resolved| resolved.function.reserved_concurrency);
+        self.concurrency_max.min(reserved.unwrap_or(u32::MAX))
+    }
+
+    async fn wait(&self) -> Result<(), String> {
+        while !has_message(&self.task.backend, &self.queue()?.partitions, LONG_POLL).await? {}
+        Ok(())
+    }
+
+    async fn take(&self) -> Result<Option<Batch<'a>>, String> {
+        let ready = async {
+            self.until_ready().await;
+            self.reserve().await
+        };
+        let Some(memory) = unless_retired(self.task, ready).await.transpose()? else {
+            return Ok(None);
+        };
+        let mut batch = self.empty_batch()?;
+        if self.receive(&mut batch, memory).await? == 0 {
+            return Ok(None);
+        }
+        if let Err(problem) = self.fill(&mut batch).await {
+            self.report(&problem);
+        }
+        Ok(Some(batch))
+    }
+
+    fn is_full(batch: &Batch<'a>) -> bool {
+        // Filters may have dropped a whole receive.
+        batch.is_full || batch.items.is_empty()
+    }
+
+    async fn process(&self, batch: Batch<'a>) -> Verdict {
+        if batch.items.is_empty() {
+            return Verdict::Done;
+        }
+        let number = self.batches.fetch_add(1, Ordering::Relaxed) + 1;
+        let now_ms = self.task.backend.env.clock.now().0;
+        let oldest_ms = batch.items.iter().filter_map(|item| item.sent_ms).min();
+        self.status
+            .lag(number, now_ms.saturating_sub(oldest_ms.unwrap_or(now_ms)));
+        let verdict = self.deliver(batch).await;
+        self.status.lag(number, 0);
+        verdict
+    }
+
+    fn report(&self, problem: &str) {
+        self.status.failed(problem);
+    }
+}
+
+impl<'a> Poller<'a> {
+    fn queue(&self) -> Result<Arc<QueueView>, String> {
+        let queue = self
+            .task
+            .backend
+            .catalog
+            .resource_at(self.source, self.source.resource);
+        queue.ok_or_else(|| "The queue does not exist.".to_owned())
+    }
+
+    /// Nothing is received while the function cannot run, because receives lead to dead letters.
+    async fn until_ready(&self) {
+        let begun = Instant::now();
+        while let Err(problem) = self.task.ready(&self.function).await {
+            self.report(&problem);
+            self.status.lag(0, begun.elapsed().as_millis() as u64);
+        }
+        self.status.lag(0, 0);
+    }
+
+    /// Reserves memory for one receive.
+    async fn reserve(&self) -> Result<Held, String> {
+        let each = self.queue()?.settings.message_bytes_max + METADATA_BYTES;
+        Ok(self
+            .task
+            .budget
+            .reserve(each * ENTRIES_MAX.min(self.mapping.batch_size as usize))
+            .await)
+    }
+
+    fn empty_batch(&self) -> Result<Batch<'a>, String> {
+        let backend = &self.task.backend;
+        let resolved = function::resolve(backend, &self.function);
+        let version = resolved.ok_or("The function does not exist.")?.version;
+        let role = Role {
+            function_arn: &self.mapping.function_arn,
+            role_arn: &version.config.role,
+        };
+        // The queue's timeout may have been set to zero since the mapping was created.
+        let visibility_ms = self.queue()?.settings.visibility_timeout_ms.max(1_000);
+        Ok(Batch {
+            session: role.session(backend).map_err(|error| error.to_string())?,
+            lease: Lease::new(backend, Duration::from_millis(visibility_ms)),
+            event: EVENT_START.to_vec(),
+            items: Vec::new(),
+            memory: Vec::new(),
+            is_full: false,
+        })
+    }
+
+    /// Adds messages until the batch is full, its window ends, or memory gets scarce.
+    async fn fill(&self, batch: &mut Batch<'a>) -> Result<(), String> {
+        let task = self.task;
+        let end = Instant::now() + Duration::from_secs(self.mapping.batching_window_seconds.into());
+        while !Self::is_full(batch) && Instant::now() < end && !task.budget.is_scarce() {
+            batch.lease.renew().await;
+            let (queue, until) = (self.queue()?, end.min(batch.lease.due()));
+            let more = async {
+                let wait = until.saturating_duration_since(Instant::now());
+                has_message(&task.backend, &queue.partitions, wait.min(LONG_POLL)).await?;
+                self.reserve().await
+            };
+            let memory = match timeout_at(until, unless_retired(task, more)).await {
+                Ok(Some(memory)) => memory?,
+                Ok(None) => break,
+                Err(_) => continue,
+            };
+            if self.receive(batch, memory).await? == 0 {
+                sleep(EMPTY_PAUSE).await;
+            }
+        }
+        Ok(())
+    }
+
+    /// Receives once, and returns the number of messages. It deletes those that match no filter,
+    /// and gives back those that do not fit.
+    async fn receive(&self, batch: &mut Batch<'a>, mut memory: Held) -> Result<usize, String> {
+        let size = self.mapping.batch_size as usize;
+        let input = json!({
+            "MaxNumberOfMessages": ENTRIES_MAX.min(size - batch.items.len()),
+            "VisibilityTimeout": batch.lease.visibility.as_secs(),
+            "WaitTimeSeconds": 0,
+            "MessageSystemAttributeNames": ["All"],
+            "MessageAttributeNames": ["All"],
+        });
+        let output = self.call(&batch.session, "ReceiveMessage", input).await?;
+        let Received { messages } = serde_json::from_slice(&output).map_err(|e| e.to_string())?;
+        let (queue, count, bytes_before) = (self.queue()?, messages.len(), batch.event.len());
+        let (mut filtered, mut surplus) =
+            (Vec::new(), Lease::new(&self.task.backend, Duration::ZERO));
+        for mut message in messages {
+            message.complete(self.mapping);
+            let body = message.body.as_bytes();
+            if !self.filters.is_empty() && !self.filters.matches(&json!(message), "body", body) {
+                filtered.push(message.into_item());
+                continue;
+            }
+            let record = serde_json::to_vec(&message).map_err(|error| error.to_string())?;
+            if !batch.items.is_empty() {
+                batch.is_full |=
+                    batch.event.len() + record.len() + EVENT_END.len() >= PAYLOAD_BYTES_MAX;
+                if batch.is_full {
+                    hold(&mut surplus, &queue, &message.receipt_handle);
+                    continue;
+                }
+                batch.event.push(b',');
+            }
+            hold(&mut batch.lease, &queue, &message.receipt_handle);
+            batch.event.extend(record);
+            batch.items.push(message.into_item());
+        }
+        drop(output);
+        memory.keep(batch.event.len() - bytes_before);
+        batch.memory.push(memory);
+        batch.is_full |= batch.items.len() >= size;
+        surplus.undo(Duration::ZERO).await;
+        self.count(Fate::Filtered, filtered.len());
+        self.delete(&batch.session, &filtered).await;
+        Ok(count)
+    }
+
+    /// Invokes the function, and deletes the messages that succeeded.
+    async fn deliver(&self, mut batch: Batch<'a>) -> Verdict {
+        let (task, lease, size) = (self.task, &mut batch.lease, batch.items.len());
+        if !lease.renew().await || is_retired(task) {
+            lease.undo(Duration::ZERO).await;
+            return Verdict::NotRun;
+        }
+        batch.event.extend(EVENT_END);
+        let invoking = task.invoke(Call::new(
+            &task.backend,
+            self.function.clone(),
+            batch.event.into(),
+        ));
+        let outcome = match self.mapping.is_fifo() {
+            false => lease.during(invoking).await,
+            // The call is cancelled, or it could run beside later messages of its groups.
+            true => tokio::select! {
+                biased;
+                outcome = invoking => outcome,
+                () = lease.until_lost() => Outcome::Lost("the visibility timeout ended".to_owned()),
+            },
+        };
+        let succeeded = match &outcome {
+            Outcome::Succeeded(ran) => self.succeeded(batch.items, &ran.payload),
+            Outcome::Failed(_) | Outcome::Lost(_) => Err(outcome.to_string()),
+            Outcome::Throttled(_) | Outcome::Missing | Outcome::NotRun(_) => {
+                self.status.failed(&outcome);
+                lease.undo(Duration::ZERO).await;
+                return Verdict::NotRun;
+            }
+        };
+        let done = succeeded.as_deref().unwrap_or_default();
+        match (&succeeded, size - done.len()) {
+            (Err(problem), _) => self.report(problem),
+            (Ok(_), 0) => self.status.succeeded(),
+            (Ok(_), failed) => self.report(&format!("{failed} of {size} messages failed.")),
+        }
+        self.count(Fate::Succeeded, done.len());
+        self.count(Fate::Failed, size - done.len());
+        self.delete(&batch.session, done).await;
+        succeeded.map_or(Verdict::Failed, |_| Verdict::Done)
+    }
+
+    /// The items that a response allows to delete. In a FIFO queue, none follows a failed message
+    /// of its group.
+    fn succeeded(&self, items: Vec<Item>, response: &[u8]) -> Result<Vec<Item>, String> {
+        if !self.mapping.reports_item_failures || planted(Bug::FailedDeleted) {
+            return Ok(items);
+        }
+        let ids = Vec::from_iter(items.iter().map(|item| item.id.as_str()));
+        let failed = failed_items(response, &ids).map_err(|error| error.to_string())?;
+        let (mut succeeded, mut blocked) = (Vec::new(), BTreeSet::new());
+        for (index, item) in items.into_iter().enumerate() {
+            if failed.contains(&index) {
+                blocked.insert(item.group);
+            } else if !self.mapping.is_fifo() || !blocked.contains(&item.group) {
+                succeeded.push(item);
+            }
+        }
+        Ok(succeeded)
+    }
+
+    /// A message that cannot be deleted returns after its visibility timeout.
+    async fn delete(&self, session: &Requester, items: &[Item]) {
+        let entry = |(id, item): (usize, &Item)| json!({"Id": id.to_string(), "ReceiptHandle": item.handle});
+        for round in items.chunks(ENTRIES_MAX * DELETES_AT_ONCE) {
+            let mut calls = Vec::new();
+            for chunk in round.chunks(ENTRIES_MAX) {
+                let entries = Vec::from_iter(chunk.iter().enumerate().map(entry));
+                calls.push(self.call(session, "DeleteMessageBatch", json!({"Entries": entries})));
+            }
+            for output in join_all(calls).await {
+                let output: Value = match output {
+                    Ok(output) => serde_json::from_slice(&output).unwrap_or_default(),
+                    Err(problem) => return self.report(&problem),
+                };
+                if let Some(why) = output["Failed"][0]["Message"].as_str() {
+                    self.report(&format!("A message was not deleted: {why}"));
+                }
+            }
+        }
+    }
+
+    async fn call(
+        &self,
+        who: &Requester,
+        operation: &str,
+        mut body: Value,
+    ) -> Result<Bytes, String> {
+        body["QueueUrl"] = self.source.resource.into();
+        let input = CallInput::Json {
+            target: &format!("AmazonSQS.{operation}"),
+            body: &body,
+        };
+        let call = InternalCall {
+            who,
+            resource: self.source,
+            input,
+            key: None,
+        };
+        self.task
+            .backend
+            .call(call)
+            .await
+            .map_err(|error| format!("{operation} failed: {error}"))
+    }
+
+    fn count(&self, fate: Fate, messages: usize) {
+        self.task.lambda.counters.messages(fate, messages);
+    }
+}
+
+/// Adds the delivery of a receipt handle to a lease, unless its queue has been replaced.
+fn hold(lease: &mut Lease<'_>, queue: &QueueView, handle: &str) {
+    if let Ok(ReceiptHandle {
+        group,
+        sequence,
+        delivery,
+    }) = ReceiptHandle::parse(handle)
+        && let Some(partition) = queue.of_group(GroupId(group))
+    {
+        lease.add(partition, Receipt { sequence, delivery });
+    }
+}

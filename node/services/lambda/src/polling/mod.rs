@@ -1,0 +1,208 @@
+//! Feeds a function from a queue. Queue mappings and asynchronous invocations share this loop.
+//!
+//! An idle poller makes one long poll that takes no message. So it holds no memory, it can be
+//! cancelled at any time, and its queue is parked.
+
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures::stream::FuturesUnordered;
+use futures::{FutureExt, StreamExt};
+use node_core::routing::catalog::Partition;
+use node_core::routing::router::Command;
+use node_core::service::Backend;
+use prost::Message;
+use raft::command::queue::{QueueAnswer, QueueCommand, QueueOp, QueueReply, Receive};
+use raft::env::Backoff;
+use tokio::time::{Instant, sleep_until};
+
+use crate::task::Task;
+
+mod lease;
+
+pub(crate) use lease::Lease;
+
+/// AWS's limit on the concurrent batches of a queue.
+pub(crate) const CONCURRENCY_MAX: u32 = 1_250;
+/// A poller starts with this concurrency, as on AWS. It adds one after each interval at its limit.
+const CONCURRENCY_FIRST: usize = 5;
+const GROWTH_INTERVAL: Duration = Duration::from_millis(50);
+/// The concurrent receives while batches come back full.
+const RECEIVES_MAX: usize = 8;
+pub(crate) const LONG_POLL: Duration = Duration::from_secs(20);
+/// The pause after another consumer took the message that was announced.
+pub(crate) const EMPTY_PAUSE: Duration = Duration::from_millis(10);
+const AFTER_FAILURE: Backoff = Backoff::new(Duration::from_millis(10), Duration::from_secs(1));
+pub(crate) const AFTER_ERROR: Backoff =
+    Backoff::new(Duration::from_millis(100), Duration::from_secs(10));
+pub(crate) const UNAVAILABLE: &str = "The queue is not available.";
+
+/// A queue, and what is done with its messages.
+pub(crate) trait Consumer {
+    type Batch;
+
+    /// The current limit on concurrent batches.
+    fn concurrency_max(&self) -> u32;
+
+    /// Waits until there seems to be a message. It takes nothing.
+    async fn wait(&self) -> Result<(), String>;
+
+    /// Takes the messages that are there, if any. It ends soon once the task is retired.
+    async fn take(&self) -> Result<Option<Self::Batch>, String>;
+
+    /// Whether more messages are likely to follow.
+    fn is_full(batch: &Self::Batch) -> bool;
+
+    async fn process(&self, batch: Self::Batch) -> Verdict;
+
+    /// Reports an error of [`Consumer::wait`] or [`Consumer::take`].
+    fn report(&self, problem: &str);
+}
+
+/// What the end of a batch says about the function's capacity.
+pub(crate) enum Verdict {
+    Done,
+    /// The function failed as a whole.
+    Failed,
+    /// The function was throttled, or no runner took it.
+    NotRun,
+}
+
+/// Runs until the task is retired and all batches have ended.
+pub(crate) async fn run<C: Consumer>(task: &Task, consumer: &C) {
+    let (mut taking, mut running) = (FuturesUnordered::new(), FuturesUnordered::new());
+    let (mut limit, mut receives) = (CONCURRENCY_FIRST, 1);
+    let (mut pause, mut resume_at, mut grow_at) = (Duration::ZERO, Instant::now(), Instant::now());
+    loop {
+        let max = match is_retired(task) {
+            true => 0,
+            // The rest of the budget is for the first batches of other pollers.
+            false if task.budget.is_scarce() => 1,
+            false => consumer.concurrency_max().max(1) as usize,
+        };
+        while taking.len() < receives && taking.len() + running.len() < limit.min(max) {
+            taking.push(next_batch(task, consumer, resume_at, receives));
+        }
+        tokio::select! {
+            biased;
+            Some(verdict) = running.next() => {
+                (limit, pause) = match verdict {
+                    Verdict::Done if running.is_empty() => (CONCURRENCY_FIRST, Duration::ZERO),
+                    Verdict::Done => (limit, Duration::ZERO),
+                    Verdict::Failed => ((limit - 1).max(1), AFTER_FAILURE.next(pause)),
+                    Verdict::NotRun => (limit.div_ceil(2), AFTER_FAILURE.next(pause)),
+                };
+                resume_at = Instant::now() + pause;
+            }
+            Some(taken) = taking.next() => {
+                let is_full = matches!(&taken, Ok(Some(batch)) if C::is_full(batch));
+                match taken {
+                    Ok(Some(batch)) => running.push(consumer.process(batch)),
+                    Ok(None) => {}
+                    Err(problem) => {
+                        consumer.report(&problem);
+                        pause = AFTER_ERROR.next(pause);
+                        resume_at = Instant::now() + pause;
+                    }
+                }
+                receives = if is_full { RECEIVES_MAX.min(receives + 1) } else { 1 };
+            }
+            () = sleep_until(grow_at.max(resume_at)), if limit < max && taking.len() < receives => {
+                (limit, grow_at) = (limit + 1, Instant::now() + GROWTH_INTERVAL);
+            }
+            else => return,
+        }
+    }
+}
+
+/// Only a poller's single receive waits for messages.
+async fn next_batch<C: Consumer>(
+    task: &Task,
+    consumer: &C,
+    start: Instant,
+    receives: usize,
+) -> Result<Option<C::Batch>, String> {
+    let waiting = async {
+        // Even a timer that is due takes up to a millisecond.
+        if start > Instant::now() {
+            sleep_until(start).await;
+        }
+        if receives == 1 {
+            consumer.wait().await
+        } else {
+            Ok(())
+        }
+    };
+    if unless_retired(task, waiting).await.transpose()?.is_none() {
+        return Ok(None);
+    }
+    // The box keeps idle pollers small.
+    let batch = Box::pin(consumer.take()).await?;
+    if batch.is_none() && receives == 1 {
+        tokio::time::sleep(EMPTY_PAUSE).await;
+    }
+    Ok(batch)
+}
+
+pub(crate) fn is_retired(task: &Task) -> bool {
+    tokio::task::unconstrained(task.retired())
+        .now_or_never()
+        .is_some()
+}
+
+/// Cancels `work` when the task is retired.
+pub(crate) async fn unless_retired<T>(task: &Task, work: impl Future<Output = T>) -> Option<T> {
+    tokio::select! {
+        biased;
+        () = task.retired() => None,
+        output = work => Some(output),
+    }
+}
+
+/// Whether a partition seems to get a message within `wait`.
+pub(crate) async fn has_message(
+    backend: &Backend,
+    partitions: &[Partition],
+    wait: Duration,
+) -> Result<bool, String> {
+    // A receive of no messages only waits. Its reply is the same after a timeout.
+    let receive = QueueOp::Receive(Receive {
+        partitions: partitions.len() as u32,
+        visibility_ms: 1,
+        ..Receive::default()
+    });
+    let (begun, mut polls) = (Instant::now(), FuturesUnordered::new());
+    for partition in partitions {
+        polls.push(ask(backend, partition, Bytes::new(), receive.clone(), Some(wait)));
+    }
+    while let Some(answer) = polls.next().await {
+        if answer.is_some() {
+            return Ok(begun.elapsed() + EMPTY_PAUSE < wait);
+        }
+    }
+    Err(UNAVAILABLE.to_owned())
+}
+
+/// Runs a command on a partition. `wait` is for receives. `None` if the outcome is unknown.
+pub(crate) async fn ask(
+    backend: &Backend,
+    partition: &Partition,
+    invocation: Bytes,
+    op: QueueOp,
+    wait: Option<Duration>,
+) -> Option<QueueAnswer> {
+    let op = Some(op);
+    let command = Command {
+        group: partition.group,
+        replicas: partition.replicas.clone(),
+        bytes: QueueCommand { invocation, op }.encode_to_vec().into(),
+        receive: wait,
+    };
+    backend
+        .router
+        .command(command)
+        .await
+        .ok()?
+        .into_message::<QueueReply>()?
+        .answer
+}
