@@ -42,6 +42,9 @@ static SERVICES: &[Entry] = &[
     (&[], |_, _| Box::new(node_iam::Iam)),
     (&[], |backend, config| Box::new(node_sts::Sts::new(backend, &config.sts))),
     (node_s3::METRICS, |backend, config| Box::new(node_s3::S3::new(backend, &config.s3))),
+    (&[], |backend, config| {
+        Box::new(node_lambda::Lambda::new(backend, &config.lambda, &config.s3))
+    }),
     #[cfg(feature = "counter")]
     (&[], |_, _| Box::new(node_counter::Counters)),
 ];
@@ -70,6 +73,8 @@ pub struct ServicesConfig {
     pub firehose: FirehoseConfig,
     /// The identity providers that may be reached.
     pub sts: StsConfig,
+    /// Where functions run.
+    pub lambda: node_lambda::LambdaConfig,
     /// The object store.
     pub s3: S3Config,
 }

@@ -4,6 +4,7 @@
 
 use api_wire::protocol::{Codec, Service};
 
+pub mod archive;
 pub mod batch_response;
 pub mod errors;
 #[rustfmt::skip]

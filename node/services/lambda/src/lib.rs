@@ -1,1 +1,133 @@
-//! AWS Lambda on a node.
+//! AWS Lambda. The README has the map and the invariants.
+
+use std::sync::Arc;
+
+use api_lambda::specs;
+use api_wire::arn::Arn;
+use api_wire::error::{ApiError, quota_reached};
+use bytes::Bytes;
+use http::request::Parts;
+use node_core::access::Target;
+use node_core::http_client::Functions;
+use node_core::routing::catalog::CatalogView;
+use node_core::service::{Backend, Responding, Service};
+use node_core::workers::Workers;
+use node_s3::{Objects, S3Config};
+use raft::command::catalog::{Quota, QuotaExceeded, ResourceKey};
+use raft::machine::Machine;
+use tokio::sync::Semaphore;
+
+mod code;
+mod control;
+mod function;
+mod permissions;
+
+/// The service principal that assumes a function's role.
+const PRINCIPAL: &str = "lambda.amazonaws.com";
+
+type Context<'a> = node_core::service::Context<'a, Lambda>;
+
+/// A node's settings for Lambda.
+#[derive(Clone, Debug, Default)]
+pub struct LambdaConfig {
+    /// The functions that are called at a URL.
+    pub functions: Functions,
+}
+
+/// The service. Clones share its state.
+#[derive(Clone)]
+pub struct Lambda {
+    backend: Backend,
+    config: Arc<LambdaConfig>,
+    objects: Objects,
+    downloads: Arc<Semaphore>,
+    /// Bounds the zip files from S3 that are in memory.
+    imports: Arc<Semaphore>,
+}
+
+impl Lambda {
+    /// Creates the service.
+    pub fn new(backend: &Backend, config: &LambdaConfig, s3: &S3Config) -> Lambda {
+        Lambda {
+            backend: backend.clone(),
+            config: Arc::new(config.clone()),
+            objects: Objects::new(backend, s3),
+            downloads: Arc::new(Semaphore::new(code::download::DOWNLOADS_MAX)),
+            imports: Arc::new(Semaphore::new(2)),
+        }
+    }
+}
+
+node_core::handlers! {
+    Lambda serves api_lambda;
+    Invoke => control::unserved,
+
+    CreateEventSourceMapping => control::unserved,
+    DeleteEventSourceMapping => control::unserved,
+    GetEventSourceMapping => control::unserved,
+    GetEventSourceMappingStatus => control::unserved,
+    ListEventSourceMappings => control::unserved,
+    UpdateEventSourceMapping => control::unserved,
+
+    AddPermission => control::unserved,
+    CreateAlias => control::unserved,
+    CreateFunction => control::unserved,
+    DeleteAlias => control::unserved,
+    DeleteFunction => control::unserved,
+    DeleteFunctionConcurrency => control::unserved,
+    DeleteFunctionEventInvokeConfig => control::unserved,
+    GetAlias => control::unserved,
+    GetFunction => control::unserved,
+    GetFunctionCodeSigningConfig => control::unserved,
+    GetFunctionConcurrency => control::unserved,
+    GetFunctionConfiguration => control::unserved,
+    GetFunctionEventInvokeConfig => control::unserved,
+    GetPolicy => control::unserved,
+    ListAliases => control::unserved,
+    ListFunctionEventInvokeConfigs => control::unserved,
+    ListFunctions => control::unserved,
+    ListTags => control::unserved,
+    ListVersionsByFunction => control::unserved,
+    PublishVersion => control::unserved,
+    PutFunctionConcurrency => control::unserved,
+    PutFunctionEventInvokeConfig => control::unserved,
+    RemovePermission => control::unserved,
+    TagResource => control::unserved,
+    UntagResource => control::unserved,
+    UpdateAlias => control::unserved,
+    UpdateFunctionCode => control::unserved,
+    UpdateFunctionConfiguration => control::unserved,
+    UpdateFunctionEventInvokeConfig => control::unserved,
+}
+
+impl Service for Lambda {
+    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
+        function::target(backend, &function::FunctionName::from_arn(&arn.to_string())?)
+    }
+
+    fn route<'a>(&'a self, backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
+        code::download::route(backend, &self.downloads, head)
+    }
+
+    fn newer_settings(
+        &self,
+        _: &CatalogView,
+        key: &ResourceKey,
+        machine: &Machine,
+    ) -> Option<Bytes> {
+        code::newer_settings(key, machine)
+    }
+
+    fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
+        workers.add_sweep(code::sweeper::CodeSweeper(backend.clone()));
+    }
+
+    fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
+        let (spec, what) = match exceeded.quota() {
+            Quota::FunctionCodeBytes => (&specs::CODE_STORAGE_EXCEEDED, "bytes of code"),
+            Quota::Functions => (&specs::INVALID_PARAMETER_VALUE, "functions"),
+            _ => (&specs::INVALID_PARAMETER_VALUE, "event source mappings"),
+        };
+        ApiError::new(spec, quota_reached(exceeded.limit, what))
+    }
+}

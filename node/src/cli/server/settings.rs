@@ -72,6 +72,9 @@ impl Server {
             cloudwatch: self.cloudwatch.resolve(),
             logs: self.cloudwatch.logs(),
             firehose: self.firehose.resolve(&sns),
+            lambda: node_lambda::LambdaConfig {
+                functions: sns.gateways.functions.clone(),
+            },
             sns,
             kinesis,
             sts: sts(&self, wrong),

@@ -1,0 +1,130 @@
+//! The signed URL in `Code.Location`. Any node serves it for ten minutes, without credentials.
+
+use api_wire::error::{ApiError, service_unavailable};
+use api_wire::protocol::Body;
+use futures::stream::{self, StreamExt};
+use http::header::{CONTENT_LENGTH, CONTENT_TYPE};
+use http::request::Parts;
+use http::{Method, Response, StatusCode};
+use node_core::routing::catalog::View;
+use node_core::service::{Backend, Request, Responding};
+use raft::command::catalog::ResourceKey;
+use ring::hmac;
+use std::sync::Arc;
+use tokio::sync::Semaphore;
+
+use super::{PIECE_BYTES, SECRET, Zip, key, read};
+
+/// No bucket can have this name.
+const PATH: &str = "/_function-code/";
+const VALID_MS: u64 = 10 * 60 * 1_000;
+/// The concurrent downloads from a node. Each holds a piece in memory.
+pub(crate) const DOWNLOADS_MAX: usize = 32;
+
+pub(crate) fn url(
+    request: &Request<'_>,
+    function: &ResourceKey,
+    id: &str,
+) -> Result<String, ApiError> {
+    let (backend, key) = (request.backend, key(function, id));
+    let secret = backend.catalog.resource_here(&key).and_then(|zip| secret(&zip));
+    let (secret, now) = secret
+        .zip(backend.env.clock.stamp())
+        .ok_or_else(service_unavailable)?;
+    let expires = (now.0 + VALID_MS).to_string();
+    let signature = hex::encode(hmac::sign(&secret, expires.as_bytes()));
+    Ok(format!(
+        "{}{PATH}{key}/{expires}/{signature}",
+        request.endpoint()?
+    ))
+}
+
+pub(crate) fn route<'a>(
+    backend: &'a Backend,
+    slots: &'a Arc<Semaphore>,
+    head: &'a Parts,
+) -> Option<Responding<'a>> {
+    let path = head
+        .uri
+        .path()
+        .strip_prefix(PATH)
+        .filter(|_| head.method == Method::GET)?;
+    Some(Box::pin(async move {
+        download(backend, slots, path).await.unwrap_or_else(|status| {
+            let mut response = Response::default();
+            *response.status_mut() = status;
+            response
+        })
+    }))
+}
+
+async fn download(
+    backend: &Backend,
+    slots: &Arc<Semaphore>,
+    path: &str,
+) -> Result<Response<Body>, StatusCode> {
+    let (denied, unavailable) = (StatusCode::FORBIDDEN, StatusCode::SERVICE_UNAVAILABLE);
+    let [account, region, id, expires, signature] = Vec::from_iter(path.split('/'))[..] else {
+        return Err(denied);
+    };
+    let slot = slots.clone().try_acquire_owned().map_err(|_| unavailable)?;
+    let (account, region) = (account.to_owned(), region.to_owned());
+    let key = key(
+        &ResourceKey {
+            account,
+            region,
+            ..ResourceKey::default()
+        },
+        id,
+    );
+    let zip = backend
+        .catalog
+        .resource::<Zip>(&key, backend.limits.timeout)
+        .await;
+    let zip = zip.map_err(|_| unavailable)?.ok_or(denied)?;
+    let now = backend.env.clock.stamp().ok_or(unavailable)?;
+    if !is_valid(&secret(&zip).ok_or(denied)?, expires, signature, now.0) {
+        return Err(denied);
+    }
+    let backend = backend.clone();
+    let pieces = stream::iter((0..zip.bytes).step_by(PIECE_BYTES as usize)).then(move |offset| {
+        let (backend, key, _held) = (backend.clone(), key.clone(), &slot);
+        async move { read(&backend, &key, &key.name, offset).await }
+    });
+    let response = Response::builder().header(CONTENT_TYPE, "application/zip");
+    let response = response.header(CONTENT_LENGTH, zip.bytes);
+    response
+        .body(Body::Stream(pieces.boxed()))
+        .map_err(|_| unavailable)
+}
+
+fn is_valid(secret: &hmac::Key, expires: &str, signature: &str, now_ms: u64) -> bool {
+    hmac::verify(
+        secret,
+        expires.as_bytes(),
+        &hex::decode(signature).unwrap_or_default(),
+    )
+    .is_ok()
+        && expires.parse().is_ok_and(|expires_ms: u64| now_ms < expires_ms)
+}
+
+fn secret(zip: &View<Zip>) -> Option<hmac::Key> {
+    Some(hmac::Key::new(
+        hmac::HMAC_SHA256,
+        zip.record.attributes.get(SECRET)?.as_bytes(),
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_url_expires_and_cannot_be_extended() {
+        let secret = hmac::Key::new(hmac::HMAC_SHA256, b"secret");
+        let signature = hex::encode(hmac::sign(&secret, b"500"));
+        assert!(is_valid(&secret, "500", &signature, 499));
+        assert!(!is_valid(&secret, "500", &signature, 500));
+        assert!(!is_valid(&secret, "600", &signature, 500));
+    }
+}

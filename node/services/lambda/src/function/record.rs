@@ -1,0 +1,169 @@
+//! A function's record in the catalog. The names of the fields are on disk, as JSON.
+//!
+//! Each version has its own attribute, so a change does not send all versions through the log.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, OnceLock};
+
+use node_core::access::Target;
+use node_core::routing::catalog::Resource;
+use node_core::service::change_attributes::Attributes;
+use raft::command::catalog::{ResourceRecord, ResourceType};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+/// The name of the version that can change.
+pub(crate) const LATEST: &str = "$LATEST";
+/// The attribute with the ids of all versions' code. The catalog keeps that code from deletion.
+pub(crate) const CODE_IDS: &str = "Code";
+const SETTINGS: &str = "Settings";
+const VERSION_PREFIX: &str = "Version/";
+
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Function {
+    #[serde(skip)]
+    pub(crate) latest: Arc<Version>,
+    #[serde(skip)]
+    pub(crate) published: BTreeMap<u64, Arc<Version>>,
+    /// The number of the last published version, which may have been deleted.
+    pub(crate) last_number: u64,
+    /// Whether that version has the code and the configuration of `latest`.
+    pub(crate) is_published: bool,
+    pub(crate) aliases: BTreeMap<String, Alias>,
+    /// By qualifier. That of the function itself is [`LATEST`].
+    pub(crate) policies: BTreeMap<String, Policy>,
+    /// By qualifier, likewise.
+    pub(crate) event_configs: BTreeMap<String, EventConfig>,
+    pub(crate) reserved_concurrency: Option<u32>,
+}
+
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Version {
+    /// [`LATEST`] or a number.
+    pub(crate) name: String,
+    /// A UUID that is new after each change.
+    pub(crate) revision: String,
+    pub(crate) modified_ms: u64,
+    pub(crate) code: Code,
+    pub(crate) config: Configuration,
+}
+
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Configuration {
+    pub(crate) runtime: String,
+    pub(crate) handler: String,
+    pub(crate) role: String,
+    pub(crate) description: String,
+    pub(crate) timeout_seconds: u32,
+    pub(crate) memory_mb: u32,
+    pub(crate) environment: BTreeMap<String, String>,
+    pub(crate) dead_letter_arn: Option<String>,
+    pub(crate) log_group: Option<String>,
+    pub(crate) architecture: String,
+}
+
+/// A reference to a zip file.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Code {
+    /// The name of its resource: `FUNCTION.UUID`.
+    pub(crate) id: String,
+    /// In base64.
+    pub(crate) sha256: String,
+    pub(crate) bytes: u64,
+}
+
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Alias {
+    pub(crate) version: String,
+    pub(crate) description: String,
+    /// A second version, and its share of the invocations.
+    pub(crate) weighted: Option<(String, f64)>,
+    pub(crate) revision: String,
+}
+
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Policy {
+    pub(crate) statements: Vec<Value>,
+    #[serde(skip)]
+    pub(super) compiled: OnceLock<Arc<Target>>,
+}
+
+/// The settings for asynchronous invocations.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(crate) struct EventConfig {
+    pub(crate) retries: Option<u32>,
+    pub(crate) age_seconds_max: Option<u32>,
+    pub(crate) on_success: Option<String>,
+    pub(crate) on_failure: Option<String>,
+    pub(crate) modified_ms: u64,
+}
+
+impl Resource for Function {
+    const TYPE: ResourceType = ResourceType::Function;
+
+    fn parse(record: &ResourceRecord) -> Function {
+        let settings = record.attributes.get(SETTINGS).map_or("", String::as_str);
+        let mut function: Function = serde_json::from_str(settings).unwrap_or_default();
+        for (name, json) in &record.attributes {
+            if let Some(name) = name.strip_prefix(VERSION_PREFIX)
+                && let Ok(version) = serde_json::from_str(json).map(Arc::new)
+            {
+                match name.parse() {
+                    Ok(number) => drop(function.published.insert(number, version)),
+                    Err(_) => function.latest = version,
+                }
+            }
+        }
+        function
+    }
+}
+
+impl Function {
+    pub(crate) fn attributes(&self) -> Attributes {
+        let ids = BTreeSet::from_iter(self.versions().map(|version| version.code.id.as_str()));
+        let mut attributes = Attributes::from([
+            (SETTINGS.to_owned(), json!(self).to_string()),
+            (CODE_IDS.to_owned(), Vec::from_iter(ids).join(" ")),
+        ]);
+        for version in self.versions() {
+            let name = format!("{VERSION_PREFIX}{}", version.name);
+            attributes.insert(name, json!(**version).to_string());
+        }
+        attributes
+    }
+
+    /// [`LATEST`], then the published versions in order.
+    pub(crate) fn versions(&self) -> impl Iterator<Item = &Arc<Version>> {
+        std::iter::once(&self.latest).chain(self.published.values())
+    }
+
+    /// The version with this name, or the main version of this alias. `01` names no version, or it
+    /// would avoid the policies for `1`.
+    pub(crate) fn version(&self, qualifier: &str) -> Option<&Arc<Version>> {
+        match self
+            .aliases
+            .get(qualifier)
+            .map_or(qualifier, |alias| &alias.version)
+        {
+            LATEST => Some(&self.latest),
+            name => self
+                .published
+                .get(&name.parse().ok()?)
+                .filter(|found| found.name == name),
+        }
+    }
+}
+
+impl Configuration {
+    pub(crate) fn log_group_of(&self, function: &str) -> String {
+        self.log_group
+            .clone()
+            .unwrap_or_else(|| format!("/aws/lambda/{function}"))
+    }
+}
+
+impl Policy {
+    pub(crate) fn document(&self) -> String {
+        json!({"Version": "2012-10-17", "Id": "default", "Statement": self.statements}).to_string()
+    }
+}
