@@ -46,6 +46,7 @@ pub(super) fn needed(call: &Body) -> Level {
         | Body::ParkReply(_)
         | Body::NodeHeartbeatReply(_)
         | Body::Failure(_) => Level::ZERO,
+        Body::ServiceCall(_) | Body::ServiceReply(_) => Level::THIRTEEN,
     }
 }
 

@@ -4,6 +4,7 @@
 //! groups one way, and their replies back. The bulk stream carries entries and commands, and
 //! cancels, which must not overtake their commands. The control stream carries what must not wait
 //! behind them: heartbeats, votes and queries. Snapshots use gRPC. Every call has a deadline.
+//! Calls between services open a third stream, so their payloads do not delay replication.
 //!
 //! The transport does not interpret commands, and never retries.
 
@@ -70,6 +71,18 @@ enum Lane {
     Bulk,
     /// Small calls that must not wait behind large ones.
     Control,
+    /// Calls between services.
+    Services,
+}
+
+impl pb::frame::Body {
+    /// Whether the call may wait for long, and so ends when its caller leaves.
+    fn is_cancellable(&self) -> bool {
+        matches!(
+            self,
+            Self::Command(pb::Command { receive: true, .. }) | Self::ServiceCall(_)
+        )
+    }
 }
 
 impl Peers {
@@ -164,6 +177,11 @@ impl Peers {
     /// may overtake those of the other.
     pub fn control(&self, node: NodeId) -> Option<Arc<Link>> {
         self.lane(node, Lane::Control)
+    }
+
+    /// The link to a node for calls between services.
+    pub fn services(&self, node: NodeId) -> Option<Arc<Link>> {
+        self.lane(node, Lane::Services)
     }
 
     fn lane(&self, node: NodeId, lane: Lane) -> Option<Arc<Link>> {

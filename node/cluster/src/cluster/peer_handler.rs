@@ -57,6 +57,14 @@ impl PeerService for PeerHandler {
         self.local.forwarded(group, command)
     }
 
+    fn service_call(
+        &self,
+        group: GroupId,
+        call: pb::ServiceCall,
+    ) -> BoxFuture<'static, pb::ServiceReply> {
+        self.local.service_call(group, call)
+    }
+
     fn counts(&self, group: GroupId) -> pb::CountsReply {
         self.local.counts(group)
     }

@@ -10,9 +10,11 @@ use super::Placement;
 use super::lanes::Lane;
 
 /// Whether an idle group must stay open: it is moving, is the source of a move task, is a
-/// closing shard, or polls a stream.
+/// closing shard, polls a stream, or coordinates functions.
 pub(crate) fn has_work(catalog: &Catalog, record: &GroupRecord) -> bool {
+    let resource = record.resource.as_ref().map(|key| key.resource_type());
     !record.is_settled()
+        || resource == Some(ResourceType::FunctionCoordinators)
         || catalog.move_task_in(GroupId(record.group_id)).is_some()
         || is_closing(catalog, record)
         || polls_stream(catalog, record)

@@ -1,6 +1,6 @@
 //! Executes commands at their group's leader, where every route ends.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -43,6 +43,16 @@ impl Done {
     }
 }
 
+/// The services of a node, as receivers of calls from other nodes.
+pub(crate) trait Callee: Send + Sync {
+    /// The answer, or `None` if no service took the call.
+    fn answer(
+        &self,
+        group: GroupId,
+        call: pb::ServiceCall,
+    ) -> BoxFuture<'_, Option<pb::ServiceMessage>>;
+}
+
 /// Executes commands on groups that this node leads.
 #[derive(Clone)]
 pub struct Local {
@@ -53,6 +63,8 @@ pub struct Local {
     pub(super) readers: Arc<Readers>,
     /// Set once this node belongs to a cluster.
     pub(super) catalog: Arc<OnceLock<Arc<CatalogView>>>,
+    /// Set once the services have started.
+    pub(super) services: Arc<OnceLock<Weak<dyn Callee>>>,
 }
 
 impl Local {
@@ -70,6 +82,7 @@ impl Local {
             admission,
             readers: Arc::default(),
             catalog: Arc::default(),
+            services: Arc::default(),
         })
     }
 
@@ -198,6 +211,24 @@ impl Local {
             last: self.groups.last_parked(group).map_or(0, |last| last.index),
             ..pb::CountsReply::default()
         }
+    }
+
+    /// Hands a call to a service, if this node leads the group.
+    pub fn service_call(
+        &self,
+        group: GroupId,
+        call: pb::ServiceCall,
+    ) -> BoxFuture<'static, pb::ServiceReply> {
+        let leadership = self.groups.get(group).map(|group| group.leadership());
+        let services = self.services.get().and_then(Weak::upgrade);
+        Box::pin(async move {
+            let message = match services.filter(|_| leadership.is_some_and(|known| known.leads)) {
+                Some(services) => services.answer(group, call).await,
+                None => None,
+            };
+            let leader = leadership.and_then(|known| known.leader).map_or(0, |node| node.0);
+            pb::ServiceReply { message, leader }
+        })
     }
 
     /// Executes a command that another node forwarded.

@@ -16,11 +16,14 @@ use http::Response;
 use http::request::Parts;
 use raft::command::catalog::{QuotaExceeded, ResourceKey};
 use raft::machine::Machine;
+use raft::peers::pb::{ServiceCall, ServiceMessage};
+use raft::types::GroupId;
 
 use crate::access::{Credentials, Target};
 use crate::meters::Gauges;
 use crate::metrics::{Declaration, Page};
 use crate::routing::catalog::{CatalogView, Settings};
+use crate::routing::local::Callee;
 use crate::workers::Workers;
 
 mod address;
@@ -132,6 +135,17 @@ pub trait Service: Dispatch + Send + Sync {
         None
     }
 
+    /// Answers [`Router::call_service`](crate::routing::router::Router::call_service) for a group
+    /// that this node leads. `None` means that nothing was done, and the caller tries again. The
+    /// service bounds the calls that wait.
+    fn answer_node(
+        &self,
+        _group: GroupId,
+        _message: ServiceMessage,
+    ) -> BoxFuture<'_, Option<ServiceMessage>> {
+        Box::pin(async { None })
+    }
+
     /// Reports gauges for CloudWatch, within a few seconds. Every node is asked every 10 seconds,
     /// and only one should report each resource.
     fn sample<'a>(&'a self, _backend: &'a Backend, _gauges: &'a mut Gauges) -> BoxFuture<'a, ()> {
@@ -192,6 +206,7 @@ impl Services {
         });
         let settings = Arc::downgrade(&services);
         services.backend.destinations.provide(Arc::downgrade(&services));
+        services.backend.router.set_services(settings.clone());
         services.backend.catalog.set_settings(settings);
         services
     }
@@ -230,6 +245,15 @@ impl Services {
         self.all
             .iter()
             .find_map(|service| service.route(&self.backend, head))
+    }
+}
+
+impl Callee for Services {
+    fn answer(&self, group: GroupId, call: ServiceCall) -> BoxFuture<'_, Option<ServiceMessage>> {
+        Box::pin(async move {
+            let service = self.all.iter().find(|one| one.signing_name() == call.service)?;
+            service.answer_node(group, call.message?).await
+        })
     }
 }
 

@@ -94,6 +94,10 @@ pub(super) fn weight(frame: &Frame) -> usize {
             reply: Some(pb::command_reply::Reply::Queue(bytes)),
             ..
         })) => bytes.len(),
+        Some(
+            Body::ServiceCall(pb::ServiceCall { message, .. })
+            | Body::ServiceReply(pb::ServiceReply { message, .. }),
+        ) => message.as_ref().map_or(0, prost::Message::encoded_len),
         _ => 64,
     }
 }

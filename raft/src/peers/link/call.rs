@@ -70,8 +70,7 @@ impl Link {
     ) -> impl Future<Output = Result<Body, CallError>> + Send + use<> {
         let node = self.node;
         // A receive that was given up must not be handed a message.
-        let cancel =
-            matches!(&body, Body::Command(command) if command.receive).then(|| self.queue.clone());
+        let cancel = body.is_cancellable().then(|| self.queue.clone());
         let started = self.start_call(group, body);
         let shared = self.shared.clone();
         async move {

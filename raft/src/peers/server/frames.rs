@@ -38,7 +38,7 @@ pub(super) async fn read_frames(
                 waiting.cancel(call);
                 continue;
             }
-            let may_wait = matches!(&body, Body::Command(command) if command.receive);
+            let may_wait = body.is_cancellable();
             // tokio's cooperative budget could suspend a ready future, and later frames would
             // overtake this one.
             let mut work =
@@ -69,7 +69,7 @@ pub(super) async fn read_frames(
     }
 }
 
-/// Receives that wait for a message on behalf of a stream's other end. They end with the stream.
+/// Calls that wait on behalf of a stream's other end. They end with the stream.
 #[derive(Default)]
 struct Waiting {
     calls: FxHashMap<u64, AbortHandle>,
@@ -103,6 +103,9 @@ fn handle(inbound: &dyn PeerService, id: GroupId, body: Body) -> BoxFuture<'stat
     let body = match body {
         Body::Command(command) => {
             return inbound.command(id, command).map(Body::CommandReply).boxed();
+        }
+        Body::ServiceCall(call) => {
+            return inbound.service_call(id, call).map(Body::ServiceReply).boxed();
         }
         Body::Counts(_) => {
             return std::future::ready(Body::CountsReply(inbound.counts(id))).boxed();

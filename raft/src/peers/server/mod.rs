@@ -51,6 +51,10 @@ pub trait PeerService: Send + Sync + 'static {
     /// queued when this returns, so that commands keep their order.
     fn command(&self, group: GroupId, command: pb::Command)
     -> BoxFuture<'static, pb::CommandReply>;
+    /// A call to one of the node's services. It is dropped if its caller leaves.
+    fn service_call(&self, _: GroupId, _: pb::ServiceCall) -> BoxFuture<'static, pb::ServiceReply> {
+        Box::pin(std::future::ready(pb::ServiceReply::default()))
+    }
     /// The message counts of a queue partition.
     fn counts(&self, group: GroupId) -> pb::CountsReply;
     /// The leader of a group wants to park it.

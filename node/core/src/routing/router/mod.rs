@@ -28,7 +28,10 @@ use outages::Outages;
 use target::Broken;
 
 mod outages;
+mod service_call;
 mod target;
+
+pub use service_call::ServiceCallError;
 
 /// The timeout for one attempt, on top of the time that a receive may wait. The command is then
 /// resent to the current leader.

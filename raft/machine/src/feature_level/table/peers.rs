@@ -7,7 +7,7 @@ use crate::feature_level::Level;
 pub const FRAMES: Tags = tags(
     "peer.proto::Frame",
     &[1..=11, 13..=14, 16..=16, 20..=26, 28..=30, 32..=32],
-    &[],
+    &[(17, Level::THIRTEEN), (33, Level::THIRTEEN)],
 );
 
 /// The messages that these are made of.
@@ -35,6 +35,9 @@ pub(super) const PEERS: &[Tags] = &[
         &[(8, Level::TWELVE), (9, Level::TWELVE)],
     ),
     tags("peer.proto::GroupCounts", &[1..=5], &[]),
+    tags("peer.proto::ServiceCall", &[1..=2], &[]),
+    tags("peer.proto::ServiceReply", &[1..=2], &[]),
+    tags("peer.proto::ServiceMessage", &[1..=2], &[]),
     tags("peer.proto::Park", &[1..=3], &[]),
     tags("peer.proto::ParkReply", &[1..=1], &[]),
     tags("peer.proto::NodeHeartbeat", &[1..=4], &[]),

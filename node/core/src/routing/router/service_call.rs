@@ -1,0 +1,98 @@
+//! Calls a service on the node that leads a group, for state that a leader keeps in memory.
+//!
+//! Such a call has no idempotency key, so it is retried only while no node has taken it.
+
+use std::sync::Weak;
+use std::time::Duration;
+
+use bytes::Bytes;
+use raft::peers::CallError;
+use raft::peers::pb::frame::Body;
+use raft::peers::pb::{ServiceCall, ServiceMessage, ServiceReply};
+use raft::types::{GroupId, NodeId};
+use tokio::time::Instant;
+
+use super::{Command, RETRY, Router};
+use crate::routing::catalog::Partition;
+use crate::routing::local::Callee;
+
+/// Why a call to a service has no answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum ServiceCallError {
+    /// The call had no effect.
+    #[error("no leader took the call in time")]
+    NotTaken,
+    /// The call may have had an effect.
+    #[error("the leader changed or did not answer")]
+    Lost,
+}
+
+impl Router {
+    /// Sets the receiver of calls. Only the first call counts.
+    pub(crate) fn set_services(&self, services: Weak<dyn Callee>) {
+        let _ = self.local.services.set(services);
+    }
+
+    /// Calls a service at the leader of a partition that is not parked. Another node has `timeout`
+    /// to answer. Dropping the future cancels the call.
+    ///
+    /// # Errors
+    /// See [`ServiceCallError`].
+    pub async fn call_service(
+        &self,
+        partition: &Partition,
+        call: ServiceCall,
+        timeout: Duration,
+    ) -> Result<ServiceMessage, ServiceCallError> {
+        let group = partition.group;
+        let route = Command {
+            group,
+            replicas: partition.replicas.clone(),
+            bytes: Bytes::new(),
+            receive: None,
+        };
+        let (begun, mut hint) = (Instant::now(), None);
+        for attempt in (0_u32..).take_while(|_| begun.elapsed() < self.timeout) {
+            if let Some(node) = self.target(&route, hint, attempt as usize) {
+                let reply = tokio::select! {
+                    // Prefer a reply that has arrived, even if the leader changed meanwhile.
+                    biased;
+                    reply = self.call_node(node, group, call.clone(), timeout) => reply?,
+                    () = self.leader_changed_from(group, node) => return Err(ServiceCallError::Lost),
+                };
+                if let Some(message) = reply.message {
+                    if self.groups.get(group).is_none() {
+                        self.remember(group, node);
+                    }
+                    return Ok(message);
+                }
+                // A local replica soon knows the leader itself.
+                let needs_hint = self.groups.get(group).is_none() && reply.leader != 0;
+                hint = needs_hint.then_some(NodeId(reply.leader));
+            }
+            self.hints.lock().remove(&group);
+            self.pause(&route, RETRY.pause(attempt)).await;
+        }
+        Err(ServiceCallError::NotTaken)
+    }
+
+    async fn call_node(
+        &self,
+        node: NodeId,
+        group: GroupId,
+        call: ServiceCall,
+        timeout: Duration,
+    ) -> Result<ServiceReply, ServiceCallError> {
+        if node == self.peers.me() {
+            return Ok(self.local.service_call(group, call).await);
+        }
+        let Some(link) = self.peers.services(node).filter(|link| link.is_connected()) else {
+            return Ok(ServiceReply::default());
+        };
+        match link.call(group, Body::ServiceCall(call), timeout).await {
+            Ok(Body::ServiceReply(reply)) => Ok(reply),
+            Err(CallError::Overloaded(_)) => Ok(ServiceReply::default()),
+            _ => Err(ServiceCallError::Lost),
+        }
+    }
+}
