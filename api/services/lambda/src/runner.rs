@@ -112,6 +112,8 @@ pub struct Environment {
     pub log_group: String,
     /// The zip file.
     pub code: Code,
+    /// The ARN of the function's role.
+    pub role: String,
     /// A session of the function's role.
     pub credentials: Credentials,
 }
@@ -185,6 +187,10 @@ pub struct Logs {
     pub account: String,
     /// The function's region.
     pub region: String,
+    /// The function's name.
+    pub name: String,
+    /// See [`Environment::role`]. It needs the permission to write logs.
+    pub role: String,
     /// See [`Environment::log_group`].
     pub group: String,
     /// The name of the log stream.
