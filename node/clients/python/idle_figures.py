@@ -83,12 +83,13 @@ def measure(nodes):
     return f"{(after - before) / SECONDS:.3%} of a core and {memory:.0f} MiB a node; reporting: {reporting()}"
 
 
-for binary in sys.argv[1:]:
-    with tempfile.TemporaryDirectory() as directory:
-        nodes = [start(binary, directory, number, port) for number, port in enumerate(PORTS, 1)]
-        try:
-            print(f"{binary}, {QUEUES} idle queues: {measure(nodes)}", flush=True)
-        finally:
-            for node in nodes:
-                node.kill()
-                node.wait()
+if __name__ == "__main__":
+    for binary in sys.argv[1:]:
+        with tempfile.TemporaryDirectory() as directory:
+            nodes = [start(binary, directory, number, port) for number, port in enumerate(PORTS, 1)]
+            try:
+                print(f"{binary}, {QUEUES} idle queues: {measure(nodes)}", flush=True)
+            finally:
+                for node in nodes:
+                    node.kill()
+                    node.wait()
