@@ -31,7 +31,11 @@ fn mappings_lose_nothing_and_keep_order_under_kills() {
     for (name, default) in [("LAMBDA_COUNT", "1000"), ("LAMBDA_KILLS", "2")] {
         script.arg(std::env::var(name).as_deref().unwrap_or(default));
     }
-    let mut child = script.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+    let mut child = script
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .spawn()
+        .unwrap();
     let mut answers = child.stdin.take().unwrap();
     let lines = BufReader::new(child.stdout.take().unwrap()).lines();
     for (turn, _) in lines.filter(|line| line.as_ref().unwrap() == "kill").enumerate() {

@@ -15,6 +15,7 @@ mod cloudwatch;
 pub mod dev;
 mod firehose;
 mod gateways;
+mod lambda;
 mod master_keys;
 mod oidc;
 mod quotas;
@@ -107,6 +108,9 @@ pub struct Dev {
     /// Firehose.
     #[command(flatten)]
     pub firehose: firehose::FirehoseFlags,
+    /// Lambda.
+    #[command(flatten)]
+    pub lambda: lambda::LambdaFlags,
     /// Auto Scaling.
     #[command(flatten)]
     pub scaling: scaling::ScalingFlags,

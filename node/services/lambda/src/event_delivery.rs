@@ -19,6 +19,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Value, json};
 
+use crate::counters::Fate;
 use crate::destinations::{self, Record, Role};
 use crate::events::{EVENT_BYTES_MAX, Event, EventQueue};
 use crate::function::{self, Function, FunctionName, Resolved};
@@ -32,6 +33,7 @@ use crate::task::Task;
 
 /// AWS's defaults.
 const RETRIES: u32 = 2;
+const RETRY_SECONDS: u32 = 60;
 const AGE_SECONDS_MAX: u32 = 6 * 60 * 60;
 /// AWS's delays for an event that is throttled.
 const POSTPONED: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(300));
@@ -178,7 +180,7 @@ impl Poller<'_> {
         let resolved = match function::find(backend, &name).await {
             Ok(resolved) => resolved,
             Err(error) if error.is(name.not_found().spec()) => {
-                self.meter(LAMBDA.count("AsyncEventsDropped"), 1);
+                self.count_dropped();
                 return Next::Delete;
             }
             Err(_) => return postpone(),
@@ -200,11 +202,8 @@ impl Poller<'_> {
                 ..Call::new(backend, name, event.payload.clone())
             };
             let is_last = message.receive_count > config.retries.unwrap_or(RETRIES);
-            let delay = task
-                .lambda
-                .config
-                .retry_delay
-                .saturating_mul(message.receive_count);
+            let seconds = task.lambda.config.retry_seconds.unwrap_or(RETRY_SECONDS);
+            let delay = Duration::from_secs(u64::from(seconds) * u64::from(message.receive_count));
             match task.invoke(call).await {
                 Outcome::Succeeded(ran) => (Condition::Success, Some(ran)),
                 Outcome::Failed(ran) if is_last => (Condition::RetriesExhausted, Some(ran)),
@@ -247,9 +246,9 @@ impl Poller<'_> {
                 .await;
         }
         if is_success {
-            return;
+            return self.task.lambda.counters.add(Fate::EventSucceeded, 1);
         }
-        self.meter(LAMBDA.count("AsyncEventsDropped"), 1);
+        self.count_dropped();
         if let Some(to) = &resolved.version.config.dead_letter_arn {
             let record = Record {
                 body: &String::from_utf8_lossy(&ending.event.payload),
@@ -290,6 +289,11 @@ impl Poller<'_> {
             pause = AFTER_ERROR.next(pause);
             tokio::time::sleep(pause).await;
         }
+    }
+
+    fn count_dropped(&self) {
+        self.task.lambda.counters.add(Fate::EventDropped, 1);
+        self.meter(LAMBDA.count("AsyncEventsDropped"), 1);
     }
 
     fn meter(&self, metric: Metric, value: u64) {

@@ -203,6 +203,9 @@ pub(crate) fn newer_settings(
     key: &ResourceKey,
     machine: &Machine,
 ) -> Option<Bytes> {
+    if key.resource_type() != EventQueue::TYPE {
+        return None;
+    }
     let configure = Configure {
         version: catalog.resource_here::<EventQueue>(key)?.record.version,
         retention_ms: RETENTION_MS,

@@ -10,6 +10,7 @@ use http::request::Parts;
 use node_core::access::Target;
 use node_core::http_client::Functions;
 use node_core::routing::catalog::CatalogView;
+use node_core::service::destinations::{Accepting, Transfer};
 use node_core::service::{Backend, Responding, Service};
 use node_core::workers::Workers;
 use node_s3::{Objects, S3Config};
@@ -19,7 +20,11 @@ use tokio::sync::Semaphore;
 
 mod code;
 mod control;
+mod counters;
+mod destinations;
+mod events;
 mod function;
+mod meters;
 mod permissions;
 
 /// The service principal that assumes a function's role.
@@ -32,6 +37,8 @@ type Context<'a> = node_core::service::Context<'a, Lambda>;
 pub struct LambdaConfig {
     /// The functions that are called at a URL.
     pub functions: Functions,
+    /// The delay before an asynchronous invocation's first retry, if it is not AWS's minute.
+    pub retry_seconds: Option<u32>,
 }
 
 /// The service. Clones share its state.
@@ -40,6 +47,7 @@ pub struct Lambda {
     backend: Backend,
     config: Arc<LambdaConfig>,
     objects: Objects,
+    counters: Arc<counters::Counters>,
     downloads: Arc<Semaphore>,
     /// Bounds the zip files from S3 that are in memory.
     imports: Arc<Semaphore>,
@@ -52,6 +60,7 @@ impl Lambda {
             backend: backend.clone(),
             config: Arc::new(config.clone()),
             objects: Objects::new(backend, s3),
+            counters: Arc::default(),
             downloads: Arc::new(Semaphore::new(code::download::DOWNLOADS_MAX)),
             imports: Arc::new(Semaphore::new(2)),
         }
@@ -111,11 +120,15 @@ impl Service for Lambda {
 
     fn newer_settings(
         &self,
-        _: &CatalogView,
+        catalog: &CatalogView,
         key: &ResourceKey,
         machine: &Machine,
     ) -> Option<Bytes> {
-        code::newer_settings(key, machine)
+        code::newer_settings(key, machine).or_else(|| events::newer_settings(catalog, key, machine))
+    }
+
+    fn accept<'a>(&'a self, backend: &'a Backend, transfer: Transfer<'a>) -> Accepting<'a> {
+        Box::pin(events::accept(backend, transfer))
     }
 
     fn add_workers(&self, backend: &Backend, workers: &mut Workers) {

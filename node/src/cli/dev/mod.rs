@@ -158,9 +158,7 @@ fn services(dev: &Dev, formats: Arc<dyn Formats>, s3: S3Config) -> ServicesConfi
             formats,
             ..dev.firehose.resolve(&sns)
         },
-        lambda: node_lambda::LambdaConfig {
-            functions: sns.gateways.functions.clone(),
-        },
+        lambda: dev.lambda.resolve(&sns),
         sns,
         s3,
         sts: StsConfig {

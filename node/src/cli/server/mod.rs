@@ -9,6 +9,7 @@ use super::access::AccessFlags;
 use super::cloudwatch::CloudWatchFlags;
 use super::firehose::FirehoseFlags;
 use super::gateways::GatewayFlags;
+use super::lambda::LambdaFlags;
 use super::oidc::OidcFlags;
 use super::quotas::QuotaFlags;
 use super::s3::S3Flags;
@@ -276,6 +277,10 @@ pub struct Server {
     #[command(flatten)]
     #[serde(default)]
     pub firehose: FirehoseFlags,
+    /// Lambda.
+    #[command(flatten)]
+    #[serde(default)]
+    pub lambda: LambdaFlags,
     /// Auto Scaling.
     #[command(flatten)]
     #[serde(default)]

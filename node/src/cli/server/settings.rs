@@ -72,9 +72,7 @@ impl Server {
             cloudwatch: self.cloudwatch.resolve(),
             logs: self.cloudwatch.logs(),
             firehose: self.firehose.resolve(&sns),
-            lambda: node_lambda::LambdaConfig {
-                functions: sns.gateways.functions.clone(),
-            },
+            lambda: self.lambda.resolve(&sns),
             sns,
             kinesis,
             sts: sts(&self, wrong),

@@ -25,6 +25,7 @@ use tokio::time::{Instant, sleep, timeout_at};
 use super::filters::Filters;
 use super::record::{Mapping, Source};
 use super::status::Reporter;
+use crate::counters::Fate;
 use crate::destinations::Role;
 use crate::function::{self, FunctionName};
 use crate::invoker::{Call, Outcome};
@@ -378,7 +379,7 @@ impl<'a> Poller<'a> {
     }
 
     fn count(&self, fate: Fate, messages: usize) {
-        self.task.lambda.counters.messages(fate, messages);
+        self.task.lambda.counters.add(fate, messages);
     }
 }
 

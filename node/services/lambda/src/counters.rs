@@ -1,0 +1,37 @@
+//! Counts what became of the messages of queue mappings, and of asynchronous invocations.
+
+use std::sync::atomic::{AtomicU64, Ordering};
+
+/// What became of a message or an event.
+#[derive(Clone, Copy)]
+pub(crate) enum Fate {
+    Succeeded,
+    Failed,
+    Filtered,
+    EventSucceeded,
+    EventDropped,
+}
+
+/// The labels `source` and `outcome` of each [`Fate`].
+const LABELS: [[&str; 2]; 5] = [
+    ["queue", "succeeded"],
+    ["queue", "failed"],
+    ["queue", "filtered"],
+    ["async", "succeeded"],
+    ["async", "dropped"],
+];
+
+#[derive(Default)]
+pub(crate) struct Counters([AtomicU64; LABELS.len()]);
+
+impl Counters {
+    pub(crate) fn add(&self, fate: Fate, count: usize) {
+        self.0[fate as usize].fetch_add(count as u64, Ordering::Relaxed);
+    }
+
+    pub(crate) fn read(&self) -> impl Iterator<Item = ([&'static str; 2], u64)> {
+        LABELS
+            .into_iter()
+            .zip(self.0.iter().map(|count| count.load(Ordering::Relaxed)))
+    }
+}
