@@ -42,7 +42,7 @@ static SERVICES: &[Entry] = &[
     (&[], |_, _| Box::new(node_iam::Iam)),
     (&[], |backend, config| Box::new(node_sts::Sts::new(backend, &config.sts))),
     (node_s3::METRICS, |backend, config| Box::new(node_s3::S3::new(backend, &config.s3))),
-    (&[], |backend, config| {
+    (node_lambda::METRICS, |backend, config| {
         Box::new(node_lambda::Lambda::new(backend, &config.lambda, &config.s3))
     }),
     #[cfg(feature = "counter")]

@@ -37,10 +37,14 @@ protocol::operations! {
     ListFunctions { on_resource: false, has_result: true, members: &[] }
     ListTags { on_resource: false, has_result: true, members: &[] }
     ListVersionsByFunction { on_resource: false, has_result: true, members: &[] }
+    PollInvocations { on_resource: false, has_result: true, members: &[] }
     PublishVersion { on_resource: false, has_result: true, members: &[] }
     PutFunctionConcurrency { on_resource: false, has_result: true, members: &[] }
     PutFunctionEventInvokeConfig { on_resource: false, has_result: true, members: &[] }
+    PutFunctionLogs { on_resource: false, has_result: true, members: &[] }
+    ReadFunctionCode { on_resource: false, has_result: true, members: &[] }
     RemovePermission { on_resource: false, has_result: false, members: &[] }
+    ReportInvocation { on_resource: false, has_result: true, members: &[] }
     TagResource { on_resource: false, has_result: false, members: &[] }
     UntagResource { on_resource: false, has_result: false, members: &[] }
     UpdateAlias { on_resource: false, has_result: true, members: &[] }
@@ -202,6 +206,12 @@ pub(crate) const ROUTES: &[protocol::Route] = &[
         output: &[],
     },
     protocol::Route {
+        operation: "PollInvocations", method: "POST", path: "/2026-12-01/runner/poll",
+        status: 200, body_bytes_max: Some(262144),
+        input: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
+        output: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
+    },
+    protocol::Route {
         operation: "PublishVersion", method: "POST", path: "/2015-03-31/functions/{FunctionName}/versions",
         status: 201, body_bytes_max: None,
         input: &[],
@@ -220,10 +230,28 @@ pub(crate) const ROUTES: &[protocol::Route] = &[
         output: &[],
     },
     protocol::Route {
+        operation: "PutFunctionLogs", method: "POST", path: "/2026-12-01/runner/logs",
+        status: 200, body_bytes_max: None,
+        input: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
+        output: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
+    },
+    protocol::Route {
+        operation: "ReadFunctionCode", method: "POST", path: "/2026-12-01/runner/code",
+        status: 200, body_bytes_max: None,
+        input: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
+        output: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
+    },
+    protocol::Route {
         operation: "RemovePermission", method: "DELETE", path: "/2015-03-31/functions/{FunctionName}/policy/{StatementId}",
         status: 204, body_bytes_max: None,
         input: &[protocol::Binding { member: "Qualifier", place: protocol::Place::Query("Qualifier"), kind: protocol::BoundType::Text }, protocol::Binding { member: "RevisionId", place: protocol::Place::Query("RevisionId"), kind: protocol::BoundType::Text }],
         output: &[],
+    },
+    protocol::Route {
+        operation: "ReportInvocation", method: "POST", path: "/2026-12-01/runner/report",
+        status: 200, body_bytes_max: Some(9437184),
+        input: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
+        output: &[protocol::Binding { member: "Body", place: protocol::Place::Payload, kind: protocol::BoundType::Text }],
     },
     protocol::Route {
         operation: "TagResource", method: "POST", path: "/2017-03-31/tags/{Resource}",
@@ -300,10 +328,14 @@ macro_rules! with_handlers {
             ListFunctions => list_functions,
             ListTags => list_tags,
             ListVersionsByFunction => list_versions_by_function,
+            PollInvocations => poll_invocations,
             PublishVersion => publish_version,
             PutFunctionConcurrency => put_function_concurrency,
             PutFunctionEventInvokeConfig => put_function_event_invoke_config,
+            PutFunctionLogs => put_function_logs,
+            ReadFunctionCode => read_function_code,
             RemovePermission => remove_permission,
+            ReportInvocation => report_invocation,
             TagResource => tag_resource,
             UntagResource => untag_resource,
             UpdateAlias => update_alias,
@@ -1747,6 +1779,38 @@ impl validation::Validate for RemovePermissionRequest {
     }
 }
 
+#[derive(Clone, PartialEq)]
+pub struct RunnerRequest {
+    pub body: Option<api_wire::types::Blob>,
+}
+
+impl std::fmt::Debug for RunnerRequest {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("RunnerRequest").finish_non_exhaustive()
+    }
+}
+
+impl validation::Validate for RunnerRequest {
+    type Unchecked = unchecked::RunnerRequest;
+
+    fn validate(unchecked: Self::Unchecked, at: &validation::Path, violations: &mut validation::Violations) -> Option<Self> {
+        let body = violations.optional(at.member("body").sensitive(), unchecked.body, &rules::BLOB);
+        Some(Self { body })
+    }
+}
+
+#[derive(Clone, Default, PartialEq, Serialize)]
+pub struct RunnerResponse {
+    #[serde(rename = "Body", skip_serializing_if = "Option::is_none")]
+    pub body: Option<api_wire::types::Blob>,
+}
+
+impl std::fmt::Debug for RunnerResponse {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("RunnerResponse").finish_non_exhaustive()
+    }
+}
+
 enumeration!(S3ObjectStorageMode {
     Copy = "COPY",
     Reference = "REFERENCE",
@@ -2631,6 +2695,26 @@ impl validation::FromRequest for ListVersionsByFunctionRequest {
     }
 }
 
+pub type PollInvocationsInput = RunnerRequest;
+
+pub type PollInvocationsOutput = RunnerResponse;
+
+impl validation::Request for RunnerRequest {
+    const REJECTION: &'static api_wire::error::ErrorSpec = &specs::VALIDATION;
+}
+
+impl validation::FromRequest for RunnerRequest {
+    type Request = Self;
+
+    fn parse(request: Self, _: &api_wire::sigv4::Caller) -> Result<Self, api_wire::error::ApiError> {
+        Ok(request)
+    }
+
+    fn arn<'a>(&'a self, _: &'a api_wire::sigv4::Caller) -> Option<api_wire::arn::Arn<'a>> {
+        None
+    }
+}
+
 pub type PublishVersionInput = PublishVersionRequest;
 
 pub type PublishVersionOutput = FunctionConfiguration;
@@ -2691,6 +2775,14 @@ impl validation::FromRequest for PutFunctionEventInvokeConfigRequest {
     }
 }
 
+pub type PutFunctionLogsInput = RunnerRequest;
+
+pub type PutFunctionLogsOutput = RunnerResponse;
+
+pub type ReadFunctionCodeInput = RunnerRequest;
+
+pub type ReadFunctionCodeOutput = RunnerResponse;
+
 pub type RemovePermissionInput = RemovePermissionRequest;
 
 impl validation::Request for RemovePermissionRequest {
@@ -2708,6 +2800,10 @@ impl validation::FromRequest for RemovePermissionRequest {
         None
     }
 }
+
+pub type ReportInvocationInput = RunnerRequest;
+
+pub type ReportInvocationOutput = RunnerResponse;
 
 pub type TagResourceInput = TagResourceRequest;
 
@@ -3369,6 +3465,12 @@ pub mod unchecked {
         pub qualifier: Option<String>,
         #[serde(rename = "RevisionId")]
         pub revision_id: Option<String>,
+    }
+
+    #[derive(Default, Deserialize)]
+    pub struct RunnerRequest {
+        #[serde(rename = "Body")]
+        pub body: Option<api_wire::types::Blob>,
     }
 
     #[derive(Default, Deserialize)]

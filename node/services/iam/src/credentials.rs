@@ -12,7 +12,7 @@ use api_wire::validation::Enumeration;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use node_core::access::{Access, Credentials, CredentialsKind, Mode};
-use node_core::service::Request;
+use node_core::service::{Backend, Request};
 use raft::machine::catalog::Catalog;
 use raft::types::Millis;
 use ring::rand::{SecureRandom, SystemRandom};
@@ -46,13 +46,8 @@ pub struct Issued {
 /// # Errors
 /// If that write fails, or [`Session::packed_percent`] is above 100.
 pub async fn issue(request: &Request<'_>, session: Session) -> Result<Issued> {
-    let (key, mut root_id) = request.backend.catalog.read(|catalog| {
-        let directory = Directory::new(catalog, &session.account);
-        (
-            directory.find(Kind::TokenKey, TOKEN_KEY).map(Entity::into_owned),
-            directory.root_id(),
-        )
-    });
+    let catalog = &request.backend.catalog;
+    let mut root_id = catalog.read(|catalog| Directory::new(catalog, &session.account).root_id());
     if session.subject == Subject::Root && session.account == CLUSTER_ACCOUNT {
         let configured = request.backend.access.root_fingerprints();
         let used = request
@@ -63,11 +58,40 @@ pub async fn issue(request: &Request<'_>, session: Session) -> Result<Issued> {
             .and_then(|id| configured.get(id));
         root_id = used.map(|key| STANDARD.encode(key)).unwrap_or_default();
     }
-    let key = match key {
+    let key = match token_key(request.backend) {
         Some(key) => key,
         None => commit(request, &create_token_key).await?,
     };
-    let random = request.backend.env.random.next_u64();
+    seal(request.backend, &key, session, root_id)
+}
+
+/// Creates the secret for tokens if it is missing, so that workers can issue credentials.
+///
+/// # Errors
+/// If the catalog cannot be written.
+pub async fn prepare_sessions(request: &Request<'_>) -> Result {
+    if token_key(request.backend).is_none() {
+        commit(request, &create_token_key).await?;
+        request.catch_up().await?;
+    }
+    Ok(())
+}
+
+pub(crate) fn token_key(backend: &Backend) -> Option<Entity<'static>> {
+    backend.catalog.read(|catalog| {
+        Directory::new(catalog, "")
+            .find(Kind::TokenKey, TOKEN_KEY)
+            .map(Entity::into_owned)
+    })
+}
+
+pub(crate) fn seal(
+    backend: &Backend,
+    key: &Entity<'_>,
+    session: Session,
+    root_id: String,
+) -> Result<Issued> {
+    let random = backend.env.random.next_u64();
     let access_key_id = ids::access_key_id(ids::TEMPORARY, &session.account, random);
     let contents = Contents {
         secret: new_secret()?,

@@ -28,10 +28,10 @@ mod service_roles;
 mod simulate;
 mod tags;
 
-pub use credentials::{Issued, issue};
+pub use credentials::{Issued, issue, prepare_sessions};
 pub use directory::Directory;
 pub use entity::{Entity, Kind};
-pub use service_roles::{pass_role, service_session};
+pub use service_roles::{ServiceSession, pass_role, service_session};
 
 type Context<'a> = node_core::service::Context<'a, Iam>;
 type Result<T = ()> = std::result::Result<T, ApiError>;

@@ -1,11 +1,15 @@
 //! Roles that a user hands to a service, such as the role of a delivery stream.
 
+use std::time::Duration;
+
+use api_iam::token::{Session, Subject};
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use node_core::access::{Access, CredentialsKind, Keys, Mode, Requester, Target};
 use node_core::routing::catalog::CatalogView;
-use node_core::service::Request;
+use node_core::service::{Backend, Request};
 
+use crate::credentials::{Issued, seal, token_key};
 use crate::directory::Directory;
 use crate::entity::Kind;
 
@@ -55,4 +59,56 @@ pub fn service_session(
     let mut session = principal.with_identity(identity);
     session.kind = CredentialsKind::AssumedRole;
     Some(session)
+}
+
+/// A role's session for code that a service runs. Check the role with [`service_session`] first.
+pub struct ServiceSession<'a> {
+    /// The account that owns the code.
+    pub account: &'a str,
+    /// The role.
+    pub role_arn: &'a str,
+    /// The session's name.
+    pub name: &'a str,
+    /// Further condition keys with their values.
+    pub keys: Vec<(String, String)>,
+    /// How long the credentials are valid.
+    pub lifetime: Duration,
+}
+
+impl ServiceSession<'_> {
+    /// Returns credentials and the role's id. Needs [`prepare_sessions`](crate::prepare_sessions).
+    /// If access is not enforced, the role may be missing: the access key then names the account.
+    pub fn issue(self, backend: &Backend) -> Option<(Issued, String)> {
+        let role = backend.catalog.read(|catalog| {
+            let role = Directory::new(catalog, self.account).by_arn(Kind::Role, self.role_arn)?;
+            Some((role.name().to_owned(), role.id().to_owned()))
+        });
+        let Some((name, id)) = role else {
+            let [access_key_id, secret, token] =
+                [self.account, "unchecked", "unchecked"].map(str::to_owned);
+            let issued = Issued {
+                access_key_id,
+                secret,
+                token,
+            };
+            return (backend.access.mode() != Mode::Enforce).then_some((issued, String::new()));
+        };
+        let now = backend.env.clock.stamp()?.0;
+        let session = Session {
+            account: self.account.to_owned(),
+            subject: Subject::Role {
+                name,
+                id: id.clone(),
+            },
+            name: Some(self.name.to_owned()),
+            keys: self.keys,
+            issued_ms: now,
+            expires_ms: now + self.lifetime.as_millis() as u64,
+            ..Session::default()
+        };
+        Some((
+            seal(backend, &token_key(backend)?, session, String::new()).ok()?,
+            id,
+        ))
+    }
 }

@@ -6,9 +6,12 @@ use api_lambda::specs;
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, quota_reached};
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use http::request::Parts;
 use node_core::access::Target;
 use node_core::http_client::Functions;
+use node_core::meters::Gauges;
+use node_core::metrics::Page;
 use node_core::routing::catalog::CatalogView;
 use node_core::service::destinations::{Accepting, Transfer};
 use node_core::service::{Backend, Responding, Service};
@@ -16,16 +19,30 @@ use node_core::workers::Workers;
 use node_s3::{Objects, S3Config};
 use raft::command::catalog::{Quota, QuotaExceeded, ResourceKey};
 use raft::machine::Machine;
+use raft::peers::pb::ServiceMessage;
+use raft::types::GroupId;
 use tokio::sync::Semaphore;
 
 mod code;
 mod control;
+mod coordinator;
 mod counters;
 mod destinations;
+mod event_delivery;
 mod events;
 mod function;
+mod invoke;
+mod invoker;
+mod mappings;
 mod meters;
+mod metrics;
+mod partitions;
 mod permissions;
+mod polling;
+mod runners;
+mod task;
+
+pub use metrics::METRICS;
 
 /// The service principal that assumes a function's role.
 const PRINCIPAL: &str = "lambda.amazonaws.com";
@@ -46,6 +63,7 @@ pub struct LambdaConfig {
 pub struct Lambda {
     backend: Backend,
     config: Arc<LambdaConfig>,
+    invoker: invoker::Invoker,
     objects: Objects,
     counters: Arc<counters::Counters>,
     downloads: Arc<Semaphore>,
@@ -59,6 +77,7 @@ impl Lambda {
         Lambda {
             backend: backend.clone(),
             config: Arc::new(config.clone()),
+            invoker: invoker::Invoker::new(backend, config.functions.clone()),
             objects: Objects::new(backend, s3),
             counters: Arc::default(),
             downloads: Arc::new(Semaphore::new(code::download::DOWNLOADS_MAX)),
@@ -69,7 +88,11 @@ impl Lambda {
 
 node_core::handlers! {
     Lambda serves api_lambda;
-    Invoke => control::unserved,
+    Invoke => invoke::invoke,
+    PollInvocations => runners::poll_invocations,
+    PutFunctionLogs => runners::put_function_logs,
+    ReadFunctionCode => runners::read_function_code,
+    ReportInvocation => runners::report_invocation,
 
     CreateEventSourceMapping => control::unserved,
     DeleteEventSourceMapping => control::unserved,
@@ -110,6 +133,36 @@ node_core::handlers! {
 }
 
 impl Service for Lambda {
+    fn data_operations(&self) -> &'static [&'static str] {
+        &[
+            "PollInvocations",
+            "ReportInvocation",
+            "Invoke",
+            "PutFunctionLogs",
+            "ReadFunctionCode",
+        ]
+    }
+
+    fn may_wait(&self, operation: &str) -> bool {
+        matches!(operation, "PollInvocations" | "Invoke")
+    }
+
+    fn answer_node(
+        &self,
+        group: GroupId,
+        message: ServiceMessage,
+    ) -> BoxFuture<'_, Option<ServiceMessage>> {
+        Box::pin(self.invoker.answer(group, message))
+    }
+
+    fn sample<'a>(&'a self, _: &'a Backend, _: &'a mut Gauges) -> BoxFuture<'a, ()> {
+        Box::pin(async { self.invoker.sample() })
+    }
+
+    fn collect<'a>(&'a self, _: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+        Box::pin(async { self.invoker.collect(page) })
+    }
+
     fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
         function::target(backend, &function::FunctionName::from_arn(&arn.to_string())?)
     }
@@ -132,6 +185,7 @@ impl Service for Lambda {
     }
 
     fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
+        workers.add(coordinator::Coordinator::new(self, backend));
         workers.add_sweep(code::sweeper::CodeSweeper(backend.clone()));
     }
 

@@ -10,6 +10,11 @@ use crate::function::FunctionName;
 use crate::{Lambda, PRINCIPAL};
 
 node_core::permissions! { Lambda, |context, input|
+    InvokeInput => {
+        let qualifier = input.qualifier.as_deref();
+        check(context, "lambda:InvokeFunction", &input.function_name, qualifier)
+    };
+    RunnerRequest => crate::runners::authorize(context);
     CreateFunctionInput => create(context, input);
     ListFunctionsInput => context.authorize(&context.action(), &Target::any(), &Keys::default());
     UpdateFunctionConfigurationInput => {

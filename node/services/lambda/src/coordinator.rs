@@ -1,0 +1,301 @@
+//! The worker that makes a partition's leader the coordinator of its functions. It keeps one poller
+//! running for each of their mappings and event queues.
+
+use std::collections::BTreeMap;
+use std::panic::resume_unwind;
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_lambda::runner::LEASE;
+use futures::FutureExt;
+use node_core::service::Backend;
+use node_core::workers::frame::{Budget, Need, Turn, Worker};
+use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
+use raft::group::Group;
+use raft::groups::Groups;
+use raft::machine::catalog::Catalog;
+use raft::machine::{MachineKind, Wake};
+use raft::types::GroupId;
+use tokio::task::{AbortHandle, Id, JoinSet};
+use tokio::time::{Instant, sleep, sleep_until};
+
+use crate::function::FunctionName;
+use crate::invoker::{CATALOG_WAIT, Term};
+use crate::mappings::record::{Mapping, Source};
+use crate::task::Task;
+use crate::{Lambda, event_delivery, mappings, partitions};
+
+/// The payloads of all pollers of a node.
+const POLLER_BYTES_MAX: usize = 256 << 20;
+/// The pause before a leader without a lease or the time is checked again.
+const LEASE_PAUSE: Duration = Duration::from_millis(50);
+/// The pause after a scan of the catalog, for each record. It keeps scans to a small share of a core.
+const SCAN_PAUSE: Duration = Duration::from_micros(50);
+/// The pause before a poller that panicked starts again.
+const PANIC_PAUSE: Duration = Duration::from_secs(10);
+
+pub(crate) struct Coordinator {
+    lambda: Lambda,
+    backend: Backend,
+    budget: Arc<Budget>,
+}
+
+impl Coordinator {
+    pub(crate) fn new(lambda: &Lambda, backend: &Backend) -> Coordinator {
+        Coordinator {
+            lambda: lambda.clone(),
+            backend: backend.clone(),
+            budget: Arc::new(Budget::new(POLLER_BYTES_MAX)),
+        }
+    }
+
+    fn number_of(&self, group: GroupId) -> Option<u32> {
+        let all = partitions::find(&self.backend)?;
+        Some(
+            all.partitions
+                .iter()
+                .position(|partition| partition.group == group)? as u32,
+        )
+    }
+}
+
+impl Worker for Coordinator {
+    const NAME: &'static str = "functions";
+    /// A turn lasts for a whole term, so every partition must get one.
+    const TURNS_MAX: usize = usize::MAX;
+    /// Pollers are tasks of their own, and cannot borrow a turn's budget.
+    const BYTES_MAX: usize = 0;
+
+    fn hears(wake: Wake) -> bool {
+        wake == Wake::NewLeader
+    }
+
+    fn groups(&self) -> &Arc<Groups> {
+        &self.backend.groups
+    }
+
+    fn look(&self, group: &Group) -> Need {
+        if group.kind() != MachineKind::Items || self.number_of(group.id()).is_none() {
+            Need::Nothing
+        } else if group.leads_with_lease() && self.backend.env.clock.stamp().is_some() {
+            Need::Turn
+        } else {
+            Need::Look(LEASE_PAUSE)
+        }
+    }
+
+    async fn work(&self, turn: &Turn) -> Option<Duration> {
+        let term = self.lambda.invoker.begin_term(self.groups().get(turn.group)?);
+        let _ends = term.ended.clone().drop_guard();
+        let mut pollers = Pollers {
+            coordinator: self,
+            number: self.number_of(turn.group)?,
+            term: &term,
+            began_ms: self.backend.env.clock.stamp().map_or(u64::MAX, |now| now.0),
+            known: BTreeMap::new(),
+            running: BTreeMap::new(),
+            tasks: JoinSet::new(),
+        };
+        tokio::select! {
+            // A deposed coordinator starts nothing more.
+            biased;
+            () = term.watch() => {}
+            () = pollers.supervise(turn) => {}
+            _ = mappings::store::sweep(&self.backend, turn.group) => {}
+        }
+        Some(LEASE_PAUSE)
+    }
+}
+
+/// What a record of the catalog asks of this coordinator.
+#[derive(Clone, PartialEq)]
+enum Duty {
+    Mapping(Arc<Mapping>),
+    /// The event queue of a function, with the time of its creation.
+    Events(ResourceKey, u64),
+    Disabled,
+    /// It belongs to another coordinator.
+    Foreign,
+}
+
+struct Known {
+    version: u64,
+    duty: Duty,
+    /// The earliest start of its next poller.
+    start: Instant,
+}
+
+/// The pollers of one term. Dropping it ends them at once.
+struct Pollers<'a> {
+    coordinator: &'a Coordinator,
+    number: u32,
+    term: &'a Arc<Term>,
+    began_ms: u64,
+    /// All mappings and event queues. A record is parsed only when it has changed.
+    known: BTreeMap<ResourceKey, Known>,
+    running: BTreeMap<ResourceKey, (Duty, Arc<Task>, AbortHandle)>,
+    tasks: JoinSet<()>,
+}
+
+impl Pollers<'_> {
+    async fn supervise(&mut self, turn: &Turn) {
+        let catalog = &self.coordinator.backend.catalog;
+        // Mappings also run while the catalog has no leader.
+        let _ = catalog.catch_up(CATALOG_WAIT).await;
+        let (mut applied, mut scanned) = (catalog.group().replica().applied(), (0, 0));
+        loop {
+            applied.mark_unchanged();
+            catalog.read(|c| {
+                let state = records(c).fold((0, 0), |(count, newest), record| {
+                    (count + 1, record.version.max(newest))
+                });
+                if std::mem::replace(&mut scanned, state) != state {
+                    self.scan(c);
+                }
+            });
+            self.reconcile();
+            sleep(SCAN_PAUSE * scanned.0).await;
+            let mut ended = tokio::select! {
+                // The order does not matter: both lead to a scan.
+                biased;
+                Some(ended) = self.tasks.join_next_with_id() => Some(ended),
+                Ok(()) = applied.changed() => None,
+                else => return,
+            };
+            while let Some(result) = ended {
+                let id = result.as_ref().map_or_else(|error| error.id(), |(id, ())| *id);
+                let panic = result.err().and_then(|error| error.try_into_panic().ok());
+                self.forget(id, panic.as_ref().map_or(Duration::ZERO, |_| PANIC_PAUSE));
+                if let Some(panic) = panic {
+                    turn.guard()
+                        .catch::<()>(None, async { resume_unwind(panic) })
+                        .await;
+                }
+                ended = self.tasks.try_join_next_with_id();
+            }
+        }
+    }
+
+    fn scan(&mut self, catalog: &Catalog) {
+        self.known.retain(|key, _| catalog.resource(key).is_some());
+        for record in records(catalog) {
+            let Some(key) = &record.key else { continue };
+            let before = self.known.get(key);
+            if before.is_some_and(|known| known.version == record.version) {
+                continue;
+            }
+            let duty = self.duty(key, record);
+            // A runner may still be on another coordinator's batch. Visibility timeouts keep a
+            // queue's order meanwhile, but a stream must wait for the runner's lease.
+            let is_stream = matches!(&duty, Duty::Mapping(mapping) if matches!(mapping.source, Source::Stream(_)));
+            let is_inherited = self.term.number > 1 && record.created_ms < self.began_ms;
+            let start = match before {
+                Some(known) if is_stream && known.duty == Duty::Foreign => Instant::now() + LEASE,
+                Some(known) => known.start,
+                None if is_stream && is_inherited => self.term.began + LEASE,
+                None => self.term.began,
+            };
+            let version = record.version;
+            self.known.insert(
+                key.clone(),
+                Known {
+                    version,
+                    duty,
+                    start,
+                },
+            );
+        }
+    }
+
+    fn duty(&self, key: &ResourceKey, record: &ResourceRecord) -> Duty {
+        let is_own = |function: &ResourceKey| partitions::of_function(function) == self.number;
+        if key.resource_type() == ResourceType::FunctionEvents && is_own(key) {
+            return Duty::Events(key.with_type(ResourceType::Function), record.created_ms);
+        }
+        let own = Mapping::of(record).filter(|mapping| {
+            FunctionName::from_arn(&mapping.function_arn).is_some_and(|name| is_own(&name.key))
+        });
+        match own {
+            Some(mapping) if mapping.enabled => Duty::Mapping(Arc::new(mapping)),
+            Some(_) => Duty::Disabled,
+            None => Duty::Foreign,
+        }
+    }
+
+    /// Stops outdated pollers. A successor starts only after its predecessor has ended.
+    fn reconcile(&mut self) {
+        for (key, (duty, task, handle)) in &self.running {
+            match self.known.get(key).map(|known| &known.duty) {
+                Some(wanted) if wanted == duty => {}
+                Some(Duty::Foreign) => handle.abort(),
+                _ => task.retire(),
+            }
+        }
+        let Coordinator {
+            lambda,
+            backend,
+            budget,
+        } = self.coordinator;
+        for (key, Known { duty, start, .. }) in &self.known {
+            if matches!(duty, Duty::Mapping(_) | Duty::Events(..))
+                && !self.running.contains_key(key)
+            {
+                let task = Arc::new(Task::new(
+                    lambda.clone(),
+                    backend.clone(),
+                    budget.clone(),
+                    self.term.clone(),
+                ));
+                let handle = self.tasks.spawn(run(task.clone(), duty.clone(), *start));
+                self.running.insert(key.clone(), (duty.clone(), task, handle));
+            }
+        }
+    }
+
+    /// Removes a poller that has ended. Its successor starts after `pause`.
+    fn forget(&mut self, id: Id, pause: Duration) {
+        self.running.retain(|key, (_, _, handle)| {
+            if handle.id() == id
+                && let Some(known) = self.known.get_mut(key)
+            {
+                known.start = known.start.max(Instant::now() + pause);
+            }
+            handle.id() != id
+        });
+    }
+}
+
+async fn run(task: Arc<Task>, duty: Duty, start: Instant) {
+    let polling = async {
+        sleep_until(start).await;
+        match &duty {
+            Duty::Mapping(mapping) => match mapping.source {
+                Source::Queue(_) => mappings::queue::run(&task, mapping).boxed().await,
+                Source::Stream(_) => mappings::stream::run(&task, mapping).boxed().await,
+            },
+            Duty::Events(function, _) => event_delivery::run(&task, function).boxed().await,
+            Duty::Disabled | Duty::Foreign => {}
+        }
+        // A poller that gives up is not restarted in a tight loop.
+        let _ = tokio::time::timeout(PANIC_PAUSE, task.retired()).await;
+    };
+    tokio::select! {
+        // The order does not matter: both end the task.
+        biased;
+        () = task.drained() => {}
+        () = polling => {}
+    }
+}
+
+/// The records of all mappings and event queues.
+fn records(catalog: &Catalog) -> impl Iterator<Item = &ResourceRecord> {
+    [ResourceType::EventSourceMapping, ResourceType::FunctionEvents]
+        .into_iter()
+        .flat_map(|kind| {
+            let first = ResourceKey::default().with_type(kind);
+            let is_of_kind = |record: &&ResourceRecord| {
+                record.key.as_ref().is_some_and(|key| key.resource_type() == kind)
+            };
+            Vec::from_iter(catalog.resources_from(&first).take_while(is_of_kind))
+        })
+}

@@ -1,0 +1,128 @@
+//! An invocation and its outcome. Both travel between nodes as JSON, with their payloads apart.
+
+use std::fmt;
+
+use api_lambda::{errors, specs};
+use api_wire::error::ApiError;
+use api_wire::foreign::excerpt;
+use bytes::Bytes;
+use node_core::service::{Backend, random_id};
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+
+use crate::function::FunctionName;
+
+/// The reason of a throttle by a function's reserved concurrency.
+pub(super) const RESERVED_EXCEEDED: &str = "ReservedFunctionConcurrentInvocationLimitExceeded";
+/// The reason of all other throttles.
+pub(super) const LIMIT_EXCEEDED: &str = "ConcurrentInvocationLimitExceeded";
+
+/// A request to run a function once.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct Call {
+    #[serde(serialize_with = "to_arn", deserialize_with = "from_arn")]
+    pub(crate) function: FunctionName,
+    #[serde(skip)]
+    pub(crate) payload: Bytes,
+    pub(crate) request_id: String,
+    /// JSON, in ASCII and on one line.
+    pub(crate) client_context: Option<String>,
+    pub(crate) trace: Option<String>,
+    pub(crate) wants_tail: bool,
+}
+
+impl Call {
+    /// A call with a new request id.
+    pub(crate) fn new(backend: &Backend, function: FunctionName, payload: Bytes) -> Call {
+        Call {
+            function,
+            payload,
+            request_id: random_id(&backend.env).to_string(),
+            client_context: None,
+            trace: None,
+            wants_tail: false,
+        }
+    }
+}
+
+/// How a call ended. Only `Failed` uses up a retry.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) enum Outcome {
+    Succeeded(Ran),
+    /// The function threw, exited or timed out.
+    Failed(Ran),
+    /// With AWS's `Reason`.
+    Throttled(String),
+    /// The function does not exist.
+    Missing,
+    /// The function cannot start, for example without a runner.
+    NotRun(String),
+    /// A runner, a node or a connection failed. The function may have run.
+    Lost(String),
+}
+
+/// The result or the error of a function.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Ran {
+    #[serde(skip)]
+    pub(crate) payload: Bytes,
+    pub(crate) version: String,
+    pub(crate) log_tail: String,
+    pub(crate) duration_us: u64,
+}
+
+impl Outcome {
+    /// What the function returned, and whether that is an error. Otherwise the error of `Invoke`.
+    pub(crate) fn into_result(self, function: &FunctionName) -> Result<(Ran, bool), ApiError> {
+        match self {
+            Outcome::Succeeded(ran) => Ok((ran, false)),
+            Outcome::Failed(ran) => Ok((ran, true)),
+            Outcome::Throttled(reason) => Err(errors::too_many_requests(&reason)),
+            Outcome::Missing => Err(function.not_found()),
+            Outcome::NotRun(_) => Err(errors::conflict(self.to_string())),
+            Outcome::Lost(_) => Err(ApiError::new(&specs::SERVICE, self.to_string())),
+        }
+    }
+
+    pub(super) fn ran(&mut self) -> Option<&mut Ran> {
+        match self {
+            Outcome::Succeeded(ran) | Outcome::Failed(ran) => Some(ran),
+            _ => None,
+        }
+    }
+
+    pub(super) fn label(&self) -> &'static str {
+        match self {
+            Outcome::Succeeded(_) => "succeeded",
+            Outcome::Failed(_) => "failed",
+            Outcome::Throttled(_) => "throttled",
+            Outcome::Missing => "missing",
+            Outcome::NotRun(_) => "not_run",
+            Outcome::Lost(_) => "lost",
+        }
+    }
+}
+
+impl fmt::Display for Outcome {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Outcome::Succeeded(_) => write!(f, "The function succeeded"),
+            Outcome::Failed(ran) => {
+                let error = excerpt(&String::from_utf8_lossy(&ran.payload));
+                write!(f, "The function failed: {error}")
+            }
+            Outcome::Throttled(reason) => write!(f, "The function is throttled: {reason}"),
+            Outcome::Missing => write!(f, "The function does not exist"),
+            Outcome::NotRun(reason) => write!(f, "The function cannot start: {reason}"),
+            Outcome::Lost(reason) => write!(f, "The invocation was lost: {reason}"),
+        }
+    }
+}
+
+fn to_arn<S: Serializer>(function: &FunctionName, to: S) -> Result<S::Ok, S::Error> {
+    to.serialize_str(&function.arn())
+}
+
+fn from_arn<'a, D: Deserializer<'a>>(from: D) -> Result<FunctionName, D::Error> {
+    let function = FunctionName::from_arn(&String::deserialize(from)?);
+    function.ok_or_else(|| de::Error::custom("not a function's ARN"))
+}

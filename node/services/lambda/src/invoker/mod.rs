@@ -1,0 +1,280 @@
+//! Runs a function once, from any node. It checks no permission, and never retries.
+//!
+//! Invocations, and the polls and reports of runners, all go to the function's coordinator. They
+//! meet there in a [`Term`].
+
+use std::collections::BTreeMap;
+use std::mem::take;
+use std::sync::{Arc, Weak};
+use std::time::Duration;
+
+use api_lambda::runner::{LEASE, Poll, Report};
+use bytes::Bytes;
+use node_core::http_client::Functions;
+use node_core::metrics::Page;
+use node_core::routing::router::ServiceCallError;
+use node_core::service::Backend;
+use parking_lot::Mutex;
+use raft::command::catalog::ResourceKey;
+use raft::group::Group;
+use raft::machine::catalog::Catalog;
+use raft::peers::pb::{ServiceCall, ServiceMessage};
+use raft::types::GroupId;
+use serde::{Deserialize, Serialize};
+use tokio::sync::Semaphore;
+use tokio::time::Instant;
+
+use crate::function::{self, FunctionName};
+use crate::{meters, metrics, partitions};
+
+mod call;
+mod concurrency;
+mod scheduler;
+mod term;
+mod urls;
+
+pub(crate) use call::{Call, Outcome, Ran};
+pub(crate) use term::Term;
+use urls::Urls;
+
+/// How long an invocation waits for a runner or a URL that has room.
+const START_WAIT: Duration = Duration::from_secs(10);
+/// The time for that wait, the download of the code and the start of a process together.
+const START_MAX: Duration = Duration::from_secs(120);
+/// The longest timeout of a function.
+const TIMEOUT_MAX: Duration = Duration::from_secs(900);
+/// How long a call waits for the latest catalog. Then it uses what the node knows.
+pub(crate) const CATALOG_WAIT: Duration = Duration::from_secs(1);
+/// The bytes of a node's detached invocations. Each counts with its payload and an overhead.
+const DETACHED_BYTES_MAX: usize = 128 << 20;
+const DETACHED_OVERHEAD_BYTES: usize = 16 << 10;
+
+/// A call to a coordinator. It travels as JSON, together with the sender's catalog version.
+#[derive(Serialize, Deserialize)]
+enum Request {
+    Invoke(Call),
+    Poll(Poll),
+    Report(Report),
+}
+
+/// Clones share their state.
+#[derive(Clone)]
+pub(crate) struct Invoker(Arc<Shared>);
+
+struct Shared {
+    backend: Backend,
+    urls: Urls,
+    terms: Mutex<BTreeMap<GroupId, Weak<Term>>>,
+    detached_bytes: Semaphore,
+    outcomes: Mutex<BTreeMap<&'static str, u64>>,
+}
+
+impl Invoker {
+    pub(crate) fn new(backend: &Backend, functions: Functions) -> Invoker {
+        Invoker(Arc::new(Shared {
+            backend: backend.clone(),
+            urls: Urls::new(backend, functions),
+            terms: Mutex::default(),
+            detached_bytes: Semaphore::new(DETACHED_BYTES_MAX),
+            outcomes: Mutex::default(),
+        }))
+    }
+
+    /// Runs a function. Dropping the future cancels the invocation.
+    pub(crate) async fn invoke(&self, call: Call) -> Outcome {
+        let key = call.function.key.clone();
+        let outcome = match self.bare_url(&call.function) {
+            Some(url) => self.0.urls.invoke(url, call, "$LATEST", TIMEOUT_MAX).await,
+            None => self
+                .forward(call)
+                .await
+                .unwrap_or_else(|error| Outcome::Lost(error.to_string())),
+        };
+        self.count(&key, outcome)
+    }
+
+    /// Like `invoke`, but the function runs to its end even if the future is dropped.
+    pub(crate) async fn invoke_detached(&self, call: Call) -> Outcome {
+        let (invoker, bytes) = (self.clone(), call.payload.len() + DETACHED_OVERHEAD_BYTES);
+        let task = tokio::spawn(async move {
+            let Ok(_held) = invoker.0.detached_bytes.try_acquire_many(bytes as u32) else {
+                let throttled = Outcome::Throttled(call::LIMIT_EXCEEDED.to_owned());
+                return invoker.count(&call.function.key, throttled);
+            };
+            invoker.invoke(call).await
+        });
+        task.await
+            .unwrap_or_else(|error| Outcome::Lost(error.to_string()))
+    }
+
+    /// Like `invoke`, for a coordinator's own functions. A deposed one must not forward them.
+    pub(crate) async fn invoke_in(&self, term: &Term, call: Call) -> Outcome {
+        let key = call.function.key.clone();
+        while !term.holds() {
+            // Either the lease returns, or the term ends and drops this future.
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+        self.count(&key, term.invoke(call).await)
+    }
+
+    /// Whether a function is only a URL of `--lambda-endpoint`, without a record in the catalog.
+    pub(crate) fn is_bare_url(&self, function: &FunctionName) -> bool {
+        self.bare_url(function).is_some()
+    }
+
+    fn bare_url(&self, function: &FunctionName) -> Option<String> {
+        let url = self.0.urls.find(function)?;
+        self.0
+            .backend
+            .catalog
+            .read(|c| c.resource(&function.key).is_none())
+            .then_some(url)
+    }
+
+    async fn forward(&self, mut call: Call) -> Result<Outcome, ServiceCallError> {
+        if function::resolve(&self.0.backend, &call.function).is_none() {
+            return Ok(Outcome::Missing);
+        }
+        let (to, payload) = (
+            partitions::of_function(&call.function.key),
+            take(&mut call.payload),
+        );
+        let answer = self.send(to, Request::Invoke(call), payload).await?;
+        let mut outcome: Outcome =
+            serde_json::from_slice(&answer.head).map_err(|_| ServiceCallError::Lost)?;
+        if let Some(ran) = outcome.ran() {
+            ran.payload = answer.payload;
+        }
+        Ok(outcome)
+    }
+
+    /// Forwards a runner's poll, and returns the encoded answer.
+    pub(crate) async fn poll(&self, poll: Poll) -> Result<Bytes, ServiceCallError> {
+        Ok(self
+            .send(poll.coordinator, Request::Poll(poll), Bytes::new())
+            .await?
+            .head)
+    }
+
+    /// Forwards a runner's report.
+    pub(crate) async fn report(&self, mut report: Report) -> Result<(), ServiceCallError> {
+        let payload = take(&mut report.payload);
+        self.send(report.coordinator, Request::Report(report), payload)
+            .await
+            .map(drop)
+    }
+
+    async fn send(
+        &self,
+        coordinator: u32,
+        request: Request,
+        payload: Bytes,
+    ) -> Result<ServiceMessage, ServiceCallError> {
+        let backend = &self.0.backend;
+        let all = partitions::find(backend).ok_or(ServiceCallError::NotTaken)?;
+        let timeout = match request {
+            Request::Invoke(_) => START_MAX + TIMEOUT_MAX + LEASE,
+            Request::Poll(_) | Request::Report(_) => LEASE,
+        };
+        let head = encode(&(backend.catalog.read(Catalog::version), request));
+        let call = ServiceCall {
+            service: api_lambda::SERVICE.signing_name.to_owned(),
+            message: Some(ServiceMessage { head, payload }),
+        };
+        backend
+            .router
+            .call_service(all.partition(coordinator.into()), call, timeout)
+            .await
+    }
+
+    /// Answers a call to the coordinator of `group`, if that is this node.
+    pub(crate) async fn answer(
+        &self,
+        group: GroupId,
+        message: ServiceMessage,
+    ) -> Option<ServiceMessage> {
+        let ServiceMessage { head, payload } = message;
+        let (version, request): (u64, Request) = serde_json::from_slice(&head).ok()?;
+        let until = Instant::now() + CATALOG_WAIT;
+        self.0
+            .backend
+            .catalog
+            .comes_true(until, |c| c.version() >= version)
+            .await;
+        let term = self.0.terms.lock().get(&group)?.upgrade()?;
+        let mut answer = ServiceMessage::default();
+        match request {
+            _ if !term.holds() => return None,
+            Request::Invoke(call) => {
+                let mut outcome = term.invoke(Call { payload, ..call }).await;
+                answer.head = encode(&outcome);
+                answer.payload = outcome
+                    .ran()
+                    .map(|ran| take(&mut ran.payload))
+                    .unwrap_or_default();
+            }
+            Request::Poll(poll) => answer.head = encode(&term.poll(poll).await?),
+            Request::Report(report) => term.jobs.lock().report(Report { payload, ..report }),
+        }
+        Some(answer)
+    }
+
+    /// Makes this node the coordinator of a group that it leads.
+    pub(crate) fn begin_term(&self, group: Arc<Group>) -> Arc<Term> {
+        let id = group.id();
+        let term = Arc::new(Term::new(&self.0.backend, self.0.urls.clone(), group));
+        self.0.terms.lock().insert(id, Arc::downgrade(&term));
+        term
+    }
+
+    fn terms(&self) -> Vec<Arc<Term>> {
+        self.0.terms.lock().values().filter_map(Weak::upgrade).collect()
+    }
+
+    fn count(&self, function: &ResourceKey, outcome: Outcome) -> Outcome {
+        *self.0.outcomes.lock().entry(outcome.label()).or_default() += 1;
+        self.0
+            .backend
+            .meters
+            .record(Some(function), |events| match &outcome {
+                Outcome::Succeeded(Ran { duration_us, .. })
+                | Outcome::Failed(Ran { duration_us, .. }) => {
+                    events.add(meters::INVOCATIONS, 1);
+                    events.add(meters::ERRORS, matches!(outcome, Outcome::Failed(_)).into());
+                    events.add(meters::THROTTLES, 0);
+                    events.add(meters::DURATION, duration_us.div_ceil(1_000));
+                }
+                Outcome::Throttled(_) => events.add(meters::THROTTLES, 1),
+                Outcome::Missing | Outcome::NotRun(_) | Outcome::Lost(_) => {}
+            });
+        outcome
+    }
+
+    /// Records the current concurrency, so that long invocations show in every period.
+    pub(crate) fn sample(&self) {
+        for (function, calls) in self.terms().iter().flat_map(|term| term.concurrency.functions()) {
+            let meters = &self.0.backend.meters;
+            meters.record(Some(&function), |events| {
+                events.add(meters::CONCURRENT_EXECUTIONS, calls as u64)
+            });
+        }
+    }
+
+    pub(crate) fn collect(&self, page: &mut Page) {
+        for (outcome, count) in self.0.outcomes.lock().iter() {
+            page.counter(&metrics::INVOCATIONS, [(*outcome).into()], *count);
+        }
+        let counts = Vec::from_iter(self.terms().iter().map(|term| term.jobs.lock().counts()));
+        let each = |index: usize| counts.iter().map(move |counts| counts[index] as u64);
+        page.gauge(&metrics::RUNNING, [], each(0).sum::<u64>());
+        page.gauge(&metrics::WAITING, [], each(1).sum::<u64>());
+        page.gauge(&metrics::RUNNERS, [], each(2).max().unwrap_or(0));
+    }
+}
+
+/// The JSON of a message for a node or a runner.
+pub(crate) fn encode(message: &impl Serialize) -> Bytes {
+    serde_json::to_vec(message)
+        .expect("a message has only plain values")
+        .into()
+}

@@ -1,0 +1,291 @@
+//! Hands a coordinator's invocations to runners. Functions take turns, and each prefers one runner,
+//! where its processes are warm. Only a runner with an open poll gets work.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::time::Duration;
+
+use api_lambda::runner::{Ending, LEASE, PAYLOAD_BYTES_MAX, Poll, Report};
+use raft::command::catalog::ResourceKey;
+use tokio::sync::oneshot;
+use tokio::time::Instant;
+
+use crate::partitions::hash;
+
+/// The time that a runner has to end its invocations after its lease.
+const LEASE_MARGIN: Duration = Duration::from_millis(500);
+const RUNNERS_MAX: usize = 1_000;
+/// The most invocations in one answer.
+const BATCH_MAX: usize = 100;
+/// Runners count as equally busy within each of this many parts of their capacity.
+const LOAD_STEPS: usize = 4;
+
+/// An invocation. `T` is what its runner needs to know.
+pub(super) struct Job<T> {
+    pub(super) function: ResourceKey,
+    pub(super) family: String,
+    pub(super) bytes: usize,
+    pub(super) contents: T,
+    /// Dropped if the runner is lost.
+    pub(super) done: oneshot::Sender<Report>,
+}
+
+/// The answer to a poll: attempts to cancel, and attempts to start.
+pub(super) type Batch<T> = (Vec<String>, Vec<(String, T)>);
+
+pub(super) struct Scheduler<T> {
+    /// Makes the ids of attempts differ from those of other coordinators and terms.
+    prefix: String,
+    last_number: u64,
+    /// Each job by its number, with the id of its attempt if a runner has it.
+    jobs: BTreeMap<u64, (Job<T>, Option<String>)>,
+    waiting: BTreeMap<ResourceKey, BTreeSet<u64>>,
+    /// The keys of `waiting`, in the order of their turns.
+    turns: VecDeque<ResourceKey>,
+    runners: BTreeMap<String, Runner<T>>,
+}
+
+struct Runner<T> {
+    poll: Poll,
+    heard: Instant,
+    open: Option<oneshot::Sender<Batch<T>>>,
+    /// The job of each attempt that it was given.
+    attempts: BTreeMap<String, u64>,
+    /// Attempts that it has reported, and may still list as running.
+    reported: BTreeSet<String>,
+    /// The answer that is being put together, and the bytes of its payloads.
+    batch: Batch<T>,
+    batch_bytes: usize,
+}
+
+impl<T: Clone> Scheduler<T> {
+    pub(super) fn new(prefix: String) -> Self {
+        Scheduler {
+            prefix,
+            last_number: 0,
+            jobs: BTreeMap::new(),
+            waiting: BTreeMap::new(),
+            turns: VecDeque::new(),
+            runners: BTreeMap::new(),
+        }
+    }
+
+    /// Adds a job, and returns its number.
+    pub(super) fn submit(&mut self, job: Job<T>) -> u64 {
+        self.last_number += 1;
+        let number = self.last_number;
+        self.jobs.insert(number, (job, None));
+        self.enqueue(number);
+        self.dispatch();
+        number
+    }
+
+    /// Removes a job that has not ended, and tells its runner.
+    pub(super) fn cancel(&mut self, number: u64) {
+        let Some((job, attempt)) = self.jobs.remove(&number) else {
+            return;
+        };
+        if let Some(waiting) = self.waiting.get_mut(&job.function) {
+            waiting.remove(&number);
+        }
+        if let Some(id) = attempt
+            && let Some((runner, _)) = self.take_attempt(&id)
+        {
+            runner.batch.0.push(id);
+            self.dispatch();
+        }
+    }
+
+    /// Opens a poll. Its sender is dropped if the poll is outdated or there are too many runners.
+    pub(super) fn poll(&mut self, poll: Poll, now: Instant) -> oneshot::Receiver<Batch<T>> {
+        let (open, answer) = oneshot::channel();
+        let known = self.runners.get(&poll.runner);
+        if known.map_or(self.runners.len() >= RUNNERS_MAX, |known| {
+            known.poll.sequence > poll.sequence
+        }) {
+            return answer;
+        }
+        let before = self.runners.remove(&poll.runner);
+        let before = before.map(|runner| (runner.poll.running, runner.attempts, runner.reported));
+        let (arrived, given, mut reported) = before.unwrap_or_default();
+        let running = BTreeSet::from_iter(&poll.running);
+        let (attempts, absent): (BTreeMap<_, _>, _) =
+            given.into_iter().partition(|(id, _)| running.contains(id));
+        for (id, number) in absent {
+            match arrived.contains(&id) {
+                true => drop(self.jobs.remove(&number)),
+                // The answer to the last poll was lost.
+                false => self.enqueue(number),
+            }
+        }
+        reported.retain(|id| running.contains(id));
+        let unknown = running
+            .into_iter()
+            .filter(|id| !attempts.contains_key(*id) && !reported.contains(*id));
+        let runner = Runner {
+            batch: (unknown.cloned().collect(), Vec::new()),
+            batch_bytes: 0,
+            heard: now,
+            open: Some(open),
+            poll,
+            attempts,
+            reported,
+        };
+        self.runners.insert(runner.poll.runner.clone(), runner);
+        self.dispatch();
+        answer
+    }
+
+    /// Ends an attempt. A repeated or late report is ignored.
+    pub(super) fn report(&mut self, report: Report) {
+        let Some((runner, number)) = self.take_attempt(&report.id) else {
+            return;
+        };
+        runner.reported.insert(report.id.clone());
+        if report.ending == Ending::Busy {
+            // Its next poll tells how much room it has.
+            runner.open = None;
+            self.enqueue(number);
+        } else if let Some((job, _)) = self.jobs.remove(&number) {
+            // The caller may just have left.
+            let _ = job.done.send(report);
+        }
+        self.dispatch();
+    }
+
+    /// Gives up silent runners with their jobs, and forgets functions that have no jobs.
+    pub(super) fn expire(&mut self, now: Instant) {
+        self.runners.retain(|id, runner| {
+            let is_alive = now.duration_since(runner.heard) < LEASE + LEASE_MARGIN;
+            if !is_alive && !runner.attempts.is_empty() {
+                tracing::warn!(runner = id, invocations = runner.attempts.len(), "lost a runner");
+                runner
+                    .attempts
+                    .values()
+                    .for_each(|number| drop(self.jobs.remove(number)));
+            }
+            is_alive
+        });
+        self.waiting.retain(|_, numbers| !numbers.is_empty());
+        self.turns.retain(|function| self.waiting.contains_key(function));
+    }
+
+    /// Checks that a runner has a family of runtimes. The error says what to do.
+    pub(super) fn check_family(&self, family: &str) -> Result<(), String> {
+        if self.runners.values().any(|runner| runner.has(family)) {
+            return Ok(());
+        }
+        Err(match self.advice(family) {
+            Some(advice) => format!("no runner has the runtime {family}: {advice}"),
+            None => format!(
+                "no runner for {family} is connected; start one with `millrace functions run`"
+            ),
+        })
+    }
+
+    /// What to install for a family, if a runner lacks it.
+    pub(super) fn advice(&self, family: &str) -> Option<&String> {
+        self.runners
+            .values()
+            .find_map(|runner| runner.poll.missing.get(family))
+    }
+
+    pub(super) fn is_waiting(&self, number: u64) -> bool {
+        matches!(self.jobs.get(&number), Some((_, None)))
+    }
+
+    pub(super) fn has_waiting(&self, function: &ResourceKey) -> bool {
+        self.waiting
+            .get(function)
+            .is_some_and(|numbers| !numbers.is_empty())
+    }
+
+    /// The numbers of running jobs, waiting jobs and runners.
+    pub(super) fn counts(&self) -> [usize; 3] {
+        let waiting = self.waiting.values().map(BTreeSet::len).sum();
+        [self.jobs.len() - waiting, waiting, self.runners.len()]
+    }
+
+    fn take_attempt(&mut self, id: &str) -> Option<(&mut Runner<T>, u64)> {
+        let mut runners = self.runners.values_mut();
+        runners.find_map(|runner| runner.attempts.remove(id).map(|number| (runner, number)))
+    }
+
+    fn enqueue(&mut self, number: u64) {
+        let Some((job, attempt)) = self.jobs.get_mut(&number) else {
+            return;
+        };
+        *attempt = None;
+        if !self.waiting.contains_key(&job.function) {
+            self.turns.push_back(job.function.clone());
+        }
+        self.waiting
+            .entry(job.function.clone())
+            .or_default()
+            .insert(number);
+    }
+
+    /// Fills the open polls, and answers those that have news.
+    fn dispatch(&mut self) {
+        let mut passed = Vec::new();
+        while self.runners.values().any(Runner::has_room)
+            && let Some(function) = self.turns.pop_front()
+        {
+            match self.assign(&function) {
+                _ if !self.has_waiting(&function) => drop(self.waiting.remove(&function)),
+                Some(()) => self.turns.push_back(function),
+                None => passed.push(function),
+            }
+        }
+        passed
+            .into_iter()
+            .rev()
+            .for_each(|function| self.turns.push_front(function));
+        for runner in self.runners.values_mut() {
+            let has_news = !runner.batch.0.is_empty() || !runner.batch.1.is_empty();
+            if let Some(open) = runner.open.take_if(|_| has_news) {
+                // If the answer is lost, the next poll shows it.
+                let _ = open.send(std::mem::take(&mut runner.batch));
+            }
+        }
+    }
+
+    /// Gives a function's oldest job to a runner, if one can take it.
+    fn assign(&mut self, function: &ResourceKey) -> Option<()> {
+        let waiting = self.waiting.get_mut(function)?;
+        let (job, attempt) = self.jobs.get_mut(waiting.first()?)?;
+        let able = self.runners.values_mut().filter(|runner| {
+            let fits =
+                runner.batch_bytes == 0 || runner.batch_bytes + job.bytes <= PAYLOAD_BYTES_MAX;
+            fits && runner.has_room() && runner.has(&job.family)
+        });
+        let runner = able.min_by_key(|runner| {
+            let load =
+                (runner.attempts.len() * LOAD_STEPS).checked_div(runner.poll.capacity as usize);
+            (
+                load.unwrap_or(LOAD_STEPS),
+                hash(&[&runner.poll.runner, &function.name]),
+            )
+        })?;
+        self.last_number += 1;
+        let id = attempt.insert(format!("{}-{}", self.prefix, self.last_number));
+        runner.attempts.insert(id.clone(), waiting.pop_first()?);
+        runner.batch.1.push((id.clone(), job.contents.clone()));
+        runner.batch_bytes += job.bytes;
+        Some(())
+    }
+}
+
+impl<T> Runner<T> {
+    fn has(&self, family: &str) -> bool {
+        self.poll.runtimes.iter().any(|known| known == family)
+    }
+
+    fn has_room(&self) -> bool {
+        self.open.as_ref().is_some_and(|open| !open.is_closed())
+            && self.attempts.len() < self.poll.capacity.max(1) as usize
+            && self.batch.1.len() < BATCH_MAX
+    }
+}
+
+#[cfg(test)]
+mod tests;

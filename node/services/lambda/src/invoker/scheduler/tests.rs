@@ -1,0 +1,118 @@
+use tokio::sync::oneshot::Receiver;
+use tokio::sync::oneshot::error::TryRecvError;
+
+use super::*;
+
+type Names = Scheduler<&'static str>;
+
+fn submit(scheduler: &mut Names, name: &'static str) -> (u64, Receiver<Report>) {
+    let (done, ended) = oneshot::channel();
+    let function = ResourceKey {
+        name: name.to_owned(),
+        ..ResourceKey::default()
+    };
+    let family = if name == "other" { "nodejs" } else { "python" }.to_owned();
+    (
+        scheduler.submit(Job {
+            function,
+            family,
+            bytes: 1,
+            contents: name,
+            done,
+        }),
+        ended,
+    )
+}
+
+fn poll(
+    scheduler: &mut Names,
+    runner: &str,
+    sequence: u64,
+    running: &[&str],
+) -> Receiver<Batch<&'static str>> {
+    let poll = Poll {
+        runner: runner.to_owned(),
+        sequence,
+        runtimes: vec!["python".to_owned()],
+        capacity: 4,
+        running: running.iter().map(|id| id.to_string()).collect(),
+        ..Poll::default()
+    };
+    scheduler.poll(poll, Instant::now())
+}
+
+fn first_id(mut answer: Receiver<Batch<&str>>) -> String {
+    answer.try_recv().unwrap().1.remove(0).0
+}
+
+fn report(scheduler: &mut Names, id: &str, ending: Ending) {
+    let (coordinator, payload, duration_us, log_tail) = Default::default();
+    scheduler.report(Report {
+        id: id.to_owned(),
+        ending,
+        coordinator,
+        payload,
+        duration_us,
+        log_tail,
+    });
+}
+
+#[test]
+fn functions_take_turns_within_the_capacity_and_the_runtimes() {
+    let s = &mut Names::new(String::new());
+    let _jobs = ["other", "a", "a", "a", "a", "b", "c"].map(|name| submit(s, name));
+    let (_, started) = poll(s, "r", 1, &[]).try_recv().unwrap();
+    assert_eq!(
+        Vec::from_iter(started.iter().map(|job| job.1)),
+        ["a", "b", "c", "a"]
+    );
+    assert_eq!(s.counts(), [4, 3, 1]);
+}
+
+#[test]
+fn a_job_is_handed_out_again_only_if_it_never_started() {
+    let s = &mut Names::new(String::new());
+    let (_, mut ended) = submit(s, "a");
+    let lost = first_id(poll(s, "r", 1, &[]));
+    let busy = first_id(poll(s, "r", 2, &[]));
+    assert_eq!(poll(s, "r", 1, &[]).try_recv(), Err(TryRecvError::Closed));
+    report(s, &lost, Ending::Succeeded);
+    report(s, &busy, Ending::Busy);
+    let started = first_id(poll(s, "r", 3, &[]));
+    assert_eq!(poll(s, "r", 4, &[&started]).try_recv(), Err(TryRecvError::Empty));
+    assert_eq!(ended.try_recv().unwrap_err(), TryRecvError::Empty);
+    assert_eq!(poll(s, "r", 5, &[]).try_recv(), Err(TryRecvError::Empty));
+    assert_eq!(ended.try_recv().unwrap_err(), TryRecvError::Closed);
+}
+
+#[test]
+fn a_cancelled_job_is_cancelled_until_its_runner_knows() {
+    let s = &mut Names::new(String::new());
+    let (number, _) = submit(s, "a");
+    let id = first_id(poll(s, "r", 1, &[]));
+    let mut open = poll(s, "r", 2, &[&id]);
+    s.cancel(number);
+    assert_eq!(open.try_recv().unwrap().0, [&*id]);
+    assert_eq!(poll(s, "r", 3, &[&id]).try_recv().unwrap().0, [id]);
+}
+
+#[test]
+fn a_function_returns_to_its_runner_until_that_is_silent() {
+    let s = &mut Names::new(String::new());
+    let mut chosen = BTreeSet::new();
+    for sequence in 0..10 {
+        let polls = ["p", "q", "r"].map(|runner| (runner, poll(s, runner, sequence, &[])));
+        submit(s, "a");
+        let (runner, answer) = polls.into_iter().find(|(_, answer)| !answer.is_empty()).unwrap();
+        report(s, &first_id(answer), Ending::Succeeded);
+        chosen.insert(runner);
+    }
+    assert_eq!(chosen.len(), 1);
+    let ((_, mut ended), sent) = (submit(s, "a"), Instant::now());
+    first_id(poll(s, "r", 10, &[]));
+    s.expire(sent + LEASE);
+    assert_eq!(ended.try_recv().unwrap_err(), TryRecvError::Empty);
+    s.expire(Instant::now() + LEASE + LEASE_MARGIN);
+    assert_eq!(ended.try_recv().unwrap_err(), TryRecvError::Closed);
+    assert_eq!(s.counts(), [0, 0, 0]);
+}

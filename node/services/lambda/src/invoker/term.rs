@@ -1,0 +1,299 @@
+//! The invocations of one coordinator, for as long as this node leads its partition.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_lambda::runner::{
+    Code, Credentials, Ending, Environment, Invocation, PAYLOAD_BYTES_MAX, POLL_WAIT, Poll, Report,
+    Work, family,
+};
+use api_wire::foreign::excerpt;
+use node_core::service::Backend;
+use parking_lot::Mutex;
+use raft::command::catalog::ResourceKey;
+use raft::group::Group;
+use tokio::sync::oneshot;
+use tokio::time::{Instant, sleep, timeout};
+use tokio_util::sync::CancellationToken;
+
+use super::call::{Call, LIMIT_EXCEEDED, Outcome, Ran};
+use super::concurrency::Concurrency;
+use super::scheduler::{Job, Scheduler};
+use super::urls::Urls;
+use super::{START_MAX, START_WAIT};
+use crate::PRINCIPAL;
+use crate::function::{self, FunctionName, Resolved};
+use crate::meters::CONCURRENT_EXECUTIONS;
+
+/// The interval of checks that no event announces.
+const TICK: Duration = Duration::from_secs(1);
+/// The lifetime of a process's credentials.
+const SESSION: Duration = Duration::from_secs(12 * 60 * 60);
+
+type Jobs = Mutex<Scheduler<Arc<(Call, Resolved)>>>;
+
+pub(crate) struct Term {
+    backend: Backend,
+    urls: Urls,
+    group: Arc<Group>,
+    /// Raft's term.
+    pub(crate) number: u64,
+    pub(crate) began: Instant,
+    pub(crate) ended: CancellationToken,
+    pub(super) concurrency: Concurrency,
+    pub(super) jobs: Jobs,
+}
+
+/// Cancels a job when its caller leaves.
+struct Submitted<'a>(&'a Jobs, u64);
+
+impl Drop for Submitted<'_> {
+    fn drop(&mut self) {
+        self.0.lock().cancel(self.1);
+    }
+}
+
+impl Term {
+    pub(super) fn new(backend: &Backend, urls: Urls, group: Arc<Group>) -> Term {
+        Term {
+            backend: backend.clone(),
+            urls,
+            number: group.leadership().term,
+            group,
+            began: Instant::now(),
+            ended: CancellationToken::new(),
+            concurrency: Concurrency::default(),
+            jobs: Mutex::new(Scheduler::new(format!("{:016x}", backend.env.random.next_u64()))),
+        }
+    }
+
+    /// Whether no other node can be the coordinator now. Nothing starts without that.
+    pub(super) fn holds(&self) -> bool {
+        !self.ended.is_cancelled()
+            && self.group.leads_with_lease()
+            && self.group.leadership().term == self.number
+    }
+
+    /// Watches the runners. Returns when this node is deposed, or has no lease at two checks in a
+    /// row.
+    pub(crate) async fn watch(&self) {
+        let mut had_lease = true;
+        loop {
+            let (seen, has_lease) = (self.group.leadership(), self.holds());
+            if !seen.leads || seen.term != self.number || !(has_lease || had_lease) {
+                return;
+            }
+            had_lease = has_lease;
+            self.jobs.lock().expire(Instant::now());
+            let _ = timeout(TICK, self.group.leadership_changed(seen)).await;
+        }
+    }
+
+    /// Waits until an invocation would not be throttled or queue behind another of its function.
+    /// After [`START_WAIT`] it returns the obstacle.
+    pub(crate) async fn ready(&self, name: &FunctionName) -> Result<(), Outcome> {
+        let began = Instant::now();
+        loop {
+            let changes = self.concurrency.watch(&name.key);
+            let checked = self.check_ready(name);
+            if checked.is_ok() || began.elapsed() >= START_WAIT {
+                return checked;
+            }
+            match changes {
+                Some(mut changes) => drop(timeout(TICK, changes.changed()).await),
+                None => sleep(TICK).await,
+            }
+        }
+    }
+
+    fn check_ready(&self, name: &FunctionName) -> Result<(), Outcome> {
+        let found = function::resolve(&self.backend, name).ok_or(Outcome::Missing)?;
+        self.concurrency.check(
+            &name.key,
+            found.function.reserved_concurrency,
+            PAYLOAD_BYTES_MAX,
+        )?;
+        let is_full = match self.urls.find(name) {
+            Some(_) => self.urls.is_full(name),
+            None => {
+                let jobs = self.jobs.lock();
+                jobs.check_family(family(&found.version.config.runtime))
+                    .map_err(Outcome::NotRun)?;
+                jobs.has_waiting(&name.key)
+            }
+        };
+        match is_full {
+            true => Err(Outcome::Throttled(LIMIT_EXCEEDED.to_owned())),
+            false => self.check_role(&found),
+        }
+    }
+
+    fn check_role(&self, found: &Resolved) -> Result<(), Outcome> {
+        let Backend {
+            access, catalog, ..
+        } = &self.backend;
+        let (arn, role) = (found.name.unqualified_arn(), &found.version.config.role);
+        match node_iam::service_session(access, catalog, PRINCIPAL, &arn, role) {
+            Some(_) => Ok(()),
+            None => Err(Outcome::NotRun(format!(
+                "{role} is missing or does not trust {PRINCIPAL}"
+            ))),
+        }
+    }
+
+    /// Runs a function once.
+    pub(super) async fn invoke(&self, call: Call) -> Outcome {
+        match self.ended.run_until_cancelled(self.run(call)).await {
+            Some(Ok(outcome) | Err(outcome)) => outcome,
+            None => Outcome::Lost("its coordinator moved to another node".to_owned()),
+        }
+    }
+
+    async fn run(&self, call: Call) -> Result<Outcome, Outcome> {
+        let found = function::resolve(&self.backend, &call.function).ok_or(Outcome::Missing)?;
+        let (key, version, bytes) = (&found.name.key, &found.version, call.payload.len());
+        let _slot = self
+            .concurrency
+            .admit(key, found.function.reserved_concurrency, bytes)?;
+        self.check_role(&found)?;
+        let limit = Duration::from_secs(version.config.timeout_seconds.into());
+        if let Some(url) = self.urls.find(&call.function) {
+            self.note_start(key);
+            return Ok(self.urls.invoke(url, call, &version.name, limit).await);
+        }
+        let ((done, ended), family) = (oneshot::channel(), family(&version.config.runtime));
+        let job = Job {
+            function: key.clone(),
+            family: family.to_owned(),
+            bytes,
+            contents: Arc::new((call, found.clone())),
+            done,
+        };
+        let job = Submitted(&self.jobs, self.jobs.lock().submit(job));
+        let report = tokio::select! {
+            // A result counts even if it is late.
+            biased;
+            report = ended => report.map_err(|_| Outcome::Lost("its runner stopped".to_owned()))?,
+            outcome = self.overdue(job.1, family, limit) => return Err(outcome),
+        };
+        let ran = Ran {
+            payload: report.payload,
+            version: version.name.clone(),
+            log_tail: report.log_tail,
+            duration_us: report.duration_us,
+        };
+        Ok(match report.ending {
+            Ending::Succeeded => Outcome::Succeeded(ran),
+            Ending::Failed => Outcome::Failed(ran),
+            Ending::Busy | Ending::Lost => {
+                Outcome::Lost(excerpt(&String::from_utf8_lossy(&ran.payload)))
+            }
+        })
+    }
+
+    /// Returns when a job has waited too long for a runner or for its report.
+    async fn overdue(&self, job: u64, family: &str, limit: Duration) -> Outcome {
+        let began = Instant::now();
+        while began.elapsed() < START_MAX + limit {
+            sleep(POLL_WAIT).await;
+            let (mut jobs, is_late) = (self.jobs.lock(), began.elapsed() >= START_WAIT);
+            let outcome = match jobs.check_family(family) {
+                _ if !jobs.is_waiting(job) => continue,
+                Err(reason) if is_late || jobs.advice(family).is_some() => Outcome::NotRun(reason),
+                Ok(()) if is_late => Outcome::Throttled(LIMIT_EXCEEDED.to_owned()),
+                _ => continue,
+            };
+            // Under the same lock, or a runner could still get it.
+            jobs.cancel(job);
+            return outcome;
+        }
+        Outcome::Lost("its runner reported no result".to_owned())
+    }
+
+    /// Answers a runner's poll. `None` if this node may no longer be the coordinator.
+    pub(super) async fn poll(&self, poll: Poll) -> Option<Work> {
+        let answer = self.jobs.lock().poll(poll, Instant::now());
+        let batch = self.ended.run_until_cancelled(timeout(POLL_WAIT, answer)).await?;
+        let (cancel, jobs) = batch.ok().and_then(Result::ok).unwrap_or_default();
+        let invocations = jobs
+            .into_iter()
+            .filter_map(|(id, job)| self.invocation(id, &job.0, &job.1));
+        self.holds().then(|| Work {
+            cancel,
+            invocations: invocations.collect(),
+        })
+    }
+
+    fn invocation(&self, id: String, call: &Call, found: &Resolved) -> Option<Invocation> {
+        let Some(environment) = environment(&self.backend, found) else {
+            self.jobs.lock().report(Report {
+                id,
+                ending: Ending::Lost,
+                payload: "no credentials could be issued for its role".into(),
+                coordinator: 0,
+                duration_us: 0,
+                log_tail: String::new(),
+            });
+            return None;
+        };
+        self.note_start(&call.function.key);
+        Some(Invocation {
+            id,
+            request_id: call.request_id.clone(),
+            invoked_arn: call.function.arn(),
+            client_context: call.client_context.clone(),
+            trace: call.trace.clone(),
+            wants_tail: call.wants_tail,
+            payload: call.payload.clone(),
+            environment,
+        })
+    }
+
+    fn note_start(&self, function: &ResourceKey) {
+        let calls = self.concurrency.started(function) as u64;
+        self.backend
+            .meters
+            .record(Some(function), |events| events.add(CONCURRENT_EXECUTIONS, calls));
+    }
+}
+
+fn environment(backend: &Backend, found: &Resolved) -> Option<Environment> {
+    let (key, version, config) = (&found.name.key, &found.version, &found.version.config);
+    let session = node_iam::ServiceSession {
+        account: &key.account,
+        role_arn: &config.role,
+        name: &key.name,
+        keys: vec![(
+            "lambda:SourceFunctionArn".to_owned(),
+            found.name.unqualified_arn(),
+        )],
+        lifetime: SESSION + START_MAX,
+    };
+    let (issued, role_id) = session.issue(backend)?;
+    Some(Environment {
+        // Sessions end with their role, so a new role of the same name needs new processes.
+        id: format!("{} {} {role_id}", found.version_arn(), version.revision),
+        account: key.account.clone(),
+        region: key.region.clone(),
+        name: key.name.clone(),
+        version: version.name.clone(),
+        runtime: config.runtime.clone(),
+        handler: config.handler.clone(),
+        timeout_seconds: config.timeout_seconds,
+        memory_mb: config.memory_mb,
+        variables: config.environment.clone(),
+        log_group: found.log_group(),
+        code: Code {
+            id: format!("{} {}", found.name.unqualified_arn(), version.code.id),
+            sha256: version.code.sha256.clone(),
+            bytes: version.code.bytes,
+        },
+        role: config.role.clone(),
+        credentials: Credentials {
+            access_key_id: issued.access_key_id,
+            secret: issued.secret,
+            token: issued.token,
+            valid_seconds: SESSION.as_secs(),
+        },
+    })
+}

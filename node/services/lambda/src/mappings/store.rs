@@ -1,0 +1,129 @@
+//! The replicated state of mappings, as JSON in items of the coordinators' partitions.
+//!
+//! A mapping has one item for its status and one for each shard. A write names the version that it
+//! replaces, so a deposed coordinator cannot overwrite its successor's progress.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use api_wire::error::{ApiError, service_unavailable};
+use api_wire::types::MessageId;
+use bytes::Bytes;
+use node_core::service::Backend;
+use raft::command::catalog::{ResourceKey, ResourceType};
+use raft::command::items::{ItemsAnswer, ItemsOp, PutItem, ReadItems, RemoveItem};
+use raft::machine::catalog::Catalog;
+use raft::types::GroupId;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use tokio::time::sleep;
+
+use crate::partitions;
+
+/// A key is this byte, 7 bytes of the mapping's UUID, and the group of a shard.
+const KEY_PREFIX: u8 = b'm';
+/// Takes the place of the group in the key of a status.
+pub(super) const NO_SHARD: u64 = 0;
+const SWEEP_INTERVAL: Duration = Duration::from_secs(60);
+
+/// An item, as it was last read or written.
+pub(super) struct Stored<T> {
+    /// `None` if there is no item.
+    pub(super) value: Option<T>,
+    group: GroupId,
+    key: Bytes,
+    version: u64,
+}
+
+impl<T: Clone + PartialEq + Serialize + DeserializeOwned> Stored<T> {
+    pub(super) async fn read(backend: &Backend, uuid: &str, shard: u64) -> Result<Self, ApiError> {
+        let group = partitions::group_of(backend, uuid).ok_or_else(service_unavailable)?;
+        let key = Bytes::from([owner(uuid), shard.to_be_bytes()].concat());
+        let read = ItemsOp::Read(ReadItems {
+            key: key.clone(),
+            ..ReadItems::default()
+        });
+        let Ok(ItemsAnswer::Found(found)) = backend.internal().items(group, read).await else {
+            return Err(service_unavailable());
+        };
+        let item = found.items.first();
+        let value = item.map(|item| serde_json::from_slice(&item.value));
+        Ok(Stored {
+            value: value.transpose().map_err(|_| service_unavailable())?,
+            group,
+            key,
+            version: item.map_or(0, |item| item.version),
+        })
+    }
+
+    /// Stores a value, unless it is there already. Returns false if another writer came first.
+    pub(super) async fn write(&mut self, backend: &Backend, value: &T) -> Result<bool, ApiError> {
+        if self.value.as_ref() == Some(value) {
+            return Ok(true);
+        }
+        let json = Bytes::from(serde_json::to_vec(value).map_err(|_| service_unavailable())?);
+        let put = ItemsOp::Put(PutItem {
+            key: self.key.clone(),
+            alias: Bytes::new(),
+            value: json.clone(),
+            version: self.version,
+        });
+        let item = match backend.internal().items(self.group, put).await {
+            Ok(ItemsAnswer::Written(item)) => Some(item),
+            // A retry conflicts with its own first attempt.
+            Ok(ItemsAnswer::Conflict(other)) => other.item.filter(|item| item.value == json),
+            _ => return Err(service_unavailable()),
+        };
+        if let Some(item) = &item {
+            (self.value, self.version) = (Some(value.clone()), item.version);
+        }
+        Ok(item.is_some())
+    }
+}
+
+/// Keeps removing the items of deleted mappings and shards from a partition that this node leads.
+pub(crate) async fn sweep(backend: &Backend, group: GroupId) {
+    loop {
+        sleep(SWEEP_INTERVAL).await;
+        let items = backend.groups.get(group).and_then(|group| {
+            group
+                .replica()
+                .read(|machine| Some(machine.as_items()?.with_prefix(&[KEY_PREFIX])))
+        });
+        let keys: Vec<Bytes> = items.into_iter().flatten().map(|item| item.key).collect();
+        // The catalog must be newer than the keys, or a new mapping would look deleted.
+        if keys.is_empty() || backend.catalog.catch_up(SWEEP_INTERVAL).await.is_err() {
+            continue;
+        }
+        for key in backend.catalog.read(|catalog| orphans(catalog, &keys)) {
+            let remove = ItemsOp::Remove(RemoveItem { key });
+            if backend.internal().items(group, remove).await.is_err() {
+                break;
+            }
+        }
+    }
+}
+
+fn orphans(catalog: &Catalog, keys: &[Bytes]) -> Vec<Bytes> {
+    let first = ResourceKey::default().with_type(ResourceType::EventSourceMapping);
+    let owners: BTreeSet<[u8; 8]> = catalog
+        .resources_from(&first)
+        .filter_map(|record| record.key.as_ref())
+        .take_while(|key| key.resource_type == first.resource_type)
+        .map(|key| owner(&key.name))
+        .collect();
+    let is_orphan = |key: &&Bytes| {
+        let shard = key.last_chunk().copied().map_or(NO_SHARD, u64::from_be_bytes);
+        !owners.contains(&key[..8])
+            || (shard != NO_SHARD && catalog.group(GroupId(shard)).is_none())
+    };
+    keys.iter().filter(is_orphan).cloned().collect()
+}
+
+/// The first half of a mapping's keys.
+fn owner(uuid: &str) -> [u8; 8] {
+    let random = MessageId::parse(uuid).map_or(0, |id| u128::from_be_bytes(id.0));
+    let mut owner = (random as u64).to_be_bytes();
+    owner[0] = KEY_PREFIX;
+    owner
+}

@@ -1,0 +1,339 @@
+//! Hands a batch to the function or to the failure destination, in AWS's formats.
+
+use std::collections::BTreeMap;
+
+use api_kinesis::{SequenceNumber, ShardId};
+use api_lambda::batch_response::failed_items;
+use api_wire::timestamp::utc;
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use bytes::Bytes;
+use node_core::workers::frame::Budget;
+use raft::command::catalog::ShardRecord;
+use raft::command::shard::Record;
+use serde::Deserialize;
+use serde_json::json;
+use serde_json::value::RawValue;
+
+use super::round::{Attempt, Batch, Condition, Entry, Failure, Rules, Window};
+use super::source;
+use crate::destinations::{self, Role};
+use crate::function::{self, FunctionName};
+use crate::invoker::{Call, Outcome};
+use crate::mappings::filters::Filters;
+use crate::mappings::record::{Mapping, StreamSettings};
+use crate::mappings::status::Reporter;
+use crate::meters::ITERATOR_AGE;
+use crate::task::Task;
+
+const SECONDS: &str = "%Y-%m-%dT%H:%M:%SZ";
+const MILLIS: &str = "%Y-%m-%dT%H:%M:%S%.3fZ";
+
+/// The JSON of records, by index.
+pub(super) type Payloads = BTreeMap<u64, String>;
+
+/// A running mapping. All its shards share this.
+pub(super) struct Consumer<'a> {
+    pub(super) task: &'a Task,
+    pub(super) mapping: &'a Mapping,
+    pub(super) settings: &'a StreamSettings,
+    pub(super) function: FunctionName,
+    pub(super) filters: Filters,
+    pub(super) budget: Budget,
+    pub(super) status: Reporter,
+}
+
+impl Consumer<'_> {
+    pub(super) fn rules(&self) -> Rules {
+        let millis = |seconds: u32| u64::from(seconds) * 1_000;
+        Rules {
+            batch_size: self.mapping.batch_size as usize,
+            lanes: self.settings.parallelization_factor as usize,
+            batching_ms: millis(self.mapping.batching_window_seconds),
+            tumbling_ms: millis(self.settings.tumbling_window_seconds),
+            bisects: self.settings.bisects,
+            retries_max: self.settings.retries_max,
+            age_ms_max: self.settings.record_age_seconds_max.map(millis),
+        }
+    }
+
+    /// Checks that the function's role may read records, and decrypts them.
+    pub(super) async fn open<'a>(
+        &'a self,
+        shard: &'a ShardRecord,
+        records: &mut [Record],
+    ) -> Result<Encoder<'a>, String> {
+        let (backend, role_arn) = (&self.task.backend, self.role_arn()?);
+        let session = source::authorize(backend, &self.mapping.source_arn, self.role(&role_arn))?;
+        let mut opener = backend.sealer.opener(None, Some(&session));
+        for record in records {
+            if record.is_envelope {
+                opener
+                    .open(&mut record.data)
+                    .await
+                    .map_err(|error| error.to_string())?;
+            }
+        }
+        let common = json!({
+            "eventSource": "aws:kinesis",
+            "eventVersion": "1.0",
+            "eventName": "aws:kinesis:record",
+            "invokeIdentityArn": role_arn,
+            "awsRegion": self.mapping.region,
+            "eventSourceARN": self.mapping.source_arn,
+        });
+        Ok(Encoder {
+            shard,
+            filters: &self.filters,
+            common: members(&common),
+        })
+    }
+
+    fn role_arn(&self) -> Result<String, String> {
+        let function = function::resolve(&self.task.backend, &self.function);
+        Ok(function
+            .ok_or_else(|| Outcome::Missing.to_string())?
+            .version
+            .config
+            .role
+            .clone())
+    }
+
+    fn role<'a>(&'a self, role_arn: &'a str) -> Role<'a> {
+        Role {
+            function_arn: &self.mapping.function_arn,
+            role_arn,
+        }
+    }
+}
+
+/// Writes a shard's records as a function sees them.
+pub(super) struct Encoder<'a> {
+    shard: &'a ShardRecord,
+    filters: &'a Filters,
+    /// The members that all records share.
+    common: String,
+}
+
+impl Encoder<'_> {
+    /// `None` if the record matches no filter.
+    pub(super) fn encode(&self, record: &Record) -> Option<String> {
+        let number = sequence_number(self.shard, &entry(record));
+        let kinesis = json!({
+            "kinesisSchemaVersion": "1.0",
+            "partitionKey": record.partition_key,
+            "sequenceNumber": number,
+            "data": STANDARD.encode(&record.data),
+            "approximateArrivalTimestamp": record.arrived_ms as f64 / 1_000.0,
+        });
+        let (shard, common) = (ShardId(self.shard.number), &self.common);
+        (self.filters.is_empty() || self.filters.matches(&kinesis, "data", &record.data))
+            .then(|| format!(r#"{{"kinesis":{kinesis},"eventID":"{shard}:{number}",{common}}}"#))
+    }
+}
+
+/// What the concurrent attempts of one shard share.
+pub(super) struct Delivery<'a> {
+    pub(super) consumer: &'a Consumer<'a>,
+    pub(super) shard: &'a ShardRecord,
+    pub(super) payloads: &'a Payloads,
+    pub(super) window: Option<&'a Window>,
+    pub(super) now_ms: u64,
+}
+
+impl Delivery<'_> {
+    pub(super) async fn attempt(&self, batch: &Batch) -> Attempt {
+        let attempt = match batch.condition {
+            Some(condition) => self.discard(batch, condition).await,
+            None => self.invoke(batch).await,
+        };
+        attempt.unwrap_or_else(|problem| {
+            self.consumer.status.failed(problem);
+            Attempt::Deferred
+        })
+    }
+
+    async fn invoke(&self, batch: &Batch) -> Result<Attempt, String> {
+        let Consumer {
+            task,
+            function,
+            status,
+            ..
+        } = self.consumer;
+        if let Some(last) = batch.entries.last() {
+            let age_ms = self.now_ms.saturating_sub(last.arrived_ms);
+            task.backend
+                .meters
+                .record(Some(&function.key), |events| events.add(ITERATOR_AGE, age_ms));
+        }
+        let call = Call::new(&task.backend, function.clone(), self.event(batch).into());
+        let request_id = call.request_id.clone();
+        let outcome = task.invoke(call).await;
+        let (ran, response) = match &outcome {
+            Outcome::Succeeded(ran) => (ran, self.parse(batch, &ran.payload)),
+            Outcome::Failed(ran) => (ran, Err(outcome.to_string())),
+            _ => return Err(outcome.to_string()),
+        };
+        let (succeeded, state, problem) = match response {
+            Ok((None, state)) => {
+                status.succeeded();
+                return Ok(Attempt::Settled { state });
+            }
+            Ok((Some(first), state)) => {
+                (first, state, "The function reported failed records.".into())
+            }
+            Err(problem) => (0, None, problem),
+        };
+        status.failed(problem);
+        let failure = Failure {
+            succeeded,
+            request_id,
+            version: ran.version.clone(),
+            is_function_error: matches!(outcome, Outcome::Failed(_)),
+        };
+        Ok(Attempt::Failed { failure, state })
+    }
+
+    /// The first failed record and the window's state in a function's response.
+    fn parse(
+        &self,
+        batch: &Batch,
+        response: &[u8],
+    ) -> Result<(Option<usize>, Option<String>), String> {
+        #[derive(Deserialize)]
+        struct WithState {
+            state: Box<RawValue>,
+        }
+        let (mut first_failed, mut state) = (None, None);
+        if self.consumer.mapping.reports_item_failures {
+            let numbers = Vec::from_iter(
+                batch
+                    .entries
+                    .iter()
+                    .map(|entry| sequence_number(self.shard, entry)),
+            );
+            let failed =
+                failed_items(response, &Vec::from_iter(numbers.iter().map(String::as_str)));
+            first_failed = failed.map_err(|error| error.to_string())?.pop_first();
+        }
+        if self.window.is_some() && !batch.entries.is_empty() {
+            let parsed = serde_json::from_slice::<WithState>(response);
+            state = Some(
+                parsed
+                    .map_err(|_| "The function's response has no state.")?
+                    .state
+                    .to_string(),
+            );
+        }
+        Ok((first_failed, state))
+    }
+
+    fn event(&self, batch: &Batch) -> String {
+        let records = batch
+            .entries
+            .iter()
+            .filter_map(|entry| self.payloads.get(&entry.index));
+        let records = Vec::from_iter(records.map(String::as_str)).join(",");
+        let Some(window) = self.window else {
+            return format!(r#"{{"Records":[{records}]}}"#);
+        };
+        let rest = members(&json!({
+            "window": {"start": time(window.start_ms, SECONDS), "end": time(window.end_ms, SECONDS)},
+            "shardId": ShardId(self.shard.number).to_string(),
+            "eventSourceARN": self.consumer.mapping.source_arn,
+            "isFinalInvokeForWindow": batch.entries.is_empty(),
+            "isWindowTerminatedEarly": window.is_too_large(),
+        }));
+        format!(r#"{{"Records":[{records}],"state":{},{rest}}}"#, window.state)
+    }
+
+    /// Sends the batch's failure record, if the mapping has a destination.
+    async fn discard(&self, batch: &Batch, condition: Condition) -> Result<Attempt, String> {
+        let Consumer {
+            task,
+            mapping,
+            settings,
+            function,
+            status,
+            ..
+        } = self.consumer;
+        let (shard, size) = (ShardId(self.shard.number).to_string(), batch.entries.len());
+        if condition != Condition::RetryAttemptsExhausted {
+            status.failed(format!("{condition:?}: gave up {size} records of {shard}."));
+        }
+        let (Some(to), Some(first), Some(last)) =
+            (&settings.on_failure, batch.entries.first(), batch.entries.last())
+        else {
+            return Ok(Attempt::Settled { state: None });
+        };
+        let id = Call::new(&task.backend, function.clone(), Bytes::new()).request_id;
+        let failure = batch.last_failure.as_ref();
+        let mut body = json!({
+            "requestContext": {
+                "requestId": failure.map_or(&id, |failure| &failure.request_id),
+                "functionArn": mapping.function_arn,
+                "condition": condition,
+                "approximateInvokeCount": batch.failures,
+            },
+            "version": "1.0",
+            "timestamp": time(self.now_ms, MILLIS),
+            "KinesisBatchInfo": {
+                "shardId": shard,
+                "startSequenceNumber": sequence_number(self.shard, first),
+                "endSequenceNumber": sequence_number(self.shard, last),
+                "approximateArrivalOfFirstRecord": time(first.arrived_ms, MILLIS),
+                "approximateArrivalOfLastRecord": time(last.arrived_ms, MILLIS),
+                "batchSize": size,
+                "streamArn": mapping.source_arn,
+            },
+        });
+        if let (Some(failure), Condition::RetryAttemptsExhausted) = (failure, condition) {
+            body["responseContext"] = json!({
+                "statusCode": 200,
+                "executedVersion": failure.version,
+                "functionError": failure.is_function_error.then_some("Unhandled"),
+            });
+        }
+        if to.split(':').nth(2) == Some("s3") {
+            body["payload"] = self.event(batch).into();
+        }
+        let date = time(self.now_ms, "%Y/%m/%d/%Y-%m-%dT%H.%M.%S");
+        let record = destinations::Record {
+            body: &body.to_string(),
+            object_key: &format!("aws/lambda/{}/{shard}/{date}-{id}", mapping.uuid),
+            ..destinations::Record::default()
+        };
+        let role_arn = self.consumer.role_arn()?;
+        let sent =
+            destinations::send(&task.lambda, self.consumer.role(&role_arn), to, record).await;
+        sent.map_err(|error| format!("Cannot send to the failure destination: {error}"))?;
+        Ok(Attempt::Settled { state: None })
+    }
+}
+
+pub(super) fn entry(record: &Record) -> Entry {
+    Entry {
+        index: record.index,
+        arrived_ms: record.arrived_ms,
+    }
+}
+
+fn sequence_number(shard: &ShardRecord, entry: &Entry) -> String {
+    let number = SequenceNumber {
+        born_seconds: shard.born_seconds,
+        index: entry.index,
+        arrived_seconds: entry.arrived_ms / 1_000,
+        shard: shard.number,
+    };
+    number.to_string()
+}
+
+fn time(millis: u64, format: &str) -> String {
+    utc(millis).format(format).to_string()
+}
+
+/// The JSON of an object without its braces.
+fn members(object: &serde_json::Value) -> String {
+    let json = object.to_string();
+    json[1..json.len() - 1].to_owned()
+}

@@ -1,0 +1,289 @@
+//! Processes one shard: it reads records, runs each round, and stores the position.
+//!
+//! A reader holds payloads only while it works on them. It drops them when it waits for records
+//! or for a retry, and reads them again. So a failing function keeps no memory from others.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use api_kinesis::ShardId;
+use futures::future::join_all;
+use node_core::routing::catalog::Partition;
+use node_core::workers::frame::Held;
+use raft::command::catalog::ShardRecord;
+use raft::command::shard::{ReadRecords, Records};
+use raft::env::Backoff;
+use raft::types::GroupId;
+use tokio::time::{Instant, sleep};
+
+use super::delivery::{Consumer, Delivery, Payloads, entry};
+use super::round::{Position, ROUND_BYTES_MAX, Reached, Round};
+use super::source;
+use crate::mappings::record::Start;
+use crate::mappings::store::Stored;
+
+/// An idle shard costs one read in this time.
+const POLL_WAIT: Duration = Duration::from_secs(20);
+const RETRY: Backoff = Backoff::new(Duration::from_millis(100), Duration::from_secs(10));
+/// This much data fills a round, in Base64.
+const READ_BYTES: usize = ROUND_BYTES_MAX / 4 * 3;
+const READ_RECORDS_MAX: u64 = 10_000;
+/// A payload is in memory as a record and as part of an event.
+const COPIES: usize = 2;
+
+/// Returns the shard's group once the shard is finished or gone.
+pub(super) async fn run(consumer: &Consumer<'_>, shard: ShardRecord) -> u64 {
+    let mut reader = Reader {
+        consumer,
+        shard: &shard,
+        reached: Reached::Tip,
+        time: (0, Instant::now()),
+        pause: Duration::ZERO,
+    };
+    while reader.resume().await.is_none() && reader.back_off().await.is_some() {}
+    consumer.status.lag(shard.group, 0);
+    shard.group
+}
+
+/// Its methods return `None` if the shard is gone, or if the stored position must be read again.
+struct Reader<'a> {
+    consumer: &'a Consumer<'a>,
+    shard: &'a ShardRecord,
+    reached: Reached,
+    /// The shard's time at the last read.
+    time: (u64, Instant),
+    pause: Duration,
+}
+
+/// Payloads, and their shares of the mapping's and the node's budget.
+struct Loaded {
+    payloads: Payloads,
+    held: [Held; 2],
+}
+
+impl Reader<'_> {
+    /// Continues from the stored position to the shard's end.
+    async fn resume(&mut self) -> Option<()> {
+        let Consumer { task, mapping, .. } = self.consumer;
+        let mut stored = Stored::read(&task.backend, &mapping.uuid, self.shard.group)
+            .await
+            .ok()?;
+        let start = Position {
+            next: self
+                .consumer
+                .settings
+                .start_indexes
+                .get(&self.shard.group)
+                .copied()
+                .unwrap_or(0),
+            ..Position::default()
+        };
+        let mut position = stored.value.get_or_insert(start).clone();
+        if !position.is_finished {
+            // Windows need the shard's time.
+            self.read(0, 0, Duration::ZERO).await.ok()?;
+            self.report_lag(None);
+        }
+        while !position.is_finished {
+            let mut round = Round::new(self.consumer.rules(), position);
+            let mut loaded = self.fill(&mut round).await?;
+            while !round.is_settled() {
+                let pauses = self.attempt(&mut round, loaded.take()).await;
+                self.store(&mut stored, &round).await?;
+                match pauses {
+                    true => self.back_off().await?,
+                    false => self.pause = Duration::ZERO,
+                }
+            }
+            self.store(&mut stored, &round).await?;
+            if self.reached != Reached::Middle {
+                self.report_lag(None);
+            }
+            position = round.end;
+        }
+        Some(())
+    }
+
+    /// Reads until the round starts. Returns its payloads if the last read had them all.
+    async fn fill(&mut self, round: &mut Round) -> Option<Option<Loaded>> {
+        loop {
+            match self.read_into(round).await {
+                Ok(loaded) if round.start(self.reached, self.time.0) => {
+                    let oldest = round.oldest().map(|entry| entry.index);
+                    let has_all =
+                        |loaded: &Loaded| loaded.payloads.keys().next() == oldest.as_ref();
+                    return Some(loaded.filter(|loaded| oldest.is_some() && has_all(loaded)));
+                }
+                Ok(_) => {}
+                Err(problem) => {
+                    self.consumer.status.failed(problem);
+                    // A read at the tip reserves no memory, and measures the lag.
+                    self.reached = Reached::Tip;
+                    self.back_off().await?;
+                }
+            }
+        }
+    }
+
+    async fn read_into(&mut self, round: &mut Round) -> Result<Option<Loaded>, String> {
+        let from = round.end.next;
+        if self.reached != Reached::Middle {
+            let left = round.due_ms().map(|due_ms| due_ms.saturating_sub(self.now_ms()));
+            let wait = left.map_or(POLL_WAIT, Duration::from_millis).min(POLL_WAIT);
+            let read = self.read(from, 1, wait).await?;
+            let Some(first) = read.records.first().map(entry) else {
+                self.advance(round, from, &read, read.next);
+                return Ok(None);
+            };
+            self.report_lag(Some(round.oldest().unwrap_or(&first).arrived_ms));
+        }
+        let mut loaded = self.reserve().await;
+        let mut read = self.read(from, round.wanted() as u64, Duration::ZERO).await?;
+        let encoder = self.consumer.open(self.shard, &mut read.records).await?;
+        let mut next = read.next;
+        for record in &read.records {
+            let json = encoder.encode(record);
+            let bytes = json.as_ref().map(|json| json.len() + ",".len());
+            if !round.offer(entry(record), &record.partition_key, bytes) {
+                next = record.index;
+                break;
+            }
+            loaded.payloads.extend(json.map(|json| (record.index, json)));
+        }
+        self.advance(round, from, &read, next);
+        Ok(Some(loaded))
+    }
+
+    /// Notes that the round has seen all records of a read before `next`.
+    fn advance(&mut self, round: &mut Round, from: u64, read: &Records, next: u64) {
+        let span = read.span.unwrap_or_default();
+        if from > 0 && span.first > from {
+            let shard = ShardId(self.shard.number);
+            self.consumer
+                .status
+                .failed(format!("Records of {shard} expired before they were read."));
+        }
+        round.end.next = next;
+        self.reached = match (next < span.end, span.is_closed) {
+            (true, _) => Reached::Middle,
+            (false, false) => Reached::Tip,
+            (false, true) => Reached::End,
+        };
+    }
+
+    /// Tries the next batch of each lane. Returns whether to pause before the next attempt.
+    async fn attempt(&mut self, round: &mut Round, loaded: Option<Loaded>) -> bool {
+        self.report_lag(round.oldest().map(|entry| entry.arrived_ms));
+        let loaded = match loaded {
+            Some(loaded) => Ok(loaded),
+            None => self.reload(round).await,
+        };
+        let Ok(mut loaded) = loaded.map_err(|problem| self.consumer.status.failed(problem)) else {
+            return true;
+        };
+        let bytes: usize = loaded.payloads.values().map(String::len).sum();
+        loaded.held.iter_mut().for_each(|held| held.keep(COPIES * bytes));
+        round.expire(self.now_ms(), |entry| loaded.payloads.contains_key(&entry.index));
+        let delivery = Delivery {
+            consumer: self.consumer,
+            shard: self.shard,
+            payloads: &loaded.payloads,
+            window: round.end.window.as_ref(),
+            now_ms: self.now_ms(),
+        };
+        let (lanes, attempts): (Vec<_>, Vec<_>) = round
+            .batches()
+            .map(|(lane, batch)| (lane, delivery.attempt(batch)))
+            .unzip();
+        let attempts = lanes.into_iter().zip(join_all(attempts).await);
+        attempts.fold(true, |pauses, (lane, attempt)| {
+            round.apply(lane, attempt) && pauses
+        })
+    }
+
+    /// Reads the payloads of each lane's next batch, as far as the shard still has them.
+    async fn reload(&mut self, round: &Round) -> Result<Loaded, String> {
+        let entries = round.batches().flat_map(|(_, batch)| &batch.entries);
+        let mut missing: BTreeSet<u64> = entries.map(|entry| entry.index).collect();
+        let mut loaded = self.reserve().await;
+        while let (Some(&first), Some(&last)) = (missing.first(), missing.last()) {
+            let mut read = self.read(first, last + 1 - first, Duration::ZERO).await?;
+            read.records.retain(|record| missing.contains(&record.index));
+            let encoder = self.consumer.open(self.shard, &mut read.records).await?;
+            for record in &read.records {
+                loaded
+                    .payloads
+                    .extend(encoder.encode(record).map(|json| (record.index, json)));
+            }
+            missing = missing.split_off(&read.next.max(first + 1));
+        }
+        Ok(loaded)
+    }
+
+    async fn reserve(&self) -> Loaded {
+        let own = self.consumer.budget.reserve(COPIES * ROUND_BYTES_MAX).await;
+        let shared = self.consumer.task.budget.reserve(COPIES * ROUND_BYTES_MAX).await;
+        Loaded {
+            payloads: Payloads::new(),
+            held: [own, shared],
+        }
+    }
+
+    async fn read(&mut self, from: u64, count: u64, wait: Duration) -> Result<Records, String> {
+        let question = ReadRecords {
+            from,
+            since_ms: match self.consumer.settings.start {
+                Start::AtTimestamp(since_ms) => since_ms,
+                _ => 0,
+            },
+            records_max: count.min(READ_RECORDS_MAX) as u32,
+            bytes_max: READ_BYTES as u64,
+            ..ReadRecords::default()
+        };
+        let (backend, arn) = (&self.consumer.task.backend, &self.consumer.mapping.source_arn);
+        let unavailable = || match source::find(backend, arn) {
+            Some(_) => format!("{} is unavailable.", ShardId(self.shard.number)),
+            None => source::not_found(arn),
+        };
+        let partition = self.partition().ok_or_else(unavailable)?;
+        let read = source::read(backend, &partition, question, wait).await;
+        let read = read.ok_or_else(unavailable)?;
+        self.time = (read.span.unwrap_or_default().now_ms, Instant::now());
+        Ok(read)
+    }
+
+    /// Nothing is invoked until the position is stored, so a failover repeats one round at most.
+    async fn store(&mut self, stored: &mut Stored<Position>, round: &Round) -> Option<()> {
+        let Some(position) = round.position() else {
+            return Some(());
+        };
+        loop {
+            match stored.write(&self.consumer.task.backend, &position).await {
+                Ok(is_stored) => return is_stored.then_some(()),
+                Err(_) => self.consumer.status.failed("The position cannot be stored."),
+            }
+            self.back_off().await?;
+        }
+    }
+
+    async fn back_off(&mut self) -> Option<()> {
+        self.partition()?;
+        self.pause = RETRY.next(self.pause);
+        sleep(self.pause).await;
+        Some(())
+    }
+
+    fn partition(&self) -> Option<Partition> {
+        let stream = source::find(&self.consumer.task.backend, &self.consumer.mapping.source_arn)?;
+        stream.of_group(GroupId(self.shard.group)).cloned()
+    }
+
+    fn report_lag(&self, oldest_ms: Option<u64>) {
+        let lag_ms = oldest_ms.map_or(0, |oldest_ms| self.now_ms().saturating_sub(oldest_ms));
+        self.consumer.status.lag(self.shard.group, lag_ms);
+    }
+
+    fn now_ms(&self) -> u64 {
+        self.time.0 + self.time.1.elapsed().as_millis() as u64
+    }
+}

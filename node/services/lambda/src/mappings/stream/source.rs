@@ -1,0 +1,100 @@
+//! The stream behind a mapping's ARN, and the permission to read it.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_lambda::errors::invalid;
+use api_wire::arn::Arn;
+use api_wire::error::{ApiError, service_unavailable};
+use futures::future::try_join_all;
+use node_core::access::{Keys, Requester};
+use node_core::routing::catalog::{Partition, View};
+use node_core::service::Backend;
+use node_kinesis::Stream;
+use raft::command::catalog::{ResourceKey, ResourceType};
+use raft::command::shard::{ReadRecords, Records};
+
+use crate::destinations::Role;
+
+/// The key of the stream that a stream's or a consumer's ARN names.
+pub(super) fn key(source_arn: &str) -> Option<ResourceKey> {
+    let arn = Arn::parse(source_arn)?;
+    Some(ResourceKey {
+        resource_type: ResourceType::Stream.into(),
+        account: arn.account.to_owned(),
+        region: arn.region.to_owned(),
+        name: arn
+            .resource
+            .strip_prefix("stream/")?
+            .split('/')
+            .next()?
+            .to_owned(),
+    })
+}
+
+pub(super) fn find(backend: &Backend, source_arn: &str) -> Option<Arc<View<Stream>>> {
+    backend.catalog.resource_here(&key(source_arn)?)
+}
+
+pub(super) fn not_found(source_arn: &str) -> String {
+    format!("Stream not found: {source_arn}")
+}
+
+/// Checks that the stream or consumer exists, and that the role may read it.
+pub(crate) fn check(backend: &Backend, source_arn: &str, role: Role<'_>) -> Result<(), ApiError> {
+    authorize(backend, source_arn, role).map(drop).map_err(invalid)
+}
+
+/// A session of the role, if it may read the source.
+pub(super) fn authorize(
+    backend: &Backend,
+    source_arn: &str,
+    role: Role<'_>,
+) -> Result<Requester, String> {
+    let target = Arn::parse(source_arn).and_then(|arn| node_kinesis::target(&backend.catalog, arn));
+    let target = target.ok_or_else(|| not_found(source_arn))?;
+    let session = role.session(backend).map_err(|error| error.to_string())?;
+    let actions: &[&str] = match source_arn.contains("/consumer/") {
+        true => &["kinesis:SubscribeToShard"],
+        false => &["kinesis:GetRecords", "kinesis:GetShardIterator"],
+    };
+    for action in actions {
+        if backend
+            .access
+            .check(&session, action, &target, &Keys::default())
+            .is_err()
+        {
+            // Terraform retries when it sees "ensure the role can perform".
+            return Err(format!(
+                "Cannot access stream {source_arn}. Please ensure the role can perform {action}."
+            ));
+        }
+    }
+    Ok(session)
+}
+
+/// The current end of each shard by its group, where `LATEST` starts. A time would not do, because
+/// the clocks of the shards' leaders differ.
+pub(crate) async fn ends(
+    backend: &Backend,
+    source_arn: &str,
+) -> Result<BTreeMap<u64, u64>, ApiError> {
+    let stream = find(backend, source_arn).ok_or_else(|| invalid(not_found(source_arn)))?;
+    let ends = stream.partitions.iter().map(|shard| async move {
+        let read = read(backend, shard, ReadRecords::default(), Duration::ZERO).await;
+        let span = read.and_then(|read| read.span).ok_or_else(service_unavailable)?;
+        Ok::<_, ApiError>((shard.group.0, span.end))
+    });
+    Ok(try_join_all(ends).await?.into_iter().collect())
+}
+
+/// `None` if the shard does not answer.
+pub(super) async fn read(
+    backend: &Backend,
+    shard: &Partition,
+    question: ReadRecords,
+    wait: Duration,
+) -> Option<Records> {
+    backend.internal().records(shard, question, wait).await.ok()?.ok()
+}

@@ -1,0 +1,137 @@
+//! The operations that runners call. [`api_lambda::runner`] describes the protocol.
+
+use api_lambda::errors::invalid;
+use api_lambda::runner::{
+    COORDINATORS, Logs, PAYLOAD_BYTES_MAX, POLL_WAIT, Poll, ReadCode, Report, TAIL_BYTES_MAX, Work,
+};
+use api_lambda::{RunnerRequest, RunnerResponse, ensure};
+use api_wire::arn::Arn;
+use api_wire::error::{ApiError, service_unavailable};
+use api_wire::types::{AccountId, Blob};
+use bytes::Bytes;
+use node_core::access::{Keys, Target};
+use node_core::service::Backend;
+use serde::de::DeserializeOwned;
+use tokio::time::Instant;
+
+use crate::function::FunctionName;
+use crate::invoker::encode;
+use crate::{Context, PRINCIPAL, code, partitions};
+
+type Response = Result<RunnerResponse, ApiError>;
+
+/// A runner sees the code, events and credentials of all accounts. So it must be the operator's.
+pub(crate) fn authorize(context: &Context<'_>) -> Result<(), ApiError> {
+    let action = context.action();
+    match context.requester.account() == Some(AccountId::default_account().as_str()) {
+        true => context.authorize(&action, &Target::any(), &Keys::default()),
+        false => context.deny(&action, "*", "because only account 000000000000 may have runners"),
+    }
+}
+
+pub(crate) async fn poll_invocations(context: &Context<'_>, input: RunnerRequest) -> Response {
+    let poll: Poll = parse(input)?;
+    ensure!(
+        poll.coordinator < COORDINATORS,
+        "There are only {COORDINATORS} coordinators."
+    );
+    ensure!(
+        (1..=128).contains(&poll.runner.len()),
+        "A runner's id must have 1 to 128 bytes."
+    );
+    let (backend, began) = (context.backend, Instant::now());
+    let work = if partitions::find(backend).is_some() {
+        node_iam::prepare_sessions(context).await?;
+        context
+            .service
+            .invoker
+            .poll(poll)
+            .await
+            .map_err(|_| service_unavailable())
+    } else {
+        let key = partitions::key();
+        backend
+            .catalog
+            .comes_true(began + POLL_WAIT, |c| c.resource(&key).is_some())
+            .await;
+        // Only a coordinator may renew the lease of invocations.
+        Ok(encode(&Work {
+            cancel: poll.running,
+            invocations: Vec::new(),
+        }))
+    };
+    context.waited.add(began.elapsed());
+    respond(work?)
+}
+
+pub(crate) async fn report_invocation(context: &Context<'_>, input: RunnerRequest) -> Response {
+    let mut report: Report = parse(input)?;
+    ensure!(
+        report.payload.len() <= PAYLOAD_BYTES_MAX,
+        "The result exceeds {PAYLOAD_BYTES_MAX} bytes."
+    );
+    let tail = &mut report.log_tail;
+    let start = (tail.len().saturating_sub(TAIL_BYTES_MAX)..).find(|at| tail.is_char_boundary(*at));
+    tail.drain(..start.unwrap_or(0));
+    context
+        .service
+        .invoker
+        .report(report)
+        .await
+        .map_err(|_| service_unavailable())?;
+    respond("{}".into())
+}
+
+pub(crate) async fn put_function_logs(context: &Context<'_>, input: RunnerRequest) -> Response {
+    let logs: Logs = parse(input)?;
+    let Backend {
+        access, catalog, ..
+    } = context.backend;
+    let arn = Arn::new(
+        "lambda",
+        &logs.region,
+        &logs.account,
+        &format!("function:{}", logs.name),
+    )
+    .to_string();
+    let sender = node_iam::service_session(access, catalog, PRINCIPAL, &arn, &logs.role);
+    let events = logs
+        .lines
+        .into_iter()
+        .map(|(time_ms, message)| node_logs::Event { time_ms, message });
+    let append = node_logs::Append {
+        sender: &sender.ok_or_else(|| invalid("The function's role cannot be assumed."))?,
+        account: &logs.account,
+        region: &logs.region,
+        group: &logs.group,
+        stream: &logs.stream,
+        id: context.invocation.clone(),
+        events: &Vec::from_iter(events),
+    };
+    node_logs::append(context.backend, append).await?;
+    respond("{}".into())
+}
+
+pub(crate) async fn read_function_code(context: &Context<'_>, input: RunnerRequest) -> Response {
+    let ReadCode { id, offset } = parse(input)?;
+    let (arn, id) = id.split_once(' ').unwrap_or_default();
+    let function =
+        FunctionName::from_arn(arn).ok_or_else(|| invalid("The code's id is malformed."))?;
+    respond(code::read(context.backend, &function.key, id, offset).await?)
+}
+
+fn parse<T: DeserializeOwned>(input: RunnerRequest) -> Result<T, ApiError> {
+    let body = input.body.unwrap_or_default().0;
+    serde_json::from_slice(&body).map_err(|error| {
+        invalid(format!(
+            "The runner's request is malformed at column {}.",
+            error.column()
+        ))
+    })
+}
+
+fn respond(body: Bytes) -> Response {
+    Ok(RunnerResponse {
+        body: Some(Blob(body)),
+    })
+}

@@ -1,0 +1,84 @@
+//! What a coordinator gives to the poller of one mapping or event queue.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use node_core::service::Backend;
+use node_core::workers::frame::Budget;
+use tokio::sync::RwLock;
+use tokio_util::sync::CancellationToken;
+
+use crate::Lambda;
+use crate::function::FunctionName;
+use crate::invoker::{Call, Outcome, Term};
+
+/// The time that a retired poller has to record the outcome of its last invocation.
+const SETTLE: Duration = Duration::from_secs(2);
+
+pub(crate) struct Task {
+    pub(crate) lambda: Lambda,
+    pub(crate) backend: Backend,
+    /// Bounds the payloads of all pollers of this node.
+    pub(crate) budget: Arc<Budget>,
+    term: Arc<Term>,
+    retired: CancellationToken,
+    /// Each invocation holds it for reading.
+    invoking: RwLock<()>,
+}
+
+impl Task {
+    pub(crate) fn new(
+        lambda: Lambda,
+        backend: Backend,
+        budget: Arc<Budget>,
+        term: Arc<Term>,
+    ) -> Task {
+        let (retired, invoking) = Default::default();
+        Task {
+            lambda,
+            backend,
+            budget,
+            term,
+            retired,
+            invoking,
+        }
+    }
+
+    /// Runs a function of this coordinator. Never returns if the task was retired before.
+    pub(crate) async fn invoke(&self, call: Call) -> Outcome {
+        self.halt_if_retired().await;
+        let _invoking = self.invoking.read().await;
+        // Boxed, so that an idle poller stays small.
+        Box::pin(self.lambda.invoker.invoke_in(&self.term, call)).await
+    }
+
+    /// See [`Term::ready`]. Never returns if the task is retired.
+    pub(crate) async fn ready(&self, function: &FunctionName) -> Result<(), String> {
+        let ready = self.term.ready(function).await;
+        self.halt_if_retired().await;
+        ready.map_err(|obstacle| obstacle.to_string())
+    }
+
+    /// Lets running invocations finish, and starts no more.
+    pub(crate) fn retire(&self) {
+        self.retired.cancel();
+    }
+
+    /// Returns once the task is retired.
+    pub(crate) async fn retired(&self) {
+        self.retired.cancelled().await;
+    }
+
+    /// Returns when the task is retired and its poller can be dropped.
+    pub(crate) async fn drained(&self) {
+        self.retired().await;
+        let _idle = self.invoking.write().await;
+        tokio::time::sleep(SETTLE).await;
+    }
+
+    async fn halt_if_retired(&self) {
+        if self.retired.is_cancelled() {
+            std::future::pending().await
+        }
+    }
+}
