@@ -117,7 +117,7 @@ async fn execute(
     env.host = Arc::new(LinuxHost {
         watchdog: Some(watchdog),
     });
-    if !matches!(command, Command::Client(_)) {
+    if matches!(command, Command::Dev(_) | Command::Server(_)) {
         // A node's files hold messages and secrets, so other users must not read them.
         let given = rustix::process::umask(rustix::fs::Mode::RWXO);
         rustix::process::umask(given | rustix::fs::Mode::RWXO);
@@ -147,6 +147,7 @@ async fn execute(
             node::cli::secure_clients(&env, &mut config)?;
             node::run(config, services, env.with_test_clock(), stop_on_signal()?).await
         }
+        Command::Function(flags) => node::cli::functions::run(flags, env).await,
         Command::Client(command) => node_cli::run(command, env).await,
     }
 }

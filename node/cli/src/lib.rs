@@ -17,6 +17,7 @@ pub mod firehose;
 pub mod health;
 pub mod kubernetes;
 mod operator_tls;
+pub mod process_group;
 pub mod scaling;
 pub mod smoke;
 pub mod stream;

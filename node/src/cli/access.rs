@@ -64,12 +64,17 @@ impl AccessFlags {
         }
     }
 
+    /// One of the root's current keys. Without any, access control is off and a placeholder works.
+    pub(super) fn root_key(&self) -> anyhow::Result<(String, String)> {
+        match (given(&self.root_credentials_file), variable(ROOT_KEY_ID), variable(ROOT_SECRET)) {
+            (Some(path), ..) => read_keys(&path)?.pop_first().context("the root has no key"),
+            (None, Some(id), Some(secret)) => checked_key(&id, &secret),
+            (None, ..) => checked_key("runner", "runner"),
+        }
+    }
+
     /// Loads the root's credentials and opens the audit log.
     pub(super) fn open(&self, default: Mode) -> anyhow::Result<AccessConfig> {
-        // An empty string in an environment variable means unset.
-        let given =
-            |path: &Option<PathBuf>| path.clone().filter(|path| !path.as_os_str().is_empty());
-        let variable = |name| std::env::var(name).ok().filter(|value| !value.is_empty());
         let mode = self.auth.unwrap_or(default);
         let root = Arc::<RootKeys>::default();
         match (
@@ -119,6 +124,15 @@ impl AccessFlags {
             audit_log,
         })
     }
+}
+
+/// An empty string in an environment variable means unset.
+fn given(path: &Option<PathBuf>) -> Option<PathBuf> {
+    path.clone().filter(|path| !path.as_os_str().is_empty())
+}
+
+fn variable(name: &str) -> Option<String> {
+    std::env::var(name).ok().filter(|value| !value.is_empty())
 }
 
 fn warn_if_weak(keys: BTreeMap<String, String>) -> BTreeMap<String, String> {

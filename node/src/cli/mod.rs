@@ -14,6 +14,7 @@ mod api_tls;
 mod cloudwatch;
 pub mod dev;
 mod firehose;
+pub mod functions;
 mod gateways;
 mod lambda;
 mod master_keys;
@@ -66,6 +67,9 @@ pub enum Command {
     Dev(Dev),
     /// Run one node of a cluster.
     Server(Box<Server>),
+    /// List and invoke Lambda functions, show their logs, or run them on this machine.
+    #[command(visible_alias = "functions")]
+    Function(node_cli::access::Flags<functions::Command>),
     /// The commands that run no node.
     #[command(flatten)]
     Client(node_cli::Command),
@@ -99,6 +103,10 @@ pub struct Dev {
     /// milliseconds of CPU time per message, but some parsers require the signature.
     #[arg(long, env = "MILLRACE_UNSIGNED_QUEUE_NOTIFICATIONS")]
     pub unsigned_queue_notifications: bool,
+    /// Do not run Lambda functions. Without this flag or `--auth enforce`, every user of this
+    /// machine can run code as you.
+    #[arg(long, env = "MILLRACE_NO_RUNNER")]
+    pub no_runner: bool,
     /// Access control.
     #[command(flatten)]
     pub access: access::AccessFlags,

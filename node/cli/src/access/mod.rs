@@ -19,17 +19,20 @@ pub use policy::Policy;
 /// Flags of a command with subcommands.
 #[derive(Args, Debug)]
 pub struct Flags<C: Subcommand> {
+    /// The endpoint and the output format.
     #[command(flatten)]
-    pub(crate) shared: Shared,
+    pub shared: Shared,
+    /// The subcommand.
     #[command(subcommand)]
-    pub(crate) command: C,
+    pub command: C,
 }
 
 /// Flags that all of these commands have.
 #[derive(Args, Debug)]
 pub struct Shared {
+    /// The endpoint and the credentials.
     #[command(flatten)]
-    pub(crate) target: Target,
+    pub target: Target,
     /// Output format.
     #[arg(long, value_enum, default_value_t, global = true)]
     output: Output,

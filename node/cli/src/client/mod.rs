@@ -4,6 +4,7 @@
 use std::time::Duration;
 
 use anyhow::Context;
+use aws_credential_types::Credentials;
 use bytes::Bytes;
 use http::{Request, Response, request};
 use hyper::body::Incoming;
@@ -24,7 +25,7 @@ pub use target::Target;
 const ANSWER_BYTES_MAX: usize = 32 << 20;
 
 /// A connection to an endpoint, for one call at a time.
-pub(crate) struct Connection {
+pub struct Connection {
     http: http_client::Connection,
     host: String,
     signer: Signer,
@@ -205,7 +206,16 @@ impl Connection {
         Ok(answer.into_body())
     }
 
-    async fn send(
+    /// Signs further requests with this key.
+    pub fn sign_with(&mut self, access_key_id: &str, secret: &str) {
+        self.signer.credentials = Credentials::new(access_key_id, secret, None, None, "millrace");
+    }
+
+    /// Signs a request for `service`, sends it, and returns the response's body.
+    ///
+    /// # Errors
+    /// As for [`Connection::call`].
+    pub async fn send(
         &mut self,
         service: &str,
         request: request::Builder,

@@ -17,6 +17,7 @@ use configparser::ini::Ini;
 const PLACEHOLDER: &str = "millrace";
 
 /// The settings of one profile.
+#[derive(Default)]
 pub(super) struct Profile {
     settings: BTreeMap<String, String>,
 }

@@ -31,7 +31,7 @@ impl Signer {
         let headers = headers.map(|(name, value)| Ok((name.as_str(), value.to_str()?)));
         let signable = SignableRequest::new(
             request.method().as_str(),
-            request.uri().path(),
+            request.uri().to_string(),
             headers.collect::<anyhow::Result<Vec<_>>>()?.into_iter(),
             SignableBody::Bytes(request.body()),
         )?;

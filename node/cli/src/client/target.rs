@@ -47,19 +47,37 @@ pub struct Target {
 }
 
 impl Target {
+    /// A target that reads no profile.
+    pub fn at(endpoint: Uri) -> Target {
+        Target {
+            endpoint: Some(endpoint),
+            region: Some(DEFAULT_REGION.to_owned()),
+            profile: None,
+            ca_bundle: None,
+            loaded: Arc::new(Profile::default().into()),
+            tls: Arc::default(),
+        }
+    }
+
+    /// The URL of the endpoint.
+    ///
+    /// # Errors
+    /// If the profile is invalid.
+    pub async fn url(&self) -> anyhow::Result<Uri> {
+        match (&self.endpoint, self.load_profile().await?.endpoint()) {
+            (Some(endpoint), _) => Ok(endpoint.clone()),
+            (None, Some(url)) => url.parse().context("the profile's endpoint_url is not a URL"),
+            (None, None) => Ok(Uri::from_static(DEFAULT_ENDPOINT)),
+        }
+    }
+
     /// Connects to the endpoint.
     ///
     /// # Errors
     /// If the profile cannot be read, the endpoint is not an HTTP URL, the connection fails, or the
     /// certificate is untrusted.
-    pub(crate) async fn connect(&self, env: &Env) -> anyhow::Result<Connection> {
-        let load = || std::future::ready(Profile::load(self.profile.as_deref()));
-        let profile = self.loaded.get_or_try_init(load).await?;
-        let endpoint = match (&self.endpoint, profile.endpoint()) {
-            (Some(endpoint), _) => endpoint.clone(),
-            (None, Some(url)) => url.parse().context("the profile's endpoint_url is not a URL")?,
-            (None, None) => Uri::from_static(DEFAULT_ENDPOINT),
-        };
+    pub async fn connect(&self, env: &Env) -> anyhow::Result<Connection> {
+        let (profile, endpoint) = (self.load_profile().await?, self.url().await?);
         let region = self.region.clone().or_else(|| profile.region());
         let (is_https, default_port) = match endpoint.scheme_str() {
             Some("http") => (false, 80),
@@ -87,6 +105,11 @@ impl Target {
                 clock: env.clock.clone(),
             },
         })
+    }
+
+    async fn load_profile(&self) -> anyhow::Result<&Profile> {
+        let load = || std::future::ready(Profile::load(self.profile.as_deref()));
+        self.loaded.get_or_try_init(load).await
     }
 
     async fn tls_config(&self) -> anyhow::Result<Arc<ClientConfig>> {

@@ -6,10 +6,10 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::Duration;
 
 use raft::env::Backoff;
-use rustix::process::{Pid, Signal, kill_process_group};
 use tokio::time::Instant;
 
 use super::Flags;
+use crate::process_group::ProcessGroup;
 
 /// A process that has run this long is in service.
 const READY_AFTER: Duration = Duration::from_secs(1);
@@ -18,9 +18,6 @@ const STABLE_AFTER: Duration = Duration::from_secs(60);
 /// An instance is broken after this many starts in a row that did not reach service.
 const FAILED_STARTS_MAX: u32 = 3;
 const RESTARTS: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(30));
-/// This script leads a worker's process group, and stops the group when its standard input closes.
-/// That also happens when the supervisor is killed, so no worker is orphaned.
-const WATCHDOG: &str = "trap '' TERM HUP; read line; kill -s TERM 0; sleep $1; kill -s KILL 0";
 
 pub(super) struct Instance {
     process: Option<Process>,
@@ -34,10 +31,8 @@ pub(super) struct Instance {
 /// A worker in its own process group. Dropping it kills the group.
 struct Process {
     worker: Child,
-    watchdog: Watchdog,
+    group: ProcessGroup,
 }
-
-struct Watchdog(Child);
 
 impl Instance {
     pub(super) fn new() -> Instance {
@@ -88,7 +83,7 @@ impl Instance {
         let Some(process) = &mut self.process else {
             return true;
         };
-        if process.watchdog.0.stdin.take().is_some() {
+        if process.group.stop() {
             self.since = Instant::now();
         } else if self.since.elapsed().as_secs() > flags.grace_seconds.into() {
             // The watchdog misses a worker that has left its process group.
@@ -103,39 +98,18 @@ impl Instance {
 
 impl Process {
     fn start(id: &str, flags: &Flags) -> io::Result<Process> {
-        let watchdog = Command::new("/bin/sh")
-            .args([
-                "-c",
-                WATCHDOG,
-                "millrace-watchdog",
-                &flags.grace_seconds.to_string(),
-            ])
-            .stdin(Stdio::piped())
-            .stdout(Stdio::null())
-            .stderr(Stdio::null())
-            .process_group(0)
-            .spawn()
-            .map(Watchdog)
-            .map_err(|error| io::Error::other(format!("/bin/sh: {error}")))?;
+        let group = ProcessGroup::start(flags.grace_seconds)?;
         let worker = Command::new(&flags.command[0])
             .args(&flags.command[1..])
             .env("MILLRACE_INSTANCE_ID", id)
             .env("MILLRACE_SCALING_GROUP", &flags.group)
             .stdin(Stdio::null())
-            .process_group(watchdog.0.id().cast_signed())
+            .process_group(group.id())
             .spawn()?;
-        Ok(Process { worker, watchdog })
+        Ok(Process { worker, group })
     }
 
     fn exit_status(&mut self) -> Option<ExitStatus> {
         self.worker.try_wait().ok().flatten()
-    }
-}
-
-impl Drop for Watchdog {
-    fn drop(&mut self) {
-        // The group's id cannot be reused before its leader is reaped.
-        let _ = kill_process_group(Pid::from_child(&self.0), Signal::KILL);
-        let _ = self.0.wait();
     }
 }

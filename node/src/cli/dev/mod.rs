@@ -6,6 +6,7 @@ use std::sync::Arc;
 use anyhow::Context;
 use api::firehose::formats::Formats;
 use futures::future::BoxFuture;
+use node_cli::client::Target;
 use node_core::access::{AccessConfig, Mode};
 use node_core::admission::Marks;
 use node_core::config::errors::ConfigErrors;
@@ -27,6 +28,7 @@ use raft::wal::WalOptions;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
+use super::access::AccessFlags;
 use super::master_keys::master_keys;
 use super::{Dev, api_tls};
 use crate::ServicesConfig;
@@ -111,6 +113,11 @@ async fn live(
     let announced = async {
         wait_ready(&env, dev.port).await;
         announce(&data_dir, &certificate, dev.port, dev.ephemeral, access.mode);
+        if !dev.no_runner
+            && let Err(error) = run_functions(dev.access, dev.port, &env, &stop).await
+        {
+            tracing::error!("cannot run functions: {error:#}");
+        }
         std::future::pending::<()>().await;
     };
     tokio::select! {
@@ -119,6 +126,22 @@ async fn live(
         ended = all_ended(nodes, &stop) => ended,
         () = announced => Ok(()),
     }
+}
+
+/// Runs the built-in runner until `stop`. Clients can run code through it, which is acceptable only
+/// because [`address`] is always on loopback.
+async fn run_functions(
+    access: AccessFlags,
+    port: u16,
+    env: &Env,
+    stop: &CancellationToken,
+) -> anyhow::Result<()> {
+    let config = node_runner::Config {
+        flags: node_runner::Flags::for_dev(),
+        target: Target::at(format!("http://{}", address(port, 0, 0)).parse()?),
+        key: Some(Box::new(move || access.root_key())),
+    };
+    node_runner::run(config, env.clone(), stop.clone()).await
 }
 
 /// Waits until all nodes have ended, and returns the first error.

@@ -1,0 +1,68 @@
+//! A runner's settings.
+
+use clap::Args;
+use http::Uri;
+use node_cli::client::Target;
+use rustix::process::geteuid;
+
+const DEFAULT_PROCESSES: u16 = 32;
+const NOBODY: u32 = 65534;
+
+type KeySource = Box<dyn Fn() -> anyhow::Result<(String, String)> + Send + Sync>;
+
+/// A runner's settings.
+pub struct Config {
+    /// Its own flags.
+    pub flags: Flags,
+    /// The first endpoint, and the credentials.
+    pub target: Target,
+    /// Returns an access key id and a secret for each new connection, to replace the target's.
+    pub key: Option<KeySource>,
+}
+
+/// Flags of `function run`.
+#[derive(Args, Debug)]
+pub struct Flags {
+    /// Comma-separated URLs of other nodes, for when the endpoint fails.
+    #[arg(long, env = "MILLRACE_FALLBACK_ENDPOINTS", value_delimiter = ',')]
+    pub(crate) fallback_endpoints: Vec<Uri>,
+    /// The most function processes, busy or idle. Each runs one invocation at a time.
+    #[arg(long, env = "MILLRACE_MAX_PROCESSES", default_value_t = DEFAULT_PROCESSES)]
+    #[arg(value_parser = clap::value_parser!(u16).range(1..=1000))]
+    pub(crate) max_processes: u16,
+    /// Time after which an idle process is ended.
+    #[arg(long, default_value_t = 300)]
+    pub(crate) idle_seconds: u32,
+    /// Time that running invocations get after SIGTERM.
+    #[arg(long, default_value_t = 60)]
+    pub(crate) grace_seconds: u16,
+    /// The user and group id of function processes [default: 65534 if the runner is root, else the
+    /// runner's own].
+    #[arg(long, env = "MILLRACE_FUNCTION_UID")]
+    function_uid: Option<u32>,
+}
+
+impl Flags {
+    /// Functions run as the developer, and end with the nodes.
+    pub fn for_dev() -> Flags {
+        Flags {
+            fallback_endpoints: Vec::new(),
+            max_processes: DEFAULT_PROCESSES,
+            idle_seconds: 300,
+            grace_seconds: 0,
+            function_uid: Some(geteuid().as_raw()),
+        }
+    }
+
+    /// The functions' user, unless it is the runner's.
+    pub(crate) fn other_user(&self) -> anyhow::Result<Option<u32>> {
+        let own = geteuid();
+        let user = self.function_uid.or(own.is_root().then_some(NOBODY));
+        let user = user.filter(|user| *user != own.as_raw());
+        anyhow::ensure!(
+            user.is_none() || own.is_root(),
+            "only root can use --function-uid"
+        );
+        Ok(user)
+    }
+}

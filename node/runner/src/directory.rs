@@ -1,0 +1,82 @@
+//! Temporary directories for code and for the files of processes.
+
+use std::fs::{self, DirBuilder, File};
+use std::io;
+use std::os::unix::fs::{DirBuilderExt, MetadataExt, chown};
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use raft::env::Env;
+
+const PREFIX: &str = "millrace-runner-";
+/// A file that exists once its workspace has been locked.
+const MARKER: &str = "locked";
+
+/// A runner's directory. It is locked, so a later runner can tell whether it was abandoned.
+pub(crate) struct Workspace {
+    path: PathBuf,
+    next: AtomicU64,
+    _lock: File,
+}
+
+/// A directory in the workspace. Dropping it removes it in the background.
+pub(crate) struct Directory(pub(crate) PathBuf);
+
+impl Workspace {
+    /// Only the runner and `group` can enter it.
+    pub(crate) fn create(env: &Env, group: Option<u32>) -> io::Result<Workspace> {
+        let parent = std::path::absolute(std::env::temp_dir())?;
+        for entry in fs::read_dir(&parent)?.flatten() {
+            if entry.file_name().to_string_lossy().starts_with(PREFIX) {
+                let _ = remove_if_abandoned(&entry.path());
+            }
+        }
+        let path = parent.join(format!("{PREFIX}{:016x}", env.random.next_u64()));
+        DirBuilder::new()
+            .mode(group.map_or(0o700, |_| 0o710))
+            .create(&path)?;
+        chown(&path, None, group)?;
+        let lock = File::open(&path)?;
+        lock.lock()?;
+        File::create(path.join(MARKER))?;
+        Ok(Workspace {
+            path,
+            next: AtomicU64::new(0),
+            _lock: lock,
+        })
+    }
+
+    /// A new directory that belongs to `owner`, or to the runner.
+    pub(crate) fn directory(&self, owner: Option<u32>) -> io::Result<Directory> {
+        let path = self
+            .path
+            .join(self.next.fetch_add(1, Ordering::Relaxed).to_string());
+        fs::create_dir(&path)?;
+        let directory = Directory(path);
+        chown(&directory.0, owner, owner)?;
+        Ok(directory)
+    }
+}
+
+fn remove_if_abandoned(path: &Path) -> io::Result<()> {
+    let is_own = fs::symlink_metadata(path)?.uid() == rustix::process::geteuid().as_raw();
+    if is_own && path.join(MARKER).exists() && File::open(path)?.try_lock().is_ok() {
+        fs::remove_dir_all(path)?;
+    }
+    Ok(())
+}
+
+impl Drop for Workspace {
+    fn drop(&mut self) {
+        let _ = fs::remove_dir_all(&self.path);
+    }
+}
+
+impl Drop for Directory {
+    fn drop(&mut self) {
+        let path = std::mem::take(&mut self.0);
+        if let Ok(runtime) = tokio::runtime::Handle::try_current() {
+            runtime.spawn_blocking(|| fs::remove_dir_all(path));
+        }
+    }
+}

@@ -1,0 +1,75 @@
+//! Why an invocation has no result, and AWS's form of each reason.
+
+use std::os::unix::process::ExitStatusExt;
+use std::process::ExitStatus;
+use std::time::Duration;
+
+use api_lambda::runner::{Ending, PAYLOAD_BYTES_MAX};
+use bytes::Bytes;
+
+/// A failure after which the process, if there is one, is not used again.
+#[derive(Clone, Debug)]
+pub(crate) enum Failure {
+    /// The function is at fault. This has the error's type and message.
+    Function(&'static str, String),
+    /// The runtime client could not load the handler, and posted this.
+    Init(Bytes),
+    /// The runner is at fault.
+    Runner(String),
+}
+
+impl Failure {
+    pub(crate) fn timeout(after: Duration) -> Failure {
+        let message = format!("Task timed out after {:.2} seconds", after.as_secs_f64());
+        Failure::Function("Sandbox.Timedout", message)
+    }
+
+    pub(crate) fn exit(status: ExitStatus) -> Failure {
+        let reason = match (status.code(), status.signal().unwrap_or_default()) {
+            (Some(0), _) => "without providing a reason".to_owned(),
+            (Some(code), _) => format!("with error: exit status {code}"),
+            (None, 6) => "with error: signal: aborted".to_owned(),
+            (None, 9) => "with error: signal: killed".to_owned(),
+            (None, 11) => "with error: signal: segmentation fault".to_owned(),
+            (None, signal) => format!("with error: signal: {signal}"),
+        };
+        Failure::Function("Runtime.ExitError", format!("Runtime exited {reason}"))
+    }
+
+    pub(crate) fn result_too_large() -> Failure {
+        let message = format!(
+            "Response payload size exceeded maximum allowed payload size \
+             ({PAYLOAD_BYTES_MAX} bytes)."
+        );
+        Failure::Function("Function.ResponseSizeTooLarge", message)
+    }
+
+    /// The last fields of the log's `REPORT` line.
+    pub(crate) fn status(&self) -> String {
+        match self {
+            Failure::Function("Sandbox.Timedout", _) => "Status: timeout".to_owned(),
+            Failure::Function(kind, _) => format!("Status: error\tError Type: {kind}"),
+            _ => "Status: error\tError Type: Runtime.Unknown".to_owned(),
+        }
+    }
+
+    pub(crate) fn into_report(self, request_id: &str) -> (Ending, Bytes) {
+        match self {
+            Failure::Function(kind, mut message) => {
+                if !kind.starts_with("Function.") {
+                    message = format!("RequestId: {request_id} Error: {message}");
+                }
+                let error = serde_json::json!({ "errorType": kind, "errorMessage": message });
+                (Ending::Failed, error.to_string().into())
+            }
+            Failure::Init(error) => (Ending::Failed, error),
+            Failure::Runner(reason) => (Ending::Lost, reason.into()),
+        }
+    }
+}
+
+impl<E: Into<anyhow::Error>> From<E> for Failure {
+    fn from(error: E) -> Failure {
+        Failure::Runner(format!("{:#}", error.into()))
+    }
+}

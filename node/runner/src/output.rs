@@ -1,0 +1,179 @@
+//! Reads a process's output, and sends it to its log stream in the background.
+
+use std::collections::VecDeque;
+use std::io::{self, PipeReader, Read};
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_lambda::runner::{LOGS_PATH, Logs, TAIL_BYTES_MAX};
+use parking_lot::Mutex;
+use tokio::io::Interest;
+use tokio::io::unix::AsyncFd;
+use tokio::sync::{OwnedSemaphorePermit, mpsc};
+use tokio::task::{JoinSet, yield_now};
+
+use crate::client::Client;
+use crate::failure::Failure;
+use crate::host::Host;
+
+/// The most output from the end of one invocation to the end of the next.
+const OUTPUT_BYTES_MAX: usize = 16 << 20;
+/// Each line counts this much more than its length, for the memory that it takes.
+const LINE_OVERHEAD_BYTES: usize = 64;
+/// A longer line is split. With one more read, it still fits into a log event.
+const LINE_BYTES_MAX: usize = 240 << 10;
+const READ_BYTES: usize = 8 << 10;
+/// The usual capacity of a pipe.
+const PIPE_BYTES: usize = 64 << 10;
+/// A batch ends with the line that reaches this size.
+const BATCH_BYTES: usize = 256 << 10;
+const BATCH_WAIT: Duration = Duration::from_millis(250);
+
+/// A line, its time in milliseconds, and its share of the host's budget.
+type Line = (String, u64, OwnedSemaphorePermit);
+
+pub(crate) struct Output {
+    pipe: Arc<AsyncFd<PipeReader>>,
+    lines: Arc<Mutex<Lines>>,
+    _reader: JoinSet<()>,
+}
+
+struct Lines {
+    host: Arc<Host>,
+    /// The host's budget bounds this queue.
+    queue: mpsc::UnboundedSender<Line>,
+    partial: Vec<u8>,
+    tail: VecDeque<u8>,
+    bytes: usize,
+    dropped: u64,
+}
+
+impl Output {
+    /// Copies `pipe` to the log stream that `stream` names.
+    pub(crate) fn start(client: Arc<Client>, pipe: PipeReader, stream: Logs) -> io::Result<Output> {
+        rustix::io::ioctl_fionbio(&pipe, true)?;
+        let pipe = Arc::new(AsyncFd::with_interest(pipe, Interest::READABLE)?);
+        let (queue, queued) = mpsc::unbounded_channel();
+        let lines = Arc::new(Mutex::new(Lines {
+            host: client.host.clone(),
+            queue,
+            partial: Vec::new(),
+            tail: VecDeque::new(),
+            bytes: 0,
+            dropped: 0,
+        }));
+        tokio::spawn(keep_sending(client, stream, queued));
+        let mut reader = JoinSet::new();
+        reader.spawn(keep_reading(pipe.clone(), lines.clone()));
+        Ok(Output {
+            pipe,
+            lines,
+            _reader: reader,
+        })
+    }
+
+    /// Adds a line of the runner, after all that the process has written.
+    pub(crate) fn write(&self, line: &str) {
+        let mut lines = self.lines.lock();
+        for _ in 0..PIPE_BYTES / READ_BYTES {
+            let Ok(1..) = lines.read(self.pipe.get_ref()) else {
+                break;
+            };
+        }
+        lines.end_line();
+        if let dropped @ 1.. = std::mem::take(&mut lines.dropped) {
+            lines.push(format!(
+                "{dropped} lines were dropped: the runner's log buffer is full\n"
+            ));
+            // If the notice was dropped too, the next one repeats its count.
+            lines.dropped *= dropped;
+        }
+        lines.push(format!("{line}\n"));
+    }
+
+    pub(crate) fn check_limit(&self) -> Result<(), Failure> {
+        if self.lines.lock().bytes <= OUTPUT_BYTES_MAX {
+            return Ok(());
+        }
+        let message = format!("The function wrote more than {OUTPUT_BYTES_MAX} bytes of output");
+        Err(Failure::Function("Runtime.OutputLimitExceeded", message))
+    }
+
+    /// Returns the end of an invocation's output, and renews the limit unless it was exceeded.
+    pub(crate) fn end_invocation(&self) -> String {
+        let mut lines = self.lines.lock();
+        if lines.bytes <= OUTPUT_BYTES_MAX {
+            lines.bytes = 0;
+        }
+        let tail = Vec::from(std::mem::take(&mut lines.tail));
+        tail.utf8_chunks().map(|chunk| chunk.valid()).collect()
+    }
+}
+
+impl Lines {
+    /// Reads once. Returns 0 at the end of the output, or beyond its limit.
+    fn read(&mut self, mut pipe: &PipeReader) -> io::Result<usize> {
+        if self.bytes > OUTPUT_BYTES_MAX {
+            return Ok(0);
+        }
+        let mut buffer = [0; READ_BYTES];
+        let count = pipe.read(&mut buffer)?;
+        for part in buffer[..count].split_inclusive(|byte| *byte == b'\n') {
+            self.partial.extend_from_slice(part);
+            if part.ends_with(b"\n") || self.partial.len() >= LINE_BYTES_MAX {
+                self.end_line();
+            }
+        }
+        Ok(count)
+    }
+
+    fn end_line(&mut self) {
+        if !self.partial.is_empty() {
+            self.push(String::from_utf8_lossy(&self.partial).into_owned());
+            self.partial.clear();
+        }
+    }
+
+    fn push(&mut self, line: String) {
+        self.tail.extend(line.as_bytes());
+        self.tail.drain(..self.tail.len().saturating_sub(TAIL_BYTES_MAX));
+        let bytes = line.len() + LINE_OVERHEAD_BYTES;
+        self.bytes += bytes;
+        match self.host.log_budget.clone().try_acquire_many_owned(bytes as u32) {
+            Ok(share) => drop(self.queue.send((line, self.host.env.clock.now().0, share))),
+            Err(_) => self.dropped += 1,
+        }
+    }
+}
+
+async fn keep_reading(pipe: Arc<AsyncFd<PipeReader>>, lines: Arc<Mutex<Lines>>) {
+    let read = |pipe: &PipeReader| lines.lock().read(pipe);
+    while let Ok(1..) = pipe.async_io(Interest::READABLE, read).await {
+        yield_now().await;
+    }
+}
+
+/// Outlives the process until its last lines are sent.
+async fn keep_sending(
+    client: Arc<Client>,
+    mut batch: Logs,
+    mut queued: mpsc::UnboundedReceiver<Line>,
+) {
+    let mut is_behind = false;
+    while let Some((line, time_ms, mut shares)) = queued.recv().await {
+        if !is_behind {
+            tokio::time::sleep(BATCH_WAIT).await;
+        }
+        batch.lines = vec![(time_ms, line)];
+        while shares.num_permits() < BATCH_BYTES
+            && let Ok((line, time_ms, share)) = queued.try_recv()
+        {
+            batch.lines.push((time_ms, line));
+            shares.merge(share);
+        }
+        is_behind = shares.num_permits() >= BATCH_BYTES;
+        if let Err(error) = client.call(LOGS_PATH, &batch).await {
+            tracing::warn!(group = batch.group, "dropped a function's output: {error:#}");
+        }
+    }
+}

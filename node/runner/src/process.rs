@@ -1,0 +1,304 @@
+//! One process of a function: its start, its invocations and its limits.
+
+use std::io::{self, ErrorKind};
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_lambda::runner::{Ending, Environment, Invocation, Logs};
+use bytes::Bytes;
+use http::Uri;
+use node_cli::process_group::ProcessGroup;
+use rustix::io::Errno;
+use tokio::process::{Child, Command};
+use tokio::time::{Instant, sleep_until};
+
+use crate::client::Client;
+use crate::directory::Directory;
+use crate::failure::Failure;
+use crate::host::Host;
+use crate::memory::largest_resident_bytes;
+use crate::output::Output;
+use crate::runtime_api::{self, Call, Reply, RuntimeApi};
+
+/// AWS gives a start this long, and then tries again within the function's timeout.
+const INIT_TIMEOUT: Duration = Duration::from_secs(10);
+/// The time between checks of a busy process's memory and output.
+const CHECK_INTERVAL: Duration = Duration::from_millis(100);
+/// Credentials must outlast an invocation by this much, which covers the download of the code.
+const CREDENTIALS_MARGIN_SECONDS: u64 = 120;
+
+/// Dropping a process kills it and its process group.
+pub(crate) struct Process {
+    child: Child,
+    _group: ProcessGroup,
+    api: RuntimeApi,
+    output: Output,
+    _directories: (Arc<Directory>, Directory),
+    host: Arc<Host>,
+    function: Environment,
+    endpoint: Uri,
+    /// Wall time, because credentials also expire while the machine is suspended.
+    started_ms: u64,
+    /// When the process started, or its last invocation ended.
+    idle_since: Instant,
+    next_check: Instant,
+    peak_bytes: u64,
+    /// The request for the next event, after [`Process::resume`].
+    waiting: Option<Reply>,
+}
+
+pub(crate) struct Outcome {
+    pub(crate) result: Result<(Ending, Bytes), Failure>,
+    pub(crate) duration: Duration,
+    pub(crate) log_tail: String,
+}
+
+impl Outcome {
+    pub(crate) fn not_run(result: Result<(Ending, Bytes), Failure>) -> Outcome {
+        Outcome {
+            result,
+            duration: Duration::ZERO,
+            log_tail: String::new(),
+        }
+    }
+}
+
+impl Process {
+    /// Starts a process. This blocks.
+    pub(crate) fn start(
+        client: Arc<Client>,
+        function: Environment,
+        code: Arc<Directory>,
+    ) -> Result<Process, Failure> {
+        let (host, endpoint) = (client.host.clone(), client.endpoint().clone());
+        let started_ms = host.env.clock.now().0;
+        let day = api_wire::timestamp::utc(started_ms).format("%Y/%m/%d");
+        let logs = Logs {
+            account: function.account.clone(),
+            region: function.region.clone(),
+            group: function.log_group.clone(),
+            stream: format!("{day}/[{}]{}", function.version, host.random_id()),
+            lines: Vec::new(),
+        };
+        let (api, group) = (RuntimeApi::start()?, ProcessGroup::start(0)?);
+        let home = host.workspace.directory(host.user)?;
+        let (reader, writer) = io::pipe()?;
+        if host.user.is_some() {
+            // Only the pipe's owner can open /dev/stdout.
+            std::os::unix::fs::fchown(&writer, host.user, None)?;
+        }
+        let ca_bundle = host.config.target.ca_bundle.iter().flat_map(std::path::absolute);
+        let mut command = host.runtimes.command(&function, &code.0)?;
+        command
+            .envs([("HOME", &home.0), ("TMPDIR", &home.0)])
+            .env("AWS_ENDPOINT_URL", endpoint.to_string().trim_end_matches('/'))
+            .envs(
+                ca_bundle.flat_map(|file| {
+                    [("AWS_CA_BUNDLE", file.clone()), ("NODE_EXTRA_CA_CERTS", file)]
+                }),
+            );
+        set_variables(&mut command, &function, &code.0);
+        command
+            .env("AWS_LAMBDA_RUNTIME_API", api.address.to_string())
+            .env("AWS_LAMBDA_LOG_STREAM_NAME", &logs.stream)
+            .stdout(writer.try_clone()?)
+            .stderr(writer)
+            .process_group(group.id());
+        Ok(Process {
+            child: command.spawn().map_err(|error| start_failure(&command, &error))?,
+            _group: group,
+            api,
+            output: Output::start(client, reader, logs)?,
+            _directories: (code, home),
+            host,
+            function,
+            endpoint,
+            started_ms,
+            idle_since: Instant::now(),
+            next_check: Instant::now() + CHECK_INTERVAL,
+            peak_bytes: 0,
+            waiting: None,
+        })
+    }
+
+    /// Whether the process belongs to the same version of the same function.
+    pub(crate) fn runs(&self, other: &Environment) -> bool {
+        let own = &self.function;
+        (&own.name, &own.version, &own.account, &own.region)
+            == (&other.name, &other.version, &other.account, &other.region)
+    }
+
+    /// Whether its code, configuration, endpoint and credentials are good for another invocation.
+    pub(crate) fn is_current(&self, wanted: &Environment, endpoint: &Uri) -> bool {
+        let age_seconds = self.host.env.clock.now().0.saturating_sub(self.started_ms) / 1000;
+        let needed = age_seconds + u64::from(wanted.timeout_seconds) + CREDENTIALS_MARGIN_SECONDS;
+        self.function.id == wanted.id
+            && self.endpoint == *endpoint
+            && self.function.credentials.valid_seconds >= needed
+    }
+
+    pub(crate) fn may_stay_idle(&mut self, limit: Duration) -> bool {
+        self.idle_since.elapsed() < limit && self.is_alive() && self.check_limits().is_ok()
+    }
+
+    fn is_alive(&mut self) -> bool {
+        matches!(self.child.try_wait(), Ok(None))
+    }
+
+    /// Waits until a warm process asks for an event. Returns false if it does not.
+    pub(crate) async fn resume(&mut self) -> bool {
+        self.waiting = self.ready(INIT_TIMEOUT).await.ok();
+        self.waiting.is_some() && self.is_alive()
+    }
+
+    /// Runs an invocation in a new or resumed process, and logs it as AWS does.
+    pub(crate) async fn invoke(&mut self, invocation: &Invocation) -> Outcome {
+        let (id, memory_mb) = (&invocation.request_id, self.function.memory_mb);
+        let limit = Duration::from_secs(self.function.timeout_seconds.into());
+        let (ready, init) = match self.waiting.take() {
+            Some(reply) => (Ok(reply), String::new()),
+            None => {
+                let ready = self.ready(limit.max(INIT_TIMEOUT)).await;
+                let init_ms = self.idle_since.elapsed().as_secs_f64() * 1e3;
+                (ready, format!("Init Duration: {init_ms:.2} ms\t"))
+            }
+        };
+        self.output.write(&format!(
+            "START RequestId: {id} Version: {}",
+            self.function.version
+        ));
+        let began = Instant::now();
+        let result = async { self.handle(invocation, ready?, limit).await }.await;
+        let duration = began.elapsed();
+        let duration_ms = duration.as_secs_f64() * 1e3;
+        self.output.write(&format!("END RequestId: {id}"));
+        self.output.write(&format!(
+            "REPORT RequestId: {id}\tDuration: {duration_ms:.2} ms\tBilled Duration: {} ms\t\
+             Memory Size: {memory_mb} MB\tMax Memory Used: {} MB\t{init}{}",
+            duration_ms.ceil(),
+            self.peak_bytes.div_ceil(1 << 20),
+            result.as_ref().err().map(Failure::status).unwrap_or_default(),
+        ));
+        self.idle_since = Instant::now();
+        let tail = Some(self.output.end_invocation()).filter(|_| invocation.wants_tail);
+        Outcome {
+            result,
+            duration,
+            log_tail: tail.unwrap_or_default(),
+        }
+    }
+
+    async fn ready(&mut self, limit: Duration) -> Result<Reply, Failure> {
+        let began = Instant::now();
+        loop {
+            if let (Call::Next, reply) = self.next_call(began, limit).await?
+                && !reply.is_closed()
+            {
+                return Ok(reply);
+            }
+        }
+    }
+
+    async fn handle(
+        &mut self,
+        invocation: &Invocation,
+        waiting: Reply,
+        limit: Duration,
+    ) -> Result<(Ending, Bytes), Failure> {
+        let began = Instant::now();
+        let deadline_ms = self.host.env.clock.now().0 + limit.as_millis() as u64;
+        let _ = waiting.send(runtime_api::event(invocation, deadline_ms));
+        loop {
+            match self.next_call(began, limit).await? {
+                // As on AWS, a client that asks again gets the same event.
+                (Call::Next, reply) => {
+                    drop(reply.send(runtime_api::event(invocation, deadline_ms)))
+                }
+                (
+                    Call::Done {
+                        request_id,
+                        ending,
+                        payload,
+                    },
+                    reply,
+                ) if request_id == invocation.request_id => {
+                    if self.peak_bytes == 0 {
+                        self.check_limits()?;
+                    }
+                    let _ = reply.send(runtime_api::accepted());
+                    return Ok((ending, payload));
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Waits for a request of the runtime client, and enforces the limits meanwhile.
+    async fn next_call(
+        &mut self,
+        began: Instant,
+        limit: Duration,
+    ) -> Result<(Call, Reply), Failure> {
+        loop {
+            tokio::select! {
+                biased;
+                () = sleep_until(began + limit) => return Err(Failure::timeout(limit)),
+                () = sleep_until(self.next_check) => self.check_limits()?,
+                Some(call) = self.api.calls.recv() => match call {
+                    (Call::Fatal(failure), _) => return Err(failure),
+                    call => return Ok(call),
+                },
+                status = self.child.wait() => return Err(Failure::exit(status?)),
+            }
+        }
+    }
+
+    fn check_limits(&mut self) -> Result<(), Failure> {
+        self.peak_bytes = self
+            .peak_bytes
+            .max(self.child.id().map_or(0, largest_resident_bytes));
+        self.next_check = Instant::now() + CHECK_INTERVAL;
+        if self.peak_bytes > u64::from(self.function.memory_mb) << 20 {
+            let message = "Runtime exited with error: signal: killed";
+            return Err(Failure::Function("Runtime.OutOfMemory", message.to_owned()));
+        }
+        self.output.check_limit()
+    }
+}
+
+/// Sets AWS's defaults, then the function's own variables, and then the reserved ones.
+fn set_variables(command: &mut Command, function: &Environment, root: &Path) {
+    command
+        .envs([("LANG", "C.UTF-8"), ("TZ", ":UTC")])
+        .env("LD_LIBRARY_PATH", format!("{0}:{0}/lib", root.display()))
+        .envs(&function.variables)
+        .env("LAMBDA_TASK_ROOT", root)
+        .env("AWS_LAMBDA_INITIALIZATION_TYPE", "on-demand")
+        .envs([
+            ("_HANDLER", &function.handler),
+            ("AWS_REGION", &function.region),
+            ("AWS_DEFAULT_REGION", &function.region),
+            ("AWS_EXECUTION_ENV", &format!("AWS_Lambda_{}", function.runtime)),
+            ("AWS_LAMBDA_FUNCTION_NAME", &function.name),
+            ("AWS_LAMBDA_FUNCTION_VERSION", &function.version),
+            ("AWS_LAMBDA_FUNCTION_MEMORY_SIZE", &function.memory_mb.to_string()),
+            ("AWS_LAMBDA_LOG_GROUP_NAME", &function.log_group),
+            ("AWS_ACCESS_KEY_ID", &function.credentials.access_key_id),
+            ("AWS_SECRET_ACCESS_KEY", &function.credentials.secret),
+            ("AWS_SESSION_TOKEN", &function.credentials.token),
+        ]);
+}
+
+fn start_failure(command: &Command, error: &io::Error) -> Failure {
+    let program = Path::new(command.as_std().get_program());
+    let message = format!("cannot start {}: {error}", program.display());
+    let is_unusable = matches!(
+        Errno::from_io_error(error),
+        Some(Errno::NOENT | Errno::ACCESS | Errno::NOEXEC)
+    );
+    if (is_unusable && program.ends_with("bootstrap")) || error.kind() == ErrorKind::InvalidInput {
+        return Failure::Function("Runtime.InvalidEntrypoint", message);
+    }
+    Failure::Runner(message)
+}

@@ -1,0 +1,29 @@
+//! `millrace function`, which joins the runner and the client's commands.
+
+use clap::Subcommand;
+use node_cli::access::Flags;
+use node_cli::stop_on_signal;
+use raft::env::Env;
+
+/// The subcommands of `function`.
+#[derive(Subcommand, Debug)]
+pub enum Command {
+    /// Run the cluster's functions as processes on this machine.
+    ///
+    /// Needs credentials of the operator's account. Functions are not sandboxed, so use a machine
+    /// or container that has no node's data.
+    Run(node_runner::Flags),
+}
+
+/// Runs a subcommand.
+///
+/// # Errors
+/// If it fails.
+pub async fn run(Flags { shared, command }: Flags<Command>, env: Env) -> anyhow::Result<()> {
+    match command {
+        Command::Run(flags) => {
+            let config = node_runner::Config { flags, target: shared.target, key: None };
+            node_runner::run(config, env, stop_on_signal()?).await
+        }
+    }
+}
