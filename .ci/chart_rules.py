@@ -40,6 +40,9 @@ REJECTED = [
     (["--set", "scaling.workloads.workers.kind=Deployment"], "name"),
     (["--set", "scaling.workloads.workers.name=one,scaling.workloads.workers.kind=Job"], "kind"),
     (["--set", "scaling.templates[0]=workers=shell"], "templates"),
+    (["--set", "runners.replicas=1"], "runners.secret"),
+    (["--set", "runners.maxProcesses=0"], "maxProcesses"),
+    (["--set", "runners.resources.limits.memory=lots"], "memory"),
     (["--set", "antiAffinity=hard"], "antiAffinity"),
     (["--set", "topologySpread.zones=Always"], "zones"),
     (["--set", "podDisruptionBudget.maxUnavailable=0"], "maxUnavailable"),
@@ -101,9 +104,9 @@ def chart_version_restarts_nobody():
 
 def pods_are_restricted():
     """What the Pod Security Standard `restricted` demands."""
-    objects = render()
-    pods = [one(objects, "StatefulSet")["spec"]["template"]["spec"], one(objects, "Pod")["spec"]]
-    for pod in pods:
+    objects = render("--set", "runners.replicas=1,runners.secret=ours")
+    pods = [one(objects, kind)["spec"]["template"]["spec"] for kind in ("StatefulSet", "Deployment")]
+    for pod in [*pods, one(objects, "Pod")["spec"]]:
         assert pod["securityContext"]["runAsNonRoot"] and pod["securityContext"]["runAsUser"] > 0
         assert pod["securityContext"]["seccompProfile"] == {"type": "RuntimeDefault"}
         for container in pod["containers"]:
@@ -316,7 +319,31 @@ def nodes_scale_only_the_named_workloads():
         assert not [document for document in render(*flags, "--set", without) if document["kind"] == "Role"]
 
 
+def runners_have_nothing_of_a_node():
+    for flags in (NOTHING, ["--set", "runners=null"]):
+        assert "Deployment" not in [document["kind"] for document in render(*flags)]
+    objects = render("-f", os.path.join(CHART, "ci/full.yaml"))
+    runner = one(objects, "Deployment")["spec"]["template"]
+    pod, labels = runner["spec"], runner["metadata"]["labels"]
+    assert pod["automountServiceAccountToken"] is False and "serviceAccountName" not in pod
+    assert pod["volumes"] == [{"name": "tmp", "emptyDir": {"sizeLimit": "8Gi"}}]
+    [container] = pod["containers"]
+    assert {v["valueFrom"]["secretKeyRef"]["name"] for v in container["env"] if "valueFrom" in v} == {"runner-credentials"}
+    assert "--grace-seconds=120" in container["args"] and pod["terminationGracePeriodSeconds"] > 120
+    assert not any(each["spec"]["selector"].items() <= labels.items() for each in objects if each["kind"] == "Service")
+
+    def admits(source):
+        selector = source.get("podSelector")
+        if not selector or not selector["matchLabels"].items() <= labels.items():
+            return False
+        return all((labels[e["key"]] in e["values"]) == (e["operator"] == "In") for e in selector.get("matchExpressions", NOTHING))
+
+    rules = one(objects, "NetworkPolicy")["spec"]["ingress"]
+    assert [rule["ports"] for rule in rules if any(map(admits, rule["from"]))] == [[{"port": "aws"}]]
+
+
 RULES = [
+    runners_have_nothing_of_a_node,
     nodes_scale_only_the_named_workloads,
     nodes_reach_the_store,
     a_new_release_is_protected,

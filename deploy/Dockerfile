@@ -18,6 +18,16 @@ RUN if [ "$PGO" = no ]; then cargo build --profile dist --locked -p node --bin m
     else deploy/image/build target/dist/millrace; fi
 RUN deploy/image/rootfs target/dist/millrace /rootfs
 
+# The image of runners, with Python and AWS's runtime client:
+#
+#     docker build -f deploy/Dockerfile -t millrace:dev-runner --target runner .
+FROM docker.io/library/python:3.13-slim-bookworm AS runner
+RUN pip install --no-cache-dir awslambdaric==4.2.3 boto3==1.44.8
+COPY --from=build /rootfs/millrace /millrace
+USER 65532:65532
+ENTRYPOINT ["/millrace"]
+CMD ["functions", "run"]
+
 FROM scratch
 ARG VERSION=dev
 ARG REVISION=unknown

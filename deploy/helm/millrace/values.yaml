@@ -86,6 +86,27 @@ scaling:
   # Other templates: NAME=processes or NAME=webhook:URL.
   templates: []
 
+# Pods that run Lambda functions.
+runners:
+  replicas: 0
+  # Defaults to the nodes' image, with -runner after its tag.
+  image: ""
+  # A secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+  secret: ""
+  # Defaults to the release's service, over HTTP.
+  endpoint: ""
+  maxProcesses: 16
+  graceSeconds: 60
+  tmpSize: 8Gi
+  resources:
+    requests:
+      cpu: 500m
+      memory: 1Gi
+    limits:
+      memory: 4Gi
+  nodeSelector: {}
+  tolerations: []
+
 auth:
   # off, audit or enforce. With auto, a new release gets enforce, and an upgrade keeps the current mode.
   mode: auto

@@ -144,3 +144,8 @@ scaling:
     encoders: {name: encoder}
     indexers: {name: indexer, kind: StatefulSet, namespace: search}
   templates: [batch=processes]
+runners:
+  replicas: 2
+  secret: runner-credentials
+  graceSeconds: 120
+  nodeSelector: {pool: functions}

@@ -33,6 +33,8 @@ spec:
         - podSelector:
             matchLabels:
               {{- include "millrace.selector" . | nindent 14 }}
+            matchExpressions:
+              - {key: app.kubernetes.io/component, operator: NotIn, values: [runner]}
         {{- with .Values.networkPolicy.metricsFrom }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

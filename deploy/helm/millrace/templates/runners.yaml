@@ -1,0 +1,76 @@
+{{- /* Defaults are repeated here, because `helm upgrade --reuse-values` does not add the values of a newer chart. */ -}}
+{{- $runners := .Values.runners | default dict -}}
+{{- if $runners.replicas }}
+{{- $name := include "millrace.fullname" . }}
+{{- $grace := dig "graceSeconds" 60 $runners }}
+{{- if and (empty $runners.secret) (eq (include "millrace.access" . | fromJson).mode "enforce") }}
+{{- fail "runners need credentials: set runners.secret, as deploy/functions.md describes" }}
+{{- end }}
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {{ $name }}-runner
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- include "millrace.labels" . | nindent 4 }}
+spec:
+  replicas: {{ $runners.replicas }}
+  selector:
+    matchLabels:
+      {{- include "millrace.selector" . | nindent 6 }}
+      app.kubernetes.io/component: runner
+  template:
+    metadata:
+      labels:
+        {{- include "millrace.selector" . | nindent 8 }}
+        app.kubernetes.io/component: runner
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      # The pod's first process then reaps the orphans of killed functions.
+      shareProcessNamespace: true
+      terminationGracePeriodSeconds: {{ add $grace 5 }}
+      {{- with .Values.image.pullSecrets }}
+      imagePullSecrets:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+      securityContext:
+        {{- toYaml .Values.podSecurityContext | nindent 8 }}
+      containers:
+        # Functions could read the credentials in a mounted file, or in the environment of an exec probe.
+        - name: runner
+          image: {{ $runners.image | default (printf "%s-runner" (include "millrace.image" .)) | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          args:
+            - functions
+            - run
+            - --endpoint={{ $runners.endpoint | default (printf "http://%s.%s.svc.%s:%v" $name .Release.Namespace .Values.clusterDomain .Values.service.port) }}
+            - --max-processes={{ $runners.maxProcesses | default 16 }}
+            - --grace-seconds={{ $grace }}
+          env:
+            - name: MILLRACE_LOG_FORMAT
+              value: {{ .Values.log.format }}
+            {{- if $runners.secret }}
+            {{- range list "AWS_ACCESS_KEY_ID" "AWS_SECRET_ACCESS_KEY" }}
+            - name: {{ . }}
+              valueFrom:
+                secretKeyRef:
+                  name: {{ $runners.secret }}
+                  key: {{ . }}
+            {{- end }}
+            {{- end }}
+          resources:
+            {{- toYaml ($runners.resources | default dict) | nindent 12 }}
+          securityContext:
+            {{- toYaml .Values.securityContext | nindent 12 }}
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+      volumes:
+        - name: tmp
+          emptyDir:
+            sizeLimit: {{ $runners.tmpSize | default "8Gi" }}
+      {{- with pick $runners "nodeSelector" "tolerations" }}
+      {{- toYaml . | nindent 6 }}
+      {{- end }}
+{{- end }}
