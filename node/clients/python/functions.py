@@ -20,6 +20,8 @@ import zipfile
 from identities import REGION, allow, policy, unique
 
 PATIENCE_SECONDS = 120
+# A handler that evaluates its event as a Python expression.
+EVALUATE = "import os, subprocess, time\ndef handler(event, context): return eval(event)"
 
 
 def until(what, probe):
@@ -29,6 +31,14 @@ def until(what, probe):
         assert time.monotonic() < end, f"timed out waiting for {what}"
         time.sleep(0.1)
     return found
+
+
+def is_running(pid):
+    try:
+        with open(f"/proc/{pid}/stat") as stat:
+            return ") Z " not in stat.read()
+    except (FileNotFoundError, ProcessLookupError):
+        return False
 
 
 def archive(files):
@@ -78,7 +88,8 @@ class Function:
 class Runner:
     """`millrace functions run` for all of the caller's endpoints. It needs MILLRACE_BINARY."""
 
-    def __init__(self, admin, *flags, **variables):
+    def __init__(self, admin, *flags, user=None, **variables):
+        self.user = user
         self.directory = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
         self.command = [os.environ["MILLRACE_BINARY"], "functions", "run", *flags]
         self.variables = {
@@ -97,7 +108,12 @@ class Runner:
 
     def start(self):
         variables = {name: value for name, value in self.variables.items() if value is not None}
-        self.process = subprocess.Popen(self.command, env=variables)
+        if self.user is None:
+            self.process = subprocess.Popen(self.command, env=variables)
+            return
+        # The other user may have no access to the binary's directory.
+        with open(self.command[0], "rb") as binary:
+            self.process = subprocess.Popen(self.command, env=variables, user=self.user, stdin=binary, executable="/dev/stdin")
 
     def kill(self):
         self.process.kill()

@@ -2,11 +2,38 @@
 
 use std::process::Command;
 
-use crate::tools::venv;
+use harness::{Cluster, Load, Ports, root, run};
+
+use crate::tools::{run_script, venv};
 
 /// A script that can start runners with `functions.py`.
 pub(crate) fn script(name: &str) -> Command {
     let mut script = venv::script(name);
     script.env("MILLRACE_BINARY", harness::millrace_command().get_program());
     script
+}
+
+fn pass_on_one_node(name: &str) {
+    let mut script = script(name);
+    root::sign_in(&mut script);
+    let cluster = Cluster::start_enforcing(1, &[]);
+    run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
+}
+
+#[test]
+fn processes_keep_their_limits() {
+    Load::Busy.reserve();
+    pass_on_one_node("function_processes.py");
+}
+
+#[test]
+fn runners_start_stop_and_die() {
+    pass_on_one_node("function_runners.py");
+}
+
+#[test]
+fn dev_runs_functions_but_not_for_web_pages() {
+    Load::Light.reserve();
+    let ports = Ports::reserve().unwrap();
+    run(script("function_dev.py").arg(ports.address(0).port().to_string())).unwrap();
 }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use anyhow::{Context, ensure};
+use api_lambda::archive::ZIPPED_BYTES_MAX;
 use api_lambda::runner::{CODE_PATH, Code, ReadCode};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use parking_lot::Mutex;
@@ -13,7 +14,7 @@ use tokio::task::spawn_blocking;
 use crate::client::Client;
 use crate::directory::Directory;
 use crate::failure::Failure;
-use crate::unzip::{ZIPPED_BYTES_MAX, is_fault_of_archive, unzip};
+use crate::unzip::{is_fault_of_archive, unzip};
 
 /// The limits of the cache. Evicted code stays on disk until its last process ends.
 const CACHE_BYTES_MAX: u64 = 1 << 30;
@@ -68,7 +69,7 @@ impl Cache {
     }
 
     async fn fetch(&self, client: &Client, code: &Code) -> anyhow::Result<Unpacked> {
-        ensure!(code.bytes <= ZIPPED_BYTES_MAX, "the zip file is too large");
+        ensure!(code.bytes <= ZIPPED_BYTES_MAX as u64, "the zip file is too large");
         let permit = self.downloads.clone().acquire_owned().await?;
         let mut zip = Vec::with_capacity(code.bytes as usize);
         while (zip.len() as u64) < code.bytes {

@@ -1,14 +1,13 @@
 //! Reads a process's output, and sends it to its log stream in the background.
 
 use std::collections::VecDeque;
-use std::io::{self, PipeReader, Read};
+use std::io::{self, PipeReader};
 use std::sync::Arc;
 use std::time::Duration;
 
 use api_lambda::runner::{LOGS_PATH, Logs, TAIL_BYTES_MAX};
 use parking_lot::Mutex;
-use tokio::io::Interest;
-use tokio::io::unix::AsyncFd;
+use tokio::net::unix::pipe::Receiver;
 use tokio::sync::{OwnedSemaphorePermit, mpsc};
 use tokio::task::{JoinSet, yield_now};
 
@@ -33,7 +32,7 @@ const BATCH_WAIT: Duration = Duration::from_millis(250);
 type Line = (String, u64, OwnedSemaphorePermit);
 
 pub(crate) struct Output {
-    pipe: Arc<AsyncFd<PipeReader>>,
+    pipe: Arc<Receiver>,
     lines: Arc<Mutex<Lines>>,
     _reader: JoinSet<()>,
 }
@@ -51,8 +50,7 @@ struct Lines {
 impl Output {
     /// Copies `pipe` to the log stream that `stream` names.
     pub(crate) fn start(client: Arc<Client>, pipe: PipeReader, stream: Logs) -> io::Result<Output> {
-        rustix::io::ioctl_fionbio(&pipe, true)?;
-        let pipe = Arc::new(AsyncFd::with_interest(pipe, Interest::READABLE)?);
+        let pipe = Arc::new(Receiver::from_owned_fd(pipe.into())?);
         let (queue, queued) = mpsc::unbounded_channel();
         let lines = Arc::new(Mutex::new(Lines {
             host: client.host.clone(),
@@ -76,7 +74,7 @@ impl Output {
     pub(crate) fn write(&self, line: &str) {
         let mut lines = self.lines.lock();
         for _ in 0..PIPE_BYTES / READ_BYTES {
-            let Ok(1..) = lines.read(self.pipe.get_ref()) else {
+            let Ok(1..) = lines.read(&self.pipe) else {
                 break;
             };
         }
@@ -112,12 +110,13 @@ impl Output {
 
 impl Lines {
     /// Reads once. Returns 0 at the end of the output, or beyond its limit.
-    fn read(&mut self, mut pipe: &PipeReader) -> io::Result<usize> {
+    fn read(&mut self, pipe: &Receiver) -> io::Result<usize> {
         if self.bytes > OUTPUT_BYTES_MAX {
             return Ok(0);
         }
         let mut buffer = [0; READ_BYTES];
-        let count = pipe.read(&mut buffer)?;
+        // `try_read` would miss output that the runtime has not noticed yet.
+        let count = rustix::io::read(pipe, &mut buffer)?;
         for part in buffer[..count].split_inclusive(|byte| *byte == b'\n') {
             self.partial.extend_from_slice(part);
             if part.ends_with(b"\n") || self.partial.len() >= LINE_BYTES_MAX {
@@ -146,10 +145,13 @@ impl Lines {
     }
 }
 
-async fn keep_reading(pipe: Arc<AsyncFd<PipeReader>>, lines: Arc<Mutex<Lines>>) {
-    let read = |pipe: &PipeReader| lines.lock().read(pipe);
-    while let Ok(1..) = pipe.async_io(Interest::READABLE, read).await {
-        yield_now().await;
+async fn keep_reading(pipe: Arc<Receiver>, lines: Arc<Mutex<Lines>>) {
+    while pipe.readable().await.is_ok() {
+        let read = pipe.try_io(|| lines.lock().read(&pipe));
+        match read.map_err(|error| error.kind()) {
+            Ok(1..) | Err(io::ErrorKind::WouldBlock) => yield_now().await,
+            _ => return,
+        }
     }
 }
 

@@ -77,6 +77,8 @@ impl Process {
         let logs = Logs {
             account: function.account.clone(),
             region: function.region.clone(),
+            name: function.name.clone(),
+            role: function.role.clone(),
             group: function.log_group.clone(),
             stream: format!("{day}/[{}]{}", function.version, host.random_id()),
             lines: Vec::new(),

@@ -6,12 +6,9 @@ use std::os::unix::fs::{OpenOptionsExt, symlink};
 use std::path::{Component, Path, PathBuf};
 
 use anyhow::{Context, ensure};
+use api_lambda::archive::{self, ENTRIES_MAX, UNZIPPED_BYTES_MAX};
 use zip::read::ZipFile;
 
-pub(crate) const ZIPPED_BYTES_MAX: u64 = 250 << 20;
-const UNZIPPED_BYTES_MAX: u64 = 250 << 20;
-/// The most files, links and directories, including directories that only paths mention.
-const FILES_MAX: u64 = 100_000;
 const DEPTH_MAX: usize = 100;
 /// The least disk space that a file takes, and the longest target of a link.
 const BLOCK_BYTES: u64 = 4096;
@@ -19,14 +16,15 @@ const BLOCK_BYTES: u64 = 4096;
 struct Unpacker<'a> {
     root: &'a Path,
     bytes: u64,
-    files: u64,
+    /// This includes links, and directories that only paths mention.
+    files: usize,
     /// Links and their targets. They are created last, so nothing is written through one.
     links: Vec<(PathBuf, String)>,
 }
 
 /// Unpacks into the empty directory `root`, and returns an estimate of the disk space used.
 pub(crate) fn unzip(zip: &[u8], root: &Path) -> anyhow::Result<u64> {
-    let mut archive = zip::ZipArchive::new(Cursor::new(zip))?;
+    let mut archive = archive::open(Cursor::new(zip)).map_err(anyhow::Error::msg)?;
     let mut unpacker = Unpacker {
         root,
         bytes: 0,
@@ -43,7 +41,7 @@ pub(crate) fn unzip(zip: &[u8], root: &Path) -> anyhow::Result<u64> {
     for (path, target) in unpacker.links {
         symlink(target, path).context("cannot unzip a link")?;
     }
-    Ok(unpacker.bytes + unpacker.files * BLOCK_BYTES)
+    Ok(unpacker.bytes + unpacker.files as u64 * BLOCK_BYTES)
 }
 
 /// Whether an error of [`unzip`] would also occur on a healthy machine.
@@ -64,10 +62,10 @@ impl Unpacker<'_> {
         let depth = parts(name).count();
         ensure!(depth <= DEPTH_MAX, "the path has more than {DEPTH_MAX} parts");
         let path = self.root.join(PathBuf::from_iter(parts(name)));
-        self.files += path.ancestors().take_while(|path| !path.exists()).count() as u64;
+        self.files += path.ancestors().take_while(|path| !path.exists()).count();
         ensure!(
-            self.files <= FILES_MAX,
-            "the archive has more than {FILES_MAX} files"
+            self.files <= ENTRIES_MAX,
+            "the archive has more than {ENTRIES_MAX} files"
         );
         if entry.is_dir() || depth == 0 {
             return Ok(fs::create_dir_all(path)?);

@@ -66,7 +66,11 @@ impl AccessFlags {
 
     /// One of the root's current keys. Without any, access control is off and a placeholder works.
     pub(super) fn root_key(&self) -> anyhow::Result<(String, String)> {
-        match (given(&self.root_credentials_file), variable(ROOT_KEY_ID), variable(ROOT_SECRET)) {
+        match (
+            given(&self.root_credentials_file),
+            variable(ROOT_KEY_ID),
+            variable(ROOT_SECRET),
+        ) {
             (Some(path), ..) => read_keys(&path)?.pop_first().context("the root has no key"),
             (None, Some(id), Some(secret)) => checked_key(&id, &secret),
             (None, ..) => checked_key("runner", "runner"),

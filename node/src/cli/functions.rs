@@ -22,7 +22,11 @@ pub enum Command {
 pub async fn run(Flags { shared, command }: Flags<Command>, env: Env) -> anyhow::Result<()> {
     match command {
         Command::Run(flags) => {
-            let config = node_runner::Config { flags, target: shared.target, key: None };
+            let config = node_runner::Config {
+                flags,
+                target: shared.target,
+                key: None,
+            };
             node_runner::run(config, env, stop_on_signal()?).await
         }
     }
