@@ -270,6 +270,14 @@ pub fn no_gateway(protocol: impl Display, flag: &str) -> ApiError {
     invalid_because("Protocol", reason)
 }
 
+/// A function to subscribe is unknown.
+pub fn no_function() -> ApiError {
+    invalid_because(
+        "Endpoint",
+        "the function does not exist, and no --lambda-endpoint serves it",
+    )
+}
+
 /// A message is longer than its topic allows.
 pub fn message_too_long() -> ApiError {
     invalid("Message too long")

@@ -4,15 +4,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api_firehose::formats::{BytesOnly, Formats};
-use node_core::http_client::Functions;
 
 /// A node's settings for Firehose.
 #[derive(Clone, Debug)]
 pub struct FirehoseConfig {
     /// Compresses and converts records.
     pub formats: Arc<dyn Formats>,
-    /// Where functions are called.
-    pub functions: Functions,
     /// Whether HTTP destinations may have private addresses.
     pub private_endpoints: bool,
     /// Caps every buffering interval.
@@ -25,7 +22,6 @@ impl Default for FirehoseConfig {
     fn default() -> FirehoseConfig {
         FirehoseConfig {
             formats: Arc::new(BytesOnly),
-            functions: Functions::default(),
             private_endpoints: false,
             interval_max: None,
             retention: Duration::from_secs(24 * 60 * 60),

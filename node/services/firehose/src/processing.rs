@@ -11,8 +11,12 @@ use api_firehose::records::function::{self, PAYLOAD_BYTES_MAX, Verdict};
 use api_firehose::records::{Attempts, Failure, Record, aggregates, error_line};
 use api_firehose::settings::{Function, Settings};
 use bytes::Bytes;
-use node_core::http_client::{AnswerLimits, Client, Functions, Invocation};
-use raft::env::{Env, Random};
+use node_core::access::Requester;
+use node_core::http_client::{AnswerLimits, Invocation};
+use node_core::service::Backend;
+use node_core::service::destinations::Destinations;
+use node_core::service::functions::{CallError, FunctionCall};
+use raft::env::Random;
 use tokio::time::{Instant, sleep};
 
 /// AWS gives a function five minutes.
@@ -28,8 +32,7 @@ const PARTS_MAX: usize = 1 << 16;
 #[derive(Clone)]
 pub(crate) struct Processor {
     formats: Arc<dyn Formats>,
-    functions: Functions,
-    client: Client,
+    destinations: Destinations,
     random: Arc<dyn Random>,
 }
 
@@ -47,26 +50,25 @@ pub(crate) enum Processed {
 }
 
 impl Processor {
-    pub(crate) fn new(env: &Env, formats: Arc<dyn Formats>, functions: Functions) -> Processor {
-        let client = Client::new(env.net.clone(), true);
+    pub(crate) fn new(backend: &Backend, formats: Arc<dyn Formats>) -> Processor {
         Processor {
             formats,
-            functions,
-            client,
-            random: env.random.clone(),
+            destinations: backend.destinations.clone(),
+            random: backend.env.random.clone(),
         }
     }
 
     /// Processes records. Those that succeed keep their order, and dropped ones have no result.
     /// Returns `None` if they have more than [`PARTS_MAX`] parts.
     ///
-    /// The caller has checked that the stream's role may invoke the function.
+    /// `role` is the session that invokes the function, if the stream has one.
     ///
     /// # Errors
     /// If this node cannot run the stream's processors. No record is at fault.
     pub(crate) async fn process(
         &self,
         settings: &Settings,
+        role: Option<&Requester>,
         mut records: Vec<Record>,
         now_ms: u64,
     ) -> Result<Option<Vec<Processed>>, String> {
@@ -92,7 +94,7 @@ impl Processor {
                 None => return Ok(None),
             }
         }
-        let Some(function) = &processing.function else {
+        let Some((function, role)) = processing.function.as_ref().zip(role) else {
             let accept = move || {
                 for record in records {
                     batch.accept(record, &BTreeMap::new());
@@ -109,7 +111,7 @@ impl Processor {
         while !records.is_empty() {
             let length = function::event_length(&records, function.buffering.bytes);
             let sent: Arc<[Record]> = records.drain(..length).collect();
-            let (verdicts, made) = self.transform(settings, function, &sent).await?;
+            let (verdicts, made) = self.transform(settings, function, role, &sent).await?;
             let ended_ms = now_ms + started.elapsed().as_millis() as u64;
             batch.attempts = Attempts { made, ended_ms };
             batch = blocking(move || batch.apply(&sent, verdicts)).await;
@@ -122,10 +124,9 @@ impl Processor {
         &self,
         settings: &Settings,
         function: &Function,
+        role: &Requester,
         records: &Arc<[Record]>,
     ) -> Result<(Vec<Verdict>, u32), String> {
-        let url = self.functions.url(&function.arn);
-        let url = url.ok_or("this node has no --lambda-endpoint for the function")?;
         let id = format!("{:016x}{:016x}", self.random.next_u64(), self.random.next_u64());
         let (arn, sent) = (settings.arn.clone(), records.clone());
         let source = settings.source.as_ref().map(|source| source.stream_arn.clone());
@@ -133,14 +134,20 @@ impl Processor {
         let mut attempts = 0;
         loop {
             attempts += 1;
-            let permit = match self.functions.limit(&function.arn) {
-                Some(limit) => limit.permits.acquire_owned().await.ok(),
-                None => None,
+            let call = FunctionCall {
+                sender: role,
+                arn: &function.arn,
+                invocation: INVOCATION,
+                id: Bytes::new(),
+                payload: event.clone(),
+                allows_url: true,
+                permit: None,
             };
-            let answer = self
-                .client
-                .invoke(url.clone(), INVOCATION, event.clone(), permit)
-                .await;
+            let answer = match self.destinations.invoke(call).await {
+                Ok(answer) => Ok(answer),
+                Err(CallError::Unreachable(reason)) => Err(reason),
+                Err(error) => return Err(error.to_string()),
+            };
             let sent = records.clone();
             let read = move || {
                 let answer =

@@ -9,11 +9,12 @@ use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::request::Parts;
 use node_core::access::Target;
-use node_core::http_client::Functions;
+use node_core::http_client::{Client, Functions};
 use node_core::meters::Gauges;
 use node_core::metrics::Page;
 use node_core::routing::catalog::CatalogView;
 use node_core::service::destinations::{Accepting, Transfer};
+use node_core::service::functions::FunctionHost;
 use node_core::service::{Backend, Responding, Service};
 use node_core::workers::Workers;
 use node_s3::{Objects, S3Config};
@@ -41,6 +42,7 @@ mod permissions;
 mod polling;
 mod runners;
 mod task;
+mod triggers;
 
 pub use metrics::METRICS;
 
@@ -64,6 +66,8 @@ pub struct Lambda {
     backend: Backend,
     config: Arc<LambdaConfig>,
     invoker: invoker::Invoker,
+    /// Calls the URLs of functions for other services.
+    client: Client,
     objects: Objects,
     counters: Arc<counters::Counters>,
     downloads: Arc<Semaphore>,
@@ -78,6 +82,7 @@ impl Lambda {
             backend: backend.clone(),
             config: Arc::new(config.clone()),
             invoker: invoker::Invoker::new(backend, config.functions.clone()),
+            client: Client::new(backend.env.net.clone(), true),
             objects: Objects::new(backend, s3),
             counters: Arc::default(),
             downloads: Arc::new(Semaphore::new(code::download::DOWNLOADS_MAX)),
@@ -182,6 +187,10 @@ impl Service for Lambda {
 
     fn accept<'a>(&'a self, backend: &'a Backend, transfer: Transfer<'a>) -> Accepting<'a> {
         Box::pin(events::accept(backend, transfer))
+    }
+
+    fn function_host(&self) -> Option<&dyn FunctionHost> {
+        Some(self)
     }
 
     fn add_workers(&self, backend: &Backend, workers: &mut Workers) {

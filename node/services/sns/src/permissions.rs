@@ -18,6 +18,7 @@ use node_core::access::{Access, Keys, Mode, Requester, Target, request_tags, tag
 use node_core::routing::catalog::CatalogView;
 use node_core::routing::router::RouteError;
 use node_core::service::Request;
+use node_core::service::functions::Location;
 use node_sqs::view::QueueView;
 use raft::command::catalog::ResourceKey;
 use raft::command::topic::Subscription;
@@ -83,14 +84,31 @@ fn new_subscription(request: &Request<'_>, input: &subscribe::Input) -> Checked 
     let keys = endpoint_keys(&protocol.to_string(), address);
     own_action(request, input, &keys)?;
     check_role(request, &input.attributes)?;
-    // These endpoints neither confirm a subscription nor have a policy. The operator's functions
-    // are found by name alone, so they belong to the operator's account whatever the ARN says.
-    let operator = AccountId::default_account();
-    let owner = match protocol {
-        Protocol::Application => Arn::parse(address).map(|arn| arn.account),
-        Protocol::Lambda => Some(operator.as_str()),
-        _ => return Ok(()),
-    };
+    match protocol {
+        Protocol::Application => {
+            check_endpoint_owner(request, address, Arn::parse(address).map(|arn| arn.account))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Checks that a function is the subscriber's. URLs are found by name alone, so they belong to the
+/// operator's account whatever the ARN says.
+pub(crate) fn check_function(
+    request: &Request<'_>,
+    arn: &str,
+    location: Option<&Location>,
+) -> Checked {
+    match location {
+        Some(Location::Catalog) => {
+            check_endpoint_owner(request, arn, Arn::parse(arn).map(|arn| arn.account))
+        }
+        _ => check_endpoint_owner(request, arn, Some(AccountId::default_account().as_str())),
+    }
+}
+
+/// Devices and functions do not confirm a subscription, so only their account may subscribe them.
+fn check_endpoint_owner(request: &Request<'_>, address: &str, owner: Option<&str>) -> Checked {
     let reason = "because the endpoint belongs to another account";
     match owner == request.requester.account() {
         true => Ok(()),

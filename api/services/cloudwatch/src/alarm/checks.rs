@@ -22,17 +22,21 @@ const DAY_SECONDS: u64 = 24 * 60 * 60;
 pub enum Action<'a> {
     /// A standard topic.
     Topic(&'a str),
+    /// A function, or one of its versions or aliases.
+    Function(&'a str),
     /// A policy of an Auto Scaling group.
     Policy(&'a str),
 }
 
 impl Action<'_> {
-    pub(super) fn parse(text: &str) -> Option<Action<'_>> {
+    /// The action with this ARN, if it is supported.
+    pub fn parse(text: &str) -> Option<Action<'_>> {
         let Arn {
             service, resource, ..
         } = Arn::parse(text)?;
         match service {
             "sns" if !resource.ends_with(".fifo") => Some(Action::Topic(text)),
+            "lambda" if resource.starts_with("function:") => Some(Action::Function(text)),
             "autoscaling" if resource.starts_with("scalingPolicy:") => Some(Action::Policy(text)),
             _ => None,
         }
@@ -177,7 +181,7 @@ impl Alarm {
             Action::parse(action),
             Arn::parse(action).zip(Arn::parse(&self.arn)),
         ) {
-            (None, _) => "is neither a standard SNS topic nor a scaling policy",
+            (None, _) => "is neither a standard SNS topic, a function nor a scaling policy",
             (_, Some((to, own))) if to.region != own.region => "is in another region",
             (Some(Action::Policy(_)), Some((to, own))) if to.account != own.account => {
                 "is in another account"

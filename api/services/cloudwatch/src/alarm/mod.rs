@@ -13,6 +13,7 @@ use crate::{AlarmType, PutMetricAlarmInput, StateValue, specs};
 mod checks;
 mod describe;
 mod evaluate;
+mod event;
 mod history;
 mod message;
 mod rule;

@@ -82,6 +82,17 @@ pub struct Rule {
     suffix: Option<String>,
 }
 
+/// What a rule sends its events to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// A standard queue.
+    Queue,
+    /// A standard topic.
+    Topic,
+    /// A function, or one of its versions or aliases.
+    Function,
+}
+
 impl Rule {
     /// Whether a write raises an event. As on AWS, filters see the key after [`encode_key`].
     pub fn matches(&self, kind: EventType, encoded_key: &str) -> bool {
@@ -89,9 +100,13 @@ impl Rule {
         encoded_key.starts_with(prefix) && encoded_key.ends_with(suffix) && self.has(kind.name())
     }
 
-    /// Whether the destination is a queue, and not a topic.
-    pub fn is_for_queue(&self) -> bool {
-        Arn::parse(&self.destination).is_some_and(|arn| arn.service == "sqs")
+    /// The kind of its destination.
+    pub fn kind(&self) -> Kind {
+        match Arn::parse(&self.destination).map(|arn| arn.service) {
+            Some("sqs") => Kind::Queue,
+            Some("lambda") => Kind::Function,
+            _ => Kind::Topic,
+        }
     }
 
     fn filters(&self) -> (&str, &str) {

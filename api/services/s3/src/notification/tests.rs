@@ -79,7 +79,7 @@ fn nothing_is_accepted_and_ignored() {
         (good.replace("SUFFIX", "Prefix"), "only one prefix"),
         (good.replace("SUFFIX", "infix"), "either prefix or suffix"),
         (good.replace("S3Key", "Key"), "XML"),
-        (good.replace("Queue", "CloudFunction"), "only to queues"),
+        (good.replace("Queue", "CloudFunction"), "could not be parsed"),
         ("<EventBridgeConfiguration/>".to_owned(), "only to queues"),
         (good.replace("<Event>", "<Id>x</Id><Event>").repeat(2), "unique"),
         (good.repeat(101), "at most 100"),

@@ -6,7 +6,7 @@ use api_wire::json::Json;
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 
-use super::{NAMES, Rule, covers};
+use super::{Kind, NAMES, Rule, covers};
 use crate::errors::{invalid_argument, malformed_xml};
 use crate::xml;
 
@@ -14,7 +14,7 @@ use crate::xml;
 const RULES_MAX: usize = 100;
 const ID_BYTES_MAX: usize = 255;
 const FILTER_BYTES_MAX: usize = 1024;
-/// More than the ARN of any queue or topic has.
+/// More than the ARN of any destination has.
 const ARN_BYTES_MAX: usize = 400;
 /// More than the distinct events that a rule can name.
 const EVENTS_MAX: usize = 32;
@@ -32,7 +32,7 @@ enum Element {
     #[serde(rename = "TopicConfiguration")]
     Topic(RuleWire),
     #[serde(rename = "CloudFunctionConfiguration")]
-    Function,
+    Function(RuleWire),
     #[serde(rename = "EventBridgeConfiguration")]
     EventBridge,
 }
@@ -45,6 +45,8 @@ struct RuleWire {
     queue: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     topic: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    cloud_function: Option<String>,
     event: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     filter: Option<Filter>,
@@ -87,9 +89,13 @@ pub fn parse(body: &[u8], mut new_id: impl FnMut() -> String) -> Result<Vec<Rule
         let (destination, mut wire) = match element {
             Element::Queue(mut wire) => (destination(wire.queue.take(), "Queue", "sqs")?, wire),
             Element::Topic(mut wire) => (destination(wire.topic.take(), "Topic", "sns")?, wire),
-            Element::Function | Element::EventBridge => {
+            Element::Function(mut wire) => (
+                destination(wire.cloud_function.take(), "CloudFunction", "lambda")?,
+                wire,
+            ),
+            Element::EventBridge => {
                 return Err(invalid_argument(
-                    "Millrace sends events only to queues and topics.",
+                    "Millrace sends events only to queues, topics and functions.",
                 ));
             }
         };
@@ -109,7 +115,7 @@ pub fn parse(body: &[u8], mut new_id: impl FnMut() -> String) -> Result<Vec<Rule
 /// The reply to `GetBucketNotificationConfiguration`.
 pub fn document(rules: Vec<Rule>) -> Bytes {
     let elements = rules.into_iter().map(|rule| {
-        let is_for_queue = rule.is_for_queue();
+        let kind = rule.kind();
         let filters = [("Prefix", rule.prefix), ("Suffix", rule.suffix)].into_iter();
         let rules: Vec<_> = filters
             .filter_map(|(name, value)| {
@@ -121,16 +127,18 @@ pub fn document(rules: Vec<Rule>) -> Bytes {
             .collect();
         let wire = RuleWire {
             id: rule.id,
-            queue: is_for_queue.then(|| rule.destination.clone()),
-            topic: (!is_for_queue).then_some(rule.destination),
+            queue: (kind == Kind::Queue).then(|| rule.destination.clone()),
+            topic: (kind == Kind::Topic).then(|| rule.destination.clone()),
+            cloud_function: (kind == Kind::Function).then(|| rule.destination.clone()),
             event: rule.events,
             filter: (!rules.is_empty()).then_some(Filter {
                 key: KeyFilter { rules },
             }),
         };
-        match is_for_queue {
-            true => Element::Queue(wire),
-            false => Element::Topic(wire),
+        match kind {
+            Kind::Queue => Element::Queue(wire),
+            Kind::Topic => Element::Topic(wire),
+            Kind::Function => Element::Function(wire),
         }
     });
     let elements = elements.collect();

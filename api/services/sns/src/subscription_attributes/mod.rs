@@ -30,6 +30,8 @@ const RAW_DELIVERY: &str = "RawMessageDelivery";
 const REDRIVE_POLICY: &str = "RedrivePolicy";
 const REPLAY_POLICY: &str = "ReplayPolicy";
 const ROLE: &str = "SubscriptionRoleArn";
+/// A hidden attribute: the endpoint is a function that was created, and not only a URL.
+pub const CREATED_FUNCTION: &str = "CreatedFunction";
 
 /// Attributes by name.
 pub type Map = BTreeMap<String, String>;
@@ -215,7 +217,7 @@ pub struct SubscriptionInfo {
 /// All attributes that a subscription shows.
 pub fn shown(attributes: &Map, described: &SubscriptionInfo) -> Map {
     let mut shown = attributes.clone();
-    shown.retain(|_, value| !value.is_empty());
+    shown.retain(|name, value| !value.is_empty() && name != CREATED_FUNCTION);
     if shown.contains_key(FILTER_POLICY) {
         let scope = Scope::default().as_str();
         shown

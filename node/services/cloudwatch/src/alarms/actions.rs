@@ -52,14 +52,19 @@ impl Alarms {
         if old.value == alarm.status.value {
             return transaction.put(alarm.name(), &alarm).await;
         }
+        let old_ms = alarm.changed_ms;
         (alarm.changed_ms, alarm.scaled_ms) = (transaction.now.0, transaction.now.0);
         alarm.changes += 1;
         transaction.put(alarm.name(), &alarm).await?;
         transaction.append(alarm.name(), &HistoryEntry::state(&alarm, &old));
         for action in alarm.current_actions() {
-            if let (Action::Topic(topic), false) = (action, planted(Bug::AlarmUnannounced)) {
-                let (topic, source) = (topic.to_owned(), alarm.arn.clone());
-                let (subject, message) = alarm.announcement(old.value);
+            let (to, (subject, message)) = match action {
+                Action::Topic(arn) => (arn, alarm.announcement(old.value)),
+                Action::Function(arn) => (arn, (String::new(), alarm.function_event(&old, old_ms))),
+                Action::Policy(_) => continue,
+            };
+            if !planted(Bug::AlarmUnannounced) {
+                let (topic, source) = (to.to_owned(), alarm.arn.clone());
                 transaction.notify(&Notification {
                     topic,
                     source,

@@ -104,7 +104,7 @@ impl Courier {
             let (name, notification) = decode::<Notification>(&item.value)?;
             let error = match self.transfer(turn, item.number, &notification).await {
                 Ok(0) => None,
-                Ok(_) => Some("the topic rejects the message's size or content".to_owned()),
+                Ok(_) => Some("the destination rejects the message's size or content".to_owned()),
                 Err(TransferError::Unavailable) => return Err(service_unavailable()),
                 Err(error) => Some(error.to_string()),
             };
@@ -127,11 +127,15 @@ impl Courier {
         notification: &Notification,
     ) -> std::result::Result<usize, TransferError> {
         let source = Arn::parse(&notification.source).ok_or(TransferError::Denied)?;
-        let principal = format!("{}.amazonaws.com", source.service);
+        let to = Arn::parse(&notification.topic).ok_or(TransferError::Missing)?;
+        let principal = match (source.service, to.service) {
+            ("cloudwatch", "lambda") => "lambda.alarms.cloudwatch.amazonaws.com".to_owned(),
+            (service, _) => format!("{service}.amazonaws.com"),
+        };
         let (body, trace) = (notification.message.clone().into(), String::new());
         let transfer = Transfer {
             sender: &Requester::service(&principal, &notification.source),
-            to: Arn::parse(&notification.topic).ok_or(TransferError::Missing)?,
+            to,
             partition: 0,
             origin: turn.group.0,
             ended_before: 0,

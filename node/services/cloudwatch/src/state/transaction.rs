@@ -26,10 +26,10 @@ const RETRY_SPAN: Duration = Duration::from_secs(10);
 const PAUSE_MS_MAX: u64 = 128;
 const REMOVALS_MAX: usize = 10_000;
 
-/// A message that waits for delivery to a topic.
+/// A message that waits for delivery to a topic or a function.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Notification {
-    /// The topic's ARN.
+    /// The ARN of the topic or function.
     pub topic: String,
     /// The ARN of the alarm or group. Its service is the principal, such as
     /// `cloudwatch.amazonaws.com`.

@@ -1,6 +1,6 @@
 //! Checks of a stream's settings against its roles, its source, its table and the formats.
 //!
-//! Buckets, endpoints and functions are not contacted. They may be created after the stream.
+//! Buckets and endpoints are not contacted. They may be created after the stream.
 
 use std::collections::BTreeSet;
 
@@ -30,9 +30,12 @@ pub(super) fn settings(context: &Context<'_>, settings: &Settings, tags: &Tags) 
         session(context, settings, role)?;
     }
     if let Some(function) = &settings.processing.function
-        && context.service.config.functions.url(&function.arn).is_none()
+        && context.backend.destinations.locate(&function.arn).is_none()
     {
-        return Err(invalid(format!("No --lambda-endpoint serves {}.", function.arn)));
+        return Err(invalid(format!(
+            "The function {} does not exist, and no --lambda-endpoint serves it.",
+            function.arn
+        )));
     }
     if let Some(query) = &settings.processing.query {
         let made = context

@@ -70,7 +70,7 @@ struct Engine {
 pub(crate) fn add(service: &Firehose, backend: &Backend, workers: &mut Workers) {
     let config = &service.config;
     let engine = Arc::new(Engine {
-        processor: Processor::new(&backend.env, config.formats.clone(), config.functions.clone()),
+        processor: Processor::new(backend, config.formats.clone()),
         endpoints: HttpEndpoints::new(backend.env.net.clone(), config.private_endpoints),
         env: backend.env.clone(),
         access: backend.access.clone(),

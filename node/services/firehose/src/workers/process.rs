@@ -2,11 +2,8 @@
 //!
 //! A function may be called twice for a record, but only one result is committed.
 
-use std::collections::BTreeMap;
-
 use api_firehose::records::{Attempts, Failure, Record, error_line};
 use bytes::Bytes;
-use node_core::access::Target;
 use raft::command::buffer::Stage;
 use raft::command::shard::RecordEntry;
 
@@ -24,19 +21,21 @@ const ENVELOPE_BYTES: usize = 1 << 10;
 impl Job {
     pub(super) async fn process(&self) -> Result<()> {
         let (engine, settings) = (&self.engine, &self.stream.settings);
-        if let Some(function) = &settings.processing.function {
-            let target = Target::new(&function.arn, "", &BTreeMap::new());
-            engine.permitted(&self.stream, &function.role_arn, "lambda:InvokeFunction", &target)?;
-        }
+        let function = settings.processing.function.as_ref();
+        let role = function
+            .map(|own| engine.session(&self.stream, &own.role_arn))
+            .transpose()?;
         let mut records_max = RECORDS_MAX;
         loop {
             let batch = self
                 .batch(u64::MAX, records_max, self.stream.buffering(self.stage).bytes)
                 .await?;
-            let results =
-                engine
-                    .processor
-                    .process(settings, batch.records.clone(), now_ms(&self.group));
+            let results = engine.processor.process(
+                settings,
+                role.as_ref(),
+                batch.records.clone(),
+                now_ms(&self.group),
+            );
             let results = results.await.map_err(failed)?;
             let results = results.and_then(|all| entries(all, batch.encryption.is_some()));
             let results = match (results, &batch.records[..]) {

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use api_s3::errors::no_such_bucket;
-use api_s3::notification::{self, Record, Rule, invalid_destinations};
+use api_s3::errors::{invalid_argument, no_such_bucket};
+use api_s3::notification::{self, Kind, Record, Rule, invalid_destinations};
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, internal_failure, service_unavailable};
 use api_wire::protocol::Body;
@@ -14,7 +14,9 @@ use node_core::access::Requester;
 use node_core::service::create::create_once_free;
 use node_core::service::destinations::{Transfer, TransferError};
 use node_core::service::{Request, fresh_invocation, random_id};
-use raft::command::catalog::{CatalogAnswer, CatalogOp, CreateResource, SetAttributes};
+use raft::command::catalog::{
+    CatalogAnswer, CatalogOp, CreateResource, ResourceType, SetAttributes,
+};
 use raft::command::events::{Commit, EventsOp};
 use raft::types::GroupId;
 
@@ -33,7 +35,7 @@ pub(crate) fn get_bucket_notification_configuration(bucket: &Bucket) -> Response
 }
 
 /// Replaces the rules of a bucket. Unless the caller skips validation, each destination must admit
-/// the bucket, and gets a test event.
+/// the bucket. Queues and topics then get a test event.
 pub(crate) async fn put_bucket_notification_configuration(
     request: &Request<'_>,
     bucket: &Bucket,
@@ -43,6 +45,11 @@ pub(crate) async fn put_bucket_notification_configuration(
     let rules = notification::parse(body, || random_id(&backend.env).to_string())?;
     if rules.is_empty() {
         return store(request, bucket, String::new()).await;
+    }
+    if rules.iter().any(|rule| rule.kind() == Kind::Function)
+        && !backend.catalog.read(|c| c.may_have(ResourceType::Function))
+    {
+        return Err(invalid_argument("Events for functions need feature level 13."));
     }
     let skips = request.head.headers.get(SKIP_VALIDATION);
     let skips = skips.is_some_and(|value| value.as_bytes().eq_ignore_ascii_case(b"true"));
@@ -65,6 +72,7 @@ pub(crate) async fn put_bucket_notification_configuration(
     store(request, bucket, to_json(&rules)).await?;
     let events = tested
         .values()
+        .filter(|rule| rule.kind() != Kind::Function)
         .map(|rule| event(rule, &bucket.name, "", &test))
         .collect();
     let commit = EventsOp::Commit(Commit {
@@ -94,11 +102,18 @@ async fn validate(
             subject: "",
             messages: &[],
         };
-        let kind = if rule.is_for_queue() { "queue" } else { "topic" };
+        let kind = match rule.kind() {
+            Kind::Queue => "queue",
+            Kind::Topic => "topic",
+            Kind::Function => "function",
+        };
         let why = match request.backend.destinations.transfer(probe).await {
             Ok(_) => continue,
             Err(TransferError::Unavailable) => return Err(service_unavailable()),
             Err(TransferError::Missing) => format!("The destination {kind} does not exist"),
+            Err(TransferError::Denied) if rule.kind() == Kind::Function => {
+                format!("Not authorized to invoke function [{arn}]")
+            }
             Err(TransferError::Denied) => {
                 format!("The policy of the {kind} or of its KMS key does not admit this bucket")
             }

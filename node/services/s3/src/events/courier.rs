@@ -1,4 +1,4 @@
-//! Delivers committed events to their queues and topics, each once.
+//! Delivers committed events to their queues, topics and functions, each once.
 //!
 //! A destination gets its events in order and ignores those that it has. So any leader may send
 //! them again, and the worker keeps no state. A blocked destination delays no other.

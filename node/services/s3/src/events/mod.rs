@@ -1,4 +1,4 @@
-//! Event notifications: from a write to a queue or a topic.
+//! Event notifications: from a write to a queue, a topic or a function.
 //!
 //! A bucket's rules are in its catalog record (`configure.rs`). A write that matches one is
 //! bracketed by two log entries (`intent.rs`) in the group of the bucket's account and region

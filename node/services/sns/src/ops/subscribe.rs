@@ -4,8 +4,9 @@ use std::time::Duration;
 
 use api_sns::endpoint::{Endpoint, Protocol};
 use api_sns::platform::EndpointRef;
-use api_sns::subscription_attributes::SubscriptionSettings;
+use api_sns::subscription_attributes::{CREATED_FUNCTION, SubscriptionSettings};
 use api_sns::{confirm_subscription, errors, subscribe, unsubscribe};
+use node_core::service::functions::Location;
 use raft::command::catalog::ResourceType;
 use raft::command::topic::{
     Confirm, DeliveryKind, Subscribe, Subscription, TopicAnswer, TopicOp, TopicRejection,
@@ -36,6 +37,12 @@ pub(super) async fn subscribe(
     input.check_with(&topic.settings)?;
     let protocol = input.endpoint.protocol;
     check_endpoint(context, &input.endpoint).await?;
+    let mut attributes = input.attributes.clone();
+    if protocol == Protocol::Lambda
+        && let Location::Catalog = find_function(context, &input.endpoint.address).await?
+    {
+        attributes.insert(CREATED_FUNCTION.to_owned(), true.to_string());
+    }
     let signing = &context.service.signing;
     if protocol == Protocol::Firehose {
         until_all_know(context, ResourceType::DeliveryStream).await?;
@@ -65,7 +72,7 @@ pub(super) async fn subscribe(
             endpoint: input.endpoint.address,
             owner: context.call.caller.account.to_string(),
             principal: context.requester.identity.principal.arn().to_owned(),
-            attributes: input.attributes.clone(),
+            attributes,
             token,
             ..Subscription::default()
         }),
@@ -108,7 +115,6 @@ async fn check_endpoint(context: &Context<'_>, endpoint: &Endpoint) -> Result<()
         until_all_deliver(context).await?;
     }
     match endpoint.protocol {
-        Protocol::Lambda => check_function(context, &endpoint.address),
         Protocol::Application => {
             let device = EndpointRef::read(&endpoint.address);
             let device = device.ok_or_else(errors::endpoint_does_not_exist)?;
@@ -208,11 +214,11 @@ pub(super) fn check_gateway(context: &Context<'_>, protocol: Protocol) -> Result
             (has_inbox || gateways.mail.is_some(), "--smtp-url")
         }
         Protocol::Sms => (has_inbox || gateways.texts.is_some(), "--sms-gateway"),
-        Protocol::Lambda => (!gateways.functions.is_empty(), "--lambda-endpoint"),
         Protocol::Application
         | Protocol::Firehose
         | Protocol::Http
         | Protocol::Https
+        | Protocol::Lambda
         | Protocol::Sqs => (true, ""),
     };
     match is_there {
@@ -221,13 +227,10 @@ pub(super) fn check_gateway(context: &Context<'_>, protocol: Protocol) -> Result
     }
 }
 
-/// Checks that this node knows where to invoke a function.
-///
-/// # Errors
-/// As for [`check_gateway`].
-fn check_function(context: &Context<'_>, arn: &str) -> Result<()> {
-    match context.service.config.gateways.functions.url(arn) {
-        Some(_) => Ok(()),
-        None => Err(errors::no_gateway(Protocol::Lambda, "--lambda-endpoint")),
-    }
+/// Finds a function that the caller may subscribe. Its policy is checked at each delivery.
+async fn find_function(context: &Context<'_>, arn: &str) -> Result<Location> {
+    context.catch_up().await?;
+    let location = context.backend.destinations.locate(arn);
+    crate::permissions::check_function(context, arn, location.as_ref())?;
+    location.ok_or_else(errors::no_function)
 }

@@ -277,6 +277,7 @@ impl<'a> Attempt<'a> {
             target,
             fields: &self.fields,
             text: &self.message.body,
+            place: [self.turn.group.0, self.receipt.sequence],
             endpoint: &self.worker.endpoint,
         };
         contents.pack(&self.worker.signing).await.map_err(|error| {

@@ -22,6 +22,7 @@ use api_wire::endpoint::Endpoint;
 use node_core::access::Access;
 use node_core::routing::internal_client::InternalClient;
 use node_core::sealing::Sealer;
+use node_core::service::destinations::Destinations;
 use node_core::workers::frame::{Need, Turn, Worker};
 use raft::command::catalog::ResourceKey;
 use raft::group::Group;
@@ -95,6 +96,8 @@ pub(crate) struct Parts {
     pub endpoint: Endpoint,
     /// Timeout for looking up a queue.
     pub timeout: Duration,
+    /// Invokes functions.
+    pub destinations: Destinations,
     /// Opens outgoing connections.
     pub net: Arc<dyn raft::env::Net>,
     /// Whether subscribers may have private addresses.
@@ -109,6 +112,7 @@ impl Endpoints {
             parts.gateways,
             parts.internal.clone(),
             parts.groups.clone(),
+            parts.destinations,
             parts.net,
             parts.allows_private,
         );

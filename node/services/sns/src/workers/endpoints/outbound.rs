@@ -6,10 +6,11 @@ use api_wire::endpoint::Endpoint;
 use bytes::Bytes;
 use http::HeaderMap;
 use raft::command::topic::{DeliveryFields, DeliveryKind};
+use ring::digest::{SHA256, digest};
 
-use super::gateways::Text;
 use super::gateways::mail::Letter;
 use super::gateways::push::Push;
+use super::gateways::{Function, Text};
 use super::notice::Notice;
 use super::recipient::Recipient;
 use super::target::Target;
@@ -27,7 +28,7 @@ pub(super) struct Outbound {
 /// The transport to an endpoint, with its parameters.
 pub(super) enum Transport {
     Http { url: String, headers: HeaderMap },
-    Function { arn: String },
+    Function(Function),
     Mail(Letter),
     Text(Text),
     Push(Push),
@@ -39,6 +40,8 @@ pub(super) struct Contents<'a> {
     pub(super) fields: &'a DeliveryFields,
     /// The message.
     pub(super) text: &'a Bytes,
+    /// The group of the delivery queue, and the message's sequence in it.
+    pub(super) place: [u64; 2],
     /// The base URL of links.
     pub(super) endpoint: &'a Endpoint,
 }
@@ -59,8 +62,15 @@ impl Contents<'_> {
                 (notice.body(signing).await?, way)
             }
             Recipient::Function(arn) => {
-                let way = Transport::Function { arn: arn.clone() };
-                (self.notice()?.event(signing).await?, way)
+                let notice = self.notice()?;
+                let id = digest(&SHA256, self.place.map(u64::to_be_bytes).as_flattened());
+                let way = Transport::Function(Function {
+                    arn: arn.clone(),
+                    topic_arn: notice.subscribed.topic_arn.clone(),
+                    was_created: notice.subscribed.has_created_function,
+                    id: Bytes::copy_from_slice(&id.as_ref()[..16]),
+                });
+                (notice.event(signing).await?, way)
             }
             Recipient::Mailbox { address, is_json } => {
                 let (subject, body) = self.notice()?.mail(signing, *is_json).await?;

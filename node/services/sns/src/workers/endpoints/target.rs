@@ -8,7 +8,7 @@ use api_sns::delivery_policy::{EffectivePolicy, RetryPolicy};
 use api_sns::delivery_status::StatusLog;
 use api_sns::endpoint::Protocol;
 use api_sns::subscription_arn::{SubscriptionId, SubscriptionRef};
-use api_sns::subscription_attributes::SubscriptionSettings;
+use api_sns::subscription_attributes::{CREATED_FUNCTION, SubscriptionSettings};
 use api_sns::topic_attributes::SignatureVersion;
 use bytes::Bytes;
 use node_core::routing::catalog::CatalogView;
@@ -49,6 +49,7 @@ pub(super) struct Subscribed {
     pub(super) topic_arn: String,
     pub(super) arn: String,
     pub(super) raw: bool,
+    pub(super) has_created_function: bool,
     pub(super) content_type: String,
     pub(super) signature: SignatureVersion,
 }
@@ -152,6 +153,7 @@ fn subscribed(
         dead_letters: settings.dead_letters.map(|queue| key_of(&queue.0)),
         subscribed: Some(Subscribed {
             raw: settings.raw,
+            has_created_function: found.attributes.contains_key(CREATED_FUNCTION),
             ..subscription(topic, view, &found.id, content_type)?
         }),
         log: match protocol {
@@ -225,6 +227,7 @@ fn subscription(
         topic_arn,
         arn: SubscriptionRef { topic, id }.to_string(),
         raw: false,
+        has_created_function: false,
         content_type,
         signature: view.settings.signature_version,
     })

@@ -7,6 +7,7 @@ use api_sns::delivery_policy::Outcome;
 use api_wire::foreign;
 use node_core::http_client::{Answer, Client};
 use node_core::routing::internal_client::InternalClient;
+use node_core::service::destinations::Destinations;
 use raft::env::Net;
 use raft::groups::Groups;
 use tokio::sync::OwnedSemaphorePermit;
@@ -20,6 +21,7 @@ pub(super) mod mail;
 pub(super) mod push;
 mod sms;
 
+pub(super) use functions::Function;
 use mail::Mail;
 use push::Pushes;
 pub(super) use sms::Text;
@@ -29,6 +31,7 @@ pub(super) struct Gateways {
     config: config::Gateways,
     internal: InternalClient,
     groups: Arc<Groups>,
+    destinations: Destinations,
     /// The client for addresses chosen by subscribers.
     subscribers: Client,
     /// The client for addresses chosen by the operator.
@@ -78,6 +81,7 @@ impl Gateways {
         config: config::Gateways,
         internal: InternalClient,
         groups: Arc<Groups>,
+        destinations: Destinations,
         net: Arc<dyn Net>,
         allows_private: bool,
     ) -> Gateways {
@@ -88,6 +92,7 @@ impl Gateways {
             pushes: Pushes::new(net),
             internal,
             groups,
+            destinations,
             config,
         }
     }
@@ -103,10 +108,7 @@ impl Gateways {
             Transport::Http { url, headers } => {
                 Sent::of_answer(self.subscribers.post_to_subscriber(url, headers, body).await)
             }
-            Transport::Function { arn } => match self.config.functions.url(arn) {
-                Some(url) => self.invoke(url, body, permit).await,
-                None => missing("--lambda-endpoint"),
-            },
+            Transport::Function(function) => self.invoke(function, body, permit).await,
             Transport::Mail(letter) => match &self.mail {
                 Some(Ok(mail)) => mail.send(letter, &body).await,
                 Some(Err(error)) => Sent::new(Outcome::Retry, error.to_string()),

@@ -1,0 +1,141 @@
+//! Invocations by topics and delivery streams. Buckets and alarms use `events::accept`.
+//!
+//! A function that is only a URL is called from this node, so it works at every feature level.
+
+use api_wire::error::{ApiError, service_unavailable};
+use bytes::Bytes;
+use futures::future::BoxFuture;
+use http::{HeaderMap, HeaderValue, StatusCode};
+use node_core::access::{Keys, Target};
+use node_core::http_client::{Answer, Invocation};
+use node_core::service::Backend;
+use node_core::service::destinations::TransferError;
+use node_core::service::functions::{CallError, FunctionCall, FunctionHost, Location};
+
+use crate::function::{self, FunctionName};
+use crate::invoker::{Call, Outcome};
+use crate::{Lambda, events};
+
+const ACTION: &str = "lambda:InvokeFunction";
+
+impl FunctionHost for Lambda {
+    fn locate(&self, backend: &Backend, arn: &str) -> Option<Location> {
+        let urls = &self.config.functions;
+        let exists =
+            |name: &FunctionName| backend.catalog.read(|c| c.resource(&name.key).is_some());
+        match FunctionName::from_arn(arn).filter(exists) {
+            Some(name) => function::resolve(backend, &name).map(|_| Location::Catalog),
+            None => urls.url(arn).map(|_| Location::Url(urls.limit(arn))),
+        }
+    }
+
+    fn invoke<'a>(
+        &'a self,
+        backend: &'a Backend,
+        call: FunctionCall<'a>,
+    ) -> BoxFuture<'a, Result<Answer, CallError>> {
+        Box::pin(async move {
+            match self.locate(backend, call.arn) {
+                Some(Location::Url(_)) if call.allows_url => self.invoke_url(backend, call).await,
+                _ => self.invoke_created(backend, call).await,
+            }
+        })
+    }
+}
+
+impl Lambda {
+    async fn invoke_url(
+        &self,
+        backend: &Backend,
+        mut call: FunctionCall<'_>,
+    ) -> Result<Answer, CallError> {
+        // A URL has no policy that could admit a service, so only a role is checked.
+        if call.sender.account().is_some() {
+            let (target, keys) = (Target::named(call.arn), Keys::default());
+            backend
+                .access
+                .check(call.sender, ACTION, &target, &keys)
+                .map_err(|_| denied(&call))?;
+        }
+        let urls = &self.config.functions;
+        if let (None, Some(limit)) = (&call.permit, urls.limit(call.arn)) {
+            call.permit = limit.permits.acquire_owned().await.ok();
+        }
+        let url = urls.url(call.arn).ok_or(CallError::Missing)?;
+        let answer = self
+            .client
+            .invoke(url, call.invocation, call.payload, call.permit);
+        answer.await.map_err(CallError::Unreachable)
+    }
+
+    async fn invoke_created(
+        &self,
+        backend: &Backend,
+        call: FunctionCall<'_>,
+    ) -> Result<Answer, CallError> {
+        let own = Call::new(backend, admit(backend, &call).await?, call.payload);
+        let Invocation::RequestResponse(limits) = call.invocation else {
+            if own.payload.len() > events::EVENT_BYTES_MAX {
+                return Ok(answer(StatusCode::PAYLOAD_TOO_LARGE, Bytes::new()));
+            }
+            let event = events::Event {
+                qualifier: own.function.qualifier,
+                request_id: own.request_id,
+                trace: None,
+                payload: own.payload,
+            };
+            events::enqueue(backend, &own.function.key, event, call.id)
+                .await
+                .map_err(CallError::Lambda)?;
+            return Ok(answer(StatusCode::ACCEPTED, Bytes::new()));
+        };
+        match tokio::time::timeout(limits.timeout, self.invoker.invoke(own)).await {
+            Ok(Outcome::Succeeded(ran)) => Ok(answer(StatusCode::OK, ran.payload)),
+            Ok(Outcome::Failed(ran)) => {
+                let mut failed = answer(StatusCode::OK, ran.payload);
+                failed
+                    .headers
+                    .insert("x-amz-function-error", HeaderValue::from_static("Unhandled"));
+                Ok(failed)
+            }
+            Ok(Outcome::Throttled(_)) => Ok(answer(StatusCode::TOO_MANY_REQUESTS, Bytes::new())),
+            Ok(Outcome::Missing) => Err(CallError::Missing),
+            Ok(Outcome::NotRun(reason) | Outcome::Lost(reason)) => Err(CallError::Lambda(
+                ApiError::new(service_unavailable().spec(), reason),
+            )),
+            Err(_) => Ok(answer(StatusCode::GATEWAY_TIMEOUT, Bytes::new())),
+        }
+    }
+}
+
+/// Checks that the function exists and admits the sender. Only a current catalog may say no.
+async fn admit(backend: &Backend, call: &FunctionCall<'_>) -> Result<FunctionName, CallError> {
+    let mut admitted = events::authorize(backend, call.sender, call.arn).await;
+    if let Err(TransferError::Denied) = admitted {
+        admitted = match backend.catalog.catch_up(backend.limits.timeout).await {
+            Ok(()) => events::authorize(backend, call.sender, call.arn).await,
+            Err(_) => Err(TransferError::Unavailable),
+        };
+    }
+    admitted.map_err(|error| match error {
+        TransferError::Missing => CallError::Missing,
+        TransferError::Denied => denied(call),
+        _ => CallError::Lambda(service_unavailable()),
+    })
+}
+
+fn denied(call: &FunctionCall<'_>) -> CallError {
+    let sender = call.sender.identity.principal.arn();
+    CallError::Denied(format!(
+        "{sender} is not authorized to perform: {ACTION} on {}",
+        call.arn
+    ))
+}
+
+fn answer(status: StatusCode, body: Bytes) -> Answer {
+    Answer {
+        status,
+        headers: HeaderMap::new(),
+        body,
+    }
+}
