@@ -100,6 +100,24 @@ impl Objects {
         )
     }
 
+    /// Reads a whole object of at most `bytes_max`.
+    ///
+    /// # Errors
+    /// S3's, such as `AccessDenied`, or `RequestEntityTooLarge`.
+    pub async fn get(
+        &self,
+        requester: &Requester,
+        bucket: &str,
+        key: &str,
+        bytes_max: usize,
+    ) -> Result<Bytes, ApiError> {
+        names::check_key(key)?;
+        let found = self.bucket(bucket).await?;
+        check_internal(&self.access, requester, "s3:GetObject", &found, key)?;
+        let request = StoreRequest::new(Operation::GetObject, bucket, key);
+        self.store.call(request).await?.into_body().read(bytes_max).await
+    }
+
     /// An existing bucket. A stale catalog could name the wrong owner, so it catches up first.
     pub(crate) async fn bucket(&self, name: &str) -> Result<Bucket, ApiError> {
         names::check_bucket(name)?;

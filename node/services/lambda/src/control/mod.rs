@@ -1,8 +1,165 @@
-//! The operations that manage functions.
+//! The operations that manage functions. Each changes the function's record in one command.
 
-pub(crate) async fn unserved(
-    _: &crate::Context<'_>,
-    _: api_lambda::ListFunctionsInput,
-) -> Result<api_lambda::Done, api_wire::error::ApiError> {
-    Err(api_wire::error::internal_failure())
+use std::sync::Arc;
+
+use api_lambda::{Done, errors};
+use api_wire::error::{ApiError, service_unavailable};
+use api_wire::page::{self, List};
+use node_core::routing::catalog::{Resource, View};
+use node_core::service::change_attributes::Attributes;
+use node_core::service::random_id;
+use raft::command::catalog::{CatalogAnswer, CatalogOp, RejectionReason, SetAttributes};
+use tokio::time::Instant;
+
+use crate::Context;
+use crate::function::{Function, FunctionName};
+
+pub(crate) mod aliases;
+pub(crate) mod describe;
+pub(crate) mod functions;
+pub(crate) mod invocation_settings;
+pub(crate) mod policies;
+mod settings;
+pub(crate) mod tags;
+
+type Result<T = Done> = std::result::Result<T, ApiError>;
+
+/// AWS returns no more, whatever `MaxItems` is.
+const PAGE_MAX: u32 = 50;
+
+fn qualified(
+    context: &Context<'_>,
+    name: &str,
+    qualifier: &Option<String>,
+) -> Result<FunctionName> {
+    FunctionName::parse(&context.call.caller, name, qualifier.as_deref())
 }
+
+/// The name in an operation on a whole function.
+fn unqualified(context: &Context<'_>, name: &str) -> Result<FunctionName> {
+    let mut name = qualified(context, name, &None)?;
+    api_lambda::ensure!(
+        name.qualifier
+            .take()
+            .is_none_or(|qualifier| qualifier == crate::function::LATEST),
+        "This operation applies to a function, not to one of its versions or aliases."
+    );
+    Ok(name)
+}
+
+/// A function with all changes that were acknowledged before the call.
+async fn current(context: &Context<'_>, name: &FunctionName) -> Result<Arc<View<Function>>> {
+    context.catch_up().await?;
+    context
+        .backend
+        .catalog
+        .resource_here(&name.key)
+        .ok_or_else(|| name.not_found())
+}
+
+/// Edits a function and returns the result. After a concurrent change, it edits again. An SDK's
+/// retry gets the result of the attempt that was applied, because the catalog remembers it.
+async fn change(
+    context: &Context<'_>,
+    name: &FunctionName,
+    edit: impl Fn(&mut Function) -> Result<()>,
+) -> Result<Function> {
+    let until = Instant::now() + context.backend.limits.timeout;
+    while Instant::now() < until {
+        let before = current(context, name).await?;
+        let mut after = Function::clone(&before);
+        let edited = edit(&mut after);
+        let (version, changes) = match edited {
+            Ok(()) => (
+                before.record.version,
+                difference(before.attributes(), after.attributes()),
+            ),
+            // An earlier attempt may be the cause. No record has this version, so this only asks.
+            Err(_) if context.may_be_retry() => (u64::MAX, Attributes::new()),
+            Err(error) => return Err(error),
+        };
+        let command = SetAttributes {
+            key: Some(name.key.clone()),
+            changes,
+            version,
+        };
+        match context.catalog_answer(CatalogOp::SetAttributes(command)).await? {
+            CatalogAnswer::Resource(record) => {
+                // The caller's next invocation on this node must see the change.
+                context.catch_up().await?;
+                return Ok(Function::parse(&record));
+            }
+            CatalogAnswer::Rejected(why) if why.reason() == RejectionReason::ResourceChanged => {
+                edited?;
+            }
+            // The function or its new code was deleted meanwhile.
+            _ => break,
+        }
+    }
+    Err(service_unavailable())
+}
+
+/// An empty value removes an attribute.
+fn difference(before: Attributes, mut after: Attributes) -> Attributes {
+    for (name, value) in before {
+        if *after.entry(name.clone()).or_default() == value {
+            after.remove(&name);
+        }
+    }
+    after
+}
+
+/// Replaces a revision, if it is the one that the caller expects.
+fn revise(context: &Context<'_>, revision: &mut String, expected: &Option<String>) -> Result<()> {
+    if expected.as_ref().is_some_and(|expected| expected != revision) {
+        return Err(errors::precondition_failed(
+            "The Revision Id provided does not match the latest Revision Id. Call the \
+             GetFunction/GetAlias API to retrieve the latest Revision Id",
+        ));
+    }
+    *revision = random_id(&context.backend.env).to_string();
+    Ok(())
+}
+
+fn now_ms(context: &Context<'_>) -> Result<u64> {
+    Ok(context
+        .backend
+        .env
+        .clock
+        .stamp()
+        .ok_or_else(service_unavailable)?
+        .0)
+}
+
+/// The part of a list that a request asks for.
+struct Page {
+    list: List,
+    /// The sort key of the previous page's last item.
+    after: String,
+    size: usize,
+}
+
+impl Page {
+    fn new(context: &Context<'_>, marker: Option<String>, size: Option<u32>) -> Result<Page> {
+        let list = List::of(&[&context.action()]);
+        let after = marker.map_or(Ok(String::new()), |marker| list.open(&marker));
+        let after = after.map_err(|_| errors::invalid("The Marker is invalid."))?;
+        Ok(Page {
+            list,
+            after,
+            size: size.unwrap_or(PAGE_MAX).min(PAGE_MAX) as usize,
+        })
+    }
+
+    /// Takes items with rising sort keys. Returns those of the page, and the next marker.
+    fn take<T>(&self, all: impl Iterator<Item = (String, T)>) -> (Option<Vec<T>>, Option<String>) {
+        let (items, has_more) = page::take(all.filter(|(key, _)| *key > self.after), self.size);
+        let marker = items
+            .last()
+            .filter(|_| has_more)
+            .map(|(key, _)| self.list.token(key));
+        (Some(items.into_iter().map(|(_, item)| item).collect()), marker)
+    }
+}
+
+pub(crate) use describe::list_functions as unserved;

@@ -162,6 +162,12 @@ impl Configuration {
     }
 }
 
+impl Alias {
+    pub(crate) fn uses(&self, version: &str) -> bool {
+        self.version == version || self.weighted.iter().any(|(second, _)| second == version)
+    }
+}
+
 impl Policy {
     pub(crate) fn document(&self) -> String {
         json!({"Version": "2012-10-17", "Id": "default", "Statement": self.statements}).to_string()
