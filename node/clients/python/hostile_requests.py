@@ -44,6 +44,10 @@ def form(action, rest, version="2010-03-31"):
     return {"Content-Type": "application/x-www-form-urlencoded"}, f"Action={action}&Version={version}&{rest}".encode()
 
 
+def rest(method, path, body):
+    return {}, body.encode(), method, f"/2015-03-31/{path}"
+
+
 def packed(request):
     headers, body = request
     # A compressed form names its service only in its credentials.
@@ -123,6 +127,10 @@ def wide(n):
         "a message structure": form("Publish", f"{publish}={tree}&MessageStructure=json"),
         "a stream's policy": call("kinesis", "PutResourcePolicy", json.dumps(
             {"ResourceARN": "arn:aws:kinesis:us-east-1:000000000000:stream/s", "Policy": tree})),
+        "a body beside a label": rest("PUT", "functions/f/configuration", tree),
+        "a function's variables": rest("PUT", "functions/f/configuration", '{"Environment":{"Variables":' + entries('""', n) + "}}"),
+        "a mapping's filters": rest("POST", "event-source-mappings", f'{{"FilterCriteria":{{"Filters":{items("{}", n)}}}}}'),
+        "an event": rest("POST", "functions/f/invocations", tree),
         "an item of maps": put(maps),
         "an item of numbers": put(numbers),
         "a set": put('{"NS":[' + ",".join(f'"{i}"' for i in range(n)) + "]}"),
@@ -148,6 +156,9 @@ def long():
         "a string for a number": form("ListQueues", f"MaxResults={quotes}", "2012-11-05"),
         "a string for a document": queue_attribute("RedriveAllowPolicy", f'"{text[:MIB // 2]}"'),
         "a stream's name": call("kinesis", "PutRecord", f'{{"StreamName":"{text * 2}","PartitionKey":"{text[:MIB]}"}}'),
+        "a payload": rest("POST", "functions/f/invocations", f'"{text}"'),
+        "a zip file": rest("PUT", "functions/f/code", f'{{"ZipFile":"{"A" * 16 * MIB}"}}'),
+        "a function's name": rest("POST", "functions", f'{{"FunctionName":"{text * 2}"}}'),
         "an action": form(quotes, ""),
         "packed spaces": packed(call("cloudwatch", "PutMetricData", '{"Namespace":"' + " " * (6 * MIB - 99) + '"}')),
         "announced lengths": call("kinesis", "PutRecords", b"\xa1\x67Records\x9b" + b"\x7f" * 8, "cbor"),
@@ -169,7 +180,8 @@ def with_stored_item():
 def send(request):
     """Sends a request. Returns its connection and the response, whose body is not read yet."""
     connection = http.client.HTTPConnection(NODE, timeout=120)
-    connection.request("POST", "/", request[1], request[0])
+    method, path = request[2:] or ("POST", "/")
+    connection.request(method, path, request[1], request[0])
     return connection, connection.getresponse()
 
 

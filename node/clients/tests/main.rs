@@ -21,6 +21,7 @@ mod heavy;
 mod https;
 mod javascript;
 mod lambda;
+mod lambda_mappings;
 mod lambda_triggers;
 mod memory;
 mod metrics;

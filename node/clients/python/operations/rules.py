@@ -16,8 +16,10 @@ _WRONG_TOKEN = {
     ("sts:AssumeRoleWithWebIdentity", "unsigned"): "InvalidIdentityToken",
 }
 
+_OF_RUNNERS = {f"lambda:{name}" for name in ("PollInvocations", "PutFunctionLogs", "ReadFunctionCode", "ReportInvocation")}
+
 FOR_EVERYONE = {"sts:GetCallerIdentity", "sts:GetSessionToken", "sts:AssumeRoleWithWebIdentity"}
-FOR_CLUSTER_ROOT = {"iam:CreateAccount", "iam:ListAccounts", "iam:ResetAccountRootKeys"}
+FOR_CLUSTER_ROOT = {"iam:CreateAccount", "iam:ListAccounts", "iam:ResetAccountRootKeys", *_OF_RUNNERS}
 TELLS_ACCOUNT = {"sts:GetAccessKeyInfo"}
 
 _ON_SOURCE = ["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:GetQueueAttributes"]
@@ -33,6 +35,9 @@ _ACTIONS = {
     "firehose:CreateDeliveryStream": ["firehose:CreateDeliveryStream", ("iam:PassRole", "RoleArn")],
     "firehose:UpdateDestination": ["firehose:UpdateDestination", ("iam:PassRole", "RoleArn")],
     "firehose:GetDeliveryStatus": ["firehose:DescribeDeliveryStream"],
+    "lambda:CreateFunction": ["lambda:CreateFunction", ("iam:PassRole", "Role")],
+    "lambda:GetEventSourceMappingStatus": ["lambda:GetEventSourceMapping"],
+    "lambda:Invoke": ["lambda:InvokeFunction"],
     "glue:DeleteDatabase": ["glue:DeleteDatabase", ("glue:DeleteDatabase", "TablesArn")],
     "dynamodb:TransactGetItems": ["dynamodb:GetItem"],
     "dynamodb:TransactWriteItems": ["dynamodb:PutItem"],
@@ -55,6 +60,8 @@ ENDS_IN = {
     "sts:AssumeRoleWithWebIdentity": "InvalidIdentityToken",
     # The group has no workers.
     "autoscaling:SetInstanceProtection": "ValidationError",
+    # Only an invocation tells the id of its code.
+    "lambda:ReadFunctionCode": "ResourceNotFoundException",
     # Users have no passwords.
     "iam:DeleteLoginProfile": "NoSuchEntity",
 }
@@ -64,13 +71,15 @@ LEAVES_NO_TRACE = {
     *(f"kms:{name}" for name in ("Encrypt", "Decrypt", "ReEncrypt", "GenerateRandom", "GenerateDataKey")),
     "kms:GenerateDataKeyWithoutPlaintext",
     "kinesis:SubscribeToShard",
+    "lambda:Invoke",
+    *_OF_RUNNERS,
     "sts:AssumeRole",
     # The number has not opted out.
     "sns:OptInPhoneNumber",
 }
 _READS = ("Get", "List", "Describe", "Check", "Query", "Scan", "BatchGet", "TransactGet", "Simulate", "Filter")
 # Members that differ from one read to the next.
-_FLEETING = {"ShardIterator", "NextShardIterator", "MillisBehindLatest", "Credentials"}
+_FLEETING = {"ShardIterator", "NextShardIterator", "MillisBehindLatest", "Credentials", "Code"}
 
 
 def is_read(name):
@@ -105,4 +114,6 @@ def error(name, case):
         return 400, "AWS.SimpleQueueService.NonExistentQueue", "or you do not have access to it"
     if is_denial and service == "sns":
         return 403, "AuthorizationError", words
+    if service == "lambda":
+        return 403, json_code, words
     return (403, query_code, words) if service in _HAVE_QUERY else (400, json_code, words)

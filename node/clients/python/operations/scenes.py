@@ -4,7 +4,9 @@ What exists is named `old`, and what an operation would add is named `new`.
 """
 
 import json
+import time
 
+from functions import archive
 from identities import REGION, allow, policy, unique
 from operations.signer import model, until
 from quotas import application
@@ -214,6 +216,51 @@ class Glue(Scene):
             self.do(step)
 
 
+class Lambda(Scene):
+    """A function with an alias, a permission and a disabled mapping. Paths have its ARN, which signatures encode twice."""
+
+    service, also = "lambda", ("Runtime", "Handler", "ZipFile", "Description")
+
+    def build(self, operation):
+        trusts = policy({"Effect": "Allow", "Action": "sts:AssumeRole", "Principal": {"Service": "lambda.amazonaws.com"}})
+        role = self.owner.must("iam", "CreateRole", RoleName="old", AssumeRolePolicyDocument=trusts)["Role"]["Arn"]
+        self.owner.must("iam", "PutRolePolicy", RoleName="old", PolicyName="p", PolicyDocument=policy(allow("*")))
+        self.owner.must("sqs", "CreateQueue", QueueName="old")
+        arn, values = self.arn("function:old"), self.values
+        self.resources = {"EventSourceArn": "*", "UUID": self.arn("event-source-mapping:{}"), "FunctionName": "{}", "Resource": "{}"}
+        values.update(FunctionName=arn, Resource=arn, Role=role, Runtime="python3.12", Handler="app.handler", Description="")
+        values.update(Code={"ZipFile": archive("old = 1")}, ZipFile=archive("new = 1"), Tags={"new": "value"}, TagKeys=["old"])
+        values.update(Name="old", FunctionVersion="$LATEST", ReservedConcurrentExecutions=1)
+        values.update(StatementId="old", Action="lambda:InvokeFunction", Principal="sns.amazonaws.com")
+        self.do("CreateFunction", Tags={"old": "value"})
+        for step in ("CreateAlias", "AddPermission", "PutFunctionConcurrency"):
+            self.do(step)
+        self.do("PutFunctionEventInvokeConfig", MaximumRetryAttempts=0)
+        source = {"EventSourceArn": f"arn:aws:sqs:{REGION}:{self.account}:old", "Enabled": False}
+        values.update(UUID=self.do("CreateEventSourceMapping", **source)["UUID"], Description="new", ReservedConcurrentExecutions=2)
+        owner = {"account": self.account, "region": REGION, "name": "old", "role": role}
+        of_runners = {
+            "PollInvocations": dict(runner="r", coordinator=0, sequence=1, runtimes=[], missing={}, capacity=1, running=[]),
+            "PutFunctionLogs": dict(owner, group="new", stream="new", lines=[[int(time.time() * 1000), "line"]]),
+            "ReadFunctionCode": dict(id=f"{arn} unknown", offset=0),
+            "ReportInvocation": dict(coordinator=0, id="unknown", ending="Lost", payload="", duration_us=0, log_tail=""),
+        }
+        self.special = {name: {"Body": json.dumps(body)} for name, body in of_runners.items()} | {
+            "AddPermission": {"StatementId": "new"},
+            "CreateAlias": {"Name": "new"},
+            "CreateEventSourceMapping": source | {"FunctionName": f"{arn}:old"},
+            "CreateFunction": {"FunctionName": self.arn("function:new")},
+            "Invoke": {"InvocationType": "DryRun"},
+            "PutFunctionEventInvokeConfig": {"MaximumRetryAttempts": 1},
+            "UpdateEventSourceMapping": {"BatchSize": 5},
+            "UpdateFunctionEventInvokeConfig": {"MaximumRetryAttempts": 1},
+        }
+
+    def names_account(self, operation):
+        # A mapping is always created in the caller's account.
+        return operation != "CreateEventSourceMapping" and super().names_account(operation)
+
+
 class AutoScaling(Scene):
     """A group without workers, with whatever the operation removes or runs."""
 
@@ -413,5 +460,5 @@ class Kms(Scene):
         }
 
 
-_ALL = (Sqs, Sns, Kinesis, Firehose, Glue, AutoScaling, DynamoDb, CloudWatch, Logs, Sts, Iam, Kms)
+_ALL = (Sqs, Sns, Kinesis, Firehose, Glue, Lambda, AutoScaling, DynamoDb, CloudWatch, Logs, Sts, Iam, Kms)
 SCENES = {scene.service: scene for scene in _ALL}

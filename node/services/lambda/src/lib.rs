@@ -91,53 +91,13 @@ impl Lambda {
     }
 }
 
-node_core::handlers! {
-    Lambda serves api_lambda;
-    Invoke => invoke::invoke,
-    PollInvocations => runners::poll_invocations,
-    PutFunctionLogs => runners::put_function_logs,
-    ReadFunctionCode => runners::read_function_code,
-    ReportInvocation => runners::report_invocation,
+mod handlers {
+    use crate::Lambda;
+    use crate::control::{aliases::*, describe::*, functions::*, invocation_settings::*};
+    use crate::control::{policies::*, tags::*};
+    use crate::{invoke::*, mappings::control::*, runners::*};
 
-    CreateEventSourceMapping => control::unserved,
-    DeleteEventSourceMapping => control::unserved,
-    GetEventSourceMapping => control::unserved,
-    GetEventSourceMappingStatus => control::unserved,
-    ListEventSourceMappings => control::unserved,
-    UpdateEventSourceMapping => control::unserved,
-
-    AddPermission => control::policies::add_permission,
-    CreateAlias => control::aliases::create_alias,
-    CreateFunction => control::functions::create_function,
-    DeleteAlias => control::aliases::delete_alias,
-    DeleteFunction => control::functions::delete_function,
-    DeleteFunctionConcurrency => control::invocation_settings::delete_function_concurrency,
-    DeleteFunctionEventInvokeConfig
-        => control::invocation_settings::delete_function_event_invoke_config,
-    GetAlias => control::aliases::get_alias,
-    GetFunction => control::describe::get_function,
-    GetFunctionCodeSigningConfig => control::describe::get_function_code_signing_config,
-    GetFunctionConcurrency => control::invocation_settings::get_function_concurrency,
-    GetFunctionConfiguration => control::describe::get_function_configuration,
-    GetFunctionEventInvokeConfig => control::invocation_settings::get_function_event_invoke_config,
-    GetPolicy => control::policies::get_policy,
-    ListAliases => control::aliases::list_aliases,
-    ListFunctionEventInvokeConfigs
-        => control::invocation_settings::list_function_event_invoke_configs,
-    ListFunctions => control::describe::list_functions,
-    ListTags => control::tags::list_tags,
-    ListVersionsByFunction => control::describe::list_versions_by_function,
-    PublishVersion => control::functions::publish_version,
-    PutFunctionConcurrency => control::invocation_settings::put_function_concurrency,
-    PutFunctionEventInvokeConfig => control::invocation_settings::put_function_event_invoke_config,
-    RemovePermission => control::policies::remove_permission,
-    TagResource => control::tags::tag_resource,
-    UntagResource => control::tags::untag_resource,
-    UpdateAlias => control::aliases::update_alias,
-    UpdateFunctionCode => control::functions::update_function_code,
-    UpdateFunctionConfiguration => control::functions::update_function_configuration,
-    UpdateFunctionEventInvokeConfig
-        => control::invocation_settings::update_function_event_invoke_config,
+    api_lambda::with_handlers!(node_core::handlers! { Lambda serves api_lambda; });
 }
 
 impl Service for Lambda {
@@ -172,7 +132,10 @@ impl Service for Lambda {
     }
 
     fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
-        function::target(backend, &function::FunctionName::from_arn(&arn.to_string())?)
+        match function::FunctionName::from_arn(&arn.to_string()) {
+            Some(name) => function::target(backend, &name),
+            None => mappings::permissions::target(backend, arn).map(Arc::new),
+        }
     }
 
     fn route<'a>(&'a self, backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {

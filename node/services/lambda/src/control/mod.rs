@@ -161,5 +161,3 @@ impl Page {
         (Some(items.into_iter().map(|(_, item)| item).collect()), marker)
     }
 }
-
-pub(crate) use describe::list_functions as unserved;

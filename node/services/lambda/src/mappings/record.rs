@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use api_wire::arn::Arn;
+use node_core::service::Request;
 use node_core::service::change_attributes::Attributes;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 use serde::{Deserialize, Serialize};
@@ -91,8 +92,7 @@ impl Mapping {
     }
 
     pub(crate) fn arn(&self) -> String {
-        let resource = format!("event-source-mapping:{}", self.uuid);
-        Arn::new("lambda", &self.region, &self.account, &resource).to_string()
+        arn(&self.key())
     }
 
     /// The function's name, without its qualifier.
@@ -108,6 +108,17 @@ impl Mapping {
     pub(crate) fn filters(&self) -> Filters {
         Filters::parse(&self.patterns).unwrap_or_default()
     }
+}
+
+pub(super) fn arn(key: &ResourceKey) -> String {
+    let resource = format!("event-source-mapping:{}", key.name);
+    Arn::new("lambda", &key.region, &key.account, &resource).to_string()
+}
+
+/// The key of one of the caller's mappings.
+pub(super) fn key_of(request: &Request<'_>, uuid: &str) -> ResourceKey {
+    let caller = &request.call.caller;
+    key(caller.account.as_str(), caller.region.as_str(), uuid)
 }
 
 pub(super) fn key(account: &str, region: &str, uuid: &str) -> ResourceKey {
