@@ -3,7 +3,7 @@
 
     lambda_triggers.py URL [URL ...]
 
-The nodes need an S3 store and --auth enforce.
+The nodes need an S3 store, --auth enforce, and a --lambda-endpoint for `shared` at which nothing listens.
 """
 
 import base64
@@ -54,9 +54,9 @@ def permit(function, service, source, **arguments):
     function.api.add_permission(FunctionName=function.name, StatementId=unique("s"), **grant, **arguments)
 
 
-def reporter(handler, owner=ADMIN):
+def reporter(handler, owner=ADMIN, **settings):
     """A function, and a call that waits for a number of its distinct reports."""
-    function, logs = Function(owner, SOURCE, Handler=f"app.{handler}"), owner.client("logs")
+    function, logs = Function(owner, SOURCE, Handler=f"app.{handler}", **settings), owner.client("logs")
     group = f"/aws/lambda/{function.name}"
     logs.create_log_group(logGroupName=group)
 
@@ -71,9 +71,10 @@ def reporter(handler, owner=ADMIN):
 
 @check
 def topics(_):
-    """a denied or deleted function makes dead letters"""
+    """a denied or deleted function makes dead letters, even if a URL has its name"""
     owner = ADMIN.account()
-    sns, sqs, (function, reports) = owner.client("sns"), owner.client("sqs"), reporter("topic", owner)
+    sns, sqs = owner.client("sns"), owner.client("sqs")
+    function, reports = reporter("topic", owner, FunctionName="shared")
     topic = sns.create_topic(Name="news")["TopicArn"]
     admits = policy(allow("sqs:SendMessage", Principal={"Service": "sns.amazonaws.com"}))
     queue = sqs.create_queue(QueueName="news", Attributes={"Policy": admits})["QueueUrl"]
@@ -97,7 +98,7 @@ def topics(_):
     theirs = dict(TopicArn=other.create_topic(Name=unique("topic"))["TopicArn"], Protocol="lambda")
     rejected("AuthorizationError", other.subscribe, status=403, Endpoint=function.arn, **theirs)
     function.api.delete_function(FunctionName=function.name)
-    rejected("InvalidParameter", other.subscribe, Endpoint=function.arn, **theirs)
+    rejected("InvalidParameter", other.subscribe, Endpoint=f"{function.arn}2", **theirs)
     for node in range(len(owner.endpoints)):
         equal(owner.client("lambda", node).list_functions()["Functions"], [])
     becomes_dead_letter("deleted")
@@ -150,16 +151,14 @@ def alarms(_):
     equal(reports(1), [(function.arn, name, "OK", "ALARM", configuration)])
 
 
-@check
-def delivery_streams(_):
-    """records wait while the role is denied, and go to the error prefix if the function fails"""
-    s3, iam, firehose = map(ADMIN.client, ["s3", "iam", "firehose"])
-    function, name = Function(ADMIN, SOURCE, Handler="app.transform"), unique("stream")
+def denied_stream(owner, function_arn, actions):
+    """The name of a new stream, its role and its bucket. Its first record waits for a permission."""
+    name, (s3, iam, firehose) = unique("stream"), map(owner.client, ["s3", "iam", "firehose"])
     s3.create_bucket(Bucket=name)
     trust = {"Effect": "Allow", "Action": "sts:AssumeRole", "Principal": {"Service": "firehose.amazonaws.com"}}
     role = iam.create_role(RoleName=name, AssumeRolePolicyDocument=policy(trust))["Role"]["Arn"]
-    iam.put_role_policy(RoleName=name, PolicyName="store", PolicyDocument=policy(allow("s3:*")))
-    parameters = {"LambdaArn": function.arn, "BufferIntervalInSeconds": "0", "NumberOfRetries": "1"}
+    iam.put_role_policy(RoleName=name, PolicyName="store", PolicyDocument=policy(allow(actions)))
+    parameters = {"LambdaArn": function_arn, "BufferIntervalInSeconds": "0", "NumberOfRetries": "1"}
     parameters = [{"ParameterName": key, "ParameterValue": value} for key, value in parameters.items()]
     destination = dict(RoleARN=role, BucketARN=f"arn:aws:s3:::{name}", Prefix="data/", ErrorOutputPrefix="errors/")
     destination.update(
@@ -167,15 +166,30 @@ def delivery_streams(_):
         ProcessingConfiguration={"Enabled": True, "Processors": [{"Type": "Lambda", "Parameters": parameters}]},
     )
     firehose.create_delivery_stream(DeliveryStreamName=name, ExtendedS3DestinationConfiguration=destination)
+    firehose.put_record(DeliveryStreamName=name, Record={"Data": b"hello"})
+    signer = Signer(owner.endpoints, owner.key, owner.secret)
+    status = lambda: str(signer.must("firehose", "GetDeliveryStatus", DeliveryStreamName=name))
+    until("the denial", lambda: "not authorized to perform: lambda:InvokeFunction" in status())
+    return name
+
+
+@check
+def the_stream_of_another_account_cannot_call_a_url(_):
+    owner = ADMIN.account()
+    denied_stream(owner, f"arn:aws:lambda:us-east-1:{owner.account_id}:function:shared", "*")
+
+
+@check
+def delivery_streams(_):
+    """records wait while the role is denied, and go to the error prefix if the function fails"""
+    s3, iam, firehose = map(ADMIN.client, ["s3", "iam", "firehose"])
+    function = Function(ADMIN, SOURCE, Handler="app.transform")
+    name = denied_stream(ADMIN, function.arn, "s3:*")
 
     def stored(prefix):
         [entry] = until(prefix, lambda: s3.list_objects_v2(Bucket=name, Prefix=prefix).get("Contents"))
         return s3.get_object(Bucket=name, Key=entry["Key"])["Body"].read()
 
-    firehose.put_record(DeliveryStreamName=name, Record={"Data": b"hello"})
-    signer = Signer(ADMIN.endpoints, ADMIN.key, ADMIN.secret)
-    status = lambda: str(signer.must("firehose", "GetDeliveryStatus", DeliveryStreamName=name))
-    until("the denial", lambda: "not authorized to perform: lambda:InvokeFunction" in status())
     rights = policy(allow("lambda:InvokeFunction", function.arn))
     iam.put_role_policy(RoleName=name, PolicyName="invoke", PolicyDocument=rights)
     equal(stored("data/"), b"HELLO")

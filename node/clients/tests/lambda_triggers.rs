@@ -8,7 +8,11 @@ use crate::tools::seaweed::Seaweed;
 fn other_services_invoke_functions() {
     harness::Load::Busy.reserve();
     let store = Seaweed::start();
-    pass_enforcing(&store.flags(), [script("lambda_triggers.py")]);
+    let url = ["--lambda-endpoint=shared=http://127.0.0.1:1"];
+    pass_enforcing(
+        &[&store.flags()[..], &url].concat(),
+        [script("lambda_triggers.py")],
+    );
 }
 
 #[test]

@@ -2,7 +2,9 @@
 //!
 //! A function that is only a URL is called from this node, so it works at every feature level.
 
+use api_wire::arn::Arn;
 use api_wire::error::{ApiError, service_unavailable};
+use api_wire::types::AccountId;
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::{HeaderMap, HeaderValue, StatusCode};
@@ -49,9 +51,13 @@ impl Lambda {
         backend: &Backend,
         mut call: FunctionCall<'_>,
     ) -> Result<Answer, CallError> {
-        // A URL has no policy that could admit a service, so only a role is checked.
+        // A URL has no policy that could admit a service, so only a role is checked. It belongs to
+        // the operator's account, whatever the ARN says.
         if call.sender.account().is_some() {
-            let (target, keys) = (Target::named(call.arn), Keys::default());
+            let operator = AccountId::default_account();
+            let mut arn = Arn::parse(call.arn).ok_or(CallError::Missing)?;
+            arn.account = operator.as_str();
+            let (target, keys) = (Target::named(arn), Keys::default());
             backend
                 .access
                 .check(call.sender, ACTION, &target, &keys)
