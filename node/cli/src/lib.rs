@@ -14,6 +14,7 @@ pub mod certs;
 pub mod client;
 pub mod cluster;
 pub mod firehose;
+pub mod function;
 pub mod health;
 pub mod kubernetes;
 mod operator_tls;

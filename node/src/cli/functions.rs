@@ -8,6 +8,9 @@ use raft::env::Env;
 /// The subcommands of `function`.
 #[derive(Subcommand, Debug)]
 pub enum Command {
+    /// The commands that call the API.
+    #[command(flatten)]
+    Client(node_cli::function::Function),
     /// Run the cluster's functions as processes on this machine.
     ///
     /// Needs credentials of the operator's account. Functions are not sandboxed, so use a machine
@@ -21,6 +24,7 @@ pub enum Command {
 /// If it fails.
 pub async fn run(Flags { shared, command }: Flags<Command>, env: Env) -> anyhow::Result<()> {
     match command {
+        Command::Client(command) => command.run(&env, &shared).await,
         Command::Run(flags) => {
             let config = node_runner::Config {
                 flags,

@@ -2,17 +2,13 @@
 
 import json
 import random
-import secrets
 from decimal import Decimal
 
-import boto3
 import lake
 import mistakes
 import report
-from botocore.config import Config
 from harness import access
-from harness.cluster import READY_SECONDS, Cluster
-from harness.ports import Ports
+from harness.dev import Dev
 from harness.queues import client
 from harness.trouble import until
 from harness.verdict import Verdict
@@ -23,31 +19,6 @@ BAD = [
     ("format-conversion-failed", '{"id": "seven", "country": "DE"}'),
     ("metadata-extraction-failed", "not JSON"),
 ]
-
-
-class Dev:
-    """`millrace dev`, which has an object store of its own."""
-
-    environment = Cluster.environment
-
-    def __init__(self, stage):
-        self.stage, self.ports = stage, Ports()
-        self.port = self.ports.take()
-        self.listen = f"127.0.0.1:{self.port}"
-        self.root = {"AccessKeyId": "MILLRACEEXAMPLESROOT", "SecretAccessKey": secrets.token_hex(20)}
-        self.root_file = stage.directory / "root-credentials"
-        self.root_file.write_text("{AccessKeyId}:{SecretAccessKey}\n".format(**self.root))
-
-    def start(self, name):
-        command = [self.stage.millrace, "dev", "--port", self.port, "--data-dir", self.stage.directory / "data"]
-        process = self.stage.process(name, [*command, "--auth", "enforce", "--root-credentials-file", self.root_file])
-        until("the cluster is ready", lambda: "is ready" in process.out.read_text(), READY_SECONDS)
-        return process
-
-    def client_of_user(self, name, service, statement):
-        own = access.user(self, name, statement)
-        session = boto3.Session(own["AWS_ACCESS_KEY_ID"], own["AWS_SECRET_ACCESS_KEY"], region_name="us-east-1")
-        return session.client(service, endpoint_url=own["AWS_ENDPOINT_URL"], config=Config(proxies={}))
 
 
 def play(stage):

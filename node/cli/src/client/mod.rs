@@ -22,7 +22,7 @@ mod target;
 pub use target::Target;
 
 /// The largest answer is that of GetRecords: 10 MiB and one more record, in base64.
-const ANSWER_BYTES_MAX: usize = 32 << 20;
+pub(crate) const ANSWER_BYTES_MAX: usize = 32 << 20;
 
 /// A connection to an endpoint, for one call at a time.
 pub struct Connection {
@@ -229,7 +229,7 @@ impl Connection {
         Ok(body)
     }
 
-    async fn ask_for(
+    pub(crate) async fn ask_for(
         &mut self,
         service: &str,
         request: request::Builder,

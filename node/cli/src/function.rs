@@ -1,0 +1,183 @@
+//! `millrace function list`, `invoke` and `logs`.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use anyhow::{Context, ensure};
+use api_wire::timestamp::utc;
+use bytes::Bytes;
+use clap::Subcommand;
+use http::Request;
+use node_core::http_client::read_body;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use raft::env::Env;
+use serde_json::{Value, json};
+
+use crate::access::{Shared, items};
+use crate::client::{ANSWER_BYTES_MAX, Connection, in_time, text};
+
+const FUNCTIONS: &str = "/2015-03-31/functions";
+/// Longer than the longest timeout of a function.
+const INVOKE_TIMEOUT: Duration = Duration::from_secs(16 * 60);
+/// `--follow` misses an event that arrives this much later than a newer one.
+const LATE_MS: u64 = 30_000;
+
+/// The subcommands of `function` that are clients.
+#[derive(Subcommand, Debug)]
+pub enum Function {
+    /// List the functions, and their event source mappings with lag and last error.
+    List,
+    /// Invoke a function and print its result. Exits with 1 if the function fails.
+    Invoke {
+        /// The function's name or ARN, optionally with `:VERSION` or `:ALIAS`.
+        function: String,
+        /// The event, as JSON.
+        #[arg(default_value = "{}")]
+        payload: String,
+        /// Queue the event, and do not wait for a result.
+        #[arg(long = "async")]
+        is_async: bool,
+    },
+    /// Print a function's output.
+    Logs {
+        /// The function's name or ARN.
+        function: String,
+        /// Start this many minutes ago.
+        #[arg(long, default_value_t = 10)]
+        minutes: u32,
+        /// Keep printing new output.
+        #[arg(long, short)]
+        follow: bool,
+    },
+}
+
+impl Function {
+    /// Runs the command.
+    ///
+    /// # Errors
+    /// If a call or the invoked function fails.
+    pub async fn run(self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+        let connection = &mut shared.target.connect(env).await?;
+        match self {
+            Function::List => list(connection, shared).await,
+            Function::Invoke { function, payload, is_async } => {
+                let kind = if is_async { "Event" } else { "RequestResponse" };
+                let invoked = invoke(connection, &function, kind, payload.into());
+                tokio::time::timeout(INVOKE_TIMEOUT, invoked).await.context("no response")?
+            }
+            Function::Logs { function, minutes, follow } => {
+                let found = get(connection, &path(&function, "configuration")).await?;
+                let mut tail = Tail {
+                    group: text(&found["LoggingConfig"]["LogGroup"]),
+                    start_ms: env.clock.now().0.saturating_sub(u64::from(minutes) * 60_000),
+                    last_id: String::new(),
+                };
+                while tail.print_new(connection, shared).await.map(|()| follow)? {
+                    tokio::time::sleep(Duration::from_secs(1)).await;
+                }
+                Ok(())
+            }
+        }
+    }
+}
+
+async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
+    let functions = all(connection, FUNCTIONS, "Functions").await?;
+    let mappings = all(connection, "/2015-03-31/event-source-mappings", "EventSourceMappings");
+    let mut mappings = mappings.await?;
+    let mut lines = BTreeMap::new();
+    for function in &functions {
+        let [name, runtime, handler] = ["FunctionName", "Runtime", "Handler"].map(|key| text(&function[key]));
+        lines.insert(name.to_owned(), vec![format!("{name}  {runtime}  {handler}")]);
+    }
+    for mapping in &mut mappings {
+        let path = format!("/millrace/event-source-mappings/{}/status", text(&mapping["UUID"]));
+        let status = get(connection, &path).await?;
+        let [function, source, state] = ["FunctionArn", "EventSourceArn", "State"].map(|key| text(&mapping[key]));
+        let name = function.split(':').nth(6).unwrap_or(function);
+        let lines = lines.entry(name.to_owned()).or_insert(vec![format!("{name}  (deleted)")]);
+        let lag = status["LagMillis"].as_f64().unwrap_or_default() / 1e3;
+        lines.push(format!("  {source}  {state}  lag {lag:.1} s"));
+        if let Some(error) = status["LastError"].as_str() {
+            let time = utc(status["LastErrorTime"].as_f64().unwrap_or_default() as u64 * 1000);
+            lines.push(format!("    last error at {time}: {error}"));
+        }
+        mapping["Status"] = status;
+    }
+    let result = json!({ "Functions": functions, "EventSourceMappings": mappings });
+    shared.print(&result, lines.values().flatten().map(|line| printable(line)));
+    Ok(())
+}
+
+async fn invoke(connection: &mut Connection, function: &str, kind: &str, payload: Bytes) -> anyhow::Result<()> {
+    let request = Request::post(path(function, "invocations")).header("x-amz-invocation-type", kind);
+    let (head, body) = connection.ask_for("lambda", request, payload).await?.into_parts();
+    let body = read_body(body, ANSWER_BYTES_MAX).await?;
+    let body = printable(&String::from_utf8_lossy(&body));
+    ensure!(head.status.is_success(), "{}: {body}", head.status);
+    body.lines().for_each(|line| println!("{line}"));
+    ensure!(!head.headers.contains_key("x-amz-function-error"), "the function failed");
+    Ok(())
+}
+
+/// A position in a log group.
+struct Tail<'a> {
+    group: &'a str,
+    start_ms: u64,
+    /// Millrace's event ids rise in the order of arrival.
+    last_id: String,
+}
+
+impl Tail<'_> {
+    async fn print_new(&mut self, connection: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
+        let mut input = json!({ "logGroupName": self.group, "startTime": self.start_ms });
+        let seen = self.last_id.clone();
+        loop {
+            let request = Request::post("/")
+                .header("content-type", "application/x-amz-json-1.1")
+                .header("x-amz-target", "Logs_20140328.FilterLogEvents");
+            let page = in_time(connection.send("logs", request, input.to_string().into())).await;
+            let page: Value = match page {
+                // The function's first output creates the group.
+                Err(error) if error.to_string().contains("ResourceNotFound") => return Ok(()),
+                page => serde_json::from_slice(&page?)?,
+            };
+            for event in items(&page["events"]).filter(|event| *text(&event["eventId"]) > *seen) {
+                let time_ms = event["timestamp"].as_u64().unwrap_or_default();
+                let time = utc(time_ms).format("%FT%T%.3fZ");
+                shared.print(event, [format!("{time} {}", printable(text(&event["message"])))]);
+                self.start_ms = self.start_ms.max(time_ms.saturating_sub(LATE_MS));
+                self.last_id = text(&event["eventId"]).max(&self.last_id).to_owned();
+            }
+            match page.get("nextToken") {
+                Some(token) => input["nextToken"] = token.clone(),
+                None => return Ok(()),
+            }
+        }
+    }
+}
+
+/// The items of all pages of a list.
+async fn all(connection: &mut Connection, path: &str, member: &str) -> anyhow::Result<Vec<Value>> {
+    let (mut all, mut next) = (Vec::new(), Some(path.to_owned()));
+    while let Some(uri) = next {
+        let page = get(connection, &uri).await?;
+        all.extend(items(&page[member]).cloned());
+        next = page["NextMarker"].as_str().map(|marker| format!("{path}?Marker={marker}"));
+    }
+    Ok(all)
+}
+
+async fn get(connection: &mut Connection, uri: &str) -> anyhow::Result<Value> {
+    let body = in_time(connection.send("lambda", Request::get(uri), Bytes::new())).await?;
+    serde_json::from_slice(&body).context("the response is not JSON")
+}
+
+fn path(function: &str, part: &str) -> String {
+    format!("{FUNCTIONS}/{}/{part}", utf8_percent_encode(function, NON_ALPHANUMERIC))
+}
+
+/// A function's output must not control the terminal.
+fn printable(text: &str) -> String {
+    text.replace(|c: char| c.is_control() && !matches!(c, '\n' | '\t'), " ")
+}
