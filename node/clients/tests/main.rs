@@ -22,6 +22,7 @@ mod https;
 mod javascript;
 mod lambda;
 mod lambda_mappings;
+mod lambda_control;
 mod lambda_triggers;
 mod memory;
 mod metrics;

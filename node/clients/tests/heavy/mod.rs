@@ -6,6 +6,7 @@
 mod application;
 mod browser;
 mod fleet;
+mod functions;
 mod history;
 mod leaders;
 mod libraries;

@@ -1,0 +1,34 @@
+//! The operations that manage functions, their stored code, and `millrace function`.
+
+use harness::{Cluster, Load, root};
+
+use crate::lambda::script;
+use crate::tools::seaweed::Seaweed;
+use crate::tools::{pass_enforcing, run_script};
+
+#[test]
+fn boto3_and_the_command() {
+    Load::Busy.reserve();
+    let store = Seaweed::start();
+    let quotas = ["--quota-functions=3", "--quota-function-code-bytes=4000000"];
+    pass_enforcing(&[&store.flags()[..], &quotas].concat(), [script("function_control.py")]);
+}
+
+#[test]
+fn code_survives_kills_without_an_object_store() {
+    store_and_restart_before("read");
+}
+
+pub(crate) fn store_and_restart_before(last_step: &str) {
+    Load::Busy.reserve();
+    let run = |step: &str, cluster: &Cluster| {
+        let mut script = script("function_code.py");
+        root::sign_in(script.arg(step));
+        run_script(script, cluster).unwrap_or_else(|failure| panic!("{failure}"));
+    };
+    let mut cluster = Cluster::start_enforcing(3, &[]);
+    run("store", &cluster);
+    (0..3).for_each(|node| cluster.kill(node));
+    cluster.restart(&[0, 1, 2]);
+    run(last_step, &cluster);
+}
