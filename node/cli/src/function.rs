@@ -60,12 +60,22 @@ impl Function {
         let connection = &mut shared.target.connect(env).await?;
         match self {
             Function::List => list(connection, shared).await,
-            Function::Invoke { function, payload, is_async } => {
+            Function::Invoke {
+                function,
+                payload,
+                is_async,
+            } => {
                 let kind = if is_async { "Event" } else { "RequestResponse" };
                 let invoked = invoke(connection, &function, kind, payload.into());
-                tokio::time::timeout(INVOKE_TIMEOUT, invoked).await.context("no response")?
+                tokio::time::timeout(INVOKE_TIMEOUT, invoked)
+                    .await
+                    .context("no response")?
             }
-            Function::Logs { function, minutes, follow } => {
+            Function::Logs {
+                function,
+                minutes,
+                follow,
+            } => {
                 let found = get(connection, &path(&function, "configuration")).await?;
                 let mut tail = Tail {
                     group: text(&found["LoggingConfig"]["LogGroup"]),
@@ -83,19 +93,30 @@ impl Function {
 
 async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
     let functions = all(connection, FUNCTIONS, "Functions").await?;
-    let mappings = all(connection, "/2015-03-31/event-source-mappings", "EventSourceMappings");
+    let mappings = all(
+        connection,
+        "/2015-03-31/event-source-mappings",
+        "EventSourceMappings",
+    );
     let mut mappings = mappings.await?;
     let mut lines = BTreeMap::new();
     for function in &functions {
-        let [name, runtime, handler] = ["FunctionName", "Runtime", "Handler"].map(|key| text(&function[key]));
+        let [name, runtime, handler] =
+            ["FunctionName", "Runtime", "Handler"].map(|key| text(&function[key]));
         lines.insert(name.to_owned(), vec![format!("{name}  {runtime}  {handler}")]);
     }
     for mapping in &mut mappings {
-        let path = format!("/millrace/event-source-mappings/{}/status", text(&mapping["UUID"]));
+        let path = format!(
+            "/millrace/event-source-mappings/{}/status",
+            text(&mapping["UUID"])
+        );
         let status = get(connection, &path).await?;
-        let [function, source, state] = ["FunctionArn", "EventSourceArn", "State"].map(|key| text(&mapping[key]));
+        let [function, source, state] =
+            ["FunctionArn", "EventSourceArn", "State"].map(|key| text(&mapping[key]));
         let name = function.split(':').nth(6).unwrap_or(function);
-        let lines = lines.entry(name.to_owned()).or_insert(vec![format!("{name}  (deleted)")]);
+        let lines = lines
+            .entry(name.to_owned())
+            .or_insert(vec![format!("{name}  (deleted)")]);
         let lag = status["LagMillis"].as_f64().unwrap_or_default() / 1e3;
         lines.push(format!("  {source}  {state}  lag {lag:.1} s"));
         if let Some(error) = status["LastError"].as_str() {
@@ -109,14 +130,23 @@ async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()
     Ok(())
 }
 
-async fn invoke(connection: &mut Connection, function: &str, kind: &str, payload: Bytes) -> anyhow::Result<()> {
-    let request = Request::post(path(function, "invocations")).header("x-amz-invocation-type", kind);
+async fn invoke(
+    connection: &mut Connection,
+    function: &str,
+    kind: &str,
+    payload: Bytes,
+) -> anyhow::Result<()> {
+    let request =
+        Request::post(path(function, "invocations")).header("x-amz-invocation-type", kind);
     let (head, body) = connection.ask_for("lambda", request, payload).await?.into_parts();
     let body = read_body(body, ANSWER_BYTES_MAX).await?;
     let body = printable(&String::from_utf8_lossy(&body));
     ensure!(head.status.is_success(), "{}: {body}", head.status);
     body.lines().for_each(|line| println!("{line}"));
-    ensure!(!head.headers.contains_key("x-amz-function-error"), "the function failed");
+    ensure!(
+        !head.headers.contains_key("x-amz-function-error"),
+        "the function failed"
+    );
     Ok(())
 }
 
@@ -129,7 +159,11 @@ struct Tail<'a> {
 }
 
 impl Tail<'_> {
-    async fn print_new(&mut self, connection: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
+    async fn print_new(
+        &mut self,
+        connection: &mut Connection,
+        shared: &Shared,
+    ) -> anyhow::Result<()> {
         let mut input = json!({ "logGroupName": self.group, "startTime": self.start_ms });
         let seen = self.last_id.clone();
         loop {
@@ -163,7 +197,9 @@ async fn all(connection: &mut Connection, path: &str, member: &str) -> anyhow::R
     while let Some(uri) = next {
         let page = get(connection, &uri).await?;
         all.extend(items(&page[member]).cloned());
-        next = page["NextMarker"].as_str().map(|marker| format!("{path}?Marker={marker}"));
+        next = page["NextMarker"]
+            .as_str()
+            .map(|marker| format!("{path}?Marker={marker}"));
     }
     Ok(all)
 }
@@ -174,7 +210,10 @@ async fn get(connection: &mut Connection, uri: &str) -> anyhow::Result<Value> {
 }
 
 fn path(function: &str, part: &str) -> String {
-    format!("{FUNCTIONS}/{}/{part}", utf8_percent_encode(function, NON_ALPHANUMERIC))
+    format!(
+        "{FUNCTIONS}/{}/{part}",
+        utf8_percent_encode(function, NON_ALPHANUMERIC)
+    )
 }
 
 /// A function's output must not control the terminal.

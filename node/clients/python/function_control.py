@@ -232,7 +232,7 @@ def code_from_s3_and_its_quota(a):
     user = a.admin.user(allow(["lambda:*", "iam:PassRole"])).client("lambda")
     assert "AccessDenied" in invalid(a.create, api=user, Code=place)
     a.create(Code=place)
-    equal(a.code(), code)
+    assert a.code() == code
     # The quota has room for two copies. Neither of these updates keeps one.
     stale(a.api.update_function_code, **F, **place), a.api.update_function_code(**F, **place)
     a.create(FunctionName="g", Code=place)

@@ -33,10 +33,10 @@ pub(crate) fn url(
         .ok_or_else(service_unavailable)?;
     let expires = (now.0 + VALID_MS).to_string();
     let signature = hex::encode(hmac::sign(&secret, expires.as_bytes()));
-    Ok(format!(
-        "{}{PATH}{key}/{expires}/{signature}",
-        request.endpoint()?
-    ))
+    // The endpoint may end with the operation's own path.
+    let endpoint = request.endpoint()?.to_string();
+    let base = endpoint.split("/2015-03-31/").next().unwrap_or_default();
+    Ok(format!("{base}{PATH}{key}/{expires}/{signature}"))
 }
 
 pub(crate) fn route<'a>(
