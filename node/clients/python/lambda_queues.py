@@ -13,7 +13,7 @@ import time
 from pathlib import Path
 
 from cluster import check, equal, main, receive, rejected
-from functions import Function, Runner, role, until
+from functions import Function, Runner, mapping_status, role, until
 from identities import REGION, allow, deny, policy, root, unique
 
 admin = root([argument for argument in sys.argv if argument.startswith("http")])
@@ -110,8 +110,7 @@ class Noting(Function):
         return self
 
     def reports(self, text):
-        path = f"/millrace/event-source-mappings/{self.uuid}/status"
-        until(f"the error {text!r}", lambda: text in admin.get("lambda", path).get("LastError", ""))
+        until(f"the error {text!r}", lambda: text in mapping_status(admin, self.uuid).get("LastError", ""))
 
     def configure(self, success=None, failure=None, **options):
         arns = {"OnSuccess": success, "OnFailure": failure}
