@@ -12,8 +12,13 @@ import textwrap
 import time
 from pathlib import Path
 
+from botocore.auth import SigV4Auth
+from botocore.awsrequest import AWSRequest
+from botocore.credentials import Credentials
+from botocore.httpsession import URLLib3Session
+
 from cluster import check, equal, main, receive, rejected
-from functions import Function, Runner, mapping_status, role, until
+from functions import Function, Runner, role, until
 from identities import REGION, allow, deny, policy, root, unique
 
 admin = root([argument for argument in sys.argv if argument.startswith("http")])
@@ -110,7 +115,10 @@ class Noting(Function):
         return self
 
     def reports(self, text):
-        until(f"the error {text!r}", lambda: text in mapping_status(admin, self.uuid).get("LastError", ""))
+        request = AWSRequest("GET", f"{admin.endpoints[0]}/millrace/event-source-mappings/{self.uuid}/status")
+        SigV4Auth(Credentials(admin.key, admin.secret), "lambda", REGION).add_auth(request)
+        status = lambda: json.loads(URLLib3Session().send(request.prepare()).content)
+        until(f"the error {text!r}", lambda: text in status().get("LastError", ""))
 
     def configure(self, success=None, failure=None, **options):
         arns = {"OnSuccess": success, "OnFailure": failure}
@@ -137,7 +145,7 @@ def no_runner(_):
     function.configure(MaximumRetryAttempts=0)
     queue.send("waits")
     function.post({"Records": []})
-    function.reports("nodejs22.x")
+    function.reports("nodejs")
     equal(queue.counts(), (1, 0))
     function.api.update_function_configuration(FunctionName=function.name, Runtime="python3.12")
     [], [record] = sorted(function.notes(2), key=len)

@@ -23,6 +23,7 @@ mod javascript;
 mod lambda;
 mod lambda_control;
 mod lambda_mappings;
+mod lambda_queues;
 mod lambda_triggers;
 mod memory;
 mod metrics;

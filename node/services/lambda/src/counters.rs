@@ -2,6 +2,10 @@
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use node_core::metrics::Page;
+
+use crate::metrics::MESSAGES;
+
 /// What became of a message or an event.
 #[derive(Clone, Copy)]
 pub(crate) enum Fate {
@@ -29,9 +33,9 @@ impl Counters {
         self.0[fate as usize].fetch_add(count as u64, Ordering::Relaxed);
     }
 
-    pub(crate) fn read(&self) -> impl Iterator<Item = ([&'static str; 2], u64)> {
-        LABELS
-            .into_iter()
-            .zip(self.0.iter().map(|count| count.load(Ordering::Relaxed)))
+    pub(crate) fn collect(&self, page: &mut Page) {
+        for (labels, count) in LABELS.into_iter().zip(&self.0) {
+            page.counter(&MESSAGES, labels.map(Into::into), count.load(Ordering::Relaxed));
+        }
     }
 }

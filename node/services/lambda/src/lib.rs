@@ -128,6 +128,7 @@ impl Service for Lambda {
     }
 
     fn collect<'a>(&'a self, _: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+        self.counters.collect(page);
         Box::pin(async { self.invoker.collect(page) })
     }
 

@@ -10,6 +10,8 @@ node_core::declare_metrics! {
         "Invocations that this node has handed to runners. Take the sum over nodes.";
     WAITING: Gauge One [] "millrace_lambda_invocations_waiting"
         "Invocations that wait for a runner. Take the sum over nodes.";
+    MESSAGES: Counter One ["source", "outcome"] "millrace_lambda_messages_total"
+        "Messages of queue mappings that succeeded, failed or were filtered, and asynchronous invocations that succeeded or were dropped.";
     RUNNERS: Gauge One [] "millrace_lambda_runners"
         "Runners that poll this node's coordinators. Take the maximum over nodes.";
 }

@@ -27,6 +27,8 @@ pub(crate) const CONCURRENCY_MAX: u32 = 1_250;
 /// A poller starts with this concurrency, as on AWS. It adds one after each interval at its limit.
 const CONCURRENCY_FIRST: usize = 5;
 const GROWTH_INTERVAL: Duration = Duration::from_millis(50);
+/// How often a poller at its limit reads that limit again.
+const RECHECK: Duration = Duration::from_secs(1);
 /// The concurrent receives while batches come back full.
 const RECEIVES_MAX: usize = 8;
 pub(crate) const LONG_POLL: Duration = Duration::from_secs(20);
@@ -110,6 +112,7 @@ pub(crate) async fn run<C: Consumer>(task: &Task, consumer: &C) {
             () = sleep_until(grow_at.max(resume_at)), if limit < max && taking.len() < receives => {
                 (limit, grow_at) = (limit + 1, Instant::now() + GROWTH_INTERVAL);
             }
+            () = tokio::time::sleep(RECHECK), if taking.is_empty() && max > 0 => {}
             else => return,
         }
     }
