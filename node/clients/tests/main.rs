@@ -25,6 +25,7 @@ mod lambda_control;
 mod lambda_mappings;
 mod lambda_queues;
 mod lambda_triggers;
+mod lambda_streams;
 mod memory;
 mod metrics;
 mod python;

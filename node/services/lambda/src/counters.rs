@@ -1,4 +1,4 @@
-//! Counts what became of the messages of queue mappings, and of asynchronous invocations.
+//! Counts what became of the messages and records of mappings, and of asynchronous invocations.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -6,7 +6,7 @@ use node_core::metrics::Page;
 
 use crate::metrics::MESSAGES;
 
-/// What became of a message or an event.
+/// What became of a message, a record or an event.
 #[derive(Clone, Copy)]
 pub(crate) enum Fate {
     Succeeded,
@@ -14,15 +14,23 @@ pub(crate) enum Fate {
     Filtered,
     EventSucceeded,
     EventDropped,
+    RecordSucceeded,
+    RecordFailed,
+    RecordFiltered,
+    RecordDropped,
 }
 
 /// The labels `source` and `outcome` of each [`Fate`].
-const LABELS: [[&str; 2]; 5] = [
+const LABELS: [[&str; 2]; 9] = [
     ["queue", "succeeded"],
     ["queue", "failed"],
     ["queue", "filtered"],
     ["async", "succeeded"],
     ["async", "dropped"],
+    ["stream", "succeeded"],
+    ["stream", "failed"],
+    ["stream", "filtered"],
+    ["stream", "dropped"],
 ];
 
 #[derive(Default)]

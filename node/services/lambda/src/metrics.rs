@@ -11,7 +11,7 @@ node_core::declare_metrics! {
     WAITING: Gauge One [] "millrace_lambda_invocations_waiting"
         "Invocations that wait for a runner. Take the sum over nodes.";
     MESSAGES: Counter One ["source", "outcome"] "millrace_lambda_messages_total"
-        "Messages of queue mappings that succeeded, failed or were filtered, and asynchronous invocations that succeeded or were dropped.";
+        "Messages of queues, records of streams and asynchronous invocations, by outcome: succeeded, failed, filtered or dropped.";
     RUNNERS: Gauge One [] "millrace_lambda_runners"
         "Runners that poll this node's coordinators. Take the maximum over nodes.";
 }

@@ -17,6 +17,7 @@ use serde_json::value::RawValue;
 
 use super::round::{Attempt, Batch, Condition, Entry, Failure, Rules, Window};
 use super::source;
+use crate::counters::Fate;
 use crate::destinations::{self, Role};
 use crate::function::{self, FunctionName};
 use crate::invoker::{Call, Outcome};
@@ -89,6 +90,10 @@ impl Consumer<'_> {
         })
     }
 
+    pub(super) fn count(&self, fate: Fate, records: usize) {
+        self.task.lambda.counters.add(fate, records);
+    }
+
     fn role_arn(&self) -> Result<String, String> {
         let function = function::resolve(&self.task.backend, &self.function);
         Ok(function
@@ -147,6 +152,16 @@ impl Delivery<'_> {
             Some(condition) => self.discard(batch, condition).await,
             None => self.invoke(batch).await,
         };
+        let size = batch.entries.len();
+        match (&attempt, batch.condition) {
+            (Ok(Attempt::Failed { failure, .. }), _) => {
+                self.consumer.count(Fate::RecordSucceeded, failure.succeeded);
+                self.consumer.count(Fate::RecordFailed, size - failure.succeeded);
+            }
+            (Ok(_), None) => self.consumer.count(Fate::RecordSucceeded, size),
+            (Ok(_), Some(_)) => self.consumer.count(Fate::RecordDropped, size),
+            (Err(_), _) => {}
+        }
         attempt.unwrap_or_else(|problem| {
             self.consumer.status.failed(problem);
             Attempt::Deferred

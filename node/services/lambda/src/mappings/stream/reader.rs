@@ -19,6 +19,7 @@ use tokio::time::{Instant, sleep};
 use super::delivery::{Consumer, Delivery, Payloads, entry};
 use super::round::{Position, ROUND_BYTES_MAX, Reached, Round};
 use super::source;
+use crate::counters::Fate;
 use crate::mappings::record::Start;
 use crate::mappings::store::Stored;
 
@@ -148,6 +149,7 @@ impl Reader<'_> {
                 next = record.index;
                 break;
             }
+            self.consumer.count(Fate::RecordFiltered, json.is_none().into());
             loaded.payloads.extend(json.map(|json| (record.index, json)));
         }
         self.advance(round, from, &read, next);
