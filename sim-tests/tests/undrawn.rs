@@ -33,6 +33,12 @@ fn each_record_of_a_delivery_stream_is_in_one_object() {
     assert!(objects > 4, "only {objects} objects were read");
 }
 
+#[test]
+fn functions_process_everything_in_order() {
+    let reports = successes("functions", 1..2, "ReportInvocation");
+    assert!(reports > 40, "only {reports} invocations ended");
+}
+
 /// Runs a workload, which must break no rule. Returns how often `operation` succeeded.
 fn successes(workload: &str, seeds: std::ops::Range<u64>, operation: &str) -> usize {
     successes_within(&Cut::default(), workload, seeds, operation)

@@ -80,7 +80,7 @@ pub async fn conclude(
     attempt: impl Future<Output = anyhow::Result<(u16, Value)>>,
 ) -> Result<Outcome, String> {
     match tokio::time::timeout(limit, attempt).await {
-        Ok(Ok((200, reply))) => Ok(Outcome::Done(reply)),
+        Ok(Ok((200..300, reply))) => Ok(Outcome::Done(reply)),
         Ok(Ok((status, reply))) if is_final(status, &reply) => Ok(Outcome::Rejected(reply)),
         Ok(Ok((status, reply))) => Err(format!("{status} {reply}")),
         Ok(Err(error)) => Err(format!("{error:#}")),
@@ -92,7 +92,7 @@ fn is_final(status: u16, reply: &Value) -> bool {
     let throttled = reply["__type"]
         .as_str()
         .is_some_and(|code| code.contains("Throttl") || code.contains("ThroughputExceeded"));
-    status < 500 && !throttled
+    status < 500 && status != 429 && !throttled
 }
 
 /// One request on a new connection.

@@ -8,14 +8,19 @@ use serde_json::{Value, json};
 
 use crate::services::Wire;
 
-/// Nodes recognise S3's requests by the scope. They check no signatures here.
+/// Nodes recognise REST requests by the scope. They check no signatures here.
 const FOR_S3: &str = "AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/s3/aws4_request, \
                       SignedHeaders=host, Signature=0";
+const FOR_LAMBDA: &str = "AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/lambda/aws4_request, \
+                          SignedHeaders=host, Signature=0";
 
 /// An input as a request's body.
 pub(super) fn body(wire: Wire, operation: &str, input: &Value) -> Bytes {
     if let Wire::Objects = wire {
         return input["Body"].as_str().unwrap_or_default().to_owned().into();
+    }
+    if let Wire::Functions = wire {
+        return input.get("Body").map(Value::to_string).unwrap_or_default().into();
     }
     let Wire::Form { version, maps } = wire else {
         return input.to_string().into();
@@ -39,6 +44,14 @@ pub(super) fn head(wire: Wire, operation: &str, request: Builder) -> Builder {
             })
             .header("authorization", FOR_S3)
             .header("x-amz-content-sha256", "UNSIGNED-PAYLOAD"),
+        Wire::Functions => request
+            .method(match operation {
+                _ if operation.starts_with("List") => "GET",
+                _ if operation.starts_with("Put") || operation.starts_with("Update") => "PUT",
+                _ => "POST",
+            })
+            .header("authorization", FOR_LAMBDA)
+            .header("x-amz-invocation-type", "Event"),
         Wire::Json { version, target } => request
             .header("content-type", format!("application/x-amz-json-{version}"))
             .header("x-amz-target", format!("{target}.{operation}")),
@@ -58,7 +71,7 @@ pub(super) fn reply(wire: Wire, operation: &str, body: &[u8]) -> anyhow::Result<
     }
     let mut reply: Value =
         serde_json::from_slice(body).map_err(|error| anyhow!("not JSON: {error}"))?;
-    if matches!(wire, Wire::Json { .. }) {
+    if matches!(wire, Wire::Json { .. } | Wire::Functions) {
         return Ok(reply);
     }
     let error = &reply["Error"];

@@ -16,6 +16,7 @@ mod finding;
 mod firehose;
 mod iam;
 mod kinesis;
+mod lambda;
 mod leases;
 mod operator;
 mod published;
@@ -74,6 +75,7 @@ pub const SERVICES: &[Service] = &[
     s3::S3,
     firehose::FIREHOSE,
     cloudwatch::CLOUDWATCH,
+    lambda::LAMBDA,
 ];
 
 /// The workloads of all services, and last the operator, who knows none of them.

@@ -12,6 +12,8 @@ pub enum Wire {
     },
     /// S3's REST protocol. An input has a `Path` and may have a `Body`. A reply has a `Body`.
     Objects,
+    /// Lambda's REST-JSON. An input has a `Path` and may have a `Body`. Invocations are events.
+    Functions,
     /// Forms, which are answered in JSON.
     Form {
         /// The version of the service's model.
