@@ -6,6 +6,7 @@ use api_sns::endpoint::{Endpoint, Protocol};
 use api_sns::platform::EndpointRef;
 use api_sns::subscription_attributes::{CREATED_FUNCTION, SubscriptionSettings};
 use api_sns::{confirm_subscription, errors, subscribe, unsubscribe};
+use node_core::service::change_attributes::Attributes;
 use node_core::service::functions::Location;
 use raft::command::catalog::ResourceType;
 use raft::command::topic::{
@@ -37,12 +38,7 @@ pub(super) async fn subscribe(
     input.check_with(&topic.settings)?;
     let protocol = input.endpoint.protocol;
     check_endpoint(context, &input.endpoint).await?;
-    let mut attributes = input.attributes.clone();
-    if protocol == Protocol::Lambda
-        && let Location::Catalog = find_function(context, &input.endpoint.address).await?
-    {
-        attributes.insert(CREATED_FUNCTION.to_owned(), true.to_string());
-    }
+    let attributes = stored_attributes(context, &input).await?;
     let signing = &context.service.signing;
     if protocol == Protocol::Firehose {
         until_all_know(context, ResourceType::DeliveryStream).await?;
@@ -225,6 +221,17 @@ pub(super) fn check_gateway(context: &Context<'_>, protocol: Protocol) -> Result
         true => Ok(()),
         false => Err(errors::no_gateway(protocol, flag)),
     }
+}
+
+/// The attributes of a new subscription, with the hidden one for a function.
+async fn stored_attributes(context: &Context<'_>, input: &subscribe::Input) -> Result<Attributes> {
+    let mut attributes = input.attributes.clone();
+    if input.endpoint.protocol == Protocol::Lambda
+        && let Location::Catalog = find_function(context, &input.endpoint.address).await?
+    {
+        attributes.insert(CREATED_FUNCTION.to_owned(), true.to_string());
+    }
+    Ok(attributes)
 }
 
 /// Finds a function that the caller may subscribe. Its policy is checked at each delivery.
