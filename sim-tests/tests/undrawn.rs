@@ -35,7 +35,11 @@ fn each_record_of_a_delivery_stream_is_in_one_object() {
 
 #[test]
 fn functions_process_everything_in_order() {
-    let reports = successes("functions", 1..2, "ReportInvocation");
+    let short = Cut {
+        load_s: Some(8),
+        ..Cut::default()
+    };
+    let reports = successes_within(&short, "functions", 1..2, "ReportInvocation");
     assert!(reports > 40, "only {reports} invocations ended");
 }
 
