@@ -23,6 +23,8 @@ use crate::runtime_api::{self, Call, Reply, RuntimeApi};
 
 /// AWS gives a start this long, and then tries again within the function's timeout.
 const INIT_TIMEOUT: Duration = Duration::from_secs(10);
+/// A coordinator allows two minutes for the download and the start.
+const INIT_TIMEOUT_MAX: Duration = Duration::from_secs(60);
 /// The time between checks of a busy process's memory and output.
 const CHECK_INTERVAL: Duration = Duration::from_millis(100);
 /// Credentials must outlast an invocation by this much, which covers the download of the code.
@@ -161,7 +163,7 @@ impl Process {
         let (ready, init) = match self.waiting.take() {
             Some(reply) => (Ok(reply), String::new()),
             None => {
-                let ready = self.ready(limit.max(INIT_TIMEOUT)).await;
+                let ready = self.ready(limit.clamp(INIT_TIMEOUT, INIT_TIMEOUT_MAX)).await;
                 let init_ms = self.idle_since.elapsed().as_secs_f64() * 1e3;
                 (ready, format!("Init Duration: {init_ms:.2} ms\t"))
             }

@@ -86,6 +86,7 @@ impl Worker for Coordinator {
 
     async fn work(&self, turn: &Turn) -> Option<Duration> {
         let term = self.lambda.invoker.begin_term(self.groups().get(turn.group)?);
+        self.lambda.config.coordinating.notify_one();
         let _ends = term.ended.clone().drop_guard();
         let mut pollers = Pollers {
             coordinator: self,

@@ -22,7 +22,7 @@ use raft::command::catalog::{Quota, QuotaExceeded, ResourceKey};
 use raft::machine::Machine;
 use raft::peers::pb::ServiceMessage;
 use raft::types::GroupId;
-use tokio::sync::Semaphore;
+use tokio::sync::{Notify, Semaphore};
 
 mod code;
 mod control;
@@ -43,6 +43,7 @@ mod polling;
 mod runners;
 mod task;
 mod triggers;
+mod web_pages;
 
 pub use metrics::METRICS;
 
@@ -58,6 +59,8 @@ pub struct LambdaConfig {
     pub functions: Functions,
     /// The delay before an asynchronous invocation's first retry, if it is not AWS's minute.
     pub retry_seconds: Option<u32>,
+    /// Notified when this node becomes a coordinator. `dev` starts its runner only then.
+    pub coordinating: Arc<Notify>,
 }
 
 /// The service. Clones share its state.
@@ -140,7 +143,7 @@ impl Service for Lambda {
     }
 
     fn route<'a>(&'a self, backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
-        code::download::route(backend, &self.downloads, head)
+        web_pages::reject(backend, head).or_else(|| code::download::route(backend, &self.downloads, head))
     }
 
     fn newer_settings(

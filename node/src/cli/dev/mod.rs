@@ -113,6 +113,7 @@ async fn live(
     let announced = async {
         wait_ready(&env, dev.port).await;
         announce(&data_dir, &certificate, dev.port, dev.ephemeral, access.mode);
+        services.lambda.coordinating.notified().await;
         if !dev.no_runner
             && let Err(error) = run_functions(dev.access, dev.port, &env, &stop).await
         {
