@@ -66,6 +66,8 @@ impl Client {
                 .send(self.endpoint_for(attempt), path, body.clone(), CALL_TIMEOUT)
                 .await
             {
+                // One retry covers a node with an old view, and a rotated key.
+                Err(error) if attempt > 0 && is_rejection(&error) => return Err(error),
                 Err(_) if attempt + 1 < ATTEMPTS_MAX => sleep(RETRIES.pause(attempt)).await,
                 answer => return answer,
             }
@@ -109,4 +111,9 @@ impl Client {
         }
         Ok(connection)
     }
+}
+
+/// The message of an error response starts with its status.
+fn is_rejection(error: &anyhow::Error) -> bool {
+    matches!(error.to_string().get(..3), Some("400" | "403" | "404"))
 }

@@ -161,7 +161,7 @@ async fn keep_sending(
     mut batch: Logs,
     mut queued: mpsc::UnboundedReceiver<Line>,
 ) {
-    let mut is_behind = false;
+    let (mut is_behind, mut has_warned) = (false, false);
     while let Some((line, time_ms, mut shares)) = queued.recv().await {
         if !is_behind {
             tokio::time::sleep(BATCH_WAIT).await;
@@ -174,7 +174,7 @@ async fn keep_sending(
             shares.merge(share);
         }
         is_behind = shares.num_permits() >= BATCH_BYTES;
-        if let Err(error) = client.call(LOGS_PATH, &batch).await {
+        if let Err(error) = client.call(LOGS_PATH, &batch).await && !std::mem::replace(&mut has_warned, true) {
             tracing::warn!(group = batch.group, "dropped a function's output: {error:#}");
         }
     }
