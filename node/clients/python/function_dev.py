@@ -11,8 +11,6 @@ import subprocess
 import sys
 import tempfile
 
-from botocore.exceptions import ClientError
-
 from cluster import equal
 from functions import EVALUATE, Function, archive, is_running, until
 from identities import Caller
@@ -51,7 +49,8 @@ def web_pages_are_rejected(function):
     for request in [("POST", functions, new), ("PUT", f"{functions}/page/code", code), ("POST", f"{functions}/page/invocations", "1")]:
         for headers in ({"Origin": "https://evil.example"}, {"Origin": "null"}, rebound):
             equal(status(*request, **headers), 403)
-        equal(status(*request) // 100, 2)
+        # A new coordinator may still move to another node, which fails an invocation.
+        until("success without an origin", lambda: status(*request) // 100 == 2)
 
 
 with dev() as runners:
@@ -69,8 +68,5 @@ with dev("--auth=enforce", "--root-credentials-file=keys"):
 with dev("--no-runner") as runners:
     function = Function(admin, EVALUATE)
     function.api = admin.client("lambda", retries={"total_max_attempts": 1})
-    try:
-        raise AssertionError(function.invoke("1"))
-    except ClientError as error:
-        assert "runner" in str(error), error
+    until("an error about runners", lambda: "runner" in function.attempt("1"))
     equal(runners(), [])

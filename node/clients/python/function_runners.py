@@ -8,8 +8,6 @@ import pathlib
 import sys
 import tempfile
 
-from botocore.exceptions import ClientError
-
 import cluster as checks
 from cluster import check, equal
 from functions import EVALUATE, Function, Runner, is_running, until
@@ -25,14 +23,6 @@ SPY = """
 """
 
 
-def attempt(function, event):
-    """The result, or the error while no runner can serve the function."""
-    try:
-        return function.call(event)
-    except ClientError as error:
-        return str(error)
-
-
 @check
 def a_missing_client_can_be_installed_later(cluster):
     admin = root(cluster.endpoints)
@@ -44,9 +34,9 @@ def a_missing_client_can_be_installed_later(cluster):
         python.write_text(f'#!/bin/sh\nexec {sys.executable} -S "$@"')
         python.chmod(0o755)
         with Runner(admin, PATH=f"{directory}:/usr/bin:/bin") as runner:
-            until("advice", lambda: "pip install awslambdaric" in attempt(function, "1"))
+            until("advice", lambda: "pip install awslambdaric" in function.attempt("1"))
             python.write_text(f'#!/bin/sh\nexec {sys.executable} "$@"')
-            until("a result", lambda: attempt(function, "1") == 1)
+            until("a result", lambda: function.attempt("1") == 1)
             stop(runner)
 
 

@@ -17,6 +17,8 @@ import textwrap
 import time
 import zipfile
 
+from botocore.exceptions import ClientError
+
 from identities import REGION, allow, policy, unique
 
 PATIENCE_SECONDS = 120
@@ -83,6 +85,13 @@ class Function:
         reply = self.invoke(event, **arguments)
         assert "FunctionError" not in reply, reply
         return reply["Payload"]
+
+    def attempt(self, event=None):
+        """The result, or the message of Invoke's error."""
+        try:
+            return self.call(event)
+        except ClientError as error:
+            return str(error)
 
 
 class Runner:

@@ -174,7 +174,9 @@ async fn keep_sending(
             shares.merge(share);
         }
         is_behind = shares.num_permits() >= BATCH_BYTES;
-        if let Err(error) = client.call(LOGS_PATH, &batch).await && !std::mem::replace(&mut has_warned, true) {
+        if let Err(error) = client.call(LOGS_PATH, &batch).await
+            && !std::mem::replace(&mut has_warned, true)
+        {
             tracing::warn!(group = batch.group, "dropped a function's output: {error:#}");
         }
     }

@@ -32,7 +32,7 @@ impl LambdaFlags {
         LambdaConfig {
             functions: sns.gateways.functions.clone(),
             retry_seconds: self.retry_seconds,
-..LambdaConfig::default()
+            ..LambdaConfig::default()
         }
     }
 }

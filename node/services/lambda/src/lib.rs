@@ -143,7 +143,8 @@ impl Service for Lambda {
     }
 
     fn route<'a>(&'a self, backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
-        web_pages::reject(backend, head).or_else(|| code::download::route(backend, &self.downloads, head))
+        web_pages::reject(backend, head)
+            .or_else(|| code::download::route(backend, &self.downloads, head))
     }
 
     fn newer_settings(
