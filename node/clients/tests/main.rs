@@ -22,6 +22,7 @@ mod https;
 mod javascript;
 mod lambda;
 mod lambda_control;
+mod lambda_invoke;
 mod lambda_mappings;
 mod lambda_queues;
 mod lambda_streams;

@@ -215,19 +215,19 @@ pub fn family(runtime: &str) -> &str {
 }
 
 /// Serializes bytes as a Base64 string.
-pub mod base64_bytes {
+mod base64_bytes {
     use base64::Engine;
     use base64::engine::general_purpose::STANDARD;
     use bytes::Bytes;
     use serde::{Deserialize, Deserializer, Serializer, de};
 
     /// Encodes.
-    pub fn serialize<S: Serializer>(bytes: &Bytes, to: S) -> Result<S::Ok, S::Error> {
+    pub(super) fn serialize<S: Serializer>(bytes: &Bytes, to: S) -> Result<S::Ok, S::Error> {
         to.serialize_str(&STANDARD.encode(bytes))
     }
 
     /// Decodes.
-    pub fn deserialize<'a, D: Deserializer<'a>>(from: D) -> Result<Bytes, D::Error> {
+    pub(super) fn deserialize<'a, D: Deserializer<'a>>(from: D) -> Result<Bytes, D::Error> {
         let bytes = STANDARD.decode(String::deserialize(from)?);
         bytes.map(Bytes::from).map_err(de::Error::custom)
     }

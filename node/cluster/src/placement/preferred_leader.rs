@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use raft::command::catalog::ResourceType;
+use raft::group::Group;
 use raft::peers::Peers;
 use raft::types::{GroupId, NodeId};
 use tokio::time::Instant;
@@ -16,6 +18,8 @@ const STABLE: Duration = Duration::from_secs(5);
 const HAND_OVERS_MAX: usize = 4;
 /// Minimum time between two transfers of the same group.
 const REST: Duration = Duration::from_secs(15);
+/// A coordinator of functions notes a use every second while it has invocations.
+const COORDINATOR_IDLE: Duration = Duration::from_secs(3);
 
 impl Moves {
     /// Transfers some groups to their preferred leaders, if those are stable and up to date.
@@ -26,7 +30,11 @@ impl Moves {
         );
         let mut given = 0;
         for (group, wanted) in misplaced {
-            if !there.is_stable(wanted) || there.rests(group.id()) || group.is_full_on(wanted) {
+            if !there.is_stable(wanted)
+                || there.rests(group.id())
+                || group.is_full_on(wanted)
+                || self.runs_functions(&group)
+            {
                 continue;
             }
             let handed_over =
@@ -41,6 +49,15 @@ impl Moves {
                 return;
             }
         }
+    }
+
+    /// Whether a transfer would cancel invocations. Balance is not worth that.
+    fn runs_functions(&self, group: &Group) -> bool {
+        let resource = self
+            .catalog
+            .read(|c| Some(c.group(group.id())?.resource.as_ref()?.resource_type()));
+        resource == Some(ResourceType::FunctionCoordinators)
+            && group.unused_for() < COORDINATOR_IDLE
     }
 }
 

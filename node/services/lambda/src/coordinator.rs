@@ -29,7 +29,7 @@ use crate::{Lambda, event_delivery, mappings, partitions};
 const POLLER_BYTES_MAX: usize = 256 << 20;
 /// The pause before a leader without a lease or the time is checked again.
 const LEASE_PAUSE: Duration = Duration::from_millis(50);
-/// The pause after a scan of the catalog, for each record. It keeps scans to a small share of a core.
+/// The pause after a scan of the catalog, for each record. It bounds the CPU that scans use.
 const SCAN_PAUSE: Duration = Duration::from_micros(50);
 /// The pause before a poller that panicked starts again.
 const PANIC_PAUSE: Duration = Duration::from_secs(10);
@@ -144,17 +144,18 @@ impl Pollers<'_> {
         // Mappings also run while the catalog has no leader.
         let _ = catalog.catch_up(CATALOG_WAIT).await;
         let (mut applied, mut scanned) = (catalog.group().replica().applied(), (0, 0));
+        let mut has_vacancy = false;
         loop {
             applied.mark_unchanged();
-            catalog.read(|c| {
+            let scan = catalog.read(|c| {
                 let state = records(c).fold((0, 0), |(count, newest), record| {
                     (count + 1, record.version.max(newest))
                 });
-                if std::mem::replace(&mut scanned, state) != state {
-                    self.scan(c);
-                }
+                (std::mem::replace(&mut scanned, state) != state).then(|| self.scan(c))
             });
-            self.reconcile();
+            if scan.is_some() || has_vacancy {
+                self.reconcile();
+            }
             sleep(SCAN_PAUSE * scanned.0).await;
             let mut ended = tokio::select! {
                 // The order does not matter: both lead to a scan.
@@ -163,6 +164,7 @@ impl Pollers<'_> {
                 Ok(()) = applied.changed() => None,
                 else => return,
             };
+            has_vacancy = ended.is_some();
             while let Some(result) = ended {
                 let id = result.as_ref().map_or_else(|error| error.id(), |(id, ())| *id);
                 let panic = result.err().and_then(|error| error.try_into_panic().ok());

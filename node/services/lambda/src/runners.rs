@@ -15,7 +15,7 @@ use serde::de::DeserializeOwned;
 use tokio::time::Instant;
 
 use crate::function::FunctionName;
-use crate::invoker::encode;
+use crate::invoker::{convert, encode};
 use crate::{Context, PRINCIPAL, code, partitions};
 
 type Response = Result<RunnerResponse, ApiError>;
@@ -30,7 +30,7 @@ pub(crate) fn authorize(context: &Context<'_>) -> Result<(), ApiError> {
 }
 
 pub(crate) async fn poll_invocations(context: &Context<'_>, input: RunnerRequest) -> Response {
-    let poll: Poll = parse(input)?;
+    let poll: Poll = parse(input).await?;
     ensure!(
         poll.coordinator < COORDINATORS,
         "There are only {COORDINATORS} coordinators."
@@ -65,7 +65,7 @@ pub(crate) async fn poll_invocations(context: &Context<'_>, input: RunnerRequest
 }
 
 pub(crate) async fn report_invocation(context: &Context<'_>, input: RunnerRequest) -> Response {
-    let mut report: Report = parse(input)?;
+    let mut report: Report = parse(input).await?;
     ensure!(
         report.payload.len() <= PAYLOAD_BYTES_MAX,
         "The result exceeds {PAYLOAD_BYTES_MAX} bytes."
@@ -83,7 +83,7 @@ pub(crate) async fn report_invocation(context: &Context<'_>, input: RunnerReques
 }
 
 pub(crate) async fn put_function_logs(context: &Context<'_>, input: RunnerRequest) -> Response {
-    let logs: Logs = parse(input)?;
+    let logs: Logs = parse(input).await?;
     let Backend {
         access, catalog, ..
     } = context.backend;
@@ -113,16 +113,17 @@ pub(crate) async fn put_function_logs(context: &Context<'_>, input: RunnerReques
 }
 
 pub(crate) async fn read_function_code(context: &Context<'_>, input: RunnerRequest) -> Response {
-    let ReadCode { id, offset } = parse(input)?;
+    let ReadCode { id, offset } = parse(input).await?;
     let (arn, id) = id.split_once(' ').unwrap_or_default();
     let function =
         FunctionName::from_arn(arn).ok_or_else(|| invalid("The code's id is malformed."))?;
     respond(code::read(context.backend, &function.key, id, offset).await?)
 }
 
-fn parse<T: DeserializeOwned>(input: RunnerRequest) -> Result<T, ApiError> {
+async fn parse<T: DeserializeOwned + Send + 'static>(input: RunnerRequest) -> Result<T, ApiError> {
     let body = input.body.unwrap_or_default().0;
-    serde_json::from_slice(&body).map_err(|error| {
+    let parsed = convert(body.len(), move || serde_json::from_slice(&body)).await;
+    parsed.ok_or_else(service_unavailable)?.map_err(|error| {
         invalid(format!(
             "The runner's request is malformed at column {}.",
             error.column()

@@ -94,6 +94,10 @@ impl Concurrency {
             })
     }
 
+    pub(super) fn is_idle(&self) -> bool {
+        self.0.lock().is_empty()
+    }
+
     /// Each function that has invocations, with their number.
     pub(super) fn functions(&self) -> Vec<(ResourceKey, usize)> {
         let of_function = |(scope, usage): (&Scope, &Usage)| match scope {

@@ -48,6 +48,8 @@ pub(crate) const CATALOG_WAIT: Duration = Duration::from_secs(1);
 /// The bytes of a node's detached invocations. Each counts with its payload and an overhead.
 const DETACHED_BYTES_MAX: usize = 128 << 20;
 const DETACHED_OVERHEAD_BYTES: usize = 16 << 10;
+/// Converting more than this would hold up heartbeats on the same thread.
+const INLINE_BYTES_MAX: usize = 512 << 10;
 
 /// A call to a coordinator. It travels as JSON, together with the sender's catalog version.
 #[derive(Serialize, Deserialize)]
@@ -213,7 +215,11 @@ impl Invoker {
                     .map(|ran| take(&mut ran.payload))
                     .unwrap_or_default();
             }
-            Request::Poll(poll) => answer.head = encode(&term.poll(poll).await?),
+            Request::Poll(poll) => {
+                let work = term.poll(poll).await?;
+                let bytes = work.invocations.iter().map(|one| one.payload.len()).sum();
+                answer.head = convert(bytes, move || encode(&work)).await?;
+            }
             Request::Report(report) => term.jobs.lock().report(Report { payload, ..report }),
         }
         Some(answer)
@@ -277,4 +283,15 @@ pub(crate) fn encode(message: &impl Serialize) -> Bytes {
     serde_json::to_vec(message)
         .expect("a message has only plain values")
         .into()
+}
+
+/// Encodes or parses a message of `bytes`, on another thread if it is large. `None` at shutdown.
+pub(crate) async fn convert<T: Send + 'static>(
+    bytes: usize,
+    work: impl FnOnce() -> T + Send + 'static,
+) -> Option<T> {
+    match bytes <= INLINE_BYTES_MAX {
+        true => Some(work()),
+        false => tokio::task::spawn_blocking(work).await.ok(),
+    }
 }

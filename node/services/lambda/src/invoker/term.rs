@@ -84,6 +84,9 @@ impl Term {
                 return;
             }
             had_lease = has_lease;
+            if !self.concurrency.is_idle() {
+                self.group.note_use();
+            }
             self.jobs.lock().expire(Instant::now());
             let _ = timeout(TICK, self.group.leadership_changed(seen)).await;
         }
@@ -156,6 +159,8 @@ impl Term {
             .concurrency
             .admit(key, found.function.reserved_concurrency, bytes)?;
         self.check_role(&found)?;
+        // Placement leaves the leadership of a coordinator alone while it is in use.
+        self.group.note_use();
         let limit = Duration::from_secs(version.config.timeout_seconds.into());
         if let Some(url) = self.urls.find(&call.function) {
             self.note_start(key);
