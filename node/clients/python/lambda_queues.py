@@ -1,15 +1,18 @@
 #!/usr/bin/env python3
 """Queue mappings and asynchronous invocations, each option by its effect.
 
-The nodes need `--function-retry-seconds 1`. Handlers write what they get to a file.
+The nodes need `--function-retry-seconds 1`. Checks named "apart" need a node of their own instead, with
+`--park-after-seconds 1` and its admin address in ADMIN. Handlers write what they get to a file.
 """
 
 import hashlib
 import json
+import os
 import sys
 import tempfile
 import textwrap
 import time
+import urllib.request
 from pathlib import Path
 
 from botocore.auth import SigV4Auth
@@ -215,7 +218,7 @@ def window(_):
 
 
 @check
-def large_messages(_):
+def apart_large_messages(_):
     """An event has at most 6 MiB. The other messages keep their order and their receive count."""
     queue = Queue(fifo=True, dead=Queue(fifo=True))
     queue.send(*(str(n) * 1_000_000 for n in range(8)), MessageGroupId="g")
@@ -373,13 +376,31 @@ def no_concurrency_to_a_topic(_):
 
 
 @check
-def maximum_age(_):
-    """An event ends if its retry would come too late. Only this check needs the default delay."""
+def apart_maximum_age(_):
+    """An event ends if its retry would come too late."""
     failed, function = Queue(), Noting(ASYNCHRONOUS)
     function.configure(failure=failed.arn, MaximumEventAgeInSeconds=60)
     function.post({"error": "late"})
     context = json.loads(failed.next()["Body"])["requestContext"]
     equal((context["condition"], context["approximateInvokeCount"]), ("EventAgeExceeded", 1))
+
+
+@check
+def apart_parking(_):
+    """An idle mapping's queue and a function's event queue are parked, and work again."""
+    queue = Queue(fifo=True)
+    function = Noting(RECORDS).map(queue)
+
+    def are_parked():
+        replicas = json.load(urllib.request.urlopen(f"http://{os.environ['ADMIN']}/status"))["replicas"]
+        names = (function.name, queue.arn.split(":")[-1])
+        return all(replica.get("parked") for replica in replicas if (replica["queue"] or "").endswith(names))
+
+    for count in (2, 4):
+        until("parked queues", are_parked)
+        queue.send(str(count), MessageGroupId="g")
+        function.post({"Records": []})
+        function.notes(count)
 
 
 with directory, Runner(admin):

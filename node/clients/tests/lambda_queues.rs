@@ -6,16 +6,25 @@ use std::process::Stdio;
 use harness::{Balancer, Cluster, Load, root};
 
 use crate::lambda::script;
-use crate::tools::pass_enforcing;
+use crate::tools::{pass_enforcing, run_script};
 
 #[test]
 fn queues_and_events_reach_their_functions() {
-    let quick = ["--function-retry-seconds", "1"];
-    for (flags, choice) in [(&quick[..], "--but"), (&[], "--only")] {
-        let mut checks = script("lambda_queues.py");
-        checks.args([choice, "maximum_age"]);
-        pass_enforcing(flags, [checks]);
-    }
+    let mut checks = script("lambda_queues.py");
+    checks.args(["--but", "apart"]);
+    pass_enforcing(&["--function-retry-seconds", "1"], [checks]);
+}
+
+#[test]
+fn pollers_let_queues_park_and_keep_limits_of_size_and_age() {
+    Load::Busy.reserve();
+    let mut checks = script("lambda_queues.py");
+    root::sign_in(&mut checks);
+    let cluster = Cluster::start_enforcing(1, &["--park-after-seconds", "1"]);
+    checks
+        .args(["--only", "apart"])
+        .env("ADMIN", cluster.admin(0).to_string());
+    run_script(checks, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }
 
 /// `LAMBDA_COUNT=100000 LAMBDA_KILLS=8` makes it the full run.

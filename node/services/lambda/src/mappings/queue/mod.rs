@@ -44,6 +44,8 @@ const ENTRIES_MAX: usize = 10;
 const DELETES_AT_ONCE: usize = 16;
 /// Room for the members of a record other than its body.
 const METADATA_BYTES: usize = 2 << 10;
+/// Other tasks get a turn between the messages of a larger receive.
+const YIELD_BYTES: usize = 256 << 10;
 const EVENT_START: &[u8] = br#"{"Records":["#;
 const EVENT_END: &[u8] = b"]}";
 
@@ -241,6 +243,9 @@ impl<'a> Poller<'a> {
         let (mut filtered, mut surplus) =
             (Vec::new(), Lease::new(&self.task.backend, Duration::ZERO));
         for mut message in messages {
+            if output.len() > YIELD_BYTES {
+                tokio::task::yield_now().await;
+            }
             message.complete(self.mapping);
             let body = message.body.as_bytes();
             if !self.filters.is_empty() && !self.filters.matches(&json!(message), "body", body) {
