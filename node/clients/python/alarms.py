@@ -207,7 +207,7 @@ def invalid_input(cluster):
         {"EvaluateLowSampleCountPercentile": "ignore"},
         {"ComparisonOperator": "LessThanLowerThreshold"},
         {"Metrics": [{"Id": "e", "Expression": "1"}]},
-        {"OKActions": [own.arn("function:f", "lambda")]},
+        {"OKActions": [own.arn("layer:f", "lambda")]},
         {"OKActions": [own.arn("t", "sns").replace(REGION, "eu-west-1")]},
         {"OKActions": [f"arn:aws:autoscaling:{REGION}:000000000000:scalingPolicy:x"]},
     ]:

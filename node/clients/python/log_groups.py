@@ -11,7 +11,8 @@ import sys
 
 from cluster import check, equal, main, rejected
 from functions import Function, Runner, role, until
-from identities import allow, root, unique
+from identities import REGION, allow, root, unique
+from operations.signer import Signer
 
 ADMIN = root([url for url in sys.argv if url.startswith("http")])
 INVALID, MISSING = "InvalidParameterException", "ResourceNotFoundException"
@@ -124,6 +125,16 @@ def pages_and_streams(_):
         equal(list(pages.search("logStreams[].logStreamName")), expected)
     rejected(MISSING, logs.get_log_events, **group.name, logStreamName="none")
     rejected(INVALID, logs.get_log_events, **group.name, logStreamName=first, nextToken="f/0")
+
+
+@check
+def a_repeated_batch_of_a_runner_is_stored_once(_):
+    group, runner = Group(), Signer(ADMIN.endpoints, ADMIN.key, ADMIN.secret)
+    batch = dict(account=group.owner.account_id, region=REGION, name=group.function.name, role=group.function.role)
+    batch.update(group=group.name["logGroupName"], stream="own", lines=[[1, "line"]])
+    for sequence in [0, 0, 1]:
+        runner.must("lambda", "PutFunctionLogs", Body=json.dumps(batch | {"sequence": sequence}))
+    equal(texts(group.filter()), ["line"] * 2)
 
 
 @check

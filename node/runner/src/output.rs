@@ -179,5 +179,6 @@ async fn keep_sending(
         {
             tracing::warn!(group = batch.group, "dropped a function's output: {error:#}");
         }
+        batch.sequence += 1;
     }
 }

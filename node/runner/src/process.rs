@@ -83,6 +83,7 @@ impl Process {
             role: function.role.clone(),
             group: function.log_group.clone(),
             stream: format!("{day}/[{}]{}", function.version, host.random_id()),
+            sequence: 0,
             lines: Vec::new(),
         };
         let (api, group) = (RuntimeApi::start()?, ProcessGroup::start(0)?);

@@ -195,6 +195,9 @@ pub struct Logs {
     pub group: String,
     /// The name of the log stream.
     pub stream: String,
+    /// The number of earlier batches of the stream. A retry repeats it, and is stored once.
+    #[serde(default)]
+    pub sequence: u64,
     /// Each line with its time, in milliseconds since the Unix epoch.
     pub lines: Vec<(u64, String)>,
 }

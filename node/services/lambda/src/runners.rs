@@ -11,6 +11,7 @@ use api_wire::types::{AccountId, Blob};
 use bytes::Bytes;
 use node_core::access::{Keys, Target};
 use node_core::service::Backend;
+use ring::digest::{SHA256, digest};
 use serde::de::DeserializeOwned;
 use tokio::time::Instant;
 
@@ -99,13 +100,14 @@ pub(crate) async fn put_function_logs(context: &Context<'_>, input: RunnerReques
         .lines
         .into_iter()
         .map(|(time_ms, message)| node_logs::Event { time_ms, message });
+    let id = digest(&SHA256, format!("{} {}", logs.sequence, logs.stream).as_bytes());
     let append = node_logs::Append {
         sender: &sender.ok_or_else(|| invalid("The function's role cannot be assumed."))?,
         account: &logs.account,
         region: &logs.region,
         group: &logs.group,
         stream: &logs.stream,
-        id: context.invocation.clone(),
+        id: Bytes::copy_from_slice(&id.as_ref()[..16]),
         events: &Vec::from_iter(events),
     };
     node_logs::append(context.backend, append).await?;
