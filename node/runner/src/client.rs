@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use anyhow::Context;
-use api_lambda::runner::{POLL_PATH, POLL_WAIT, Poll, Work};
+use api_lambda::runner::{POLL_PATH, POLL_WAIT, Poll, REPORT_PATH, Report, Work};
 use bytes::Bytes;
 use http::{Request, Uri};
 use node_cli::client::Connection;
@@ -19,6 +19,8 @@ use crate::host::Host;
 pub(crate) const CALL_TIMEOUT: Duration = Duration::from_secs(12);
 pub(crate) const RETRIES: Backoff = Backoff::new(Duration::from_millis(20), Duration::from_secs(1));
 const ATTEMPTS_MAX: u32 = 8;
+/// Encoding a larger result on the runtime's thread would delay polls, and the nodes of `dev`.
+const INLINE_BYTES_MAX: usize = 256 << 10;
 const IDLE_CONNECTIONS_MAX: usize = 32;
 
 /// Each coordinator has its own client, so one without a leader does not disturb the others.
@@ -59,7 +61,18 @@ impl Client {
 
     /// Calls an operation, and retries at the other endpoints.
     pub(crate) async fn call(&self, path: &str, input: &impl Serialize) -> anyhow::Result<Bytes> {
-        let body = Bytes::from(serde_json::to_vec(input)?);
+        self.call_encoded(path, serde_json::to_vec(input)?.into()).await
+    }
+
+    pub(crate) async fn report(&self, report: Report) -> anyhow::Result<Bytes> {
+        let body = match report.payload.len() <= INLINE_BYTES_MAX {
+            true => serde_json::to_vec(&report)?,
+            false => tokio::task::spawn_blocking(move || serde_json::to_vec(&report)).await??,
+        };
+        self.call_encoded(REPORT_PATH, body.into()).await
+    }
+
+    async fn call_encoded(&self, path: &str, body: Bytes) -> anyhow::Result<Bytes> {
         let mut attempt = 0;
         loop {
             match self

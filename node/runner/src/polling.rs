@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
-use api_lambda::runner::{COORDINATORS, Invocation, LEASE, Poll, REPORT_PATH, Report};
+use api_lambda::runner::{COORDINATORS, Invocation, LEASE, Poll, Report};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep, timeout_at};
 use tokio_util::sync::CancellationToken;
@@ -127,7 +127,7 @@ async fn run(pool: Arc<Pool>, client: Arc<Client>, coordinator: u32, invocation:
         duration_us: outcome.duration.as_micros() as u64,
         log_tail: outcome.log_tail,
     };
-    if let Err(error) = client.call(REPORT_PATH, &report).await {
+    if let Err(error) = client.report(report).await {
         tracing::warn!(function, "cannot report an invocation's result: {error:#}");
     }
 }
