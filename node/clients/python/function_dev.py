@@ -25,7 +25,8 @@ def dev(*flags):
     with tempfile.TemporaryDirectory() as directory:
         pathlib.Path(directory, "keys").write_text(f"{admin.key}:{admin.secret}")
         variables = {"PATH": f"{os.path.dirname(sys.executable)}:/usr/bin:/bin", "TMPDIR": directory}
-        command = [os.environ["MILLRACE_BINARY"], "dev", f"--port={PORT}", *flags]
+        # On a loaded machine, one thread starves three unoptimised nodes.
+        command = [os.environ["MILLRACE_BINARY"], "dev", f"--port={PORT}", "--worker-threads=3", *flags]
         with subprocess.Popen(command, env=variables, cwd=directory, stdout=subprocess.PIPE, text=True) as process:
             try:
                 assert any("is ready" in line for line in process.stdout)
