@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Queue mappings and asynchronous invocations, each option by its effect.
 
-The nodes need `--function-retry-seconds 1`. Checks named "apart" need a node of their own instead, with
+The node needs `--function-retry-seconds 1`. Checks named "apart" need a node of their own instead, with
 `--park-after-seconds 1` and its admin address in ADMIN. Handlers write what they get to a file.
 """
 
@@ -25,7 +25,7 @@ from functions import Function, Runner, role, until
 from identities import REGION, allow, deny, policy, root, unique
 
 admin = root([argument for argument in sys.argv if argument.startswith("http")])
-sqs, sns, iam, cloudwatch = (admin.client(service, 1) for service in ("sqs", "sns", "iam", "cloudwatch"))
+sqs, sns, iam, cloudwatch = (admin.client(service) for service in ("sqs", "sns", "iam", "cloudwatch"))
 directory = tempfile.TemporaryDirectory()
 PARTIAL = {"FunctionResponseTypes": ["ReportBatchItemFailures"]}
 PRELUDE = """
@@ -307,11 +307,7 @@ def permissions(_):
     queue = Queue()
     function = Noting(RECORDS).map(queue)
     names = {"RoleName": function.role.split("/")[-1], "PolicyName": "no"}
-    function.reserve(0)
     iam.put_role_policy(**names, PolicyDocument=policy(deny("sqs:ReceiveMessage")))
-    function.reserve(1)
-    for node in range(3):
-        admin.client("iam", node).get_role_policy(**names)
     queue.send("secret")
     function.reports("sqs:receivemessage")
     equal(function.notes(), [])

@@ -6,23 +6,26 @@ use std::process::Stdio;
 use harness::{Balancer, Cluster, Load, root};
 
 use crate::lambda::script;
-use crate::tools::{pass_enforcing, run_script};
+use crate::tools::run_script;
 
 #[test]
 fn queues_and_events_reach_their_functions() {
-    let mut checks = script("lambda_queues.py");
-    checks.args(["--but", "apart"]);
-    pass_enforcing(&["--function-retry-seconds", "1"], [checks]);
+    pass_checks(&["--function-retry-seconds", "1"], "--but");
 }
 
 #[test]
 fn pollers_let_queues_park_and_keep_limits_of_size_and_age() {
+    pass_checks(&["--park-after-seconds", "1"], "--only");
+}
+
+/// One node, because the checks count invocations, and a change of leader may repeat some.
+fn pass_checks(flags: &[&str], choice: &str) {
     Load::Busy.reserve();
     let mut checks = script("lambda_queues.py");
     root::sign_in(&mut checks);
-    let cluster = Cluster::start_enforcing(1, &["--park-after-seconds", "1"]);
+    let cluster = Cluster::start_enforcing(1, flags);
     checks
-        .args(["--only", "apart"])
+        .args([choice, "apart"])
         .env("ADMIN", cluster.admin(0).to_string());
     run_script(checks, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
 }
