@@ -50,10 +50,12 @@ def post(caller, path, message, node=0):
 
 
 class ScriptedRunner:
+    # Shared, because the last poll of a dead runner can still take the call of a repeated check.
+    arrived = collections.defaultdict(queue.SimpleQueue)
+
     def __init__(self, family):
         self.id, self.family, self.is_alive = unique("runner"), family, True
         self.running, self.cancelled = {}, set()
-        self.arrived = collections.defaultdict(queue.SimpleQueue)
         for coordinator in range(4):
             threading.Thread(target=self.poll, args=[coordinator], daemon=True).start()
 
@@ -200,8 +202,10 @@ def a_missing_runtime_says_what_to_install():
 def a_dead_runner_is_noticed_long_before_the_timeout():
     function, mortal = Function(admin, "", Runtime="provided.al2023", Timeout=900), ScriptedRunner("provided")
     first = start(function)
-    mortal.next(function)
-    mortal.is_alive = False
+    try:
+        mortal.next(function)
+    finally:
+        mortal.is_alive = False
     equal(error(first), "ServiceException")
     assert "millrace functions run" in str(start(function).exception())
 
