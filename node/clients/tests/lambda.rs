@@ -33,7 +33,7 @@ fn runners_start_stop_and_die() {
 
 #[test]
 fn dev_runs_functions_but_not_for_web_pages() {
-    Load::Busy.reserve();
+    Load::Heavy.reserve();
     let ports = Ports::reserve().unwrap();
     run(script("function_dev.py").arg(ports.address(0).port().to_string())).unwrap();
 }

@@ -33,7 +33,7 @@ fn pass_checks(flags: &[&str], choice: &str) {
 /// `LAMBDA_COUNT=100000 LAMBDA_KILLS=8` makes it the full run.
 #[test]
 fn mappings_lose_nothing_and_keep_order_under_kills() {
-    Load::Busy.reserve();
+    Load::Heavy.reserve();
     let mut script = script("lambda_failover.py");
     root::sign_in(&mut script);
     let mut cluster = Cluster::start_enforcing(3, &["--unlimited-shards"]);
