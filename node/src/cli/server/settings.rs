@@ -61,23 +61,11 @@ impl Server {
         let partitions = partitions(&self, wrong);
         let replace_after = replace_after(&self, wrong);
         let park_after = park_after(&self, wrong);
-        let kinesis = kinesis(&self, wrong);
         let timing = timing(&self, wrong);
         let (disk_high_percent, disk_low_percent) = disk_percents(&self, wrong);
         let public_url = public_url(&self, wrong);
         let api_tls = api_tls(&self, wrong);
-        let sns = sns(&self, wrong);
-        let services = ServicesConfig {
-            scaling: self.scaling.checked(wrong),
-            cloudwatch: self.cloudwatch.resolve(),
-            logs: self.cloudwatch.logs(),
-            firehose: self.firehose.resolve(&sns),
-            lambda: self.lambda.resolve(&sns),
-            sns,
-            kinesis,
-            sts: sts(&self, wrong),
-            s3: self.s3.checked(wrong),
-        };
+        let services = services(&self, wrong);
         let config = Config {
             node_id: NodeId(node_id),
             renumber: self.renumber.unwrap_or(false),
@@ -121,6 +109,21 @@ impl Server {
         };
         (config, services)
     }
+}
+
+fn services(given: &Server, wrong: &mut ConfigErrors) -> ServicesConfig {
+        let sns = sns(given, wrong);
+        ServicesConfig {
+            scaling: given.scaling.checked(wrong),
+            cloudwatch: given.cloudwatch.resolve(),
+            logs: given.cloudwatch.logs(),
+            firehose: given.firehose.resolve(&sns),
+            lambda: given.lambda.resolve(&sns),
+            sns,
+            kinesis: kinesis(given, wrong),
+            sts: sts(given, wrong),
+            s3: given.s3.checked(wrong),
+        }
 }
 
 fn access(given: &Server, wrong: &mut ConfigErrors) -> AccessConfig {
