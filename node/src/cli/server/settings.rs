@@ -112,18 +112,18 @@ impl Server {
 }
 
 fn services(given: &Server, wrong: &mut ConfigErrors) -> ServicesConfig {
-        let sns = sns(given, wrong);
-        ServicesConfig {
-            scaling: given.scaling.checked(wrong),
-            cloudwatch: given.cloudwatch.resolve(),
-            logs: given.cloudwatch.logs(),
-            firehose: given.firehose.resolve(&sns),
-            lambda: given.lambda.resolve(&sns),
-            sns,
-            kinesis: kinesis(given, wrong),
-            sts: sts(given, wrong),
-            s3: given.s3.checked(wrong),
-        }
+    let sns = sns(given, wrong);
+    ServicesConfig {
+        scaling: given.scaling.checked(wrong),
+        cloudwatch: given.cloudwatch.resolve(),
+        logs: given.cloudwatch.logs(),
+        firehose: given.firehose.resolve(&sns),
+        lambda: given.lambda.resolve(&sns),
+        sns,
+        kinesis: kinesis(given, wrong),
+        sts: sts(given, wrong),
+        s3: given.s3.checked(wrong),
+    }
 }
 
 fn access(given: &Server, wrong: &mut ConfigErrors) -> AccessConfig {
