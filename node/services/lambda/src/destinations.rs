@@ -18,6 +18,7 @@ use node_iam::service_session;
 use serde_json::json;
 
 use crate::events::{self, Event};
+use crate::function::FunctionName;
 use crate::{Lambda, PRINCIPAL};
 
 /// The execution role of a function.
@@ -53,7 +54,10 @@ impl Role<'_> {
         let Backend {
             access, catalog, ..
         } = backend;
-        let session = service_session(access, catalog, PRINCIPAL, self.function_arn, self.role_arn);
+        // A trust policy must see the same `aws:SourceArn` for every version and alias.
+        let function = FunctionName::from_arn(self.function_arn).map(|name| name.unqualified_arn());
+        let session = function
+            .and_then(|arn| service_session(access, catalog, PRINCIPAL, &arn, self.role_arn));
         session.ok_or_else(|| DestinationError {
             message: "The role defined for the function cannot be assumed by Lambda.".to_owned(),
             is_transient: false,
