@@ -191,7 +191,7 @@ impl Pollers<'_> {
             // A runner may still be on another coordinator's batch. Visibility timeouts keep a
             // queue's order meanwhile, but a stream must wait for the runner's lease.
             let is_stream = matches!(&duty, Duty::Mapping(mapping) if matches!(mapping.source, Source::Stream(_)));
-            let is_inherited = self.term.number > 1 && record.created_ms < self.began_ms;
+            let is_inherited = self.term.has_predecessor && record.created_ms < self.began_ms;
             let start = match before {
                 Some(known) if is_stream && known.duty == Duty::Foreign => Instant::now() + LEASE,
                 Some(known) => known.start,

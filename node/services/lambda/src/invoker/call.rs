@@ -83,6 +83,10 @@ impl Outcome {
         }
     }
 
+    pub(super) fn moved() -> Outcome {
+        Outcome::Lost("its coordinator moved to another node".to_owned())
+    }
+
     pub(super) fn ran(&mut self) -> Option<&mut Ran> {
         match self {
             Outcome::Succeeded(ran) | Outcome::Failed(ran) => Some(ran),

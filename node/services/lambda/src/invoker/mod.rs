@@ -1,4 +1,4 @@
-//! Runs a function once, from any node. It checks no permission, and never retries.
+//! Runs a function once, from any node. It checks no permission, and repeats no started call.
 //!
 //! Invocations, and the polls and reports of runners, all go to the function's coordinator. They
 //! meet there in a [`Term`].
@@ -41,6 +41,8 @@ use urls::Urls;
 const START_WAIT: Duration = Duration::from_secs(10);
 /// The time for that wait, the download of the code and the start of a process together.
 const START_MAX: Duration = Duration::from_secs(120);
+/// The most coordinators that one invocation waits at.
+const TERMS_MAX: usize = 4;
 /// The longest timeout of a function.
 const TIMEOUT_MAX: Duration = Duration::from_secs(900);
 /// How long a call waits for the latest catalog. Then it uses what the node knows.
@@ -116,7 +118,7 @@ impl Invoker {
             // Either the lease returns, or the term ends and drops this future.
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
-        self.count(&key, term.invoke(call).await)
+        self.count(&key, term.invoke(call).await.unwrap_or_else(Outcome::moved))
     }
 
     /// Whether a function is only a URL of `--lambda-endpoint`, without a record in the catalog.
@@ -141,13 +143,20 @@ impl Invoker {
             partitions::of_function(&call.function.key),
             take(&mut call.payload),
         );
-        let answer = self.send(to, Request::Invoke(call), payload).await?;
-        let mut outcome: Outcome =
-            serde_json::from_slice(&answer.head).map_err(|_| ServiceCallError::Lost)?;
-        if let Some(ran) = outcome.ran() {
-            ran.payload = answer.payload;
+        for _ in 0..TERMS_MAX {
+            let answer = self
+                .send(to, Request::Invoke(call.clone()), payload.clone())
+                .await?;
+            let outcome: Option<Outcome> =
+                serde_json::from_slice(&answer.head).map_err(|_| ServiceCallError::Lost)?;
+            // A coordinator whose term ends gives back the calls that no runner has.
+            let Some(mut outcome) = outcome else { continue };
+            if let Some(ran) = outcome.ran() {
+                ran.payload = answer.payload;
+            }
+            return Ok(outcome);
         }
-        Ok(outcome)
+        Ok(Outcome::moved())
     }
 
     /// Forwards a runner's poll, and returns the encoded answer.
@@ -211,7 +220,8 @@ impl Invoker {
                 let mut outcome = term.invoke(Call { payload, ..call }).await;
                 answer.head = encode(&outcome);
                 answer.payload = outcome
-                    .ran()
+                    .as_mut()
+                    .and_then(Outcome::ran)
                     .map(|ran| take(&mut ran.payload))
                     .unwrap_or_default();
             }
@@ -228,7 +238,8 @@ impl Invoker {
     /// Makes this node the coordinator of a group that it leads.
     pub(crate) fn begin_term(&self, group: Arc<Group>) -> Arc<Term> {
         let id = group.id();
-        let term = Arc::new(Term::new(&self.0.backend, self.0.urls.clone(), group));
+        let has_led = self.0.terms.lock().contains_key(&id);
+        let term = Arc::new(Term::new(&self.0.backend, self.0.urls.clone(), group, has_led));
         self.0.terms.lock().insert(id, Arc::downgrade(&term));
         term
     }

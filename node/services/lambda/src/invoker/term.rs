@@ -1,6 +1,7 @@
 //! The invocations of one coordinator, for as long as this node leads its partition.
 
-use std::sync::Arc;
+use std::pin::pin;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use api_lambda::runner::{
@@ -37,7 +38,9 @@ pub(crate) struct Term {
     urls: Urls,
     group: Arc<Group>,
     /// Raft's term.
-    pub(crate) number: u64,
+    number: u64,
+    /// Whether runners may still have the invocations of an earlier coordinator.
+    pub(crate) has_predecessor: bool,
     pub(crate) began: Instant,
     pub(crate) ended: CancellationToken,
     pub(super) concurrency: Concurrency,
@@ -54,11 +57,14 @@ impl Drop for Submitted<'_> {
 }
 
 impl Term {
-    pub(super) fn new(backend: &Backend, urls: Urls, group: Arc<Group>) -> Term {
+    pub(super) fn new(backend: &Backend, urls: Urls, group: Arc<Group>, has_led: bool) -> Term {
+        let number = group.leadership().term;
         Term {
             backend: backend.clone(),
             urls,
-            number: group.leadership().term,
+            number,
+            // A leader whose lease returns starts again within the same term of Raft.
+            has_predecessor: number > 1 || has_led,
             group,
             began: Instant::now(),
             ended: CancellationToken::new(),
@@ -144,15 +150,20 @@ impl Term {
         }
     }
 
-    /// Runs a function once.
-    pub(super) async fn invoke(&self, call: Call) -> Outcome {
-        match self.ended.run_until_cancelled(self.run(call)).await {
-            Some(Ok(outcome) | Err(outcome)) => outcome,
-            None => Outcome::Lost("its coordinator moved to another node".to_owned()),
+    /// Runs a function once. `None` if the term ended while the call waited for a runner.
+    pub(super) async fn invoke(&self, call: Call) -> Option<Outcome> {
+        let number = OnceLock::new();
+        // The job exists until this is dropped.
+        let mut running = pin!(self.run(call, &number));
+        match self.ended.run_until_cancelled(&mut running).await {
+            Some(Ok(outcome) | Err(outcome)) => Some(outcome),
+            None if number.get().is_some_and(|job| self.jobs.lock().is_waiting(*job)) => None,
+            None => Some(Outcome::moved()),
         }
     }
 
-    async fn run(&self, call: Call) -> Result<Outcome, Outcome> {
+    /// Sets `number` once the call is a job.
+    async fn run(&self, call: Call, number: &OnceLock<u64>) -> Result<Outcome, Outcome> {
         let found = function::resolve(&self.backend, &call.function).ok_or(Outcome::Missing)?;
         let (key, version, bytes) = (&found.name.key, &found.version, call.payload.len());
         let _slot = self
@@ -175,6 +186,7 @@ impl Term {
             done,
         };
         let job = Submitted(&self.jobs, self.jobs.lock().submit(job));
+        number.get_or_init(|| job.1);
         let report = tokio::select! {
             // A result counts even if it is late.
             biased;
