@@ -118,7 +118,13 @@ async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()
             .entry(name.to_owned())
             .or_insert(vec![format!("{name}  (deleted)")]);
         let lag = status["LagMillis"].as_f64().unwrap_or_default() / 1e3;
-        lines.push(format!("  {source}  {state}  lag {lag:.1} s"));
+        let qualifier = function.split(':').nth(7);
+        let to = qualifier.map_or(String::new(), |it| format!(" -> {name}:{it}"));
+        lines.push(match state {
+            // Nothing measures its lag.
+            "Disabled" => format!("  {source}{to}  {state}"),
+            _ => format!("  {source}{to}  {state}  lag {lag:.1} s"),
+        });
         if let Some(error) = status["LastError"].as_str() {
             let time = utc(status["LastErrorTime"].as_f64().unwrap_or_default() as u64 * 1000);
             lines.push(format!("    last error at {time}: {error}"));
@@ -179,7 +185,9 @@ impl Tail<'_> {
             for event in items(&page["events"]).filter(|event| *text(&event["eventId"]) > *seen) {
                 let time_ms = event["timestamp"].as_u64().unwrap_or_default();
                 let time = utc(time_ms).format("%FT%T%.3fZ");
-                shared.print(event, [format!("{time} {}", printable(text(&event["message"])))]);
+                // Runtimes separate the lines of a stack trace with carriage returns.
+                let message = text(&event["message"]).trim_end().replace('\r', "\n");
+                shared.print(event, [format!("{time} {}", printable(&message))]);
                 self.start_ms = self.start_ms.max(time_ms.saturating_sub(LATE_MS));
                 self.last_id = text(&event["eventId"]).max(&self.last_id).to_owned();
             }

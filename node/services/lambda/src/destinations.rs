@@ -78,7 +78,10 @@ pub(crate) async fn send(
     let bytes = || Bytes::copy_from_slice(record.body.as_bytes());
     match resource.service {
         "sqs" => {
-            let mut body = json!({"QueueUrl": resource.resource, "MessageBody": record.body});
+            // JSON allows these two characters, but SQS does not.
+            let text = record.body.replace('\u{fffe}', r"\ufffe");
+            let text = text.replace('\u{ffff}', r"\uffff");
+            let mut body = json!({"QueueUrl": resource.resource, "MessageBody": text});
             for (name, data_type, value) in record.attributes {
                 let attribute = json!({"DataType": data_type, "StringValue": value});
                 body["MessageAttributes"][name] = attribute;

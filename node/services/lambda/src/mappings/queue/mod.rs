@@ -46,6 +46,8 @@ const DELETES_AT_ONCE: usize = 16;
 const METADATA_BYTES: usize = 2 << 10;
 /// Other tasks get a turn between the messages of a larger receive.
 const YIELD_BYTES: usize = 256 << 10;
+/// The source of lag for a failed batch. It counts until another batch ends or a poll is empty.
+const FAILED_BATCH: u64 = u64::MAX;
 const EVENT_START: &[u8] = br#"{"Records":["#;
 const EVENT_END: &[u8] = b"]}";
 
@@ -106,7 +108,9 @@ impl<'a> Consumer for Poller<'a> {
     }
 
     async fn wait(&self) -> Result<(), String> {
-        while !has_message(&self.task.backend, &self.queue()?.partitions, LONG_POLL).await? {}
+        while !has_message(&self.task.backend, &self.queue()?.partitions, LONG_POLL).await? {
+            self.status.lag(FAILED_BATCH, 0);
+        }
         Ok(())
     }
 
@@ -140,9 +144,11 @@ impl<'a> Consumer for Poller<'a> {
         let number = self.batches.fetch_add(1, Ordering::Relaxed) + 1;
         let now_ms = self.task.backend.env.clock.now().0;
         let oldest_ms = batch.items.iter().filter_map(|item| item.sent_ms).min();
-        self.status
-            .lag(number, now_ms.saturating_sub(oldest_ms.unwrap_or(now_ms)));
+        let lag_ms = now_ms.saturating_sub(oldest_ms.unwrap_or(now_ms));
+        self.status.lag(number, lag_ms);
         let verdict = self.deliver(batch).await;
+        let is_done = matches!(verdict, Verdict::Done);
+        self.status.lag(FAILED_BATCH, if is_done { 0 } else { lag_ms });
         self.status.lag(number, 0);
         verdict
     }
