@@ -106,9 +106,12 @@ impl Lambda {
             }
             Ok(Outcome::Throttled(_)) => Ok(answer(StatusCode::TOO_MANY_REQUESTS, Bytes::new())),
             Ok(Outcome::Missing) => Err(CallError::Missing),
-            Ok(Outcome::NotRun(reason) | Outcome::Lost(reason)) => Err(CallError::Lambda(
-                ApiError::new(service_unavailable().spec(), reason),
-            )),
+            Ok(Outcome::NotRun(reason) | Outcome::Lost(reason) | Outcome::RunnerFault(reason)) => {
+                Err(CallError::Lambda(ApiError::new(
+                    service_unavailable().spec(),
+                    reason,
+                )))
+            }
             Err(_) => Ok(answer(StatusCode::GATEWAY_TIMEOUT, Bytes::new())),
         }
     }

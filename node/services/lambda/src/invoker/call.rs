@@ -58,6 +58,8 @@ pub(crate) enum Outcome {
     NotRun(String),
     /// A runner, a node or a connection failed. The function may have run.
     Lost(String),
+    /// A runner reported a fault of its own, such as a full disk. The event is not the cause.
+    RunnerFault(String),
 }
 
 /// The result or the error of a function.
@@ -79,7 +81,9 @@ impl Outcome {
             Outcome::Throttled(reason) => Err(errors::too_many_requests(&reason)),
             Outcome::Missing => Err(function.not_found()),
             Outcome::NotRun(_) => Err(errors::conflict(self.to_string())),
-            Outcome::Lost(_) => Err(ApiError::new(&specs::SERVICE, self.to_string())),
+            Outcome::Lost(_) | Outcome::RunnerFault(_) => {
+                Err(ApiError::new(&specs::SERVICE, self.to_string()))
+            }
         }
     }
 
@@ -101,7 +105,7 @@ impl Outcome {
             Outcome::Throttled(_) => "throttled",
             Outcome::Missing => "missing",
             Outcome::NotRun(_) => "not_run",
-            Outcome::Lost(_) => "lost",
+            Outcome::Lost(_) | Outcome::RunnerFault(_) => "lost",
         }
     }
 }
@@ -117,7 +121,9 @@ impl fmt::Display for Outcome {
             Outcome::Throttled(reason) => write!(f, "The function is throttled: {reason}"),
             Outcome::Missing => write!(f, "The function does not exist"),
             Outcome::NotRun(reason) => write!(f, "The function cannot start: {reason}"),
-            Outcome::Lost(reason) => write!(f, "The invocation was lost: {reason}"),
+            Outcome::Lost(reason) | Outcome::RunnerFault(reason) => {
+                write!(f, "The invocation was lost: {reason}")
+            }
         }
     }
 }

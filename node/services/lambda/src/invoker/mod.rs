@@ -262,7 +262,10 @@ impl Invoker {
                     events.add(meters::DURATION, duration_us.div_ceil(1_000));
                 }
                 Outcome::Throttled(_) => events.add(meters::THROTTLES, 1),
-                Outcome::Missing | Outcome::NotRun(_) | Outcome::Lost(_) => {}
+                Outcome::Missing
+                | Outcome::NotRun(_)
+                | Outcome::Lost(_)
+                | Outcome::RunnerFault(_) => {}
             });
         outcome
     }

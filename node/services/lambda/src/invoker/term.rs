@@ -203,7 +203,7 @@ impl Term {
             Ending::Succeeded => Outcome::Succeeded(ran),
             Ending::Failed => Outcome::Failed(ran),
             Ending::Busy | Ending::Lost => {
-                Outcome::Lost(excerpt(&String::from_utf8_lossy(&ran.payload)))
+                Outcome::RunnerFault(excerpt(&String::from_utf8_lossy(&ran.payload)))
             }
         })
     }

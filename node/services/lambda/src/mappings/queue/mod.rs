@@ -307,7 +307,10 @@ impl<'a> Poller<'a> {
         let succeeded = match &outcome {
             Outcome::Succeeded(ran) => self.succeeded(batch.items, &ran.payload),
             Outcome::Failed(_) | Outcome::Lost(_) => Err(outcome.to_string()),
-            Outcome::Throttled(_) | Outcome::Missing | Outcome::NotRun(_) => {
+            Outcome::Throttled(_)
+            | Outcome::Missing
+            | Outcome::NotRun(_)
+            | Outcome::RunnerFault(_) => {
                 self.status.failed(&outcome);
                 lease.undo(Duration::ZERO).await;
                 return Verdict::NotRun;
