@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api_lambda::runner::LEASE;
+use api_wire::arn::Arn;
 use futures::FutureExt;
 use node_core::service::Backend;
 use node_core::workers::frame::{Budget, Need, Turn, Worker};
@@ -188,14 +189,12 @@ impl Pollers<'_> {
                 continue;
             }
             let duty = self.duty(key, record);
-            // A runner may still be on another coordinator's batch. Visibility timeouts keep a
-            // queue's order meanwhile, but a stream must wait for the runner's lease.
-            let is_stream = matches!(&duty, Duty::Mapping(mapping) if matches!(mapping.source, Source::Stream(_)));
+            let waits = matches!(&duty, Duty::Mapping(m) if waits_for_lease(catalog, m));
             let is_inherited = self.term.has_predecessor && record.created_ms < self.began_ms;
             let start = match before {
-                Some(known) if is_stream && known.duty == Duty::Foreign => Instant::now() + LEASE,
+                Some(known) if waits && known.duty == Duty::Foreign => Instant::now() + LEASE,
                 Some(known) => known.start,
-                None if is_stream && is_inherited => self.term.began + LEASE,
+                None if waits && is_inherited => self.term.began + LEASE,
                 None => self.term.began,
             };
             let version = record.version;
@@ -301,4 +300,24 @@ fn records(catalog: &Catalog) -> impl Iterator<Item = &ResourceRecord> {
             };
             Vec::from_iter(catalog.resources_from(&first).take_while(is_of_kind))
         })
+}
+
+/// Whether a mapping's order needs a wait for runners that still have another coordinator's batch.
+/// A held message has half of its visibility timeout left, so a long one protects a FIFO queue.
+fn waits_for_lease(catalog: &Catalog, mapping: &Mapping) -> bool {
+    let visibility = || {
+        let arn = Arn::parse(&mapping.source_arn)?;
+        let queue = catalog.resource(&ResourceKey {
+            resource_type: ResourceType::Queue.into(),
+            account: arn.account.to_owned(),
+            region: arn.region.to_owned(),
+            name: arn.resource.to_owned(),
+        })?;
+        let seconds = queue.attributes.get("VisibilityTimeout")?.parse().ok()?;
+        Some(Duration::from_secs(seconds))
+    };
+    match mapping.source {
+        Source::Stream(_) => true,
+        Source::Queue(_) => mapping.is_fifo() && visibility().is_none_or(|time| time / 2 <= LEASE),
+    }
 }
