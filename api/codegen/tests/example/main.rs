@@ -21,7 +21,7 @@ const SERVICE: Service = Service {
 
 static SERVICES: &[Entry<Operation>] = &[Entry {
     service: SERVICE,
-    operation: Some(Operation::named),
+    operation: Operation::named,
 }];
 
 fn call(header: (&str, &str), body: String) -> Call<Operation> {
