@@ -10,7 +10,7 @@ use crate::tools::run_script;
 
 #[test]
 fn queues_and_events_reach_their_functions() {
-    pass_checks(&["--function-retry-seconds", "1"], "--but");
+    pass_checks(&["--function-retry-seconds=1", "--service-metrics=true"], "--but");
 }
 
 #[test]
