@@ -35,8 +35,10 @@ impl Level {
     pub const TWELVE: Level = Level(12);
     /// Functions consume queues and streams, and their output is kept in log groups.
     pub const THIRTEEN: Level = Level(13);
+    /// Dead letters record their origin, and selected messages are redriven, deleted or released.
+    pub const FOURTEEN: Level = Level(14);
     /// The highest level that this binary reads, and writes once its cluster has agreed to it.
-    pub const LATEST: Level = Level::THIRTEEN;
+    pub const LATEST: Level = Level::FOURTEEN;
     /// The lowest level that this binary reads.
     pub const OLDEST: Level = Level::EIGHT;
 
