@@ -9,6 +9,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use parking_lot::Mutex;
 use raft::command::catalog::ResourceKey;
+use tokio::time::Instant;
 
 mod gauges;
 
@@ -18,6 +19,8 @@ pub use gauges::{Change, Gauges, Reading, Readings};
 const STRIPES: usize = 64;
 /// The most resources that one thread records between two flushes.
 const RESOURCES_MAX: usize = 50_000;
+/// The seconds that a rate looks back.
+const RATE_SPAN_S: f64 = 10.0;
 
 /// A service's namespace.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -133,7 +136,31 @@ impl Events {
 
 /// Sums this node's events in memory. Clones share the sums. The default records nothing.
 #[derive(Clone, Default)]
-pub struct Meters(Arc<[Stripe]>);
+pub struct Meters {
+    stripes: Arc<[Stripe]>,
+    last: Arc<Mutex<Option<Flush>>>,
+}
+
+/// The events that were taken last. They are kept for rates.
+#[derive(Clone)]
+struct Flush {
+    at: Instant,
+    /// The seconds since the flush before.
+    span_s: f64,
+    events: Arc<BTreeMap<ResourceKey, Events>>,
+}
+
+/// How fast a [`Tally`] grows, per second.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Rate {
+    /// The number of values.
+    pub count: f64,
+    /// Their sum.
+    pub sum: f64,
+}
+
+/// The rates of one resource, by part and metric name.
+pub type Rates = BTreeMap<(Part, &'static str), Rate>;
 
 /// Aligned, so that threads share no cache line.
 #[derive(Default)]
@@ -143,13 +170,16 @@ struct Stripe(Mutex<BTreeMap<ResourceKey, Events>>);
 impl Meters {
     /// Meters that record events.
     pub fn enabled() -> Meters {
-        Meters((0..STRIPES).map(|_| Stripe::default()).collect())
+        Meters {
+            stripes: (0..STRIPES).map(|_| Stripe::default()).collect(),
+            last: Arc::default(),
+        }
     }
 
     /// Records events of a resource. Only a thread's first event of a series after a flush
     /// allocates. `record` runs under a lock, and must not call this function.
     pub fn record(&self, resource: Option<&ResourceKey>, record: impl FnOnce(&mut Events)) {
-        let (Some(resource), Some(stripe)) = (resource, self.0.get(own_stripe())) else {
+        let (Some(resource), Some(stripe)) = (resource, self.stripes.get(own_stripe())) else {
             return;
         };
         let mut all = stripe.0.lock();
@@ -161,9 +191,9 @@ impl Meters {
     }
 
     /// Takes the events since the last call.
-    pub async fn take(&self) -> BTreeMap<ResourceKey, Events> {
+    pub async fn take(&self) -> Arc<BTreeMap<ResourceKey, Events>> {
         let mut all: BTreeMap<ResourceKey, Events> = BTreeMap::new();
-        for stripe in self.0.iter() {
+        for stripe in self.stripes.iter() {
             let taken = std::mem::take(&mut *stripe.0.lock());
             for (resource, events) in taken {
                 let sum = all.entry(resource).or_default();
@@ -173,8 +203,44 @@ impl Meters {
                 tokio::task::consume_budget().await;
             }
         }
+        let (all, mut last) = (Arc::new(all), self.last.lock());
+        *last = Some(Flush {
+            at: Instant::now(),
+            span_s: seconds_since(last.as_ref()),
+            events: all.clone(),
+        });
         all
     }
+
+    /// This node's rates over about the last 10 seconds. The events of the last flush count as if
+    /// they had been spread evenly.
+    pub fn rates(&self, is_wanted: impl Fn(&ResourceKey) -> bool) -> BTreeMap<ResourceKey, Rates> {
+        let last = self.last.lock().clone();
+        let open_s = seconds_since(last.as_ref());
+        let mut all: BTreeMap<ResourceKey, Rates> = BTreeMap::new();
+        let mut add = |resources: &BTreeMap<ResourceKey, Events>, share: f64| {
+            let weight = share / open_s.max(RATE_SPAN_S);
+            for (resource, events) in resources.iter().filter(|(key, _)| is_wanted(key)) {
+                let rates = all.entry(resource.clone()).or_default();
+                for ((part, metric), tally) in &events.0 {
+                    let rate = rates.entry((part.clone(), metric.name)).or_default();
+                    rate.count += tally.count as f64 * weight;
+                    rate.sum += tally.sum as f64 * weight;
+                }
+            }
+        };
+        if let Some(last) = last.filter(|_| open_s < RATE_SPAN_S) {
+            add(&last.events, ((RATE_SPAN_S - open_s) / last.span_s).min(1.0));
+        }
+        for stripe in self.stripes.iter() {
+            add(&stripe.0.lock(), 1.0);
+        }
+        all
+    }
+}
+
+fn seconds_since(flush: Option<&Flush>) -> f64 {
+    flush.map_or(RATE_SPAN_S, |flush| flush.at.elapsed().as_secs_f64())
 }
 
 fn own_stripe() -> usize {

@@ -36,3 +36,28 @@ async fn only_changes_of_gauges_are_passed_on() {
     gauges.repeat_all().await;
     assert_eq!(gauges.end_tick().await, change(Some(2)));
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_rate_outlasts_a_flush_and_then_fades() {
+    let (meters, key) = (Meters::enabled(), ResourceKey::default());
+    let rate = || {
+        Some(
+            meters.rates(|_| true).get(&key)?[&(Part::Whole, "Size")]
+                .sum
+                .round(),
+        )
+    };
+    let pass = |seconds| tokio::time::advance(std::time::Duration::from_secs(seconds));
+    meters.record(Some(&key), |events| events.add(SIZE, 1_000));
+    assert_eq!(rate(), Some(100.0));
+    meters.take().await;
+    assert_eq!(rate(), Some(100.0));
+    pass(4).await;
+    assert_eq!(rate(), Some(60.0));
+    pass(6).await;
+    assert_eq!(rate(), None);
+    // The next flush is late.
+    pass(10).await;
+    meters.record(Some(&key), |events| events.add(SIZE, 1_000));
+    assert_eq!(rate(), Some(50.0));
+}

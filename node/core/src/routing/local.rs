@@ -159,6 +159,15 @@ impl Local {
 
     /// A queue partition's message counts, as this node knows them.
     pub fn counts(&self, group: GroupId) -> pb::CountsReply {
+        self.groups.note_parked_read(group);
+        if self.groups.has_due(group) == Some(true) {
+            self.groups.open_soon(group);
+        }
+        self.observe_counts(group)
+    }
+
+    /// Like [`Local::counts`], but without any effect on a parked partition.
+    pub(super) fn observe_counts(&self, group: GroupId) -> pb::CountsReply {
         let Some(group) = self.groups.get(group) else {
             return self.parked_counts(group);
         };
@@ -191,12 +200,7 @@ impl Local {
     }
 
     fn parked_counts(&self, group: GroupId) -> pb::CountsReply {
-        self.groups.note_parked_read(group);
-        let has_due = self.groups.has_due(group);
-        if has_due == Some(true) {
-            self.groups.open_soon(group);
-        }
-        if has_due != Some(false) {
+        if self.groups.has_due(group) != Some(false) {
             // The counts may be stale. The caller retries.
             return pb::CountsReply::default();
         }
@@ -213,7 +217,8 @@ impl Local {
         }
     }
 
-    /// Hands a call to a service, if this node leads the group.
+    /// Hands a call to a service, if this node leads the group. Every node takes calls that name
+    /// the catalog.
     pub fn service_call(
         &self,
         group: GroupId,
@@ -221,8 +226,9 @@ impl Local {
     ) -> BoxFuture<'static, pb::ServiceReply> {
         let leadership = self.groups.get(group).map(|group| group.leadership());
         let services = self.services.get().and_then(Weak::upgrade);
+        let is_for_me = group == GroupId::CATALOG || leadership.is_some_and(|known| known.leads);
         Box::pin(async move {
-            let message = match services.filter(|_| leadership.is_some_and(|known| known.leads)) {
+            let message = match services.filter(|_| is_for_me) {
                 Some(services) => services.answer(group, call).await,
                 None => None,
             };

@@ -137,7 +137,7 @@ pub trait Service: Dispatch + Send + Sync {
 
     /// Answers [`Router::call_service`](crate::routing::router::Router::call_service) for a group
     /// that this node leads. `None` means that nothing was done, and the caller tries again. The
-    /// service bounds the calls that wait.
+    /// service bounds the calls that wait. `call_service_at` names the catalog, on any node.
     fn answer_node(
         &self,
         _group: GroupId,

@@ -133,9 +133,9 @@ impl Publisher {
         loop {
             // The events belong to the period that has just ended.
             let (time_s, mut samples) = (self.next_tick().await.saturating_sub(TICK_S), Vec::new());
-            for (resource, events) in self.backend.meters.take().await {
-                for ((part, metric), tally) in events.0 {
-                    let (key, unit) = series(&resource, &part, metric);
+            for (resource, events) in self.backend.meters.take().await.iter() {
+                for ((part, metric), tally) in &events.0 {
+                    let (key, unit) = series(resource, part, *metric);
                     let [count, sum, min, max] =
                         [tally.count, tally.sum, tally.min, tally.max].map(|n| n as f64);
                     let summary = Summary::of_statistics(count, sum, min, max);

@@ -1,4 +1,4 @@
-//! Calls a service on the node that leads a group, for state that a leader keeps in memory.
+//! Calls a service on a given node or on the leader of a group, for state that is kept in memory.
 //!
 //! Such a call has no idempotency key, so it is retried only while no node has taken it.
 
@@ -74,6 +74,27 @@ impl Router {
             self.pause(&route, RETRY.pause(attempt)).await;
         }
         Err(ServiceCallError::NotTaken)
+    }
+
+    /// Calls a service on one node, which may be this one. `None` if the node does not answer in
+    /// time. A node of level 13 answers only while it leads the catalog.
+    pub async fn call_service_at(
+        &self,
+        node: NodeId,
+        call: ServiceCall,
+        timeout: Duration,
+    ) -> Option<ServiceMessage> {
+        let reply = async {
+            // A link connects at its first use. The others tell whether that is worth waiting for.
+            while node != self.peers.me() && !self.peers.services(node)?.is_connected() {
+                tokio::time::sleep(RETRY.pause(0)).await;
+                if !self.peers.is_connected(node) {
+                    break;
+                }
+            }
+            self.call_node(node, GroupId::CATALOG, call, timeout).await.ok()
+        };
+        tokio::time::timeout(timeout, reply).await.ok()??.message
     }
 
     async fn call_node(
