@@ -10,8 +10,8 @@ use http::request::Parts;
 use crate::counter;
 use crate::protocol::{self, Entry, Framing, OperationSpec, Recognised, Rejected};
 use crate::{
-    autoscaling, cloudwatch, dynamodb, firehose, glue, iam, kinesis, kms, lambda, logs, sns, sqs,
-    sts,
+    admin, autoscaling, cloudwatch, dynamodb, firehose, glue, iam, kinesis, kms, lambda, logs, sns,
+    sqs, sts,
 };
 
 /// An operation of any service that is served.
@@ -43,6 +43,8 @@ pub enum Operation {
     Logs(logs::Operation),
     /// An STS operation.
     Sts(sts::Operation),
+    /// One of Millrace's own admin calls.
+    Admin(admin::Operation),
     /// An operation of a test-only service.
     #[cfg(feature = "counter")]
     Counter(counter::Operation),
@@ -65,6 +67,7 @@ impl protocol::Operation for Operation {
             Operation::Lambda(operation) => operation.spec(),
             Operation::Logs(operation) => operation.spec(),
             Operation::Sts(operation) => operation.spec(),
+            Operation::Admin(operation) => operation.spec(),
             #[cfg(feature = "counter")]
             Operation::Counter(operation) => operation.spec(),
         }
@@ -178,5 +181,9 @@ static SERVICES: &[Entry<Operation>] = &[
     Entry {
         service: lambda::SERVICE,
         operation: |name| lambda::Operation::named(name).map(Operation::Lambda),
+    },
+    Entry {
+        service: admin::SERVICE,
+        operation: |name| admin::Operation::named(name).map(Operation::Admin),
     },
 ];

@@ -45,6 +45,7 @@ static SERVICES: &[Entry] = &[
     (node_lambda::METRICS, |backend, config| {
         Box::new(node_lambda::Lambda::new(backend, &config.lambda, &config.s3))
     }),
+    (&[], |backend, config| Box::new(node_admin::Admin::new(backend, config.admin))),
     #[cfg(feature = "counter")]
     (&[], |_, _| Box::new(node_counter::Counters)),
 ];
@@ -75,6 +76,8 @@ pub struct ServicesConfig {
     pub sts: StsConfig,
     /// Where functions run.
     pub lambda: node_lambda::LambdaConfig,
+    /// What the console is told about this node.
+    pub admin: node_admin::AdminConfig,
     /// The object store.
     pub s3: S3Config,
 }

@@ -23,7 +23,7 @@ pub(crate) const POLICY_BYTES_MAX: usize = 30_720;
 
 /// The actions that can be granted on a topic. `SNS:*` cannot, because it includes operations
 /// without a topic.
-const ACTIONS: [&str; 12] = [
+const ACTIONS: [&str; 16] = [
     "AddPermission",
     "DeleteTopic",
     "GetDataProtectionPolicy",
@@ -36,6 +36,11 @@ const ACTIONS: [&str; 12] = [
     "RemovePermission",
     "SetTopicAttributes",
     "Subscribe",
+    // Millrace's admin calls.
+    "InspectTopic",
+    "ListEvents",
+    "PeekMessages",
+    "TestFilters",
 ];
 pub(super) const OUT_OF_SCOPE: &str = "Policy statement action out of service scope!";
 

@@ -35,6 +35,7 @@ use config::SnsConfig;
 pub use metrics::METRICS;
 use metrics::{CATALOG_TOPICS, Deliveries, Topics};
 use signing::Signing;
+pub use view::Topic;
 use workers::endpoints::{self, Endpoints};
 use workers::topics::{CatchUps, Delivery, Rounds};
 

@@ -175,6 +175,7 @@ fn services(dev: &Dev, formats: Arc<dyn Formats>, s3: S3Config) -> ServicesConfi
         },
     };
     ServicesConfig {
+        admin: node_admin::AdminConfig { is_dev: true },
         scaling: dev.scaling.checked(&mut ConfigErrors::default()).or_processes(),
         cloudwatch: dev.cloudwatch.resolve(),
         logs: dev.cloudwatch.logs(),

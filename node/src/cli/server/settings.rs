@@ -114,6 +114,7 @@ impl Server {
 fn services(given: &Server, wrong: &mut ConfigErrors) -> ServicesConfig {
     let sns = sns(given, wrong);
     ServicesConfig {
+        admin: node_admin::AdminConfig::default(),
         scaling: given.scaling.checked(wrong),
         cloudwatch: given.cloudwatch.resolve(),
         logs: given.cloudwatch.logs(),

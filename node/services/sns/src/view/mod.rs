@@ -17,7 +17,8 @@ pub(crate) use platform_application::{
     ApplicationView, PlatformApplication, application_key, application_of,
 };
 pub(crate) use text_messages::{TextMessages, TextMessagesView, text_messages_key};
-pub(crate) use topic::{Topic, TopicView, TopicViewExt, topic_key, topic_of};
+pub use topic::Topic;
+pub(crate) use topic::{TopicView, TopicViewExt, topic_key, topic_of};
 
 /// The command that configures a topic, or a queue of deliveries, if its machine is out of date.
 pub(crate) fn newer_settings(

@@ -14,7 +14,7 @@ use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 use raft::command::topic::Configure;
 
 /// A topic's attributes in typed form.
-pub(crate) struct Topic {
+pub struct Topic {
     /// The settings that apply to publishing.
     pub settings: TopicSettings,
     /// The KMS key for new messages.

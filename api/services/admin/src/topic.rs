@@ -1,0 +1,52 @@
+//! A topic's subscriptions and their filters.
+
+use std::collections::BTreeMap;
+
+use crate::Attributes;
+
+structures! {
+    /// The output of `InspectTopic`.
+    struct Topic {
+        has_archive: bool,
+        attributes: BTreeMap<String, String>,
+        subscriptions: Vec<Subscription>,
+        next_token?: String,
+    }
+
+    /// A subscription. Its counts are kept in memory, so they restart with the nodes.
+    struct Subscription {
+        arn: String,
+        protocol: String,
+        endpoint: String,
+        filter?: String,
+        delivered: u64,
+        filtered: u64,
+        failed: u64,
+        pending?: u64,
+        last_error?: String,
+        trouble?: String,
+    }
+
+    /// The input of `TestFilters`.
+    #[serde(deny_unknown_fields)]
+    struct FilterTest {
+        arn: String,
+        body: String,
+        attributes?: Attributes,
+        next_token?: String,
+    }
+
+    /// The output of `TestFilters`.
+    struct FilterResults {
+        results: Vec<FilterResult>,
+        next_token?: String,
+    }
+
+    /// Whether a subscription would get the message.
+    struct FilterResult {
+        subscription_arn: String,
+        endpoint: String,
+        matches: bool,
+        reason: String,
+    }
+}

@@ -1,0 +1,90 @@
+//! Serves the console's files, which are built into the binary. They are public and hold no data.
+
+use std::sync::LazyLock;
+
+use api_wire::protocol::Body;
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use bytes::Bytes;
+use http::request::Parts;
+use http::{Method, Response, StatusCode, header};
+use ring::digest::{SHA256, digest};
+
+/// Where the API port serves the console. No bucket or account can have this name.
+pub const CONSOLE_PATH: &str = "/_millrace/console/";
+
+const PAGE: &[u8] = include_bytes!("../../../console/dist/index.html");
+const SCRIPT: &[u8] = include_bytes!("../../../console/dist/console.js");
+const STYLES: &[u8] = include_bytes!("../../../console/dist/console.css");
+const ICON: &[u8] = include_bytes!("../../../console/dist/icon.svg");
+
+/// The name, type and content of each file.
+const FILES: [(&str, &str, &[u8]); 4] = [
+    ("", "text/html; charset=utf-8", PAGE),
+    ("console.js", "text/javascript; charset=utf-8", SCRIPT),
+    ("console.css", "text/css; charset=utf-8", STYLES),
+    ("icon.svg", "image/svg+xml", ICON),
+];
+
+static ETAGS: LazyLock<[String; 4]> =
+    LazyLock::new(|| FILES.map(|(_, _, content)| format!("\"{}\"", sha256(content))));
+
+/// The script is named by its hash, because `'self'` would include every object in S3.
+static POLICY: LazyLock<String> = LazyLock::new(|| {
+    format!(
+        "default-src 'none'; script-src 'sha256-{}'; style-src 'self'; img-src 'self'; \
+         connect-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'; \
+         require-trusted-types-for 'script'",
+        sha256(SCRIPT)
+    )
+});
+
+/// The response, if the request is for the console.
+pub(crate) fn serve(head: &Parts) -> Option<Response<Body>> {
+    if head.method != Method::GET && head.method != Method::HEAD {
+        return None;
+    }
+    let (path, response) = (head.uri.path(), Response::builder());
+    if path == CONSOLE_PATH.trim_end_matches('/') || is_visit(head) {
+        let response = response
+            .status(StatusCode::FOUND)
+            .header(header::LOCATION, CONSOLE_PATH);
+        return response.body(Body::default()).ok();
+    }
+    let name = path.strip_prefix(CONSOLE_PATH)?;
+    let Some(index) = FILES.iter().position(|(file, ..)| *file == name) else {
+        return response.status(StatusCode::NOT_FOUND).body(Body::default()).ok();
+    };
+    let ((_, content_type, content), etag) = (FILES[index], ETAGS[index].as_str());
+    let response = response
+        .header(header::CONTENT_TYPE, content_type)
+        .header(header::ETAG, etag)
+        .header(header::CACHE_CONTROL, "no-cache")
+        .header(header::CONTENT_SECURITY_POLICY, POLICY.as_str())
+        .header(header::X_CONTENT_TYPE_OPTIONS, "nosniff")
+        .header(header::REFERRER_POLICY, "no-referrer")
+        .header("cross-origin-opener-policy", "same-origin");
+    match contains(head, header::IF_NONE_MATCH, etag) {
+        true => response
+            .status(StatusCode::NOT_MODIFIED)
+            .body(Body::default())
+            .ok(),
+        false => response.body(Body::Whole(Bytes::from_static(content))).ok(),
+    }
+}
+
+/// Whether a person has opened the bare endpoint in a browser.
+fn is_visit(head: &Parts) -> bool {
+    head.uri.path_and_query().is_some_and(|target| target == "/")
+        && !head.headers.contains_key(header::AUTHORIZATION)
+        && contains(head, header::ACCEPT, "text/html")
+}
+
+fn contains(head: &Parts, name: header::HeaderName, part: &str) -> bool {
+    let value = head.headers.get(name).and_then(|value| value.to_str().ok());
+    value.is_some_and(|value| value.contains(part))
+}
+
+fn sha256(content: &[u8]) -> String {
+    BASE64_STANDARD.encode(digest(&SHA256, content))
+}

@@ -1,0 +1,90 @@
+//! The admin calls and the web console. The README has the map and the invariants.
+
+use api_wire::error::{self, ApiError};
+use http::request::Parts;
+use node_core::service::{Backend, Responding, Service};
+
+mod console;
+mod cross_site;
+mod permissions;
+mod resources;
+mod session;
+
+pub use console::CONSOLE_PATH;
+pub use cross_site::check_origin;
+
+type Context<'a> = node_core::service::Context<'a, Admin>;
+
+/// The service's settings.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct AdminConfig {
+    /// Whether the node is part of `millrace dev`.
+    pub is_dev: bool,
+}
+
+/// The service.
+pub struct Admin {
+    config: AdminConfig,
+    backend: Backend,
+}
+
+impl Admin {
+    /// Creates the service.
+    pub fn new(backend: &Backend, config: AdminConfig) -> Admin {
+        Admin {
+            config,
+            backend: backend.clone(),
+        }
+    }
+}
+
+node_core::handlers! {
+    Admin serves api_admin;
+    GetSession => session::get_session,
+    GetCluster => pending,
+    ListEvents => pending,
+
+    GetOverview => pending,
+
+    PeekMessages => pending,
+    DiagnoseQueue => pending,
+    SummarizeDeadLetters => pending,
+
+    RedriveMessages => pending,
+    DeleteMessages => pending,
+    ReleaseMessages => pending,
+
+    InspectTopic => pending,
+    TestFilters => pending,
+    InspectStream => pending,
+}
+
+async fn pending(_: &Context<'_>, _: api_admin::Empty) -> Result<api_admin::Empty, ApiError> {
+    Err(ApiError::new(
+        &error::UNKNOWN_OPERATION,
+        "The operation is not served yet.",
+    ))
+}
+
+impl Service for Admin {
+    /// These reads return no message. They stay out of the journal, because the console polls them,
+    /// and they work while the catalog has no leader.
+    fn data_operations(&self) -> &'static [&'static str] {
+        &[
+            "GetOverview",
+            "GetCluster",
+            "GetSession",
+            "ListEvents",
+            "DiagnoseQueue",
+            "InspectTopic",
+            "InspectStream",
+            "SummarizeDeadLetters",
+            "TestFilters",
+        ]
+    }
+
+    fn route<'a>(&'a self, backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
+        let response = cross_site::reject_call(backend, head).or_else(|| console::serve(head))?;
+        Some(Box::pin(std::future::ready(response)))
+    }
+}

@@ -1,0 +1,21 @@
+//! `GetSession`: who the caller is, and what kind of cluster this is.
+
+use api_admin::{Auth, Empty, Session};
+use api_wire::error::ApiError;
+use node_core::access::Mode;
+
+use crate::Context;
+
+pub(crate) async fn get_session(context: &Context<'_>, _: Empty) -> Result<Session, ApiError> {
+    Ok(Session {
+        arn: context.requester.identity.principal.arn().to_string(),
+        account: context.call.caller.account.to_string(),
+        auth: match context.backend.access.mode() {
+            Mode::Off => Auth::Off,
+            Mode::Audit => Auth::Audit,
+            Mode::Enforce => Auth::Enforce,
+        },
+        version: env!("CARGO_PKG_VERSION").to_owned(),
+        dev: context.service.config.is_dev,
+    })
+}
