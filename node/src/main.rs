@@ -45,10 +45,7 @@ fn main() -> ExitCode {
     let descriptors = raise_descriptor_limit();
     match block_on(&runtime, execute(cli.command, wrong, descriptors, watchdog)) {
         Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            eprintln!("millrace: {error:#}");
-            ExitCode::from(node_cli::exit_code(&error))
-        }
+        Err(error) => ExitCode::from(node_cli::report(&error)),
     }
 }
 

@@ -6,7 +6,7 @@ use raft::env::Env;
 use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
-use crate::client::{in_time, text};
+use crate::client::{CLOUDWATCH, text};
 
 /// The subcommands of `alarm`.
 #[derive(Subcommand, Debug)]
@@ -22,12 +22,12 @@ pub enum Alarm {
 impl Alarm {
     pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
         let Alarm::List { state } = self;
-        let mut connection = shared.target.connect(env).await?;
+        let mut connection = shared.target.client(env).await?;
         let types = ["MetricAlarm", "CompositeAlarm"];
         let mut input = json!({"AlarmTypes": types, "StateValue": state, "MaxRecords": 100});
         let mut alarms = Vec::new();
         loop {
-            let mut page = in_time(connection.cloudwatch("DescribeAlarms", &input)).await?;
+            let mut page = connection.invoke(CLOUDWATCH, "DescribeAlarms", &input).await?;
             alarms.extend(
                 items(&page["MetricAlarms"])
                     .chain(items(&page["CompositeAlarms"]))

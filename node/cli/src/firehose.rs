@@ -8,7 +8,7 @@ use raft::env::Env;
 use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
-use crate::client::{Connection, in_time, text};
+use crate::client::{Connection, FIREHOSE, text};
 
 /// The subcommands of `firehose`.
 #[derive(Subcommand, Debug)]
@@ -31,7 +31,7 @@ pub enum Firehose {
 
 impl Firehose {
     pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
-        let mut connection = shared.target.connect(env).await?;
+        let mut connection = shared.target.client(env).await?;
         match self {
             Firehose::List => {
                 let names = list(&mut connection).await?;
@@ -39,15 +39,16 @@ impl Firehose {
             }
             Firehose::Show { stream } => {
                 let input = json!({ "DeliveryStreamName": stream });
-                let mut all =
-                    in_time(connection.firehose("DescribeDeliveryStream", &input)).await?;
-                all["Status"] = in_time(connection.firehose("GetDeliveryStatus", &input)).await?;
+                let mut all = connection
+                    .invoke(FIREHOSE, "DescribeDeliveryStream", &input)
+                    .await?;
+                all["Status"] = connection.invoke(FIREHOSE, "GetDeliveryStatus", &input).await?;
                 shared.print(&all, summary(&all["DeliveryStreamDescription"], &all["Status"]));
             }
             Firehose::Put { stream, data } => {
                 let record = json!({ "Data": BASE64_STANDARD.encode(data) });
                 let input = json!({ "DeliveryStreamName": stream, "Record": record });
-                let put = in_time(connection.firehose("PutRecord", &input)).await?;
+                let put = connection.invoke(FIREHOSE, "PutRecord", &input).await?;
                 shared.print(&put, [text(&put["RecordId"]).to_owned()]);
             }
         }
@@ -59,7 +60,7 @@ async fn list(connection: &mut Connection) -> anyhow::Result<Vec<String>> {
     let mut names = Vec::new();
     loop {
         let input = json!({ "Limit": 1000, "ExclusiveStartDeliveryStreamName": names.last() });
-        let page = in_time(connection.firehose("ListDeliveryStreams", &input)).await?;
+        let page = connection.invoke(FIREHOSE, "ListDeliveryStreams", &input).await?;
         names.extend(items(&page["DeliveryStreamNames"]).map(|name| text(name).to_owned()));
         if page["HasMoreDeliveryStreams"] != true {
             return Ok(names);

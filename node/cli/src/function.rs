@@ -8,13 +8,12 @@ use api_wire::timestamp::utc;
 use bytes::Bytes;
 use clap::Subcommand;
 use http::Request;
-use node_core::http_client::read_body;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use raft::env::Env;
 use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
-use crate::client::{ANSWER_BYTES_MAX, Connection, in_time, text};
+use crate::client::{Connection, LOGS, is_not_found, text};
 
 const FUNCTIONS: &str = "/2015-03-31/functions";
 /// Longer than the longest timeout of a function.
@@ -57,7 +56,7 @@ impl Function {
     /// # Errors
     /// If a call or the invoked function fails.
     pub async fn run(self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
-        let connection = &mut shared.target.connect(env).await?;
+        let connection = &mut shared.target.client(env).await?;
         match self {
             Function::List => list(connection, shared).await,
             Function::Invoke {
@@ -144,10 +143,12 @@ async fn invoke(
 ) -> anyhow::Result<()> {
     let request =
         Request::post(path(function, "invocations")).header("x-amz-invocation-type", kind);
-    let (head, body) = connection.ask_for("lambda", request, payload).await?.into_parts();
-    let body = read_body(body, ANSWER_BYTES_MAX).await?;
+    // A retry could run the function twice.
+    let (head, body) = connection
+        .send_once("lambda", request.body(payload)?)
+        .await?
+        .into_parts();
     let body = printable(&String::from_utf8_lossy(&body));
-    ensure!(head.status.is_success(), "{}: {body}", head.status);
     body.lines().for_each(|line| println!("{line}"));
     ensure!(
         !head.headers.contains_key("x-amz-function-error"),
@@ -173,21 +174,18 @@ impl Tail<'_> {
         let mut input = json!({ "logGroupName": self.group, "startTime": self.start_ms });
         let seen = self.last_id.clone();
         loop {
-            let request = Request::post("/")
-                .header("content-type", "application/x-amz-json-1.1")
-                .header("x-amz-target", "Logs_20140328.FilterLogEvents");
-            let page = in_time(connection.send("logs", request, input.to_string().into())).await;
-            let page: Value = match page {
+            let page = match connection.invoke(LOGS, "FilterLogEvents", &input).await {
                 // The function's first output creates the group.
-                Err(error) if error.to_string().contains("ResourceNotFound") => return Ok(()),
-                page => serde_json::from_slice(&page?)?,
+                Err(error) if is_not_found(&error) => return Ok(()),
+                page => page?,
             };
             for event in items(&page["events"]).filter(|event| *text(&event["eventId"]) > *seen) {
                 let time_ms = event["timestamp"].as_u64().unwrap_or_default();
                 let time = utc(time_ms).format("%FT%T%.3fZ");
                 // Runtimes separate the lines of a stack trace with carriage returns.
                 let message = text(&event["message"]).trim_end().replace('\r', "\n");
-                shared.print(event, [format!("{time} {}", printable(&message))]);
+                let entry = format!("{time} {}", printable(&message)).replace('\t', "  ");
+                shared.print(event, entry.lines().map(str::to_owned));
                 self.start_ms = self.start_ms.max(time_ms.saturating_sub(LATE_MS));
                 self.last_id = text(&event["eventId"]).max(&self.last_id).to_owned();
             }
@@ -213,7 +211,7 @@ async fn all(connection: &mut Connection, path: &str, member: &str) -> anyhow::R
 }
 
 async fn get(connection: &mut Connection, uri: &str) -> anyhow::Result<Value> {
-    let body = in_time(connection.send("lambda", Request::get(uri), Bytes::new())).await?;
+    let body = connection.send("lambda", Request::get(uri), Bytes::new()).await?;
     serde_json::from_slice(&body).context("the response is not JSON")
 }
 

@@ -7,12 +7,16 @@ use raft::env::Env;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 
+#[macro_use]
+mod print;
+
 pub mod access;
 pub mod alarm;
 pub mod bench;
 pub mod certs;
 pub mod client;
 pub mod cluster;
+mod exit;
 pub mod firehose;
 pub mod function;
 pub mod health;
@@ -27,7 +31,7 @@ pub mod topic;
 pub mod workers;
 
 use cluster::command::Cluster;
-pub use cluster::status::exit_code;
+use exit::{Exit, Failure};
 pub use kubernetes::find_zone;
 
 /// A command that runs no node.
@@ -113,7 +117,7 @@ pub enum Output {
 /// Runs a command. The future is boxed so that commands are compiled in this crate.
 ///
 /// # Errors
-/// If the command fails. [`exit_code`] has the exit code for the error.
+/// If the command fails. [`report`] has the exit code for the error.
 pub fn run(command: Command, env: Env) -> LocalBoxFuture<'static, anyhow::Result<()>> {
     Box::pin(async move {
         match command {
@@ -141,6 +145,25 @@ pub fn run(command: Command, env: Env) -> LocalBoxFuture<'static, anyhow::Result
             Command::Kubernetes(command) => kubernetes::run(&env, &command).await,
         }
     })
+}
+
+/// Prints a command's error and the next step, and returns the exit code.
+pub fn report(error: &anyhow::Error) -> u8 {
+    eprintln!("millrace: {error:#}");
+    let response = error.downcast_ref::<client::ServiceError>();
+    let exit = error.downcast_ref().map(|failure: &Failure| failure.exit);
+    let exit = exit.or(response.map(|it| it.exit())).unwrap_or(Exit::Other);
+    let advice = response.and_then(|it| it.advice());
+    let advice = advice.as_deref().or(match exit {
+        Exit::Denied => Some("check your keys with `millrace whoami`, and your rights with `millrace policy explain`"),
+        Exit::Unreachable if response.is_some() => Some("check the cluster with `millrace status`"),
+        Exit::Unreachable => Some("set --endpoint or AWS_ENDPOINT_URL, or start `millrace dev`"),
+        _ => response.map(|_| "add --help for the command's options and an example"),
+    });
+    if let Some(advice) = advice {
+        eprintln!("next: {advice}");
+    }
+    exit as u8
 }
 
 /// Cancelled at the first SIGINT or SIGTERM.

@@ -6,7 +6,7 @@ use raft::env::Env;
 use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
-use crate::client::{Connection, in_time, text};
+use crate::client::{Connection, text};
 
 /// The subcommands of `scaling`.
 #[derive(Subcommand, Debug)]
@@ -21,7 +21,7 @@ pub enum Scaling {
 impl Scaling {
     pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
         let Scaling::Show { group: wanted } = self;
-        let connection = &mut shared.target.connect(env).await?;
+        let connection = &mut shared.target.client(env).await?;
         let only = wanted
             .as_deref()
             .map(|name| ("AutoScalingGroupNames.member.1", name));
@@ -56,7 +56,9 @@ async fn describe(
     only: Option<(&str, &str)>,
 ) -> anyhow::Result<Value> {
     let members = Vec::from_iter(only.into_iter().chain([("MaxRecords", "100")]));
-    in_time(connection.query("autoscaling", "2011-01-01", operation, &members)).await
+    connection
+        .query("autoscaling", "2011-01-01", operation, &members)
+        .await
 }
 
 fn summary(group: &Value) -> Vec<String> {

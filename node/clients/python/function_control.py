@@ -287,7 +287,7 @@ def the_command(a):
         finally:
             tail.kill()
     assert "TypeError" in run("invoke", "f", status=1)
-    assert "not found" in run("invoke", "g", status=1)
+    assert "not found" in run("invoke", "g", status=5)
     url, queue = a.queue()
     a.api.create_event_source_mapping(**F, EventSourceArn=queue)
     a.admin.client("sqs").send_message(QueueUrl=url, MessageBody="fails")

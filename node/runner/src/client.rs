@@ -8,7 +8,7 @@ use anyhow::Context;
 use api_lambda::runner::{POLL_PATH, POLL_WAIT, Poll, REPORT_PATH, Report, Work};
 use bytes::Bytes;
 use http::{Request, Uri};
-use node_cli::client::Connection;
+use node_cli::client::{Connection, ServiceError};
 use parking_lot::Mutex;
 use raft::env::Backoff;
 use serde::Serialize;
@@ -126,7 +126,9 @@ impl Client {
     }
 }
 
-/// The message of an error response starts with its status.
 fn is_rejection(error: &anyhow::Error) -> bool {
-    matches!(error.to_string().get(..3), Some("400" | "403" | "404"))
+    let status = error
+        .downcast_ref()
+        .map(|error: &ServiceError| error.status.as_u16());
+    matches!(status, Some(400 | 403 | 404))
 }

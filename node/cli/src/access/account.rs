@@ -5,7 +5,7 @@ use raft::env::Env;
 use serde_json::Value;
 
 use super::{Shared, items};
-use crate::client::{Connection, in_time, text};
+use crate::client::{Connection, text};
 
 /// The subcommands of `account`.
 #[derive(Subcommand, Debug)]
@@ -29,16 +29,20 @@ pub enum Account {
 
 impl Account {
     pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
-        let mut connection = shared.target.connect(env).await?;
+        let mut connection = shared.target.client(env).await?;
         let issued = match self {
             Account::List => return list(&mut connection, shared).await,
             Account::Create { alias, id } => {
                 let members = [("AccountAlias", alias), ("AccountId", id)].into_iter();
                 let given = members.filter_map(|(name, value)| Some((name, value.as_deref()?)));
-                in_time(connection.iam("CreateAccount", &given.collect::<Vec<_>>())).await?
+                connection
+                    .iam("CreateAccount", &given.collect::<Vec<_>>())
+                    .await?
             }
             Account::ResetKeys { id } => {
-                in_time(connection.iam("ResetAccountRootKeys", &[("AccountId", id)])).await?
+                connection
+                    .iam("ResetAccountRootKeys", &[("AccountId", id)])
+                    .await?
             }
         };
         let variables = [
@@ -57,7 +61,7 @@ async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()
     let (mut accounts, mut page) = (Vec::new(), Value::Null);
     loop {
         let marker = page["Marker"].as_str().map(|marker| ("Marker", marker));
-        page = in_time(connection.iam("ListAccounts", marker.as_slice())).await?;
+        page = connection.iam("ListAccounts", marker.as_slice()).await?;
         accounts.extend(items(&page["Accounts"]).cloned());
         if page["Marker"].is_null() {
             break;

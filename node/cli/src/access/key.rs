@@ -6,7 +6,7 @@ use raft::env::Env;
 use serde_json::{Value, json};
 
 use super::{Shared, items};
-use crate::client::{Connection, in_time, text};
+use crate::client::{Connection, KMS, text};
 
 /// The subcommands of `key`.
 #[derive(Subcommand, Debug)]
@@ -22,7 +22,7 @@ pub enum Key {
 
 impl Key {
     pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
-        let mut connection = shared.target.connect(env).await?;
+        let mut connection = shared.target.client(env).await?;
         match self {
             Key::Create { alias } => create(&mut connection, alias.as_deref(), shared).await,
             Key::List => list(&mut connection, shared).await,
@@ -35,12 +35,12 @@ async fn create(
     alias: Option<&str>,
     shared: &Shared,
 ) -> anyhow::Result<()> {
-    let key = &in_time(connection.kms("CreateKey", &json!({}))).await?["KeyMetadata"];
+    let key = &connection.invoke(KMS, "CreateKey", &json!({})).await?["KeyMetadata"];
     let arn = text(&key["Arn"]);
     if let Some(alias) = alias {
         let alias = format!("alias/{}", alias.strip_prefix("alias/").unwrap_or(alias));
         let input = json!({ "AliasName": alias, "TargetKeyId": arn });
-        let named = in_time(connection.kms("CreateAlias", &input)).await;
+        let named = connection.invoke(KMS, "CreateAlias", &input).await;
         named.with_context(|| format!("created the key {arn}, but not its alias"))?;
     }
     shared.print(key, [arn.to_owned()]);
@@ -67,7 +67,7 @@ async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()
 async fn pages(connection: &mut Connection, list: &str) -> anyhow::Result<Vec<Value>> {
     let (mut all, mut input) = (Vec::new(), json!({}));
     loop {
-        let page = in_time(connection.kms(&format!("List{list}"), &input)).await?;
+        let page = connection.invoke(KMS, &format!("List{list}"), &input).await?;
         all.extend(items(&page[list]).cloned());
         match page["NextMarker"].as_str() {
             Some(marker) => input["Marker"] = marker.into(),

@@ -5,8 +5,8 @@ use clap::{Args, Subcommand};
 use raft::env::Env;
 use serde_json::Value;
 
-use crate::Output;
-use crate::client::{Target, in_time, text};
+use crate::client::{Target, text};
+use crate::{Output, print};
 
 mod account;
 mod key;
@@ -35,21 +35,21 @@ pub struct Shared {
     pub target: Target,
     /// Output format.
     #[arg(long, value_enum, default_value_t, global = true)]
-    output: Output,
+    pub(crate) output: Output,
 }
 
 impl Shared {
     /// Prints a result as JSON, or as these lines.
     pub(crate) fn print(&self, result: &Value, lines: impl IntoIterator<Item = String>) {
         match self.output {
-            Output::Json => println!("{result:#}"),
-            Output::Table => lines.into_iter().for_each(|line| println!("{}", line.trim_end())),
+            Output::Json => print::json(&format!("{result:#}")),
+            Output::Table => print::lines(lines),
         }
     }
 }
 
 pub(crate) async fn whoami(env: &Env, shared: &Shared) -> anyhow::Result<()> {
-    let identity = in_time(shared.target.connect(env).await?.identity()).await?;
+    let identity = shared.target.client(env).await?.identity().await?;
     shared.print(&identity, [text(&identity["Arn"]).to_owned()]);
     Ok(())
 }

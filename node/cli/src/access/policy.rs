@@ -7,7 +7,7 @@ use raft::env::Env;
 use serde_json::Value;
 
 use super::{Shared, items};
-use crate::client::{Connection, in_time, text};
+use crate::client::{Connection, text};
 
 /// The subcommands of `policy`.
 #[derive(Subcommand, Debug)]
@@ -40,8 +40,8 @@ impl Policy {
     pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
         let Policy::Explain(explain) = self;
         explain.check()?;
-        let mut connection = shared.target.connect(env).await?;
-        let principal = in_time(explain.principal(&mut connection)).await?;
+        let mut connection = shared.target.client(env).await?;
+        let principal = explain.principal(&mut connection).await?;
         let mut members = vec![
             ("PolicySourceArn", principal.as_str()),
             ("ActionNames.member.1", &explain.action),
@@ -51,7 +51,7 @@ impl Policy {
         ];
         let context = explain.context_members()?;
         members.extend(context.iter().map(|(name, value)| (name.as_str(), *value)));
-        let simulated = in_time(connection.iam("SimulatePrincipalPolicy", &members)).await?;
+        let simulated = connection.iam("SimulatePrincipalPolicy", &members).await?;
         let result = &simulated["EvaluationResults"][0];
         shared.print(result, explain.describe(&principal, result));
         Ok(())

@@ -1,5 +1,5 @@
-//! A small AWS client for this program's commands. It uses one connection and never retries, so a
-//! command reports the result of a single call.
+//! A small AWS client for this program's commands. It uses one connection. [`Target::client`]
+//! retries as the SDKs do. [`Target::connect`] does not, so measurements see each single call.
 
 use std::time::Duration;
 
@@ -10,25 +10,40 @@ use http::{Request, Response, request};
 use hyper::body::Incoming;
 use node_core::http_client;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use raft::env::{Backoff, Env};
 use serde_json::Value;
+use tokio::time::Instant;
 
 use self::signer::Signer;
+use crate::exit::Exit;
+use crate::print::flatten;
 
+mod api;
+mod error;
 mod profile;
 mod queue_policy;
 mod signer;
 mod target;
 
+pub(crate) use api::*;
+pub use error::ServiceError;
+pub(crate) use error::{elements, has_code, is_not_found};
 pub use target::Target;
 
 /// The largest answer is that of GetRecords: 10 MiB and one more record, in base64.
 pub(crate) const ANSWER_BYTES_MAX: usize = 32 << 20;
+const ATTEMPTS_MAX: u32 = 10;
+const RETRIES: Backoff = Backoff::new(Duration::from_millis(100), Duration::from_secs(4));
+/// No attempt starts later. Nodes remember a call's outcome for five minutes.
+const RETRY_WINDOW: Duration = Duration::from_secs(45);
 
 /// A connection to an endpoint, for one call at a time.
 pub struct Connection {
     http: http_client::Connection,
     host: String,
     signer: Signer,
+    /// Where to reconnect, if calls are retried.
+    retry: Option<(Target, Env)>,
 }
 
 impl Connection {
@@ -60,7 +75,7 @@ impl Connection {
         let answer = self.ask("GetQueueUrl", &input).await;
         self.signer.region = own;
         match answer {
-            Err(error) if error.to_string().contains("#QueueDoesNotExist") => Ok(false),
+            Err(error) if is_not_found(&error) => Ok(false),
             answer => answer.map(|_| true),
         }
     }
@@ -126,48 +141,26 @@ impl Connection {
         Ok(answer[format!("{operation}Response")][result].take())
     }
 
-    /// Calls a KMS operation and returns its output, if it has any.
-    ///
-    /// # Errors
-    /// As for [`Connection::notify`].
-    pub(crate) async fn kms(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
-        let request = Request::post("/")
-            .header("content-type", "application/x-amz-json-1.1")
-            .header("x-amz-target", format!("TrentService.{operation}"));
-        output(&self.send("kms", request, input.to_string().into()).await?)
-    }
-
-    /// Calls a CloudWatch operation and returns its output.
-    ///
-    /// # Errors
-    /// As for [`Connection::call`].
-    pub(crate) async fn cloudwatch(
+    /// Calls an operation and returns its output, if it has any.
+    pub(crate) async fn invoke(
         &mut self,
+        Api(service, protocol): Api,
         operation: &str,
         input: &Value,
     ) -> anyhow::Result<Value> {
-        let request = Request::post("/")
-            .header("content-type", "application/x-amz-json-1.0")
-            .header(
-                "x-amz-target",
-                format!("GraniteServiceVersion20100801.{operation}"),
-            );
-        output(&self.send("monitoring", request, input.to_string().into()).await?)
-    }
-
-    /// Calls a Firehose operation and returns its output.
-    ///
-    /// # Errors
-    /// As for [`Connection::notify`].
-    pub(crate) async fn firehose(
-        &mut self,
-        operation: &str,
-        input: &Value,
-    ) -> anyhow::Result<Value> {
-        let request = Request::post("/")
-            .header("content-type", "application/x-amz-json-1.1")
-            .header("x-amz-target", format!("Firehose_20150804.{operation}"));
-        output(&self.send("firehose", request, input.to_string().into()).await?)
+        match protocol {
+            Protocol::Json(version, prefix) => {
+                let request = Request::post("/")
+                    .header("content-type", format!("application/x-amz-json-{version}"))
+                    .header("x-amz-target", format!("{prefix}.{operation}"));
+                output(&self.send(service, request, input.to_string().into()).await?)
+            }
+            Protocol::Query(version) => {
+                let members = flatten("", &with_entries(input.clone()), "member.");
+                let members = Vec::from_iter(members.iter().map(|(name, it)| (&**name, &**it)));
+                self.query(service, version, operation, &members).await
+            }
+        }
     }
 
     /// Calls a Kinesis operation and returns its output, if it has any.
@@ -200,8 +193,8 @@ impl Connection {
         operation: &str,
         input: &Value,
     ) -> anyhow::Result<Incoming> {
-        let request = of_stream(operation);
-        let answer = self.ask_for("kinesis", request, input.to_string().into()).await?;
+        let request = of_stream(operation).body(input.to_string().into())?;
+        let answer = self.ask_for("kinesis", request).await?;
         anyhow::ensure!(answer.status().is_success(), "{}", answer.status());
         Ok(answer.into_body())
     }
@@ -221,21 +214,61 @@ impl Connection {
         request: request::Builder,
         body: Bytes,
     ) -> anyhow::Result<Bytes> {
-        let answer = self.ask_for(service, request, body).await?;
-        let status = answer.status();
-        let body = http_client::read_body(answer.into_body(), ANSWER_BYTES_MAX).await?;
-        let text = || String::from_utf8_lossy(&body);
-        anyhow::ensure!(status.is_success(), "{status}: {}", text());
-        Ok(body)
+        let Some((target, env)) = self.retry.clone() else {
+            return Ok(self.send_once(service, request.body(body)?).await?.into_body());
+        };
+        // The id makes all attempts one call.
+        let id = format!("{:016x}{:016x}", env.random.next_u64(), env.random.next_u64());
+        let mut request = request.header("amz-sdk-invocation-id", id).body(body)?;
+        let (begun, mut attempt) = (Instant::now(), 1);
+        loop {
+            let count = format!("attempt={attempt}; max={ATTEMPTS_MAX}");
+            request.headers_mut().insert("amz-sdk-request", count.try_into()?);
+            let call = async {
+                // Behind a load balancer, a new connection may reach a healthier node.
+                if attempt > 1 {
+                    self.http = target.connect(&env).await?.http;
+                }
+                self.send_once(service, request.clone()).await
+            };
+            let error = match in_time(call).await {
+                Ok(response) => return Ok(response.into_body()),
+                Err(error) => error,
+            };
+            if !error.downcast_ref().is_none_or(ServiceError::is_transient) {
+                return Err(error);
+            }
+            if attempt == ATTEMPTS_MAX || begun.elapsed() > RETRY_WINDOW {
+                return Err(
+                    error.context(Exit::Unreachable.because(format!("{attempt} attempts failed")))
+                );
+            }
+            tokio::time::sleep(RETRIES.pause(attempt - 1)).await;
+            attempt += 1;
+        }
     }
 
-    pub(crate) async fn ask_for(
+    /// Makes a single attempt. An error response becomes a [`ServiceError`].
+    pub(crate) async fn send_once(
         &mut self,
         service: &str,
-        request: request::Builder,
-        body: Bytes,
+        request: Request<Bytes>,
+    ) -> anyhow::Result<Response<Bytes>> {
+        let (head, body) = self.ask_for(service, request).await?.into_parts();
+        let body = http_client::read_body(body, ANSWER_BYTES_MAX).await?;
+        let response = Response::from_parts(head, body);
+        match response.status().is_success() {
+            true => Ok(response),
+            false => Err(ServiceError::parse(service, self.region(), &response).into()),
+        }
+    }
+
+    async fn ask_for(
+        &mut self,
+        service: &str,
+        mut request: Request<Bytes>,
     ) -> anyhow::Result<Response<Incoming>> {
-        let mut request = request.header("host", &self.host).body(body)?;
+        request.headers_mut().insert("host", self.host.parse()?);
         self.signer.sign(service, &mut request)?;
         self.http.send(request).await
     }
@@ -258,7 +291,26 @@ pub(crate) fn text(value: &Value) -> &str {
 /// Gives a call 30 seconds.
 pub(crate) async fn in_time<T>(call: impl Future<Output = anyhow::Result<T>>) -> anyhow::Result<T> {
     let answer = tokio::time::timeout(Duration::from_secs(30), call).await;
-    answer.context("no response within 30 seconds")?
+    answer.context(Exit::Unreachable.because("no response within 30 seconds"))?
+}
+
+/// The query protocol writes the maps of SNS as numbered entries.
+fn with_entries(mut input: Value) -> Value {
+    for (map, key, value) in [
+        ("Attributes", "key", "value"),
+        ("MessageAttributes", "Name", "Value"),
+    ] {
+        if let Some(Value::Object(members)) = input.get_mut(map) {
+            let entries = (1..).zip(std::mem::take(members));
+            members.extend(entries.map(|(number, (name, it))| {
+                (
+                    format!("entry.{number}"),
+                    serde_json::json!({ key: name, value: it }),
+                )
+            }));
+        }
+    }
+    input
 }
 
 fn output(body: &[u8]) -> anyhow::Result<Value> {

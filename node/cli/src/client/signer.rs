@@ -4,7 +4,9 @@ use std::sync::Arc;
 use std::time::{Duration, UNIX_EPOCH};
 
 use aws_credential_types::Credentials;
-use aws_sigv4::http_request::{SignableBody, SignableRequest, SigningSettings, sign};
+use aws_sigv4::http_request::{
+    PayloadChecksumKind, SignableBody, SignableRequest, SigningSettings, sign,
+};
 use aws_sigv4::sign::v4::SigningParams;
 use bytes::Bytes;
 use http::Request;
@@ -20,12 +22,16 @@ impl Signer {
     /// Adds the headers of a signature over the body and all other headers, `host` among them.
     pub(super) fn sign(&self, service: &str, request: &mut Request<Bytes>) -> anyhow::Result<()> {
         let identity = self.credentials.clone().into();
+        let mut settings = SigningSettings::default();
+        if service == "s3" {
+            settings.payload_checksum_kind = PayloadChecksumKind::XAmzSha256;
+        }
         let params = SigningParams::builder()
             .identity(&identity)
             .region(&self.region)
             .name(service)
             .time(UNIX_EPOCH + Duration::from_millis(self.clock.now().0))
-            .settings(SigningSettings::default())
+            .settings(settings)
             .build()?;
         let headers = request.headers().iter();
         let headers = headers.map(|(name, value)| Ok((name.as_str(), value.to_str()?)));

@@ -12,9 +12,10 @@ use tokio::sync::OnceCell;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::ClientConfig;
 
-use super::Connection;
 use super::profile::Profile;
 use super::signer::Signer;
+use super::{Connection, in_time};
+use crate::exit::Exit;
 
 const DEFAULT_ENDPOINT: &str = "http://127.0.0.1:4566";
 const DEFAULT_REGION: &str = "us-east-1";
@@ -71,6 +72,13 @@ impl Target {
         }
     }
 
+    /// Like [`Target::connect`], but calls have a timeout, and transient failures are retried.
+    pub(crate) async fn client(&self, env: &Env) -> anyhow::Result<Connection> {
+        let mut connection = in_time(self.connect(env)).await?;
+        connection.retry = Some((self.clone(), env.clone()));
+        Ok(connection)
+    }
+
     /// Connects to the endpoint.
     ///
     /// # Errors
@@ -88,7 +96,8 @@ impl Target {
         let (host, port) = (authority.host(), authority.port_u16().unwrap_or(default_port));
         let address = format!("{host}:{port}");
         let stream = env.net.connect(&address).await;
-        let mut stream = stream.with_context(|| format!("cannot connect to {address}"))?;
+        let failed = || Exit::Unreachable.because(format!("cannot connect to {address}"));
+        let mut stream = stream.with_context(failed)?;
         if is_https {
             let config = self.tls.get_or_try_init(|| self.tls_config()).await?;
             let secured = TlsConnector::from(config.clone()).connect(trust::name(host)?, stream);
@@ -99,6 +108,7 @@ impl Target {
         Ok(Connection {
             http: http_client::Connection::open(stream).await?,
             host: authority.as_str().to_owned(),
+            retry: None,
             signer: Signer {
                 credentials: profile.credentials(),
                 region: region.unwrap_or_else(|| DEFAULT_REGION.to_owned()),

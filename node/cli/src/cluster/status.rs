@@ -13,25 +13,10 @@ use super::admin_client::{AdminClient, check_address};
 use super::progress::Progress;
 use super::show::show;
 use crate::Output;
+use crate::exit::Exit;
 
 /// The interval between status requests.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
-
-/// The exit code if a group has no leader that could commit anything.
-pub(crate) const UNSERVED: u8 = 3;
-
-/// The error for groups that are not served.
-#[derive(Debug, thiserror::Error)]
-#[error("{0} of {1} groups have no leader and cannot serve requests")]
-pub(crate) struct Unserved(usize, usize);
-
-/// The exit code if every group works, but one more failure would stop some.
-const AT_RISK: u8 = 4;
-
-/// How many groups have lost their last spare replica.
-#[derive(Debug, thiserror::Error)]
-#[error("{}", status::count_at_risk(*.0))]
-struct AtRisk(usize);
 
 /// Flags that make `status` wait.
 #[derive(Args, Debug, Default)]
@@ -48,7 +33,7 @@ pub struct Flags {
 /// because it may still be starting.
 ///
 /// # Errors
-/// [`Unserved`] or [`AtRisk`]; or if the node does not answer.
+/// [`Exit::Unserved`] or [`Exit::AtRisk`]; or if the node does not answer.
 pub(super) async fn look(
     env: &Env,
     server: &str,
@@ -90,9 +75,11 @@ async fn ask(env: &Env, server: &str) -> anyhow::Result<pb::ClusterStatus> {
 fn conclude(status: &pb::ClusterStatus, output: Output) -> anyhow::Result<()> {
     show(status, output)?;
     let unserved = unserved_groups(status);
-    anyhow::ensure!(unserved == 0, Unserved(unserved, status.groups.len()));
+    let all = status.groups.len();
+    let problem = format!("{unserved} of {all} groups have no leader and cannot serve requests");
+    anyhow::ensure!(unserved == 0, Exit::Unserved.because(problem));
     let at_risk = status::at_risk(status).len();
-    anyhow::ensure!(at_risk == 0, AtRisk(at_risk));
+    anyhow::ensure!(at_risk == 0, Exit::AtRisk.because(status::count_at_risk(at_risk)));
     Ok(())
 }
 
@@ -133,15 +120,4 @@ pub async fn run(
         node.waits
     );
     conclude(&status::of_cluster(env, admin).await?, output)
-}
-
-/// The exit code for an error of any command.
-pub fn exit_code(error: &anyhow::Error) -> u8 {
-    if error.is::<Unserved>() {
-        UNSERVED
-    } else if error.is::<AtRisk>() {
-        AT_RISK
-    } else {
-        1
-    }
 }

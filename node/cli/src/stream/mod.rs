@@ -7,7 +7,7 @@ use raft::env::Env;
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
 
-use super::client::{Connection, Target, in_time, text};
+use super::client::{Connection, Target, text};
 
 mod stats;
 mod tail;
@@ -53,7 +53,7 @@ pub enum Command {
 /// # Errors
 /// If a call fails, with the cluster's response.
 pub async fn run(env: &Env, stream: &Stream, stop: CancellationToken) -> anyhow::Result<()> {
-    let mut client = Client(stream.target.connect(env).await?);
+    let mut client = Client(stream.target.client(env).await?);
     match &stream.command {
         Command::List => client.list().await,
         Command::Show { stream } => client.show(stream).await,
@@ -76,7 +76,7 @@ struct Client(Connection);
 
 impl Client {
     async fn call(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
-        in_time(self.0.stream(operation, input)).await
+        self.0.stream(operation, input).await
     }
 
     async fn list(&mut self) -> anyhow::Result<()> {

@@ -10,6 +10,7 @@ use clap::Args;
 use serde_json::{Value, json};
 
 use super::{Client, text};
+use crate::client::has_code;
 
 /// A shard allows five calls per second across all its readers.
 const PAUSE: Duration = Duration::from_secs(1);
@@ -49,7 +50,7 @@ pub(super) async fn run(client: &mut Client, tail: &Tail) -> anyhow::Result<()> 
             let iterator = iterators.pop_front().unwrap_or_default();
             let get = json!({ "ShardIterator": iterator, "Limit": left.min(RECORDS_MAX) });
             let read = match client.call("GetRecords", &get).await {
-                Err(error) if error.to_string().contains(THROTTLED) => {
+                Err(error) if has_code(&error, THROTTLED) => {
                     iterators.push_back(iterator);
                     tokio::time::sleep(PAUSE).await;
                     continue;

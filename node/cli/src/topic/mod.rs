@@ -7,7 +7,7 @@ use raft::env::Env;
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
 
-use super::client::{Connection, Target, in_time, text};
+use super::client::{Connection, Target, text};
 
 mod tail;
 
@@ -70,9 +70,9 @@ pub enum Command {
 /// # Errors
 /// If a call fails, with the cluster's response.
 pub async fn run(env: &Env, topic: &Topic, stop: CancellationToken) -> anyhow::Result<()> {
-    let mut connection = topic.target.connect(env).await?;
+    let mut connection = topic.target.client(env).await?;
     let mut client = Client {
-        account: text(&in_time(connection.identity()).await?["Account"]).to_owned(),
+        account: text(&connection.identity().await?["Account"]).to_owned(),
         connection,
         target: topic.target.clone(),
     };
@@ -100,7 +100,7 @@ pub async fn run(env: &Env, topic: &Topic, stop: CancellationToken) -> anyhow::R
         } => {
             let arn = client.subscribe(topic, queue, *raw, filter.as_deref()).await?;
             println!("{arn}");
-            if let Err(error) = in_time(client.allow_topic(topic, queue)).await {
+            if let Err(error) = client.allow_topic(topic, queue).await {
                 eprintln!("could not change the queue's policy, so deliveries may fail: {error:#}");
             }
             Ok(())
@@ -118,7 +118,7 @@ struct Client {
 
 impl Client {
     async fn call(&mut self, operation: &str, members: &[(&str, &str)]) -> anyhow::Result<Value> {
-        in_time(self.connection.notify(operation, members)).await
+        self.connection.notify(operation, members).await
     }
 
     fn arn(&self, service: &str, name: &str) -> String {
@@ -182,7 +182,7 @@ impl Client {
         let [_, _, _, region, account, name] = arn.split(':').collect::<Vec<_>>()[..] else {
             return Ok(false);
         };
-        in_time(self.connection.has_queue(region, account, name)).await
+        self.connection.has_queue(region, account, name).await
     }
 
     async fn publish(

@@ -55,7 +55,7 @@ pub(super) async fn run(
             printed = ended;
         }
         // An interrupted call still occupies the old connection.
-        client.connection = client.target.connect(env).await?;
+        client.connection = client.target.client(env).await?;
     }
     if let Ok(subscription) = &subscribed {
         let subscription = [("SubscriptionArn", subscription.as_str())];

@@ -14,7 +14,7 @@ use raft::env::Env;
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
-use crate::client::{Connection, Target, text};
+use crate::client::{Connection, ServiceError, Target, text};
 
 mod instance;
 
@@ -125,13 +125,14 @@ impl Supervisor<'_> {
     async fn keep_reporting(&self) -> anyhow::Error {
         let (mut connection, mut last_status, mut was_accepted) = (None, "", false);
         let mut denials = 0;
+        let is_denial = |error: &ServiceError| error.status == 403;
         loop {
             let (status, error) = match self.heartbeat(connection.take()).await {
                 Ok((used, status)) => {
                     (connection, was_accepted) = (Some(used), true);
                     (status, None)
                 }
-                Err(error) if !was_accepted && error.to_string().starts_with("403") => {
+                Err(error) if !was_accepted && error.downcast_ref().is_some_and(is_denial) => {
                     denials += 1;
                     if denials == DENIALS_MAX {
                         return error;

@@ -1,0 +1,118 @@
+//! Error responses of all protocols, and what to do about them.
+
+use http::{Response, StatusCode};
+use serde_json::Value;
+
+use crate::exit::Exit;
+use crate::print::escape;
+
+/// The command that lists the resources of each service.
+const COMMANDS: [(&str, &str); 10] = [
+    ("sqs", "queue"),
+    ("sns", "topic"),
+    ("kinesis", "stream"),
+    ("s3", "bucket"),
+    ("lambda", "function"),
+    ("firehose", "firehose"),
+    ("monitoring", "alarm"),
+    ("autoscaling", "scaling"),
+    ("kms", "key"),
+    ("dynamodb", "table"),
+];
+
+/// An error response.
+#[derive(Debug, thiserror::Error)]
+#[error("{} ({})", escape(.message), escape(.code))]
+pub struct ServiceError {
+    /// The HTTP status.
+    pub status: StatusCode,
+    pub(crate) code: String,
+    pub(crate) message: String,
+    /// The signing name of the resource's service.
+    pub(super) service: String,
+    pub(super) region: String,
+}
+
+impl ServiceError {
+    pub(crate) fn parse(service: &str, region: &str, response: &Response<bytes::Bytes>) -> Self {
+        let body = String::from_utf8_lossy(response.body());
+        let json: Value = serde_json::from_str(&body).unwrap_or_default();
+        let json = json.get("Error").unwrap_or(&json);
+        let member = |names: [&str; 2]| {
+            let found = names.iter().find_map(|name| json[name].as_str());
+            found
+                .map(str::to_owned)
+                .or_else(|| elements(&body, names[0]).next())
+        };
+        let header = response.headers().get("x-amzn-errortype");
+        let header = header.and_then(|value| value.to_str().ok()?.split(':').next());
+        let code = member(["Code", "__type"]);
+        let code = code
+            .as_deref()
+            .or(header)
+            .and_then(|code| code.rsplit('#').next());
+        let status = response.status();
+        let fallback = match code {
+            Some(_) => "the call failed",
+            None => "the response is not from an AWS API; check --endpoint",
+        };
+        ServiceError {
+            status,
+            code: code.map_or_else(|| format!("HTTP {}", status.as_u16()), str::to_owned),
+            message: member(["Message", "message"]).unwrap_or_else(|| fallback.to_owned()),
+            service: service.to_owned(),
+            region: region.to_owned(),
+        }
+    }
+
+    /// Whether a retry may succeed.
+    pub(super) fn is_transient(&self) -> bool {
+        matches!(self.status.as_u16(), 429 | 500 | 502..=504) || self.code.contains("Throttl")
+    }
+
+    pub(crate) fn exit(&self) -> Exit {
+        let has = |parts: &[&str]| parts.iter().any(|part| self.code.contains(part));
+        if self.is_transient() {
+            Exit::Unreachable
+        } else if has(&["NotFound", "NoSuch", "DoesNotExist", "NonExistent"]) {
+            Exit::NotFound
+        } else if has(&["Denied", "Auth", "Signature", "ClientTokenId", "AccessKeyId"])
+            || has(&["UnrecognizedClient", "ExpiredToken"])
+        {
+            Exit::Denied
+        } else {
+            Exit::Other
+        }
+    }
+
+    pub(crate) fn advice(&self) -> Option<String> {
+        let (_, command) = COMMANDS.iter().find(|(service, _)| *service == self.service)?;
+        let region = &self.region;
+        (self.exit() == Exit::NotFound).then(|| {
+            format!("`millrace {command} list` shows what exists in {region}; see also --region")
+        })
+    }
+}
+
+/// Whether a call failed because its resource does not exist.
+pub(crate) fn is_not_found(error: &anyhow::Error) -> bool {
+    error
+        .downcast_ref()
+        .is_some_and(|error: &ServiceError| error.exit() == Exit::NotFound)
+}
+
+/// Whether a call failed with this error code.
+pub(crate) fn has_code(error: &anyhow::Error, code: &str) -> bool {
+    error
+        .downcast_ref()
+        .is_some_and(|error: &ServiceError| error.code == code)
+}
+
+/// The text of each XML element with this name.
+pub(crate) fn elements(xml: &str, name: &str) -> impl Iterator<Item = String> {
+    xml.split('<').filter_map(move |part| {
+        let (tag, text) = part.split_once('>')?;
+        let text = (tag.split(' ').next() == Some(name)).then_some(text)?;
+        Some(quick_xml::escape::unescape(text).ok()?.into_owned())
+    })
+}
