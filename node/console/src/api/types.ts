@@ -272,12 +272,14 @@ export interface Stream {
   Mode: string;
   RetentionHours: number;
   Shards: Shard[];
-  Consumers: {
-    Name: string;
-    Kind: "kcl" | "fan-out" | "function" | "delivery-stream";
-    LagMillis?: number;
-    Detail?: string;
-  }[];
+  Consumers: StreamConsumer[];
+}
+
+export interface StreamConsumer {
+  Name: string;
+  Kind: "kcl" | "fan-out" | "function" | "delivery-stream";
+  LagMillis?: number;
+  Detail?: string;
 }
 
 export interface Shard {

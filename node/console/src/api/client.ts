@@ -1,0 +1,141 @@
+// Signed calls to the node that served the page. The console has no other way to the cluster, so it
+// can do only what its user's credentials can.
+
+import { bytesToHex, randomBytes } from "@noble/hashes/utils";
+import { type Call, type Credentials, sign } from "./signature";
+import type { Operations } from "./types";
+
+const ATTEMPTS_MAX = 3;
+const TIMEOUT_MS = 20_000;
+/** The target's prefix and the JSON version, by signing name. */
+const JSON_SERVICES = {
+  millrace: ["Millrace", "1.0"],
+  sqs: ["AmazonSQS", "1.0"],
+  kinesis: ["Kinesis_20131202", "1.1"],
+  monitoring: ["GraniteServiceVersion20100801", "1.0"],
+};
+const QUERY_VERSIONS = { sns: "2010-03-31", sts: "2011-06-15" };
+
+let skewMs = 0;
+/** The cluster's time. */
+export const now = () => Date.now() + skewMs;
+export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+export class ApiError extends Error {
+  constructor(
+    readonly code: string,
+    message: string,
+    readonly isTransient: boolean,
+  ) {
+    super(message);
+  }
+}
+
+export const isDenied = (error?: Error) =>
+  error instanceof ApiError && /AccessDenied|AuthorizationError/.test(error.code);
+
+export class Client {
+  constructor(
+    readonly credentials: Credentials,
+    readonly region: string,
+    private readonly onExpiry?: () => void,
+  ) {}
+
+  admin<Name extends keyof Operations>(name: Name, input: Operations[Name][0]) {
+    return this.json<Operations[Name][1]>("millrace", name, input);
+  }
+
+  json<Output>(service: keyof typeof JSON_SERVICES, name: string, input: object) {
+    const [prefix, version] = JSON_SERVICES[service];
+    const headers = {
+      "content-type": `application/x-amz-json-${version}`,
+      "x-amz-target": `${prefix}.${name}`,
+    };
+    return this.send<Output>({
+      service,
+      method: "POST",
+      path: "/",
+      headers,
+      body: JSON.stringify(input),
+    });
+  }
+
+  async query<Output>(
+    service: keyof typeof QUERY_VERSIONS,
+    Action: string,
+    input: Record<string, string>,
+  ) {
+    const headers = {
+      "content-type": "application/x-www-form-urlencoded",
+      accept: "application/json",
+    };
+    const body = String(
+      new URLSearchParams({ Action, Version: QUERY_VERSIONS[service], ...input }),
+    );
+    type Reply = Record<string, Record<string, Output>>;
+    const reply = await this.send<Reply>({ service, method: "POST", path: "/", headers, body });
+    return reply[`${Action}Response`]![`${Action}Result`]!;
+  }
+
+  /** Calls a route that only `millrace dev` has. */
+  dev<Output>(method: string, route: string) {
+    return this.attempt<Output>({ service: "millrace", method, path: `/_millrace/${route}` });
+  }
+
+  /** All attempts share an invocation id, so the call takes effect once. */
+  private async send<Output>(call: Call): Promise<Output> {
+    const id = uuid();
+    for (let attempt = 1; ; attempt++) {
+      const headers = {
+        ...call.headers,
+        "amz-sdk-invocation-id": id,
+        "amz-sdk-request": `attempt=${attempt}; max=${ATTEMPTS_MAX}`,
+      };
+      try {
+        return await this.attempt({ ...call, headers });
+      } catch (error) {
+        if (!(error instanceof ApiError && error.isTransient) || attempt === ATTEMPTS_MAX)
+          throw error;
+        await sleep(400 * attempt);
+      }
+    }
+  }
+
+  private async attempt<Output>(call: Call): Promise<Output> {
+    const signedAt = now();
+    const headers = sign(call, this.credentials, this.region, signedAt);
+    const unreachable = () => {
+      throw new ApiError("Unreachable", `${location.host} does not answer.`, true);
+    };
+    const options = {
+      method: call.method,
+      body: call.body,
+      headers,
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+    };
+    const response = await fetch(call.path, options).catch(unreachable);
+    const text = await response.text().catch(unreachable);
+    const date = Date.parse(response.headers.get("date") ?? "");
+    if (Math.abs(date - now()) > 5_000) skewMs = date - Date.now();
+    if (response.ok) return JSON.parse(text || "{}");
+    const [code, message] = parseError(text, response.status);
+    if (code.startsWith("ExpiredToken")) this.onExpiry?.();
+    const wasSkewed = Math.abs(date - signedAt) > 60_000;
+    throw new ApiError(code, message, response.status >= 500 || /Throttl/.test(code) || wasSkewed);
+  }
+}
+
+function parseError(text: string, status: number): [code: string, message: string] {
+  const unknown = `The server answered with status ${status}.`;
+  try {
+    const body = JSON.parse(text);
+    const code = String(body.__type ?? body.Error?.Code).replace(/.*#/, "");
+    return [code, String(body.message ?? body.Message ?? body.Error?.Message ?? unknown)];
+  } catch {
+    return ["Unknown", unknown];
+  }
+}
+
+export function uuid() {
+  return bytesToHex(randomBytes(16)).replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
+}

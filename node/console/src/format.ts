@@ -1,0 +1,73 @@
+// Values as people read them. An unknown value is a dash, never a zero.
+
+import { now } from "./api/client";
+
+const whole = new Intl.NumberFormat("en");
+const short = new Intl.NumberFormat("en", { notation: "compact", maximumFractionDigits: 1 });
+const clock = new Intl.DateTimeFormat("en", {
+  month: "short",
+  day: "numeric",
+  hour: "2-digit",
+  minute: "2-digit",
+  second: "2-digit",
+  hourCycle: "h23",
+});
+
+const known = (format: (value: number) => string) => (value?: number | null) =>
+  value == null ? "–" : format(value);
+
+export const count = known(whole.format);
+export const compact = known(short.format);
+export const rate = known((value) => `${compact(value >= 10 ? Math.round(value) : value)}/s`);
+export const time = known(clock.format);
+export const age = known((since) => duration(now() - since));
+
+export const duration = known((ms) => {
+  const seconds = Math.max(0, ms / 1_000);
+  if (seconds < 120) return `${Math.round(seconds)} s`;
+  if (seconds < 7_200) return `${Math.round(seconds / 60)} min`;
+  if (seconds < 172_800) return `${Math.round(seconds / 3_600)} h`;
+  return `${count(Math.round(seconds / 86_400))} d`;
+});
+
+export const bytes = known((value) => {
+  const power = Math.min(4, Math.floor(Math.log2(Math.max(1, value)) / 10));
+  return `${+(value / 1024 ** power).toFixed(1)} ${["B", "KiB", "MiB", "GiB", "TiB"][power]}`;
+});
+
+export const plural = (number: number, noun: string) =>
+  `${count(number)} ${noun}${number === 1 ? "" : "s"}`;
+export const sum = (values: (number | undefined)[]) =>
+  values.reduce<number>((total, value) => total + (value ?? 0), 0);
+export const nameOf = (arn: string) =>
+  arn.startsWith("arn:") ? arn.split(":").slice(5).join(":") : arn;
+
+/** Turns `VisibilityTimeout` into "Visibility timeout". */
+export const words = (name: string) =>
+  name.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+
+/** Quotes a word for a POSIX shell. Control characters could end a paste early, so they go. */
+export function quote(word: string) {
+  return /^[\w@%+=:,./-]+$/.test(word)
+    ? word
+    : `'${word.replace(/\p{Cc}/gu, " ").replaceAll("'", "'\\''")}'`;
+}
+
+/** Indents JSON without parsing its values, which would round large numbers. Other text stays. */
+export function indent(text: string) {
+  try {
+    JSON.parse(text);
+  } catch {
+    return text;
+  }
+  let depth = 0;
+  const line = () => `\n${"  ".repeat(Math.min(depth, 12))}`;
+  return text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|\{\}|\[\]|[{}[\],:]|\s+/g, (token) => {
+    const opens = token === "{" || token === "[";
+    const closes = token === "}" || token === "]";
+    depth += Number(opens) - Number(closes);
+    if (opens || token === ",") return token + line();
+    if (closes) return line() + token;
+    return token === ":" ? ": " : token.trim();
+  });
+}

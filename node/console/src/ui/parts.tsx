@@ -1,0 +1,176 @@
+// The small parts that pages are made of.
+
+import type { ComponentChildren as Children } from "preact";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { isDenied } from "../api/client";
+import type { Verdict } from "../api/types";
+import { words } from "../format";
+import { route, setParams } from "../route";
+import type { Polled } from "../state";
+import { Icon } from "./icon";
+
+/** `command` gives the same answer on the command line. */
+export function Page(props: {
+  title: string;
+  parent?: [label: string, href: string];
+  command?: string;
+  actions?: Children;
+  children: Children;
+}) {
+  useEffect(() => void (document.title = `${props.title} · Millrace`), [props.title]);
+  return (
+    <>
+      <header class="row">
+        {props.parent && (
+          <a class="parent" href={props.parent[1]}>
+            {props.parent[0]}
+          </a>
+        )}
+        <h1 class="grow">{props.title}</h1>
+        {props.actions}
+      </header>
+      {props.children}
+      {props.command && (
+        <footer class="row muted">
+          In a terminal <Command text={props.command} />
+        </footer>
+      )}
+    </>
+  );
+}
+
+export const Card = (props: { title: string; actions?: Children; children: Children }) => (
+  <section class="card" aria-label={props.title}>
+    <header class="row">
+      <h2 class="grow">{props.title}</h2>
+      {props.actions}
+    </header>
+    {props.children}
+  </section>
+);
+
+function Command({ text }: { text: string }) {
+  const { region } = route();
+  const isRegional =
+    /^millrace (map|queue|topic|stream)\b/.test(text) && !text.includes(" --region ");
+  const command = isRegional && region !== "us-east-1" ? `${text} --region ${region}` : text;
+  const [copied, setCopied] = useState("");
+  const copy = () => navigator.clipboard.writeText(command).then(() => setCopied(command));
+  return (
+    <span class="command">
+      <code>{command}</code>
+      {navigator.clipboard && (
+        <button class="link" onClick={copy}>
+          {copied === command ? "Copied" : "Copy"}
+        </button>
+      )}
+    </span>
+  );
+}
+
+export const Banner = ({
+  verdict,
+  children,
+}: {
+  verdict: Omit<Verdict, "Code">;
+  children?: Children;
+}) => (
+  <div class={`banner ${verdict.Severity}`}>
+    <Icon name={verdict.Severity} />
+    <div class="grow">
+      <strong>{verdict.Summary}</strong>
+      {verdict.Advice && <p>{verdict.Advice}</p>}
+      {verdict.Command && (
+        <p>
+          <Command text={verdict.Command} />
+        </p>
+      )}
+    </div>
+    {children}
+  </div>
+);
+
+export function Failure({ error, title = "That did not work" }: { error?: Error; title?: string }) {
+  if (!error) return null;
+  const Summary = isDenied(error) ? "Access denied" : title;
+  return (
+    <div role="alert">
+      <Banner verdict={{ Severity: "critical", Summary, Advice: error.message }} />
+    </div>
+  );
+}
+
+export function Loaded<T>({
+  from,
+  children,
+}: {
+  from: Polled<T>;
+  children: (data: T) => Children;
+}) {
+  return (
+    <>
+      <Failure
+        error={from.error}
+        title={from.data ? "This view is out of date" : "This view cannot be loaded"}
+      />
+      {from.data ? children(from.data) : !from.error && <p class="empty">Loading…</p>}
+    </>
+  );
+}
+
+export const Badge = ({ tone = "", children }: { tone?: string; children: Children }) => (
+  <span class={`badge ${tone}`}>{children}</span>
+);
+
+export const Status = ({ trouble }: { trouble?: Verdict }) => (
+  <span title={trouble?.Summary}>
+    <Badge tone={trouble?.Severity ?? "ok"}>{trouble ? words(trouble.Code) : "OK"}</Badge>
+  </span>
+);
+
+/** Named values, as a list or as large figures. Undefined ones are left out. */
+export const Facts = ({ of, large }: { of: Record<string, Children>; large?: boolean }) => (
+  <dl class={large ? "figures" : "facts"}>
+    {Object.entries(of).map(
+      ([name, value]) =>
+        value !== undefined && (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ),
+    )}
+  </dl>
+);
+
+/** Sets the parameter `q`, which `matchesSearch` reads. */
+export const Search = ({ label }: { label: string }) => (
+  <input
+    type="search"
+    aria-label={label}
+    placeholder={`${label}  ( / )`}
+    value={route().params.q ?? ""}
+    onInput={(event) => setParams({ q: event.currentTarget.value })}
+  />
+);
+
+export function matchesSearch() {
+  const wanted = route().params.q?.toLowerCase() ?? "";
+  return ({ Name }: { Name: string }) => Name.toLowerCase().includes(wanted);
+}
+
+export function Dialog(props: { title: string; onClose(): void; children: Children }) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => dialog.current!.showModal(), []);
+  return (
+    <dialog ref={dialog} aria-label={props.title} onClose={props.onClose}>
+      <header class="row">
+        <h2 class="grow">{props.title}</h2>
+        <button class="link" aria-label="Close" onClick={() => dialog.current!.close()}>
+          <Icon name="close" />
+        </button>
+      </header>
+      {props.children}
+    </dialog>
+  );
+}
