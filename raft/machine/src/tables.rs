@@ -39,12 +39,12 @@ pub(crate) const MOVES: u8 = 0x24;
 pub(crate) const ATTEMPTS: u8 = 0x25;
 
 /// Topic: subscriptions, by number.
-pub(crate) const SUBSCRIPTIONS: u8 = 0x30;
+pub const SUBSCRIPTIONS: u8 = 0x30;
 /// Topic: the progress of lagging subscribers, by subscription number.
 pub(crate) const SUBSCRIBERS_BEHIND: u8 = 0x31;
 
 /// Items, by number.
-pub(crate) const ITEMS: u8 = 0x38;
+pub const ITEMS: u8 = 0x38;
 
 /// Shard: the summaries of sealed blocks, by number.
 pub const BLOCKS: u8 = 0x40;

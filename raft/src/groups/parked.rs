@@ -16,6 +16,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use bytes::Bytes;
 use parking_lot::{Mutex, RwLock};
 use tokio::sync::{Notify, mpsc, oneshot};
 
@@ -99,6 +100,14 @@ impl Groups {
     /// The last entry of a parked group; none if it was never used.
     pub fn last_parked(&self, id: GroupId) -> Option<LastEntry> {
         self.parked.place(id)?.last
+    }
+
+    /// Reads the values of one table from a parked group's checkpoint, without opening the group.
+    pub async fn parked_rows(&self, id: GroupId, table: u8) -> Option<Vec<Bytes>> {
+        match self.parked.place(id)?.last {
+            Some(_) => self.deps.checkpointer.peek(id, table).await,
+            None => Some(Vec::new()),
+        }
     }
 
     /// Notes that a parked group answered a query without being opened.

@@ -52,6 +52,11 @@ pub trait Store: Send + Sync {
     /// as it is.
     fn load(&self, group: GroupId) -> Result<Option<Checkpoint>, StoreError>;
 
+    /// Like [`Store::load`], but it changes nothing: a damaged checkpoint is only not returned.
+    fn peek(&self, group: GroupId) -> Option<Checkpoint> {
+        self.load(group).ok()?
+    }
+
     /// Applies a delta (first `clear`, then `deletes`, then `puts`) and replaces the header, in one
     /// atomic step that is durable when this returns. A delta without `clear` needs a checkpoint to
     /// build on: without one the answer is [`StoreError::NoBase`], and the caller writes the whole

@@ -1,5 +1,6 @@
 //! The parts of a node that services use.
 
+use std::any::Any;
 use std::sync::Arc;
 
 use node_journal::Journal;
@@ -60,6 +61,14 @@ impl Backend {
         for service in &services.all {
             service.sample(self, gauges).await;
         }
+    }
+
+    /// Reads the state of another service on this node. `None` while the node starts or stops.
+    pub fn with_service<S: Any, T>(&self, read: impl FnOnce(&S) -> T) -> Option<T> {
+        let services = self.destinations.services()?;
+        let mut all = services.all.iter();
+        all.find_map(|service| (&**service as &dyn Any).downcast_ref())
+            .map(read)
     }
 
     /// A client for commands that are not part of a request.

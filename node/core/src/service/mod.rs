@@ -59,7 +59,7 @@ pub use streaming::{Arrival, StreamingService};
 pub type Responding<'a> = BoxFuture<'a, Response<Body>>;
 
 /// One AWS service on one node. A service that only has operations overrides no method.
-pub trait Service: Dispatch + Send + Sync {
+pub trait Service: std::any::Any + Dispatch + Send + Sync {
     /// The names of the data-plane operations, busiest first. The journal records calls to all
     /// other operations, except reads such as `Get…` and `List…`.
     fn data_operations(&self) -> &'static [&'static str] {

@@ -128,6 +128,15 @@ impl Ready {
         chosen.collect()
     }
 
+    /// The number of a tenant's messages.
+    pub(super) fn count_of(&self, name: &str) -> usize {
+        let tenant = self
+            .tenants
+            .as_ref()
+            .and_then(|tenants| tenants.by_name.get(name));
+        tenant.map_or(0, |tenant| tenant.ready.len() + tenant.in_flight + tenant.delayed)
+    }
+
     /// The noisy tenants and their messages. `None` if no message has had a group.
     pub(super) fn noisy(&self, in_flight: usize) -> Option<(Vec<String>, MessageCounts)> {
         let tenants = self.tenants.as_ref()?;

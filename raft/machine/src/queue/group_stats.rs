@@ -22,6 +22,14 @@ pub struct GroupStats {
 }
 
 impl Queue {
+    /// The number of messages in one group of a standard queue.
+    pub fn tenant_count(&self, group: &str) -> Option<u64> {
+        match &self.backlog.order {
+            DeliveryOrder::Standard(ready) => Some(ready.count_of(group) as u64),
+            DeliveryOrder::Fifo(_) => None,
+        }
+    }
+
     /// The statistics at `now`. `None` for a standard queue whose messages have no groups.
     pub fn group_stats(&self, now: Millis) -> Option<GroupStats> {
         let (now, mut stats) = (self.clock.clamp(now), GroupStats::default());

@@ -114,6 +114,14 @@ impl Log {
         places.filter_map(|place| self.at(place))
     }
 
+    /// The number of messages after a sequence.
+    pub(super) fn count_after(&self, sequence: u64) -> u64 {
+        let places = self.messages.numbers();
+        places
+            .end
+            .saturating_sub(places.start.max(self.gaps.place(sequence + 1)))
+    }
+
     fn at(&self, place: u64) -> Option<(u64, &Payload)> {
         Some((self.gaps.sequence(place), self.messages.get(place)?))
     }

@@ -167,6 +167,21 @@ impl Topic {
         Undelivered(messages.collect())
     }
 
+    /// The sequences of the messages that were published at a time or later.
+    pub fn sequences_since(&self, time: Millis) -> std::ops::Range<u64> {
+        self.log.since(time)..self.log.next()
+    }
+
+    /// The number of messages that still have to be filtered and delivered for a subscription.
+    pub fn backlog_of(&self, subscription: &Subscription) -> u64 {
+        let done = self
+            .behind()
+            .get(&subscription.number)
+            .copied()
+            .unwrap_or(self.done());
+        self.log.count_after(done.max(subscription.after))
+    }
+
     /// Rises whenever a subscription comes, goes or changes. It begins anew with each replica.
     pub fn subscriptions_version(&self) -> u64 {
         self.subscriptions.version

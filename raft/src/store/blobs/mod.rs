@@ -142,6 +142,16 @@ impl BlobStore {
         Ok(None)
     }
 
+    /// The values of one table's rows. See [`Store::peek`].
+    pub(super) fn peek(&self, group: GroupId, table: u8) -> Option<Vec<Bytes>> {
+        let rows = self.rows.peek(group)?.rows.into_iter();
+        Some(
+            rows.filter(|(key, _)| key.first() == Some(&table))
+                .map(|(_, value)| value)
+                .collect(),
+        )
+    }
+
     /// Confirms the loaded checkpoint, and removes the files of earlier ones. Files of a damaged
     /// checkpoint stay with it.
     ///

@@ -26,6 +26,7 @@ pub(super) type Answer<T> = oneshot::Sender<Result<T, StoreError>>;
 
 pub(super) enum Task {
     Load(MachineKind, Answer<Option<(Bytes, Machine)>>),
+    Peek(u8, Answer<Option<Vec<Bytes>>>),
     Write(Bytes, Delta, Answer<Vec<(u64, Stored)>>),
     Stage(Delta, Answer<()>),
     Commit(Bytes, MachineKind, Answer<Machine>),

@@ -98,6 +98,11 @@ impl Checkpointer {
         self.ask(group, |answer| Task::Load(kind, answer)).await
     }
 
+    /// The values of one table's rows in a group's checkpoint.
+    pub(crate) async fn peek(&self, group: GroupId, table: u8) -> Option<Vec<Bytes>> {
+        self.ask(group, |answer| Task::Peek(table, answer)).await.ok()?
+    }
+
     /// See [`BlobStore::write`]. Rows are encoded on the worker.
     pub async fn write(
         &self,
@@ -210,6 +215,7 @@ impl Worker {
         let (store, since) = (&*self.store, Instant::now());
         match task {
             Task::Load(kind, answer) => reply(answer, || store.load_machine(group, kind)),
+            Task::Peek(table, answer) => reply(answer, || Ok(store.peek(group, table))),
             Task::Write(header, delta, answer) => {
                 let caller = Caller {
                     answer,

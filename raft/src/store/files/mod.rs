@@ -212,6 +212,10 @@ impl Store for FileStore {
         self.load_newest(group)
     }
 
+    fn peek(&self, group: GroupId) -> Option<Checkpoint> {
+        self.peek_newest(group)
+    }
+
     fn write(&self, group: GroupId, header: Bytes, delta: Delta) -> Result<(), StoreError> {
         let begun = self.begin(group, header, delta)?;
         let mut failed = self.finish(vec![(group, begun)]);

@@ -47,6 +47,14 @@ impl FileStore {
         Ok(None)
     }
 
+    pub(super) fn peek_newest(&self, group: GroupId) -> Option<Checkpoint> {
+        let (state, mut rows) = (self.state.lock(), Rows::new());
+        let generation = state.groups.all.get(&group)?.newest()?;
+        let open = self.place.read(group, generation, Some(&mut rows)).ok()?;
+        let (header, rows) = (open.commit.header.clone(), rows.into_iter().collect());
+        Some(Checkpoint { header, rows })
+    }
+
     /// Hands a write to the operating system. `finish` makes it durable.
     pub(super) fn begin(
         &self,

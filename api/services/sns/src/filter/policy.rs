@@ -75,6 +75,26 @@ impl FilterPolicy {
         self.scope
     }
 
+    /// The keys that a message fails, in the alternative of the policy that has the fewest.
+    /// `matches` tests the message against a policy of one key.
+    pub fn failed_keys(&self, matches: impl Fn(&FilterPolicy) -> bool) -> Vec<&str> {
+        let mut failed: BTreeSet<&Arc<Condition>> = self.branches.iter().flatten().collect();
+        failed.retain(|&condition| {
+            let branches = BTreeSet::from([vec![condition.clone()]]);
+            !matches(&FilterPolicy {
+                scope: self.scope,
+                branches,
+            })
+        });
+        let keys = self.branches.iter().map(|branch| {
+            let failed = branch.iter().filter(|condition| failed.contains(condition));
+            failed
+                .map(|condition| condition.path.as_str())
+                .collect::<Vec<_>>()
+        });
+        keys.min_by_key(Vec::len).unwrap_or_default()
+    }
+
     /// The branches, of which one must match: one if the policy has neither `$or` nor keys that may
     /// be absent or have a value.
     pub(super) fn branches(&self) -> &BTreeSet<Branch> {
