@@ -28,5 +28,5 @@ pub fn run(
     env: Env,
     stop: CancellationToken,
 ) -> BoxFuture<'static, anyhow::Result<()>> {
-    node_cluster::run(config, Arc::new(services), env, stop)
+    node_cluster::run(config, Arc::new(services), env, node_cluster::Handle::new(stop))
 }

@@ -135,7 +135,14 @@ async fn execute(
             }
             let (mut config, mut services) = server.resolve(wrong)?;
             services.firehose.formats = formats;
-            config.limits.fit_descriptors(descriptors);
+            if config.limits.fit_descriptors(descriptors) {
+                tracing::info!(
+                    connections = config.limits.connections,
+                    descriptors,
+                    "the open file limit allows fewer connections than --max-connections; raise it \
+                     with ulimit -Hn or systemd's LimitNOFILE"
+                );
+            }
             if let Some(machine) = config.zone_from_kubernetes_node.take() {
                 config.zone =
                     node_cli::find_zone(&env, &machine, &config.data_dir, config.zone).await;

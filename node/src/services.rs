@@ -22,7 +22,7 @@ type Entry = (
 /// Workers start in this order, and metrics are shown in it.
 #[rustfmt::skip]
 static SERVICES: &[Entry] = &[
-    (node_sqs::METRICS, |_, _| Box::new(node_sqs::Sqs::default())),
+    (node_sqs::METRICS, |_, config| Box::new(node_sqs::Sqs::new(config.sqs))),
     (node_sns::METRICS, |backend, config| Box::new(node_sns::Sns::new(backend, &config.sns))),
     (node_kinesis::METRICS, |_, config| Box::new(node_kinesis::Kinesis::new(config.kinesis))),
     (node_firehose::METRICS, |backend, config| {
@@ -62,6 +62,8 @@ pub static ALL: LazyLock<Vec<&Declaration>> = LazyLock::new(|| {
 pub struct ServicesConfig {
     /// Topic delivery settings.
     pub sns: SnsConfig,
+    /// Queue settings.
+    pub sqs: node_sqs::SqsConfig,
     /// Shard throughput settings.
     pub kinesis: KinesisConfig,
     /// The limits on metrics.

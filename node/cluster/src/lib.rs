@@ -10,4 +10,4 @@ pub mod metrics;
 mod placement;
 mod workers;
 
-pub use lifecycle::{open_store, run};
+pub use lifecycle::{Handle, open_store, run};

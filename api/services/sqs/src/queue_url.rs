@@ -3,7 +3,7 @@
 //!
 //! The endpoint is the one that the client used, so the client can reach it. In requests only the
 //! path matters: clients may keep URLs after the cluster moves, or send only the path. A bare queue
-//! name means the caller's own queue, as on AWS.
+//! name means the caller's own queue, as on AWS. So does ElasticMQ's `/queue/<queue>`.
 
 use api_wire::arn::Arn;
 use api_wire::endpoint::{Endpoint, REGION_MARK};
@@ -56,7 +56,7 @@ impl QueueRef {
         let end = url.find(['?', '#']).unwrap_or(url.len());
         let mut parts = url[..end].trim_end_matches('/').rsplit('/');
         let name = parts.next().unwrap_or("");
-        let Some(account) = parts.next() else {
+        let Some(account) = parts.next().filter(|part| *part != REGION_MARK) else {
             let name = QueueName::parse(name).ok_or_else(|| errors::invalid_address(url))?;
             return Ok(QueueRef::of(caller, name));
         };

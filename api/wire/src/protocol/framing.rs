@@ -130,6 +130,7 @@ impl Framing {
         };
         let mut response = self.respond(status(number), body, request_id);
         response.extensions_mut().insert(spec);
+        response.extensions_mut().insert((self.service, error.clone()));
         let headers = response.headers_mut();
         if self.codec.has_json_status() && self.service.query_compatible {
             let legacy = format!("{};{}", spec.query_code, spec.fault.as_str());

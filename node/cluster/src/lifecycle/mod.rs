@@ -28,11 +28,13 @@ use crate::cluster::shutdown;
 
 mod background;
 mod core;
+mod handle;
 mod join;
 mod tasks;
 
 pub use self::core::open_store;
 use self::core::{Core, Ports};
+pub use handle::Handle;
 use join::Member;
 use tasks::Tasks;
 
@@ -43,7 +45,7 @@ const END_MAX: Duration = Duration::from_secs(10);
 /// How long a stopping node waits for its last events to be written.
 const JOURNAL_CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Runs a node until `stop`, then transfers its leaderships and returns.
+/// Runs a node until its handle stops it, then transfers its leaderships and returns.
 ///
 /// # Errors
 /// If the node cannot start, its cluster rejects it, or its disk fails. It must not continue then.
@@ -54,7 +56,7 @@ pub fn run(
     config: Config,
     registry: Arc<dyn Registry>,
     mut env: Env,
-    stop: CancellationToken,
+    handle: Handle,
 ) -> BoxFuture<'static, anyhow::Result<()>> {
     Box::pin(async move {
         if let Some(keys) = &config.master_keys {
@@ -62,7 +64,7 @@ pub fn run(
             env.cipher = Identity::unlock(&env, &config.data_dir, keys)?;
         }
         let journal = start_journal(&config, &env);
-        let outcome = lives(config, registry, env, &journal, stop).await;
+        let outcome = lives(config, registry, env, &journal, &handle).await;
         journal.close(JOURNAL_CLOSE_TIMEOUT).await;
         outcome
     })
@@ -85,19 +87,11 @@ async fn lives(
     registry: Arc<dyn Registry>,
     env: Env,
     journal: &Journal,
-    stop: CancellationToken,
+    handle: &Handle,
 ) -> anyhow::Result<()> {
     let mut last_end: Option<Instant> = None;
     loop {
-        match live(
-            config.clone(),
-            registry.clone(),
-            env.clone(),
-            journal,
-            stop.clone(),
-        )
-        .await
-        {
+        match live(config.clone(), registry.clone(), env.clone(), journal, handle).await {
             // The previous incarnation's connections have not closed yet.
             Err(error)
                 if is_in_use(&error) && last_end.is_some_and(|end| end.elapsed() < END_MAX) =>
@@ -125,7 +119,7 @@ async fn live(
     registry: Arc<dyn Registry>,
     env: Env,
     journal: &Journal,
-    stop: CancellationToken,
+    handle: &Handle,
 ) -> anyhow::Result<()> {
     let core = Core::open(config, registry, env, journal)?;
     let Ports { api, peers, admin } = core.bind().await?;
@@ -141,7 +135,7 @@ async fn live(
     let member = tokio::select! {
         // A stop that was already requested takes priority.
         biased;
-        () = stop.cancelled() => return Ok(()),
+        () = handle.stop.cancelled() => return Ok(()),
         member = core.join() => member?,
         () = not_ready::reject(&core.env, &core.registry, &api, &core.config.http.origins) => {
             anyhow::bail!("the API listener stopped unexpectedly")
@@ -149,7 +143,7 @@ async fn live(
     };
     admin.set_joined(member.catalog.clone(), member.services.clone());
     member.start(&mut tasks);
-    let drain = member.serve(&mut tasks, api);
+    let drain = member.serve(&mut tasks, api, handle);
     let outcome = tokio::select! {
         // A fault ends the node even while it is being asked to stop.
         biased;
@@ -158,7 +152,8 @@ async fn live(
         superseded = follow_catalog(&member.catalog, &core.identity) => {
             superseded.and_then(|epoch| Err(Superseded(epoch).into()))
         }
-        () = stop.cancelled() => {
+        () = handle.abort.cancelled() => Ok(()),
+        () = handle.stop.cancelled() => {
             core.readiness.lost();
             shutdown::hand_over(&core.groups, &core.peers).await;
             drain.cancel();
@@ -184,7 +179,7 @@ async fn live(
 
 impl Member {
     /// Serves clients until the returned token is cancelled, then finishes in-flight requests.
-    fn serve(&self, tasks: &mut Tasks, port: http::Port) -> CancellationToken {
+    fn serve(&self, tasks: &mut Tasks, port: http::Port, handle: &Handle) -> CancellationToken {
         let core = &self.core;
         let readiness = core.readiness.clone();
         let frontend = http::Frontend::new(
@@ -199,6 +194,8 @@ impl Member {
             drain: drain.clone(),
             end: tasks.end.clone(),
         };
+        let frontend = Arc::new(frontend);
+        *handle.frontend.lock() = (Arc::downgrade(&frontend), tasks.end.clone());
         tasks.spawn_safe(frontend.run(port, stop));
         drain
     }

@@ -63,7 +63,8 @@ impl RootKeys {
         self.0.read().1
     }
 
-    pub(crate) fn credentials(&self, access_key_id: &str, region: &str) -> Option<Credentials> {
+    /// The credentials of one of these keys.
+    pub fn credentials(&self, access_key_id: &str, region: &str) -> Option<Credentials> {
         Some(Credentials {
             secret: self.0.read().0.get(access_key_id)?.clone(),
             identity: Arc::new(Identity::new(root(&AccountId::default_account(), region))),

@@ -238,20 +238,14 @@ pub struct Limits {
 const DESCRIPTORS_RESERVED: usize = 512;
 
 impl Limits {
-    /// Lowers the connection limit to fit the available file descriptors.
-    pub fn fit_descriptors(&mut self, descriptors: usize) {
+    /// Lowers the connection limit to fit the available file descriptors. Returns whether it did.
+    pub fn fit_descriptors(&mut self, descriptors: usize) -> bool {
         let left = descriptors
             .saturating_sub(DESCRIPTORS_RESERVED)
             .max(descriptors / 2);
-        if left < self.connections {
-            tracing::info!(
-                connections = left,
-                descriptors,
-                "the open file limit allows fewer connections than --max-connections; raise it \
-                 with ulimit -Hn or systemd's LimitNOFILE"
-            );
-            self.connections = left;
-        }
+        let is_lower = left < self.connections;
+        self.connections = self.connections.min(left);
+        is_lower
     }
 }
 

@@ -31,7 +31,8 @@ pub async fn reject(env: &Env, registry: &Arc<dyn Registry>, port: &Port, origin
     serve(port, stop, service).await;
 }
 
-fn answer(
+/// Rejects one request.
+pub fn answer(
     env: &Env,
     registry: &dyn Registry,
     origins: &Origins,

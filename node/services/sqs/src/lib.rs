@@ -38,9 +38,27 @@ use workers::partition_scaling::GrowingQueues;
 /// The SQS service.
 #[derive(Default)]
 pub struct Sqs {
+    config: SqsConfig,
     /// Number of times this node has added partitions to a queue.
     grown: Arc<AtomicU64>,
     sampler: tokio::sync::Mutex<gauges::Sampler>,
+}
+
+/// The settings of SQS.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct SqsConfig {
+    /// Whether to skip AWS's 60-second waits after DeleteQueue and PurgeQueue.
+    pub skips_cooldowns: bool,
+}
+
+impl Sqs {
+    /// Creates the service.
+    pub fn new(config: SqsConfig) -> Sqs {
+        Sqs {
+            config,
+            ..Sqs::default()
+        }
+    }
 }
 
 impl Service for Sqs {

@@ -121,6 +121,7 @@ fn services(given: &Server, wrong: &mut ConfigErrors) -> ServicesConfig {
         firehose: given.firehose.resolve(&sns),
         lambda: given.lambda.resolve(&sns),
         sns,
+        sqs: node_sqs::SqsConfig::default(),
         kinesis: kinesis(given, wrong),
         sts: sts(given, wrong),
         s3: given.s3.checked(wrong),

@@ -166,7 +166,12 @@ impl Catalog {
 
     /// Whether a deleted resource's name cannot be reused yet.
     pub fn keeps_name(&self, key: &ResourceKey) -> bool {
-        self.resources.deleted_names.contains(key) || self.cluster.closings.holds(key)
+        self.resources.deleted_names.contains(key) || self.is_closing(key)
+    }
+
+    /// Whether the groups of a deleted resource with this name may still act.
+    pub fn is_closing(&self, key: &ResourceKey) -> bool {
+        self.cluster.closings.holds(key)
     }
 
     /// Deleted groups that `node` has not reported to have closed, by number.

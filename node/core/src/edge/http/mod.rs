@@ -27,6 +27,7 @@ mod body;
 pub(crate) mod cors;
 pub(crate) mod early;
 mod port;
+pub mod relay;
 mod reply;
 mod serve;
 
@@ -80,8 +81,8 @@ impl Frontend {
     /// [`Stop::end`].
     ///
     /// The future is boxed so that the path of a request is compiled in this crate.
-    pub fn run(self, port: Port, stop: Stop) -> BoxFuture<'static, ()> {
-        Box::pin(Arc::new(self).serve(port, stop))
+    pub fn run(self: Arc<Self>, port: Port, stop: Stop) -> BoxFuture<'static, ()> {
+        Box::pin(self.serve(port, stop))
     }
 
     async fn serve(self: Arc<Self>, port: Port, stop: Stop) {
@@ -123,6 +124,11 @@ impl Frontend {
             begun.elapsed(),
             answered.waited,
         );
+        if failure.is_some() {
+            response
+                .extensions_mut()
+                .insert(relay::FailedOperation(answered.operation));
+        }
         cors::share(&mut response, &head, &self.origins);
         response
     }

@@ -36,8 +36,12 @@ pub(super) async fn create_queue(
         tags: input.tags.clone(),
         partitions,
         replicas: context.backend.partitions.replicas,
+        skips_cooldown: context.service.config.skips_cooldowns,
         ..CreateResource::default()
     };
+    if command.skips_cooldown {
+        until_closed(context, &key_of(&queue)).await?;
+    }
     match context.catalog_answer(CatalogOp::CreateResource(command)).await? {
         CatalogAnswer::Rejected(rejection) => Err(rejections::of_attributes(
             &rejection,
@@ -52,6 +56,20 @@ pub(super) async fn create_queue(
         }),
         other => Err(unexpected_reply(&other)),
     }
+}
+
+/// Waits until the replicas of a deleted queue with this name can no longer act.
+async fn until_closed(context: &Context<'_>, key: &ResourceKey) -> Result<()> {
+    let until = tokio::time::Instant::now() + context.backend.limits.timeout;
+    context.catch_up().await?;
+    let is_closed = context
+        .backend
+        .catalog
+        .comes_true(until, |c| !c.is_closing(key))
+        .await;
+    is_closed
+        .then_some(())
+        .ok_or_else(api_wire::error::service_unavailable)
 }
 
 /// The number of partitions for a new queue.
@@ -83,7 +101,8 @@ pub(super) async fn purge_queue(context: &Context<'_>, input: purge_queue::Input
     // The first partition decides whether the purge is allowed. A retry gets the same decision and
     // continues with the other partitions.
     for (number, partition) in queue.partitions.iter().enumerate() {
-        if purge_partition(context, partition, number > 0).await? == Outcome::PurgeInProgress {
+        let forced = number > 0 || context.service.config.skips_cooldowns;
+        if purge_partition(context, partition, forced).await? == Outcome::PurgeInProgress {
             return Err(errors::purge_queue_in_progress(input.queue.name.as_str()));
         }
     }

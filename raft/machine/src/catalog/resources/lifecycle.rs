@@ -32,7 +32,8 @@ impl Resources {
             !planted(Bug::PoisonPanics) || key.name != POISON_QUEUE,
             "a poisoned queue was created"
         );
-        let is_resting = self.deleted_names.contains(&key);
+        let skips_cooldown = command.skips_cooldown && cluster.level >= Level::FOURTEEN;
+        let is_resting = !skips_cooldown && self.deleted_names.contains(&key);
         let earliest_birth = self.deleted_names.earliest_birth(&key);
         let (records, rules) = self.with_rules(&key);
         if let Some(existing) = records.get(&key) {

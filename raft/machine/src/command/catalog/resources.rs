@@ -37,6 +37,9 @@ pub struct CreateResource {
     /// The account's limits, by the number of their [`Quota`](super::Quota). From level 9 on.
     #[prost(btree_map = "int32, uint64", tag = "9")]
     pub quotas: BTreeMap<i32, u64>,
+    /// Whether a deleted name is free as soon as its groups have closed. From level 14 on.
+    #[prost(bool, tag = "10")]
+    pub skips_cooldown: bool,
 }
 
 /// Changes attributes. Replies `Resource` or a rejection.

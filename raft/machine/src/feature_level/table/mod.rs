@@ -153,7 +153,11 @@ const COMMANDS: &[Tags] = &[
     tags("command::catalog::NodeRecord", &[1..=7], &[]),
     tags("command::catalog::ResourceKey", &[1..=4], &[]),
     tags("command::catalog::OfType", &[1..=2], &[]),
-    tags("command::catalog::CreateResource", &[1..=8], &[(9, Level::NINE)]),
+    tags(
+        "command::catalog::CreateResource",
+        &[1..=8],
+        &[(9, Level::NINE), (10, Level::FOURTEEN)],
+    ),
     tags("command::catalog::SetAttributes", &[1..=3], &[]),
     tags("command::catalog::TagResource", &[1..=3], &[]),
     tags("command::catalog::UntagResource", &[1..=2], &[]),

@@ -217,6 +217,7 @@ fn create(line: &Line) -> CatalogOp {
             .into_iter()
             .collect(),
         stream: None,
+        skips_cooldown: line.words().contains(&"no-cooldown"),
     })
 }
 

@@ -1,0 +1,60 @@
+//! A port that outlives the nodes behind it. `millrace dev` restarts nodes inside its process, and
+//! its clients keep their connections.
+
+use std::sync::Arc;
+
+use api_wire::error;
+use api_wire::protocol::Body;
+use futures::StreamExt;
+use futures::future::BoxFuture;
+use http::Response;
+use hyper::body::Incoming;
+use tokio_util::sync::CancellationToken;
+
+use super::{Frontend, Port, Stop};
+use crate::service::{Backend, Responding, random_id};
+
+/// A request whose body has not been read.
+pub type Request = http::Request<Incoming>;
+
+/// The name of the operation, as an extension of an error response.
+#[derive(Clone, Copy)]
+pub struct FailedOperation(pub &'static str);
+
+/// Like [`super::serve`], but compiled in this crate.
+pub fn serve(
+    port: Port,
+    stop: Stop,
+    answer: Arc<dyn Fn(Request) -> Responding<'static> + Send + Sync>,
+) -> BoxFuture<'static, ()> {
+    let service = move || {
+        let answer = answer.clone();
+        move |request| answer(request)
+    };
+    Box::pin(async move { super::serve(&port, stop, service).await })
+}
+
+impl Frontend {
+    /// The node's backend, once the node serves operations.
+    pub fn serving(&self) -> Option<&Backend> {
+        (self.may_serve)().then(|| self.services.backend())
+    }
+
+    /// Answers a request from another port. At `end`, waiting calls fail and event streams end.
+    pub fn relay(self: Arc<Self>, request: Request, end: CancellationToken) -> Responding<'static> {
+        Box::pin(async move {
+            let (head, body) = request.into_parts();
+            let framing = self.registry.framing_of(&head);
+            let answer = self.answer(Request::from_parts(head, body));
+            let response: Response<Body> =
+                end.run_until_cancelled(answer).await.unwrap_or_else(|| {
+                    let request_id = random_id(&self.services.backend().env).to_string();
+                    framing.fail(&error::service_unavailable(), &request_id)
+                });
+            response.map(|body| match body {
+                Body::Events(all) => Body::Events(Box::pin(all.take_until(end.cancelled_owned()))),
+                other => other,
+            })
+        })
+    }
+}
