@@ -1,11 +1,15 @@
 //! The admin calls and the web console. The README has the map and the invariants.
 
 use api_wire::error::{self, ApiError};
+use futures::future::BoxFuture;
 use http::request::Parts;
 use node_core::service::{Backend, Responding, Service};
+use raft::peers::pb::ServiceMessage;
+use raft::types::GroupId;
 
 mod console;
 mod cross_site;
+mod nodes;
 mod permissions;
 mod resources;
 mod session;
@@ -81,6 +85,14 @@ impl Service for Admin {
             "SummarizeDeadLetters",
             "TestFilters",
         ]
+    }
+
+    fn answer_node(
+        &self,
+        _: GroupId,
+        asked: ServiceMessage,
+    ) -> BoxFuture<'_, Option<ServiceMessage>> {
+        Box::pin(nodes::answer(self, asked))
     }
 
     fn route<'a>(&'a self, backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {
