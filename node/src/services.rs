@@ -22,7 +22,7 @@ type Entry = (
 /// Workers start in this order, and metrics are shown in it.
 #[rustfmt::skip]
 static SERVICES: &[Entry] = &[
-    (node_sqs::METRICS, |_, config| Box::new(node_sqs::Sqs::new(config.sqs))),
+    (node_sqs::METRICS, |backend, config| Box::new(node_sqs::Sqs::new(backend, config.sqs))),
     (node_sns::METRICS, |backend, config| Box::new(node_sns::Sns::new(backend, &config.sns))),
     (node_kinesis::METRICS, |_, config| Box::new(node_kinesis::Kinesis::new(config.kinesis))),
     (node_firehose::METRICS, |backend, config| {

@@ -14,6 +14,7 @@ use prost::Message;
 use super::types::{Payload, TypeConfig};
 use crate::feature_level::Level;
 use crate::machine::ParkedMessages;
+use crate::machine::queue::GroupLock;
 use crate::types::NodeId;
 
 /// A log entry of any group.
@@ -116,6 +117,9 @@ struct LogIdRecord {
     /// A summary of the parked group's messages.
     #[prost(message, optional, tag = "4")]
     kept: Option<ParkedMessages>,
+    /// The oldest locks of a parked FIFO partition.
+    #[prost(message, repeated, tag = "5")]
+    locks: Vec<GroupLock>,
 }
 
 #[derive(Clone, PartialEq, Message)]
@@ -198,10 +202,11 @@ pub fn encode_log_id(log_id: &LogId) -> Bytes {
 }
 
 /// Encodes the last log id of a parked group, with its summary.
-pub(super) fn encode_parked(log_id: &LogId, kept: ParkedMessages) -> Bytes {
+pub(super) fn encode_parked(log_id: &LogId, kept: ParkedMessages, locks: Vec<GroupLock>) -> Bytes {
     let record = LogIdRecord {
         parked: true,
         kept: (kept.count > 0).then_some(kept),
+        locks,
         ..log_id_record(log_id)
     };
     record.encode_to_vec().into()
@@ -213,6 +218,7 @@ fn log_id_record(log_id: &LogId) -> LogIdRecord {
         index: log_id.index(),
         parked: false,
         kept: None,
+        locks: Vec::new(),
     }
 }
 
@@ -221,6 +227,11 @@ pub(super) fn decode_parked(bytes: Bytes) -> Option<(LogId, ParkedMessages)> {
     let record = LogIdRecord::decode(bytes).ok()?;
     let log_id = LogId::new_term_index(record.term, record.index);
     record.parked.then(|| (log_id, record.kept.unwrap_or_default()))
+}
+
+/// Decodes the locks that [`encode_parked`] was given.
+pub(crate) fn decode_locks(bytes: Bytes) -> Vec<GroupLock> {
+    LogIdRecord::decode(bytes).unwrap_or_default().locks
 }
 
 /// Decodes a log id.

@@ -6,9 +6,16 @@ use std::time::Duration;
 use super::Group;
 use super::entry::{decode_parked, encode_parked};
 use super::types::log_id;
-use crate::machine::ParkedMessages;
+use crate::feature_level::Level;
+use crate::machine::queue::GroupLock;
+use crate::machine::{Machine, ParkedMessages};
 use crate::types::LogIndex;
 use crate::wal::{GroupLog, WalError};
+
+/// The locks that the log keeps for a parked FIFO partition. Each takes under 200 bytes.
+const PARKED_LOCKS_MAX: usize = 5;
+/// A search for locks examines this many timers at either end.
+const TIMERS_MAX: usize = 1_000;
 
 /// The last entry of a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,6 +75,23 @@ impl Group {
         })
     }
 
+    /// The oldest locks of a FIFO partition. Their message ids are empty only if a read fails.
+    pub async fn group_locks(&self, max: usize) -> Vec<GroupLock> {
+        let found = self.replica.read(|machine| {
+            let queue = machine.as_queue()?;
+            let locks = queue.group_locks(self.time(machine), TIMERS_MAX, max);
+            Some((queue.peek(locks.iter().map(|lock| lock.sequence)), locks))
+        });
+        let Some((unread, mut locks)) = found else {
+            return Vec::new();
+        };
+        let messages = self.read_payloads(unread).await.unwrap_or_default();
+        for (lock, message) in locks.iter_mut().zip(messages) {
+            lock.message_id = message.message_id;
+        }
+        locks
+    }
+
     /// Notes that a client uses the group, here or at its leader.
     pub fn note_use(&self) {
         let now = self.deps.env.uptime.uptime().as_millis() as u64;
@@ -97,6 +121,10 @@ impl Group {
         last: LastEntry,
         messages: ParkedMessages,
     ) -> Result<bool, WalError> {
+        let locks = match self.replica.read(Machine::level) >= Level::FOURTEEN {
+            true => self.group_locks(PARKED_LOCKS_MAX).await,
+            false => Vec::new(),
+        };
         self.shutdown().await;
         let applied = self.replica.view(|state| state.applied);
         let is_last = |index: LogIndex| index.0 == last.index;
@@ -110,7 +138,7 @@ impl Group {
         }
         self.drop_state();
         self.log
-            .purge(LogIndex(last.index), encode_parked(&last, messages))?;
+            .purge(LogIndex(last.index), encode_parked(&last, messages, locks))?;
         Ok(true)
     }
 }

@@ -21,8 +21,10 @@ use parking_lot::{Mutex, RwLock};
 use tokio::sync::{Notify, mpsc, oneshot};
 
 use super::{Groups, StartError};
+use crate::group::entry::decode_locks;
 use crate::group::{Group, LastEntry, last_parked};
 use crate::machine::ParkedMessages;
+use crate::machine::queue::GroupLock;
 use crate::types::{GroupId, Millis};
 
 /// A request to the task that opens and closes replicas.
@@ -78,6 +80,16 @@ impl Groups {
     pub fn parked_messages(&self, id: GroupId) -> Option<ParkedMessages> {
         let now = self.deps.env.clock.now();
         self.parked.place(id).map(|place| place.messages.at(now))
+    }
+
+    /// The oldest locks that a parked FIFO partition had when it was parked.
+    pub fn parked_locks(&self, id: GroupId) -> Vec<GroupLock> {
+        let place = self.parked.place(id).filter(|place| place.messages.in_flight > 0);
+        let log = place.map(|_| self.deps.wal.group(id));
+        let mark = log
+            .filter(|log| log.range().is_empty())
+            .and_then(|log| log.purged());
+        mark.map(|(_, mark)| decode_locks(mark)).unwrap_or_default()
     }
 
     /// Whether a delay or a visibility timeout of a parked group has ended. None if it has one and

@@ -21,6 +21,7 @@ use raft::command::catalog::{QuotaExceeded, ResourceKey, ResourceType};
 use raft::machine::Machine;
 
 pub mod accept;
+pub mod consumers;
 mod gauges;
 pub mod meters;
 mod metrics;
@@ -29,6 +30,7 @@ mod permissions;
 pub mod view;
 mod workers;
 
+use consumers::Consumers;
 pub use metrics::METRICS;
 use view::{Queue, QueueViewExt, configure_if_newer};
 use workers::courier::Courier;
@@ -36,9 +38,10 @@ use workers::move_tasks::MoveTaskRunner;
 use workers::partition_scaling::GrowingQueues;
 
 /// The SQS service.
-#[derive(Default)]
 pub struct Sqs {
     config: SqsConfig,
+    /// Who receives from queues through this node.
+    pub consumers: Consumers,
     /// Number of times this node has added partitions to a queue.
     grown: Arc<AtomicU64>,
     sampler: tokio::sync::Mutex<gauges::Sampler>,
@@ -53,10 +56,12 @@ pub struct SqsConfig {
 
 impl Sqs {
     /// Creates the service.
-    pub fn new(config: SqsConfig) -> Sqs {
+    pub fn new(backend: &Backend, config: SqsConfig) -> Sqs {
         Sqs {
             config,
-            ..Sqs::default()
+            consumers: Consumers::new(backend.catalog.clone()),
+            grown: Arc::default(),
+            sampler: Default::default(),
         }
     }
 }

@@ -39,7 +39,7 @@ pub(super) struct MessageGroup {
 
 impl MessageGroup {
     /// Its messages in order.
-    pub(super) fn members(&self) -> impl Iterator<Item = u64> + Clone {
+    pub(super) fn members(&self) -> impl ExactSizeIterator<Item = u64> + Clone {
         self.members.iter().copied()
     }
 

@@ -36,7 +36,14 @@ pub(super) async fn delete_message(
         receipts: vec![receipt(&handle)],
     });
     let answer = ask_partition(context, partition, op, None).await?;
-    single(&answer, &handle, 0).inspect(|_| meters::deleted(&context.backend.meters, &queue, 1))
+    single(&answer, &handle, 0).inspect(|_| note_deleted(context, &queue, 1))
+}
+
+fn note_deleted(context: &Context<'_>, queue: &QueueView, messages: usize) {
+    meters::deleted(&context.backend.meters, queue, messages);
+    if messages > 0 {
+        context.service.consumers.note_delete(queue);
+    }
 }
 
 pub(super) async fn delete_message_batch(
@@ -185,7 +192,7 @@ pub(super) async fn batch<T>(
             QueueAnswer::Outcomes(answer) if answer.outcomes.len() == places.len() => {
                 if is_delete {
                     let done = answer.outcomes().filter(|outcome| *outcome == Outcome::Done);
-                    meters::deleted(&context.backend.meters, queue, done.count());
+                    note_deleted(context, queue, done.count());
                 }
                 let answered = places.into_iter().zip(answer.outcomes);
                 answered.for_each(|(place, outcome)| outcomes[place] = outcome);

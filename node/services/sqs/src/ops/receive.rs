@@ -46,6 +46,7 @@ pub(super) async fn receive_message(
         call: context.may_be_retry(),
         attempt: has_attempt,
     };
+    let receiving = context.service.consumers.receiving(&queue, &context.requester);
     let taken =
         receive_from_partitions::take(context, &input.queue, queue, command, wait, again).await?;
     match taken.answer {
@@ -53,6 +54,9 @@ pub(super) async fn receive_message(
             if deliveries.iter().any(|(_, message)| is_envelope(&message.body)) {
                 let opened = encryption::open(context, &taken.queue, &input, deliveries);
                 deliveries = Box::pin(opened).await?;
+            }
+            if deliveries.iter().any(|(_, message)| message.receive_count > 1) {
+                receiving.note_redelivery();
             }
             meters::received(&context.backend.meters, &taken.queue, deliveries.len());
             let deliveries = deliveries.into_iter();

@@ -116,7 +116,7 @@ impl Timers {
         &self,
         first: Bound<(Millis, u64)>,
         last: Bound<(Millis, u64)>,
-    ) -> impl Iterator<Item = (Millis, u64)> {
+    ) -> impl DoubleEndedIterator<Item = (Millis, u64)> {
         self.deadlines.range((first, last)).copied()
     }
 

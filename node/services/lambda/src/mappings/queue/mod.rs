@@ -64,6 +64,7 @@ pub(crate) async fn run(task: &Task, mapping: &Mapping) {
         mapping,
         function,
         source,
+        service: Requester::service("lambda.amazonaws.com", &mapping.function_arn),
         concurrency_max: settings.maximum_concurrency.unwrap_or(CONCURRENCY_MAX),
         filters: mapping.filters(),
         status: Reporter::default(),
@@ -81,6 +82,8 @@ struct Poller<'a> {
     mapping: &'a Mapping,
     function: FunctionName,
     source: Arn<'a>,
+    /// The consumer that a queue's diagnosis shows while the poller waits.
+    service: Requester,
     concurrency_max: u32,
     filters: Filters,
     status: Reporter,
@@ -108,10 +111,16 @@ impl<'a> Consumer for Poller<'a> {
     }
 
     async fn wait(&self) -> Result<(), String> {
-        while !has_message(&self.task.backend, &self.queue()?.partitions, LONG_POLL).await? {
+        let backend = &self.task.backend;
+        loop {
+            let queue = self.queue()?;
+            let _receiving = backend
+                .with_service(|sqs: &node_sqs::Sqs| sqs.consumers.receiving(&queue, &self.service));
+            if has_message(backend, &queue.partitions, LONG_POLL).await? {
+                return Ok(());
+            }
             self.status.lag(FAILED_BATCH, 0);
         }
-        Ok(())
     }
 
     async fn take(&self) -> Result<Option<Batch<'a>>, String> {
