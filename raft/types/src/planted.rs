@@ -118,6 +118,8 @@ pub enum Bug {
     PositionAhead,
     /// A mapping reads a child shard before its parents have ended.
     ChildFirst,
+    /// A selective redrive also takes a message that is already in the outbox.
+    RedriveRepeated,
 }
 
 /// See [`Bug::PoisonPanics`].
@@ -183,6 +185,7 @@ pub const BUGS: &[Bug] = &[
     Bug::FailedDeleted,
     Bug::PositionAhead,
     Bug::ChildFirst,
+    Bug::RedriveRepeated,
 ];
 
 #[cfg(feature = "planted-bugs")]

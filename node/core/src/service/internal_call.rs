@@ -9,9 +9,9 @@ use api_wire::error::{self, ApiError, ErrorSpec, Fault};
 use api_wire::protocol::{Body, Framing};
 use api_wire::types::{AccountId, Region};
 use bytes::Bytes;
-use http::Response;
 use http::header::{ACCEPT, CONTENT_TYPE};
 use http::request::Parts;
+use http::{Extensions, Response};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::Value;
 
@@ -61,9 +61,22 @@ impl Backend {
     /// # Errors
     /// The operation's errors.
     pub async fn call(&self, internal: InternalCall<'_>) -> Result<Bytes, CallError> {
+        self.call_with(internal, Extensions::new()).await
+    }
+
+    /// Like `call`, with values that no client can send. The handler finds them in the head.
+    ///
+    /// # Errors
+    /// The operation's errors.
+    pub async fn call_with(
+        &self,
+        internal: InternalCall<'_>,
+        extensions: Extensions,
+    ) -> Result<Bytes, CallError> {
         let services = self.destinations.services();
         let services = services.ok_or_else(error::service_unavailable)?;
-        let (head, body) = internal.input.encode()?;
+        let (mut head, body) = internal.input.encode()?;
+        head.extensions = extensions;
         let call = services.registry.recognise(&head, &body);
         let mut call = call.map_err(|rejected| rejected.error)?;
         // The operation itself rejects a malformed ARN.

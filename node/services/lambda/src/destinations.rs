@@ -8,7 +8,7 @@ use api_wire::arn::Arn;
 use api_wire::error::{self, ApiError, Fault};
 use api_wire::protocol::Body;
 use bytes::Bytes;
-use http::HeaderMap;
+use http::{Extensions, HeaderMap};
 use node_core::access::Requester;
 use node_core::service::destinations::{Transfer, TransferError};
 use node_core::service::{
@@ -36,6 +36,8 @@ pub(crate) struct Record<'a> {
     pub(crate) object_key: &'a str,
     /// The name, type and value of each message attribute. Only for queues and topics.
     pub(crate) attributes: &'a [(&'a str, &'a str, &'a str)],
+    /// The number of attempts and the cause, if it is a dead letter. Only for queues.
+    pub(crate) failure: Option<(u32, &'static str)>,
     /// The idempotency key.
     pub(crate) key: Option<[u8; 16]>,
 }
@@ -90,14 +92,13 @@ pub(crate) async fn send(
                 target: "AmazonSQS.SendMessage",
                 body: &body,
             };
-            backend
-                .call(InternalCall {
-                    who,
-                    resource,
-                    input,
-                    key,
-                })
-                .await?;
+            let call = InternalCall {
+                who,
+                resource,
+                input,
+                key,
+            };
+            backend.call_with(call, origin(backend, role, record)).await?;
         }
         "sns" => {
             let attributes = attribute_parameters(record);
@@ -134,6 +135,18 @@ pub(crate) async fn send(
         }
     }
     Ok(())
+}
+
+/// Passes a dead letter's origin to SQS.
+fn origin(backend: &Backend, role: Role<'_>, record: Record<'_>) -> Extensions {
+    let mut extensions = Extensions::new();
+    let origin = record.failure.and_then(|(attempts, cause)| {
+        node_sqs::origin::new(&backend.catalog, role.function_arn, attempts, cause)
+    });
+    if let Some(origin) = origin {
+        extensions.insert(origin);
+    }
+    extensions
 }
 
 /// A record's attributes as parameters of SNS's `Publish`.

@@ -238,6 +238,7 @@ impl Poller<'_> {
             let now_ms = self.task.backend.env.clock.now().0;
             let date = utc(now_ms).format("%Y/%m/%d/%Y-%m-%dT%H.%M.%S").to_string();
             let record = Record {
+                failure: ending.failure(),
                 body: &ending.record(&resolved.name, now_ms),
                 object_key: &format!("aws/lambda/async/{}/{date}-{request_id}", self.function.name),
                 ..Record::default()
@@ -251,6 +252,7 @@ impl Poller<'_> {
         self.count_dropped();
         if let Some(to) = &resolved.version.config.dead_letter_arn {
             let record = Record {
+                failure: ending.failure(),
                 body: &String::from_utf8_lossy(&ending.event.payload),
                 attributes: &[
                     ("RequestID", "String", request_id),
@@ -319,6 +321,16 @@ struct InvocationRecord {
 }
 
 impl Ending {
+    fn failure(&self) -> Option<(u32, &'static str)> {
+        let cause = match self.condition {
+            Condition::Success => return None,
+            Condition::RetriesExhausted => "retries exhausted",
+            Condition::EventAgeExceeded => "event too old",
+            Condition::ZeroReservedConcurrency => "reserved concurrency is zero",
+        };
+        Some((self.attempts, cause))
+    }
+
     fn record(&self, name: &FunctionName, now_ms: u64) -> String {
         let qualifier = name.qualifier.as_deref().unwrap_or("$LATEST");
         let record = InvocationRecord {

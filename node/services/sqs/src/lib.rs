@@ -26,6 +26,7 @@ mod gauges;
 pub mod meters;
 mod metrics;
 mod ops;
+pub mod origin;
 mod permissions;
 pub mod view;
 mod workers;
@@ -119,6 +120,7 @@ impl Service for Sqs {
 
     fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
         workers.add(Courier {
+            clock: backend.env.clock.clone(),
             internal: backend.internal(),
             groups: backend.groups.clone(),
         });

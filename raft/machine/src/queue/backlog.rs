@@ -205,7 +205,7 @@ impl Backlog {
     /// Moves a message to the outbox, for a move task or, with task 0, as a dead letter.
     pub(super) fn depart(&mut self, sequence: u64, target: GroupId, task: u64) {
         self.put(sequence, MessageState::Leaving);
-        self.outbox.begin(sequence, target, task);
+        self.outbox.begin(sequence, target, task, None);
     }
 
     /// Takes up to `max` messages of the last cut that have changed and still exist.

@@ -13,9 +13,13 @@ use crate::base::message_id::MessageId;
 use crate::base::row::LoadError;
 use crate::base::window::Remember;
 use crate::command::queue::{
-    Delivered, Outcome, Outcomes, QueueAnswer, QueueOp, Receipt, Received, Sent, SentEntry,
+    Delivered, Outcome, Outcomes, QueueAnswer, QueueOp, Receipt, Received, Selected, SelectedEntry,
+    Sent, SentEntry,
 };
 use crate::tables;
+
+/// The estimated memory of a [`SelectedEntry`]. It decides evictions, so all replicas must agree.
+const SELECTED_BYTES: usize = 96;
 
 /// An answer in the window.
 #[derive(Clone)]
@@ -26,6 +30,8 @@ pub(super) enum CachedReply {
     Sent(Box<[Original]>),
     /// The deliveries of a receive.
     Received(Box<[Receipt]>),
+    /// The reply to a selection.
+    Selected(Box<[SelectedEntry]>),
     /// The reply to any other operation.
     Outcomes(Box<[i32]>),
     /// The reply to a fence: the send will never take effect.
@@ -45,7 +51,10 @@ impl CachedReply {
             QueueAnswer::Outcomes(answer) => {
                 Some(CachedReply::Outcomes(answer.outcomes.clone().into()))
             }
-            QueueAnswer::Claimed(_) => None,
+            QueueAnswer::Selected(selected) => {
+                Some(CachedReply::Selected(selected.entries.clone().into()))
+            }
+            QueueAnswer::Claimed(_) | QueueAnswer::Described(_) => None,
             rejected @ QueueAnswer::Rejected(_) => {
                 send::is_fenced(rejected).then_some(CachedReply::Fenced)
             }
@@ -87,6 +96,11 @@ impl CachedReply {
             ) => Some(QueueAnswer::Outcomes(Outcomes {
                 outcomes: outcomes.to_vec(),
             })),
+            (CachedReply::Selected(entries), QueueOp::Select(_)) => {
+                Some(QueueAnswer::Selected(Selected {
+                    entries: entries.to_vec(),
+                }))
+            }
             _ => None,
         }
     }
@@ -113,7 +127,7 @@ fn original(entry: &SentEntry) -> Original {
 /// The encoded form. Exactly one kind is set, and its lists run in parallel.
 #[derive(Clone, PartialEq, prost::Message)]
 struct CachedReplyRecord {
-    /// 1 sent, 2 received, 3 outcomes, 4 fenced.
+    /// 1 sent, 2 received, 3 outcomes, 4 fenced, 5 selected.
     #[prost(uint32, tag = "1")]
     kind: u32,
     /// Sent: 16 bytes for each.
@@ -128,6 +142,9 @@ struct CachedReplyRecord {
     /// Outcomes.
     #[prost(int32, repeated, tag = "5")]
     outcomes: Vec<i32>,
+    /// Selected.
+    #[prost(message, repeated, tag = "6")]
+    selected: Vec<SelectedEntry>,
 }
 
 impl Remember for CachedReply {
@@ -153,6 +170,10 @@ impl Remember for CachedReply {
                 record.outcomes = outcomes.to_vec();
             }
             CachedReply::Fenced => record.kind = 4,
+            CachedReply::Selected(entries) => {
+                record.kind = 5;
+                record.selected = entries.to_vec();
+            }
         }
         record.encode_to_vec().into()
     }
@@ -163,6 +184,7 @@ impl Remember for CachedReply {
             CachedReply::Sent(sent) => size_of_val(&**sent),
             CachedReply::Received(receipts) => size_of_val(&**receipts),
             CachedReply::Outcomes(outcomes) => size_of_val(&**outcomes),
+            CachedReply::Selected(entries) => entries.len() * SELECTED_BYTES,
         };
         bytes as u64
     }
@@ -186,12 +208,13 @@ impl Remember for CachedReply {
             }
             3 => Ok(CachedReply::Outcomes(record.outcomes.into())),
             4 => Ok(CachedReply::Fenced),
+            5 => Ok(CachedReply::Selected(record.selected.into())),
             1 | 2 => Err(LoadError::Damaged(
                 "a cached reply's lists differ in length".into(),
             )),
             0 => Err(LoadError::Damaged("a cached reply has no kind".into())),
             kind => Err(LoadError::TooNew(format!(
-                "a cached reply of kind {kind}, and this version knows 1 to 4"
+                "a cached reply of kind {kind}, and this version knows 1 to 5"
             ))),
         }
     }

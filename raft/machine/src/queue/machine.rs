@@ -47,7 +47,12 @@ impl StateMachine for Queue {
             QueueOp::Send(_) | QueueOp::Accept(_) | QueueOp::Claim(_) => {
                 !self.knows_invocation(&invocation)
             }
+            QueueOp::Select(select) => {
+                select.entries.iter().any(|entry| entry.edit.is_some())
+                    && !self.knows_invocation(&invocation)
+            }
             QueueOp::Receive(_)
+            | QueueOp::Describe(_)
             | QueueOp::Delete(_)
             | QueueOp::ChangeVisibility(_)
             | QueueOp::UndoReceive(_)

@@ -51,6 +51,7 @@ mod receive;
 mod redelay;
 mod retention;
 mod rows;
+mod selection;
 mod send;
 #[cfg(test)]
 mod testing;
@@ -60,8 +61,8 @@ mod view;
 pub use group_stats::GroupStats;
 pub use message_groups::share;
 pub use moves::Progress;
-pub use outbox::OutboxEntry;
 pub use peek::{GroupLock, Listed};
+pub use outbox::{OutboxEntry, Redriven};
 pub use receive::{LEAVING_MAX, Unread};
 pub use retention::EXPIRED_MAX;
 pub use timers::DUE_MAX;
@@ -171,6 +172,10 @@ impl Queue {
         }
         match QueueCommand::decode(command.clone()) {
             Ok(QueueCommand {
+                op: Some(QueueOp::Describe(describe)),
+                ..
+            }) => self.describe(&describe),
+            Ok(QueueCommand {
                 invocation,
                 op: Some(op),
             }) => {
@@ -230,6 +235,8 @@ impl Queue {
             QueueOp::Accept(accept) => self.accept(context, accept),
             QueueOp::Acknowledge(acknowledged) => self.acknowledge(&acknowledged),
             QueueOp::Move(command) => self.move_messages(command),
+            QueueOp::Select(select) => self.select(context, select),
+            QueueOp::Describe(_) => unreachable!("`reply` answers it"),
             QueueOp::Fence(Fence {}) => self.fence(),
             QueueOp::Claim(claim) => self.claim(context, &claim),
             QueueOp::SetLevel(set) => self.set_level(set),
@@ -240,7 +247,9 @@ impl Queue {
     /// The memory of payloads, messages and cached replies. Constant time.
     fn bytes_in_memory(&self) -> u64 {
         let entries = self.invocations.len() + self.deduplication.len() + self.attempts.len();
-        self.backlog.memory_bytes() + entries as u64 * WINDOW_ENTRY_BYTES
+        self.backlog.memory_bytes()
+            + self.backlog.outbox.edited_bytes as u64
+            + entries as u64 * WINDOW_ENTRY_BYTES
     }
 
     fn set_level(&mut self, command: SetLevel) -> QueueAnswer {

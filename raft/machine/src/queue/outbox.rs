@@ -11,10 +11,10 @@ use super::{Queue, Unread};
 use crate::base::message::MessageState;
 use crate::base::outbox as base;
 use crate::base::row::{Delta, LoadError, Row};
-use crate::command::queue::{Acknowledge, Outcome, Outcomes, QueueAnswer};
+use crate::command::queue::{Acknowledge, Edit, Outcome, Outcomes, QueueAnswer};
 
 /// A message in transit.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OutboxEntry {
     /// Rises with each entry of the partition's outbox.
     pub number: u64,
@@ -22,10 +22,23 @@ pub struct OutboxEntry {
     pub sequence: u64,
     /// The partition that it is to go to.
     pub target: GroupId,
-    /// The move task that moves it; 0 if it is a dead letter.
+    /// The move task that moves it; 0 for none.
     pub task: u64,
     /// The message was deleted since. It may still arrive, but it never comes back.
     pub deleted: bool,
+    /// Set if an operator selected it. With neither this nor a task, it is a dead letter.
+    pub redriven: Option<Box<Redriven>>,
+}
+
+/// How a redriven message differs at its destination. If it returns, it is unchanged.
+#[derive(Clone, PartialEq, Eq, prost::Message)]
+pub struct Redriven {
+    /// Its new id, 16 bytes.
+    #[prost(bytes = "bytes", tag = "1")]
+    pub message_id: Bytes,
+    /// Its new body.
+    #[prost(message, optional, tag = "2")]
+    pub edit: Option<Edit>,
 }
 
 /// The messages in transit.
@@ -33,6 +46,8 @@ pub struct OutboxEntry {
 pub(super) struct Outbox {
     entries: base::Outbox<OutboxRecord>,
     by_sequence: BTreeMap<u64, u64>,
+    /// The size of all edited bodies.
+    pub(super) edited_bytes: usize,
 }
 
 #[derive(Clone, PartialEq, prost::Message)]
@@ -45,6 +60,15 @@ struct OutboxRecord {
     task: u64,
     #[prost(bool, tag = "4")]
     deleted: bool,
+    #[prost(message, optional, boxed, tag = "5")]
+    redriven: Option<Box<Redriven>>,
+}
+
+impl OutboxRecord {
+    fn edited_bytes(&self) -> usize {
+        let edit = self.redriven.as_ref().and_then(|redriven| redriven.edit.as_ref());
+        edit.map_or(0, |edit| edit.body.len())
+    }
 }
 
 impl base::Outgoing for OutboxRecord {
@@ -58,7 +82,7 @@ impl Outbox {
     pub(super) fn after(count: u64) -> Outbox {
         Outbox {
             entries: base::Outbox::after(count),
-            by_sequence: BTreeMap::new(),
+            ..Outbox::default()
         }
     }
 
@@ -77,19 +101,29 @@ impl Outbox {
         self.by_sequence.len()
     }
 
-    pub(super) fn begin(&mut self, sequence: u64, target: GroupId, task: u64) {
-        let number = self.entries.push(OutboxRecord {
+    pub(super) fn begin(
+        &mut self,
+        sequence: u64,
+        target: GroupId,
+        task: u64,
+        redriven: Option<Redriven>,
+    ) {
+        let entry = OutboxRecord {
             sequence,
             target: target.0,
             task,
             deleted: false,
-        });
+            redriven: redriven.map(Box::new),
+        };
+        self.edited_bytes += entry.edited_bytes();
+        let number = self.entries.push(entry);
         self.by_sequence.insert(sequence, number);
     }
 
     /// The message arrived, came back, or is gone for another reason.
     pub(super) fn end(&mut self, sequence: u64) {
         if let Some(number) = self.by_sequence.remove(&sequence) {
+            self.edited_bytes -= self.entries.get(number).map_or(0, OutboxRecord::edited_bytes);
             self.entries.remove(number);
         }
     }
@@ -140,6 +174,7 @@ impl Outbox {
         let number = self.entries.load(key, value)?;
         if let Some(entry) = self.entries.get(number) {
             self.by_sequence.insert(entry.sequence, number);
+            self.edited_bytes += entry.edited_bytes();
         }
         Ok(())
     }
@@ -181,7 +216,7 @@ impl Queue {
                 return None;
             }
             let message = self.backlog.get(entry.sequence)?;
-            bytes += message.payload().approximate_bytes() as usize;
+            bytes += message.payload().approximate_bytes() as usize + entry.edited_bytes();
             Some((entry_of(number, entry), message.delivered(entry.sequence)))
         });
         let (entries, delivered) = first.unzip();
@@ -196,5 +231,6 @@ fn entry_of(number: u64, record: &OutboxRecord) -> OutboxEntry {
         target: GroupId(record.target),
         task: record.task,
         deleted: record.deleted,
+        redriven: record.redriven.clone(),
     }
 }

@@ -15,6 +15,7 @@ pub(super) fn told(reply: &Reply) -> Told {
     let answer = answer.unwrap_or_else(|| panic!("{reply:?}"));
     match answer {
         QueueAnswer::Sent(sent) => Told::Sent(sent.entries.iter().map(|e| e.sequence).collect()),
+        QueueAnswer::Described(_) | QueueAnswer::Selected(_) => unreachable!("nothing is selected"),
         QueueAnswer::Claimed(_) => unreachable!("there is only one partition here"),
         QueueAnswer::Received(received) => {
             let messages = received.messages.iter();

@@ -107,6 +107,7 @@ impl Model {
                 }
                 Told::Outcomes(Vec::new())
             }
+            QueueOp::Describe(_) | QueueOp::Select(_) => unreachable!("nothing is selected"),
             QueueOp::UndoReceive(_) => unreachable!("no receive is undone here"),
             QueueOp::Accept(_) | QueueOp::Acknowledge(_) | QueueOp::Move(_) | QueueOp::Claim(_) => {
                 unreachable!("messages do not travel here")

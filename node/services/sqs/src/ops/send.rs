@@ -260,6 +260,8 @@ fn entry(context: &Context<'_>, message: PreparedMessage) -> SendEntry {
             .collect(),
         trace_header: message.trace_header.unwrap_or_default(),
         sender_id: context.sender_id(),
+        // Only an internal call has one.
+        origin: context.head.extensions.get().cloned(),
         ..Attributes::default()
     };
     SendEntry {

@@ -13,17 +13,19 @@ use std::time::Duration;
 
 use api_wire::types::MessageId;
 use futures::future::join_all;
+use node_core::routing::catalog::CatalogView;
 use node_core::routing::internal_client::InternalClient;
 use node_core::routing::router::RouteError;
 use node_core::workers::frame::{Budget, Need, Turn, Worker};
 use prost::Message;
 use raft::command::queue::{Accept, Acknowledge, Attributes, Delivered, Incoming, QueueOp};
+use raft::env::Clock;
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::Wake;
 use raft::machine::catalog::arn;
 use raft::machine::queue::{OutboxEntry, Queue};
-use raft::types::GroupId;
+use raft::types::{GroupId, Millis};
 
 /// Delay before retrying a blocked transfer.
 const BLOCKED_PAUSE: Duration = Duration::from_millis(500);
@@ -37,6 +39,8 @@ pub(crate) struct Courier {
     pub internal: InternalClient,
     /// The Raft groups on this node.
     pub groups: Arc<Groups>,
+    /// Gives redriven messages their send time.
+    pub clock: Arc<dyn Clock>,
 }
 
 impl Worker for Courier {
@@ -118,9 +122,10 @@ impl Courier {
             return Err(RouteError::NoSuchGroup(origin));
         };
         let source = from.resource.as_ref().map(arn::of_queue).unwrap_or_default();
+        let now = self.clock.stamp().ok_or(RouteError::Unavailable(origin))?;
         let messages = run
             .into_iter()
-            .map(|message| incoming(message, &source))
+            .map(|message| incoming(message, &source, &self.internal.catalog, now))
             .collect();
         let accept = Accept {
             origin: origin.0,
@@ -143,18 +148,31 @@ impl Courier {
     }
 }
 
-fn incoming((entry, message): (OutboxEntry, Delivered), source: &str) -> Incoming {
+fn incoming(
+    (entry, mut message): (OutboxEntry, Delivered),
+    source: &str,
+    catalog: &CatalogView,
+    now: Millis,
+) -> Incoming {
     // The sending node encoded the attributes. Treat undecodable ones as empty.
     let mut attributes = Attributes::decode(message.attributes).unwrap_or_default();
-    let is_dead_letter = entry.task == 0;
+    let is_dead_letter = entry.task == 0 && entry.redriven.is_none();
     if is_dead_letter {
         source.clone_into(&mut attributes.dead_letter_source);
         attributes.received_before =
             attributes.received_before.saturating_add(message.receive_count);
+        attributes.origin = crate::origin::new(catalog, "", message.receive_count, "");
     } else {
         // A moved message starts over as a new one.
         attributes.dead_letter_source.clear();
         attributes.received_before = 0;
+        attributes.origin = None;
+    }
+    if let Some(redriven) = entry.redriven {
+        (message.message_id, message.sent_ms) = (redriven.message_id, now.0);
+        if let Some(edit) = redriven.edit {
+            (message.body, attributes.sender_id) = (edit.body.into(), edit.sender_id);
+        }
     }
     // SQS: two dead letters with the same deduplication id are not the same message, so the id is
     // replaced.
@@ -177,7 +195,7 @@ fn incoming((entry, message): (OutboxEntry, Delivered), source: &str) -> Incomin
         },
         group: message.group,
         deduplication_id,
-        made_new: !is_dead_letter,
+        made_new: entry.task != 0,
         ..Incoming::default()
     }
 }

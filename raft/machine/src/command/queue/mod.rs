@@ -4,15 +4,20 @@ use bytes::Bytes;
 
 mod moves;
 mod receive;
+mod selection;
 mod send;
 
 pub use moves::{Accept, Acknowledge, Incoming, Move, Moved, origin_of_subscription};
 pub use receive::{
     ChangeVisibility, Delete, Delivered, Receipt, Receive, Received, UndoReceive, VisibilityEntry,
 };
+pub use selection::{
+    Action, Describe, Described, Description, Edit, Select, SelectEntry, SelectOutcome, Selected,
+    SelectedEntry,
+};
 pub use send::{
-    Attributes, Claim, ClaimEntry, Claimed, Fence, Holder, MessageAttribute, Send, SendEntry, Sent,
-    SentEntry,
+    Attributes, Claim, ClaimEntry, Claimed, Fence, Holder, MessageAttribute, Origin, Send,
+    SendEntry, Sent, SentEntry,
 };
 
 pub use super::set_level::SetLevel;
@@ -27,7 +32,7 @@ pub struct QueueCommand {
     /// The operation.
     #[prost(
         oneof = "QueueOp",
-        tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 15, 16, 40, 50"
+        tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 15, 16, 17, 18, 40, 50"
     )]
     pub op: Option<QueueOp>,
 }
@@ -72,6 +77,12 @@ pub enum QueueOp {
     /// Takes back deliveries that never reached their consumer.
     #[prost(message, tag = "16")]
     UndoReceive(UndoReceive),
+    /// Reads the sources of messages.
+    #[prost(message, tag = "17")]
+    Describe(Describe),
+    /// Redrives, deletes or releases selected messages.
+    #[prost(message, tag = "18")]
+    Select(Select),
     /// Raises the partition's level. Proposed by the group's leader whenever the cluster's is
     /// higher.
     #[prost(message, tag = "40")]
@@ -86,7 +97,7 @@ pub enum QueueOp {
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct QueueReply {
     /// The answer.
-    #[prost(oneof = "QueueAnswer", tags = "1, 2, 3, 4, 5")]
+    #[prost(oneof = "QueueAnswer", tags = "1, 2, 3, 4, 5, 6, 7")]
     pub answer: Option<QueueAnswer>,
 }
 
@@ -108,6 +119,12 @@ pub enum QueueAnswer {
     /// To [`Claim`].
     #[prost(message, tag = "5")]
     Claimed(Claimed),
+    /// To [`Describe`].
+    #[prost(message, tag = "6")]
+    Described(Described),
+    /// To [`Select`].
+    #[prost(message, tag = "7")]
+    Selected(Selected),
 }
 
 /// The reply to commands about received messages.

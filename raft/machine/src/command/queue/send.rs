@@ -56,6 +56,36 @@ pub struct Attributes {
     /// How often it was received in queues that it has left.
     #[prost(uint32, tag = "5")]
     pub received_before: u32,
+    /// How it became a dead letter. AWS's clients never see this.
+    #[prost(message, optional, boxed, tag = "6")]
+    pub origin: Option<Box<Origin>>,
+}
+
+impl Attributes {
+    /// The ARN of a dead letter's queue, subscription or function. Empty for other messages.
+    pub fn source(&self) -> &str {
+        match &self.origin {
+            Some(origin) if self.dead_letter_source.is_empty() => &origin.source,
+            _ => &self.dead_letter_source,
+        }
+    }
+}
+
+/// How a message became a dead letter.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Origin {
+    /// The ARN of its subscription or function. Empty if it left a queue.
+    #[prost(string, tag = "1")]
+    pub source: String,
+    /// When it was sent to the dead-letter queue.
+    #[prost(uint64, tag = "2")]
+    pub time_ms: u64,
+    /// Its receives or delivery attempts at the source.
+    #[prost(uint32, tag = "3")]
+    pub attempts: u32,
+    /// A short fixed phrase. Empty if it left a queue, where there is only one cause.
+    #[prost(string, tag = "4")]
+    pub cause: String,
 }
 
 /// One message attribute.

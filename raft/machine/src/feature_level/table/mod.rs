@@ -76,7 +76,12 @@ const fn tags(
 pub(crate) const QUEUE_OPS: Tags = tags(
     "command::queue::QueueOp",
     &[2..=11, SET_LEVEL..=SET_LEVEL, 50..=50],
-    &[(15, Level::NINE), (16, Level::TEN)],
+    &[
+        (15, Level::NINE),
+        (16, Level::TEN),
+        (17, Level::FOURTEEN),
+        (18, Level::FOURTEEN),
+    ],
 );
 
 /// The operations of a counter, which exists in tests only.
@@ -213,7 +218,7 @@ const COMMANDS: &[Tags] = &[
     tags("command::queue::QueueCommand", &[1..=1], &[]),
     tags("command::queue::Send", &[1..=1], &[]),
     tags("command::queue::SendEntry", &[1..=5], &[]),
-    tags("command::queue::Attributes", &[1..=5], &[]),
+    tags("command::queue::Attributes", &[1..=5], &[(6, Level::FOURTEEN)]),
     tags("command::queue::MessageAttribute", &[1..=3], &[]),
     tags("command::queue::Receive", &[1..=8], &[]),
     tags("command::queue::Receipt", &[1..=2], &[]),
@@ -253,7 +258,11 @@ const COMMANDS: &[Tags] = &[
         &[],
         &[(1, Level::NINE), (2, Level::NINE), (3, Level::NINE)],
     ),
-    tags("command::queue::QueueAnswer", &[1..=4], &[(5, Level::NINE)]),
+    tags(
+        "command::queue::QueueAnswer",
+        &[1..=4],
+        &[(5, Level::NINE), (6, Level::FOURTEEN), (7, Level::FOURTEEN)],
+    ),
     tags("command::queue::Sent", &[1..=1], &[]),
     tags("command::queue::SentEntry", &[1..=2], &[(3, Level::TWELVE)]),
     tags("command::queue::Received", &[1..=1], &[]),
@@ -266,6 +275,18 @@ const COMMANDS: &[Tags] = &[
     ),
     tags("command::queue::Outcome", &[0..=10], &[]),
     tags("command::move_tasks::MoveStatus", &[0..=5], &[]),
+    // Only parts of operations and fields of level 14.
+    tags("command::queue::Origin", &[1..=4], &[]),
+    tags("command::queue::Describe", &[1..=1], &[]),
+    tags("command::queue::Described", &[1..=1], &[]),
+    tags("command::queue::Description", &[1..=4], &[]),
+    tags("command::queue::Select", &[1..=3], &[]),
+    tags("command::queue::Action", &[0..=2], &[]),
+    tags("command::queue::SelectEntry", &[1..=3], &[]),
+    tags("command::queue::Edit", &[1..=2], &[]),
+    tags("command::queue::Selected", &[1..=1], &[]),
+    tags("command::queue::SelectedEntry", &[1..=3], &[]),
+    tags("command::queue::SelectOutcome", &[0..=7], &[]),
 ];
 
 /// Everything that has a level.

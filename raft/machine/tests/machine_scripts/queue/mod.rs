@@ -10,6 +10,7 @@
 //!     acknowledge 7 up-to=3 [returned]
 //!     accept origin=7 1=a 2=b [group=g] [sent=1000] [received=1000] [new] [published]
 //!     move 9 [1=7 2=7] [close]             task, and of each message sequence and target
+//!     select redrive 1=7 2 [edit=BYTES] [dry] [call=KEY]    or delete or release; 7 is a target
 //!     progress 9                           of a move task, and what it could move now
 //!     delete 1.1 2.1 [call=KEY]            receipts: sequence.delivery
 //!     visibility 1.1=60s 2.1=0s [call=KEY]
@@ -108,6 +109,14 @@ impl Script {
                 });
                 holders.collect()
             }
+            QueueAnswer::Selected(selected) => {
+                let entries = selected.entries.iter().map(|entry| match &entry.message_id {
+                    id if id.is_empty() => format!("{:?}", entry.outcome()),
+                    id => format!("to g{} as {}", entry.target(), self.id(id)),
+                });
+                entries.collect()
+            }
+            QueueAnswer::Described(_) => unreachable!("no verb asks for it"),
             QueueAnswer::Rejected(why) => vec![format!("rejected: {}", outcome(why))],
         }
     }
@@ -161,8 +170,13 @@ impl Script {
         assert_eq!(self.queue().has_outgoing(), !outbox.is_empty());
         let told = outbox.iter().zip(&messages).map(|(entry, message)| {
             let body = String::from_utf8_lossy(&message.body);
+            let edit = entry
+                .redriven
+                .as_ref()
+                .and_then(|redriven| redriven.edit.as_ref());
+            let edit = edit.map_or(String::new(), |edit| format!(", edit={}", edit.body.len()));
             format!(
-                "{}: #{} {body:?} to {}, received {}",
+                "{}: #{} {body:?} to {}, received {}{edit}",
                 entry.number, entry.sequence, entry.target, message.receive_count
             )
         });

@@ -2,9 +2,9 @@
 
 use bytes::Bytes;
 use raft_machine::command::queue::{
-    Accept, Acknowledge, ChangeVisibility, Claim, ClaimEntry, Configure, Delete, Expire, Fence,
-    Incoming, Move, Moved, Purge, QueueOp, Receipt, Receive, Send, SendEntry, SetLevel,
-    UndoReceive, VisibilityEntry,
+    Accept, Acknowledge, Action, ChangeVisibility, Claim, ClaimEntry, Configure, Delete, Edit,
+    Expire, Fence, Incoming, Move, Moved, Purge, QueueOp, Receipt, Receive, Select, SelectEntry,
+    Send, SendEntry, SetLevel, UndoReceive, VisibilityEntry,
 };
 
 use crate::words::{Line, number, span, value};
@@ -45,6 +45,7 @@ pub(super) fn op(line: &Line) -> QueueOp {
             up_to: line.number("up-to").expect("a number"),
             returned: line.words().contains(&"returned"),
         }),
+        "select" => select(line),
         "accept" => accept(line),
         "move" => QueueOp::Move(Move {
             task: number(line.words()[0]),
@@ -72,6 +73,31 @@ pub(super) fn op(line: &Line) -> QueueOp {
 fn numbers(text: Option<&str>) -> Vec<u64> {
     let numbers = text.into_iter().flat_map(|text| text.split(','));
     numbers.map(number).collect()
+}
+
+fn select(line: &Line) -> QueueOp {
+    let action = match line.words()[0] {
+        "redrive" => Action::Redrive,
+        "delete" => Action::Delete,
+        "release" => Action::Release,
+        action => panic!("no such action: {action}"),
+    };
+    let entries = line.words().iter().filter_map(|word| {
+        let (sequence, target) = word.split_once('=').unwrap_or((word, ""));
+        Some(SelectEntry {
+            sequence: sequence.parse().ok()?,
+            target: target.parse().ok(),
+            edit: line.number("edit").map(|bytes| Edit {
+                body: vec![b'e'; bytes as usize],
+                ..Edit::default()
+            }),
+        })
+    });
+    QueueOp::Select(Select {
+        action: action.into(),
+        entries: entries.collect(),
+        dry_run: line.words().contains(&"dry"),
+    })
 }
 
 fn accept(line: &Line) -> QueueOp {

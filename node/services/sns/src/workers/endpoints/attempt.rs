@@ -159,7 +159,7 @@ impl<'a> Attempt<'a> {
         };
         let parcel = self.pack(&target).await?;
         let sent = self.send(call, permit, &target, &parcel).await;
-        match sent.outcome {
+        let cause = match sent.outcome {
             Outcome::Delivered => {
                 self.worker.report(&self.ended(&target, &sent.reason, true));
                 return Ok(Settled::Done(self.receipt));
@@ -168,10 +168,11 @@ impl<'a> Attempt<'a> {
                 if let Some(pause) = self.next_attempt(&target, &sent) {
                     return Ok(self.later(pause.max(sent.retry_after.unwrap_or_default())));
                 }
+                "retries exhausted"
             }
-            Outcome::Rejected => {}
-        }
-        self.give_up(&target, &sent.reason, parcel.body).await
+            Outcome::Rejected => "rejected by the endpoint",
+        };
+        self.give_up(&target, &sent.reason, parcel.body, cause).await
     }
 
     async fn send(
@@ -228,7 +229,8 @@ impl<'a> Attempt<'a> {
             Some(_) => self.pack(target).await?.body,
             None => Bytes::new(),
         };
-        self.give_up(target, &outage.reason, letter).await
+        self.give_up(target, &outage.reason, letter, "retries exhausted")
+            .await
     }
 
     fn attempts(&self, target: &Target, outage: &Outage) -> u32 {
@@ -243,7 +245,8 @@ impl<'a> Attempt<'a> {
             return Ok(Settled::Done(self.receipt));
         };
         let body = self.message.body.clone();
-        self.give_up(&target, "internal error while sending", body).await
+        self.give_up(&target, "internal error while sending", body, "internal error")
+            .await
     }
 
     async fn give_up(
@@ -251,10 +254,11 @@ impl<'a> Attempt<'a> {
         target: &Target,
         reason: &str,
         letter: Bytes,
+        cause: &'static str,
     ) -> Result<Settled, Postponed> {
         let (endpoint, ended) = (target.name(), self.ended(target, reason, false));
         tracing::info!(%endpoint, %reason, "an endpoint rejected a notification");
-        if let Err(error) = self.worker.bury(self.turn.group, &ended, letter).await {
+        if let Err(error) = self.worker.bury(self.turn.group, &ended, letter, cause).await {
             tracing::debug!(%endpoint, %error, "a dead letter has to wait");
             return Err(Postponed(OWN_PAUSE));
         }

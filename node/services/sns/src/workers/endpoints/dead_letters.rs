@@ -3,6 +3,7 @@
 use api_sqs::body::sanitize;
 use bytes::Bytes;
 use node_core::routing::router::RouteError;
+use node_sqs::origin;
 use prost::Message;
 use raft::command::queue::{Delivered, QueueOp, Send, SendEntry};
 use raft::command::topic::DeliveryFields;
@@ -25,6 +26,7 @@ impl Endpoints {
         group: GroupId,
         ended: &Ended<'_>,
         body: Bytes,
+        cause: &'static str,
     ) -> Result<(), RouteError> {
         let target = ended.target;
         let endpoint = target.name();
@@ -47,9 +49,11 @@ impl Endpoints {
             return Ok(());
         };
         let bytes = body.len() as u64;
+        let attempts = ended.message.receive_count;
+        let origin = origin::new(&self.internal.catalog, &endpoint, attempts, cause);
         let entry = SendEntry {
             body: queue.stored(sanitize(body)),
-            attributes: attributes(ended.fields, is_raw),
+            attributes: origin::attach(attributes(ended.fields, is_raw), origin),
             delay_ms: queue.view.settings.delay_ms,
             ..SendEntry::default()
         };

@@ -11,6 +11,7 @@ use api_sqs::sequence_number::SequenceNumber;
 use futures::future::try_join_all;
 use node_core::meters::Tally;
 use node_core::routing::router::RouteError;
+use node_sqs::origin;
 use node_sqs::view::{QueueView, QueueViewExt};
 use raft::command::catalog::ResourceKey;
 use raft::command::queue::{Incoming, QueueOp};
@@ -76,9 +77,12 @@ impl Delivery {
         to: &Subscriber,
         messages: &[&Message],
     ) -> Result<(), RouteError> {
-        let dead = match (&to.queue, &to.stream) {
+        let (dead, cause) = match (&to.queue, &to.stream) {
             (Some(queue), _) => self.deliver_to_queue(topic, to, queue, messages).await?,
-            (None, Some(stream)) => self.deliver_to_stream(topic, to, stream, messages).await?,
+            (None, Some(stream)) => {
+                let dead = self.deliver_to_stream(topic, to, stream, messages).await?;
+                (dead, "rejected by the endpoint")
+            }
             (None, None) => return self.post(topic, to, messages).await,
         };
         if dead.is_empty() {
@@ -105,10 +109,14 @@ impl Delivery {
             return Ok(());
         };
         let accept = |messages| to.accept(topic.group, true, messages);
-        let incoming = dead
-            .iter()
-            .map(|message| message.incoming(topic, to, &queue))
-            .collect();
+        let subscription = format!("{}:{}", topic.arn, to.id);
+        let origin = origin::new(&self.internal.catalog, &subscription, 1, cause);
+        let letter = |message: &&Message| {
+            let mut letter = message.incoming(topic, to, &queue);
+            letter.attributes = origin::attach(letter.attributes, origin.clone());
+            letter
+        };
+        let incoming = dead.iter().map(letter).collect();
         self.hand_over(&queue.view, &[], accept, incoming).await?;
         self.totals.count(&topic.key, |totals| {
             totals.failed += failed;
@@ -117,16 +125,16 @@ impl Delivery {
         Ok(())
     }
 
-    /// Delivers messages, and returns those that the queue can never accept.
+    /// Delivers messages, and returns those that the queue can never accept, with the cause.
     async fn deliver_to_queue<'a>(
         &self,
         topic: &Sender,
         to: &Subscriber,
         key: &ResourceKey,
         messages: &[&'a Message],
-    ) -> Result<Vec<&'a Message>, RouteError> {
+    ) -> Result<(Vec<&'a Message>, &'static str), RouteError> {
         let Some(queue) = self.queue(topic, key).await? else {
-            return Ok(messages.to_vec());
+            return Ok((messages.to_vec(), "queue missing or access denied"));
         };
         let fits = |message: &&&Message| message.fits(&queue.view, to.raw);
         let (taken, dead): (Vec<&Message>, Vec<&Message>) = messages.iter().partition(fits);
@@ -137,7 +145,7 @@ impl Delivery {
             .collect();
         self.hand_over(&queue.view, &to.spreads, accept, incoming).await?;
         self.note_delivered(topic, to, &taken);
-        Ok(dead)
+        Ok((dead, "rejected by the queue"))
     }
 
     pub(super) fn note_delivered(&self, topic: &Sender, to: &Subscriber, messages: &[&Message]) {

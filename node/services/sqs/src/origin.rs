@@ -1,0 +1,32 @@
+//! Records how a message became a dead letter. The record is part of the message's attributes, so
+//! other messages pay nothing for it.
+
+use bytes::Bytes;
+use node_core::routing::catalog::CatalogView;
+use prost::Message as _;
+use raft::command::queue::{Attributes, Origin};
+use raft::machine::catalog::Catalog;
+use raft::feature_level::Level;
+
+/// The origin of a dead letter that is sent now. `None` below level 14.
+pub fn new(
+    catalog: &CatalogView,
+    source: &str,
+    attempts: u32,
+    cause: &'static str,
+) -> Option<Box<Origin>> {
+    (catalog.read(Catalog::level) >= Level::FOURTEEN).then(|| {
+        Box::new(Origin {
+            source: source.to_owned(),
+            time_ms: catalog.time().0,
+            attempts,
+            cause: cause.to_owned(),
+        })
+    })
+}
+
+/// Adds an origin to encoded attributes.
+pub fn attach(attributes: Bytes, origin: Option<Box<Origin>>) -> Bytes {
+    let others = Attributes::decode(attributes).unwrap_or_default();
+    Attributes { origin, ..others }.encode_to_vec().into()
+}

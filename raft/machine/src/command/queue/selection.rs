@@ -1,0 +1,132 @@
+//! Commands of operators, who select messages by their sequences instead of receiving them.
+
+use bytes::Bytes;
+
+/// Reads what decides where messages can go. Changes nothing. Replies [`Described`].
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Describe {
+    /// The messages.
+    #[prost(uint64, repeated, tag = "1")]
+    pub sequences: Vec<u64>,
+}
+
+/// The reply to [`Describe`].
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Described {
+    /// The messages that exist.
+    #[prost(message, repeated, tag = "1")]
+    pub messages: Vec<Description>,
+}
+
+/// A message without its content.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Description {
+    /// Its sequence.
+    #[prost(uint64, tag = "1")]
+    pub sequence: u64,
+    /// Message group, or empty.
+    #[prost(string, tag = "2")]
+    pub group: String,
+    /// See [`Attributes::source`](super::Attributes::source).
+    #[prost(string, tag = "3")]
+    pub source: String,
+    /// The size of its message attributes, as SQS counts it.
+    #[prost(uint64, tag = "4")]
+    pub attribute_bytes: u64,
+}
+
+/// Redrives, deletes or releases messages. Replies [`Selected`], or `Rejected(TooManyInFlight)` if
+/// the outbox is full.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Select {
+    /// What happens to the messages.
+    #[prost(enumeration = "Action", tag = "1")]
+    pub action: i32,
+    /// The messages, by rising sequence. An entry that is out of order selects nothing.
+    #[prost(message, repeated, tag = "2")]
+    pub entries: Vec<SelectEntry>,
+    /// Only reports what would happen.
+    #[prost(bool, tag = "3")]
+    pub dry_run: bool,
+}
+
+/// What happens to selected messages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
+#[repr(i32)]
+pub enum Action {
+    /// They move to other partitions, through the outbox.
+    Redrive = 0,
+    /// They are removed, even if they are in flight.
+    Delete = 1,
+    /// Their visibility timeouts end. On a FIFO queue, so do all others of their groups.
+    Release = 2,
+}
+
+/// One selected message.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct SelectEntry {
+    /// Its sequence.
+    #[prost(uint64, tag = "1")]
+    pub sequence: u64,
+    /// The partition that a redrive moves it to.
+    #[prost(uint64, optional, tag = "2")]
+    pub target: Option<u64>,
+    /// What a redrive replaces.
+    #[prost(message, optional, tag = "3")]
+    pub edit: Option<Edit>,
+}
+
+/// A new body for a redriven message.
+#[derive(Clone, PartialEq, Eq, prost::Message)]
+pub struct Edit {
+    /// The body, as the destination stores it. It is a copy, so that it keeps no log entry alive.
+    #[prost(bytes = "vec", tag = "1")]
+    pub body: Vec<u8>,
+    /// The body's author, who becomes the message's sender.
+    #[prost(string, tag = "2")]
+    pub sender_id: String,
+}
+
+/// The reply to [`Select`].
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Selected {
+    /// One for each entry of the command, in order.
+    #[prost(message, repeated, tag = "1")]
+    pub entries: Vec<SelectedEntry>,
+}
+
+/// What happened to one selected message.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct SelectedEntry {
+    /// Whether the action was taken.
+    #[prost(enumeration = "SelectOutcome", tag = "1")]
+    pub outcome: i32,
+    /// The partition that it moves to.
+    #[prost(uint64, optional, tag = "2")]
+    pub target: Option<u64>,
+    /// Its id there, 16 bytes. Empty unless it moves.
+    #[prost(bytes = "bytes", tag = "3")]
+    pub message_id: Bytes,
+}
+
+/// Whether an action was taken, or why not.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, prost::Enumeration)]
+#[repr(i32)]
+pub enum SelectOutcome {
+    /// The message is not here.
+    Gone = 0,
+    /// The action was taken.
+    Done = 1,
+    /// The message is already in the outbox.
+    Leaving = 2,
+    /// Redrive: a consumer has the message.
+    InFlight = 3,
+    /// Redrive: the entry has no target.
+    NoTarget = 4,
+    /// FIFO redrive: an earlier message of its group is in flight, or is selected and cannot move.
+    Overtakes = 5,
+    /// Release: the message is already visible.
+    Visible = 6,
+    /// Release: the message is delayed.
+    Delayed = 7,
+}

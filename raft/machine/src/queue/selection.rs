@@ -1,0 +1,182 @@
+//! Describe and Select: an operator redrives, deletes or releases single messages.
+//!
+//! A redrive puts a message into the outbox, where no command can select it again. So it moves
+//! once. All outcomes are decided before anything changes, so a dry run reports the same ones.
+
+use std::collections::BTreeSet;
+use std::io;
+
+use bytes::Bytes;
+use prost::Message as _;
+use raft_types::GroupId;
+use raft_types::planted::{Bug, planted};
+
+use super::delivery_order::DeliveryOrder;
+use super::outbox::Redriven;
+use super::{ApplyContext, Queue};
+use crate::base::message::{Message, MessageState};
+use crate::base::message_id::message_id;
+use crate::base::payload::Payload;
+use crate::command::queue::{
+    Action, Attributes, Describe, Described, Description, Outcome, QueueAnswer, QueueReply, Select,
+    SelectEntry, SelectOutcome, Selected, SelectedEntry,
+};
+use crate::{PendingReply, Reply};
+
+/// No redrive starts while the outbox has this many messages. A move task alone stays below it.
+const UNDER_WAY_MAX: usize = 4_096;
+/// No redrive starts while the outbox has this many bytes of edited bodies.
+const EDITED_BYTES_MAX: usize = 4 << 20;
+
+impl Queue {
+    pub(super) fn select(&mut self, context: ApplyContext, command: Select) -> QueueAnswer {
+        let (action, outbox) = (command.action(), &self.backlog.outbox);
+        let is_full =
+            outbox.under_way() >= UNDER_WAY_MAX || outbox.edited_bytes >= EDITED_BYTES_MAX;
+        if action == Action::Redrive && is_full && !command.dry_run {
+            return QueueAnswer::Rejected(Outcome::TooManyInFlight.into());
+        }
+        let outcomes = self.outcomes(action, &command.entries);
+        let entries = command.entries.into_iter().zip(outcomes).map(|(entry, outcome)| {
+            let mut selected = SelectedEntry {
+                outcome: outcome.into(),
+                target: entry.target.filter(|_| outcome == SelectOutcome::Done),
+                message_id: Bytes::new(),
+            };
+            if outcome == SelectOutcome::Done && !command.dry_run {
+                match action {
+                    Action::Redrive => selected.message_id = self.redrive(context, entry),
+                    Action::Delete => self.backlog.remove(entry.sequence),
+                    Action::Release => self.end_visibility_timeout(entry.sequence),
+                }
+            }
+            selected
+        });
+        QueueAnswer::Selected(Selected {
+            entries: entries.collect(),
+        })
+    }
+
+    fn outcomes(&self, action: Action, entries: &[SelectEntry]) -> Vec<SelectOutcome> {
+        let (mut last, mut stopped_groups) = (0, BTreeSet::new());
+        let outcomes = entries.iter().map(|entry| {
+            let message = self
+                .within_reach(entry.sequence)
+                .filter(|_| entry.sequence > last);
+            last = last.max(entry.sequence);
+            let Some(message) = message else {
+                return SelectOutcome::Gone;
+            };
+            let group = message.payload().group();
+            match self.outcome(action, entry, message) {
+                SelectOutcome::Done if stopped_groups.contains(group) => SelectOutcome::Overtakes,
+                SelectOutcome::NoTarget if self.settings.fifo => {
+                    stopped_groups.insert(group);
+                    SelectOutcome::NoTarget
+                }
+                outcome => outcome,
+            }
+        });
+        outcomes.collect()
+    }
+
+    fn outcome(&self, action: Action, entry: &SelectEntry, message: &Message) -> SelectOutcome {
+        let (state, now) = (message.state(), self.clock.now());
+        if state == MessageState::Leaving && !planted(Bug::RedriveRepeated) {
+            return SelectOutcome::Leaving;
+        }
+        let overtakes = || {
+            self.in_flight_with(entry.sequence)
+                .any(|held| held < entry.sequence)
+        };
+        match action {
+            Action::Redrive if state.is_in_flight_at(now) => SelectOutcome::InFlight,
+            Action::Redrive if entry.target.is_none() => SelectOutcome::NoTarget,
+            Action::Redrive if overtakes() => SelectOutcome::Overtakes,
+            Action::Release if state.is_ready_at(now) => SelectOutcome::Visible,
+            Action::Release if !state.is_in_flight_at(now) => SelectOutcome::Delayed,
+            Action::Redrive | Action::Delete | Action::Release => SelectOutcome::Done,
+        }
+    }
+
+    /// Moves a message to the outbox, and returns its new id.
+    fn redrive(&mut self, context: ApplyContext, entry: SelectEntry) -> Bytes {
+        if planted(Bug::RedriveRepeated) {
+            self.backlog.put(entry.sequence, MessageState::Ready);
+        }
+        let id = Bytes::copy_from_slice(&message_id(!context.seed, context.now, entry.sequence));
+        let redriven = Redriven {
+            message_id: id.clone(),
+            edit: entry.edit,
+        };
+        let target = GroupId(entry.target.unwrap_or_default());
+        self.backlog.put(entry.sequence, MessageState::Leaving);
+        self.backlog
+            .outbox
+            .begin(entry.sequence, target, 0, Some(redriven));
+        id
+    }
+
+    /// The rest of a FIFO batch would go on holding the group, so it is released too.
+    fn end_visibility_timeout(&mut self, sequence: u64) {
+        let held = match self.settings.fifo {
+            true => self.in_flight_with(sequence).collect(),
+            false => vec![sequence],
+        };
+        for sequence in held {
+            self.backlog.change(sequence, MessageState::Ready);
+        }
+    }
+
+    /// The messages in flight in a message's FIFO group, in order.
+    fn in_flight_with(&self, sequence: u64) -> impl Iterator<Item = u64> {
+        let group = match (&self.backlog.order, self.backlog.get(sequence)) {
+            (DeliveryOrder::Fifo(groups), Some(message)) => groups.get(message.payload().group()),
+            _ => None,
+        };
+        group.into_iter().flat_map(move |group| {
+            let held = group.members().filter(move |member| {
+                let state = self.backlog.get(*member).map(Message::state);
+                matches!(state, Some(MessageState::InFlight(_)))
+            });
+            held.take(group.in_flight())
+        })
+    }
+
+    pub(super) fn describe(&self, command: &Describe) -> Reply {
+        let payloads = command.sequences.iter().filter_map(|&sequence| {
+            Some((sequence, self.within_reach(sequence)?.payload().clone()))
+        });
+        Reply::Pending(Box::new(Undescribed(payloads.collect())))
+    }
+}
+
+/// Payloads by sequence. They are read one at a time, because each can have a mebibyte.
+struct Undescribed(Vec<(u64, Payload)>);
+
+impl PendingReply for Undescribed {
+    fn read(self: Box<Self>) -> io::Result<Reply> {
+        let mut messages = Vec::new();
+        for (sequence, payload) in self.0 {
+            let [_, _, attributes] = payload.fetch()?.shared();
+            let attributes = Attributes::decode(attributes).unwrap_or_default();
+            let sizes = attributes.message.iter();
+            let sizes = sizes.map(|a| (a.name.len() + a.data_type.len() + a.value.len()) as u64);
+            messages.push(Description {
+                sequence,
+                group: payload.group().to_owned(),
+                source: attributes.source().to_owned(),
+                attribute_bytes: sizes.sum(),
+            });
+        }
+        Ok(Reply::of(QueueReply {
+            answer: Some(QueueAnswer::Described(Described { messages })),
+        }))
+    }
+}
+
+impl std::fmt::Debug for Undescribed {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{} messages to be described", self.0.len())
+    }
+}
