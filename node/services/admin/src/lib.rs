@@ -9,9 +9,12 @@ use raft::types::GroupId;
 
 mod console;
 mod cross_site;
+mod handle;
 mod nodes;
+mod origin;
 mod permissions;
 mod resources;
+mod selection;
 mod session;
 
 pub use console::CONSOLE_PATH;
@@ -54,9 +57,9 @@ node_core::handlers! {
     DiagnoseQueue => pending,
     SummarizeDeadLetters => pending,
 
-    RedriveMessages => pending,
-    DeleteMessages => pending,
-    ReleaseMessages => pending,
+    RedriveMessages => selection::redrive_messages,
+    DeleteMessages => selection::delete_messages,
+    ReleaseMessages => selection::release_messages,
 
     InspectTopic => pending,
     TestFilters => pending,

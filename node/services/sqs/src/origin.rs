@@ -5,8 +5,8 @@ use bytes::Bytes;
 use node_core::routing::catalog::CatalogView;
 use prost::Message as _;
 use raft::command::queue::{Attributes, Origin};
-use raft::machine::catalog::Catalog;
 use raft::feature_level::Level;
+use raft::machine::catalog::Catalog;
 
 /// The origin of a dead letter that is sent now. `None` below level 14.
 pub fn new(

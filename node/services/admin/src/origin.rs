@@ -1,0 +1,24 @@
+//! Reads a dead letter's origin, which `node_sqs::origin` has recorded.
+
+use api_admin::DeadLetter;
+use raft::command::queue::Attributes;
+
+/// The cause of every dead letter that left a queue.
+const TOO_MANY_RECEIVES: &str = "too many receives";
+
+/// The origin, if the message is a dead letter. One from before level 14 has no time, and its count
+/// covers all queues that it has left.
+pub(crate) fn dead_letter(attributes: &Attributes) -> Option<DeadLetter> {
+    let source = Some(attributes.source()).filter(|source| !source.is_empty())?;
+    let origin = attributes.origin.as_deref();
+    let cause = origin
+        .map(|origin| origin.cause.as_str())
+        .filter(|cause| !cause.is_empty());
+    let attempts = origin.map_or(attributes.received_before, |origin| origin.attempts);
+    Some(DeadLetter {
+        source_arn: source.to_owned(),
+        time: origin.map(|origin| origin.time_ms).filter(|time| *time > 0),
+        receive_count: Some(attempts.into()),
+        cause: cause.unwrap_or(TOO_MANY_RECEIVES).to_owned(),
+    })
+}
