@@ -159,15 +159,6 @@ impl Local {
 
     /// A queue partition's message counts, as this node knows them.
     pub fn counts(&self, group: GroupId) -> pb::CountsReply {
-        self.groups.note_parked_read(group);
-        if self.groups.has_due(group) == Some(true) {
-            self.groups.open_soon(group);
-        }
-        self.observe_counts(group)
-    }
-
-    /// Like [`Local::counts`], but without any effect on a parked partition.
-    pub(super) fn observe_counts(&self, group: GroupId) -> pb::CountsReply {
         let Some(group) = self.groups.get(group) else {
             return self.parked_counts(group);
         };
@@ -200,7 +191,12 @@ impl Local {
     }
 
     fn parked_counts(&self, group: GroupId) -> pb::CountsReply {
-        if self.groups.has_due(group) != Some(false) {
+        self.groups.note_parked_read(group);
+        let has_due = self.groups.has_due(group);
+        if has_due == Some(true) {
+            self.groups.open_soon(group);
+        }
+        if has_due != Some(false) {
             // The counts may be stale. The caller retries.
             return pb::CountsReply::default();
         }

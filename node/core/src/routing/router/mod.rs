@@ -407,11 +407,6 @@ impl Router {
         None
     }
 
-    /// The message counts of this node's replica. A parked one is not opened or marked as read.
-    pub fn counts_here(&self, group: GroupId) -> pb::CountsReply {
-        self.local.observe_counts(group)
-    }
-
     async fn counts_from(&self, node: NodeId, group: GroupId) -> Option<pb::CountsReply> {
         let link = self.peers.control(node)?;
         match link
