@@ -145,7 +145,7 @@ def main():
     for node in admin.at_each_node():
         until(lambda: not node.call("sts", "GetCallerIdentity", {}).code, "the node's clock to be right")
     # Counters exist in test builds only. S3 has its own trial, in `checks/s3/access.py`.
-    equal({path.name for path in API_SOURCES.iterdir()} - {"counter", "s3"}, set(SCENES), "services")
+    equal({path.name for path in API_SOURCES.iterdir()} - {"admin", "counter", "s3"}, set(SCENES), "services")
     failures = sum(try_service(admin, expired, service, served(service), options.only) for service in SCENES)
     sys.exit(1 if failures else 0)
 

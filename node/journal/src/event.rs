@@ -144,6 +144,8 @@ pub struct Filter {
     pub kinds: Vec<Kind>,
     /// A string that the subject must contain.
     pub subject: String,
+    /// The subject must equal one of these, unless there are none.
+    pub subjects: Vec<String>,
     /// The number of events to return at most. The newest are kept.
     pub limit: usize,
 }
@@ -154,6 +156,8 @@ impl Filter {
     }
 
     pub(crate) fn matches(&self, event: &Event) -> bool {
-        self.time_ms.contains(&event.time_ms) && event.subject.contains(&self.subject)
+        self.time_ms.contains(&event.time_ms)
+            && event.subject.contains(&self.subject)
+            && (self.subjects.is_empty() || self.subjects.contains(&event.subject))
     }
 }

@@ -199,16 +199,29 @@ impl Store {
     /// Returns the newest events that match, oldest first.
     pub(crate) fn read(&self, filter: &Filter) -> Result<Vec<Event>, StoreError> {
         let mut events = Vec::new();
+        // The console polls, so only the events that may match are parsed.
+        let quoted = filter.subjects.iter().map(serde_json::to_string);
+        let quoted = quoted.collect::<Result<Vec<String>, _>>()?;
+        let lacks_subject = |json: &str| !quoted.iter().any(|subject| json.contains(subject));
         for kind in Kind::ALL.into_iter().filter(|kind| filter.includes(*kind)) {
-            for row in self.db.scan_prefix(prefix(kind)) {
+            let first = events.len();
+            for row in self.db.scan_prefix(prefix(kind)).rev() {
+                if events.len() - first == filter.limit {
+                    break;
+                }
                 let (key, value) = row?;
                 let mut value = value.to_vec();
                 let json = self.cipher.decrypt(context(sequence(&key)?), &mut value);
-                let event = serde_json::from_slice(json.map_err(io::Error::from)?)?;
+                let json: &[u8] = json.map_err(io::Error::from)?;
+                if !quoted.is_empty() && std::str::from_utf8(json).is_ok_and(lacks_subject) {
+                    continue;
+                }
+                let event = serde_json::from_slice(json)?;
                 if filter.matches(&event) {
                     events.push(event);
                 }
             }
+            events[first..].reverse();
             events.sort_by_key(|event| event.time_ms);
             events.drain(..events.len().saturating_sub(filter.limit));
         }

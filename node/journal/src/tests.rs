@@ -14,6 +14,7 @@ fn all() -> Filter {
         time_ms: 0..u64::MAX,
         kinds: Vec::new(),
         subject: String::new(),
+        subjects: Vec::new(),
         limit: usize::MAX,
     }
 }

@@ -113,6 +113,7 @@ fn filter(request: &pb::EventsRequest) -> Result<Filter, Status> {
             .collect::<Result<_, String>>()
             .map_err(Status::invalid_argument)?,
         subject: request.subject.clone(),
+        subjects: Vec::new(),
         limit: request.limit as usize,
     })
 }

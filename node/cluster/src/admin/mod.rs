@@ -26,6 +26,7 @@ pub mod service;
 pub mod status;
 mod transfer;
 
+pub use placed::complete;
 use port::Port;
 use scrape::Sources;
 use status::NodeStatus;

@@ -45,11 +45,23 @@ impl StreamingService for Gateway {
             if let Ok(id) = HeaderValue::from_str(arrival.request_id) {
                 headers.insert("x-amz-request-id", id);
             }
+            if arrival.head.method == http::Method::GET {
+                sandbox(headers);
+            }
             if arrival.head.headers.contains_key(ORIGIN) {
                 headers.insert(ACCESS_CONTROL_EXPOSE_HEADERS, HeaderValue::from_static("*"));
             }
             response
         })
+    }
+}
+
+/// Objects share their origin with the console, so a stored page could read its credentials. Only a
+/// PDF is exempt: some browsers show none in a sandbox, and their viewers isolate it anyway.
+fn sandbox(headers: &mut http::HeaderMap) {
+    if !headers.get_all("content-type").iter().eq(["application/pdf"]) {
+        let policy = HeaderValue::from_static("sandbox allow-downloads");
+        headers.insert("content-security-policy", policy);
     }
 }
 

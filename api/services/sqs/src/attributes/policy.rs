@@ -102,6 +102,17 @@ fn check(statement: &Map<String, Value>) -> Result<(), ApiError> {
     Ok(())
 }
 
+/// The actions of Millrace's admin calls.
+const ADMIN_ACTIONS: [&str; 7] = [
+    "DeleteMessages",
+    "DiagnoseQueue",
+    "ListEvents",
+    "PeekMessages",
+    "RedriveMessages",
+    "ReleaseMessages",
+    "SummarizeDeadLetters",
+];
+
 /// Whether a string is an SQS action or `sqs:*`, ignoring case. AWS accepts no other wildcard. A
 /// batch operation is granted through its single-message action.
 fn is_action(text: &str) -> bool {
@@ -112,7 +123,9 @@ fn is_action(text: &str) -> bool {
         let known = operation.spec().name;
         known.eq_ignore_ascii_case(name) && !known.ends_with("Batch")
     };
-    service.eq_ignore_ascii_case("sqs") && (name == "*" || Operation::ALL.iter().any(is_known))
+    let is_admin = ADMIN_ACTIONS.iter().any(|known| known.eq_ignore_ascii_case(name));
+    service.eq_ignore_ascii_case("sqs")
+        && (name == "*" || is_admin || Operation::ALL.iter().any(is_known))
 }
 
 #[cfg(test)]

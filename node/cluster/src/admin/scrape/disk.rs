@@ -64,6 +64,10 @@ impl DiskUsage {
         *self.0.lock() = found;
     }
 
+    pub(crate) fn space(&self) -> Option<Space> {
+        self.0.lock().space
+    }
+
     pub(super) fn collect(&self, page: &mut Page) {
         let found = self.0.lock().clone();
         for (part, bytes) in found.parts {

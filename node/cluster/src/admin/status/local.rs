@@ -46,6 +46,7 @@ pub(crate) async fn of_node(
     let replicas = replicas(&admin.node.groups, catalog, listed);
     let clock = admin.node.clock.standing();
     let full = admin.node.admission.own();
+    let space = admin.node.live.disk.space();
     NodeStatus {
         node: admin.node.me.node_id,
         cluster: admin.node.peers.cluster(),
@@ -59,6 +60,9 @@ pub(crate) async fn of_node(
         clock_agreed: clock.agreed,
         disk_full: full.disk,
         memory_full: full.memory,
+        disk_total_bytes: space.map(|space| space.total_bytes),
+        disk_free_bytes: space.map(|space| space.free_bytes),
+        certificates: certificates(admin),
         planned: is_first.then(|| admin.node.outlook.planned()).flatten(),
         stuck: admin.node.outlook.stuck(),
         quarantined,
@@ -66,6 +70,15 @@ pub(crate) async fn of_node(
         level: catalog.map_or(0, |catalog| catalog.read(|c| c.level().0)),
         closed,
     }
+}
+
+fn certificates(admin: &Admin) -> BTreeMap<String, u64> {
+    let expiries = [
+        ("peer", admin.node.env.net.certificate_expiry()),
+        ("api", admin.node.api_tls.given_expiry()),
+    ];
+    let known = expiries.map(|(name, expiry)| Some((name.to_owned(), expiry?.0)));
+    known.into_iter().flatten().collect()
 }
 
 /// Groups with their open replica, or `None` if they are parked.

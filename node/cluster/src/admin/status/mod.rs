@@ -61,6 +61,13 @@ pub struct NodeStatus {
     /// Whether its memory is full.
     #[serde(default)]
     pub memory_full: bool,
+    /// The size of its data directory's file system.
+    pub disk_total_bytes: Option<u64>,
+    /// The space that is left there.
+    pub disk_free_bytes: Option<u64>,
+    /// When its `peer` and `api` certificates expire, in milliseconds since the Unix epoch.
+    #[serde(default)]
+    pub certificates: BTreeMap<String, u64>,
     /// The number of planned placement changes. Set only by the catalog's leader, on the first
     /// page.
     #[serde(default)]
