@@ -23,6 +23,7 @@ pub mod health;
 pub mod kubernetes;
 mod operator_tls;
 pub mod process_group;
+pub mod resources;
 pub mod scaling;
 pub mod smoke;
 pub mod stream;
@@ -75,6 +76,10 @@ pub enum Command {
     /// Several machines can share a group. Each worker gets MILLRACE_INSTANCE_ID and
     /// MILLRACE_SCALING_GROUP. It is restarted if it ends, and gets SIGTERM when it should stop.
     Workers(workers::Flags),
+    /// Create and update the resources that a TOML file declares. Deletes nothing.
+    Apply(resources::Apply),
+    /// Print the account's resources in one region as a file for `apply`.
+    Export(client::Target),
     /// Measure a cluster's throughput and latency.
     Bench(bench::Flags),
     /// Create certificates for nodes, operators and the AWS API.
@@ -141,6 +146,8 @@ pub fn run(command: Command, env: Env) -> LocalBoxFuture<'static, anyhow::Result
             Command::Alarm(flags) => flags.command.run(&env, &flags.shared).await,
             Command::Workers(flags) => workers::run(&env, &flags, stop_on_signal()?).await,
             Command::Bench(flags) => bench::run(&env, &flags, stop_on_signal()?).await,
+            Command::Apply(flags) => resources::apply(&env, flags).await,
+            Command::Export(target) => resources::export(&env, &target).await,
             Command::Certs(certs) => certs::run(&certs),
             Command::Kubernetes(command) => kubernetes::run(&env, &command).await,
         }

@@ -1,0 +1,54 @@
+//! An API call as data, so that all changes can be planned before the first is made.
+
+use http::Request;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use serde_json::Value;
+
+use crate::client::{Api, Connection};
+
+pub(super) const FUNCTIONS: &str = "/2015-03-31/functions";
+pub(super) const MAPPINGS: &str = "/2015-03-31/event-source-mappings";
+
+pub(super) enum Call {
+    /// An operation and its input.
+    Invoke(Api, &'static str, Value),
+    /// A method, a path and an input.
+    Lambda(&'static str, String, Value),
+    /// A method, a path and XML. The output is XML in a string.
+    S3(&'static str, String, String),
+}
+
+impl Call {
+    pub(super) async fn send(self, client: &mut Connection) -> anyhow::Result<Value> {
+        match self {
+            Call::Invoke(service, operation, input) => {
+                client.invoke(service, operation, &input).await
+            }
+            Call::Lambda(method, path, input) => {
+                let body = if input.is_null() {
+                    String::new()
+                } else {
+                    input.to_string()
+                };
+                let request = Request::builder().method(method).uri(path);
+                let output = client.send("lambda", request, body.into()).await?;
+                Ok(if output.is_empty() {
+                    Value::Null
+                } else {
+                    serde_json::from_slice(&output)?
+                })
+            }
+            Call::S3(method, path, body) => {
+                let request = Request::builder().method(method).uri(path);
+                let output = client.send("s3", request, body.into()).await?;
+                Ok(String::from_utf8_lossy(&output).into())
+            }
+        }
+    }
+}
+
+/// Encodes a segment of a path, or a value of a query.
+pub(super) fn encode(text: &str) -> String {
+    const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
+    utf8_percent_encode(text, RESERVED).to_string()
+}

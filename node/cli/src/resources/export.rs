@@ -1,0 +1,88 @@
+//! `millrace export`: writes an account's resources in one region as a declarative file.
+
+use std::fmt::Write;
+
+use anyhow::Context;
+use serde_json::{Value, json};
+
+use super::names::{KINDS, Kind, Resources, Scope};
+use super::read::{describe, is_pending, list};
+use super::schema::{LINKS, SCHEMA, items, members, trim};
+use crate::client::Connection;
+
+const HEADER: &str = "\
+# Made by `millrace export`. Load it with `millrace apply FILE`.
+# Left out: messages and other data; IAM, KMS keys, alarms, scaling groups, Glue and log groups;
+# streams' policies, consumers and shard metrics; topics' data protection policies, replays, SMS
+# and push settings; functions' versions, aliases, permissions and asynchronous settings;
+# and any other setting that the file has no key for.
+";
+
+pub(super) async fn export(client: &mut Connection, scope: &Scope) -> anyhow::Result<String> {
+    let (mut file, mut all) = (HEADER.to_owned(), Resources::new());
+    for (kind, section, ..) in KINDS {
+        for name in list(client, kind)
+            .await
+            .with_context(|| format!("cannot list {section}"))?
+        {
+            let found = describe(client, kind, &name, &scope.arn(kind, &name)).await;
+            let found = found.with_context(|| format!("cannot read {section}.{name}"))?;
+            let Some(mut found) = found else { continue };
+            if let Some(what) = leave_out(kind, &name, &mut found) {
+                eprintln!("Left out of {section}.{name}: {what}");
+                writeln!(file, "# Left out of {section}.{name}: {what}")?;
+            }
+            if !found.is_null() {
+                all.insert((kind, name), trim(&SCHEMA[section], &found).unwrap_or_default());
+            }
+        }
+    }
+    scope.make_portable(&mut all);
+    for ((kind, name), settings) in &all {
+        let quote = if name.contains('.') { "\"" } else { "" };
+        let path = format!("{}.{quote}{name}{quote}", kind.section());
+        writeln!(file, "\n[{path}]{}", lines(settings))?;
+        for key in LINKS {
+            let mut links: Vec<String> = items(&settings[key]).iter().map(lines).collect();
+            // Services list them by random ids.
+            links.sort();
+            file.extend(links.iter().map(|link| format!("\n[[{path}.{key}]]{link}\n")));
+        }
+    }
+    Ok(file)
+}
+
+/// Removes what the file cannot express, and names it.
+fn leave_out(kind: Kind, name: &str, found: &mut Value) -> Option<String> {
+    match kind {
+        Kind::Function => {
+            found["Code"] = json!(format!("{name}.zip"));
+            Some(format!("its code; put {name}.zip beside the file"))
+        }
+        Kind::Topic => {
+            let all = found["Subscriptions"].as_array_mut()?;
+            let count = all.extract_if(.., |one| is_pending(one)).count();
+            (count > 0).then(|| format!("unconfirmed subscriptions ({count})"))
+        }
+        Kind::DeliveryStream => {
+            let s3 = &found["ExtendedS3DestinationConfiguration"];
+            let conversion = &s3["DataFormatConversionConfiguration"];
+            let converts = !conversion.is_null() && conversion["Enabled"] != false;
+            (s3.is_null() || converts || s3["S3BackupMode"] == "Enabled").then(|| {
+                *found = Value::Null;
+                "everything, because it has an HTTP endpoint, a conversion or a backup".to_owned()
+            })
+        }
+        _ => None,
+    }
+}
+
+fn lines(settings: &Value) -> String {
+    let own = members(settings).filter(|(key, _)| !LINKS.contains(&key.as_str()));
+    let lines = own.map(|(key, value)| {
+        // TOML has no null, so a document with one is written as a string.
+        let toml = serde_json::from_value::<toml::Value>(value.clone());
+        format!("\n{key} = {}", toml.unwrap_or_else(|_| value.to_string().into()))
+    });
+    lines.collect()
+}

@@ -1,0 +1,249 @@
+//! The declarative file of `millrace apply`, `millrace export` and `millrace dev --init`.
+//!
+//! `apply` checks the file, reads what exists, plans all calls, and only then sends them. It uses
+//! the public API, keeps no state and deletes nothing. `deploy/docs/resources.md` has the rules.
+
+use std::io::Write;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, bail, ensure};
+use api_policy::Document;
+use base64::prelude::{BASE64_STANDARD, Engine};
+use clap::Args;
+use raft::env::Env;
+use ring::digest::{SHA256, digest};
+use serde_json::{Value, json};
+
+use self::names::{KINDS, Kind, Resources, Scope};
+use self::plan::{Plan, Step, is_same_link, take};
+use self::schema::{LINKS, SCHEMA, items, members};
+use crate::Output;
+use crate::client::{Connection, Target, text};
+
+mod call;
+mod export;
+mod names;
+mod plan;
+mod read;
+mod schema;
+mod xml;
+
+/// Flags of `apply`.
+#[derive(Args, Debug)]
+pub struct Apply {
+    /// A TOML file of resources, such as `millrace export` writes.
+    file: PathBuf,
+    /// Show the changes without making them.
+    #[arg(long)]
+    dry_run: bool,
+    /// Output format.
+    #[arg(long, value_enum, default_value_t)]
+    output: Output,
+    #[command(flatten)]
+    target: Target,
+}
+
+pub(crate) async fn apply(env: &Env, mut flags: Apply) -> anyhow::Result<()> {
+    let file = Declarations::read(&flags.file)?;
+    flags.target.region = flags.target.region.or(file.region.clone());
+    let mut client = flags.target.client(env).await?;
+    let mut report = Vec::new();
+    for mut step in file.plan(&mut client).await.context("nothing was changed")? {
+        if !flags.dry_run {
+            run(&mut step, &mut client)
+                .await
+                .context("stopped; earlier changes remain")?;
+        }
+        let Step {
+            action,
+            resource,
+            detail,
+            ..
+        } = step;
+        if matches!(flags.output, Output::Table) {
+            writeln!(
+                std::io::stdout(),
+                "{}",
+                format!("{action} {resource} {detail}").trim_end()
+            )?;
+        }
+        report.push(json!({"Action": action, "Resource": resource, "Detail": detail}));
+    }
+    let count = report.iter().filter(|step| step["Action"] != "skip").count();
+    let summary = match flags.output {
+        Output::Json => json!({"DryRun": flags.dry_run, "Changes": report}).to_string(),
+        Output::Table if count == 0 => "Nothing to change.".to_owned(),
+        Output::Table if flags.dry_run => "Dry run: nothing was changed.".to_owned(),
+        Output::Table => format!("Changes made: {count}."),
+    };
+    Ok(writeln!(std::io::stdout(), "{summary}")?)
+}
+
+pub(crate) async fn export(env: &Env, target: &Target) -> anyhow::Result<()> {
+    let mut client = target.client(env).await?;
+    let scope = scope(&mut client).await?;
+    let file = export::export(&mut client, &scope).await?;
+    Ok(std::io::stdout().write_all(file.as_bytes())?)
+}
+
+/// A file whose keys and types are valid.
+#[derive(Clone, Debug, Default)]
+pub struct Declarations {
+    region: Option<String>,
+    /// The paths of zip files start here.
+    directory: PathBuf,
+    resources: Resources,
+}
+
+impl Declarations {
+    /// Reads and checks a file.
+    ///
+    /// # Errors
+    /// If it cannot be read, is not TOML, or has an unknown key or a wrong type.
+    pub fn read(path: &Path) -> anyhow::Result<Declarations> {
+        let read = || Declarations::parse(&std::fs::read_to_string(path)?);
+        let mut file = read().with_context(|| format!("cannot use {}", path.display()))?;
+        file.directory = path.with_file_name("");
+        Ok(file)
+    }
+
+    fn parse(source: &str) -> anyhow::Result<Declarations> {
+        let mut file = Declarations::default();
+        for (section, all) in members(&toml::from_str(source)?) {
+            if let ("Region", Some(region)) = (section.as_str(), all.as_str()) {
+                file.region = Some(region.to_owned());
+                continue;
+            }
+            let Some(kind) = Kind::of(section) else {
+                bail!("{section} is unknown; use {}", KINDS.map(|row| row.1).join(", "));
+            };
+            ensure!(all.is_object(), "write each of the {section} as [{section}.NAME]");
+            for (name, settings) in members(all) {
+                file.resources
+                    .insert((kind, name.clone()), check(kind, name, settings.clone())?);
+            }
+        }
+        Ok(file)
+    }
+
+    /// Applies the file without a report. The file's `Region` overrides `region`.
+    ///
+    /// # Errors
+    /// If a difference cannot be updated, or a call fails.
+    pub async fn init(
+        &self,
+        endpoint: &str,
+        region: &str,
+        access_key_id: &str,
+        secret_access_key: &str,
+    ) -> anyhow::Result<()> {
+        let mut target = Target::at(endpoint.parse()?);
+        target.region = Some(self.region.as_deref().unwrap_or(region).to_owned());
+        let mut client = target.client(&Env::real()?).await?;
+        client.sign_with(access_key_id, secret_access_key);
+        for mut step in self.plan(&mut client).await? {
+            run(&mut step, &mut client).await?;
+        }
+        Ok(())
+    }
+
+    async fn plan(&self, client: &mut Connection) -> anyhow::Result<Vec<Step>> {
+        let (scope, mut all) = (scope(client).await?, Vec::new());
+        for (&(kind, ref name), settings) in &self.resources {
+            let path = || format!("{}.{name}", kind.section());
+            let (arn, region, steps) = (&scope.arn(kind, name), &scope.region, &mut all);
+            let found = read::describe(client, kind, name, arn).await.with_context(path)?;
+            let current = &found.unwrap_or_default();
+            let wanted = self
+                .resolve(&scope, settings.clone(), current)
+                .with_context(path)?;
+            Plan {
+                kind,
+                name,
+                arn,
+                region,
+                current,
+                steps,
+            }
+            .add(wanted)
+            .with_context(path)?;
+        }
+        all.sort_by_key(|step| step.is_link);
+        Ok(all)
+    }
+
+    /// Gives settings the form that the services take and return.
+    fn resolve(&self, scope: &Scope, mut wanted: Value, current: &Value) -> anyhow::Result<Value> {
+        scope.resolve(&mut wanted, &self.resources)?;
+        let normalize = |policy: Value| {
+            let mut policy = Document::new(policy)?;
+            policy.normalize(&scope.region);
+            serde_json::from_str::<Value>(&policy.into_json()).ok()
+        };
+        let policy = serde_json::from_str(text(&current["Policy"]))
+            .ok()
+            .and_then(normalize);
+        if policy.is_some() && policy == normalize(wanted["Policy"].clone()) {
+            take(&mut wanted, &["Policy"]);
+        }
+        if let Some(path) = take(&mut wanted, &["Code"])["Code"].as_str() {
+            let path = self.directory.join(path);
+            let zip = std::fs::read(&path);
+            let zip = zip.with_context(|| format!("cannot read {}", path.display()))?;
+            if current["CodeSha256"] != BASE64_STANDARD.encode(digest(&SHA256, &zip)) {
+                wanted["Code"] = json!({"ZipFile": BASE64_STANDARD.encode(zip)});
+            }
+        }
+        Ok(wanted)
+    }
+}
+
+fn check(kind: Kind, name: &str, mut settings: Value) -> anyhow::Result<Value> {
+    let (section, is_fifo) = (kind.section(), name.ends_with(".fifo"));
+    let path = format!("{section}.{name}");
+    ensure!(
+        !name.is_empty() && call::encode(name) == name,
+        "{path} has an invalid name"
+    );
+    ensure!(
+        settings.get("fifo").is_none(),
+        "quote a name with a dot: [{section}.\"{name}.fifo\"]"
+    );
+    schema::check(&SCHEMA[section], &mut settings, &path)?;
+    for key in ["FifoQueue", "FifoTopic"] {
+        let fits = take(&mut settings, &[key])
+            .get(key)
+            .is_none_or(|given| *given == is_fifo);
+        ensure!(fits, "{path}: {key} is true exactly if the name ends in .fifo");
+        if is_fifo && SCHEMA[section].get(key).is_some() {
+            settings[key] = json!(true);
+        }
+    }
+    for key in LINKS {
+        let links = items(&settings[key]);
+        for link in links {
+            let same = links.iter().filter(|other| is_same_link(link, other));
+            ensure!(
+                same.count() == 1,
+                "{path}.{key} has two entries for the same target"
+            );
+        }
+    }
+    Ok(settings)
+}
+
+async fn scope(client: &mut Connection) -> anyhow::Result<Scope> {
+    let account = text(&client.identity().await?["Account"]).to_owned();
+    Ok(Scope {
+        account,
+        region: client.region().to_owned(),
+    })
+}
+
+async fn run(step: &mut Step, client: &mut Connection) -> anyhow::Result<()> {
+    let failed = format!("cannot {} {} {}", step.action, step.resource, step.detail);
+    for call in std::mem::take(&mut step.calls) {
+        call.send(client).await.context(failed.trim_end().to_owned())?;
+    }
+    Ok(())
+}

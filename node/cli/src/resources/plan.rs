@@ -1,0 +1,366 @@
+//! Turns the difference between a declared and an existing resource into calls. It sends none.
+
+use anyhow::{bail, ensure};
+use serde_json::{Value, json};
+
+use super::call::Call::{self, Invoke, Lambda, S3};
+use super::call::{FUNCTIONS, MAPPINGS, encode};
+use super::names::Kind;
+use super::read::is_pending;
+use super::schema::{LINKS, SCHEMA, changes, items, members, trim};
+use super::xml;
+use crate::client::{DYNAMODB, FIREHOSE, KINESIS, SNS, SQS, text};
+
+/// One line of the report, and the calls that make it true.
+pub(super) struct Step {
+    /// Links wait until all resources exist, so resources may refer to each other.
+    pub(super) is_link: bool,
+    pub(super) action: &'static str,
+    pub(super) resource: String,
+    pub(super) detail: String,
+    pub(super) calls: Vec<Call>,
+}
+
+pub(super) struct Plan<'a> {
+    pub(super) kind: Kind,
+    pub(super) name: &'a str,
+    pub(super) arn: &'a str,
+    pub(super) region: &'a str,
+    /// The resource's description, or null if it does not exist.
+    pub(super) current: &'a Value,
+    pub(super) steps: &'a mut Vec<Step>,
+}
+
+/// Keys that a new resource gets by a further call.
+const AFTER_CREATION: &[&str] = &[
+    "KeyId",
+    "ReservedConcurrentExecutions",
+    "RetentionPeriodHours",
+    "Tags",
+    "TimeToLiveSpecification",
+];
+
+impl Plan<'_> {
+    /// Adds the steps that lead to `wanted`. Fails if a difference cannot be updated.
+    pub(super) fn add(&mut self, mut wanted: Value) -> anyhow::Result<()> {
+        let schema = &SCHEMA[self.kind.section()];
+        let links = take(&mut wanted, &LINKS);
+        let mut changed = difference(schema, &wanted, self.current);
+        let redrive = take(&mut changed, &["RedrivePolicy"]);
+        if self.current.is_null() {
+            take(&mut wanted, AFTER_CREATION);
+            take(&mut wanted, &["RedrivePolicy"]);
+            let mut calls = vec![self.create(wanted)];
+            calls.extend(self.update(take(&mut changed, AFTER_CREATION))?);
+            self.push(false, "create", String::new(), calls);
+        } else {
+            self.push(false, "update", keys(&changed), self.update(changed)?);
+        }
+        self.push(true, "update", keys(&redrive), self.update(redrive)?);
+        for wanted in items(&links["Subscriptions"]) {
+            self.subscription(&schema["Subscriptions"][0], wanted.clone());
+        }
+        for wanted in items(&links["EventSourceMappings"]) {
+            self.mapping(&schema["EventSourceMappings"][0], wanted)?;
+        }
+        self.notifications(&schema["Notifications"][0], items(&links["Notifications"]));
+        Ok(())
+    }
+
+    fn push(&mut self, is_link: bool, action: &'static str, detail: String, calls: Vec<Call>) {
+        if !calls.is_empty() || action == "skip" {
+            let resource = format!("{}.{}", self.kind.section(), self.name);
+            self.steps.push(Step {
+                is_link,
+                action,
+                resource,
+                detail,
+                calls,
+            });
+        }
+    }
+
+    fn create(&self, input: Value) -> Call {
+        let name = self.name;
+        let named = |key: &str| merge(&input, &json!({key: name}));
+        match self.kind {
+            Kind::Queue => Invoke(
+                SQS,
+                "CreateQueue",
+                json!({"QueueName": name, "Attributes": attributes(&input)}),
+            ),
+            Kind::Topic => Invoke(SNS, "CreateTopic", with_entries(json!({"Name": name}), &input)),
+            Kind::Stream => Invoke(KINESIS, "CreateStream", named("StreamName")),
+            Kind::Table => Invoke(DYNAMODB, "CreateTable", named("TableName")),
+            Kind::Function => Lambda("POST", FUNCTIONS.to_owned(), named("FunctionName")),
+            Kind::DeliveryStream => {
+                Invoke(FIREHOSE, "CreateDeliveryStream", named("DeliveryStreamName"))
+            }
+            Kind::Bucket if self.region == "us-east-1" => {
+                S3("PUT", format!("/{name}"), String::new())
+            }
+            Kind::Bucket => {
+                let region = xml::element("LocationConstraint", self.region);
+                S3(
+                    "PUT",
+                    format!("/{name}"),
+                    xml::element("CreateBucketConfiguration", &region),
+                )
+            }
+        }
+    }
+
+    fn update(&self, mut changed: Value) -> anyhow::Result<Vec<Call>> {
+        let Plan {
+            name, arn, current, ..
+        } = *self;
+        let mut calls = Vec::new();
+        // Settings that depend on each other go into one call.
+        let mut together = json!({});
+        // A stream's mode comes before its shard count, which keeps the stream busy.
+        let last = take(&mut changed, &["ShardCount"]);
+        for (key, value) in members(&changed).chain(members(&last)) {
+            let stream =
+                |call, input| Invoke(KINESIS, call, merge(&input, &json!({"StreamARN": arn})));
+            let member = json!({key: value});
+            calls.push(match (self.kind, key.as_str()) {
+                (_, "Tags") => self.tag(value),
+                (Kind::Topic, _) => set("SetTopicAttributes", "TopicArn", arn, key, value),
+                (_, "RetentionPeriodHours") if value.as_u64() < current[key].as_u64() => {
+                    stream("DecreaseStreamRetentionPeriod", member)
+                }
+                (_, "RetentionPeriodHours") => stream("IncreaseStreamRetentionPeriod", member),
+                (_, "StreamModeDetails") => stream("UpdateStreamMode", member),
+                (_, "MaxRecordSizeInKiB") => stream("UpdateMaxRecordSize", member),
+                (_, "KeyId") => stream(
+                    "StartStreamEncryption",
+                    json!({key: value, "EncryptionType": "KMS"}),
+                ),
+                (_, "ShardCount") => {
+                    let input =
+                        json!({"TargetShardCount": value, "ScalingType": "UNIFORM_SCALING"});
+                    stream("UpdateShardCount", input)
+                }
+                (_, "TimeToLiveSpecification") => Invoke(
+                    DYNAMODB,
+                    "UpdateTimeToLive",
+                    json!({"TableName": name, key: value}),
+                ),
+                (_, "Code") => Lambda("PUT", format!("{FUNCTIONS}/{name}/code"), value.clone()),
+                (_, "ReservedConcurrentExecutions") => {
+                    Lambda("PUT", format!("/2017-10-31/functions/{name}/concurrency"), member)
+                }
+                (_, "ExtendedS3DestinationConfiguration") => {
+                    let input = json!({
+                        "DeliveryStreamName": name,
+                        "CurrentDeliveryStreamVersionId": current["VersionId"],
+                        "DestinationId": current["Destinations"][0]["DestinationId"],
+                        "ExtendedS3DestinationUpdate": value,
+                    });
+                    Invoke(FIREHOSE, "UpdateDestination", input)
+                }
+                (Kind::Queue | Kind::Function, _)
+                | (_, "BillingMode" | "DeletionProtectionEnabled" | "ProvisionedThroughput") => {
+                    together[key] = value.clone();
+                    continue;
+                }
+                _ => bail!("{key} differs, and apply cannot change it"),
+            });
+        }
+        calls.push(match self.kind {
+            _ if together == json!({}) => return Ok(calls),
+            Kind::Queue => {
+                let input = json!({"QueueUrl": name, "Attributes": attributes(&together)});
+                Invoke(SQS, "SetQueueAttributes", input)
+            }
+            Kind::Function => Lambda("PUT", format!("{FUNCTIONS}/{name}/configuration"), together),
+            _ => Invoke(
+                DYNAMODB,
+                "UpdateTable",
+                merge(&together, &json!({"TableName": name})),
+            ),
+        });
+        Ok(calls)
+    }
+
+    fn tag(&self, tags: &Value) -> Call {
+        let Plan {
+            name, arn, current, ..
+        } = *self;
+        let list: Value = members(tags)
+            .map(|tag| json!({"Key": tag.0, "Value": tag.1}))
+            .collect();
+        match self.kind {
+            Kind::Queue => Invoke(SQS, "TagQueue", json!({"QueueUrl": name, "Tags": tags})),
+            Kind::Topic => Invoke(SNS, "TagResource", json!({"ResourceArn": arn, "Tags": list})),
+            Kind::Stream => {
+                Invoke(KINESIS, "TagResource", json!({"ResourceARN": arn, "Tags": tags}))
+            }
+            Kind::Table => {
+                Invoke(DYNAMODB, "TagResource", json!({"ResourceArn": arn, "Tags": list}))
+            }
+            Kind::Function => Lambda(
+                "POST",
+                format!("/2017-03-31/tags/{}", encode(arn)),
+                json!({"Tags": tags}),
+            ),
+            Kind::Bucket => {
+                let all = merge(&current["Tags"], tags);
+                S3("PUT", format!("/{name}?tagging"), xml::write_tags(&all))
+            }
+            Kind::DeliveryStream => Invoke(
+                FIREHOSE,
+                "TagDeliveryStream",
+                json!({"DeliveryStreamName": name, "Tags": list}),
+            ),
+        }
+    }
+
+    fn subscription(&mut self, schema: &Value, mut wanted: Value) {
+        let all = items(&self.current["Subscriptions"]);
+        let current = all.iter().find(|one| is_same_link(&wanted, one));
+        let mut input = take(&mut wanted, &["Protocol", "Endpoint"]);
+        let endpoint = text(&input["Endpoint"]);
+        // A URL may have a password.
+        let host = endpoint.rsplit_once('@').filter(|_| endpoint.contains("://"));
+        let detail = format!("subscription of {}", host.map_or(endpoint, |parts| parts.1));
+        let Some(current) = current else {
+            input["TopicArn"] = json!(self.arn);
+            let call = Invoke(SNS, "Subscribe", with_entries(input, &wanted));
+            return self.push(true, "create", detail, vec![call]);
+        };
+        if is_pending(current) {
+            return self.push(true, "skip", format!("{detail} is not confirmed"), Vec::new());
+        }
+        let changed = difference(schema, &wanted, current);
+        let mut ordered: Vec<_> = members(&changed).collect();
+        // A nested filter is valid only while the scope is the body.
+        ordered.sort_by_key(|(_, value)| (*value != "MessageBody", *value == "MessageAttributes"));
+        let (call, arn) = ("SetSubscriptionAttributes", text(&current["SubscriptionArn"]));
+        let calls = ordered
+            .iter()
+            .map(|(key, value)| set(call, "SubscriptionArn", arn, key, value));
+        self.push(
+            true,
+            "update",
+            format!("{detail}: {}", keys(&changed)),
+            calls.collect(),
+        );
+    }
+
+    fn mapping(&mut self, schema: &Value, wanted: &Value) -> anyhow::Result<()> {
+        let detail = format!("mapping of {}", text(&wanted["EventSourceArn"]));
+        let all = items(&self.current["EventSourceMappings"]);
+        let Some(current) = all.iter().find(|one| is_same_link(wanted, one)) else {
+            let input = merge(wanted, &json!({"FunctionName": self.name}));
+            self.push(
+                true,
+                "create",
+                detail,
+                vec![Lambda("POST", MAPPINGS.to_owned(), input)],
+            );
+            return Ok(());
+        };
+        let mut changed = difference(schema, wanted, current);
+        let fixed = keys(&take(
+            &mut changed,
+            &["StartingPosition", "StartingPositionTimestamp"],
+        ));
+        ensure!(
+            fixed.is_empty(),
+            "{detail}: {fixed} differs, and apply cannot change it"
+        );
+        if changed != json!({}) {
+            let detail = format!("{detail}: {}", keys(&changed));
+            let path = format!("{MAPPINGS}/{}", text(&current["UUID"]));
+            self.push(true, "update", detail, vec![Lambda("PUT", path, changed)]);
+        }
+        Ok(())
+    }
+
+    /// S3 replaces all rules at once, so those that the file lacks are sent again.
+    fn notifications(&mut self, schema: &Value, wanted: &[Value]) {
+        let before = items(&self.current["Notifications"]);
+        let mut rules = before.to_vec();
+        for wanted in wanted {
+            match rules.iter_mut().find(|rule| is_same_link(wanted, rule)) {
+                Some(rule) => *rule = merge(rule, &difference(schema, wanted, rule)),
+                None => rules.push(wanted.clone()),
+            }
+        }
+        if rules != before {
+            let call = S3(
+                "PUT",
+                format!("/{}?notification", self.name),
+                xml::write_rules(&rules),
+            );
+            self.push(true, "update", "Notifications".to_owned(), vec![call]);
+        }
+    }
+}
+
+/// Whether a declared subscription, mapping or notification means `other`.
+pub(super) fn is_same_link(wanted: &Value, other: &Value) -> bool {
+    let keys = [
+        "Protocol",
+        "Endpoint",
+        "EventSourceArn",
+        "DestinationArn",
+        "Prefix",
+        "Suffix",
+    ];
+    match wanted.get("Id") {
+        Some(id) => *id == other["Id"],
+        None => keys.iter().all(|key| text(&wanted[key]) == text(&other[key])),
+    }
+}
+
+fn difference(schema: &Value, wanted: &Value, described: &Value) -> Value {
+    changes(schema, wanted, &trim(schema, described).unwrap_or_default())
+}
+
+/// Moves some members into an object of their own.
+pub(super) fn take(object: &mut Value, keys: &[&str]) -> Value {
+    keys.iter()
+        .filter_map(|key| object.as_object_mut()?.remove_entry(*key))
+        .collect()
+}
+
+fn merge(old: &Value, new: &Value) -> Value {
+    members(old)
+        .chain(members(new))
+        .map(|(key, value)| (key, value.clone()))
+        .collect()
+}
+
+fn keys(object: &Value) -> String {
+    members(object)
+        .map(|(key, _)| key.as_str())
+        .collect::<Vec<_>>()
+        .join(", ")
+}
+
+/// SQS and SNS take each attribute as a string.
+fn attribute(value: &Value) -> String {
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
+}
+
+fn attributes(all: &Value) -> Value {
+    members(all).map(|(key, value)| (key, attribute(value))).collect()
+}
+
+fn with_entries(mut input: Value, all: &Value) -> Value {
+    for (number, (key, value)) in (1..).zip(members(all)) {
+        input[format!("Attributes.entry.{number}.key")] = json!(key);
+        input[format!("Attributes.entry.{number}.value")] = json!(attribute(value));
+    }
+    input
+}
+
+fn set(call: &'static str, member: &str, arn: &str, key: &str, value: &Value) -> Call {
+    Invoke(
+        SNS,
+        call,
+        json!({member: arn, "AttributeName": key, "AttributeValue": attribute(value)}),
+    )
+}
