@@ -39,10 +39,11 @@ LABEL org.opencontainers.image.title="millrace" \
 COPY --from=build /rootfs /
 # A number, so that Kubernetes can see that it is not root's. The data directory is this user's.
 USER 65532:65532
-ENV MILLRACE_DATA_DIR=/var/lib/millrace
+ENV MILLRACE_DATA_DIR=/var/lib/millrace MILLRACE_DEV_LISTEN=0.0.0.0
 WORKDIR /var/lib/millrace
 VOLUME /var/lib/millrace
 EXPOSE 4566 4567 4568
-HEALTHCHECK --interval=10s --timeout=5s --start-period=60s --retries=3 CMD ["/millrace", "health"]
+HEALTHCHECK --interval=10s --timeout=5s --start-period=60s --retries=3 \
+    CMD ["/millrace", "health", "--or-dev"]
 ENTRYPOINT ["/millrace"]
-CMD ["server"]
+CMD ["dev"]

@@ -17,6 +17,10 @@ pub struct Flags {
     /// Check readiness instead of liveness.
     #[arg(long)]
     pub ready: bool,
+    /// If `millrace dev` runs on this machine, check its readiness instead. Its port is
+    /// MILLRACE_PORT, or 4566.
+    #[arg(long)]
+    pub or_dev: bool,
     /// Timeout for the response, in seconds.
     #[arg(long, default_value_t = 3)]
     pub timeout_seconds: u64,
@@ -27,19 +31,36 @@ pub struct Flags {
 /// # Errors
 /// If the node fails the check or does not answer.
 pub async fn check(env: &Env, flags: &Flags) -> anyhow::Result<()> {
+    let get = async |address: &str, path: &str| {
+        let asking = async {
+            let stream = env.net.connect(address).await?;
+            http_client::get(stream, address, path, &[]).await
+        };
+        tokio::time::timeout(Duration::from_secs(flags.timeout_seconds), asking)
+            .await
+            .with_context(|| format!("{address} did not respond in time"))?
+            .with_context(|| format!("no response from {address}"))
+    };
+    let port = std::env::var("MILLRACE_PORT").unwrap_or_else(|_| "4566".to_owned());
+    if flags.or_dev
+        && let Ok(answer) = get(&format!("127.0.0.1:{port}"), "/health").await
+        && let Ok(health) = serde_json::from_slice::<serde_json::Value>(answer.body())
+        && health["edition"] == "millrace"
+    {
+        anyhow::ensure!(
+            answer.status().is_success(),
+            "dev is not ready: {}",
+            health["message"]
+        );
+        println!("ready");
+        return Ok(());
+    }
     let path = if flags.ready {
         "/health/ready"
     } else {
         "/health/live"
     };
-    let asking = async {
-        let stream = env.net.connect(&flags.admin).await?;
-        http_client::get(stream, &flags.admin, path, &[]).await
-    };
-    let answer = tokio::time::timeout(Duration::from_secs(flags.timeout_seconds), asking)
-        .await
-        .with_context(|| format!("{} did not respond in time", flags.admin))?
-        .with_context(|| format!("no response from {}", flags.admin))?;
+    let answer = get(&flags.admin, path).await?;
     let says = String::from_utf8_lossy(answer.body()).trim().to_owned();
     anyhow::ensure!(answer.status().is_success(), "{} is {says}", flags.admin);
     println!("{says}");

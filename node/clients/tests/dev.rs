@@ -94,3 +94,13 @@ fn boto3_accepts_its_certificate() {
     run(secure.arg(directory.path().join("millrace-dev/tls.crt"))).unwrap();
     dev.stop();
 }
+
+#[test]
+fn the_compose_files_pass_a_localstack_users_drill() {
+    Load::Busy.reserve();
+    let mut isolated = Command::new("unshare");
+    isolated.args(["--map-root-user", "--net", "--mount"]);
+    isolated.arg(venv::programs().join("python"));
+    isolated.args(["-B", "clients/python/dev_compose.py"]);
+    run(isolated.arg(harness::millrace_command().get_program())).unwrap();
+}

@@ -1,8 +1,10 @@
 //! The command line. A server's settings come from flags, else from environment variables
 //! `MILLRACE_…`, else from a TOML file whose keys are the flags' names with underscores.
 
+use std::net::{IpAddr, SocketAddr};
 use std::path::PathBuf;
 
+use api_wire::endpoint::Endpoint;
 use clap::{Args, Parser, Subcommand};
 use node_cli::telemetry::LogFormat;
 use node_core::config::errors::ConfigErrors;
@@ -63,7 +65,7 @@ impl Cli {
 #[derive(Subcommand, Debug)]
 #[expect(clippy::large_enum_variant, reason = "a process has one")]
 pub enum Command {
-    /// Run a three-node cluster on loopback in this process, for development.
+    /// Run a three-node cluster in this process, for development and CI.
     Dev(Dev),
     /// Run one node of a cluster.
     Server(Box<Server>),
@@ -78,12 +80,29 @@ pub enum Command {
 /// Flags of `dev`.
 #[derive(Args, Debug)]
 pub struct Dev {
-    /// Data directory.
-    #[arg(long, env = "MILLRACE_DATA_DIR", default_value = "millrace-dev")]
-    pub data_dir: PathBuf,
+    /// Data directory [default: millrace-dev].
+    #[arg(long, env = "MILLRACE_DATA_DIR")]
+    pub data_dir: Option<PathBuf>,
     /// Use a temporary data directory, and delete it on exit.
-    #[arg(long, conflicts_with = "data_dir")]
+    #[arg(long, env = "MILLRACE_EPHEMERAL")]
     pub ephemeral: bool,
+    /// Listen address for the AWS API, such as 0.0.0.0 in a container. The peer and admin ports
+    /// stay on loopback.
+    #[arg(long, env = "MILLRACE_DEV_LISTEN", default_value = "127.0.0.1")]
+    #[arg(value_name = "IP[:PORT]", value_parser = listen_address)]
+    pub listen: (IpAddr, Option<u16>),
+    /// Prefix of queue URLs and of links in SNS messages, such as `http://millrace:4566` [default
+    /// for queues: the address that the client used].
+    #[arg(long, env = "MILLRACE_PUBLIC_URL")]
+    #[arg(value_parser = |url: &str| Endpoint::parse(url).ok_or("expected an HTTP or HTTPS URL"))]
+    pub public_url: Option<Endpoint>,
+    /// Create the resources in this file at the start and after each reset. It has the format of
+    /// `millrace apply`.
+    #[arg(long, env = "MILLRACE_INIT", value_name = "FILE")]
+    pub init: Option<PathBuf>,
+    /// Skip AWS's 60-second waits after deleting or purging a queue.
+    #[arg(long, env = "MILLRACE_NO_COOLDOWNS")]
+    pub no_cooldowns: bool,
     /// Publish the metrics of queues, topics, streams and Auto Scaling groups to the cluster's
     /// CloudWatch [default: true].
     #[arg(long, env = "MILLRACE_SERVICE_METRICS")]
@@ -92,9 +111,9 @@ pub struct Dev {
     /// it, add a new key as the first line and restart [default: no encryption].
     #[arg(long, env = "MILLRACE_MASTER_KEY_FILE")]
     pub master_key_file: Option<PathBuf>,
-    /// API port of the first node. The other ports are derived from it.
-    #[arg(long, env = "MILLRACE_PORT", default_value_t = 4566)]
-    pub port: u16,
+    /// API port of the first node. The other ports are derived from it [default: 4566].
+    #[arg(long, env = "MILLRACE_PORT")]
+    pub port: Option<u16>,
     /// Directory with the HTTPS certificate (tls.crt and tls.key). Changed files are reloaded
     /// automatically [default: a self-signed certificate for localhost].
     #[arg(long, env = "MILLRACE_API_TLS_DIR")]
@@ -107,6 +126,10 @@ pub struct Dev {
     /// machine can run code as you.
     #[arg(long, env = "MILLRACE_NO_RUNNER")]
     pub no_runner: bool,
+    /// Run Lambda functions even off loopback and without `--auth enforce`. Anyone who can connect
+    /// can then run code as you.
+    #[arg(long, env = "MILLRACE_RUNNER", conflicts_with = "no_runner")]
+    pub runner: bool,
     /// Access control.
     #[command(flatten)]
     pub access: access::AccessFlags,
@@ -136,10 +159,37 @@ pub struct Dev {
     pub quotas: quotas::QuotaFlags,
 }
 
+fn listen_address(text: &str) -> Result<(IpAddr, Option<u16>), &'static str> {
+    let with_port = text
+        .parse()
+        .map(|address: SocketAddr| (address.ip(), Some(address.port())));
+    with_port
+        .or_else(|_| text.parse().map(|ip| (ip, None)))
+        .map_err(|_| "expected an address such as 0.0.0.0 or 0.0.0.0:4566")
+}
+
 impl Dev {
+    fn port(&self) -> u16 {
+        self.listen.1.or(self.port).unwrap_or(4566)
+    }
+
     /// Validates the flags.
     pub fn check(&self, wrong: &mut ConfigErrors) {
-        wrong.within("--port", self.port, 1..=crate::cli::dev::PORT_MAX);
+        wrong.within("--port", self.port(), 1..=crate::cli::dev::PORT_MAX);
+        wrong.ensure(self.port.is_none_or(|port| port == self.port()), || {
+            "--listen and --port name different ports".to_owned()
+        });
+        // The image sets the variable, so only the flag conflicts.
+        let inherited = std::env::var_os("MILLRACE_DATA_DIR").map(PathBuf::from);
+        wrong.ensure(!self.ephemeral || self.data_dir == inherited, || {
+            "--ephemeral cannot be used with --data-dir".to_owned()
+        });
+        // A container that was meant to be a server must not start without access control.
+        for name in ["MILLRACE_NODE_ID", "MILLRACE_SEEDS", "MILLRACE_CONFIG"] {
+            wrong.ensure(std::env::var_os(name).is_none(), || {
+                format!("{name} is for servers: unset it, or run `millrace server`")
+            });
+        }
         self.oidc.checked(wrong);
         self.s3.checked(wrong);
         self.scaling.checked(wrong);

@@ -1,0 +1,22 @@
+# Millrace for a laptop or a CI job. See ../dev.md.
+#
+#     docker compose -f deploy/compose/dev.yaml up --wait
+#
+# The endpoint is http://localhost:4566 on the host, and http://millrace:4566 in other services.
+# Give them `depends_on: {millrace: {condition: service_healthy}}`.
+name: millrace-dev
+services:
+  millrace:
+    image: millrace:dev
+    build: {context: ../.., dockerfile: deploy/Dockerfile, args: {PGO: "no"}}
+    environment:
+      MILLRACE_EPHEMERAL: "true"
+      MILLRACE_INIT: /etc/millrace/resources.toml
+      MILLRACE_NO_COOLDOWNS: "true"
+    # It accepts any credentials, so keep it on the host's loopback.
+    ports: ["127.0.0.1:4566:4566"]
+    volumes: ["./resources.toml:/etc/millrace/resources.toml:ro"]
+    healthcheck:
+      test: [CMD, /millrace, health, --or-dev]
+      interval: 2s
+      retries: 30

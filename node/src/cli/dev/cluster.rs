@@ -1,0 +1,191 @@
+//! Starts, stops and resets the nodes of `dev`, one change at a time.
+//!
+//! A reset stops all nodes, deletes their files and bootstraps a new cluster. So no service can
+//! leave anything behind.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::Context;
+use http::StatusCode;
+use node_cli::client::Target;
+use node_cluster::Handle;
+use tokio::sync::mpsc;
+use tokio::task::JoinHandle;
+use tokio_util::sync::CancellationToken;
+
+use super::routes::{Change, Failure, Order, Routes};
+use super::setup::Setup;
+use super::{NODES, until};
+use crate::ServicesConfig;
+
+/// How long a node that was stopped may take to serve again.
+const START_TIMEOUT: Duration = Duration::from_secs(60);
+
+pub(super) struct Cluster<'a> {
+    setup: &'a Setup,
+    routes: &'a Routes,
+    /// Ends `dev`. A node that fails cancels it.
+    stop: CancellationToken,
+    services: Arc<ServicesConfig>,
+    threads: [Option<JoinHandle<anyhow::Result<()>>>; NODES as usize],
+    runner: Option<(CancellationToken, JoinHandle<()>)>,
+}
+
+impl<'a> Cluster<'a> {
+    pub(super) fn new(setup: &'a Setup, routes: &'a Routes, stop: CancellationToken) -> Self {
+        Cluster {
+            setup,
+            routes,
+            stop,
+            services: Arc::default(),
+            threads: Default::default(),
+            runner: None,
+        }
+    }
+
+    /// Starts all nodes and applies the init file.
+    pub(super) async fn start(&mut self) -> anyhow::Result<()> {
+        self.services = Arc::new(self.setup.services()?);
+        (0..NODES).for_each(|index| self.start_node(index));
+        until(|| (0..NODES).all(|index| self.is_ready(index))).await;
+        if self.setup.runs_functions() {
+            self.start_runner()?;
+        }
+        if let Some(init) = &self.setup.init {
+            let (id, secret) = self.setup.dev.access.root_key()?;
+            init.init(&self.setup.endpoint(), "us-east-1", &id, &secret)
+                .await
+                .context("cannot apply the file of --init")?;
+        }
+        let mut state = self.routes.state.lock();
+        state.errors.clear();
+        state.is_initialized = true;
+        Ok(())
+    }
+
+    /// Makes changes until one fails halfway. A caller that disconnects interrupts none.
+    pub(super) async fn serve(&mut self, mut orders: mpsc::Receiver<Order>) -> anyhow::Result<()> {
+        while let Some((change, reply)) = orders.recv().await {
+            let outcome = match self.objection(change) {
+                Some(reason) => Err(Failure(StatusCode::CONFLICT, reason.to_owned())),
+                None => Ok(self.make(change).await?),
+            };
+            let _ = reply.send(outcome);
+        }
+        Ok(())
+    }
+
+    /// Waits for all nodes and the runner to end, and returns the first error.
+    pub(super) async fn ended(&mut self) -> anyhow::Result<()> {
+        if let Some((stop, runner)) = self.runner.take() {
+            stop.cancel();
+            let _ = runner.await;
+        }
+        let mut outcome = Ok(());
+        for index in 0..NODES {
+            outcome = outcome.and(self.node_ended(index).await);
+        }
+        outcome
+    }
+
+    fn objection(&self, change: Change) -> Option<&'static str> {
+        let running = (0..NODES).filter(|index| self.routes.node(*index).is_some());
+        match change {
+            Change::Stop(index) if running.eq([index]) => {
+                Some("The last running node serves the console. Start another node first.")
+            }
+            Change::Reset if !self.setup.data.is_owned() => Some(
+                "The data directory may hold files that dev did not create. Start dev with an \
+                 empty --data-dir, or with --ephemeral.",
+            ),
+            _ => None,
+        }
+    }
+
+    async fn make(&mut self, change: Change) -> anyhow::Result<()> {
+        let Setup { data, env, .. } = self.setup;
+        match change {
+            Change::Stop(index) => {
+                let node = self.routes.state.lock().nodes.remove(&index);
+                node.iter().for_each(|node| node.stop.cancel());
+                self.node_ended(index).await
+            }
+            Change::Start(index) if self.routes.node(index).is_some() => Ok(()),
+            Change::Start(index) => {
+                data.released(index, env).await?;
+                self.start_node(index);
+                let ready = tokio::time::timeout(START_TIMEOUT, until(|| self.is_ready(index)));
+                ready.await.context("a restarted node did not become ready")
+            }
+            Change::Reset => {
+                tracing::info!("resetting: deleting all resources");
+                let old = std::mem::take(&mut *self.routes.state.lock());
+                old.nodes.values().for_each(Handle::abort);
+                self.ended().await?;
+                for index in 0..NODES {
+                    data.released(index, env).await?;
+                }
+                data.clear().context("cannot delete the data")?;
+                self.start().await
+            }
+        }
+    }
+
+    fn start_node(&mut self, index: u16) {
+        let handle = Handle::new(self.stop.child_token());
+        self.routes.state.lock().nodes.insert(index, handle.clone());
+        let (config, env) = (self.setup.config(index), self.setup.env.clone());
+        let node = node_cluster::run(config, self.services.clone(), env, handle);
+        let stop_all = self.stop.clone().drop_guard();
+        // A node first reads its files. On a runtime thread, that would block the other nodes.
+        self.threads[usize::from(index)] = Some(tokio::task::spawn_blocking(move || {
+            tokio::runtime::Handle::current().block_on(node)?;
+            stop_all.disarm();
+            Ok(())
+        }));
+    }
+
+    /// Safe to cancel.
+    async fn node_ended(&mut self, index: u16) -> anyhow::Result<()> {
+        let slot = &mut self.threads[usize::from(index)];
+        let Some(thread) = slot else { return Ok(()) };
+        let ended = thread.await;
+        *slot = None;
+        ended.context("a node panicked")?
+    }
+
+    /// Whether a node serves, and has the feature level that the cluster will keep.
+    fn is_ready(&self, index: u16) -> bool {
+        let frontend = self.routes.node(index).and_then(|node| node.frontend());
+        let backend = frontend.as_ref().and_then(|(frontend, _)| frontend.serving());
+        backend.is_some_and(|backend| {
+            backend.catalog.read(|catalog| {
+                let (known, held) = catalog.level_of_nodes();
+                catalog.level() >= known || !held.is_empty()
+            })
+        })
+    }
+
+    /// The runner waits for the first function.
+    fn start_runner(&mut self) -> anyhow::Result<()> {
+        let access = self.setup.dev.access.clone();
+        let config = node_runner::Config {
+            flags: node_runner::Flags::for_dev(),
+            target: Target::at(self.setup.endpoint().parse()?),
+            key: Some(Box::new(move || access.root_key())),
+        };
+        let (stop, needed) = (self.stop.child_token(), self.services.lambda.coordinating.clone());
+        let runner = node_runner::run(config, self.setup.env.clone(), stop.clone());
+        let stopping = stop.clone();
+        let task = tokio::spawn(async move {
+            if stopping.run_until_cancelled(needed.notified()).await.is_some()
+                && let Err(error) = runner.await
+            {
+                tracing::error!("cannot run functions: {error:#}");
+            }
+        });
+        self.runner = Some((stop, task));
+        Ok(())
+    }
+}

@@ -1,0 +1,270 @@
+//! Answers the routes that only `dev` has, and relays all other requests to a running node.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_wire::error::ApiError;
+use api_wire::protocol::{Body, Service};
+use api_wire::signature::{AuthError, SignedRequest, SigningKey, payload_hash};
+use api_wire::sigv4::{Caller, Signature};
+use http::header::{ACCEPT, AUTHORIZATION, CACHE_CONTROL, CONTENT_TYPE};
+use http::request::Parts;
+use http::{HeaderValue, Method, Response, StatusCode};
+use http_body_util::{BodyExt, Limited};
+use node_cluster::Handle;
+use node_core::access::{AccessConfig, Mode};
+use node_core::config::Origins;
+use node_core::edge::http::Frontend;
+use node_core::edge::http::relay::{FailedOperation, Request};
+use node_core::edge::not_ready;
+use parking_lot::Mutex;
+use raft::env::Env;
+use serde_json::{Map, Value, json};
+use tokio::sync::{mpsc, oneshot};
+use tokio::time::timeout;
+use tokio_util::sync::CancellationToken;
+
+use super::{NODES, until};
+use crate::ServicesConfig;
+
+/// How many failed calls are kept.
+const ERRORS_MAX: usize = 200;
+/// These routes ignore their bodies, but signatures cover them.
+const BODY_BYTES_MAX: usize = 4_096;
+/// How long a request waits for its body, or for a node during a start or reset.
+const TIMEOUT: Duration = Duration::from_secs(10);
+/// The services, by LocalStack's names.
+const SERVICES: &str =
+    "autoscaling cloudwatch dynamodb firehose glue iam kinesis kms lambda logs s3 sns sqs sts";
+
+/// What the API ports share with the cluster.
+pub(super) struct Routes {
+    pub(super) env: Env,
+    pub(super) access: AccessConfig,
+    /// The URL of each node.
+    pub(super) endpoints: Vec<String>,
+    pub(super) orders: mpsc::Sender<Order>,
+    pub(super) state: Mutex<State>,
+}
+
+#[derive(Default)]
+pub(super) struct State {
+    /// The running nodes, by index.
+    pub(super) nodes: BTreeMap<u16, Handle>,
+    /// Whether all nodes have been ready, and the init file is applied.
+    pub(super) is_initialized: bool,
+    /// Failed calls, newest first.
+    pub(super) errors: VecDeque<Value>,
+}
+
+/// A change of the cluster. Nodes are named by index.
+#[derive(Clone, Copy)]
+pub(super) enum Change {
+    Reset,
+    Stop(u16),
+    Start(u16),
+}
+
+pub(super) type Order = (Change, oneshot::Sender<Result<(), Failure>>);
+
+/// An error's status and message.
+pub(super) struct Failure(pub(super) StatusCode, pub(super) String);
+
+impl Routes {
+    /// Answers a request at the port of the node with this index.
+    pub(super) async fn answer(self: Arc<Self>, index: u16, request: Request) -> Response<Body> {
+        let (head, body) = request.into_parts();
+        if let Some(response) = self.health(&head) {
+            return response;
+        }
+        let path = head.uri.path();
+        let own = ["/_millrace/dev", "/_millrace/reset", "/_localstack/"];
+        let outcome = if own.iter().any(|start| path.starts_with(start)) {
+            match timeout(TIMEOUT, Limited::new(body, BODY_BYTES_MAX).collect())
+                .await
+                .ok()
+                .and_then(Result::ok)
+            {
+                Some(body) => self.control(&head, &body.to_bytes()).await,
+                None => Err(failure(StatusCode::BAD_REQUEST, "This call takes no body.")),
+            }
+        } else if path == node_sns::inbox::PATH
+            && let Err(failure) = self.authorize(&head, &[]).await
+        {
+            Err(failure)
+        } else {
+            return self.relay(index, Request::from_parts(head, body)).await;
+        };
+        match outcome {
+            Ok(value) => respond(StatusCode::OK, &value),
+            Err(Failure(status, message)) => respond(status, &json!({ "message": message })),
+        }
+    }
+
+    pub(super) fn node(&self, index: u16) -> Option<Handle> {
+        self.state.lock().nodes.get(&index).cloned()
+    }
+
+    /// The frontend of this node if it serves, or else of another.
+    async fn frontend(&self, index: u16) -> Option<(Arc<Frontend>, CancellationToken)> {
+        let mut found = None;
+        let search = until(|| {
+            found = (index..index + NODES).find_map(|next| self.node(next % NODES)?.frontend());
+            found.is_some()
+        });
+        timeout(TIMEOUT, search).await.ok()?;
+        found
+    }
+
+    async fn relay(&self, index: u16, request: Request) -> Response<Body> {
+        let Some((frontend, end)) = self.frontend(index).await else {
+            return not_ready::answer(
+                &self.env,
+                &ServicesConfig::default(),
+                &Origins::All,
+                request,
+            );
+        };
+        let response = frontend.relay(request, end).await;
+        if let Some(FailedOperation(operation)) = response.extensions().get()
+            && let Some((service, error)) = response.extensions().get::<(&Service, ApiError)>()
+        {
+            let errors = &mut self.state.lock().errors;
+            errors.truncate(ERRORS_MAX - 1);
+            errors.push_front(json!({
+                "Time": self.env.clock.now().0,
+                "Service": service.signing_name,
+                "Operation": operation,
+                "Code": error.spec().shape,
+                "Message": error.message(),
+            }));
+        }
+        response
+    }
+
+    /// Answers a health check. A signed request or one with parameters may be for the bucket
+    /// `health`, and a browser at `/` wants the console.
+    fn health(&self, head: &Parts) -> Option<Response<Body>> {
+        if !matches!(head.method, Method::GET | Method::HEAD) {
+            return None;
+        }
+        let is_plain = !head.headers.contains_key(AUTHORIZATION)
+            && head.uri.query().is_none_or(|query| query == "reload");
+        let accept = head.headers.get(ACCEPT).and_then(|value| value.to_str().ok());
+        let state = self.state.lock();
+        let mut body = match head.uri.path() {
+            "/" if accept.is_some_and(|types| types.contains("text/html")) => return None,
+            "/" | "/health" if !is_plain => return None,
+            "/" | "/health" | "/_localstack/health" => {
+                let word = if state.is_initialized {
+                    "running"
+                } else {
+                    "starting"
+                };
+                let services = SERVICES.split(' ').map(|name| (name.to_owned(), word.into()));
+                let (services, version) = (Map::from_iter(services), env!("CARGO_PKG_VERSION"));
+                json!({ "services": services, "edition": "millrace", "version": version })
+            }
+            "/_localstack/init/ready" => {
+                json!({ "completed": state.is_initialized, "scripts": [] })
+            }
+            _ => return None,
+        };
+        body["message"] = match (state.is_initialized, state.nodes.len() > usize::from(NODES / 2)) {
+            (true, true) => return Some(respond(StatusCode::OK, &body)),
+            (true, false) => "Two of the three nodes are stopped.".into(),
+            (false, _) => "Millrace is starting.".into(),
+        };
+        Some(respond(StatusCode::SERVICE_UNAVAILABLE, &body))
+    }
+
+    /// Makes the requested change, if any, and describes the cluster.
+    async fn control(&self, head: &Parts, body: &[u8]) -> Result<Value, Failure> {
+        self.authorize(head, body).await?;
+        if let Some(change) = change_of(head)? {
+            let (reply, outcome) = oneshot::channel();
+            let busy = |_| failure(StatusCode::TOO_MANY_REQUESTS, "Too many changes are waiting.");
+            self.orders.try_send((change, reply)).map_err(busy)?;
+            let ended = |_| failure(StatusCode::SERVICE_UNAVAILABLE, "Millrace is stopping.");
+            outcome.await.map_err(ended)??;
+        }
+        let state = self.state.lock();
+        let nodes = (0..NODES).zip(&self.endpoints).map(|(index, endpoint)| {
+            let is_running = state.nodes.contains_key(&index);
+            json!({ "Id": index + 1, "Endpoint": endpoint, "Running": is_running })
+        });
+        Ok(json!({ "Nodes": Vec::from_iter(nodes), "Errors": state.errors }))
+    }
+
+    async fn authorize(&self, head: &Parts, body: &[u8]) -> Result<(), Failure> {
+        let frontend = self.frontend(0).await;
+        let backend = frontend.as_ref().and_then(|(frontend, _)| frontend.serving());
+        let starting = || failure(StatusCode::SERVICE_UNAVAILABLE, "Millrace is starting.");
+        node_admin::check_origin(backend.ok_or_else(starting)?, head)
+            .map_err(|error| failure(StatusCode::FORBIDDEN, error.message()))?;
+        if self.access.mode == Mode::Enforce && self.verify_root(head, body).is_err() {
+            let message = "Sign this call with the root's key, for the service millrace.";
+            return Err(failure(StatusCode::FORBIDDEN, message));
+        }
+        Ok(())
+    }
+
+    fn verify_root(&self, head: &Parts, body: &[u8]) -> Result<(), AuthError> {
+        let signed = SignedRequest::parse(head.into())?;
+        let header = head
+            .headers
+            .get(AUTHORIZATION)
+            .and_then(|value| value.to_str().ok());
+        let root = Caller::of(&Signature::of(header, None)).ok().and_then(|caller| {
+            self.access
+                .root
+                .credentials(&caller.access_key?, caller.region.as_str())
+        });
+        let key = SigningKey::derive(&root.ok_or(AuthError::UnknownKey)?.secret, signed.scope());
+        signed.verify(
+            &api::admin::SERVICE,
+            &key,
+            &payload_hash(body),
+            self.env.clock.now().0,
+        )
+    }
+}
+
+fn change_of(head: &Parts) -> Result<Option<Change>, Failure> {
+    let index = |id: &str| {
+        let found = (0..NODES).find(|index| id.parse() == Ok(index + 1));
+        found.ok_or_else(|| failure(StatusCode::NOT_FOUND, "The node ids are 1, 2 and 3."))
+    };
+    let change = match head.uri.path().split('/').skip(1).collect::<Vec<_>>()[..] {
+        ["_millrace", "dev"] => None,
+        ["_millrace", "reset"] | ["_localstack", "state", "reset"] => Some(Change::Reset),
+        ["_millrace", "dev", "nodes", id, "stop"] => Some(Change::Stop(index(id)?)),
+        ["_millrace", "dev", "nodes", id, "start"] => Some(Change::Start(index(id)?)),
+        _ => {
+            return Err(failure(
+                StatusCode::NOT_FOUND,
+                "Millrace does not serve this path.",
+            ));
+        }
+    };
+    let method = change.map_or(Method::GET, |_| Method::POST);
+    if head.method != method {
+        return Err(Failure(StatusCode::METHOD_NOT_ALLOWED, format!("Use {method}.")));
+    }
+    Ok(change)
+}
+
+fn failure(status: StatusCode, message: &str) -> Failure {
+    Failure(status, message.to_owned())
+}
+
+/// Scripts search LocalStack's answers for text such as `"sqs": "running"`, with the space.
+fn respond(status: StatusCode, body: &Value) -> Response<Body> {
+    let mut response = Response::new(Body::Whole(format!("{body:#}\n").into()));
+    *response.status_mut() = status;
+    let headers = response.headers_mut();
+    headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/json"));
+    headers.insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
+    response
+}

@@ -1,0 +1,183 @@
+//! Turns the flags of `dev` into the configuration of its nodes and services.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use anyhow::Context;
+use api::firehose::formats::Formats;
+use node_cli::resources::Declarations;
+use node_core::access::{AccessConfig, Mode};
+use node_core::admission::Marks;
+use node_core::config::errors::ConfigErrors;
+use node_core::config::{
+    ApiTls, CHECKPOINT_BYTES, Config, HttpOptions, Limits, PARK_AFTER, Partitions, PeerSecurity,
+    REPLACE_AFTER,
+};
+use node_firehose::FirehoseConfig;
+use node_s3::{Directory, S3Config, StoreConfig};
+use node_sns::config::{Gateways, Signatures, SnsConfig};
+use node_sts::StsConfig;
+use raft::env::Env;
+use raft::env::encryption::MasterKeys;
+use raft::env::tls::ServerTls;
+use raft::group::Timing;
+use raft::peers::snapshot::SnapshotOptions;
+use raft::store::BlobOptions;
+use raft::types::NodeId;
+use raft::wal::WalOptions;
+
+use super::NODES;
+use super::data::DataDir;
+use super::ports::address;
+use crate::ServicesConfig;
+use crate::cli::{Dev, api_tls};
+
+/// The file of the certificate that clients see.
+const CERTIFICATE: &str = "tls.crt";
+/// An empty node has four log segments, so this decides the size of an empty data directory.
+const SEGMENT_BYTES: u64 = 1 << 20;
+/// A node's log may grow to this many segments before checkpoints are forced.
+const LIVE_SEGMENTS: usize = 128;
+
+/// Everything that stays the same across resets.
+pub(super) struct Setup {
+    pub(super) dev: Dev,
+    pub(super) env: Env,
+    pub(super) data: DataDir,
+    pub(super) init: Option<Declarations>,
+    pub(super) access: AccessConfig,
+    pub(super) master_keys: Option<MasterKeys>,
+    pub(super) formats: Arc<dyn Formats>,
+    pub(super) limits: Limits,
+    pub(super) tls: Arc<ServerTls>,
+}
+
+impl Setup {
+    /// The URL for clients in this process.
+    pub(super) fn endpoint(&self) -> String {
+        format!("http://{}", address(self.dev.port(), 0, 0))
+    }
+
+    /// Whether other machines may be able to call without credentials.
+    pub(super) fn is_open(&self) -> bool {
+        !self.dev.listen.0.is_loopback() && self.access.mode != Mode::Enforce
+    }
+
+    /// The built-in runner executes the code of every caller.
+    pub(super) fn runs_functions(&self) -> bool {
+        !self.dev.no_runner && (self.dev.runner || !self.is_open())
+    }
+
+    /// The nodes share the inbox, and the limits of calls to functions.
+    pub(super) fn services(&self) -> anyhow::Result<ServicesConfig> {
+        let dev = &self.dev;
+        let sns = SnsConfig {
+            private_endpoints: true,
+            signatures: Signatures {
+                unsigned_for_queues: dev.unsigned_queue_notifications,
+                cryptography: None,
+            },
+            gateways: Gateways {
+                inbox: Some(Arc::default()),
+                ..dev.gateways.clone().checked(&mut ConfigErrors::default())
+            },
+        };
+        Ok(ServicesConfig {
+            admin: node_admin::AdminConfig { is_dev: true },
+            sqs: node_sqs::SqsConfig {
+                skips_cooldowns: dev.no_cooldowns,
+            },
+            scaling: dev.scaling.checked(&mut ConfigErrors::default()).or_processes(),
+            cloudwatch: dev.cloudwatch.resolve(),
+            logs: dev.cloudwatch.logs(),
+            firehose: FirehoseConfig {
+                formats: self.formats.clone(),
+                ..dev.firehose.resolve(&sns)
+            },
+            lambda: dev.lambda.resolve(&sns),
+            sns,
+            s3: self.s3()?,
+            sts: StsConfig {
+                private_endpoints: true,
+                private_issuer: dev.oidc.checked(&mut ConfigErrors::default()),
+            },
+            ..ServicesConfig::default()
+        })
+    }
+
+    /// Without `--s3-endpoint`, the nodes share a directory.
+    fn s3(&self) -> anyhow::Result<S3Config> {
+        let mut config = self.dev.s3.checked(&mut ConfigErrors::default());
+        if let StoreConfig::None = config.store {
+            let store = Directory::open(self.data.s3(), &self.env);
+            config.store =
+                StoreConfig::Custom(Arc::new(store.context("cannot open the S3 directory")?));
+        }
+        Ok(config)
+    }
+
+    pub(super) fn config(&self, index: u16) -> Config {
+        let address = |offset: u16, index: u16| address(self.dev.port(), offset, index).to_string();
+        Config {
+            node_id: NodeId(u64::from(index) + 1),
+            renumber: false,
+            data_dir: self.data.node(index),
+            master_keys: self.master_keys.clone(),
+            listen: address(0, index),
+            peer_listen: address(1, index),
+            admin_listen: address(2, index),
+            advertise: "127.0.0.1".to_owned(),
+            seeds: (0..NODES).map(|i| address(1, i)).collect(),
+            bootstrap_expect: Some(usize::from(NODES)),
+            zone: String::new(),
+            zone_from_kubernetes_node: None,
+            partitions: Partitions::default(),
+            replace_after: REPLACE_AFTER,
+            keeps_journal: true,
+            park_after: PARK_AFTER,
+            timing: Timing::default(),
+            wal: WalOptions {
+                segment_bytes: SEGMENT_BYTES,
+                live_segments_budget: LIVE_SEGMENTS,
+                ..WalOptions::default()
+            },
+            blobs: BlobOptions::default(),
+            checkpoint_bytes: CHECKPOINT_BYTES,
+            snapshots: SnapshotOptions::default(),
+            marks: Marks::default(),
+            limits: Limits {
+                service_metrics: self.dev.service_metrics.unwrap_or(true),
+                quotas: self.dev.quotas.resolve(),
+                ..self.limits
+            },
+            http: HttpOptions {
+                public_url: self.dev.public_url.clone(),
+                tls: ApiTls {
+                    server: Some(self.tls.clone()),
+                    ..ApiTls::default()
+                },
+                ..HttpOptions::default()
+            },
+            access: self.access.clone(),
+            peer_security: PeerSecurity::default(),
+        }
+    }
+}
+
+/// Loads the certificate from the given directory, or generates one. A generated one is written to
+/// a file, so that clients can trust it.
+pub(super) fn certify(
+    env: &Env,
+    given: Option<PathBuf>,
+    data_dir: &Path,
+) -> anyhow::Result<(Arc<ServerTls>, PathBuf)> {
+    // An empty string in an environment variable means unset.
+    if let Some(directory) = given.filter(|directory| !directory.as_os_str().is_empty()) {
+        return Ok((api_tls::open(env, &directory)?, directory.join(CERTIFICATE)));
+    }
+    let (tls, certificate) = api_tls::make(None)?;
+    let file = data_dir.join(CERTIFICATE);
+    std::fs::write(&file, certificate)
+        .with_context(|| format!("cannot write {}", file.display()))?;
+    Ok((tls, file))
+}
