@@ -4,7 +4,7 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use anyhow::Context;
-use clap::Parser;
+use clap::{CommandFactory, FromArgMatches};
 use node::cli::{Cli, Command};
 use node_cli::stop_on_signal;
 use node_cli::telemetry::watchdog::Reporter;
@@ -21,7 +21,8 @@ use tokio_util::sync::CancellationToken;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
-    let cli = Cli::parse();
+    let matches = node_cli::help::with_examples(Cli::command()).get_matches();
+    let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     let mut wrong = ConfigErrors::default();
     node_cli::telemetry::start(cli.log_format, &mut wrong);
     let threads = cli.threads(&mut wrong).unwrap_or_else(worker_threads);
@@ -152,6 +153,10 @@ async fn execute(
             node::run(config, services, env.with_test_clock(), stop_on_signal()?).await
         }
         Command::Function(flags) => node::cli::functions::run(flags, env).await,
+        Command::Completions { shell } => {
+            node_cli::help::print_completions(shell, Cli::command());
+            Ok(())
+        }
         Command::Client(command) => node_cli::run(command, env).await,
     }
 }

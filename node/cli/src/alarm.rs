@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
 use crate::client::{CLOUDWATCH, text};
+use crate::manage::{ALARM, Create, Delete};
 
 /// The subcommands of `alarm`.
 #[derive(Subcommand, Debug)]
@@ -17,12 +18,28 @@ pub enum Alarm {
         #[arg(long, value_parser = ["OK", "ALARM", "INSUFFICIENT_DATA"])]
         state: Option<String>,
     },
+    /// Show an alarm's settings and state.
+    Show {
+        /// The alarm's name.
+        alarm: String,
+    },
+    /// Create or replace a metric alarm (PutMetricAlarm).
+    Create(Create),
+    /// Delete an alarm.
+    Delete(Delete),
 }
 
 impl Alarm {
     pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
-        let Alarm::List { state } = self;
-        let mut connection = shared.target.client(env).await?;
+        let connection = &mut shared.target.client(env).await?;
+        let state = match self {
+            Alarm::List { state } => state,
+            Alarm::Show { alarm } => return ALARM.show(connection, shared, alarm).await,
+            Alarm::Create(flags) => {
+                return ALARM.create(connection, shared, flags, json!({})).await;
+            }
+            Alarm::Delete(flags) => return ALARM.delete(connection, shared, flags).await,
+        };
         let types = ["MetricAlarm", "CompositeAlarm"];
         let mut input = json!({"AlarmTypes": types, "StateValue": state, "MaxRecords": 100});
         let mut alarms = Vec::new();

@@ -9,12 +9,15 @@ use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
 use crate::client::{Connection, FIREHOSE, text};
+use crate::manage::{Create, DELIVERY_STREAM, Delete};
 
 /// The subcommands of `firehose`.
 #[derive(Subcommand, Debug)]
 pub enum Firehose {
     /// List the delivery streams in the region.
     List,
+    /// Create a delivery stream (CreateDeliveryStream).
+    Create(Create),
     /// Show a delivery stream's destination, backlog, next flush and last error.
     Show {
         /// The delivery stream's name.
@@ -27,6 +30,8 @@ pub enum Firehose {
         /// The record's data. No newline is added.
         data: String,
     },
+    /// Delete a delivery stream and its undelivered records.
+    Delete(Delete),
 }
 
 impl Firehose {
@@ -44,6 +49,14 @@ impl Firehose {
                     .await?;
                 all["Status"] = connection.invoke(FIREHOSE, "GetDeliveryStatus", &input).await?;
                 shared.print(&all, summary(&all["DeliveryStreamDescription"], &all["Status"]));
+            }
+            Firehose::Create(flags) => {
+                DELIVERY_STREAM
+                    .create(&mut connection, shared, flags, json!({}))
+                    .await?
+            }
+            Firehose::Delete(flags) => {
+                DELIVERY_STREAM.delete(&mut connection, shared, flags).await?
             }
             Firehose::Put { stream, data } => {
                 let record = json!({ "Data": BASE64_STANDARD.encode(data) });

@@ -1,10 +1,12 @@
-//! `millrace function list`, `invoke` and `logs`.
+//! `millrace function`: Lambda functions from the command line.
 
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::{Context, ensure};
 use api_wire::timestamp::utc;
+use base64::prelude::{BASE64_STANDARD, Engine};
 use bytes::Bytes;
 use clap::Subcommand;
 use http::Request;
@@ -14,6 +16,8 @@ use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
 use crate::client::{Connection, LOGS, is_not_found, text};
+use crate::manage::{Create, Delete};
+use crate::print::fields;
 
 const FUNCTIONS: &str = "/2015-03-31/functions";
 /// Longer than the longest timeout of a function.
@@ -26,6 +30,31 @@ const LATE_MS: u64 = 30_000;
 pub enum Function {
     /// List the functions, and their event source mappings with lag and last error.
     List,
+    /// Show a function's configuration.
+    Show {
+        /// The function's name or ARN.
+        function: String,
+    },
+    /// Create a function (CreateFunction).
+    Create {
+        /// The name and further settings.
+        #[command(flatten)]
+        create: Create,
+        /// A ZIP archive with the code.
+        #[arg(long, value_name = "FILE")]
+        zip: PathBuf,
+        /// The runtime, such as python3.12.
+        #[arg(long)]
+        runtime: String,
+        /// The entry point, such as app.handler.
+        #[arg(long)]
+        handler: String,
+        /// The ARN of the role that the function runs as.
+        #[arg(long)]
+        role: String,
+    },
+    /// Delete a function with its versions and aliases.
+    Delete(Delete),
     /// Invoke a function and print its result. Exits with 1 if the function fails.
     Invoke {
         /// The function's name or ARN, optionally with `:VERSION` or `:ALIAS`.
@@ -59,6 +88,37 @@ impl Function {
         let connection = &mut shared.target.client(env).await?;
         match self {
             Function::List => list(connection, shared).await,
+            Function::Show { function } => {
+                let found = get(connection, &path(&function, "/configuration")).await?;
+                shared.print(&found, fields(&found));
+                Ok(())
+            }
+            Function::Create {
+                create,
+                zip,
+                runtime,
+                handler,
+                role,
+            } => {
+                let zip = BASE64_STANDARD.encode(std::fs::read(zip).context("cannot read --zip")?);
+                let mut input = json!({ "Runtime": runtime, "Handler": handler, "Role": role });
+                input["Code"]["ZipFile"] = zip.into();
+                let input = create.input("FunctionName", input).to_string();
+                let output = connection
+                    .send("lambda", Request::post(FUNCTIONS), input.into())
+                    .await?;
+                shared.done(
+                    "created the function",
+                    &create.name,
+                    serde_json::from_slice(&output)?,
+                )
+            }
+            Function::Delete(delete) => {
+                delete.confirm("function")?;
+                let request = Request::delete(path(&delete.name, ""));
+                connection.send("lambda", request, Bytes::new()).await?;
+                shared.done("deleted the function", &delete.name, json!({}))
+            }
             Function::Invoke {
                 function,
                 payload,
@@ -75,7 +135,7 @@ impl Function {
                 minutes,
                 follow,
             } => {
-                let found = get(connection, &path(&function, "configuration")).await?;
+                let found = get(connection, &path(&function, "/configuration")).await?;
                 let mut tail = Tail {
                     group: text(&found["LoggingConfig"]["LogGroup"]),
                     start_ms: env.clock.now().0.saturating_sub(u64::from(minutes) * 60_000),
@@ -142,7 +202,7 @@ async fn invoke(
     payload: Bytes,
 ) -> anyhow::Result<()> {
     let request =
-        Request::post(path(function, "invocations")).header("x-amz-invocation-type", kind);
+        Request::post(path(function, "/invocations")).header("x-amz-invocation-type", kind);
     // A retry could run the function twice.
     let (head, body) = connection
         .send_once("lambda", request.body(payload)?)
@@ -217,7 +277,7 @@ async fn get(connection: &mut Connection, uri: &str) -> anyhow::Result<Value> {
 
 fn path(function: &str, part: &str) -> String {
     format!(
-        "{FUNCTIONS}/{}/{part}",
+        "{FUNCTIONS}/{}{part}",
         utf8_percent_encode(function, NON_ALPHANUMERIC)
     )
 }

@@ -13,6 +13,7 @@ mod print;
 pub mod access;
 pub mod alarm;
 pub mod bench;
+pub mod bucket;
 pub mod certs;
 pub mod client;
 pub mod cluster;
@@ -20,19 +21,28 @@ mod exit;
 pub mod firehose;
 pub mod function;
 pub mod health;
+pub mod help;
+pub mod key;
 pub mod kubernetes;
+mod manage;
+mod map;
 mod operator_tls;
+mod parse;
+mod peek;
 pub mod process_group;
+mod progress;
+pub mod queue;
 pub mod resources;
 pub mod scaling;
 pub mod smoke;
 pub mod stream;
+pub mod table;
 pub mod telemetry;
 pub mod topic;
 pub mod workers;
 
 use cluster::command::Cluster;
-use exit::{Exit, Failure};
+use exit::Exit;
 pub use kubernetes::find_zone;
 
 /// A command that runs no node.
@@ -53,23 +63,31 @@ pub enum Command {
     Health(health::Flags),
     /// Test a cluster by sending and receiving a message.
     Smoke(smoke::Flags),
-    /// List, inspect and tail streams, and put records.
-    Stream(stream::Stream),
-    /// List, inspect and tail topics, publish messages, and subscribe queues.
-    Topic(topic::Topic),
-    /// List and inspect delivery streams, and put records.
+    /// Show how messages flow between resources. Exits with 8 if it finds trouble.
+    Map(access::Shared),
+    /// Manage queues, look at their messages, find out why they are stuck, and redrive.
+    Queue(Box<access::Flags<queue::Queue>>),
+    /// Manage topics, publish messages, subscribe queues, and test filters.
+    Topic(access::Flags<topic::Topic>),
+    /// Manage streams, and put and read records.
+    Stream(access::Flags<stream::Stream>),
+    /// Manage S3 buckets.
+    Bucket(access::Flags<bucket::Bucket>),
+    /// Manage DynamoDB tables.
+    Table(access::Flags<table::Table>),
+    /// Manage delivery streams, and put records.
     Firehose(access::Flags<firehose::Firehose>),
     /// Show the user or role that your credentials belong to.
     Whoami(access::Shared),
-    /// Inspect Auto Scaling groups.
+    /// Manage Auto Scaling groups.
     Scaling(access::Flags<scaling::Scaling>),
     /// Create and list accounts. Needs the cluster's root credentials.
     Account(access::Flags<access::Account>),
     /// Find out why a call is allowed or denied.
     Policy(access::Flags<access::Policy>),
-    /// Create and list KMS keys.
-    Key(access::Flags<access::Key>),
-    /// List CloudWatch alarms with their states.
+    /// Manage KMS keys.
+    Key(access::Flags<key::Key>),
+    /// Manage CloudWatch alarms.
     Alarm(access::Flags<alarm::Alarm>),
     /// Run an Auto Scaling group's workers as processes on this machine.
     ///
@@ -135,8 +153,12 @@ pub fn run(command: Command, env: Env) -> LocalBoxFuture<'static, anyhow::Result
             Command::Events(flags) => cluster::events::run(&env, flags).await,
             Command::Health(flags) => health::check(&env, &flags).await,
             Command::Smoke(flags) => smoke::run(&env, &flags).await,
-            Command::Stream(stream) => stream::run(&env, &stream, stop_on_signal()?).await,
-            Command::Topic(topic) => topic::run(&env, &topic, stop_on_signal()?).await,
+            Command::Map(shared) => map::run(&env, &shared).await,
+            Command::Queue(flags) => flags.command.run(&env, &flags.shared).await,
+            Command::Topic(flags) => flags.command.run(&env, &flags.shared).await,
+            Command::Stream(flags) => flags.command.run(&env, &flags.shared).await,
+            Command::Bucket(flags) => flags.command.run(&env, &flags.shared).await,
+            Command::Table(flags) => flags.command.run(&env, &flags.shared).await,
             Command::Firehose(flags) => flags.command.run(&env, &flags.shared).await,
             Command::Whoami(shared) => access::whoami(&env, &shared).await,
             Command::Scaling(flags) => flags.command.run(&env, &flags.shared).await,
@@ -158,8 +180,7 @@ pub fn run(command: Command, env: Env) -> LocalBoxFuture<'static, anyhow::Result
 pub fn report(error: &anyhow::Error) -> u8 {
     eprintln!("millrace: {error:#}");
     let response = error.downcast_ref::<client::ServiceError>();
-    let exit = error.downcast_ref().map(|failure: &Failure| failure.exit);
-    let exit = exit.or(response.map(|it| it.exit())).unwrap_or(Exit::Other);
+    let exit = client::exit(error);
     let advice = response.and_then(|it| it.advice());
     let advice = advice.as_deref().or(match exit {
         Exit::Denied => Some("check your keys with `millrace whoami`, and your rights with `millrace policy explain`"),

@@ -65,8 +65,13 @@ pub(crate) fn escape(text: &str) -> String {
     line
 }
 
-/// Prints encoded JSON. The encoder escapes only the first 32 control characters.
+/// Prints encoded JSON.
 pub(crate) fn json(encoded: &str) {
+    println!("{}", escape_json(encoded));
+}
+
+/// The encoder escapes only the first 32 control characters.
+pub(crate) fn escape_json(encoded: &str) -> String {
     let mut text = String::new();
     for c in encoded.chars() {
         match is_unsafe(c) && c != '\n' {
@@ -74,7 +79,7 @@ pub(crate) fn json(encoded: &str) {
             false => text.push(c),
         }
     }
-    println!("{text}");
+    text
 }
 
 /// A table whose rows may come in batches. Columns only grow.
@@ -121,6 +126,20 @@ pub(crate) fn table<const N: usize>(
     Table::new(&header).lines(rows)
 }
 
+/// A table that follows other output.
+pub(crate) fn section<const N: usize>(
+    header: [&str; N],
+    rows: impl IntoIterator<Item = [String; N]>,
+) -> Vec<String> {
+    let lines = table(header, rows);
+    lines
+        .first()
+        .map(|_| String::new())
+        .into_iter()
+        .chain(lines)
+        .collect()
+}
+
 /// A line for each value in a document, such as `KeySchema.1.KeyType: HASH`.
 pub(crate) fn fields(document: &Value) -> Vec<String> {
     let line = |(name, value): (String, String)| {
@@ -128,7 +147,7 @@ pub(crate) fn fields(document: &Value) -> Vec<String> {
             .iter()
             .any(|end| name.ends_with(end));
         match value.parse::<f64>() {
-            Ok(seconds) if is_time => format!("{name}: {}", time(seconds as u64 * 1000)),
+            Ok(seconds) if is_time => format!("{name}: {}", time((seconds * 1e3) as u64)),
             _ => format!("{name}: {value}"),
         }
     };
@@ -154,6 +173,16 @@ pub(crate) fn flatten(path: &str, value: &Value, item: &str) -> Vec<(String, Str
 /// A time in a form that `--since` accepts.
 pub(crate) fn time(millis: u64) -> String {
     api_wire::timestamp::utc(millis).format("%FT%TZ").to_string()
+}
+
+pub(crate) fn age(now_ms: u64, time_ms: Option<u64>) -> String {
+    let age = time_ms.map(|time| std::time::Duration::from_millis(now_ms.saturating_sub(time)));
+    cell(age.map(|age| format!("{:#}", indicatif::HumanDuration(age))))
+}
+
+/// How an enumeration's value is spelled on the wire.
+pub(crate) fn word(value: impl serde::Serialize) -> String {
+    cell(serde_json::json!(value).as_str())
 }
 
 /// A cell whose value may be unknown.

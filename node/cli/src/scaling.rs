@@ -1,35 +1,64 @@
 //! `millrace scaling`: Auto Scaling groups from the command line.
 
-use anyhow::ensure;
 use clap::Subcommand;
 use raft::env::Env;
 use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
 use crate::client::{Connection, text};
+use crate::manage::{Create, Delete, SCALING_GROUP};
+use crate::print::table;
 
 /// The subcommands of `scaling`.
 #[derive(Subcommand, Debug)]
 pub enum Scaling {
+    /// List the groups in the region, with their capacities.
+    List,
     /// Show a group's capacity, workers and policies, and the reason for each change.
     Show {
         /// The group's name [default: all groups in the region].
         group: Option<String>,
     },
+    /// Create a group (CreateAutoScalingGroup).
+    Create {
+        /// The name and further settings.
+        #[command(flatten)]
+        create: Create,
+        /// A back end that the nodes have as a --scaling-template.
+        #[arg(long)]
+        template: String,
+        /// The minimum number of workers.
+        #[arg(long, default_value_t = 0)]
+        min: u32,
+        /// The maximum number of workers.
+        #[arg(long)]
+        max: u32,
+    },
+    /// Stop a group's workers, and delete the group.
+    Delete(Delete),
 }
 
 impl Scaling {
     pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
-        let Scaling::Show { group: wanted } = self;
         let connection = &mut shared.target.client(env).await?;
-        let only = wanted
-            .as_deref()
-            .map(|name| ("AutoScalingGroupNames.member.1", name));
-        let found = describe(connection, "DescribeAutoScalingGroups", only).await?;
-        let mut groups = Vec::from_iter(items(&found["AutoScalingGroups"]).cloned());
-        if let Some(name) = wanted {
-            ensure!(!groups.is_empty(), "the group {name} does not exist");
-        }
+        let mut groups = match self {
+            Scaling::Show { group: Some(name) } => {
+                vec![SCALING_GROUP.describe(connection, name).await?]
+            }
+            Scaling::Show { group: None } => all(connection).await?,
+            Scaling::List => return list(connection, shared).await,
+            Scaling::Create {
+                create,
+                template,
+                min,
+                max,
+            } => {
+                let template = json!({ "LaunchTemplateName": template });
+                let input = json!({ "LaunchTemplate": template, "MinSize": min, "MaxSize": max });
+                return SCALING_GROUP.create(connection, shared, create, input).await;
+            }
+            Scaling::Delete(flags) => return SCALING_GROUP.delete(connection, shared, flags).await,
+        };
         for group in &mut groups {
             for (operation, list) in [
                 ("DescribePolicies", "ScalingPolicies"),
@@ -39,14 +68,31 @@ impl Scaling {
                 group[list] = describe(connection, operation, only).await?[list].take();
             }
         }
-        // Names and errors come from others, who must not control the terminal.
-        let lines = groups.iter().flat_map(summary);
-        shared.print(
-            &json!(groups),
-            lines.map(|line| line.replace(char::is_control, " ")),
-        );
+        shared.print(&json!(groups), groups.iter().flat_map(summary));
         Ok(())
     }
+}
+
+async fn all(connection: &mut Connection) -> anyhow::Result<Vec<Value>> {
+    let found = describe(connection, "DescribeAutoScalingGroups", None).await?;
+    Ok(items(&found["AutoScalingGroups"]).cloned().collect())
+}
+
+async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
+    let groups = all(connection).await?;
+    let rows = groups.iter().map(|group| {
+        [
+            text(&group["AutoScalingGroupName"]).to_owned(),
+            items(&group["Instances"]).count().to_string(),
+            group["DesiredCapacity"].to_string(),
+            format!("{} to {}", group["MinSize"], group["MaxSize"]),
+        ]
+    });
+    shared.print(
+        &json!(groups),
+        table(["NAME", "WORKERS", "DESIRED", "RANGE"], rows),
+    );
+    Ok(())
 }
 
 /// The service's limits make each of these lists fit on one page.

@@ -43,9 +43,11 @@ pub struct Cli {
         default_value_t,
         global = true
     )]
+    #[arg(help_heading = "Process")]
     pub log_format: LogFormat,
     /// Number of threads that serve requests [default: half the CPUs].
     #[arg(long, env = "MILLRACE_WORKER_THREADS", global = true)]
+    #[arg(help_heading = "Process")]
     pub worker_threads: Option<usize>,
     /// The subcommand.
     #[command(subcommand)]
@@ -69,12 +71,17 @@ pub enum Command {
     Dev(Dev),
     /// Run one node of a cluster.
     Server(Box<Server>),
-    /// List and invoke Lambda functions, show their logs, or run them on this machine.
+    /// Manage and invoke Lambda functions, show their logs, or run them on this machine.
     #[command(visible_alias = "functions")]
     Function(node_cli::access::Flags<functions::Command>),
     /// The commands that run no node.
     #[command(flatten)]
     Client(node_cli::Command),
+    /// Print a script that makes a shell complete commands and flags.
+    Completions {
+        /// The shell.
+        shell: node_cli::help::Shell,
+    },
 }
 
 /// Flags of `dev`.

@@ -1,5 +1,7 @@
-//! `millrace whoami`, `account`, `policy` and `key`. Users, roles and everything else in IAM and
-//! KMS are left to AWS's own tools.
+//! `millrace whoami`, `account` and `policy`, and the flags that all clients' commands share.
+//! Users, roles and everything else in IAM are left to AWS's own tools.
+
+use std::io::Write;
 
 use clap::{Args, Subcommand};
 use raft::env::Env;
@@ -9,11 +11,9 @@ use crate::client::{Target, text};
 use crate::{Output, print};
 
 mod account;
-mod key;
 mod policy;
 
 pub use account::Account;
-pub use key::Key;
 pub use policy::Policy;
 
 /// Flags of a command with subcommands.
@@ -34,11 +34,31 @@ pub struct Shared {
     #[command(flatten)]
     pub target: Target,
     /// Output format.
-    #[arg(long, value_enum, default_value_t, global = true)]
+    #[arg(long, value_enum, default_value_t, global = true, display_order = 100)]
     pub(crate) output: Output,
 }
 
 impl Shared {
+    /// Ends a command that has changed a resource. As JSON, it prints the operation's output.
+    pub(crate) fn done(&self, what: &str, name: &str, output: Value) -> anyhow::Result<()> {
+        let output = if output.is_null() {
+            serde_json::json!({})
+        } else {
+            output
+        };
+        self.print(&output, [format!("{what} {name}")]);
+        Ok(())
+    }
+
+    /// Prints an item of an endless list on one line. Returns whether the output is still open.
+    pub(crate) fn print_item(&self, item: &Value, line: &str) -> bool {
+        let line = match self.output {
+            Output::Json => print::escape_json(&item.to_string()),
+            Output::Table => print::escape(line),
+        };
+        writeln!(std::io::stdout(), "{line}").is_ok()
+    }
+
     /// Prints a result as JSON, or as these lines.
     pub(crate) fn print(&self, result: &Value, lines: impl IntoIterator<Item = String>) {
         match self.output {

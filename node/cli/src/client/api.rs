@@ -14,6 +14,12 @@ pub(super) enum Protocol {
     Query(&'static str),
 }
 
+impl Api {
+    pub(crate) fn service(self) -> &'static str {
+        self.0
+    }
+}
+
 pub(crate) const ADMIN: Api = Api("millrace", Json("1.0", "Millrace"));
 pub(crate) const AUTOSCALING: Api = Api("autoscaling", Query("2011-01-01"));
 pub(crate) const CLOUDWATCH: Api = Api("monitoring", Json("1.0", "GraniteServiceVersion20100801"));

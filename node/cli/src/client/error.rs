@@ -3,7 +3,7 @@
 use http::{Response, StatusCode};
 use serde_json::Value;
 
-use crate::exit::Exit;
+use crate::exit::{Exit, Failure};
 use crate::print::escape;
 
 /// The command that lists the resources of each service.
@@ -70,7 +70,7 @@ impl ServiceError {
         matches!(self.status.as_u16(), 429 | 500 | 502..=504) || self.code.contains("Throttl")
     }
 
-    pub(crate) fn exit(&self) -> Exit {
+    fn exit(&self) -> Exit {
         let has = |parts: &[&str]| parts.iter().any(|part| self.code.contains(part));
         if self.is_transient() {
             Exit::Unreachable
@@ -96,9 +96,15 @@ impl ServiceError {
 
 /// Whether a call failed because its resource does not exist.
 pub(crate) fn is_not_found(error: &anyhow::Error) -> bool {
-    error
-        .downcast_ref()
-        .is_some_and(|error: &ServiceError| error.exit() == Exit::NotFound)
+    exit(error) == Exit::NotFound
+}
+
+/// The exit code for any error.
+pub(crate) fn exit(error: &anyhow::Error) -> Exit {
+    let given = error.downcast_ref().map(|failure: &Failure| failure.exit);
+    given
+        .or(error.downcast_ref().map(ServiceError::exit))
+        .unwrap_or(Exit::Other)
 }
 
 /// Whether a call failed with this error code.

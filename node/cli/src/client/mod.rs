@@ -18,6 +18,7 @@ use self::signer::Signer;
 use crate::exit::Exit;
 use crate::print::flatten;
 
+mod admin;
 mod api;
 mod error;
 mod profile;
@@ -25,9 +26,10 @@ mod queue_policy;
 mod signer;
 mod target;
 
+pub(crate) use admin::beside;
 pub(crate) use api::*;
 pub use error::ServiceError;
-pub(crate) use error::{elements, has_code, is_not_found};
+pub(crate) use error::{elements, exit, has_code, is_not_found};
 pub use target::Target;
 
 /// The largest answer is that of GetRecords: 10 MiB and one more record, in base64.
@@ -60,23 +62,22 @@ impl Connection {
         &self.signer.region
     }
 
-    /// Whether a queue exists, which may be in another region or account than this connection's.
-    ///
-    /// # Errors
-    /// As for [`Connection::call`].
-    pub(crate) async fn has_queue(
+    /// The items in `member` of all pages. The page token has a name in outputs and one in inputs.
+    pub(crate) async fn list(
         &mut self,
-        region: &str,
-        account: &str,
-        name: &str,
-    ) -> anyhow::Result<bool> {
-        let input = serde_json::json!({ "QueueName": name, "QueueOwnerAWSAccountId": account });
-        let own = std::mem::replace(&mut self.signer.region, region.to_owned());
-        let answer = self.ask("GetQueueUrl", &input).await;
-        self.signer.region = own;
-        match answer {
-            Err(error) if is_not_found(&error) => Ok(false),
-            answer => answer.map(|_| true),
+        api: Api,
+        operation: &str,
+        member: &str,
+        [next, start]: [&str; 2],
+    ) -> anyhow::Result<Vec<Value>> {
+        let (mut all, mut input) = (Vec::new(), serde_json::json!({}));
+        loop {
+            let page = self.invoke(api, operation, &input).await?;
+            all.extend(page[member].as_array().into_iter().flatten().cloned());
+            match page[next].as_str() {
+                Some(token) => input[start] = token.into(),
+                None => return Ok(all),
+            }
         }
     }
 

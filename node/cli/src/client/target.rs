@@ -27,17 +27,21 @@ pub struct Target {
     /// endpoint_url, or http://127.0.0.1:4566].
     #[allow(rustdoc::bare_urls, reason = "this is the text of --help")]
     #[arg(long, env = "AWS_ENDPOINT_URL", global = true)]
+    #[arg(help_heading = "Connection")]
     pub endpoint: Option<Uri>,
     /// The AWS region [default: AWS_REGION, AWS_DEFAULT_REGION, the profile's region, or
     /// us-east-1].
     #[arg(long, global = true)]
+    #[arg(help_heading = "Connection")]
     pub region: Option<String>,
     /// A profile in the AWS config and credentials files. Its keys sign the requests unless
     /// AWS_ACCESS_KEY_ID is set [default: default].
     #[arg(long, env = "AWS_PROFILE", global = true)]
+    #[arg(help_heading = "Connection")]
     pub profile: Option<String>,
     /// A PEM file with the CA certificates to trust for `https`, instead of the system's.
     #[arg(long, env = "AWS_CA_BUNDLE", value_name = "FILE", global = true)]
+    #[arg(help_heading = "Connection")]
     pub ca_bundle: Option<String>,
     /// Read for the first connection.
     #[arg(skip)]

@@ -4,7 +4,7 @@ use anyhow::bail;
 use node_cluster::admin::pb;
 
 use super::admin_client::{AdminClient, POLL_INTERVAL};
-use super::progress::Progress;
+use crate::progress::Progress;
 
 /// The wait ends after this many consecutive polls in which replicas could not move because nodes
 /// were unreachable.

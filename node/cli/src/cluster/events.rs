@@ -1,7 +1,7 @@
 //! `millrace events`: shows the journals of all nodes, merged by time.
 
 use std::io::{ErrorKind, Write};
-use std::time::{Duration, UNIX_EPOCH};
+use std::time::Duration;
 
 use anyhow::Context;
 use api_wire::timestamp::Timestamp;
@@ -12,8 +12,8 @@ use node_core::journal::Kind;
 use raft::env::Env;
 
 use super::admin_client::{AdminClient, said};
-use crate::Output;
 use crate::operator_tls::OperatorTls;
+use crate::{Output, parse, print};
 
 /// Longer than a node waits for its peers.
 const TIMEOUT: Duration = Duration::from_secs(30);
@@ -28,10 +28,10 @@ pub struct Flags {
     proof: OperatorTls,
     /// Show events from this time on: an age such as 90s, 15m, 2h or 7d, or a UTC time such as
     /// 2026-01-31T12:00:00Z.
-    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    #[arg(long, value_name = "TIME", value_parser = parse::time)]
     since: Option<u64>,
     /// Show events before this time, in the same format as --since.
-    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    #[arg(long, value_name = "TIME", value_parser = parse::time)]
     until: Option<u64>,
     /// Show only these kinds of events, separated by commas.
     #[arg(long, value_delimiter = ',', value_parser = PossibleValuesParser::new(Kind::ALL.map(Kind::name)))]
@@ -89,18 +89,11 @@ pub(crate) async fn run(env: &Env, flags: Flags) -> anyhow::Result<()> {
 }
 
 fn table(events: &[pb::Event]) -> String {
-    let header = ["TIME", "NODE", "KIND", "ACTION", "SUBJECT", "DETAILS"].map(str::to_owned);
-    let rows: Vec<[String; 6]> = std::iter::once(header).chain(events.iter().map(row)).collect();
-    let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
-    let widths = [0, 1, 2, 3, 4, 5].map(width);
-    let line = |row: &[String; 6]| {
-        let cells = row
-            .iter()
-            .zip(widths)
-            .map(|(cell, width)| format!("{cell:width$}"));
-        cells.collect::<Vec<_>>().join("  ").trim_end().to_owned() + "\n"
-    };
-    rows.iter().map(line).collect()
+    let header = ["TIME", "NODE", "KIND", "ACTION", "SUBJECT", "DETAILS"];
+    print::table(header, events.iter().map(row))
+        .into_iter()
+        .map(|line| line + "\n")
+        .collect()
 }
 
 fn row(event: &pb::Event) -> [String; 6] {
@@ -122,21 +115,6 @@ fn field(name: &str, value: &str) -> String {
         true => format!("{name}={value:?}"),
         false => format!("{name}={value}"),
     }
-}
-
-/// Returns milliseconds since the Unix epoch.
-fn parse_time(time: &str) -> Result<u64, &'static str> {
-    let now_ms = UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as u64;
-    let age = |(unit, seconds): (char, u64)| {
-        let count: u64 = time.strip_suffix(unit)?.parse().ok()?;
-        Some(now_ms.saturating_sub(count.saturating_mul(seconds * 1000)))
-    };
-    let relative = [('s', 1), ('m', 60), ('h', 3600), ('d', 86_400)]
-        .into_iter()
-        .find_map(age);
-    relative
-        .or_else(|| Timestamp::parse(time).map(Timestamp::as_millis))
-        .ok_or("expected an age such as 15m, or a UTC time such as 2026-01-31T12:00:00Z")
 }
 
 #[cfg(test)]

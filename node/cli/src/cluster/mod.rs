@@ -7,7 +7,6 @@ mod catalog;
 pub mod command;
 mod drain;
 pub mod events;
-mod progress;
 mod rebalance;
 pub mod recover;
 mod retry;

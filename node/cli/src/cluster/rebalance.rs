@@ -1,7 +1,7 @@
 //! `millrace cluster rebalance`: waits until replicas and leaders are evenly placed.
 
 use super::admin_client::{AdminClient, POLL_INTERVAL};
-use super::progress::Progress;
+use crate::progress::Progress;
 
 /// Consecutive idle polls before the cluster counts as balanced. The moves that follow a change are
 /// planned with a short delay.

@@ -10,10 +10,10 @@ use raft::env::Env;
 use tokio::time::Instant;
 
 use super::admin_client::{AdminClient, check_address};
-use super::progress::Progress;
 use super::show::show;
 use crate::Output;
 use crate::exit::Exit;
+use crate::progress::Progress;
 
 /// The interval between status requests.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);

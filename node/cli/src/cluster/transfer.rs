@@ -8,7 +8,7 @@ use raft::types::GroupId;
 use tokio::time::Instant;
 
 use super::admin_client::{AdminClient, POLL_INTERVAL, said};
-use super::progress::Progress;
+use crate::progress::Progress;
 
 /// How often the catalog's transfer is repeated. Other groups record their preferred leader, and
 /// retry by themselves.

@@ -1,34 +1,35 @@
-//! `millrace stream`: streams from the command line, over the API that all clients use.
+//! `millrace stream`: streams from the command line.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use clap::{Args, Subcommand};
+use clap::Subcommand;
 use raft::env::Env;
 use serde_json::{Value, json};
-use tokio_util::sync::CancellationToken;
 
-use super::client::{Connection, Target, text};
+use crate::access::Shared;
+use crate::client::{Connection, KINESIS, text};
+use crate::manage::{Create, Delete, STREAM};
+use crate::peek::{Selector, Viewer};
+use crate::print::{cell, fields, rate, section, word};
 
 mod stats;
 mod tail;
 
-/// Flags of `stream`.
-#[derive(Args, Debug)]
-pub struct Stream {
-    /// The endpoint to call.
-    #[command(flatten)]
-    pub target: Target,
-    /// The subcommand.
-    #[command(subcommand)]
-    pub command: Command,
-}
-
 /// The subcommands of `stream`.
 #[derive(Subcommand, Debug)]
-pub enum Command {
+pub enum Stream {
     /// List the streams in the region.
     List,
-    /// Show a stream's settings and shards.
+    /// Create a stream (CreateStream).
+    Create {
+        /// The name and further settings.
+        #[command(flatten)]
+        create: Create,
+        /// The number of shards [default: on demand].
+        #[arg(long)]
+        shards: Option<u32>,
+    },
+    /// Show a stream's settings, the load of its shards, and the lag of its consumers.
     Show {
         /// The name.
         stream: String,
@@ -42,34 +43,117 @@ pub enum Command {
         /// The record's data.
         data: String,
     },
+    /// Show stored records.
+    Peek {
+        /// The stream's name or ARN.
+        stream: String,
+        /// Only this shard.
+        #[arg(long)]
+        shard: Option<String>,
+        /// How to show messages.
+        #[command(flatten)]
+        viewer: Viewer,
+        /// Which messages to show.
+        #[command(flatten)]
+        selector: Selector,
+    },
     /// Show each shard's write and read throughput.
     Stats(stats::Stats),
     /// Print new records until interrupted.
     Tail(tail::Tail),
+    /// Delete a stream and its records.
+    Delete(Delete),
 }
 
-/// Runs the subcommand.
-///
-/// # Errors
-/// If a call fails, with the cluster's response.
-pub async fn run(env: &Env, stream: &Stream, stop: CancellationToken) -> anyhow::Result<()> {
-    let mut client = Client(stream.target.client(env).await?);
-    match &stream.command {
-        Command::List => client.list().await,
-        Command::Show { stream } => client.show(stream).await,
-        Command::Put { stream, key, data } => {
-            let data = STANDARD.encode(data);
-            let put = json!({ "StreamName": stream, "PartitionKey": key, "Data": data });
-            let put = client.call("PutRecord", &put).await?;
-            println!("{} {}", text(&put["ShardId"]), text(&put["SequenceNumber"]));
-            Ok(())
+impl Stream {
+    pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+        let mut client = shared.target.client(env).await?;
+        match self {
+            Stream::List => {
+                let names = client
+                    .list(KINESIS, "ListStreams", "StreamNames", ["NextToken"; 2])
+                    .await?;
+                shared.print(&json!(names), names.iter().map(|name| text(name).to_owned()));
+            }
+            Stream::Create { create, shards } => {
+                let defaults = match shards {
+                    Some(count) => json!({ "ShardCount": count }),
+                    None => json!({ "StreamModeDetails": { "StreamMode": "ON_DEMAND" } }),
+                };
+                STREAM.create(&mut client, shared, create, defaults).await?;
+            }
+            Stream::Show { stream } => show(&mut client, shared, stream).await?,
+            Stream::Put { stream, key, data } => {
+                let data = STANDARD.encode(data);
+                let put = json!({ "StreamName": stream, "PartitionKey": key, "Data": data });
+                let put = client.stream("PutRecord", &put).await?;
+                shared.print(
+                    &put,
+                    [format!(
+                        "{} {}",
+                        text(&put["ShardId"]),
+                        text(&put["SequenceNumber"])
+                    )],
+                );
+            }
+            Stream::Peek {
+                stream,
+                shard,
+                viewer,
+                selector,
+            } => {
+                let mut peek = selector.of(client.resolve("kinesis", stream).await?);
+                peek.shard_id = shard.clone();
+                viewer.run(&mut client, shared, peek).await?;
+            }
+            Stream::Stats(stats) => stats::run(env, Client(client), shared, stats).await?,
+            Stream::Tail(tail) => {
+                let (stop, client) = (crate::stop_on_signal()?, &mut Client(client));
+                stop.run_until_cancelled(tail::run(client, shared, tail))
+                    .await
+                    .transpose()?;
+            }
+            Stream::Delete(flags) => STREAM.delete(&mut client, shared, flags).await?,
         }
-        Command::Stats(stats) => stats::run(env, client.0.region(), stats).await,
-        Command::Tail(tail) => {
-            let tail = tail::run(&mut client, tail);
-            stop.run_until_cancelled(tail).await.unwrap_or(Ok(()))
-        }
+        Ok(())
     }
+}
+
+async fn show(client: &mut Connection, shared: &Shared, stream: &str) -> anyhow::Result<()> {
+    let mut shown = STREAM.describe(client, stream).await?;
+    let input = json!({ "Arn": shown["StreamARN"] });
+    let stream: api_admin::Stream = client.admin("InspectStream", &input).await?;
+    let mut lines = fields(&shown);
+    let percent = |key: &str| key.parse().unwrap_or(0.0) / u128::MAX as f64 * 100.0;
+    let shards = stream.shards.iter().map(|shard| {
+        let (first, last) = (percent(&shard.starting_hash_key), percent(&shard.ending_hash_key));
+        [
+            shard.id.clone(),
+            if shard.open { "open" } else { "closed" }.to_owned(),
+            format!("{first:.1} to {last:.1} %"),
+            cell(shard.stored_bytes.map(indicatif::HumanBytes)),
+            rate(shard.record_rate),
+            shard.parents.join(" "),
+        ]
+    });
+    lines.extend(section(
+        ["SHARD", "STATE", "HASH KEYS", "STORED", "IN/S", "PARENTS"],
+        shards,
+    ));
+    let consumers = stream.consumers.iter().map(|it| {
+        let lag = it.lag_millis.map(|ms| format!("{:.1} s", ms as f64 / 1e3));
+        [
+            it.name.clone(),
+            word(it.kind),
+            cell(lag),
+            cell(it.detail.as_ref()),
+        ]
+    });
+    lines.extend(section(["CONSUMER", "KIND", "LAG", "DETAILS"], consumers));
+    shown["Shards"] = json!(stream.shards);
+    shown["Consumers"] = json!(stream.consumers);
+    shared.print(&shown, lines);
+    Ok(())
 }
 
 struct Client(Connection);
@@ -77,44 +161,6 @@ struct Client(Connection);
 impl Client {
     async fn call(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
         self.0.stream(operation, input).await
-    }
-
-    async fn list(&mut self) -> anyhow::Result<()> {
-        let mut input = json!({});
-        loop {
-            let page = self.call("ListStreams", &input).await?;
-            for name in page["StreamNames"].as_array().into_iter().flatten() {
-                println!("{}", text(name));
-            }
-            match page["NextToken"].as_str() {
-                Some(token) => input = json!({ "NextToken": token }),
-                None => return Ok(()),
-            }
-        }
-    }
-
-    async fn show(&mut self, stream: &str) -> anyhow::Result<()> {
-        let of = json!({ "StreamName": stream });
-        let mut shown = self.call("DescribeStreamSummary", &of).await?;
-        let summary = shown["StreamDescriptionSummary"].take();
-        for (name, value) in summary.as_object().into_iter().flatten() {
-            match value.as_str() {
-                Some(value) => println!("{name}: {value}"),
-                None => println!("{name}: {value}"),
-            }
-        }
-        println!("Shards:");
-        for shard in self.shards(stream).await? {
-            let keys = &shard["HashKeyRange"];
-            let is_closed = shard["SequenceNumberRange"]["EndingSequenceNumber"].is_string();
-            let state = if is_closed { "closed" } else { "open" };
-            let (first, last) = (text(&keys["StartingHashKey"]), text(&keys["EndingHashKey"]));
-            println!(
-                "  {} {state}, hash keys {first} to {last}",
-                text(&shard["ShardId"])
-            );
-        }
-        Ok(())
     }
 
     async fn shards(&mut self, stream: &str) -> anyhow::Result<Vec<Value>> {

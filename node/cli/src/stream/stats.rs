@@ -8,8 +8,12 @@ use anyhow::Context;
 use clap::Args;
 use node_core::http_client;
 use raft::env::Env;
-use serde_json::Value;
+use serde_json::{Value, json};
 use tokio::time::Instant;
+
+use super::{Client, text};
+use crate::access::Shared;
+use crate::print::{self, rate};
 
 /// How long a node may take to answer.
 const TIMEOUT: Duration = Duration::from_secs(5);
@@ -37,19 +41,26 @@ type Numbers = BTreeMap<String, f64>;
 /// The values of all shards, by shard.
 type Shards = BTreeMap<String, Numbers>;
 
-pub(super) async fn run(env: &Env, region: &str, stats: &Stats) -> anyhow::Result<()> {
+pub(super) async fn run(
+    env: &Env,
+    mut client: Client,
+    shared: &Shared,
+    stats: &Stats,
+) -> anyhow::Result<()> {
+    let shards = client.shards(&stats.stream).await?;
+    let region = client.0.region();
     let nodes = nodes(env, &stats.admin).await?;
     let begun = Instant::now();
     let before = look(env, &nodes, region, &stats.stream).await?;
     tokio::time::sleep(Duration::from_secs(stats.seconds.max(1))).await;
     let took = begun.elapsed();
-    let after = look(env, &nodes, region, &stats.stream).await?;
-    anyhow::ensure!(
-        !after.is_empty(),
-        "no node has served the stream {} since it started",
-        stats.stream
-    );
-    print!("{}", table(&before, &after, took));
+    let mut after = look(env, &nodes, region, &stats.stream).await?;
+    // An idle shard has no metrics.
+    for shard in &shards {
+        after.entry(text(&shard["ShardId"]).to_owned()).or_default();
+    }
+    let rates = rates(&before, &after, took);
+    shared.print(&json!(rates), table(&rates));
     Ok(())
 }
 
@@ -111,10 +122,35 @@ fn add(shards: &mut Shards, line: &str, region: &str, stream: &str) -> Option<()
     Some(())
 }
 
-fn table(before: &Shards, after: &Shards, took: Duration) -> String {
-    let mut table =
-        "SHARD                 IN/S   KIB/S IN    OUT/S  KIB/S OUT  THROTTLED/S  BEHIND S\n"
-            .to_owned();
+fn table(rates: &[Value]) -> Vec<String> {
+    let header = [
+        "SHARD",
+        "IN/S",
+        "KIB/S IN",
+        "OUT/S",
+        "KIB/S OUT",
+        "THROTTLED/S",
+        "BEHIND S",
+    ];
+    let row = |shard: &Value| {
+        let whole =
+            |name: &str, unit: f64| format!("{:.0}", shard[name].as_f64().unwrap_or(0.0) / unit);
+        [
+            text(&shard["ShardId"]).to_owned(),
+            whole("RecordsIn", 1.0),
+            whole("BytesIn", 1024.0),
+            whole("RecordsOut", 1.0),
+            whole("BytesOut", 1024.0),
+            whole("Throttled", 1.0),
+            rate(shard["BehindSeconds"].as_f64()),
+        ]
+    };
+    print::table(header, rates.iter().map(row))
+}
+
+/// Each shard's traffic per second.
+fn rates(before: &Shards, after: &Shards, took: Duration) -> Vec<Value> {
+    let mut rates = Vec::new();
     for (shard, numbers) in after {
         let number = |shards: &Shards, name| {
             let number = shards.get(shard).and_then(|numbers| numbers.get(name));
@@ -125,19 +161,17 @@ fn table(before: &Shards, after: &Shards, took: Duration) -> String {
             let more = number(after, name) - number(before, name);
             more.max(0.0) / took.as_secs_f64()
         };
-        let behind = numbers
-            .get("iterator_age_seconds")
-            .map_or_else(|| "-".to_owned(), |age| format!("{age:.1}"));
-        table += &format!(
-            "{shard:<20} {:>5.0} {:>10.0} {:>8.0} {:>10.0} {:>12.0} {behind:>9}\n",
-            rate("records_in_total"),
-            rate("in_bytes_total") / 1024.0,
-            rate("records_out_total"),
-            rate("out_bytes_total") / 1024.0,
-            rate("writes_throttled_total") + rate("reads_throttled_total"),
-        );
+        rates.push(json!({
+            "ShardId": shard,
+            "RecordsIn": rate("records_in_total"),
+            "BytesIn": rate("in_bytes_total"),
+            "RecordsOut": rate("records_out_total"),
+            "BytesOut": rate("out_bytes_total"),
+            "Throttled": rate("writes_throttled_total") + rate("reads_throttled_total"),
+            "BehindSeconds": numbers.get("iterator_age_seconds"),
+        }));
     }
-    table
+    rates
 }
 
 #[cfg(test)]
@@ -160,8 +194,8 @@ mod tests {
 
     #[test]
     fn rates_are_sums_over_nodes_and_ages_are_not() {
-        let table = table(&page(100, 9.0), &page(150, 2.5), Duration::from_secs(10));
-        let line = table.lines().nth(1).unwrap();
+        let rates = rates(&page(100, 9.0), &page(150, 2.5), Duration::from_secs(10));
+        let line = &table(&rates)[1];
         let cells: Vec<&str> = line.split_whitespace().collect();
         assert_eq!(cells, ["shardId-000000000000", "10", "0", "0", "0", "0", "2.5"]);
     }

@@ -10,7 +10,9 @@ use clap::Args;
 use serde_json::{Value, json};
 
 use super::{Client, text};
+use crate::access::Shared;
 use crate::client::has_code;
+use crate::exit::Exit;
 
 /// A shard allows five calls per second across all its readers.
 const PAUSE: Duration = Duration::from_secs(1);
@@ -32,7 +34,7 @@ pub struct Tail {
     pub count: Option<usize>,
 }
 
-pub(super) async fn run(client: &mut Client, tail: &Tail) -> anyhow::Result<()> {
+pub(super) async fn run(client: &mut Client, shared: &Shared, tail: &Tail) -> anyhow::Result<()> {
     let position = match tail.from_beginning {
         true => "TRIM_HORIZON",
         false => "LATEST",
@@ -59,7 +61,7 @@ pub(super) async fn run(client: &mut Client, tail: &Tail) -> anyhow::Result<()> 
             };
             for record in read["Records"].as_array().into_iter().flatten() {
                 is_quiet = false;
-                print(record)?;
+                print(shared, record)?;
                 left -= 1;
                 if left == 0 {
                     return Ok(());
@@ -104,15 +106,17 @@ fn beginning(shards: &[Value], from_beginning: bool) -> (Vec<&str>, BTreeMap<Str
     (first, ended)
 }
 
-fn print(record: &Value) -> anyhow::Result<()> {
+fn print(shared: &Shared, record: &Value) -> anyhow::Result<()> {
     let data = STANDARD
         .decode(text(&record["Data"]))
         .context("the record's data is not base64")?;
-    println!(
+    let line = format!(
         "{} {}",
         text(&record["PartitionKey"]),
         String::from_utf8_lossy(&data)
     );
+    let is_open = shared.print_item(record, &line);
+    anyhow::ensure!(is_open, Exit::ClosedPipe.because("cannot write the output"));
     Ok(())
 }
 

@@ -1,18 +1,23 @@
 //! `millrace topic tail`: prints the messages published to a topic. It subscribes a temporary
-//! queue, and deletes the queue at the end.
+//! queue, and deletes the queue at the end. If the process is killed, a later `tail` does that.
 
-use anyhow::Context;
 use clap::Args;
 use raft::env::Env;
 use serde_json::json;
-use tokio_util::sync::CancellationToken;
 
-use super::Client;
+use crate::access::{Shared, items};
+use crate::client::{Connection, SNS, text};
+use crate::exit::Exit;
 
 /// How long a receive waits for messages.
 const WAIT_SECONDS: u64 = 20;
 /// The minimum retention, in case this command fails to delete its queue.
 const RETENTION_SECONDS: &str = "60";
+const PREFIX: &str = "millrace-tail-";
+/// The tags that say when a queue counts as abandoned, and what its subscription is.
+const EXPIRY_TAG: &str = "millrace:tail-expiry";
+const SUBSCRIPTION_TAG: &str = "millrace:tail-subscription";
+const LEASE_MS: u64 = 15 * 60_000;
 
 /// Flags of `tail`.
 #[derive(Args, Debug)]
@@ -29,62 +34,109 @@ pub struct Tail {
 
 pub(super) async fn run(
     env: &Env,
-    client: &mut Client,
+    client: &mut Connection,
+    shared: &Shared,
     tail: &Tail,
-    stop: CancellationToken,
 ) -> anyhow::Result<()> {
+    let topic = client.resolve("sns", &tail.topic).await?;
+    // The caller may lack the rights for this, and for tags. Neither is needed to print messages.
+    drop(remove_abandoned(env, client).await);
+    let stop = crate::stop_on_signal()?;
     // FIFO topics deliver to standard queues, too.
-    let queue = format!("millrace-tail-{:016x}", env.random.next_u64());
+    let queue = format!("{PREFIX}{:016x}", env.random.next_u64());
     let attributes = json!({ "MessageRetentionPeriod": RETENTION_SECONDS });
     let create = json!({ "QueueName": queue, "Attributes": attributes });
-    let created = client.connection.ask("CreateQueue", &create).await?;
-    let url = created["QueueUrl"]
-        .as_str()
-        .context("CreateQueue returned no QueueUrl")?;
-    let subscribed = async {
-        client.allow_topic(&tail.topic, &queue).await?;
-        client
-            .subscribe(&tail.topic, &queue, true, tail.filter.as_deref())
-            .await
+    let created = client.ask("CreateQueue", &create).await?;
+    let (url, mut subscription) = (text(&created["QueueUrl"]), None);
+    let printed = async {
+        let queue = client.allow_topic(&topic, url).await?;
+        let arn = super::subscribe(client, &topic, &queue, true, tail.filter.as_deref()).await?;
+        let print = print(env, client, shared, url, subscription.insert(arn), tail.count);
+        stop.run_until_cancelled(print).await.unwrap_or(Ok(()))
     };
-    let subscribed = subscribed.await;
-    let mut printed = Ok(());
-    if subscribed.is_ok() {
-        let print = print(client, url, tail.count);
-        if let Some(ended) = stop.run_until_cancelled(print).await {
-            printed = ended;
-        }
-        // An interrupted call still occupies the old connection.
-        client.connection = client.target.client(env).await?;
-    }
-    if let Ok(subscription) = &subscribed {
-        let subscription = [("SubscriptionArn", subscription.as_str())];
-        client.call("Unsubscribe", &subscription).await?;
-    }
-    client
-        .connection
-        .ask("DeleteQueue", &json!({ "QueueUrl": url }))
-        .await?;
-    subscribed?;
-    printed
+    let printed = printed.await;
+    // An interrupted call still occupies the old connection.
+    let client = &mut shared.target.client(env).await?;
+    client.resolve("sns", &topic).await?;
+    printed.and(remove(client, url, subscription.as_deref()).await)
 }
 
-async fn print(client: &mut Client, url: &str, count: Option<usize>) -> anyhow::Result<()> {
-    let mut left = count.unwrap_or(usize::MAX);
+async fn print(
+    env: &Env,
+    client: &mut Connection,
+    shared: &Shared,
+    url: &str,
+    subscription: &str,
+    count: Option<usize>,
+) -> anyhow::Result<()> {
+    let (mut left, mut expiry_ms) = (count.unwrap_or(usize::MAX), 0);
     while left > 0 {
+        if env.clock.now().0 + LEASE_MS / 2 > expiry_ms {
+            expiry_ms = env.clock.now().0 + LEASE_MS;
+            let tags = json!({ EXPIRY_TAG: expiry_ms.to_string(), SUBSCRIPTION_TAG: subscription });
+            drop(
+                client
+                    .ask("TagQueue", &json!({ "QueueUrl": url, "Tags": tags }))
+                    .await,
+            );
+        }
         let receive = json!({
             "QueueUrl": url,
             "MaxNumberOfMessages": left.min(10),
             "WaitTimeSeconds": WAIT_SECONDS,
+            "MessageAttributeNames": ["All"],
         });
-        let received = client.connection.ask("ReceiveMessage", &receive).await?;
-        let messages = received["Messages"].as_array().cloned().unwrap_or_default();
-        for message in &messages {
-            println!("{}", message["Body"].as_str().unwrap_or_default());
+        for message in items(&client.ask("ReceiveMessage", &receive).await?["Messages"]) {
+            let is_open = shared.print_item(message, text(&message["Body"]));
+            anyhow::ensure!(is_open, Exit::ClosedPipe.because("cannot write the output"));
             let delete = json!({ "QueueUrl": url, "ReceiptHandle": message["ReceiptHandle"] });
-            client.connection.ask("DeleteMessage", &delete).await?;
+            client.ask("DeleteMessage", &delete).await?;
+            left = left.saturating_sub(1);
         }
-        left -= messages.len();
     }
     Ok(())
+}
+
+async fn remove_abandoned(env: &Env, client: &mut Connection) -> anyhow::Result<()> {
+    let listed = client
+        .ask("ListQueues", &json!({ "QueueNamePrefix": PREFIX }))
+        .await?;
+    for url in items(&listed["QueueUrls"]) {
+        let tags = &client.ask("ListQueueTags", &json!({ "QueueUrl": url })).await?["Tags"];
+        if text(&tags[EXPIRY_TAG])
+            .parse()
+            .is_ok_and(|ms: u64| ms < env.clock.now().0)
+        {
+            // Someone else may have written the tag, so the subscription must be this queue's.
+            let input = json!({ "SubscriptionArn": tags[SUBSCRIPTION_TAG] });
+            let found = client.invoke(SNS, "GetSubscriptionAttributes", &input).await;
+            let is_own = items(&found.unwrap_or_default()["Attributes"]).any(|pair| {
+                let name = text(&pair["value"]).rsplit(':').next();
+                pair["key"] == "Endpoint" && name == text(url).rsplit('/').next()
+            });
+            remove(
+                client,
+                text(url),
+                tags[SUBSCRIPTION_TAG].as_str().filter(|_| is_own),
+            )
+            .await?;
+        }
+    }
+    Ok(())
+}
+
+async fn remove(
+    client: &mut Connection,
+    url: &str,
+    subscription: Option<&str>,
+) -> anyhow::Result<()> {
+    let unsubscribed = match subscription {
+        Some(arn) => client
+            .notify("Unsubscribe", &[("SubscriptionArn", arn)])
+            .await
+            .map(drop),
+        None => Ok(()),
+    };
+    client.ask("DeleteQueue", &json!({ "QueueUrl": url })).await?;
+    unsubscribed
 }

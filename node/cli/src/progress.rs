@@ -13,15 +13,23 @@ const SAME_PAUSE: Duration = Duration::from_secs(30);
 
 /// Shows progress on standard error.
 #[derive(Default)]
-pub(super) struct Progress {
+pub(crate) struct Progress {
     bar: Option<ProgressBar>,
     most: u64,
     printed: Option<(Instant, String)>,
 }
 
 impl Progress {
+    /// Prints no line for work that ends soon.
+    pub(crate) fn delayed() -> Progress {
+        Progress {
+            printed: Some((Instant::now(), String::new())),
+            ..Progress::default()
+        }
+    }
+
     /// Reports that `left` items of `what` remain.
-    pub(super) fn left(&mut self, left: u64, what: &str) {
+    pub(crate) fn left(&mut self, left: u64, what: &str) {
         self.most = self.most.max(left);
         if !std::io::stderr().is_terminal() {
             self.say(format!("{left} of {} left: {what}", self.most));
@@ -38,7 +46,7 @@ impl Progress {
     }
 
     /// Prints a line, unless another one was printed just now.
-    pub(super) fn say(&mut self, line: String) {
+    pub(crate) fn say(&mut self, line: String) {
         let now = Instant::now();
         let is_due = self.printed.as_ref().is_none_or(|(at, before)| {
             let pause = if *before == line { SAME_PAUSE } else { NEWS_PAUSE };
@@ -51,7 +59,7 @@ impl Progress {
     }
 
     /// Reports completion.
-    pub(super) fn done(&self) {
+    pub(crate) fn done(&self) {
         if let Some(bar) = &self.bar {
             bar.finish_and_clear();
         }

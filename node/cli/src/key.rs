@@ -5,8 +5,10 @@ use clap::Subcommand;
 use raft::env::Env;
 use serde_json::{Value, json};
 
-use super::{Shared, items};
+use crate::access::Shared;
 use crate::client::{Connection, KMS, text};
+use crate::manage::Delete;
+use crate::print::fields;
 
 /// The subcommands of `key`.
 #[derive(Subcommand, Debug)]
@@ -18,6 +20,13 @@ pub enum Key {
     },
     /// List the keys in the region, with their aliases.
     List,
+    /// Show a key's state and settings.
+    Show {
+        /// The key's id, ARN or alias.
+        key: String,
+    },
+    /// Disable a key now and delete it in 30 days. What it encrypts becomes unreadable.
+    Delete(Delete),
 }
 
 impl Key {
@@ -25,6 +34,18 @@ impl Key {
         let mut connection = shared.target.client(env).await?;
         match self {
             Key::Create { alias } => create(&mut connection, alias.as_deref(), shared).await,
+            Key::Show { key } => {
+                let key = describe(&mut connection, key).await?;
+                shared.print(&key, fields(&key));
+                Ok(())
+            }
+            Key::Delete(delete) => {
+                let key = describe(&mut connection, &delete.name).await?;
+                delete.confirm("key")?;
+                let input = json!({ "KeyId": key["Arn"] });
+                let output = connection.invoke(KMS, "ScheduleKeyDeletion", &input).await?;
+                shared.done("scheduled the deletion of the key", &delete.name, output)
+            }
             Key::List => list(&mut connection, shared).await,
         }
     }
@@ -48,8 +69,9 @@ async fn create(
 }
 
 async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
-    let aliases = pages(connection, "Aliases").await?;
-    let mut keys = pages(connection, "Keys").await?;
+    let token = ["NextMarker", "Marker"];
+    let aliases = connection.list(KMS, "ListAliases", "Aliases", token).await?;
+    let mut keys = connection.list(KMS, "ListKeys", "Keys", token).await?;
     let mut lines = Vec::new();
     for key in &mut keys {
         let own = aliases
@@ -63,15 +85,11 @@ async fn list(connection: &mut Connection, shared: &Shared) -> anyhow::Result<()
     Ok(())
 }
 
-/// All pages of the list `Keys` or `Aliases`.
-async fn pages(connection: &mut Connection, list: &str) -> anyhow::Result<Vec<Value>> {
-    let (mut all, mut input) = (Vec::new(), json!({}));
-    loop {
-        let page = connection.invoke(KMS, &format!("List{list}"), &input).await?;
-        all.extend(items(&page[list]).cloned());
-        match page["NextMarker"].as_str() {
-            Some(marker) => input["Marker"] = marker.into(),
-            None => return Ok(all),
-        }
-    }
+/// As with `create`, an alias needs no prefix.
+async fn describe(connection: &mut Connection, key: &str) -> anyhow::Result<Value> {
+    let is_id = key.len() == 36 && key.chars().all(|c| c.is_ascii_hexdigit() || c == '-');
+    let is_whole = is_id || key.starts_with("arn:") || key.starts_with("alias/");
+    let prefix = if is_whole { "" } else { "alias/" };
+    let input = json!({ "KeyId": format!("{prefix}{key}") });
+    Ok(connection.invoke(KMS, "DescribeKey", &input).await?["KeyMetadata"].clone())
 }

@@ -1,0 +1,94 @@
+//! `millrace bucket`: S3 buckets from the command line. Objects are left to AWS's own tools.
+
+use clap::Subcommand;
+use http::Request;
+use raft::env::Env;
+use serde_json::json;
+
+use crate::access::Shared;
+use crate::client::elements;
+use crate::exit::Exit;
+use crate::manage::Delete;
+use crate::print::fields;
+
+/// The region that S3 leaves unnamed.
+const FIRST_REGION: &str = "us-east-1";
+
+/// The subcommands of `bucket`.
+#[derive(Subcommand, Debug)]
+pub enum Bucket {
+    /// List the account's buckets.
+    List,
+    /// Show a bucket's region, and where its notifications go.
+    Show {
+        /// The bucket's name.
+        bucket: String,
+    },
+    /// Create a bucket in the region.
+    Create {
+        /// The bucket's name.
+        bucket: String,
+    },
+    /// Delete an empty bucket.
+    Delete(Delete),
+}
+
+impl Bucket {
+    pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+        let mut client = shared.target.client(env).await?;
+        let region = client.region().to_owned();
+        let mut call = async |method: &str, path: String, body: &str| {
+            let request = Request::builder().method(method).uri(path);
+            let xml = client.send("s3", request, body.to_owned().into()).await?;
+            anyhow::Ok(String::from_utf8_lossy(&xml).into_owned())
+        };
+        match self {
+            Bucket::List => {
+                let names = Vec::from_iter(elements(&call("GET", "/".into(), "").await?, "Name"));
+                shared.print(&json!(names), names);
+                Ok(())
+            }
+            Bucket::Show { bucket } => {
+                let xml = call("GET", path(bucket)? + "?location", "").await?;
+                let region = elements(&xml, "LocationConstraint").find(|it| !it.is_empty());
+                let xml = call("GET", path(bucket)? + "?notification", "").await?;
+                let targets = ["Queue", "Topic", "CloudFunction"].map(|kind| elements(&xml, kind));
+                let shown = json!({
+                    "Name": bucket,
+                    "Region": region.as_deref().unwrap_or(FIRST_REGION),
+                    "Notifications": Vec::from_iter(targets.into_iter().flatten()),
+                });
+                shared.print(&shown, fields(&shown));
+                Ok(())
+            }
+            Bucket::Create { bucket } => {
+                let place = format!(
+                    "<CreateBucketConfiguration><LocationConstraint>{region}\
+                     </LocationConstraint></CreateBucketConfiguration>"
+                );
+                call(
+                    "PUT",
+                    path(bucket)?,
+                    if region == FIRST_REGION { "" } else { &place },
+                )
+                .await?;
+                shared.done("created the bucket", bucket, json!({}))
+            }
+            Bucket::Delete(delete) => {
+                delete.confirm("bucket")?;
+                call("DELETE", path(&delete.name)?, "").await?;
+                shared.done("deleted the bucket", &delete.name, json!({}))
+            }
+        }
+    }
+}
+
+/// A slash or a question mark in the name would select another operation.
+fn path(bucket: &str) -> anyhow::Result<String> {
+    let is_valid = bucket
+        .chars()
+        .all(|c| c.is_ascii_alphanumeric() || ".-".contains(c));
+    let rule = "a bucket's name consists of letters, digits, dots and hyphens";
+    anyhow::ensure!(is_valid && !bucket.is_empty(), Exit::Usage.because(rule));
+    Ok(format!("/{bucket}"))
+}

@@ -1,0 +1,59 @@
+//! The admin calls, which name resources by their ARNs.
+
+use anyhow::{Context, ensure};
+use api_wire::arn::Arn;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use super::{ADMIN, Connection, ServiceError, text};
+use crate::exit::Exit;
+
+impl Connection {
+    pub(crate) async fn admin<T: DeserializeOwned>(
+        &mut self,
+        operation: &str,
+        input: &impl Serialize,
+    ) -> anyhow::Result<T> {
+        let input = serde_json::to_value(input)?;
+        let mut output = self.invoke(ADMIN, operation, &input).await;
+        if let Err(error) = &mut output
+            && let Some(error) = error.downcast_mut::<ServiceError>()
+            && let Some(arn) = Arn::parse(text(&input["Arn"]))
+        {
+            error.service = arn.service.to_owned();
+        }
+        serde_json::from_value(output?)
+            .context("cannot read the response; use the cluster's version of millrace")
+    }
+
+    /// The ARN of a queue, topic or stream. If `name` is an ARN, further calls go to its region.
+    pub(crate) async fn resolve(&mut self, service: &str, name: &str) -> anyhow::Result<String> {
+        if let Some(arn) = Arn::parse(name).filter(|arn| arn.service == service) {
+            self.signer.region = arn.region.to_owned();
+            return Ok(name.to_owned());
+        }
+        let problem = format!("{name:?} is neither a name nor an ARN of {service}");
+        ensure!(
+            !name.is_empty() && !name.contains([':', '/']),
+            Exit::Usage.because(problem)
+        );
+        let identity = self.identity().await?;
+        let prefix = if service == "kinesis" { "stream/" } else { "" };
+        let resource = format!("{prefix}{name}");
+        Ok(Arn::new(service, self.region(), text(&identity["Account"]), &resource).to_string())
+    }
+
+    /// Unlike GetQueueUrl, this needs no permission.
+    pub(crate) fn queue_url(&self, arn: &str) -> anyhow::Result<String> {
+        let arn = Arn::parse(arn).context("the queue's ARN is invalid")?;
+        Ok(format!("http://{}/{}/{}", self.host, arn.account, arn.resource))
+    }
+}
+
+/// The ARN of `name` in the account and region of `queue`, unless it is an ARN already.
+pub(crate) fn beside(queue: &str, name: &str) -> String {
+    match queue.rsplit_once(':') {
+        Some((scope, _)) if !name.starts_with("arn:") => format!("{scope}:{name}"),
+        _ => name.to_owned(),
+    }
+}

@@ -1,0 +1,41 @@
+//! The examples in `--help`, and shell completions.
+
+use clap::Command;
+pub use clap_complete::Shell;
+
+/// One command on each line. Indented lines continue it.
+const EXAMPLES: &str = include_str!("examples.txt");
+/// The number of examples that `millrace --help` shows.
+const FIRST_STEPS: usize = 4;
+
+/// Adds examples to the help of every command, and the exit codes to that of `root`.
+pub fn with_examples(root: Command) -> Command {
+    let first = section(examples("").take(FIRST_STEPS));
+    root.after_help(format!("{first}\n\n{}", crate::exit::HELP))
+        .mut_subcommands(|command| add_examples("", command))
+}
+
+/// Prints the completion script for a shell.
+pub fn print_completions(shell: Shell, mut root: Command) {
+    let mut script = Vec::new();
+    clap_complete::generate(shell, &mut root, "millrace", &mut script);
+    print!("{}", String::from_utf8_lossy(&script));
+}
+
+fn add_examples(parent: &str, command: Command) -> Command {
+    let path = format!("{parent}{} ", command.get_name());
+    command
+        .after_help(section(examples(&path)))
+        .mut_subcommands(|it| add_examples(&path, it))
+}
+
+fn examples(path: &str) -> impl Iterator<Item = &'static str> {
+    let all = EXAMPLES.split("millrace ").skip(1).map(str::trim_end);
+    all.filter(move |example| format!("{example} ").starts_with(path))
+}
+
+fn section(examples: impl Iterator<Item = &'static str>) -> String {
+    examples.fold("Examples:".to_owned(), |text, example| {
+        text + "\n  millrace " + example
+    })
+}

@@ -1,0 +1,91 @@
+//! `millrace map`: the console's map as text.
+
+use std::collections::BTreeMap;
+
+use api_admin::{Kind, Overview, OverviewInput, Resource, Severity, Verdict};
+use raft::env::Env;
+use serde_json::json;
+
+use crate::access::Shared;
+use crate::client::Connection;
+use crate::exit::Exit;
+use crate::print::{age, rate, table, word};
+
+pub(crate) async fn run(env: &Env, shared: &Shared) -> anyhow::Result<()> {
+    let all = overview(&mut shared.target.client(env).await?, None).await?;
+    let label = |it: &Resource| format!("{} {}", word(it.kind), it.name);
+    let labels = BTreeMap::from_iter(all.resources.iter().map(|it| (&it.arn, label(it))));
+    let (mut rows, mut trouble) = (Vec::new(), Vec::new());
+    for resource in &all.resources {
+        let from = label(resource);
+        rows.push([
+            from.clone(),
+            rate(resource.rate_in),
+            rate(resource.rate_out),
+            details(resource, all.time),
+        ]);
+        if let Some(verdict) = resource.trouble.as_ref().filter(|it| it.severity != Severity::Ok) {
+            trouble.extend(explain(&from, verdict));
+        }
+        for link in all.links.iter().filter(|link| link.from == resource.arn) {
+            let to = labels.get(&link.to).unwrap_or(&link.to);
+            let details = format!("{} {}", word(link.kind), link.filter.as_deref().unwrap_or(""));
+            rows.push([format!("  -> {to}"), String::new(), rate(link.rate), details]);
+            trouble.extend(link.trouble.iter().map(|text| format!("{from} -> {to}: {text}")));
+        }
+    }
+    let mut lines = table(["RESOURCE", "IN/S", "OUT/S", "DETAILS"], rows);
+    let has_trouble = !trouble.is_empty();
+    lines.extend(has_trouble.then(String::new).into_iter().chain(trouble));
+    shared.print(&json!(all), lines);
+    anyhow::ensure!(
+        !has_trouble,
+        Exit::Trouble.because("some resources need attention")
+    );
+    Ok(())
+}
+
+/// The resources in the region, by kind and name.
+pub(crate) async fn overview(
+    client: &mut Connection,
+    kinds: Option<Vec<Kind>>,
+) -> anyhow::Result<Overview> {
+    let mut all: Overview = client.admin("GetOverview", &OverviewInput { kinds }).await?;
+    all.resources
+        .sort_by(|a, b| (a.kind, &a.name).cmp(&(b.kind, &b.name)));
+    if all.truncated {
+        eprintln!("the list is incomplete: the region has more resources than one response holds");
+    } else if all.resources.is_empty() {
+        let others = all.regions.iter().filter(|region| *region != client.region());
+        let advice = String::from_iter(others.map(|region| format!("; try --region {region}")));
+        eprintln!("found nothing that you may list in {}{advice}", client.region());
+    }
+    Ok(all)
+}
+
+/// A verdict with its advice and its command.
+pub(crate) fn explain(subject: &str, verdict: &Verdict) -> Vec<String> {
+    let mut lines = vec![format!(
+        "{subject} ({}): {}",
+        word(verdict.severity),
+        verdict.summary
+    )];
+    lines.extend(verdict.advice.iter().map(|advice| format!("  {advice}")));
+    lines.extend(verdict.command.iter().map(|command| format!("  $ {command}")));
+    lines
+}
+
+fn details(resource: &Resource, now_ms: u64) -> String {
+    let count = |count: Option<u64>, state| count.map(|count| format!("{count} {state}"));
+    let parts = [
+        (resource.missing == Some(true)).then(|| "does not exist".to_owned()),
+        count(resource.visible, "visible"),
+        count(resource.in_flight.filter(|count| *count > 0), "in flight"),
+        count(resource.delayed.filter(|count| *count > 0), "delayed"),
+        resource
+            .oldest_time
+            .map(|time| format!("oldest {}", age(now_ms, Some(time)))),
+        resource.detail.clone(),
+    ];
+    Vec::from_iter(parts.into_iter().flatten()).join(", ")
+}

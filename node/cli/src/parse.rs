@@ -1,0 +1,77 @@
+//! Values of flags that several commands have.
+
+use std::time::UNIX_EPOCH;
+
+use clap::Args;
+use serde_json::{Map, Value, json};
+
+/// A message's body and attributes.
+#[derive(Args, Debug)]
+pub struct Content {
+    /// The message's body.
+    pub(crate) body: String,
+    /// A message attribute. Its type is String, unless you write NAME:Number=VALUE or
+    /// NAME:String.Array=VALUE. Can be repeated.
+    #[arg(long = "attribute", value_name = "NAME=VALUE", value_parser = pair)]
+    attributes: Vec<(String, String)>,
+}
+
+impl Content {
+    pub(crate) fn attributes(&self) -> Value {
+        Value::from_iter(self.attributes.iter().map(|(name, value)| {
+            let (name, kind) = name.split_once(':').unwrap_or((name, "String"));
+            (name, json!({ "DataType": kind, "StringValue": value }))
+        }))
+    }
+}
+
+/// A message to send or publish.
+#[derive(Args, Debug)]
+pub struct Outgoing {
+    #[command(flatten)]
+    content: Content,
+    /// The message group id, which FIFO queues and topics require.
+    #[arg(long)]
+    group: Option<String>,
+    /// The deduplication id, for FIFO queues and topics without content-based deduplication.
+    #[arg(long)]
+    deduplication_id: Option<String>,
+}
+
+impl Outgoing {
+    /// The members that SendMessage and Publish share. They differ in the name of the `body`.
+    pub(crate) fn input(&self, body: &str) -> Value {
+        json!({
+            body: self.content.body,
+            "MessageAttributes": self.content.attributes(),
+            "MessageGroupId": self.group,
+            "MessageDeduplicationId": self.deduplication_id,
+        })
+    }
+}
+
+pub(crate) fn pair(text: &str) -> Result<(String, String), &'static str> {
+    let (name, value) = text.split_once('=').ok_or("expected NAME=VALUE")?;
+    Ok((name.to_owned(), value.to_owned()))
+}
+
+/// A JSON object, or `@FILE` with one.
+pub(crate) fn object(text: &str) -> anyhow::Result<Value> {
+    let file = text.strip_prefix('@').map(std::fs::read_to_string).transpose()?;
+    Ok(serde_json::from_str::<Map<_, _>>(file.as_deref().unwrap_or(text))?.into())
+}
+
+/// An age, or a time of RFC 3339. Returns milliseconds since the Unix epoch.
+pub(crate) fn time(time: &str) -> Result<u64, &'static str> {
+    let now_ms = UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as u64;
+    let age = |(unit, seconds): (char, u64)| {
+        let count: u64 = time.strip_suffix(unit)?.parse().ok()?;
+        Some(now_ms.saturating_sub(count.saturating_mul(seconds * 1000)))
+    };
+    let absolute = chrono::DateTime::parse_from_rfc3339(time).ok();
+    [('s', 1), ('m', 60), ('h', 3600), ('d', 86_400)]
+        .into_iter()
+        .find_map(age)
+        .or_else(|| absolute?.timestamp_millis().try_into().ok())
+        .ok_or("expected an age such as 15m, or a UTC time such as 2026-01-31T12:00:00Z")
+}

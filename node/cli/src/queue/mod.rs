@@ -1,0 +1,173 @@
+//! `millrace queue`: queues from the command line.
+
+use api_admin::{Peek, State};
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use clap::{Args, Subcommand};
+use raft::env::Env;
+use serde_json::json;
+
+use self::change::{Action, Change, Redrive};
+use crate::access::Shared;
+use crate::client::{beside, text};
+use crate::manage::{Delete, QUEUE};
+use crate::parse::{self, Outgoing};
+use crate::peek::{Selector, Viewer};
+
+mod change;
+mod create;
+mod inspect;
+mod receive;
+
+/// The subcommands of `queue`.
+#[derive(Subcommand, Debug)]
+pub enum Queue {
+    /// List the queues in the region, with their depths, rates and trouble.
+    List,
+    /// Create a queue, and print its URL.
+    Create(create::Create),
+    /// Show a queue's attributes.
+    Show {
+        /// The queue's name or ARN.
+        queue: String,
+    },
+    /// Send a message, and print its id.
+    Send {
+        /// The queue's name or ARN.
+        queue: String,
+        /// The message.
+        #[command(flatten)]
+        message: Outgoing,
+        /// Hide the message for this long [default: the queue's delay].
+        #[arg(long, value_name = "SECONDS")]
+        delay: Option<u32>,
+    },
+    /// Receive messages as a consumer does. This hides them, and raises their receive counts.
+    Receive(receive::Receive),
+    /// Show messages without changing them. --output json has whole bodies and attributes.
+    Peek {
+        /// The queue's name or ARN.
+        queue: String,
+        /// Count all dead letters by source, cause and hour.
+        #[arg(long)]
+        #[arg(conflicts_with_all = ["follow", "Selector", "state", "source", "cause"])]
+        #[arg(conflicts_with_all = ["dead_since", "dead_until"])]
+        summary: bool,
+        /// How to show messages.
+        #[command(flatten)]
+        viewer: Viewer,
+        /// Which messages to show.
+        #[command(flatten)]
+        selector: QueueSelector,
+    },
+    /// Explain why a queue is stuck, and how to fix it. Exits with 8 if it finds trouble.
+    Why {
+        /// The queue's name or ARN.
+        queue: String,
+    },
+    /// Move selected dead letters back to their sources, or to another queue.
+    Redrive {
+        /// The destination and the edit.
+        #[command(flatten)]
+        redrive: Redrive,
+        /// The selection and the pace.
+        #[command(flatten)]
+        change: Change,
+    },
+    /// Make selected in-flight messages visible now.
+    Release(Change),
+    /// Delete selected messages.
+    DeleteMessages(Change),
+    /// Delete all messages of a queue.
+    Purge(Delete),
+    /// Delete a queue and its messages.
+    Delete(Delete),
+}
+
+impl Queue {
+    pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+        let client = &mut shared.target.client(env).await?;
+        match self {
+            Queue::List => inspect::list(client, shared).await,
+            Queue::Create(create) => create.run(client, shared).await,
+            Queue::Show { queue } => QUEUE.show(client, shared, queue).await,
+            Queue::Send {
+                queue,
+                message,
+                delay,
+            } => {
+                let mut input = message.input("MessageBody");
+                input["QueueUrl"] = QUEUE.identify(client, queue).await?;
+                input["DelaySeconds"] = json!(delay);
+                let sent = client.ask("SendMessage", &input).await?;
+                shared.print(&sent, [text(&sent["MessageId"]).to_owned()]);
+                Ok(())
+            }
+            Queue::Receive(receive) => receive.run(client, shared).await,
+            Queue::Peek {
+                queue,
+                summary,
+                viewer,
+                selector,
+            } => {
+                let arn = client.resolve("sqs", queue).await?;
+                match summary {
+                    true => inspect::summarize(client, shared, arn).await,
+                    false => viewer.run(client, shared, selector.of(arn)).await,
+                }
+            }
+            Queue::Why { queue } => inspect::why(client, shared, queue).await,
+            Queue::Redrive { redrive, change } => {
+                change.run(client, shared, Action::Redrive(redrive)).await
+            }
+            Queue::Release(change) => change.run(client, shared, Action::Release).await,
+            Queue::DeleteMessages(change) => change.run(client, shared, Action::Delete).await,
+            Queue::Purge(purge) => {
+                let input = json!({ "QueueUrl": QUEUE.identify(client, &purge.name).await? });
+                purge.confirm("messages of")?;
+                client.ask("PurgeQueue", &input).await?;
+                shared.done("purged the queue", &purge.name, json!({}))
+            }
+            Queue::Delete(delete) => QUEUE.delete(client, shared, delete).await,
+        }
+    }
+}
+
+/// Selects messages of a queue.
+#[derive(Args, Debug)]
+pub struct QueueSelector {
+    #[command(flatten)]
+    common: Selector,
+    /// The message's state.
+    #[arg(long, value_parser = states())]
+    state: Option<State>,
+    /// Dead letters from this source: a queue's name, or an ARN.
+    #[arg(long)]
+    source: Option<String>,
+    /// Dead letters with this cause, as `peek --summary` shows it.
+    #[arg(long)]
+    cause: Option<String>,
+    /// Dead letters that died at or after this time.
+    #[arg(long, value_name = "TIME", value_parser = parse::time)]
+    dead_since: Option<u64>,
+    /// Dead letters that died before this time.
+    #[arg(long, value_name = "TIME", value_parser = parse::time)]
+    dead_until: Option<u64>,
+}
+
+impl QueueSelector {
+    fn of(&self, arn: String) -> Peek {
+        Peek {
+            state: self.state,
+            source_arn: self.source.as_ref().map(|source| beside(&arn, source)),
+            cause: self.cause.clone(),
+            dead_start_time: self.dead_since,
+            dead_end_time: self.dead_until,
+            ..self.common.of(arn)
+        }
+    }
+}
+
+fn states() -> impl TypedValueParser<Value = State> {
+    PossibleValuesParser::new(["visible", "in-flight", "delayed"])
+        .try_map(|name| serde_json::from_value::<State>(name.into()))
+}

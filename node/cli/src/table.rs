@@ -1,0 +1,56 @@
+//! `millrace table`: DynamoDB tables from the command line.
+
+use clap::Subcommand;
+use raft::env::Env;
+use serde_json::json;
+
+use crate::access::Shared;
+use crate::client::{DYNAMODB, text};
+use crate::manage::{Create, Delete, TABLE};
+
+/// The subcommands of `table`.
+#[derive(Subcommand, Debug)]
+pub enum Table {
+    /// List the tables in the region.
+    List,
+    /// Show a table's keys, indexes and size.
+    Show {
+        /// The table's name.
+        table: String,
+    },
+    /// Create a table (CreateTable).
+    Create {
+        /// The name and further settings.
+        #[command(flatten)]
+        create: Create,
+        /// The name of the partition key, which is a string.
+        #[arg(long, default_value = "id")]
+        key: String,
+    },
+    /// Delete a table and its items.
+    Delete(Delete),
+}
+
+impl Table {
+    pub(crate) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+        let client = &mut shared.target.client(env).await?;
+        match self {
+            Table::List => {
+                let token = ["LastEvaluatedTableName", "ExclusiveStartTableName"];
+                let names = client.list(DYNAMODB, "ListTables", "TableNames", token).await?;
+                shared.print(&json!(names), names.iter().map(|name| text(name).to_owned()));
+                Ok(())
+            }
+            Table::Show { table } => TABLE.show(client, shared, table).await,
+            Table::Create { create, key } => {
+                let defaults = json!({
+                    "BillingMode": "PAY_PER_REQUEST",
+                    "KeySchema": [{ "AttributeName": key, "KeyType": "HASH" }],
+                    "AttributeDefinitions": [{ "AttributeName": key, "AttributeType": "S" }],
+                });
+                TABLE.create(client, shared, create, defaults).await
+            }
+            Table::Delete(delete) => TABLE.delete(client, shared, delete).await,
+        }
+    }
+}
