@@ -9,6 +9,7 @@ mod all_operations;
 mod autoscaling;
 mod bench;
 mod cloudwatch_queries;
+mod commands;
 mod custom_metrics;
 mod dev;
 mod events;

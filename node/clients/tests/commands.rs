@@ -1,0 +1,61 @@
+//! The commands for queues and other resources, and the examples in `--help`.
+
+use clap::{Command, CommandFactory};
+use harness::{Dev, Load, Ports, root};
+use node::cli::Cli;
+
+use crate::tools::venv;
+
+#[test]
+fn drills_and_every_command() {
+    Load::Busy.reserve();
+    let (ports, directory) = (Ports::reserve().unwrap(), tempfile::tempdir().unwrap());
+    std::fs::write(
+        directory.path().join("root"),
+        [root::ACCESS_KEY_ID, root::SECRET].join(":"),
+    )
+    .unwrap();
+    let flags = [
+        "--auth=enforce",
+        "--root-credentials-file=root",
+        "--scaling-template=workers=processes",
+        "--no-runner",
+    ];
+    let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), &flags);
+    let mut script = venv::script("commands.py");
+    root::sign_in(&mut script)
+        .env("MILLRACE_BINARY", harness::millrace_command().get_program())
+        .env("MILLRACE_ADMIN", ports.address(2).to_string())
+        .arg(format!("http://{}", ports.address(0)));
+    assert!(script.status().unwrap().success());
+    dev.stop();
+}
+
+#[test]
+fn every_help_has_examples_that_parse() {
+    check_examples(&node_cli::help::with_examples(Cli::command()));
+}
+
+fn check_examples(command: &Command) {
+    let help = command.get_after_help().unwrap().to_string().replace("\\\n", "");
+    let section = help.split("\n\n").next().unwrap();
+    let examples = Vec::from_iter(section.split("\n  millrace ").skip(1));
+    assert!(!examples.is_empty(), "{command} has no example in examples.txt");
+    for example in examples {
+        // Every second part is in quotes.
+        let words = example
+            .split('\'')
+            .enumerate()
+            .flat_map(|(index, part)| match index % 2 {
+                0 => part.split_whitespace().collect(),
+                _ => vec![part],
+            });
+        let words = ["millrace"]
+            .into_iter()
+            .chain(words.take_while(|word| *word != ">"));
+        if let Err(error) = Cli::command().try_get_matches_from(words) {
+            panic!("{example}: {error}");
+        }
+    }
+    command.get_subcommands().for_each(check_examples);
+}
