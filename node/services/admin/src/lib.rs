@@ -7,8 +7,10 @@ use node_core::service::{Backend, Responding, Service};
 use raft::peers::pb::ServiceMessage;
 use raft::types::GroupId;
 
+mod cluster;
 mod console;
 mod cross_site;
+mod events;
 mod handle;
 mod nodes;
 mod origin;
@@ -31,6 +33,7 @@ pub struct AdminConfig {
 
 /// The service.
 pub struct Admin {
+    cluster: cluster::Cache,
     config: AdminConfig,
     backend: Backend,
 }
@@ -39,6 +42,7 @@ impl Admin {
     /// Creates the service.
     pub fn new(backend: &Backend, config: AdminConfig) -> Admin {
         Admin {
+            cluster: cluster::Cache::default(),
             config,
             backend: backend.clone(),
         }
@@ -48,8 +52,8 @@ impl Admin {
 node_core::handlers! {
     Admin serves api_admin;
     GetSession => session::get_session,
-    GetCluster => pending,
-    ListEvents => pending,
+    GetCluster => cluster::get_cluster,
+    ListEvents => events::list_events,
 
     GetOverview => pending,
 

@@ -80,7 +80,9 @@ pub(crate) async fn answer(admin: &Admin, asked: ServiceMessage) -> Option<Servi
             })*
         };
     }
-    questions! {}
+    questions! {
+        crate::events::ReadJournal,
+    }
     None
 }
 

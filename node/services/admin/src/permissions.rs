@@ -34,7 +34,32 @@ fn action(request: &Request<'_>, service: &str) -> String {
 
 fn on_resource(request: &Request<'_>, arn: &str) -> Checked {
     let arn = parse_arn(arn)?;
-    request.authorize_arn(&action(request, arn.service), arn, &Keys::default())
+    let (action, keys) = (action(request, arn.service), Keys::default());
+    request.authorize_arn(&action, arn, &keys)?;
+    let Some(target) = request.target(arn) else {
+        return Ok(());
+    };
+    for other in equivalents(&action) {
+        let decision = request.backend.access.decide(&request.requester, other, &target, &keys);
+        if decision.is_explicit_deny() {
+            return request.authorize(other, &target, &keys);
+        }
+    }
+    Ok(())
+}
+
+/// AWS's actions that reveal or change the same. Policies that were written for AWS deny only
+/// these, and an admin call must not be a way around them.
+fn equivalents(action: &str) -> &'static [&'static str] {
+    match action {
+        "sqs:PeekMessages" => &["sqs:ReceiveMessage"],
+        "sqs:RedriveMessages" => &["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:StartMessageMoveTask"],
+        "sqs:DeleteMessages" => &["sqs:DeleteMessage"],
+        "sqs:ReleaseMessages" => &["sqs:ChangeMessageVisibility"],
+        "sns:PeekMessages" => &["sns:Subscribe"],
+        "kinesis:PeekMessages" => &["kinesis:GetRecords"],
+        _ => &[],
+    }
 }
 
 /// An action that no policy can grant to another account.
