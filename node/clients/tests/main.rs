@@ -10,6 +10,7 @@ mod autoscaling;
 mod bench;
 mod cloudwatch_queries;
 mod commands;
+mod console;
 mod custom_metrics;
 mod dev;
 mod events;

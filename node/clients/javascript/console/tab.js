@@ -1,0 +1,71 @@
+"use strict";
+/** A tab of Chromium, in which things are found as a user finds them: by role and name. */
+
+const { execSync } = require("node:child_process");
+const { chromium } = require("playwright-core");
+const { endpoint } = require("./cluster");
+
+function launch() {
+  return chromium.launch({
+    executablePath: execSync("command -v chromium").toString().trim(),
+    // Chromium's sandbox does not start as root.
+    chromiumSandbox: process.getuid() !== 0,
+    args: ["--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
+  });
+}
+
+class Tab {
+  /** Page errors, violations of the CSP, dialogs, and requests to other origins. */
+  faults = [];
+
+  constructor(page) {
+    this.page = page;
+    page.setDefaultTimeout(60_000);
+    page.on("pageerror", (error) => this.faults.push(error.stack ?? error.message));
+    page.on("console", (message) => {
+      // Chromium also logs each response with an error status.
+      const isStatus = message.text().includes("the server responded with a status");
+      if (message.type() === "error" && !isStatus) this.faults.push(message.text());
+    });
+    page.on("dialog", (dialog) => {
+      this.faults.push(`a script ran: ${dialog.message()}`);
+      return dialog.dismiss();
+    });
+    page.on("request", (request) => {
+      if (new URL(request.url()).origin !== endpoint) this.faults.push(request.url());
+    });
+  }
+
+  find(role, name, within = this.page) {
+    return within.getByRole(role, { name, exact: true }).first();
+  }
+
+  click(role, name, within) {
+    return this.find(role, name, within).click();
+  }
+
+  sees(text, within = this.page.getByRole("main")) {
+    return within.getByText(text).filter({ visible: true }).first().waitFor();
+  }
+
+  /** Opens a section of the navigation, and then perhaps one of its resources. */
+  async open(section, name) {
+    await this.click("link", section, this.page.getByRole("navigation"));
+    await this.find("heading", section).waitFor();
+    if (!name) return;
+    await this.click("link", name);
+    await this.find("heading", name).waitFor();
+  }
+
+  async signIn({ AccessKeyId, SecretAccessKey }) {
+    await this.page.getByLabel("Access key ID").fill(AccessKeyId);
+    await this.page.getByLabel("Secret access key").fill(SecretAccessKey);
+    await this.click("button", "Sign in");
+  }
+
+  stored() {
+    return this.page.evaluate(() => JSON.stringify({ ...sessionStorage, ...localStorage }));
+  }
+}
+
+module.exports = { launch, Tab };

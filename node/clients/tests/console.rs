@@ -1,0 +1,30 @@
+//! The console in Chromium, and who may make the admin calls.
+
+use harness::{Dev, Load, Ports, root, run};
+
+use crate::tools::{npm, pass, venv};
+
+#[test]
+fn drills_and_access() {
+    let scripts = [npm::script("console/drills.js"), venv::script("admin_access.py")];
+    Load::Busy.reserve();
+    let ports = Ports::reserve().unwrap();
+    let directory = tempfile::tempdir().unwrap();
+    let key = format!("{}:{}\n", root::ACCESS_KEY_ID, root::SECRET);
+    std::fs::write(directory.path().join("root"), key).unwrap();
+    let flags = ["--ephemeral", "--auth=enforce", "--root-credentials-file=root"];
+    let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), &flags);
+    for mut script in scripts {
+        script.args([0, 1, 2].map(|node| format!("http://{}", ports.address(node))));
+        match run(root::sign_in(&mut script)) {
+            Ok(report) => println!("{report}"),
+            Err(errors) => panic!("{errors}"),
+        }
+    }
+    dev.stop();
+}
+
+#[test]
+fn files_and_origins() {
+    pass([venv::script("console_http.py")]);
+}
