@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used, reason = "a panic is how a test reports")]
 
 mod access;
+mod admin_topics;
 mod alarms;
 mod all_operations;
 mod autoscaling;

@@ -19,6 +19,12 @@ structures! {
         protocol: String,
         endpoint: String,
         filter?: String,
+        /// `MessageAttributes` or `MessageBody`.
+        filter_scope?: String,
+        /// Its dead-letter queue.
+        dead_letter_arn?: String,
+        /// Recent deliveries per second.
+        rate?: f64,
         delivered: u64,
         filtered: u64,
         failed: u64,

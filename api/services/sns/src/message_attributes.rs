@@ -24,7 +24,7 @@ const SCALE_END: i64 = 126;
 /// A value in a request.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
-pub(crate) struct ValueWire {
+pub struct ValueWire {
     data_type: Option<String>,
     string_value: Option<String>,
     binary_value: Option<Blob>,
@@ -32,7 +32,7 @@ pub(crate) struct ValueWire {
 
 /// Checks a message's attributes and sorts them by name. `place` is the message's path in the
 /// request.
-pub(super) fn check(
+pub fn check(
     wire: Option<BTreeMap<String, ValueWire>>,
     place: &str,
 ) -> Result<Vec<MessageAttribute>, ApiError> {

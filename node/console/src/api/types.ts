@@ -246,6 +246,9 @@ export interface Subscription {
   Protocol: string;
   Endpoint: string;
   Filter?: string;
+  FilterScope?: "MessageAttributes" | "MessageBody";
+  DeadLetterArn?: string;
+  Rate?: number;
   Delivered: number;
   Filtered: number;
   Failed: number;

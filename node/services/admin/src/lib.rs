@@ -12,12 +12,16 @@ mod console;
 mod cross_site;
 mod events;
 mod handle;
+mod matcher;
 mod nodes;
 mod origin;
+mod parked;
 mod permissions;
 mod resources;
 mod selection;
 mod session;
+mod streams;
+mod topics;
 
 pub use console::CONSOLE_PATH;
 pub use cross_site::check_origin;
@@ -36,6 +40,7 @@ pub struct Admin {
     cluster: cluster::Cache,
     config: AdminConfig,
     backend: Backend,
+    parked_rows: parked::ParkedRows,
 }
 
 impl Admin {
@@ -45,6 +50,7 @@ impl Admin {
             cluster: cluster::Cache::default(),
             config,
             backend: backend.clone(),
+            parked_rows: parked::ParkedRows::default(),
         }
     }
 }
@@ -65,9 +71,9 @@ node_core::handlers! {
     DeleteMessages => selection::delete_messages,
     ReleaseMessages => selection::release_messages,
 
-    InspectTopic => pending,
-    TestFilters => pending,
-    InspectStream => pending,
+    InspectTopic => topics::inspect_topic,
+    TestFilters => topics::test_filters,
+    InspectStream => streams::inspect_stream,
 }
 
 async fn pending(_: &Context<'_>, _: api_admin::Empty) -> Result<api_admin::Empty, ApiError> {

@@ -82,6 +82,11 @@ pub(crate) async fn answer(admin: &Admin, asked: ServiceMessage) -> Option<Servi
     }
     questions! {
         crate::events::ReadJournal,
+        crate::streams::MeasureLag,
+        crate::streams::SurveyStream,
+        crate::topics::CountDeliveries,
+        crate::topics::ListSubscriptions,
+        crate::topics::ReadArchive,
     }
     None
 }

@@ -14,6 +14,8 @@ mod ops;
 mod permissions;
 mod view;
 
+pub use permissions::scannable_tables;
+
 /// The DynamoDB service.
 pub struct DynamoDb;
 

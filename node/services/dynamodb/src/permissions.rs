@@ -8,9 +8,10 @@ use api_dynamodb::table::TableRef;
 use api_dynamodb::*;
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
-use node_core::access::{Keys, Target, request_tags, tag_keys};
+use node_core::access::{Keys, Mode, Target, request_tags, tag_keys};
 use node_core::routing::catalog::CatalogView;
 use node_core::service::Request;
+use raft::command::catalog::{ResourceKey, ResourceType};
 
 use crate::DynamoDb;
 use crate::view::Table;
@@ -45,6 +46,10 @@ node_core::permissions! { DynamoDb, |context, input|
 
 /// Conditions on single items are not supported, so they never grant access.
 fn on_items(request: &Request<'_>, action: &str, table: Arn<'_>) -> Checked {
+    request.authorize_arn(action, table, &item_keys())
+}
+
+fn item_keys() -> Keys {
     let names = [
         "dynamodb:LeadingKeys",
         "dynamodb:FirstPartitionKeyValues",
@@ -53,10 +58,9 @@ fn on_items(request: &Request<'_>, action: &str, table: Arn<'_>) -> Checked {
         "dynamodb:ReturnValues",
         "dynamodb:EnclosingOperation",
     ];
-    let keys = names
+    names
         .into_iter()
-        .fold(Keys::default(), |keys, name| keys.with(name, Keys::UNKNOWN));
-    request.authorize_arn(action, table, &keys)
+        .fold(Keys::default(), |keys, name| keys.with(name, Keys::UNKNOWN))
 }
 
 fn search(request: &Request<'_>, table: &TableRef, index: Option<&str>) -> Checked {
@@ -95,4 +99,32 @@ pub(crate) fn target(catalog: &CatalogView, arn: Arn<'_>) -> Option<Arc<Target>>
     let name = arn.resource.strip_prefix("table/")?.split('/').next()?;
     let table = catalog.resource_at::<Table>(arn, name)?;
     Some(Arc::new(Target::new(arn, "", &table.record.tags)))
+}
+
+/// The names and groups of the caller's tables that have only the key `key_name`, and that the
+/// caller may scan. No denial is recorded.
+pub fn scannable_tables(request: &Request<'_>, region: &str, key_name: &str) -> Vec<(String, u64)> {
+    let (catalog, access) = (&request.backend.catalog, &request.backend.access);
+    let first = ResourceKey {
+        resource_type: ResourceType::Table.into(),
+        account: request.call.caller.account.to_string(),
+        region: region.to_owned(),
+        name: String::new(),
+    };
+    let keys: Vec<_> = catalog.read(|c| {
+        c.resources(&first, None)
+            .filter_map(|one| one.key.clone())
+            .collect()
+    });
+    let tables = keys.into_iter().filter_map(|key| {
+        let table = catalog.resource_here::<Table>(&key)?;
+        let schema = &table.settings.as_ref()?.key_schema;
+        matches!(&schema[..], [only] if only.attribute_name == key_name).then_some(())?;
+        let name = format!("table/{}", key.name);
+        let target = target(catalog, Arn::new("dynamodb", region, &key.account, &name))?;
+        let denial = access.denial(&request.requester, "dynamodb:Scan", &target, &item_keys());
+        (denial.is_none() || access.mode() != Mode::Enforce)
+            .then(|| (key.name, table.partition(0).group.0))
+    });
+    tables.collect()
 }

@@ -34,6 +34,7 @@ pub use config::FirehoseConfig;
 pub use metrics::METRICS;
 use metrics::Totals;
 use view::DeliveryStream;
+pub use workers::source::stream_readers;
 
 /// The service principal that assumes the roles of a stream.
 const PRINCIPAL: &str = "firehose.amazonaws.com";

@@ -14,7 +14,7 @@ use node_core::metrics::Page;
 use node_core::routing::catalog::CatalogView;
 use node_core::service::{Backend, Service};
 use node_core::workers::Workers;
-use raft::command::catalog::{Quota, QuotaExceeded, ResourceKey};
+use raft::command::catalog::{Quota, QuotaExceeded, ResourceKey, StreamRecord};
 use raft::command::shard::{ShardCommand, ShardOp};
 use raft::machine::Machine;
 
@@ -23,6 +23,7 @@ mod meters;
 mod metrics;
 mod ops;
 mod permissions;
+mod progress;
 mod streams;
 mod view;
 mod workers;
@@ -31,6 +32,7 @@ use config::KinesisConfig;
 pub use metrics::METRICS;
 use metrics::Streams;
 pub use permissions::target;
+pub use progress::{Progress, StreamReader};
 pub use view::Stream;
 use view::StreamViewExt;
 use workers::resharding::Resharding;
@@ -47,6 +49,16 @@ impl Kinesis {
     pub fn new(config: KinesisConfig) -> Kinesis {
         let streams = Arc::default();
         Kinesis { config, streams }
+    }
+
+    /// A stream's fan-out consumers, with what this node has pushed to them.
+    pub fn readers(&self, key: &ResourceKey, stream: &StreamRecord) -> Vec<StreamReader> {
+        let readers = stream.consumers.iter().map(|consumer| StreamReader {
+            name: consumer.name.clone(),
+            detail: None,
+            shards: self.streams.progress(key, consumer),
+        });
+        readers.collect()
     }
 }
 

@@ -2,13 +2,16 @@
 //! call counts it.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::time::Duration;
 
 use api_kinesis::ShardId;
 use node_core::metrics::Page;
 use parking_lot::Mutex;
-use raft::command::catalog::ResourceKey;
+use raft::command::catalog::{ConsumerRecord, ResourceKey};
 use tokio::time::Instant;
+
+use crate::progress::Progress;
 
 node_core::declare_metrics! {
     /// The metrics of Kinesis.
@@ -34,6 +37,8 @@ node_core::declare_metrics! {
 
 /// Maximum number of shards with their own series.
 const SHARDS_MAX: usize = 1_000;
+/// A shard remembers the positions of this many fan-out consumers.
+const CONSUMERS_MAX: usize = 50;
 /// The window over which the maximum iterator age is tracked.
 const AGE_SPAN: Duration = Duration::from_secs(60);
 
@@ -53,9 +58,18 @@ pub(crate) struct ShardTotals {
     /// Reads rejected by the throughput limit.
     pub(crate) reads_throttled: u64,
     age: Age,
+    /// The consumers that were last pushed to, newest first. A version is the time of the push.
+    consumers: Vec<(Arc<str>, Progress)>,
 }
 
 impl ShardTotals {
+    /// Records a fan-out consumer's position.
+    pub(crate) fn pushed(&mut self, consumer: &Arc<str>, progress: Progress) {
+        self.consumers.retain(|(name, _)| name != consumer);
+        self.consumers.insert(0, (consumer.clone(), progress));
+        self.consumers.truncate(CONSUMERS_MAX);
+    }
+
     /// Records how far a reader is behind.
     pub(crate) fn read(&mut self, behind: Duration) {
         self.age.note(behind, Instant::now());
@@ -114,6 +128,24 @@ impl Streams {
                 count(shards.entry(shard).or_default());
             }
         }
+    }
+
+    /// A fan-out consumer's positions since it was registered.
+    pub(crate) fn progress(
+        &self,
+        stream: &ResourceKey,
+        of: &ConsumerRecord,
+    ) -> BTreeMap<u32, Progress> {
+        let streams = self.0.lock();
+        let shards = streams
+            .get(stream)
+            .into_iter()
+            .flatten()
+            .filter_map(|(shard, totals)| {
+                let (_, progress) = totals.consumers.iter().find(|(name, _)| **name == of.name)?;
+                (progress.version >= of.created_ms).then_some((*shard, *progress))
+            });
+        shards.collect()
     }
 
     /// Writes the counters of existing shards to `page`, and drops the others. `first` returns the

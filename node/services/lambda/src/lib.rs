@@ -45,6 +45,7 @@ mod task;
 mod triggers;
 mod web_pages;
 
+pub use mappings::stream::progress::stream_readers;
 pub use metrics::METRICS;
 
 /// The service principal that assumes a function's role.

@@ -5,6 +5,7 @@ use std::future::ready;
 use std::sync::Arc;
 
 use api_sns::errors;
+use api_sns::subscription_arn::SubscriptionId;
 use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use bytes::Bytes;
@@ -21,6 +22,7 @@ use raft::machine::Machine;
 
 pub mod config;
 pub mod inbox;
+mod inspect;
 mod meters;
 mod metrics;
 mod ops;
@@ -32,7 +34,9 @@ mod view;
 mod workers;
 
 use config::SnsConfig;
+pub use inspect::{obstacle, open_archived};
 pub use metrics::METRICS;
+pub use metrics::subscriptions::SubscriptionCounts;
 use metrics::{CATALOG_TOPICS, Deliveries, Topics};
 use signing::Signing;
 pub use view::Topic;
@@ -57,6 +61,11 @@ impl Sns {
             topics: Arc::new(Topics::new(backend.meters.clone())),
             deliveries: Arc::default(),
         }
+    }
+
+    /// What this node has done for a subscription.
+    pub fn counts_of(&self, id: SubscriptionId) -> Option<SubscriptionCounts> {
+        self.topics.subscriptions.get(id)
     }
 }
 

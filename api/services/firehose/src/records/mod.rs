@@ -29,7 +29,7 @@ pub struct Record {
 }
 
 /// A record's place in a Kinesis stream.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KinesisOrigin {
     /// Such as `shardId-000000000000`.
     pub shard_id: String,

@@ -16,8 +16,9 @@ use node_core::access::Requester;
 use node_core::routing::catalog::{CatalogView, Partition, View};
 use node_core::service::Backend;
 use node_core::workers::frame::{Need, Turn, Worker};
+use node_kinesis::{Progress, StreamReader};
 use raft::command::buffer::{Entries, Import, Stage};
-use raft::command::catalog::{ResourceRecord, ShardPhase, ShardRecord};
+use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType, ShardPhase, ShardRecord};
 use raft::command::shard::{self, ReadRecords, RecordEntry, ShardOp};
 use raft::group::Group;
 use raft::groups::Groups;
@@ -216,6 +217,54 @@ pub(crate) async fn ends(backend: &Backend, stream_arn: &str) -> Result<stored::
         ends.insert(shard.group.0, reply.span.unwrap_or_default().end);
     }
     Ok(ends)
+}
+
+/// The delivery streams that read a stream of their account, with the positions that this node has.
+pub fn stream_readers(backend: &Backend, arn: &str, shards: &[ShardRecord]) -> Vec<StreamReader> {
+    let Some(Arn {
+        account, region, ..
+    }) = Arn::parse(arn)
+    else {
+        return Vec::new();
+    };
+    let first = ResourceKey {
+        resource_type: ResourceType::DeliveryStream.into(),
+        account: account.to_owned(),
+        region: region.to_owned(),
+        name: String::new(),
+    };
+    let keys: Vec<_> = backend.catalog.read(|c| {
+        c.resources(&first, None)
+            .filter_map(|one| one.key.clone())
+            .collect()
+    });
+    let readers = keys.into_iter().filter_map(|key| {
+        let Stream { view, settings } = Stream::new(backend.catalog.resource_here(&key)?)?;
+        settings
+            .source
+            .as_ref()
+            .filter(|source| source.stream_arn == arn)?;
+        let positions = shards.iter().filter_map(|shard| {
+            let buffer = backend.groups.get(reader_of(&view.record, shard))?;
+            let imported = buffer
+                .replica()
+                .read(|m| Some(m.as_shard()?.imported(shard.group)));
+            let next = imported.max(view.source_start.get(&shard.group).copied())?;
+            Some((
+                shard.number,
+                Progress {
+                    next,
+                    ..Progress::default()
+                },
+            ))
+        });
+        Some(StreamReader {
+            name: key.name,
+            detail: None,
+            shards: positions.collect(),
+        })
+    });
+    readers.collect()
 }
 
 fn find<'a>(

@@ -234,6 +234,15 @@ impl Subscription {
         let shard = ShardId(self.shard.number);
         let counted = reading::count(&self.streams, Some(&stream), shard, &read, behind);
         Meter(&self.meters, view).pushed(&self.consumer_name, counted);
+        let since_ms = span.now_ms.saturating_sub(behind);
+        let progress = crate::progress::Progress {
+            version: span.now_ms,
+            next: read.next,
+            since_ms,
+        };
+        self.streams.count(Some(&stream), shard.0, |totals| {
+            totals.pushed(&self.consumer_name, progress)
+        });
         self.question.from = read.next + u64::from(planted(Bug::RecordUnsent));
         self.silence = SILENCE_MAX;
         let continuation = SequenceNumber::continuation(shard, self.shard.born_seconds, read.next);

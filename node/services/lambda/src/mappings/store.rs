@@ -81,6 +81,22 @@ impl<T: Clone + PartialEq + Serialize + DeserializeOwned> Stored<T> {
     }
 }
 
+/// Reads an item from this node's replica, if it has an open one.
+pub(super) fn read_here<T: DeserializeOwned>(
+    backend: &Backend,
+    uuid: &str,
+    shard: u64,
+) -> Option<Option<T>> {
+    let group = backend.groups.get(partitions::group_of(backend, uuid)?)?;
+    let key = [owner(uuid), shard.to_be_bytes()].concat().try_into().ok()?;
+    let item = group
+        .replica()
+        .read(|machine| machine.as_items()?.get(&key).cloned());
+    item.map(|item| serde_json::from_slice(&item.value))
+        .transpose()
+        .ok()
+}
+
 /// Keeps removing the items of deleted mappings and shards from a partition that this node leads.
 pub(crate) async fn sweep(backend: &Backend, group: GroupId) {
     loop {

@@ -2,6 +2,7 @@
 //! topic's leader counts the rest.
 
 mod deliveries;
+pub(crate) mod subscriptions;
 pub(crate) mod topics;
 
 pub(crate) use deliveries::Deliveries;

@@ -11,6 +11,7 @@ use parking_lot::Mutex;
 use raft::command::catalog::ResourceKey;
 use tokio::time::Instant;
 
+use super::subscriptions::Subscriptions;
 use super::{
     TOPIC_DELIVERED, TOPIC_FAILED, TOPIC_FILTERED, TOPIC_KEY_WAITS, TOPIC_PUBLISHED,
     TOPIC_REDRIVEN, TOPIC_REDRIVES_FAILED, TOPICS_LEFT_OUT,
@@ -46,12 +47,17 @@ pub(crate) struct TopicTotals {
 pub(crate) struct Topics {
     totals: Mutex<BTreeMap<ResourceKey, TopicTotals>>,
     pub(crate) meters: Meters,
+    pub(crate) subscriptions: Subscriptions,
 }
 
 impl Topics {
     pub(crate) fn new(meters: Meters) -> Topics {
         let totals = Mutex::default();
-        Topics { totals, meters }
+        Topics {
+            totals,
+            meters,
+            subscriptions: Subscriptions::default(),
+        }
     }
 
     /// Updates a topic's counters, and passes the outcomes of notifications on to CloudWatch.

@@ -188,6 +188,12 @@ impl<'a> Attempt<'a> {
         let sent = sent.unwrap_or_else(too_late);
         self.worker.metrics.attempted(sent.outcome, begun.elapsed());
         let reason = &sent.reason;
+        let (counts, subscription) = (&self.worker.topics.subscriptions, &self.fields.subscription);
+        match sent.outcome {
+            // A confirmation request is not counted, but it ends a run of failures.
+            Outcome::Delivered => counts.delivered(subscription, 0),
+            Outcome::Retry | Outcome::Rejected => counts.failed(subscription, 0, reason),
+        }
         if sent.outcome != Outcome::Retry || sent.is_function_error {
             call.answered();
         } else if call.failed(reason, sent.retry_after.unwrap_or_default()) {

@@ -41,6 +41,11 @@ impl Endpoints {
             true => totals.delivered += 1,
             false => totals.failed += 1,
         });
+        let (counts, subscription) = (&self.topics.subscriptions, &ended.fields.subscription);
+        match ended.is_success {
+            true => counts.delivered(subscription, 1),
+            false => counts.failed(subscription, 1, ended.response),
+        }
         // A direct message uses the id that its delivery queue assigned.
         let own = [&ended.fields.message_id, &ended.message.message_id];
         let id = own.iter().find_map(|id| id.as_ref().try_into().ok());

@@ -90,6 +90,8 @@ pub(super) struct Audience {
     pub(super) subscribers: BTreeMap<u64, Subscriber>,
     /// Subscribers without a filter policy.
     unfiltered: Vec<u64>,
+    /// Subscribers with one.
+    filtered: Vec<u64>,
     /// Whether a queue gets envelopes.
     has_envelopes: bool,
     matcher: Matcher<u64>,
@@ -126,13 +128,31 @@ impl Audience {
             }
             subscribers.insert(number, subscriber);
         }
+        let filtered = policies.iter().map(|(number, _)| *number).collect();
         let policies = policies.iter().map(|(number, policy)| (*number, policy));
         Audience {
             has_envelopes: subscribers.values().any(Subscriber::is_queue_with_envelopes),
             subscribers,
             unfiltered,
+            filtered,
             matcher: Matcher::new(policies),
         }
+    }
+
+    /// Counts the messages that each policy rejected, given those that it matched.
+    pub(super) fn rejections(
+        &self,
+        messages: &[Message],
+        shares: &BTreeMap<u64, Vec<&Message>>,
+    ) -> Vec<(SubscriptionId, u64)> {
+        let rejections = self.filtered.iter().filter_map(|number| {
+            let to = &self.subscribers[number];
+            let first = messages.partition_point(|message| message.sequence <= to.after);
+            let offered = messages[first..].partition_point(|message| to.is_for(message));
+            let rejected = offered.saturating_sub(shares.get(number).map_or(0, Vec::len));
+            (rejected > 0).then_some((to.id, rejected as u64))
+        });
+        rejections.collect()
     }
 
     /// Finds the subscribers that get a message.

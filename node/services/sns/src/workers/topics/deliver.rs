@@ -27,6 +27,9 @@ use crate::workers::queue_key::KeyedQueue;
 
 /// Byte limit of one accept command. The last message may exceed it.
 const ACCEPT_BYTES: usize = 1 << 20;
+/// A subscription's last error, for messages that are retried and for those that are not.
+const NOT_TAKEN: &str = "the destination was full or slow, or its key was unusable";
+const REJECTED: &str = "the destination was missing, denied access, or rejected the message";
 
 /// The topic details that delivery needs.
 pub(super) struct Sender {
@@ -68,7 +71,11 @@ impl Delivery {
         }
         let delivered =
             tokio::time::timeout(timeout, self.deliver_signed(topic, to, messages)).await;
-        delivered.map_err(|_| RouteError::Unavailable(topic.group))?
+        delivered
+            .unwrap_or(Err(RouteError::Unavailable(topic.group)))
+            .inspect_err(|_| {
+                self.totals.subscriptions.failed(&to.id.0, 0, NOT_TAKEN);
+            })
     }
 
     async fn deliver_signed(
@@ -102,6 +109,7 @@ impl Delivery {
                 failed,
                 "a subscriber cannot accept messages; `millrace events` shows any denial"
             );
+            self.totals.subscriptions.failed(&to.id.0, failed, REJECTED);
             self.totals.count(&topic.key, |totals| {
                 totals.failed += failed;
                 totals.redrives_failed += u64::from(to.dead_letters.is_some()) * failed;
@@ -118,6 +126,7 @@ impl Delivery {
         };
         let incoming = dead.iter().map(letter).collect();
         self.hand_over(&queue.view, &[], accept, incoming).await?;
+        self.totals.subscriptions.failed(&to.id.0, failed, REJECTED);
         self.totals.count(&topic.key, |totals| {
             totals.failed += failed;
             totals.redriven += failed;
@@ -151,6 +160,7 @@ impl Delivery {
     pub(super) fn note_delivered(&self, topic: &Sender, to: &Subscriber, messages: &[&Message]) {
         self.log(topic, to, messages, true);
         let delivered = messages.len() as u64;
+        self.totals.subscriptions.delivered(&to.id.0, delivered);
         self.totals
             .count(&topic.key, |totals| totals.delivered += delivered);
     }

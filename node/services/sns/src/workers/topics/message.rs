@@ -228,7 +228,7 @@ impl Message {
 }
 
 /// Decodes [`Attributes`] into the API's message attributes and the remaining fields.
-pub(in crate::workers) fn attributes_of(encoded: &Bytes) -> (Vec<MessageAttribute>, Attributes) {
+pub(crate) fn attributes_of(encoded: &Bytes) -> (Vec<MessageAttribute>, Attributes) {
     let mut attributes = Attributes::decode(encoded.clone()).unwrap_or_default();
     let own = std::mem::take(&mut attributes.message).into_iter();
     let own = own.map(|a| MessageAttribute {

@@ -40,7 +40,7 @@ mod streams;
 
 use audience::Audiences;
 pub(crate) use catch_up::CatchUps;
-pub(in crate::workers) use message::attributes_of;
+pub(crate) use message::attributes_of;
 pub(crate) use rounds::Rounds;
 
 /// Maximum messages and bytes per read.

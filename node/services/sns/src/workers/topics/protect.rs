@@ -133,6 +133,8 @@ impl Delivery {
                 "the data protection policy prohibits deliveries"
             );
             self.totals.count(&topic.key, |totals| totals.failed += denied);
+            let reason = "the data protection policy denied the message";
+            self.totals.subscriptions.failed(&to.id.0, denied, reason);
         }
         Ok(())
     }

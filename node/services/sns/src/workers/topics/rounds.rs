@@ -160,6 +160,7 @@ impl Delivery {
             done.is_some_and(|done| *done < round.done)
         };
         let (mut shares, filtered) = share(&messages, &audience).await;
+        let rejections = audience.rejections(&messages, &shares);
         let receivers = shares.keys().map(|number| &audience.subscribers[number]);
         let grown = receivers.filter_map(|to| self.grown(to)).collect();
         shares.retain(|number, _| !is_left_out(number));
@@ -191,6 +192,9 @@ impl Delivery {
             .ok()?;
         for (reason, count) in filtered {
             self.totals.filtered(&sender.key, reason, count);
+        }
+        for (id, count) in rejections {
+            self.totals.subscriptions.filtered(&id.0, count);
         }
         Some(true)
     }

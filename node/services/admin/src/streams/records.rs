@@ -1,0 +1,210 @@
+//! `PeekMessages` of a stream. One call merges the records of several shards by arrival time.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use api_admin::{Message, Page, Peek, invalid};
+use api_kinesis::{SequenceNumber, ShardId};
+use api_wire::error::{ApiError, service_unavailable};
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use futures::future::try_join_all;
+use node_core::routing::catalog::View;
+use node_kinesis::Stream;
+use raft::command::catalog::{ShardPhase, ShardRecord};
+use raft::command::shard::{ReadRecords, Record};
+use raft::types::GroupId;
+use serde::{Deserialize, Serialize};
+
+use crate::matcher::{Matcher, foreign_token, is_named, reject_options};
+use crate::{Context, resources};
+
+/// The most that one call reads. Each shard's last record may exceed the bytes.
+const SHARDS_MAX: usize = 16;
+const RECORDS_MAX: usize = 10_000;
+const BYTES_MAX: usize = 4 << 20;
+
+/// The contents of `NextToken`.
+#[derive(Serialize, Deserialize)]
+struct Cursor {
+    arn: String,
+    created_ms: u64,
+    /// The first shard that this pass over the stream has not finished.
+    shard: u32,
+    /// The index of the next record, by shard.
+    next: BTreeMap<u32, u64>,
+}
+
+/// Consecutive records of one shard.
+struct Portion<'a> {
+    shard: &'a ShardRecord,
+    records: Vec<Record>,
+    has_more: bool,
+}
+
+pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiError> {
+    reject_options(
+        &peek,
+        "stream",
+        ("AttributeFilter", peek.attribute_filter.is_some()),
+    )?;
+    let matcher = Matcher::new(&peek)?;
+    context.catch_up().await?;
+    let stream = resources::stream(context, &peek.arn).await?;
+    let mut cursor = Cursor::parse(&peek, &stream).ok_or_else(foreign_token)?;
+    let mut starts = starts(&peek, &stream, &cursor)?;
+    let later = starts.get(SHARDS_MAX).map(|(shard, _)| shard.number);
+    starts.truncate(SHARDS_MAX);
+    let reads = starts
+        .iter()
+        .map(|start| read(context, &peek, &stream, *start, starts.len()));
+    let portions = try_join_all(reads).await?;
+
+    let mut merged: Vec<_> = portions
+        .iter()
+        .flat_map(|of| of.records.iter().map(move |record| (of, record)))
+        .collect();
+    merged.sort_by_key(|(_, record)| record.arrived_ms);
+    let mut opener = context.backend.sealer.opener(None, Some(&context.requester));
+    let (mut page, mut bytes) = (Page::default(), 0);
+    for (portion, record) in &merged {
+        cursor.next.insert(portion.shard.number, record.index + 1);
+        (page.scanned, bytes) = (page.scanned + 1, bytes + record.data.len());
+        let (message, mut data) = (describe(portion.shard, record), record.data.clone());
+        if is_named(&peek, &message) {
+            let opened = if record.is_envelope {
+                opener.open(&mut data).await
+            } else {
+                Ok(())
+            };
+            let body = opened.map(|()| data).map_err(|error| error.to_string());
+            page.messages.extend(matcher.select(message, body, &[]));
+        }
+        // That shard's unread records may be older than the rest of this read.
+        let is_last = portion
+            .records
+            .last()
+            .is_some_and(|last| last.index == record.index);
+        if is_last && portion.has_more || page.messages.len() >= peek.limit() || bytes >= BYTES_MAX
+        {
+            break;
+        }
+        tokio::task::consume_budget().await;
+    }
+    if page.scanned == merged.len() as u64 && portions.iter().all(|portion| !portion.has_more) {
+        (page.at_end, cursor.shard) = (later.is_none(), later.unwrap_or(0));
+    }
+    page.next_token =
+        BASE64_URL_SAFE_NO_PAD.encode(serde_json::to_vec(&cursor).unwrap_or_default());
+    Ok(page)
+}
+
+impl Cursor {
+    fn parse(peek: &Peek, stream: &View<Stream>) -> Option<Cursor> {
+        let (arn, created_ms) = (peek.arn.clone(), stream.record.created_ms);
+        let Some(token) = &peek.next_token else {
+            return Some(Cursor {
+                arn,
+                created_ms,
+                shard: 0,
+                next: BTreeMap::new(),
+            });
+        };
+        let cursor: Cursor =
+            serde_json::from_slice(&BASE64_URL_SAFE_NO_PAD.decode(token).ok()?).ok()?;
+        (cursor.arn == arn && cursor.created_ms == created_ms).then_some(cursor)
+    }
+}
+
+/// The shards that this pass still has to read, parents first, each with its first index.
+fn starts<'a>(
+    peek: &Peek,
+    stream: &'a View<Stream>,
+    cursor: &Cursor,
+) -> Result<Vec<(&'a ShardRecord, u64)>, ApiError> {
+    let mut shards: Vec<_> = stream
+        .record
+        .stream
+        .iter()
+        .flat_map(|stream| &stream.shards)
+        .collect();
+    if let Some(id) = &peek.shard_id {
+        shards.retain(|shard| ShardId::read(id) == Some(ShardId(shard.number)));
+        if shards.is_empty() {
+            return Err(invalid(format!("The stream has no shard {id}.")));
+        }
+    }
+    let ids = peek
+        .message_ids
+        .iter()
+        .flatten()
+        .map(|id| SequenceNumber::read(id));
+    let ids: Option<Vec<_>> = ids.collect();
+    let ids = ids.ok_or_else(|| invalid("A stream's MessageIds must be sequence numbers."))?;
+    shards.retain(|shard| {
+        shard.number >= cursor.shard && shard.group != 0 && shard.phase() != ShardPhase::Awaited
+    });
+    let starts = shards.into_iter().filter_map(|shard| {
+        let mut from = cursor.next.get(&shard.number).copied().unwrap_or(0);
+        if peek.message_ids.is_some() {
+            let ahead = ids
+                .iter()
+                .filter(|id| id.shard == shard.number && id.index >= from);
+            from = ahead.map(|id| id.index).min()?;
+        }
+        (shard.phase() != ShardPhase::Closed || from < shard.records).then_some((shard, from))
+    });
+    Ok(starts.collect())
+}
+
+/// Reads below the Kinesis service, so its limits and metrics do not see the read.
+async fn read<'a>(
+    context: &Context<'_>,
+    peek: &Peek,
+    stream: &View<Stream>,
+    (shard, from): (&'a ShardRecord, u64),
+    shards: usize,
+) -> Result<Portion<'a>, ApiError> {
+    let question = ReadRecords {
+        from,
+        since_ms: peek.start_time.unwrap_or(0),
+        records_max: (RECORDS_MAX / shards) as u32,
+        bytes_max: (BYTES_MAX / shards) as u64,
+        ..ReadRecords::default()
+    };
+    let partition = stream
+        .of_group(GroupId(shard.group))
+        .ok_or_else(service_unavailable)?;
+    let Ok(Ok(read)) = context
+        .backend
+        .internal()
+        .records(partition, question, Duration::ZERO)
+        .await
+    else {
+        return Err(service_unavailable());
+    };
+    let (end_ms, mut records) = (peek.end_time.unwrap_or(u64::MAX), read.records);
+    records.retain(|record| record.arrived_ms < end_ms);
+    let has_more = (1..end_ms).contains(&read.next_arrived_ms);
+    Ok(Portion {
+        shard,
+        records,
+        has_more,
+    })
+}
+
+fn describe(shard: &ShardRecord, record: &Record) -> Message {
+    let number = SequenceNumber {
+        born_seconds: shard.born_seconds,
+        index: record.index,
+        arrived_seconds: record.arrived_ms / 1_000,
+        shard: shard.number,
+    };
+    Message {
+        id: number.to_string(),
+        time: record.arrived_ms,
+        group: Some(record.partition_key.clone()),
+        shard_id: Some(ShardId(shard.number).to_string()),
+        ..Message::default()
+    }
+}

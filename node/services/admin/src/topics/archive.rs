@@ -1,0 +1,128 @@
+//! `PeekMessages` of a topic's archive. The leader reads it, and the caller's node decrypts it.
+
+use api_admin::{Message, Page, Peek, invalid};
+use api_wire::error::{ApiError, service_unavailable};
+use api_wire::types::MessageId;
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use raft::command::topic::List;
+use raft::machine::topic::LogMessage;
+use raft::types::{GroupId, Millis};
+use serde::{Deserialize, Serialize};
+
+use crate::matcher::{Matcher, foreign_token, is_named, reject_options};
+use crate::nodes::{self, Question};
+use crate::{Admin, Context, resources};
+
+/// The most that one call scans. Its last message may exceed the bytes.
+const MESSAGES_MAX: usize = 1_000;
+const BYTES_MAX: usize = 1 << 20;
+
+pub(crate) async fn peek(context: &Context<'_>, peek: Peek) -> Result<Page, ApiError> {
+    reject_options(&peek, "topic", ("ShardId", peek.shard_id.is_some()))?;
+    let (backend, matcher) = (context.backend, Matcher::new(&peek)?);
+    context.catch_up().await?;
+    let topic = resources::topic(context, &peek.arn).await?;
+    let archive_ms = topic.settings.archive_ms.ok_or_else(|| {
+        invalid("The topic has no archive. Set ArchivePolicy, or peek at a subscribed queue.")
+    })?;
+    let log = topic.partition(0);
+    let prefix = format!("{}-{}-", topic.record.created_ms, log.group.0);
+    let position = |token: &String| token.strip_prefix(&prefix)?.parse().ok();
+    let mut next = peek
+        .next_token
+        .as_ref()
+        .map_or(Some(0), position)
+        .ok_or_else(foreign_token)?;
+    // This opens a parked topic, and returns once its leader has all acknowledged messages.
+    let opened = backend.internal().subscriptions(log.group, List::default()).await;
+    opened.map_err(|_| service_unavailable())?;
+    let kept_since_ms = backend.catalog.time().0.saturating_sub(archive_ms);
+    let question = ReadArchive {
+        group: log.group.0,
+        from: next,
+        since_ms: kept_since_ms.max(peek.start_time.unwrap_or(0)),
+    };
+    let read = nodes::ask_leader(backend, log, &question).await;
+    let (stored, at_end) = read.map_err(|_| service_unavailable())?;
+
+    let mut page = Page {
+        at_end,
+        ..Page::default()
+    };
+    let mut opener = backend.sealer.opener(None, Some(&context.requester));
+    let reader = context
+        .requester
+        .account()
+        .unwrap_or(context.call.caller.account.as_str());
+    for Archived {
+        sequence,
+        message,
+        payload,
+    } in stored
+    {
+        let is_late = peek.end_time.is_some_and(|end| message.time >= end);
+        if is_late || page.messages.len() >= peek.limit() {
+            page.at_end = is_late;
+            break;
+        }
+        (next, page.scanned) = (sequence + 1, page.scanned + 1);
+        if is_named(&peek, &message) {
+            let payload =
+                payload.map(|text| BASE64_STANDARD.decode(text).unwrap_or_default().into());
+            let (body, attributes) =
+                node_sns::open_archived(&topic, &mut opener, reader, payload).await;
+            page.messages.extend(matcher.select(message, body, &attributes));
+        }
+        tokio::task::consume_budget().await;
+    }
+    page.next_token = format!("{prefix}{next}");
+    Ok(page)
+}
+
+/// Asks a topic's leader for messages, and whether they include the newest one.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct ReadArchive {
+    group: u64,
+    from: u64,
+    since_ms: u64,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Archived {
+    sequence: u64,
+    message: Message,
+    /// The stored body and fields, in base64.
+    payload: [String; 2],
+}
+
+impl Question for ReadArchive {
+    const NAME: &'static str = "read-archive";
+    type Answer = (Vec<Archived>, bool);
+
+    async fn answer(self, admin: &Admin) -> Option<Self::Answer> {
+        let group = admin.backend.groups.get(GroupId(self.group))?;
+        let (found, end) = group.replica().read(|machine| {
+            let topic = machine.as_topic()?;
+            let range = topic.sequences_since(Millis(self.since_ms));
+            let after = self.from.clamp(range.start, range.end).saturating_sub(1);
+            Some((topic.messages_after(after, MESSAGES_MAX, BYTES_MAX), range.end))
+        })?;
+        let messages = group.read_payloads(found).await.ok()?;
+        let at_end = messages.last().is_none_or(|last| last.sequence + 1 >= end);
+        Some((messages.into_iter().map(archived).collect(), at_end))
+    }
+}
+
+fn archived(stored: LogMessage) -> Archived {
+    Archived {
+        sequence: stored.sequence,
+        message: Message {
+            id: MessageId(stored.id[..].try_into().unwrap_or_default()).to_string(),
+            time: stored.published.0,
+            group: Some(stored.group).filter(|group| !group.is_empty()),
+            ..Message::default()
+        },
+        payload: [stored.body, stored.fields].map(|bytes| BASE64_STANDARD.encode(bytes)),
+    }
+}

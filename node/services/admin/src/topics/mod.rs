@@ -1,0 +1,11 @@
+//! The calls on topics.
+
+mod archive;
+mod filters;
+mod listing;
+
+pub(crate) use archive::{ReadArchive, peek};
+pub(crate) use filters::test_filters;
+pub(crate) use listing::{
+    CountDeliveries, ListSubscriptions, Listing, inspect_topic, subscriptions, without_secrets,
+};

@@ -1,0 +1,94 @@
+//! The rules of delivery that the admin calls apply too.
+
+use api_sns::data_protection::Verdict;
+use api_sqs::message_attributes::MessageAttribute;
+use api_wire::arn::Arn;
+use bytes::Bytes;
+use node_core::access::{Keys, Mode, Requester};
+use node_core::routing::catalog::View;
+use node_core::sealing::Opener;
+use node_core::service::Backend;
+use node_sqs::view::Queue;
+use prost::Message;
+use raft::command::catalog::{ResourceKey, ResourceType};
+use raft::command::topic::{MessageFields, Subscription};
+
+use crate::permissions::PRINCIPAL;
+use crate::protection::look;
+use crate::view::{Topic, TopicViewExt};
+use crate::workers::topics::attributes_of;
+
+/// Why a subscription cannot get messages, as far as the local catalog shows.
+pub fn obstacle(backend: &Backend, topic_arn: &str, to: &Subscription) -> Option<&'static str> {
+    if to.is_pending() {
+        return Some("The subscription is not confirmed yet.");
+    }
+    // The resources of other accounts must not be probed.
+    let owner = Arn::parse(topic_arn)?.account;
+    let arn = Arn::parse(&to.endpoint).filter(|arn| arn.account == owner)?;
+    match &*to.protocol {
+        "sqs" => {
+            let Some(queue) = backend.catalog.resource_at::<Queue>(arn, arn.resource) else {
+                return Some("The queue does not exist.");
+            };
+            let (access, sns) = (&backend.access, Requester::service(PRINCIPAL, topic_arn));
+            access.denial(&sns, "sqs:SendMessage", &queue.target(arn), &Keys::default())?;
+            (access.mode() == Mode::Enforce).then_some("The queue's policy denies this topic.")
+        }
+        "lambda" => backend
+            .destinations
+            .locate(&to.endpoint)
+            .is_none()
+            .then_some("The function does not exist."),
+        "firehose" => {
+            let key = ResourceKey {
+                resource_type: ResourceType::DeliveryStream.into(),
+                account: arn.account.to_owned(),
+                region: arn.region.to_owned(),
+                name: arn.resource.strip_prefix("deliverystream/")?.to_owned(),
+            };
+            backend
+                .catalog
+                .read(|c| c.resource(&key).is_none())
+                .then_some("The delivery stream does not exist.")
+        }
+        _ => None,
+    }
+}
+
+/// A stored message's body and attributes, as a subscriber in the account `reader` may see them.
+pub async fn open_archived(
+    topic: &View<Topic>,
+    opener: &mut Opener<'_>,
+    reader: &str,
+    mut body_and_fields: [Bytes; 2],
+) -> (Result<Bytes, String>, Vec<MessageAttribute>) {
+    for part in &mut body_and_fields {
+        if let Err(error) = opener.open_text(part).await {
+            return (Err(error.to_string()), Vec::new());
+        }
+    }
+    let [body, fields] = body_and_fields;
+    let fields = MessageFields::decode(fields).unwrap_or_default();
+    match permitted(topic, reader, body).await {
+        Some(body) => (Ok(body), attributes_of(&fields.attributes).0),
+        None => (
+            Err("the data protection policy denies the message".to_owned()),
+            Vec::new(),
+        ),
+    }
+}
+
+async fn permitted(topic: &View<Topic>, reader: &str, body: Bytes) -> Option<Bytes> {
+    let protection = topic.protection().ok()?;
+    let Some((protection, rules)) = protection.and_then(|p| Some((p, p.for_subscriber(reader)?)))
+    else {
+        return Some(body);
+    };
+    let judged = look(protection, body.len(), move |p| match p.judge(&rules, &body) {
+        Verdict::Unchanged => Some(body),
+        Verdict::Changed(text) => Some(text.into()),
+        Verdict::Denied => None,
+    });
+    judged.await.ok()?
+}
