@@ -3,6 +3,7 @@
 import sys
 import time
 
+from admin import Admin
 from disks import Queue, leader, nodes_of, until, until_room
 
 SIZE = 200_000
@@ -75,6 +76,12 @@ def all_disks_fill(nodes):
 
     until("only the large queue to be throttled", lambda: at(91, only_small_is_taken))
     until("the small queue to be throttled", lambda: at(100, lambda: not small.send(10)))
+
+    def is_diagnosed():
+        worst = Admin(nodes[1].sqs).call("DiagnoseQueue", Arn="arn:aws:sqs:us-east-1:000000000000:small")["Verdicts"][0]
+        return (worst["Code"], worst["Severity"]) == ("NodeFull", "critical")
+
+    until("the diagnosis to say so", lambda: at(100, is_diagnosed))
     small.drain()
     large.drain()
     nodes[1].sqs.delete_queue(QueueUrl=large.url)

@@ -32,6 +32,7 @@ mod lambda_streams;
 mod lambda_triggers;
 mod memory;
 mod metrics;
+mod peek_queues;
 mod python;
 mod s3;
 mod scaling_backends;

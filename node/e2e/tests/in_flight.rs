@@ -40,6 +40,16 @@ async fn no_more_than_120_000_messages_are_in_flight() {
         .flat_map(|reply| reply.split(r#""ReceiptHandle":""#).skip(1));
     let handles: Vec<&str> = handles.map(|rest| rest.split_once('"').unwrap().0).collect();
     assert_eq!(handles.len(), LIMIT, "so many may be in flight");
+    let mut why = harness::millrace_command();
+    harness::root::sign_in(&mut why).env("AWS_ENDPOINT_URL", cluster.endpoint(0));
+    let why = why
+        .args(["queue", "why", "in-flight", "--output", "json"])
+        .output()
+        .unwrap();
+    assert!(
+        String::from_utf8_lossy(&why.stdout).contains("InFlightLimit"),
+        "{why:?}"
+    );
 
     let sqs = client(&cluster.endpoint((leader + 1) % 3));
     let short = sqs.receive_message().queue_url(&url).wait_time_seconds(0);

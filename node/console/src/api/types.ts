@@ -32,7 +32,7 @@ export interface Session {
 
 export interface Verdict {
   /** For a queue: Healthy, Empty, NoConsumer, ReceivesWithoutDeletes, GroupHeld, AllDelayed,
-   * InFlightLimit, NoMajority, NodeFull or DeadLetters. */
+   * InFlightLimit, NoMajority, NodeFull, DeadLetters or Unknown. */
   Code: string;
   Severity: "ok" | "warning" | "critical";
   /** One sentence. */

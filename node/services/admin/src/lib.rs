@@ -16,8 +16,11 @@ mod matcher;
 mod nodes;
 mod origin;
 mod parked;
+mod peek;
 mod permissions;
+mod queues;
 mod resources;
+mod scans;
 mod selection;
 mod session;
 mod streams;
@@ -41,6 +44,7 @@ pub struct Admin {
     config: AdminConfig,
     backend: Backend,
     parked_rows: parked::ParkedRows,
+    scans: scans::Scans,
 }
 
 impl Admin {
@@ -51,6 +55,7 @@ impl Admin {
             config,
             backend: backend.clone(),
             parked_rows: parked::ParkedRows::default(),
+            scans: scans::Scans::new(),
         }
     }
 }
@@ -63,9 +68,9 @@ node_core::handlers! {
 
     GetOverview => pending,
 
-    PeekMessages => pending,
-    DiagnoseQueue => pending,
-    SummarizeDeadLetters => pending,
+    PeekMessages => peek::peek_messages,
+    DiagnoseQueue => queues::diagnose_queue,
+    SummarizeDeadLetters => queues::summarize_dead_letters,
 
     RedriveMessages => selection::redrive_messages,
     DeleteMessages => selection::delete_messages,

@@ -81,6 +81,9 @@ pub(crate) async fn answer(admin: &Admin, asked: ServiceMessage) -> Option<Servi
         };
     }
     questions! {
+        crate::queues::AskReport,
+        crate::queues::Read,
+        crate::queues::Wake,
         crate::events::ReadJournal,
         crate::streams::MeasureLag,
         crate::streams::SurveyStream,

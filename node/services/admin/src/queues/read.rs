@@ -1,0 +1,196 @@
+//! One bounded read of a partition, at its leader. Bodies stay sealed.
+
+use std::collections::VecDeque;
+use std::time::Duration;
+
+use api_admin::State;
+use api_wire::error::{ApiError, service_unavailable};
+use base64::prelude::{BASE64_STANDARD, Engine};
+use node_core::routing::catalog::Partition;
+use node_core::service::Backend;
+use prost::Message;
+use raft::command::queue::Delivered;
+use raft::machine::queue::Listed;
+use raft::types::GroupId;
+use serde::{Deserialize, Serialize};
+
+use crate::Admin;
+use crate::nodes::{self, Question};
+
+/// The most messages that a read examines while it holds the partition's lock.
+const EXAMINED_MAX: usize = 2_000;
+/// A read is repeated if the leader is lost, or if the group was parked just before it.
+const ATTEMPTS: usize = 3;
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(4);
+/// How long a node that opens a group waits for its election.
+const ELECTION_TIMEOUT: Duration = Duration::from_millis(800);
+
+/// Asks for the messages from a sequence on. The last one may exceed `bytes_max`.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Read {
+    pub(super) group: u64,
+    pub(super) from: u64,
+    pub(super) messages_max: usize,
+    pub(super) bytes_max: u64,
+    pub(super) query: Query,
+}
+
+/// The conditions that need no payload.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(super) struct Query {
+    pub(super) start_ms: Option<u64>,
+    pub(super) end_ms: Option<u64>,
+    pub(super) group: Option<String>,
+    pub(super) state: Option<State>,
+    pub(super) omits_bodies: bool,
+}
+
+/// The answer to a [`Read`].
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Batch {
+    pub(super) items: VecDeque<Item>,
+    /// The messages that were examined after the last item.
+    pub(super) skipped: u64,
+    /// The sequence from which the next read continues.
+    pub(super) next: u64,
+    pub(super) is_last: bool,
+}
+
+/// A message that satisfies the query.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Item {
+    pub(super) sequence: u64,
+    pub(super) sent_ms: u64,
+    pub(super) bytes: u64,
+    pub(super) state: State,
+    pub(super) visible_ms: Option<u64>,
+    /// The messages that were examined between the previous item and this one.
+    pub(super) skipped: u64,
+    /// A [`Delivered`] in base64.
+    payload: String,
+}
+
+impl Item {
+    pub(super) fn payload(&self) -> Option<Delivered> {
+        let encoded = BASE64_STANDARD.decode(&self.payload).ok()?;
+        Delivered::decode(bytes::Bytes::from(encoded)).ok()
+    }
+}
+
+impl Read {
+    /// Sends the read to the partition's leader.
+    pub(super) async fn run(self, backend: &Backend, at: &Partition) -> Result<Batch, ApiError> {
+        for _ in 0..ATTEMPTS {
+            let attempt = async {
+                wake(backend, at).await;
+                nodes::ask_leader(backend, at, &self).await
+            };
+            if let Ok(Ok(batch)) = tokio::time::timeout(ATTEMPT_TIMEOUT, attempt).await {
+                return Ok(batch);
+            }
+        }
+        Err(service_unavailable())
+    }
+
+    fn select<'a>(&self, messages: impl Iterator<Item = Listed<'a>>) -> Batch {
+        let (mut batch, mut bytes, query) = (Batch::default(), 0, &self.query);
+        batch.next = self.from;
+        for (examined, message) in messages.enumerate() {
+            let is_full = batch.items.len() >= self.messages_max || bytes >= self.bytes_max;
+            if is_full || examined == EXAMINED_MAX {
+                return batch;
+            }
+            batch.next = message.sequence + 1;
+            let state = match message.hidden_until {
+                None => State::Visible,
+                Some(_) if message.is_in_flight => State::InFlight,
+                Some(_) => State::Delayed,
+            };
+            let is_wanted = !message.is_gone
+                && query.start_ms.is_none_or(|start| start <= message.sent.0)
+                && query.end_ms.is_none_or(|end| message.sent.0 < end)
+                && query.group.as_ref().is_none_or(|group| group == message.group)
+                && query.state.is_none_or(|wanted| wanted == state);
+            if !is_wanted {
+                batch.skipped += 1;
+                continue;
+            }
+            bytes += message.bytes;
+            batch.items.push_back(Item {
+                sequence: message.sequence,
+                sent_ms: message.sent.0,
+                bytes: message.bytes,
+                state,
+                visible_ms: message.hidden_until.map(|until| until.0),
+                skipped: std::mem::take(&mut batch.skipped),
+                payload: String::new(),
+            });
+        }
+        batch.is_last = true;
+        batch
+    }
+}
+
+impl Question for Read {
+    const NAME: &'static str = "read-queue";
+    type Answer = Batch;
+
+    async fn answer(self, admin: &Admin) -> Option<Batch> {
+        let group = admin.backend.groups.get(GroupId(self.group))?;
+        group.note_use();
+        if !group.leads_with_lease() {
+            group.confirmed().await.ok()?;
+        }
+        // Without the time, a node cannot know which messages are visible.
+        group.knows_time().then_some(())?;
+        let (unread, mut batch) = group.replica().read(|machine| {
+            let queue = machine.as_queue()?;
+            let batch = self.select(queue.list(self.from, group.time(machine)));
+            Some((queue.peek(batch.items.iter().map(|item| item.sequence)), batch))
+        })?;
+        let payloads = group.read_payloads(unread).await.ok()?;
+        for (item, mut payload) in batch.items.iter_mut().zip(payloads) {
+            if self.query.omits_bodies {
+                payload.body.clear();
+            }
+            item.payload = BASE64_STANDARD.encode(payload.encode_to_vec());
+        }
+        Some(batch)
+    }
+}
+
+/// Asks a node to open its replica of a group.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Wake(u64);
+
+impl Question for Wake {
+    const NAME: &'static str = "wake";
+    type Answer = ();
+
+    async fn answer(self, admin: &Admin) -> Option<()> {
+        let (groups, id) = (&admin.backend.groups, GroupId(self.0));
+        if groups.get(id).is_none() {
+            groups
+                .wake(id)
+                .await?
+                .lead_or_follow(ELECTION_TIMEOUT)
+                .await
+                .ok()?;
+        }
+        Some(())
+    }
+}
+
+/// Opens a partition if it is parked.
+async fn wake(backend: &Backend, partition: &Partition) {
+    for node in partition.replicas.iter() {
+        let is_open = backend.groups.get(partition.group).is_some();
+        if is_open
+            || nodes::ask(backend, *node, &Wake(partition.group.0))
+                .await
+                .is_some()
+        {
+            return;
+        }
+    }
+}
