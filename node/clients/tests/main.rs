@@ -32,6 +32,7 @@ mod lambda_streams;
 mod lambda_triggers;
 mod memory;
 mod metrics;
+mod overview;
 mod peek_queues;
 mod python;
 mod s3;

@@ -1,6 +1,5 @@
 //! The admin calls and the web console. The README has the map and the invariants.
 
-use api_wire::error::{self, ApiError};
 use futures::future::BoxFuture;
 use http::request::Parts;
 use node_core::service::{Backend, Responding, Service};
@@ -15,6 +14,7 @@ mod handle;
 mod matcher;
 mod nodes;
 mod origin;
+mod overview;
 mod parked;
 mod peek;
 mod permissions;
@@ -42,6 +42,7 @@ pub struct AdminConfig {
 pub struct Admin {
     cluster: cluster::Cache,
     config: AdminConfig,
+    viewers: overview::Viewers,
     backend: Backend,
     parked_rows: parked::ParkedRows,
     scans: scans::Scans,
@@ -53,6 +54,7 @@ impl Admin {
         Admin {
             cluster: cluster::Cache::default(),
             config,
+            viewers: overview::Viewers::default(),
             backend: backend.clone(),
             parked_rows: parked::ParkedRows::default(),
             scans: scans::Scans::new(),
@@ -66,7 +68,7 @@ node_core::handlers! {
     GetCluster => cluster::get_cluster,
     ListEvents => events::list_events,
 
-    GetOverview => pending,
+    GetOverview => overview::get_overview,
 
     PeekMessages => peek::peek_messages,
     DiagnoseQueue => queues::diagnose_queue,
@@ -79,13 +81,6 @@ node_core::handlers! {
     InspectTopic => topics::inspect_topic,
     TestFilters => topics::test_filters,
     InspectStream => streams::inspect_stream,
-}
-
-async fn pending(_: &Context<'_>, _: api_admin::Empty) -> Result<api_admin::Empty, ApiError> {
-    Err(ApiError::new(
-        &error::UNKNOWN_OPERATION,
-        "The operation is not served yet.",
-    ))
 }
 
 impl Service for Admin {

@@ -72,6 +72,8 @@ pub(crate) async fn ask_leader<Q: Question>(
 
 /// Answers a node's question.
 pub(crate) async fn answer(admin: &Admin, asked: ServiceMessage) -> Option<ServiceMessage> {
+    // Until its first yield, an answer holds up the other calls on its link.
+    tokio::task::yield_now().await;
     macro_rules! questions {
         ($($type:ty,)*) => {
             $(if asked.head == <$type>::NAME {
@@ -81,6 +83,8 @@ pub(crate) async fn answer(admin: &Admin, asked: ServiceMessage) -> Option<Servi
         };
     }
     questions! {
+        crate::overview::ReportQueues,
+        crate::overview::SurveyScope,
         crate::queues::AskReport,
         crate::queues::Read,
         crate::queues::Wake,

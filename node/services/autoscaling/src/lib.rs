@@ -9,6 +9,7 @@ use node_core::workers::Workers;
 mod actions;
 mod metrics;
 mod ops;
+mod outline;
 mod permissions;
 mod reconciler;
 mod stored;
@@ -16,6 +17,7 @@ mod templates;
 
 pub use actions::AlarmActions;
 pub use metrics::METRICS;
+pub use outline::{GroupOutline, outline_groups};
 pub use templates::{Template, Templates};
 
 type Context<'a> = node_core::service::Context<'a, AutoScaling>;

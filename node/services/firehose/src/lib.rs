@@ -22,6 +22,7 @@ mod inlet;
 mod label;
 mod meters;
 mod metrics;
+mod outline;
 mod permissions;
 mod processing;
 mod put;
@@ -33,6 +34,7 @@ mod workers;
 pub use config::FirehoseConfig;
 pub use metrics::METRICS;
 use metrics::Totals;
+pub use outline::{delivery_error, delivery_settings};
 use view::DeliveryStream;
 pub use workers::source::stream_readers;
 

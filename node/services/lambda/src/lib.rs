@@ -37,6 +37,7 @@ mod invoker;
 mod mappings;
 mod meters;
 mod metrics;
+mod outline;
 mod partitions;
 mod permissions;
 mod polling;
@@ -45,8 +46,10 @@ mod task;
 mod triggers;
 mod web_pages;
 
+pub use mappings::status::mapping_error;
 pub use mappings::stream::progress::stream_readers;
 pub use metrics::METRICS;
+pub use outline::{FunctionOutline, MappingOutline};
 
 /// The service principal that assumes a function's role.
 const PRINCIPAL: &str = "lambda.amazonaws.com";

@@ -15,6 +15,7 @@ mod gateway;
 mod metrics;
 mod objects;
 mod ops;
+mod outline;
 mod permissions;
 mod slots;
 mod store;
@@ -25,6 +26,7 @@ use gateway::Gateway;
 pub use metrics::METRICS;
 use metrics::TRANSFER_SLOTS;
 pub use objects::Objects;
+pub use outline::buckets_of;
 pub use store::{Directory, ObjectInfo, RemoteConfig, Store, StoreRequest};
 
 /// The service.

@@ -94,6 +94,12 @@ pub enum Kind {
 }
 
 impl Rule {
+    /// Its filter for people, such as `images/*.png`.
+    pub fn key_pattern(&self) -> Option<String> {
+        let ends = [&self.prefix, &self.suffix].map(|end| end.as_deref().unwrap_or_default());
+        (ends != ["", ""]).then(|| ends.join("*"))
+    }
+
     /// Whether a write raises an event. As on AWS, filters see the key after [`encode_key`].
     pub fn matches(&self, kind: EventType, encoded_key: &str) -> bool {
         let (prefix, suffix) = self.filters();

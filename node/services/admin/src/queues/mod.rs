@@ -15,7 +15,7 @@ pub(crate) use facts::Facts;
 pub(crate) use peek::{peek, summarize_dead_letters};
 pub(crate) use read::{Read, Wake};
 pub(crate) use report::{Report, report};
-pub(crate) use verdicts::verdicts;
+pub(crate) use verdicts::{counted, verdicts};
 
 /// The text of a stored message id. Empty if the id was not read.
 fn message_id(stored: &[u8]) -> String {

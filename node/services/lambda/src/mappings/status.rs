@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 
-use super::store::{NO_SHARD, Stored};
+use super::store::{NO_SHARD, Stored, read_here};
 
 /// The shortest time between two writes.
 const WRITE_INTERVAL: Duration = Duration::from_secs(5);
@@ -37,6 +37,14 @@ pub(crate) async fn read(backend: &Backend, uuid: &str) -> Status {
         .ok()
         .and_then(|stored| stored.ok()?.value)
         .unwrap_or_default()
+}
+
+/// The error of a mapping's last batch, if this node has a replica of its status.
+pub fn mapping_error(backend: &Backend, uuid: &str) -> Option<String> {
+    let status: Status = read_here(backend, uuid, NO_SHARD)??;
+    status
+        .last_error
+        .filter(|_| status.last_result.as_deref() != Some("OK"))
 }
 
 /// Collects the status of a running mapping in memory.

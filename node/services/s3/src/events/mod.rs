@@ -122,7 +122,7 @@ fn resource_of(bucket: &Bucket) -> ResourceKey {
     }
 }
 
-fn rules_of(bucket: &Bucket) -> Vec<Rule> {
+pub(crate) fn rules_of(bucket: &Bucket) -> Vec<Rule> {
     let stored = bucket
         .record
         .as_ref()

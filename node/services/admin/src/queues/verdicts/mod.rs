@@ -249,7 +249,7 @@ fn span(ms: u64) -> String {
     counted(((ms + unit / 2) / unit).max(1), name)
 }
 
-fn counted(count: u64, noun: &str) -> String {
+pub(crate) fn counted(count: u64, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 

@@ -1,0 +1,247 @@
+#!/usr/bin/env python3
+"""GetOverview on three nodes that enforce access. Two nodes are killed between the two parts.
+
+    overview.py whole|alone ADMIN_ADDRESS URL...
+"""
+
+import json
+import sys
+import time
+import urllib.request
+
+from admin import Admin
+from cluster import equal, rejected
+from functions import Function, Runner, until
+from identities import allow, policy, root
+
+PART, ADMIN, *URLS = sys.argv[1:]
+ACCOUNT = "000000000000"
+owner = root(URLS)
+nodes = [owner.client("sqs", node) for node in range(len(URLS))]
+sqs, sns = nodes[0], owner.client("sns")
+FILTER = '{"kind":["order"]}'
+
+
+def overview(client=sqs, **members):
+    return Admin(client).call("GetOverview", **members)
+
+
+def resources(client=sqs, **members):
+    return {one["Name"]: one for one in overview(client, **members)["Resources"]}
+
+
+def links(client=sqs):
+    """By the names of both ends, and the kind."""
+    found = overview(client)
+    names = {one["Arn"]: one["Name"] for one in found["Resources"]}
+    return {(names[one["From"]], one["Kind"], names[one["To"]]): one for one in found["Links"]}
+
+
+def trouble(name):
+    return resources()[name].get("Trouble", {}).get("Code")
+
+
+def arn(name):
+    return f"arn:aws:sqs:us-east-1:{ACCOUNT}:{name}"
+
+
+def url(name):
+    return f"{URLS[0]}/{ACCOUNT}/{name}"
+
+
+def queue(name, **attributes):
+    senders = {"Service": ["sns.amazonaws.com", "s3.amazonaws.com"]}
+    attributes["Policy"] = policy(allow("sqs:SendMessage", arn(name), Principal=senders))
+    sqs.create_queue(QueueName=name, Attributes=attributes)
+    return arn(name)
+
+
+def redrive(name, **more):
+    return json.dumps({"deadLetterTargetArn": queue(name), **more})
+
+
+def changes_show_at_once_on_every_node():
+    for number, node in enumerate(nodes):
+        name = f"new{number}"
+        queue(name)
+        equal(resources(node)[name]["Visible"], 0)
+        for delay in [0, 0, 0, 900]:
+            sqs.send_message(QueueUrl=url(name), MessageBody="job", DelaySeconds=delay)
+        equal(resources(node)[name]["Visible"], 3)
+        sqs.receive_message(QueueUrl=url(name), VisibilityTimeout=900, WaitTimeSeconds=20)
+        found = resources(node, Kinds=["queue"])[name]
+        equal([found[count] for count in ["Visible", "InFlight", "Delayed"]], [2, 1, 1])
+        assert found["OldestTime"] > 1e12, found
+
+
+def create_topic():
+    topic = sns.create_topic(Name="events")["TopicArn"]
+    orders = queue("orders", RedrivePolicy=redrive("orders-dlq", maxReceiveCount=3))
+    attributes = {"FilterPolicy": FILTER, "RedrivePolicy": redrive("events-dlq")}
+    sns.subscribe(TopicArn=topic, Protocol="sqs", Endpoint=orders, Attributes=attributes)
+    sns.subscribe(TopicArn=topic, Protocol="sqs", Endpoint=queue("gone"))
+    sqs.delete_queue(QueueUrl=url("gone"))
+    sqs.send_message(QueueUrl=url("events-dlq"), MessageBody="lost")
+    hooks = sns.create_topic(Name="hooks")["TopicArn"]
+    sns.subscribe(TopicArn=hooks, Protocol="https", Endpoint="https://u:SECRET@127.0.0.1:1/SECRET")
+
+
+def create_function():
+    code, dead = "def handler(event, context): return 1 / 0", {"TargetArn": queue("resize-dlq")}
+    function = Function(owner, code, FunctionName="resize", DeadLetterConfig=dead)
+    function.api.create_alias(FunctionName="resize", Name="live", FunctionVersion="$LATEST")
+    function.api.create_event_source_mapping(FunctionName="resize:live", EventSourceArn=queue("images"))
+    s3 = owner.client("s3")
+    s3.create_bucket(Bucket="uploads")
+    rule = {"QueueArn": arn("images"), "Events": ["s3:ObjectCreated:*"]}
+    rule["Filter"] = {"Key": {"FilterRules": [{"Name": "suffix", "Value": ".png"}]}}
+    # Its test event makes the mapping fail.
+    s3.put_bucket_notification_configuration(
+        Bucket="uploads", NotificationConfiguration={"QueueConfigurations": [rule]}
+    )
+    return function
+
+
+def create_streams():
+    kinesis, firehose, iam = map(owner.client, ["kinesis", "firehose", "iam"])
+    kinesis.create_stream(StreamName="clicks", ShardCount=2)
+    stream = f"arn:aws:kinesis:us-east-1:{ACCOUNT}:stream/clicks"
+    consumer = kinesis.register_stream_consumer(StreamARN=stream, ConsumerName="reader")["Consumer"]
+    equal(resources()["reader"]["Arn"], consumer["ConsumerARN"])
+    trust = {"Effect": "Allow", "Action": "sts:AssumeRole", "Principal": {"Service": "firehose.amazonaws.com"}}
+    role = iam.create_role(RoleName="hose", AssumeRolePolicyDocument=policy(trust))["Role"]["Arn"]
+    iam.put_role_policy(RoleName="hose", PolicyName="rights", PolicyDocument=policy(allow("*")))
+    bucket = {"RoleARN": role, "BucketARN": "arn:aws:s3:::uploads"}
+    firehose.create_delivery_stream(
+        DeliveryStreamName="archive",
+        DeliveryStreamType="KinesisStreamAsSource",
+        KinesisStreamSourceConfiguration={"KinesisStreamARN": stream, "RoleARN": role},
+        ExtendedS3DestinationConfiguration=bucket,
+    )
+    endpoint = {
+        "EndpointConfiguration": {"Url": "https://127.0.0.1:2/SECRET", "AccessKey": "SECRET"},
+        "BufferingHints": {"SizeInMBs": 1, "IntervalInSeconds": 0},
+        "S3Configuration": bucket,
+    }
+    firehose.create_delivery_stream(DeliveryStreamName="export", HttpEndpointDestinationConfiguration=endpoint)
+    firehose.put_record(DeliveryStreamName="export", Record={"Data": b"row"})
+
+
+def create_scaling_group():
+    scaling, group = owner.client("autoscaling"), {"AutoScalingGroupName": "workers"}
+    template = {"LaunchTemplateName": "hook"}
+    scaling.create_auto_scaling_group(
+        **group, MinSize=2, MaxSize=3, LaunchTemplate=template, AvailabilityZones=["us-east-1a"]
+    )
+    step = scaling.put_scaling_policy(**group, PolicyName="up", AdjustmentType="ChangeInCapacity", ScalingAdjustment=1)
+    owner.client("cloudwatch").put_metric_alarm(
+        AlarmName="backlog",
+        AlarmActions=[step["PolicyARN"]],
+        Namespace="AWS/SQS",
+        MetricName="ApproximateNumberOfMessagesVisible",
+        Dimensions=[{"Name": "QueueName", "Value": "orders"}],
+        Statistic="Sum",
+        Period=60,
+        EvaluationPeriods=1,
+        Threshold=1e6,
+        ComparisonOperator="GreaterThanThreshold",
+    )
+
+
+def all_kinds_are_linked():
+    expected = """
+        events subscription orders, events subscription gone, events dead-letter events-dlq,
+        hooks subscription https://127.0.0.1:1/****, orders dead-letter orders-dlq,
+        uploads notification images, images trigger resize, resize dead-letter resize-dlq,
+        clicks delivery reader, clicks delivery archive, archive delivery uploads,
+        export delivery https://127.0.0.1:2/****, export dead-letter uploads, orders scaling workers
+    """
+    linked, found = links(), resources()
+    equal(set(linked), {tuple(link.split()) for link in expected.split(",")})
+    equal(linked["events", "subscription", "orders"]["Filter"], FILTER)
+    equal(linked["uploads", "notification", "images"]["Filter"], "*.png")
+    equal(linked["events", "subscription", "gone"]["Trouble"], "gone does not exist.")
+    equal([name for name in found if found[name].get("Missing")], ["gone"])
+    dead = [name for name in found if found[name].get("IsDeadLetterQueue")]
+    equal(dead, ["events-dlq", "orders-dlq", "resize-dlq"])
+    details = [found[name]["Detail"] for name in ["events", "clicks", "workers"]]
+    equal(details, ["2 subscriptions", "2 shards", "0 of 2 workers"])
+    equal(set(resources(Kinds=["topic", "bucket"])), {"events", "hooks", "uploads"})
+
+
+def trouble_shows_without_secrets(function):
+    equal(list(map(trouble, ["events-dlq", "events", "archive"])), ["DeadLetters", "SubscriptionFailing", None])
+    until("the function's errors", lambda: function.invoke() and trouble("resize") == "FunctionErrors")
+    until("the mapping's error", lambda: links()["images", "trigger", "resize"].get("Trouble"))
+    until("the delivery's error", lambda: trouble("export") == "DeliveryFailing")
+    until("the back end's error", lambda: trouble("workers") == "ScalingFailing")
+    status, _, body = Admin(sqs).raw("GetOverview", {})
+    assert status == 200 and b"SECRET" not in body and b"null" not in body, body
+
+
+def rates_add_up_over_nodes():
+    names = (f"busy{number}" for number in range(100))
+    entries = [{"Id": str(number), "MessageBody": "job"} for number in range(10)]
+
+    def is_exact():
+        """A rate fades after the next flush of the meters, so a burst may need another try."""
+        queue(name := next(names))
+        for node in nodes:
+            node.send_message_batch(QueueUrl=url(name), Entries=entries)
+        message = sqs.receive_message(QueueUrl=url(name), WaitTimeSeconds=20)["Messages"][0]
+        nodes[1].delete_message(QueueUrl=url(name), ReceiptHandle=message["ReceiptHandle"])
+        found = resources()[name]
+        return (found["RateIn"], found["RateOut"]) == (3, 0.1)
+
+    until("30 sends and a delete in 10 seconds", is_exact)
+
+
+def callers_see_only_what_they_may_list():
+    def user(*actions):
+        return owner.user(allow(list(actions))).client("sqs")
+
+    rejected("AccessDeniedException", overview, status=403, client=user("sqs:*"))
+    for blind in [user("millrace:GetOverview"), owner.account().client("sqs")]:
+        found = overview(blind)
+        equal([found[name] for name in ["Resources", "Links", "Regions"]], [[], [], []])
+    lister = user("millrace:GetOverview", "sqs:ListQueues", "sns:ListTopics")
+    equal({one["Kind"] for one in resources(lister).values()}, {"queue", "topic"})
+    equal({kind for _, kind, _ in links(lister)}, {"dead-letter"})
+    far = owner.client("sqs", region="eu-west-1")
+    far.create_queue(QueueName="far")
+    equal(list(resources(far)), ["far"])
+    assert "far" not in resources()
+    equal(overview()["Regions"], ["eu-west-1", "us-east-1"])
+
+
+def polling_keeps_nothing_awake():
+    def is_parked_after_a_poll():
+        equal(resources()["new0"]["Visible"], 2)
+        is_linked = ("events", "subscription", "orders") in links()
+        replicas = json.load(urllib.request.urlopen(f"http://{ADMIN}/status"))["replicas"]
+        awake = {(one["queue"] or "").split("/")[-1] for one in replicas if not one.get("parked")}
+        return is_linked and not awake & {"new0", "orders", "orders-dlq", "events", "events-dlq"}
+
+    until("an open topic", lambda: sns.list_subscriptions() and not is_parked_after_a_poll())
+    until("parked queues and topics", is_parked_after_a_poll)
+    # A woken group stays open for a second, so the next look would find it.
+    for _ in range(10):
+        assert is_parked_after_a_poll()
+        time.sleep(0.1)
+
+
+if PART == "whole":
+    with Runner(owner):
+        changes_show_at_once_on_every_node()
+        create_topic()
+        failing = create_function()
+        create_streams()
+        create_scaling_group()
+        all_kinds_are_linked()
+        trouble_shows_without_secrets(failing)
+    rates_add_up_over_nodes()
+    callers_see_only_what_they_may_list()
+    polling_keeps_nothing_awake()
+else:
+    until("the loss of the majority", lambda: trouble("new0") == "NoMajority")
+    assert "Visible" not in resources()["new0"]

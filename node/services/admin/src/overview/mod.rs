@@ -1,0 +1,155 @@
+//! `GetOverview`. One graph is built for an account and a region. Each caller sees a part of it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Weak};
+use std::time::Duration;
+
+use api_admin::{Kind, Link, LinkKind, Overview, OverviewInput};
+use api_wire::error::ApiError;
+use node_core::access::{Keys, Mode, Target};
+use node_core::service::Backend;
+use parking_lot::Mutex;
+use tokio::sync::OnceCell;
+
+use crate::Context;
+
+mod graph;
+mod kinds;
+mod scope;
+mod survey;
+
+use graph::Graph;
+use scope::Scope;
+pub(crate) use survey::{ReportQueues, SurveyScope};
+
+/// After this time, the local catalog is shown as it is.
+const CATALOG_WAIT: Duration = Duration::from_millis(500);
+
+/// The action that shows each kind. An endpoint is shown with the link that leads to it.
+const LIST_ACTIONS: [(Kind, &str); 8] = [
+    (Kind::Bucket, "s3:ListAllMyBuckets"),
+    (Kind::Topic, "sns:ListTopics"),
+    (Kind::Queue, "sqs:ListQueues"),
+    (Kind::Stream, "kinesis:ListStreams"),
+    (Kind::Function, "lambda:ListFunctions"),
+    (Kind::DeliveryStream, "firehose:ListDeliveryStreams"),
+    (Kind::ScalingGroup, "autoscaling:DescribeAutoScalingGroups"),
+    (Kind::Consumer, "kinesis:ListStreamConsumers"),
+];
+
+pub(crate) async fn get_overview(
+    context: &Context<'_>,
+    input: OverviewInput,
+) -> Result<Overview, ApiError> {
+    let scope = Scope {
+        account: context.call.caller.account.to_string(),
+        region: context.call.caller.region.to_string(),
+    };
+    let graph = context.service.viewers.graph(context.backend, scope).await;
+
+    let listable = LIST_ACTIONS.iter().filter(|(_, action)| may(context, action));
+    let allowed: BTreeSet<Kind> = listable.map(|(kind, _)| *kind).chain([Kind::Endpoint]).collect();
+    let is_wanted = |kind: &Kind| {
+        allowed.contains(kind) && input.kinds.as_ref().is_none_or(|kinds| kinds.contains(kind))
+    };
+    let [subscriptions, mappings] = ["sns:ListSubscriptions", "lambda:ListEventSourceMappings"]
+        .map(|action| may(context, action));
+    let links = graph.links.iter().filter(|link| {
+        let ends = [&link.from, &link.to].map(|arn| graph.kind_of(arn));
+        (link.kind != LinkKind::Subscription || subscriptions)
+            && (link.kind != LinkKind::Trigger || mappings)
+            && ends.iter().all(|kind| allowed.contains(kind))
+            && ends.iter().any(is_wanted)
+    });
+    let links: Vec<Link> = links.cloned().collect();
+    let ends: BTreeSet<&String> = links.iter().flat_map(|link| [&link.from, &link.to]).collect();
+    let linked = ends.into_iter().filter_map(|arn| graph.unlisted.get(arn));
+    let resources = graph
+        .listed
+        .values()
+        .chain(linked)
+        .filter(|one| is_wanted(&one.kind));
+    let regions = graph.regions.iter().filter(|(kind, _)| allowed.contains(kind));
+    let regions: BTreeSet<&String> = regions.map(|(_, region)| region).collect();
+    let now = context.backend.env.clock.stamp();
+    Ok(Overview {
+        time: now.unwrap_or_else(|| context.backend.catalog.time()).0,
+        resources: resources.cloned().collect(),
+        links,
+        regions: regions.into_iter().cloned().collect(),
+        truncated: graph.truncated.iter().any(is_wanted),
+    })
+}
+
+/// A denial only hides something, so it is not recorded.
+fn may(context: &Context<'_>, action: &str) -> bool {
+    let (access, region) = (&context.backend.access, context.call.caller.region.as_str());
+    let buckets = action.starts_with("s3:").then(|| scope::bucket_arn(region, "*"));
+    let target = buckets.map_or_else(Target::any, Target::named);
+    access.mode() != Mode::Enforce
+        || access
+            .denial(&context.requester, action, &target, &Keys::default())
+            .is_none()
+}
+
+/// The calls in progress, by their scope. No graph outlives its calls.
+#[derive(Default)]
+pub(crate) struct Viewers(Mutex<BTreeMap<Scope, Weak<Rounds<Arc<Graph>>>>>);
+
+impl Viewers {
+    async fn graph(&self, backend: &Backend, scope: Scope) -> Arc<Graph> {
+        let rounds = {
+            let mut all = self.0.lock();
+            all.retain(|_, rounds| rounds.strong_count() > 0);
+            let rounds = all.get(&scope).and_then(Weak::upgrade).unwrap_or_default();
+            all.insert(scope.clone(), Arc::downgrade(&rounds));
+            rounds
+        };
+        let build = async {
+            let _ = backend.catalog.catch_up(CATALOG_WAIT).await;
+            Arc::new(kinds::build(backend, scope).await)
+        };
+        rounds.share(build).await
+    }
+}
+
+/// Runs one round of work at a time. All calls that arrive meanwhile share the next round, so no
+/// result is older than its call.
+#[derive(Default)]
+struct Rounds<T> {
+    next: Mutex<Arc<OnceCell<T>>>,
+    running: tokio::sync::Mutex<()>,
+}
+
+impl<T: Clone> Rounds<T> {
+    async fn share(&self, work: impl Future<Output = T>) -> T {
+        let round = self.next.lock().clone();
+        let result = round.get_or_init(|| async {
+            let _running = self.running.lock().await;
+            *self.next.lock() = Arc::default();
+            work.await
+        });
+        result.await.clone()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn calls_that_arrive_during_a_round_share_the_next() {
+        let rounds = Rounds::default();
+        let call = |number: u32| {
+            rounds.share(async move {
+                tokio::task::yield_now().await;
+                number
+            })
+        };
+        assert_eq!(
+            futures::future::join_all([1, 2, 3, 4].map(call)).await,
+            [1, 2, 2, 2]
+        );
+        assert_eq!(call(5).await, 5);
+    }
+}

@@ -1,0 +1,65 @@
+//! Functions and event source mappings, for the map of an account.
+
+use node_core::service::Backend;
+use raft::command::catalog::ResourceKey;
+
+use crate::function::Function;
+use crate::mappings::record::{Mapping, Source};
+
+/// A function, and the ARNs that its versions send the results of asynchronous invocations to.
+pub struct FunctionOutline {
+    /// Such as `python3.12`.
+    pub runtime: String,
+    /// The destinations of successes.
+    pub on_success: Vec<String>,
+    /// The destinations of failures, and the dead-letter queues or topics.
+    pub on_failure: Vec<String>,
+}
+
+impl FunctionOutline {
+    /// Reads the local catalog.
+    pub fn of(backend: &Backend, key: &ResourceKey) -> Option<FunctionOutline> {
+        let function = backend.catalog.resource_here::<Function>(key)?;
+        let configs = || function.event_configs.values();
+        let dead_letters = function.versions().map(|version| &version.config.dead_letter_arn);
+        let on_failure = configs().map(|config| &config.on_failure).chain(dead_letters);
+        Some(FunctionOutline {
+            runtime: function.latest.config.runtime.clone(),
+            on_success: configs().filter_map(|config| config.on_success.clone()).collect(),
+            on_failure: on_failure.flatten().cloned().collect(),
+        })
+    }
+}
+
+/// An event source mapping.
+pub struct MappingOutline {
+    /// A queue, a stream or a stream's consumer.
+    pub source_arn: String,
+    /// It may have a qualifier.
+    pub function_arn: String,
+    /// Whether it polls.
+    pub is_enabled: bool,
+    /// Its filter patterns.
+    pub patterns: Vec<String>,
+    /// The ARN that is told about discarded batches.
+    pub on_failure: Option<String>,
+}
+
+impl MappingOutline {
+    /// Reads the local catalog.
+    pub fn of(backend: &Backend, key: &ResourceKey) -> Option<MappingOutline> {
+        let mapping = backend
+            .catalog
+            .read(|catalog| Mapping::of(catalog.resource(key)?))?;
+        Some(MappingOutline {
+            source_arn: mapping.source_arn,
+            function_arn: mapping.function_arn,
+            is_enabled: mapping.enabled,
+            patterns: mapping.patterns,
+            on_failure: match mapping.source {
+                Source::Stream(settings) => settings.on_failure,
+                Source::Queue(_) => None,
+            },
+        })
+    }
+}

@@ -1,0 +1,20 @@
+//! Buckets and their notifications, for the map of an account.
+
+use api_s3::notification::Rule;
+use raft::machine::catalog::Catalog;
+
+use crate::bucket::{self, Bucket};
+use crate::events::rules_of;
+
+/// The name, the region and the rules of each bucket of an account that has a record.
+pub fn buckets_of(catalog: &Catalog, account: &str) -> Vec<(String, String, Vec<Rule>)> {
+    let buckets = catalog.all_from(bucket::key("")).filter_map(|record| {
+        let mut bucket = Bucket::summary(&record.key.as_ref()?.name, Some(record));
+        (bucket.owner == account).then(|| {
+            bucket.record = Some(record.clone());
+            let rules = rules_of(&bucket);
+            (bucket.name, bucket.region, rules)
+        })
+    });
+    buckets.collect()
+}
