@@ -201,10 +201,11 @@ def function():
     return Function(Caller(["http://127.0.0.1:4566"], *ROOT), EVALUATE)
 
 
+@contextlib.contextmanager
 def strangers_run_no_code(dev):
-    idle = function()
-    idle.api = client("lambda", attempts=1)
-    until("an error about runners", lambda: "runner" in idle.attempt("1"))
+    """A runner would start with this invocation, and create its directory."""
+    client("lambda").invoke(FunctionName=function().name, InvocationType="Event", Payload='"1"')
+    yield
     equal(list(dev.tmp.glob("millrace-runner-*")), [])
 
 
@@ -218,8 +219,6 @@ def the_first_port_outlives_its_node(dev):
     assert not dev.is_healthy()
     ok("POST", f"{nodes}/1/start")
     equal(take(sqs, "orders"), "kept")
-    dev.process.terminate()
-    equal((dev.process.wait(100), list(dev.tmp.iterdir())), (0, []))
 
 
 def only_the_root_resets_and_only_what_dev_made():
@@ -289,9 +288,11 @@ def three_servers_survive_the_loss_of_one():
 with cleanup:
     enter_network()
     container = a_localstack_user_waits_sets_up_and_cleans_up()
-    failed_calls_are_listed_and_pages_rejected()
-    strangers_run_no_code(container)
-    the_first_port_outlives_its_node(container)
+    with strangers_run_no_code(container):
+        failed_calls_are_listed_and_pages_rejected()
+        the_first_port_outlives_its_node(container)
+    container.process.terminate()
+    equal((container.process.wait(100), list(container.tmp.iterdir())), (0, []))
     only_the_root_resets_and_only_what_dev_made()
     the_runner_starts_again_after_a_reset()
     mistakes_do_no_harm()
