@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 
 use aws_sdk_sqs::Client;
@@ -12,6 +12,8 @@ use harness::{Balancer, Cluster, Load, client, raw};
 
 /// Calls at a time: together far more bytes than the log takes at once.
 const AT_ONCE: usize = 48;
+/// Calls at a time once the queue has grown. More would starve the new partition on a slow machine.
+const AT_ONCE_LATER: usize = 4;
 /// Messages of a call, and the bytes of each.
 const BATCH: usize = 10;
 const BYTES: usize = 20_000;
@@ -61,10 +63,12 @@ pub(crate) async fn saturate(
 ) -> Arc<Sends> {
     let load = Arc::<Sends>::default();
     let workers =
-        (0..AT_ONCE).map(|_| tokio::spawn(work(sqs.clone(), url.to_owned(), load.clone())));
+        (0..AT_ONCE).map(|n| tokio::spawn(work(n, sqs.clone(), url.to_owned(), load.clone())));
     let workers: Vec<_> = workers.collect();
+    tokio::task::block_in_place(|| cluster.await_partitions(name, partitions, 0));
+    load.stopped.store(AT_ONCE - AT_ONCE_LATER, Ordering::Relaxed);
     tokio::task::block_in_place(|| cluster.await_partitions(name, partitions, ENTRIES));
-    load.has_grown.store(true, Ordering::Relaxed);
+    load.stopped.store(AT_ONCE, Ordering::Relaxed);
     for worker in workers {
         worker.await.unwrap();
     }
@@ -75,17 +79,18 @@ pub(crate) async fn saturate(
 #[derive(Default)]
 pub(crate) struct Sends {
     next: AtomicUsize,
-    has_grown: AtomicBool,
+    /// Workers with a lower number stop.
+    stopped: AtomicUsize,
     /// What was acknowledged.
     sent: Mutex<BTreeSet<String>>,
     /// What the SDK gave up on, so that nobody knows.
     unknown: Mutex<BTreeSet<String>>,
 }
 
-/// Sends until the queue has grown.
-async fn work(sqs: Client, url: String, load: Arc<Sends>) {
+/// Sends until it is stopped.
+async fn work(number: usize, sqs: Client, url: String, load: Arc<Sends>) {
     for _ in 0..CALLS_MAX {
-        if load.has_grown.load(Ordering::Relaxed) {
+        if number < load.stopped.load(Ordering::Relaxed) {
             return;
         }
         let (names, is_done) = send_batch(&sqs, &url, &load.next).await;

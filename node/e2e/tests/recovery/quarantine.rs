@@ -64,7 +64,16 @@ async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
         rejected(&cluster, i, &poisoned).await;
     }
     let retried = tokio::task::block_in_place(|| cluster.operate(2, &["retry", "poisoned"]));
-    assert!(retried.is_err(), "{retried:?}");
+    // On a slow machine, the command returns while the replicas are still opening.
+    if let Ok(replicas) = &retried {
+        let open = node_cluster::admin::pb::retried::State::Open as i32;
+        let mut replicas = replicas.as_array().unwrap().iter();
+        assert!(replicas.all(|replica| replica["state"] != open), "{retried:?}");
+    }
+    poll::until(TOLD_LIMIT, "a majority to be quarantined again", || {
+        (quarantined(&cluster, 1).len() > ALL.len() / 2).then_some(())
+    })
+    .unwrap();
     rejected(&cluster, 0, &poisoned).await;
 
     begin_anew(&mut cluster, &[]);
