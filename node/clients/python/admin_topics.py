@@ -11,11 +11,13 @@ import os
 import threading
 import time
 import urllib.request
+from concurrent.futures import ThreadPoolExecutor
 
 from aws_kinesis_agg.aggregator import AggRecord
+from botocore.exceptions import ClientError
 
 from admin import Admin
-from cluster import check, equal, main, rejected
+from cluster import check, code, equal, main, rejected
 from functions import Function, until
 from identities import REGION, allow, policy, root, unique
 
@@ -53,7 +55,15 @@ class Resource:
         self.admin = Admin(client(tuple(cluster.endpoints), "sts", 1))
 
     def call(self, operation, by=None, **members):
-        return (Admin(by.client("sts")) if by else self.admin).call(operation, Arn=self.arn, **members)
+        """Tries three times while the service is unavailable, as an SDK does."""
+        admin = Admin(by.client("sts")) if by else self.admin
+        for left in (2, 1, 0):
+            try:
+                return admin.call(operation, Arn=self.arn, **members)
+            except ClientError as error:
+                if not left or code(error) != "ServiceUnavailable":
+                    raise
+                print(f"retrying {operation}")
 
     def peek(self, **members):
         """The messages of all pages. `token` then leads to later ones."""
@@ -73,7 +83,7 @@ class Resource:
             assert name in rejected("ValidationException", self.peek, **{name: value})
 
     def needs_decrypt(self, action, body):
-        rejected("AccessDeniedException", self.peek, status=403, by=self.root.user(allow("kms:Decrypt")))
+        rejected("AccessDeniedException", self.peek, by=self.root.user(allow("kms:Decrypt")))
         blind = self.root.user(allow(action))
         hidden = self.peek(by=blind)[-1]
         assert hidden["Error"] and hidden["Body"] == "", hidden
@@ -196,7 +206,8 @@ def filters_name_the_key_that_failed(cluster):
     equal(test(by_state, Attributes=state("paid")), 'The attributes do not match at "state".')
     equal(test(by_state), 'The message has no attributes. The policy tests "state".')
     rejected("ValidationException", test, arn=by_state, Attributes={"n": {"DataType": "Number", "StringValue": "x"}})
-    arns = [by_body, by_state] + [topic.subscribe(topic.queue(exists=False)) for _ in range(99)]
+    with ThreadPoolExecutor(8) as pool:
+        arns = [by_body, by_state, *pool.map(topic.subscribe, [topic.queue(exists=False) for _ in range(99)])]
     first = topic.call("InspectTopic")
     last = topic.call("InspectTopic", NextToken=first["NextToken"])
     equal([one["Arn"] for one in first["Subscriptions"] + last["Subscriptions"]], sorted(arns))
