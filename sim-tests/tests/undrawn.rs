@@ -43,6 +43,16 @@ fn functions_process_everything_in_order() {
     assert!(reports > 40, "only {reports} invocations ended");
 }
 
+#[test]
+fn selected_messages_move_once() {
+    let short = Cut {
+        load_s: Some(8),
+        ..Cut::default()
+    };
+    let redrives = successes_within(&short, "redrives", 1..3, "RedriveMessages");
+    assert!(redrives > 10, "only {redrives} redrives succeeded");
+}
+
 /// Runs a workload, which must break no rule. Returns how often `operation` succeeded.
 fn successes(workload: &str, seeds: std::ops::Range<u64>, operation: &str) -> usize {
     successes_within(&Cut::default(), workload, seeds, operation)

@@ -35,6 +35,7 @@ mod metrics;
 mod overview;
 mod peek_queues;
 mod python;
+mod redrive;
 mod s3;
 mod scaling_backends;
 mod sealing;

@@ -28,6 +28,7 @@ fn workload(bug: Bug) -> Option<&'static str> {
         Bug::FlushForgotten => Some("delivery"),
         Bug::AlarmUnannounced | Bug::StepRepeated | Bug::GaugePartial => Some("alarms"),
         Bug::FailedDeleted | Bug::PositionAhead | Bug::ChildFirst => Some("functions"),
+        Bug::RedriveRepeated => Some("redrives"),
         Bug::NoiseUnheard => Some("tenants"),
         Bug::MoveUnclosed => Some("move_tasks"),
         Bug::GrowthUnnoticed => Some("partitions"),

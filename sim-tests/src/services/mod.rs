@@ -21,6 +21,7 @@ mod leases;
 mod operator;
 mod published;
 mod recovered;
+mod redrive;
 mod s3;
 mod sns;
 pub mod sqs;
@@ -76,6 +77,7 @@ pub const SERVICES: &[Service] = &[
     firehose::FIREHOSE,
     cloudwatch::CLOUDWATCH,
     lambda::LAMBDA,
+    redrive::ADMIN,
 ];
 
 /// The workloads of all services, and last the operator, who knows none of them.

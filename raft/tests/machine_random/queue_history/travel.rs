@@ -1,14 +1,17 @@
 //! Random messages between partitions.
 
 use bytes::Bytes;
-use raft::command::queue::{Accept, Acknowledge, Incoming, Move, Moved, QueueOp, Receive};
+use raft::command::queue::{
+    Accept, Acknowledge, Action, Describe, Edit, Incoming, Move, Moved, QueueOp, Receive, Select,
+    SelectEntry, SetLevel,
+};
 
 use super::History;
 
 impl History {
     /// Numbers of departures are guessed, and those of arrivals sometimes repeated.
     pub(super) fn travel(&mut self) -> QueueOp {
-        match self.random.below(4) {
+        match self.random.below(6) {
             0 => QueueOp::Receive(Receive {
                 max: self.random.below(10) as u32 + 1,
                 visibility_ms: 0,
@@ -29,6 +32,7 @@ impl History {
                 messages: (0..self.random.below(5)).map(|_| self.moved()).collect(),
                 close: self.random.chance(10),
             }),
+            3 | 4 => self.select(),
             _ => {
                 self.imported += self.random.below(3);
                 QueueOp::Accept(Accept {
@@ -46,6 +50,34 @@ impl History {
                 })
             }
         }
+    }
+
+    fn select(&mut self) -> QueueOp {
+        let mut moved = Vec::from_iter((0..5).map(|_| self.moved()));
+        moved.sort_by_key(|moved| moved.sequence);
+        let action = match self.random.below(8) {
+            0 => return QueueOp::SetLevel(SetLevel { to: 14 }),
+            1 => {
+                let sequences = moved.iter().map(|moved| moved.sequence).collect();
+                return QueueOp::Describe(Describe { sequences });
+            }
+            2 => Action::Delete,
+            3 => Action::Release,
+            _ => Action::Redrive,
+        };
+        let entries = moved.iter().map(|moved| SelectEntry {
+            sequence: moved.sequence,
+            target: self.random.chance(90).then_some(moved.target),
+            edit: self.random.chance(30).then(|| Edit {
+                body: self.random.bits().to_string().into(),
+                sender_id: "editor".to_owned(),
+            }),
+        });
+        QueueOp::Select(Select {
+            action: action.into(),
+            entries: entries.collect(),
+            dry_run: self.random.chance(10),
+        })
     }
 
     fn moved(&mut self) -> Moved {

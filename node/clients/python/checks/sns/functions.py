@@ -2,6 +2,7 @@
 
 import json
 
+from admin import Admin
 from cluster import check, equal, one
 
 
@@ -34,6 +35,8 @@ def what_a_function_rejects_is_a_dead_letter(cluster):
     cluster.sns(0).publish(TopicArn=topic, Message="to nobody")
     letter = json.loads(one(cluster.node(1), dead, wait=20)["Body"])
     equal(letter["Records"][0]["Sns"]["Message"], "to nobody", "dead letter")
+    origin = Admin(cluster.node(0)).call("PeekMessages", Arn=cluster.arn(dead))["Messages"][0]["DeadLetter"]
+    equal((origin["SourceArn"].rpartition(":")[0], origin["Cause"]), (topic, "rejected by the endpoint"), "origin")
 
 
 def function(name):
