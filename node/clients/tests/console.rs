@@ -15,7 +15,7 @@ fn drills_and_access() {
     let flags = ["--ephemeral", "--auth=enforce", "--root-credentials-file=root"];
     let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), &flags);
     for mut script in scripts {
-        script.args([0, 1, 2].map(|node| format!("http://{}", ports.address(node))));
+        script.args([0, 10, 20].map(|port| format!("http://{}", ports.address(port))));
         match run(root::sign_in(&mut script)) {
             Ok(report) => println!("{report}"),
             Err(errors) => panic!("{errors}"),

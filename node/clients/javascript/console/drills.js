@@ -128,7 +128,7 @@ async function everyPageOpens(tab) {
   ]) {
     await tab.open(section, name);
     await tab.sees(text);
-    const unfinished = tab.page.getByText("Loading…").or(tab.page.getByRole("alert"));
+    const unfinished = tab.loading().or(tab.page.getByRole("alert"));
     await unfinished.first().waitFor({ state: "detached" });
   }
 }
@@ -180,7 +180,7 @@ async function aUserWithoutRightsSeesNothing(tab) {
     await tab.page.goto(`${CONSOLE}#/us-east-1/${view}`);
     await previous.waitForElementState("hidden");
     await tab.find("alert").waitFor();
-    await tab.page.getByText("Loading…").first().waitFor({ state: "detached" });
+    await tab.loading().first().waitFor({ state: "detached" });
     assert.equal(await tab.page.getByRole("row").count(), 0, view);
     const text = await tab.page.locator("body").innerText();
     assert.doesNotMatch(text, /billing|customer-7|placed|declined|shard \d|Node \d/);

@@ -45,7 +45,7 @@ class Tab {
   }
 
   sees(text, within = this.page.getByRole("main")) {
-    return within.getByText(text).filter({ visible: true }).first().waitFor();
+    return within.filter({ hasText: text }).waitFor();
   }
 
   /** Opens a section of the navigation, and then perhaps one of its resources. */
@@ -61,6 +61,10 @@ class Tab {
     await this.page.getByLabel("Access key ID").fill(AccessKeyId);
     await this.page.getByLabel("Secret access key").fill(SecretAccessKey);
     await this.click("button", "Sign in");
+  }
+
+  loading() {
+    return this.page.getByRole("main").filter({ hasText: "Loading…" });
   }
 
   stored() {
