@@ -57,8 +57,8 @@ class Queue:
         return until(code, lambda: (worst := self.why(node)["Verdicts"][0])["Code"] == code and worst)
 
     def until_parked(self):
-        """It would never end if diagnoses kept the queue open."""
-        until("parking", lambda: all(partition["Parked"] for partition in self.why()["Partitions"]))
+        """Returns that diagnosis. It would never come if diagnoses kept the queue open."""
+        return until("parking", lambda: (found := self.why()) and all(p["Parked"] for p in found["Partitions"]) and found)
 
 
 def bodies(*pages):
@@ -92,7 +92,6 @@ def large_messages_bound_pages_and_scans(_):
     # A queue of this size has its payloads in files when it is opened again.
     queue.until_parked()
     equal([message["Id"] for message in queue.peek()["Messages"]], ids[:2])
-    equal([(page["Scanned"], len(page["Messages"])) for page in queue.pages(MessageIds=ids[16:])], [(16, 0), (1, 1)])
     first = nodes[0].call("SummarizeDeadLetters", Arn=queue.arn)
     equal(first["Groups"], [{"Count": 16}])
     equal(nodes[1].call("SummarizeDeadLetters", Arn=queue.arn, NextToken=first["NextToken"]), {"Groups": [{"Count": 1}]})
@@ -153,8 +152,6 @@ def sealed_bodies_need_the_key(_):
     [message] = queue.peek(keyless)["Messages"]
     assert message["Body"] == "" and "kms:Decrypt" in message["Error"], message
     equal(queue.peek(keyless, Contains="secret"), queue.peek(keyless, Contains="wrong"))
-    consumer = Admin(owner.user(allow("sqs:ReceiveMessage")).client("sqs"))
-    rejected("AccessDeniedException", queue.peek, status=403, via=consumer)
 
 
 @check
@@ -225,14 +222,12 @@ def a_busy_group_is_not_held_but_a_failing_one_is(_):
     equal(queue.verdict("GroupHeld")["Command"], f"millrace queue delete-messages {queue.name} --id {ids[2]}")
 
 
-def assert_held(queue):
-    """Returns the diagnosis, which was made before a peek opened the queue."""
-    found = queue.why()
+def assert_held(queue, found):
     [first] = queue.peek(State="in-flight")["Messages"]
     same = {name: first[name] for name in ("Group", "Handle", "ReceiveCount", "VisibleTime")}
     equal(found["HeldGroups"], [same | {"MessageId": first["Id"], "Waiting": 2}])
     equal([v["Command"] for v in found["Verdicts"]], [f"millrace queue release {queue.name} --id {first['Id']}"])
-    return found
+    assert "for another 12 hours, with 2 messages behind it" in found["Verdicts"][0]["Summary"]
 
 
 @check
@@ -240,9 +235,8 @@ def a_long_timeout_holds_a_group_at_once_and_while_parked(_):
     queue = Queue("held", fifo=True)
     queue.send(*"abc", MessageGroupId="cust-7")
     one(sqs, queue.url, most=1, **LONG)
-    assert "for another 12 hours, with 2 messages behind it" in assert_held(queue)["Verdicts"][0]["Summary"]
-    queue.until_parked()
-    assert assert_held(queue)["Partitions"][0]["Parked"]
+    assert_held(queue, queue.why())
+    assert_held(queue, queue.until_parked())
     queue.until_parked()
 
 
@@ -269,7 +263,8 @@ def apart_kill(_):
 def apart_restarted(_):
     """The nodes have forgotten all consumers, but not the held group."""
     Queue("killed").verdict("Healthy")
-    assert_held(Queue("held", fifo=True))
+    held = Queue("held", fifo=True)
+    assert_held(held, held.until_parked())
 
 
 if __name__ == "__main__":

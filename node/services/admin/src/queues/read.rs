@@ -1,12 +1,14 @@
 //! One bounded read of a partition, at its leader. Bodies stay sealed.
 
 use std::collections::VecDeque;
+use std::convert::Infallible;
 use std::time::Duration;
 
 use api_admin::State;
 use api_wire::error::{ApiError, service_unavailable};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use node_core::routing::catalog::Partition;
+use node_core::routing::router::ServiceCallError;
 use node_core::service::Backend;
 use prost::Message;
 use raft::command::queue::Delivered;
@@ -19,9 +21,9 @@ use crate::nodes::{self, Question};
 
 /// The most messages that a read examines while it holds the partition's lock.
 const EXAMINED_MAX: usize = 2_000;
-/// A read is repeated if the leader is lost, or if the group was parked just before it.
+/// A read is repeated if the leader is lost.
 const ATTEMPTS: usize = 3;
-const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(4);
+const WAKE_INTERVAL: Duration = Duration::from_millis(250);
 /// How long a node that opens a group waits for its election.
 const ELECTION_TIMEOUT: Duration = Duration::from_millis(800);
 
@@ -81,12 +83,13 @@ impl Read {
     /// Sends the read to the partition's leader.
     pub(super) async fn run(self, backend: &Backend, at: &Partition) -> Result<Batch, ApiError> {
         for _ in 0..ATTEMPTS {
-            let attempt = async {
-                wake(backend, at).await;
-                nodes::ask_leader(backend, at, &self).await
+            let answer = tokio::select! {
+                biased;
+                answer = nodes::ask_leader(backend, at, &self) => answer,
+                never = keep_waking(backend, at) => match never {},
             };
-            if let Ok(Ok(batch)) = tokio::time::timeout(ATTEMPT_TIMEOUT, attempt).await {
-                return Ok(batch);
+            if !matches!(answer, Err(ServiceCallError::Lost)) {
+                return answer.map_err(|_| service_unavailable());
             }
         }
         Err(service_unavailable())
@@ -181,16 +184,16 @@ impl Question for Wake {
     }
 }
 
-/// Opens a partition if it is parked.
-async fn wake(backend: &Backend, partition: &Partition) {
-    for node in partition.replicas.iter() {
-        let is_open = backend.groups.get(partition.group).is_some();
-        if is_open
-            || nodes::ask(backend, *node, &Wake(partition.group.0))
-                .await
-                .is_some()
-        {
-            return;
+/// Opens a parked partition. Once is not enough, because it may be just about to park.
+async fn keep_waking(backend: &Backend, partition: &Partition) -> Infallible {
+    let wake = Wake(partition.group.0);
+    loop {
+        for node in partition.replicas.iter() {
+            let is_open = backend.groups.get(partition.group).is_some();
+            if is_open || nodes::ask(backend, *node, &wake).await.is_some() {
+                break;
+            }
         }
+        tokio::time::sleep(WAKE_INTERVAL).await;
     }
 }
