@@ -139,17 +139,28 @@ impl Change {
         if let Output::Json = shared.output {
             print::json(&serde_json::to_string_pretty(&entries)?);
         }
+        self.conclude(&entries, selected, wanted, sent.map(|()| gap))
+    }
+
+    /// Prints the sum of the receipts. `ended` is an error, or what the selection lacks.
+    fn conclude(
+        &self,
+        entries: &[Entry],
+        selected: usize,
+        wanted: Outcome,
+        ended: anyhow::Result<Option<String>>,
+    ) -> anyhow::Result<()> {
         let done = entries.iter().filter(|it| it.receipt.outcome == wanted).count();
         let summary = format!("{done} of {selected} messages {}", outcome(wanted, self.dry_run));
         let exit = if done > 0 { Exit::Partial } else { Exit::Other };
-        let gap = gap.or((done < selected).then(|| "see the receipts of the others".to_owned()));
-        match (sent, gap) {
-            (Err(error), _) if done == 0 => Err(error),
-            (Err(error), _) => Err(error.context(
+        let others = (done < selected).then(|| "see the receipts of the others".to_owned());
+        match ended.map(|gap| gap.or(others)) {
+            Err(error) if done == 0 => Err(error),
+            Err(error) => Err(error.context(
                 exit.because(format!("at least {summary}; repeat the command for the rest")),
             )),
-            (Ok(()), Some(gap)) => Err(exit.because(format!("{summary}; {gap}")).into()),
-            (Ok(()), None) => {
+            Ok(Some(gap)) => Err(exit.because(format!("{summary}; {gap}")).into()),
+            Ok(None) => {
                 eprintln!("{summary}");
                 Ok(())
             }
