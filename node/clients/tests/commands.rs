@@ -33,10 +33,10 @@ fn drills_and_every_command() {
 
 #[test]
 fn every_help_has_examples_that_parse() {
-    check_examples(&node_cli::help::with_examples(Cli::command()));
+    check_examples(&node_cli::help::with_examples(Cli::command()), &mut Cli::command());
 }
 
-fn check_examples(command: &Command) {
+fn check_examples(command: &Command, parser: &mut Command) {
     let help = command.get_after_help().unwrap().to_string().replace("\\\n", "");
     let section = help.split("\n\n").next().unwrap();
     let examples = Vec::from_iter(section.split("\n  millrace ").skip(1));
@@ -53,9 +53,9 @@ fn check_examples(command: &Command) {
         let words = ["millrace"]
             .into_iter()
             .chain(words.take_while(|word| *word != ">"));
-        if let Err(error) = Cli::command().try_get_matches_from(words) {
+        if let Err(error) = parser.try_get_matches_from_mut(words) {
             panic!("{example}: {error}");
         }
     }
-    command.get_subcommands().for_each(check_examples);
+    command.get_subcommands().for_each(|it| check_examples(it, parser));
 }

@@ -72,7 +72,7 @@ async fn commands_follow_the_settings_of_aws_and_show_a_whole_topic() {
     assert!(shown.contains("SubscriptionsConfirmed: 2"), "{shown}");
     let missing = shown
         .lines()
-        .filter(|line| line.contains("the queue does not exist"));
+        .filter(|line| line.contains("The queue does not exist"));
     let missing: Vec<&str> = missing.collect();
     assert!(
         matches!(missing[..], [line] if line.contains(":odrers ")),

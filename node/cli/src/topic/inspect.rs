@@ -3,8 +3,9 @@
 use api_admin::{FilterResults, Topic};
 use serde_json::json;
 
-use crate::access::Shared;
-use crate::client::Connection;
+use crate::access::{Shared, items};
+use crate::client::{Connection, text};
+use crate::manage::TOPIC;
 use crate::parse::Content;
 use crate::print::{cell, fields, section, table};
 
@@ -14,7 +15,11 @@ pub(super) async fn show(
     topic: &str,
 ) -> anyhow::Result<()> {
     let mut input = json!({ "Arn": client.resolve("sns", topic).await? });
-    let mut topic: Topic = client.admin("InspectTopic", &input).await?;
+let attributes = TOPIC.describe(client, text(&input["Arn"])).await?;
+let mut topic: Topic = client.admin("InspectTopic", &input).await?;
+// InspectTopic leaves out defaults and counts. The query protocol writes a map as pairs.
+let pairs = items(&attributes).map(|it| (text(&it["key"]).into(), text(&it["value"]).into()));
+topic.attributes = pairs.collect();
     while let Some(token) = topic.next_token {
         input["NextToken"] = token.into();
         let page: Topic = client.admin("InspectTopic", &input).await?;
