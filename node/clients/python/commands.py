@@ -271,7 +271,7 @@ def a_later_tail_removes_what_a_killed_one_left(run):
     run.sqs.tag_queue(QueueUrl=expired, Tags={"millrace:tail-expiry": "1"})
     with run.start("topic tail news --count 1") as tail:
         until("a message", lambda: run("topic publish news hello") and tail.poll() is not None)
-        equal(tail.communicate(), ("hello\n", ""))
+        equal((tail.stdout.read(), tail.returncode), ("hello\n", 0))
     equal(queues(), [fresh])
     equal(len(run.caller.client("sns").list_subscriptions()["Subscriptions"]), 1)
 

@@ -33,7 +33,10 @@ fn drills_and_every_command() {
 
 #[test]
 fn every_help_has_examples_that_parse() {
-    check_examples(&node_cli::help::with_examples(Cli::command()), &mut Cli::command());
+    check_examples(
+        &node_cli::help::with_examples(Cli::command()),
+        &mut Cli::command(),
+    );
 }
 
 fn check_examples(command: &Command, parser: &mut Command) {
@@ -57,5 +60,7 @@ fn check_examples(command: &Command, parser: &mut Command) {
             panic!("{example}: {error}");
         }
     }
-    command.get_subcommands().for_each(|it| check_examples(it, parser));
+    command
+        .get_subcommands()
+        .for_each(|it| check_examples(it, parser));
 }

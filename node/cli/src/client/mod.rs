@@ -17,6 +17,7 @@ use tokio::time::Instant;
 use self::signer::Signer;
 use crate::exit::Exit;
 use crate::print::flatten;
+use crate::progress::Progress;
 
 mod admin;
 mod api;
@@ -222,6 +223,7 @@ impl Connection {
         let id = format!("{:016x}{:016x}", env.random.next_u64(), env.random.next_u64());
         let mut request = request.header("amz-sdk-invocation-id", id).body(body)?;
         let (begun, mut attempt) = (Instant::now(), 1);
+        let mut progress = Progress::delayed();
         loop {
             let count = format!("attempt={attempt}; max={ATTEMPTS_MAX}");
             request.headers_mut().insert("amz-sdk-request", count.try_into()?);
@@ -244,6 +246,7 @@ impl Connection {
                     error.context(Exit::Unreachable.because(format!("{attempt} attempts failed")))
                 );
             }
+            progress.say(format!("retrying: {error:#}"));
             tokio::time::sleep(RETRIES.pause(attempt - 1)).await;
             attempt += 1;
         }

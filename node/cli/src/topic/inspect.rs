@@ -15,11 +15,11 @@ pub(super) async fn show(
     topic: &str,
 ) -> anyhow::Result<()> {
     let mut input = json!({ "Arn": client.resolve("sns", topic).await? });
-let attributes = TOPIC.describe(client, text(&input["Arn"])).await?;
-let mut topic: Topic = client.admin("InspectTopic", &input).await?;
-// InspectTopic leaves out defaults and counts. The query protocol writes a map as pairs.
-let pairs = items(&attributes).map(|it| (text(&it["key"]).into(), text(&it["value"]).into()));
-topic.attributes = pairs.collect();
+    let attributes = TOPIC.describe(client, text(&input["Arn"])).await?;
+    let mut topic: Topic = client.admin("InspectTopic", &input).await?;
+    // InspectTopic leaves out defaults and counts. The query protocol writes a map as pairs.
+    let pairs = items(&attributes).map(|it| (text(&it["key"]).into(), text(&it["value"]).into()));
+    topic.attributes = pairs.collect();
     while let Some(token) = topic.next_token {
         input["NextToken"] = token.into();
         let page: Topic = client.admin("InspectTopic", &input).await?;
