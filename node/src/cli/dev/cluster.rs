@@ -48,7 +48,7 @@ impl<'a> Cluster<'a> {
     pub(super) async fn start(&mut self) -> anyhow::Result<()> {
         self.services = Arc::new(self.setup.services()?);
         (0..NODES).for_each(|index| self.start_node(index));
-        until(|| (0..NODES).all(|index| self.is_ready(index))).await;
+        until(|| (0..NODES).all(|index| self.routes.ready(index).is_some())).await;
         if self.setup.runs_functions() {
             self.start_runner()?;
         }
@@ -115,7 +115,10 @@ impl<'a> Cluster<'a> {
             Change::Start(index) => {
                 data.released(index, env).await?;
                 self.start_node(index);
-                let ready = tokio::time::timeout(START_TIMEOUT, until(|| self.is_ready(index)));
+                let ready = tokio::time::timeout(
+                    START_TIMEOUT,
+                    until(|| self.routes.ready(index).is_some()),
+                );
                 ready.await.context("a restarted node did not become ready")
             }
             Change::Reset => {
@@ -153,18 +156,6 @@ impl<'a> Cluster<'a> {
         let ended = thread.await;
         *slot = None;
         ended.context("a node panicked")?
-    }
-
-    /// Whether a node serves, and has the feature level that the cluster will keep.
-    fn is_ready(&self, index: u16) -> bool {
-        let frontend = self.routes.node(index).and_then(|node| node.frontend());
-        let backend = frontend.as_ref().and_then(|(frontend, _)| frontend.serving());
-        backend.is_some_and(|backend| {
-            backend.catalog.read(|catalog| {
-                let (known, held) = catalog.level_of_nodes();
-                catalog.level() >= known || !held.is_empty()
-            })
-        })
     }
 
     /// The runner waits for the first function.

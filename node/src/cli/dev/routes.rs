@@ -106,11 +106,21 @@ impl Routes {
         self.state.lock().nodes.get(&index).cloned()
     }
 
+    /// The frontend of a node that serves, and has the feature level that the cluster will keep.
+    pub(super) fn ready(&self, index: u16) -> Option<(Arc<Frontend>, CancellationToken)> {
+        let (frontend, end) = self.node(index)?.frontend()?;
+        let has_level = frontend.serving()?.catalog.read(|catalog| {
+            let (known, held) = catalog.level_of_nodes();
+            catalog.level() >= known || !held.is_empty()
+        });
+        has_level.then_some((frontend, end))
+    }
+
     /// The frontend of this node if it serves, or else of another.
     async fn frontend(&self, index: u16) -> Option<(Arc<Frontend>, CancellationToken)> {
         let mut found = None;
         let search = until(|| {
-            found = (index..index + NODES).find_map(|next| self.node(next % NODES)?.frontend());
+            found = (index..index + NODES).find_map(|next| self.ready(next % NODES));
             found.is_some()
         });
         timeout(TIMEOUT, search).await.ok()?;
