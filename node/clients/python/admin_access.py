@@ -177,11 +177,12 @@ def events_come_from_all_nodes(_):
     equal(len(reply(admin, "ListEvents", queue | {"Limit": 2})["Events"]), 2)
 
 
-def stop(node):
+def stop(node, caller=operator, status=200):
     request = AWSRequest("POST", f"{operator.endpoints[0]}/_millrace/dev/nodes/{node}/stop")
-    SigV4Auth(Credentials(operator.key, operator.secret), "millrace", REGION).add_auth(request)
+    credentials = Credentials(caller.key, caller.secret, caller.token)
+    SigV4Auth(credentials, "millrace", REGION).add_auth(request)
     answer = urllib3.request("POST", request.url, headers=dict(request.headers), timeout=120)
-    equal(answer.status, 200, answer.data)
+    equal(answer.status, status, answer.data)
 
 
 def the_cluster_names_its_problems(_):
@@ -194,7 +195,8 @@ def the_cluster_names_its_problems(_):
     until(lambda: not problems(), "a healthy cluster")
     for node in cluster["Nodes"]:
         assert node["Replicas"] and 0 < node["DiskUsedBytes"] < node["DiskTotalBytes"], node
-    stop(3)
+    for caller, status in (operator.account(), 403), (operator, 200):
+        stop(3, caller.session(caller.client("sts").get_session_token()), status)
     until(lambda: problems() == ["NodeUnreachable", "AtRisk"], "groups at risk")
     equal([node["State"] for node in cluster["Nodes"]], ["ready", "ready", "unreachable"])
     equal(cluster["Nodes"][2].keys(), {"Id", "Address", "State", "Version", "Certificates"})

@@ -6,18 +6,20 @@ use std::time::Duration;
 
 use api_wire::error::ApiError;
 use api_wire::protocol::{Body, Service};
-use api_wire::signature::{AuthError, SignedRequest, SigningKey, payload_hash};
+use api_wire::signature::{AuthError, Head, SignedRequest, SigningKey, payload_hash};
 use api_wire::sigv4::{Caller, Signature};
+use api_wire::types::AccountId;
 use http::header::{ACCEPT, AUTHORIZATION, CACHE_CONTROL, CONTENT_TYPE};
 use http::request::Parts;
 use http::{HeaderValue, Method, Response, StatusCode};
 use http_body_util::{BodyExt, Limited};
 use node_cluster::Handle;
-use node_core::access::{AccessConfig, Mode};
+use node_core::access::{AccessConfig, Credentials, Mode, Principal};
 use node_core::config::Origins;
 use node_core::edge::http::Frontend;
 use node_core::edge::http::relay::{FailedOperation, Request};
 use node_core::edge::not_ready;
+use node_core::service::{Backend, Service as _};
 use parking_lot::Mutex;
 use raft::env::Env;
 use serde_json::{Map, Value, json};
@@ -211,25 +213,28 @@ impl Routes {
         let frontend = self.frontend(0).await;
         let backend = frontend.as_ref().and_then(|(frontend, _)| frontend.serving());
         let starting = || failure(StatusCode::SERVICE_UNAVAILABLE, "Millrace is starting.");
-        node_admin::check_origin(backend.ok_or_else(starting)?, head)
+        let backend = backend.ok_or_else(starting)?;
+        node_admin::check_origin(backend, head)
             .map_err(|error| failure(StatusCode::FORBIDDEN, error.message()))?;
-        if self.access.mode == Mode::Enforce && self.verify_root(head, body).is_err() {
+        if self.access.mode == Mode::Enforce && self.verify_root(backend, head, body).is_err() {
             let message = "Sign this call with the root's key, for the service millrace.";
             return Err(failure(StatusCode::FORBIDDEN, message));
         }
         Ok(())
     }
 
-    fn verify_root(&self, head: &Parts, body: &[u8]) -> Result<(), AuthError> {
+    fn verify_root(&self, backend: &Backend, head: &Parts, body: &[u8]) -> Result<(), AuthError> {
         let signed = SignedRequest::parse(head.into())?;
         let header = head
             .headers
             .get(AUTHORIZATION)
             .and_then(|value| value.to_str().ok());
         let root = Caller::of(&Signature::of(header, None)).ok().and_then(|caller| {
-            self.access
-                .root
-                .credentials(&caller.access_key?, caller.region.as_str())
+            let id = caller.access_key?;
+            match Head::from(head).session_token() {
+                Some(token) => root_session(backend, &id, &token),
+                None => self.access.root.credentials(&id, caller.region.as_str()),
+            }
         });
         let key = SigningKey::derive(&root.ok_or(AuthError::UnknownKey)?.secret, signed.scope());
         signed.verify(
@@ -239,6 +244,15 @@ impl Routes {
             self.env.clock.now().0,
         )
     }
+}
+
+/// Temporary credentials of the cluster's root that have not expired. The console signs with those.
+fn root_session(backend: &Backend, access_key_id: &str, token: &str) -> Option<Credentials> {
+    let session = node_iam::Iam.credentials(backend, access_key_id, Some(token))?;
+    let principal = &session.identity.principal;
+    let is_root = matches!(principal, Principal::Root { .. })
+        && principal.account() == Some(AccountId::default_account().as_str());
+    (is_root && backend.env.clock.now() < session.expires?).then_some(session)
 }
 
 fn change_of(head: &Parts) -> Result<Option<Change>, Failure> {
