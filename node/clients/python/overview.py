@@ -200,7 +200,7 @@ def callers_see_only_what_they_may_list():
     def user(*actions):
         return owner.user(allow(list(actions))).client("sqs")
 
-    rejected("AccessDeniedException", overview, status=403, client=user("sqs:*"))
+    rejected("AccessDeniedException", overview, client=user("sqs:*"))
     for blind in [user("millrace:GetOverview"), owner.account().client("sqs")]:
         found = overview(blind)
         equal([found[name] for name in ["Resources", "Links", "Regions"]], [[], [], []])

@@ -18,6 +18,7 @@ mod overview;
 mod parked;
 mod peek;
 mod permissions;
+mod questions;
 mod queues;
 mod resources;
 mod scans;
@@ -105,7 +106,7 @@ impl Service for Admin {
         _: GroupId,
         asked: ServiceMessage,
     ) -> BoxFuture<'_, Option<ServiceMessage>> {
-        Box::pin(nodes::answer(self, asked))
+        Box::pin(questions::answer(self, asked))
     }
 
     fn route<'a>(&'a self, backend: &'a Backend, head: &'a Parts) -> Option<Responding<'a>> {

@@ -70,34 +70,6 @@ pub(crate) async fn ask_leader<Q: Question>(
     serde_json::from_slice(&answer.payload).map_err(|_| ServiceCallError::Lost)
 }
 
-/// Answers a node's question.
-pub(crate) async fn answer(admin: &Admin, asked: ServiceMessage) -> Option<ServiceMessage> {
-    // Until its first yield, an answer holds up the other calls on its link.
-    tokio::task::yield_now().await;
-    macro_rules! questions {
-        ($($type:ty,)*) => {
-            $(if asked.head == <$type>::NAME {
-                let question: $type = serde_json::from_slice(&asked.payload).ok()?;
-                return message("", &question.answer(admin).await?);
-            })*
-        };
-    }
-    questions! {
-        crate::overview::ReportQueues,
-        crate::overview::SurveyScope,
-        crate::queues::AskReport,
-        crate::queues::Read,
-        crate::queues::Wake,
-        crate::events::ReadJournal,
-        crate::streams::MeasureLag,
-        crate::streams::SurveyStream,
-        crate::topics::CountDeliveries,
-        crate::topics::ListSubscriptions,
-        crate::topics::ReadArchive,
-    }
-    None
-}
-
 fn call<Q: Question>(question: &Q) -> ServiceCall {
     ServiceCall {
         service: api_admin::SERVICE.signing_name.to_owned(),
@@ -105,7 +77,7 @@ fn call<Q: Question>(question: &Q) -> ServiceCall {
     }
 }
 
-fn message(name: &'static str, value: &impl Serialize) -> Option<ServiceMessage> {
+pub(crate) fn message(name: &'static str, value: &impl Serialize) -> Option<ServiceMessage> {
     Some(ServiceMessage {
         head: Bytes::from_static(name.as_bytes()),
         payload: serde_json::to_vec(value).ok()?.into(),
