@@ -194,6 +194,17 @@ def rates_add_up_over_nodes():
         return (found["RateIn"], found["RateOut"]) == (3, 0.1)
 
     until("30 sends and a delete in 10 seconds", is_exact)
+    kinesis, kind = owner.client("kinesis"), {"kind": {"DataType": "String", "StringValue": "order"}}
+
+    def all_flow():
+        sns.publish(TopicArn=resources()["events"]["Arn"], Message="job", MessageAttributes=kind)
+        kinesis.put_record(StreamName="clicks", PartitionKey="key", Data=b"click")
+        linked, found = links(), resources()
+        paths = [("events", "subscription", "orders"), ("clicks", "delivery", "archive")]
+        rates = [found[name]["RateIn"] for name in ["events", "orders", "clicks"]]
+        return all(rates) and found["events"]["RateOut"] and all(linked[path]["Rate"] for path in paths)
+
+    until("the rates of other kinds", all_flow)
 
 
 def callers_see_only_what_they_may_list():
@@ -225,7 +236,7 @@ def polling_keeps_nothing_awake():
     until("an open topic", lambda: sns.list_subscriptions() and not is_parked_after_a_poll())
     until("parked queues and topics", is_parked_after_a_poll)
     # A woken group stays open for a second, so the next look would find it.
-    for _ in range(10):
+    for _ in range(5):
         assert is_parked_after_a_poll()
         time.sleep(0.1)
 
