@@ -11,7 +11,7 @@ use crate::{EventsInput, FilterTest, OverviewInput, Peek, Selection, invalid};
 pub const LIMIT_DEFAULT: u64 = 50;
 const LIMIT_MAX: u64 = 1_000;
 /// The most messages in a [`Selection`].
-pub const SELECTION_MAX: usize = 100;
+const SELECTION_MAX: usize = 100;
 const ARN_BYTES_MAX: usize = 384;
 
 structures! {
