@@ -14,6 +14,7 @@ mod commands;
 mod console;
 mod custom_metrics;
 mod dev;
+mod documents;
 mod events;
 mod firehose_buffers;
 mod firehose_control;

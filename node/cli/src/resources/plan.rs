@@ -89,7 +89,11 @@ impl Plan<'_> {
                 "CreateQueue",
                 json!({"QueueName": name, "Attributes": attributes(&input)}),
             ),
-            Kind::Topic => Invoke(SNS, "CreateTopic", with_entries(json!({"Name": name}), &input)),
+            Kind::Topic => Invoke(
+                SNS,
+                "CreateTopic",
+                json!({"Name": name, "Attributes": attributes(&input)}),
+            ),
             Kind::Stream => Invoke(KINESIS, "CreateStream", named("StreamName")),
             Kind::Table => Invoke(DYNAMODB, "CreateTable", named("TableName")),
             Kind::Function => Lambda("POST", FUNCTIONS.to_owned(), named("FunctionName")),
@@ -111,9 +115,7 @@ impl Plan<'_> {
     }
 
     fn update(&self, mut changed: Value) -> anyhow::Result<Vec<Call>> {
-        let Plan {
-            name, arn, current, ..
-        } = *self;
+        let (name, arn, current) = (self.name, self.arn, self.current);
         let mut calls = Vec::new();
         // Settings that depend on each other go into one call.
         let mut together = json!({});
@@ -226,7 +228,8 @@ impl Plan<'_> {
         let detail = format!("subscription of {}", host.map_or(endpoint, |parts| parts.1));
         let Some(current) = current else {
             input["TopicArn"] = json!(self.arn);
-            let call = Invoke(SNS, "Subscribe", with_entries(input, &wanted));
+            input["Attributes"] = attributes(&wanted);
+            let call = Invoke(SNS, "Subscribe", input);
             return self.push(true, "create", detail, vec![call]);
         };
         if is_pending(current) {
@@ -347,14 +350,6 @@ fn attribute(value: &Value) -> String {
 
 fn attributes(all: &Value) -> Value {
     members(all).map(|(key, value)| (key, attribute(value))).collect()
-}
-
-fn with_entries(mut input: Value, all: &Value) -> Value {
-    for (number, (key, value)) in (1..).zip(members(all)) {
-        input[format!("Attributes.entry.{number}.key")] = json!(key);
-        input[format!("Attributes.entry.{number}.value")] = json!(attribute(value));
-    }
-    input
 }
 
 fn set(call: &'static str, member: &str, arn: &str, key: &str, value: &Value) -> Call {

@@ -1,0 +1,35 @@
+//! The commands and samples of `deploy/docs`, and the declarative file.
+
+use harness::{Dev, Load, Ports, millrace_command};
+
+use crate::tools::venv;
+
+fn pass(script: &str, argument: &str) {
+    let mut script = venv::script(script);
+    let out = script
+        .arg(millrace_command().get_program())
+        .arg(argument)
+        .output()
+        .unwrap();
+    println!("{}", String::from_utf8_lossy(&out.stdout));
+    assert!(out.status.success(), "{}", String::from_utf8_lossy(&out.stderr));
+}
+
+#[test]
+fn the_pages_and_the_declarative_file_work_on_dev() {
+    Load::Busy.reserve();
+    let ports = Ports::reserve().unwrap();
+    let directory = tempfile::tempdir().unwrap();
+    let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), &["--ephemeral"]);
+    let endpoint = format!("http://{}", ports.address(0));
+    pass("documents.py", &endpoint);
+    pass("resources.py", &endpoint);
+    dev.stop();
+}
+
+#[test]
+fn the_samples_make_a_cluster_that_a_cold_backup_restores() {
+    Load::Busy.reserve();
+    let ports = Ports::reserve().unwrap();
+    pass("installation.py", &ports.address(0).port().to_string());
+}
