@@ -20,11 +20,12 @@ export const count = known(whole.format);
 export const compact = known(short.format);
 export const rate = known((value) => `${compact(value >= 10 ? Math.round(value) : value)}/s`);
 export const time = known(clock.format);
-export const age = known((since) => duration(now() - since));
+export const age = known((since) => duration(Math.round((now() - since) / 1_000) * 1_000));
 
 export const duration = known((ms) => {
   const seconds = Math.max(0, ms / 1_000);
-  if (seconds < 120) return `${Math.round(seconds)} s`;
+  if (ms >= 1 && ms < 1_000) return `${Math.round(ms)} ms`;
+  if (seconds < 100) return `${Math.round(seconds)} s`;
   if (seconds < 7_200) return `${Math.round(seconds / 60)} min`;
   if (seconds < 172_800) return `${Math.round(seconds / 3_600)} h`;
   return `${count(Math.round(seconds / 86_400))} d`;
@@ -44,7 +45,9 @@ export const nameOf = (arn: string) =>
 
 /** Turns `VisibilityTimeout` into "Visibility timeout". */
 export const words = (name: string) =>
-  name.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+  name
+    .replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
+    .replace(/\b(arn|fifo|kms|sqs|sse)\b/gi, (word) => word.toUpperCase());
 
 /** Quotes a word for a POSIX shell. Control characters could end a paste early, so they go. */
 export function quote(word: string) {

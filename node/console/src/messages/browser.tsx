@@ -101,6 +101,7 @@ function Results({ input, onChange, ...place }: Place & { input: Peek; onChange(
             · {count(scan.scanned)} scanned · {scan.error ? "stopped" : progress}
           </span>
         </span>
+        <button onClick={onChange}>Refresh</button>
         <button aria-pressed={!!follow} onClick={() => setParams({ follow: follow ? "" : "1" })}>
           Follow
         </button>

@@ -203,7 +203,9 @@ function Receipts({ run, ...work }: Work & { run: Run }) {
               title: "Details",
               class: "wrap",
               cell: (row) =>
-                row.Reason ?? (row.DestinationArn && `to ${nameOf(row.DestinationArn)}`),
+                [row.DestinationArn && `to ${nameOf(row.DestinationArn)}`, row.Reason]
+                  .filter(Boolean)
+                  .join(" · "),
             },
           ]}
         />

@@ -22,6 +22,9 @@ const FLAGS = [
   "dead-until",
 ];
 
+/** Without it, fields would hide the form's own members `contains` and `id`. */
+const PREFIX = "by-";
+
 const millis = (time?: string) => (time ? Date.parse(time) : undefined);
 const utc = (local?: string) => local && new Date(local).toISOString();
 
@@ -62,7 +65,12 @@ export function Filters({ kind, onRepeat }: { kind: Source; onRepeat(): void }) 
   const field = (name: string, label: string, placeholder?: string) => (
     <label class="grow">
       {label}
-      <input key={params[name]} name={name} defaultValue={params[name]} placeholder={placeholder} />
+      <input
+        key={params[name]}
+        name={PREFIX + name}
+        defaultValue={params[name]}
+        placeholder={placeholder}
+      />
     </label>
   );
   const moment = (name: string, label: string) => (
@@ -71,12 +79,15 @@ export function Filters({ kind, onRepeat }: { kind: Source; onRepeat(): void }) 
       <input
         key={params[name]}
         type="datetime-local"
-        name={name}
+        name={PREFIX + name}
         defaultValue={local(params[name])}
       />
     </label>
   );
-  const submit = submitted((fields) => {
+  const submit = submitted((prefixed) => {
+    const fields = Object.fromEntries(
+      Object.entries(prefixed).map(([name, value]) => [name.slice(PREFIX.length), value]),
+    );
     const changes = { ...fields, since: utc(fields.since), until: utc(fields.until) };
     if (hrefWith(changes) === hrefWith({})) onRepeat();
     else location.hash = hrefWith(changes);
@@ -92,7 +103,7 @@ export function Filters({ kind, onRepeat }: { kind: Source; onRepeat(): void }) 
           <label>
             State
             <select
-              name="state"
+              name={`${PREFIX}state`}
               value={params.state ?? ""}
               onChange={(event) => event.currentTarget.form!.requestSubmit()}
             >

@@ -101,7 +101,14 @@ const Subscriptions = ({ rows }: { rows: Subscription[] }) => (
         title: "Filter",
         class: "wrap",
         cell: (row) =>
-          row.Filter ? <code>{row.Filter}</code> : <span class="muted">all messages</span>,
+          row.Filter ? (
+            <>
+              <Badge>{row.FilterScope === "MessageBody" ? "body" : "attributes"}</Badge>{" "}
+              <code>{row.Filter}</code>
+            </>
+          ) : (
+            <span class="muted">all messages</span>
+          ),
       },
       numeric<Subscription>("Delivered", (row) => row.Delivered),
       numeric<Subscription>("Filtered", (row) => row.Filtered),

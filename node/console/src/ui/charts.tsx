@@ -127,7 +127,7 @@ function options({ metrics, format = compact }: Graph, width: number): uPlot.Opt
     stroke: COLOURS[index],
     fill: `${COLOURS[index]}18`,
     width: 2,
-    points: { show: true, size: 3 },
+    points: { show: true, size: 2 },
     value: (plot, value, series, point) =>
       format(point === null ? plot.data[series]?.at(-1) : value),
   }));

@@ -2,7 +2,7 @@
 
 import { isDenied } from "../api/client";
 import type { Resource } from "../api/types";
-import { nameOf, time, words } from "../format";
+import { bytes, duration, indent, nameOf, time, words } from "../format";
 import { href } from "../route";
 import { useApp, usePoll } from "../state";
 import { Icon } from "./icon";
@@ -45,29 +45,34 @@ export function ArnLink({ arn }: { arn: string }) {
   return resource ? <ResourceLink resource={resource} /> : <span title={arn}>{nameOf(arn)}</span>;
 }
 
+function setting(name: string, value: string) {
+  if (name.endsWith("Timestamp")) return time(Number(value) * 1_000);
+  if (/(Seconds|Timeout|Period)$/.test(name))
+    return <span title={`${value} seconds`}>{duration(Number(value) * 1_000)}</span>;
+  if (name.endsWith("Size")) return bytes(Number(value));
+  if (!value.startsWith("{")) return value;
+  return (
+    <details>
+      <summary>JSON</summary>
+      <pre>{indent(value)}</pre>
+    </details>
+  );
+}
+
 export function Settings({ attributes }: { attributes: Record<string, string> }) {
   const settings = Object.entries(attributes).filter(
     ([name, value]) => value && !name.startsWith("Approximate"),
   );
   const shown = settings.map(([name, value]) => [
-    words(name),
-    name.endsWith("Timestamp") ? (
-      time(Number(value) * 1_000)
-    ) : value.length > 120 ? (
-      <details>
-        <summary>Show</summary>
-        <code>{value}</code>
-      </details>
-    ) : (
-      value
-    ),
+    words(name.replace(/(Timestamp|Seconds)$/, "")),
+    setting(name, value),
   ]);
   return <Facts of={Object.fromEntries(shown)} />;
 }
 
 /** The journal's events. Users who may not read them get no card. */
 export function Events({ arn }: { arn?: string }) {
-  const { client } = useApp();
+  const { client, session } = useApp();
   const events = usePoll(() => client.admin("ListEvents", { Arn: arn, Limit: 100 }), 10_000);
   if (isDenied(events.error)) return null;
   return (
@@ -82,7 +87,17 @@ export function Events({ arn }: { arn?: string }) {
               { title: "Time", cell: (event) => time(event.Time) },
               { title: "Node", cell: (event) => event.Node },
               { title: "Kind", cell: (event) => <Badge>{event.Kind}</Badge> },
-              { title: "Event", class: "wrap", cell: (event) => event.Text },
+              {
+                title: "Event",
+                class: "wrap",
+                cell: (event) => (
+                  <span title={event.Text}>
+                    {event.Text.replace(/arn:\S+/g, (arn) =>
+                      arn.includes(`:${session.Account}:`) ? nameOf(arn) : arn,
+                    )}
+                  </span>
+                ),
+              },
             ]}
           />
         )}
