@@ -154,7 +154,18 @@ impl Change {
         let summary = format!("{done} of {selected} messages {}", outcome(wanted, self.dry_run));
         let exit = if done > 0 { Exit::Partial } else { Exit::Other };
         let others = (done < selected).then(|| "see the receipts of the others".to_owned());
-        match ended.map(|gap| gap.or(others)) {
+        // A script may purge the queue after a success, which would delete these messages.
+        let is_in_transit =
+            |it: &&Entry| it.receipt.outcome == Outcome::Moved && it.receipt.reason.is_some();
+        let late = entries.iter().filter(is_in_transit).count();
+        let late = (late > 0).then(|| format!("{late} still in transit, so do not purge yet"));
+        let gaps = |gap: Option<String>| {
+            gap.or(others)
+                .into_iter()
+                .chain(late)
+                .reduce(|a, b| format!("{a}; {b}"))
+        };
+        match ended.map(gaps) {
             Err(error) if done == 0 => Err(error),
             Err(error) => Err(error.context(
                 exit.because(format!("at least {summary}; repeat the command for the rest")),

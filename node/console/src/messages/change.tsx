@@ -169,7 +169,8 @@ function Receipts({ run, ...work }: Work & { run: Run }) {
       ...receipt,
       id: work.messages[index]!.Id,
       diedAgain,
-      isGood: receipt.Outcome === outcome && !diedAgain,
+      // A moved message has a reason while it is still in transit.
+      isGood: receipt.Outcome === outcome && !diedAgain && !receipt.Reason,
     };
   });
   const done = `${count(rows.filter((row) => row.Outcome === outcome).length)} of ${count(work.messages.length)}`;

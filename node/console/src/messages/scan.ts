@@ -31,6 +31,9 @@ export function useScan(input: Peek, isFollowing: boolean) {
   useEffect(() => {
     let isCancelled = false;
     async function run() {
+      // JSON turns NaN into null, which would select the messages of all times.
+      if (Object.values(input).some(Number.isNaN))
+        throw new Error("A time in the search is not valid. Write it as 2026-01-31T12:00:00Z.");
       for (let calls = 0; !isCancelled; calls++) {
         const missing = isFollowing ? FOLLOWED_MAX : wanted.messages - scan.messages.length;
         if (!isFollowing && (missing <= 0 || scan.atEnd || calls === CALLS_MAX || isFull()))
