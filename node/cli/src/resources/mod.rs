@@ -3,7 +3,7 @@
 //! `apply` checks the file, reads what exists, plans all calls, and only then sends them. It uses
 //! the public API, keeps no state and deletes nothing. `deploy/docs/resources.md` has the rules.
 
-use std::io::Write;
+use std::io::{IsTerminal, Write};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail, ensure};
@@ -19,6 +19,7 @@ use self::plan::{Plan, Step, is_same_link, take};
 use self::schema::{LINKS, SCHEMA, items, members};
 use crate::Output;
 use crate::client::{Connection, Target, text};
+use crate::print::{escape, escape_json};
 
 mod call;
 mod export;
@@ -64,7 +65,7 @@ pub(crate) async fn apply(env: &Env, mut flags: Apply) -> anyhow::Result<()> {
             writeln!(
                 std::io::stdout(),
                 "{}",
-                format!("{action} {resource} {detail}").trim_end()
+                escape(format!("{action} {resource} {detail}").trim_end())
             )?;
         }
         report.push(json!({"Action": action, "Resource": resource, "Detail": detail}));
@@ -76,13 +77,17 @@ pub(crate) async fn apply(env: &Env, mut flags: Apply) -> anyhow::Result<()> {
         Output::Table if flags.dry_run => "Dry run: nothing was changed.".to_owned(),
         Output::Table => format!("Changes made: {count}."),
     };
-    Ok(writeln!(std::io::stdout(), "{summary}")?)
+    Ok(writeln!(std::io::stdout(), "{}", escape_json(&summary))?)
 }
 
 pub(crate) async fn export(env: &Env, target: &Target) -> anyhow::Result<()> {
     let mut client = target.client(env).await?;
     let scope = scope(&mut client).await?;
-    let file = export::export(&mut client, &scope).await?;
+    let mut file = export::export(&mut client, &scope).await?;
+    // TOML leaves some control characters as they are, and its literal strings have no escapes.
+    if std::io::stdout().is_terminal() {
+        file = escape_json(&file);
+    }
     Ok(std::io::stdout().write_all(file.as_bytes())?)
 }
 
