@@ -208,6 +208,16 @@ def selections_and_edits(run):
 
 
 @check
+def a_newcomers_mistakes(run):
+    url = run("queue create work --dead-letter-queue work-dlq").strip()
+    says(run(f"queue why {url}"), "millrace queue peek work-dlq")
+    run("queue create work --dead-letter-queue other", 1)
+    run("queue show other", NOT_FOUND)
+    run("queue redrive work --all")
+    says(run.errors, "millrace queue list")
+
+
+@check
 def errors_pipes_and_terminals(run):
     run("queue create jobs --region eu-west-1")
     run("queue peek jobs", NOT_FOUND)
@@ -217,7 +227,7 @@ def errors_pipes_and_terminals(run):
     guest = Shell(run.caller.user())
     equal(guest(f"queue peek {arn}", DENIED), "")
     says(guest.errors, "sqs:PeekMessages", "policy explain")
-    run("queue list --endpoint http://127.0.0.1:1", UNREACHABLE)
+    run("queue list --endpoint-url http://127.0.0.1:1", UNREACHABLE)
     with run.start(f"queue peek {arn} --follow --limit 2 --output json") as follow:
         equal(json.loads(follow.stdout.readline())["Body"], "first")
         run(f"queue send {arn} second")

@@ -56,13 +56,18 @@ export function quote(word: string) {
     : `'${word.replace(/\p{Cc}/gu, " ").replaceAll("'", "'\\''")}'`;
 }
 
-/** Indents JSON without parsing its values, which would round large numbers. Other text stays. */
-export function indent(text: string) {
+export function isJson(text: string) {
   try {
     JSON.parse(text);
+    return true;
   } catch {
-    return text;
+    return false;
   }
+}
+
+/** Indents JSON without parsing its values, which would round large numbers. Other text stays. */
+export function indent(text: string) {
+  if (!isJson(text)) return text;
   let depth = 0;
   const line = () => `\n${"  ".repeat(Math.min(depth, 12))}`;
   return text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|\{\}|\[\]|[{}[\],:]|\s+/g, (token) => {

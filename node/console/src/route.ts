@@ -10,7 +10,8 @@ export function route() {
   return {
     region: /^[a-z0-9-]+$/.test(region) ? region : "us-east-1",
     page: page || "map",
-    name,
+    // A name also appears in commands to copy.
+    name: /^[\w.-]+$/.test(name) ? name : "",
     params: Object.fromEntries(new URLSearchParams(query)) as Params,
   };
 }

@@ -27,10 +27,16 @@ impl Connection {
     }
 
     /// The ARN of a queue, topic or stream. If `name` is an ARN, further calls go to its region.
+    /// A queue can also be given by its URL.
     pub(crate) async fn resolve(&mut self, service: &str, name: &str) -> anyhow::Result<String> {
         if let Some(arn) = Arn::parse(name).filter(|arn| arn.service == service) {
             self.signer.region = arn.region.to_owned();
             return Ok(name.to_owned());
+        }
+        if service == "sqs"
+            && let ["http:" | "https:", "", _, account, queue] = Vec::from_iter(name.split('/'))[..]
+        {
+            return Ok(Arn::new(service, self.region(), account, queue).to_string());
         }
         let problem = format!("{name:?} is neither a name nor an ARN of {service}");
         ensure!(

@@ -26,7 +26,7 @@ pub struct Target {
     /// The `http` or `https` URL of a node's AWS API or of a load balancer [default: the profile's
     /// endpoint_url, or http://127.0.0.1:4566].
     #[allow(rustdoc::bare_urls, reason = "this is the text of --help")]
-    #[arg(long, env = "AWS_ENDPOINT_URL", global = true)]
+    #[arg(long, alias = "endpoint-url", env = "AWS_ENDPOINT_URL", global = true)]
     #[arg(help_heading = "Connection")]
     pub endpoint: Option<Uri>,
     /// The AWS region [default: AWS_REGION, AWS_DEFAULT_REGION, the profile's region, or

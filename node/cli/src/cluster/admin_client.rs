@@ -26,7 +26,7 @@ impl AdminClient {
         let channel = raft::peers::connect(env.net.clone(), server).await;
         let channel = channel.map_err(|error| {
             anyhow::anyhow!(
-                "cannot reach a node at {server}: {}",
+                "cannot reach a node at {server}: {}; --server selects another node",
                 handshake_client::plain(&error)
             )
         })?;

@@ -173,6 +173,9 @@ impl Change {
             Ok(Some(gap)) => Err(exit.because(format!("{summary}; {gap}")).into()),
             Ok(None) => {
                 eprintln!("{summary}");
+                if selected == 0 {
+                    eprintln!("`millrace queue list` shows which queues have messages");
+                }
                 Ok(())
             }
         }

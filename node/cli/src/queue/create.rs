@@ -50,6 +50,9 @@ impl Create {
                 .await
             {
                 Err(error) if is_not_found(&error) && arn != *dead => {
+                    let input = json!({ "QueueName": self.queue });
+                    let exists = client.ask("GetQueueUrl", &input).await.is_ok();
+                    ensure!(!exists, "{} exists; change it with `millrace apply`", self.queue);
                     let own = json!({ "MessageRetentionPeriod": DEAD_LETTER_RETENTION_SECONDS });
                     create(client, dead, own).await?;
                     eprintln!("created the dead-letter queue {dead}");

@@ -70,6 +70,12 @@ impl Scope {
             *text = text
                 .replace("${account}", &self.account)
                 .replace("${region}", &self.region);
+            let is_bare_name =
+                !text.is_empty() && !text.contains(':') && !text.starts_with("queues.");
+            ensure!(
+                key != "deadLetterTargetArn" || !is_bare_name,
+                "{key} takes an ARN, or a reference such as \"queues.{text}\""
+            );
             let reference = text
                 .split_once('.')
                 .filter(|_| takes_arn(key) && !text.contains('@'));

@@ -45,7 +45,7 @@ class Tab {
   }
 
   sees(text, within = this.page.getByRole("main")) {
-    return within.filter({ hasText: text }).waitFor();
+    return within.getByText(text).filter({ visible: true }).first().waitFor();
   }
 
   /** Opens a section of the navigation, and then perhaps one of its resources. */

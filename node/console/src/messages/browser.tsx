@@ -144,7 +144,16 @@ function Results({ input, onChange, ...place }: Place & { input: Peek; onChange(
           Looking changes no receive count and no timeout.
         </p>
       )}
-      {opened && <Details {...place} message={opened} />}
+      {opened && (
+        <Details
+          {...place}
+          message={opened}
+          onRedrive={() => {
+            setParams({ open: "" });
+            setChange({ change: "Redrive", messages: [opened] });
+          }}
+        />
+      )}
       {change && (
         <ChangeDialog
           arn={input.Arn}
@@ -198,7 +207,11 @@ function Body({ text }: { text: string }) {
   );
 }
 
-function Details({ message, ...place }: Place & { message: Message }) {
+function Details({
+  message,
+  onRedrive,
+  ...place
+}: Place & { message: Message; onRedrive(): void }) {
   const { DeadLetter: dead, Unwrapped: inner } = message;
   const attributes = Object.entries(message.Attributes ?? {}).map(([name, value]) => [
     `${name} (${value.DataType})`,
@@ -247,6 +260,11 @@ function Details({ message, ...place }: Place & { message: Message }) {
         </>
       )}
       <div class="row">
+        {dead && (
+          <button class="primary" onClick={onRedrive}>
+            Redrive this message…
+          </button>
+        )}
         {!message.Error && <SendButton {...place} copyOf={message} />}
         <button onClick={() => download(message.Id, [message])}>Export</button>
       </div>

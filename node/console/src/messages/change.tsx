@@ -4,7 +4,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { now, sleep } from "../api/client";
 import type { Message, Receipt } from "../api/types";
-import { count, nameOf, plural } from "../format";
+import { count, isJson, nameOf, plural } from "../format";
 import { useAction, useApp, usePoll } from "../state";
 import { Badge, Banner, Dialog, Failure } from "../ui/parts";
 import { Table } from "../ui/table";
@@ -109,11 +109,21 @@ export function ChangeDialog({ onClose, ...work }: Work & { onClose(hasChanged: 
               value={edited ?? messages[0]!.Body}
               onInput={(event) => setEdited(event.currentTarget.value)}
             />
+            {edited !== undefined && isJson(messages[0]!.Body) && !isJson(edited) && (
+              <p class="warning toned">The body is no longer valid JSON.</p>
+            )}
           </details>
         )}
       </form>
       {action.busy && <progress max={messages.length} value={run?.receipts.length} />}
-      {run && run.receipts.length > 0 && <Receipts key={run.startTime} {...work} run={run} />}
+      {run && run.receipts.length > 0 && (
+        <Receipts
+          key={run.startTime}
+          {...work}
+          run={run}
+          isStopped={!action.busy && run.receipts.length < messages.length}
+        />
+      )}
       <Failure error={action.error} />
       <div class="row end">
         {action.busy && <button onClick={stop}>Stop</button>}
@@ -132,7 +142,9 @@ export function ChangeDialog({ onClose, ...work }: Work & { onClose(hasChanged: 
             disabled={action.busy}
             onClick={() => action.run(() => start(false))}
           >
-            {hasStarted ? "Continue" : title}
+            {hasStarted
+              ? `${change} the other ${count(messages.length - run.receipts.length)}`
+              : title}
           </button>
         )}
       </div>
@@ -160,14 +172,14 @@ function useNewDeadLetters({ arn, change, messages }: Work, run: Run) {
   return seen.ids;
 }
 
-function Receipts({ run, ...work }: Work & { run: Run }) {
+function Receipts({ run, isStopped, ...work }: Work & { run: Run; isStopped: boolean }) {
   const returned = useNewDeadLetters(work, run);
   const { outcome } = CHANGES[work.change];
   const rows = run.receipts.map((receipt, index) => {
     const diedAgain = receipt.Outcome === outcome && returned.has(receipt.MessageId!);
     return {
       ...receipt,
-      id: work.messages[index]!.Id,
+      message: work.messages[index]!,
       diedAgain,
       // A moved message has a reason while it is still in transit.
       isGood: receipt.Outcome === outcome && !diedAgain && !receipt.Reason,
@@ -182,7 +194,10 @@ function Receipts({ run, ...work }: Work & { run: Run }) {
     <>
       <div role="status">
         <Banner
-          verdict={{ Severity: rows.every((row) => row.isGood) ? "ok" : "warning", Summary }}
+          verdict={{
+            Severity: !isStopped && rows.every((row) => row.isGood) ? "ok" : "warning",
+            Summary: isStopped ? `Stopped. ${Summary}` : Summary,
+          }}
         />
       </div>
       <div class="card">
@@ -191,7 +206,17 @@ function Receipts({ run, ...work }: Work & { run: Run }) {
           pageRows={6}
           empty=""
           columns={[
-            { title: "Message", cell: (row) => <code>{row.id}</code> },
+            {
+              title: "Message",
+              cell: ({ message: { Id, Body, Unwrapped } }) => (
+                <>
+                  <code>{(Unwrapped?.Bodies[0] ?? Body).slice(0, 80)}</code>
+                  <div class="muted">
+                    <code>{Id}</code>
+                  </div>
+                </>
+              ),
+            },
             {
               title: run.isDry ? "Would be" : "Outcome",
               cell: (row) => (

@@ -49,6 +49,7 @@ export function useScan(input: Peek, isFollowing: boolean) {
         if (isCancelled) return;
         scan.messages = [...scan.messages, ...page.Messages].slice(isFollowing ? -FOLLOWED_MAX : 0);
         scan.scanned += page.Scanned;
+        while (isFollowing && isFull()) scan.messages.shift();
         scan.atEnd = page.AtEnd;
         scan.token = page.NextToken;
       }

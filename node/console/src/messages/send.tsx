@@ -51,7 +51,8 @@ async function send(
 
 export function SendButton({ kind, name, copyOf }: { kind: Source; name: string; copyOf?: Draft }) {
   const { client } = useApp();
-  const arn = useArn(kind, name);
+  const [destination, setDestination] = useState(name);
+  const arn = useArn(kind, destination);
   const action = useAction();
   const [dialog, setDialog] = useState<{ sent?: string }>();
   // A text area normalizes line breaks, so an untouched copy does not take its body from there.
@@ -65,8 +66,18 @@ export function SendButton({ kind, name, copyOf }: { kind: Source; name: string;
     <>
       <button onClick={() => setDialog({})}>{copyOf ? "Send a copy" : "Send a message"}</button>
       {dialog && (
-        <Dialog title={`Send to ${name}`} onClose={() => setDialog(undefined)}>
+        <Dialog title={`Send to ${destination}`} onClose={() => setDialog(undefined)}>
           <form class="stack" onSubmit={submit}>
+            {copyOf && (
+              <label>
+                Destination {kind}
+                <input
+                  required
+                  value={destination}
+                  onInput={(event) => setDestination(event.currentTarget.value)}
+                />
+              </label>
+            )}
             <label>
               {copyOf?.IsBase64 ? "Body in base64" : "Body"}
               <textarea
@@ -82,7 +93,7 @@ export function SendButton({ kind, name, copyOf }: { kind: Source; name: string;
               <input
                 name="Group"
                 defaultValue={copyOf?.Group}
-                required={kind === "stream" || name.endsWith(".fifo")}
+                required={kind === "stream" || destination.endsWith(".fifo")}
               />
             </label>
             <Failure error={action.error} />

@@ -1,6 +1,6 @@
 // What died, where, when and why?
 
-import type { Client } from "../api/client";
+import { type Client, now } from "../api/client";
 import type { DeadLetterSummary } from "../api/types";
 import { count, plural, sum, time } from "../format";
 import { Browser } from "../messages/browser";
@@ -30,7 +30,12 @@ async function summarize(client: Client, Arn: string) {
   const rows = [...groups.values()].sort(
     (a, b) => (b.HourTime ?? 0) - (a.HourTime ?? 0) || b.Count - a.Count,
   );
-  return { rows, total: sum(rows.map((row) => row.Count)), isCutShort: !!NextToken };
+  return {
+    rows,
+    total: sum(rows.map((row) => row.Count)),
+    isCutShort: !!NextToken,
+    countedAt: now(),
+  };
 }
 
 function only({ SourceArn, Cause, HourTime }: Group) {
@@ -59,8 +64,11 @@ export function DeadLetters({ name }: { name: string }) {
       }
     >
       <Loaded from={summary}>
-        {({ rows, total, isCutShort }) => (
-          <Card title={`${isCutShort ? "The first " : ""}${plural(total, "dead letter")}`}>
+        {({ rows, total, isCutShort, countedAt }) => (
+          <Card
+            title={`${isCutShort ? "The first " : ""}${plural(total, "dead letter")}`}
+            actions={<span class="muted">Counted on {time(countedAt)}</span>}
+          >
             <Table
               rows={rows}
               pageRows={6}

@@ -159,11 +159,21 @@ export function matchesSearch() {
   return ({ Name }: { Name: string }) => Name.toLowerCase().includes(wanted);
 }
 
+/** Takes the focus if its element was removed or disabled. */
+function keepFocus(element: HTMLElement | null) {
+  if (document.activeElement?.matches("body, :disabled")) element?.focus({ preventScroll: true });
+}
+
 export function Dialog(props: { title: string; onClose(): void; children: Children }) {
   const dialog = useRef<HTMLDialogElement>(null);
-  useLayoutEffect(() => dialog.current!.showModal(), []);
+  useLayoutEffect(() => {
+    dialog.current!.showModal();
+    // The button that opened the dialog may be gone by then.
+    return () => void setTimeout(() => keepFocus(document.querySelector("main")));
+  }, []);
+  useEffect(() => keepFocus(dialog.current));
   return (
-    <dialog ref={dialog} aria-label={props.title} onClose={props.onClose}>
+    <dialog tabIndex={-1} ref={dialog} aria-label={props.title} onClose={props.onClose}>
       <header class="row">
         <h2 class="grow">{props.title}</h2>
         <button class="link" aria-label="Close" onClick={() => dialog.current!.close()}>

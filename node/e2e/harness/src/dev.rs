@@ -30,6 +30,8 @@ impl Dev {
             .args(["dev", "--port", &port.to_string()])
             .args(arguments)
             .env_remove("MILLRACE_AUTH")
+            // One thread is too little for three unoptimised nodes beside other tests.
+            .env("MILLRACE_WORKER_THREADS", "3")
             .current_dir(directory)
             .stdin(Stdio::null())
             .stdout(File::create(&printed).unwrap())

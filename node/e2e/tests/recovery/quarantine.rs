@@ -33,11 +33,7 @@ async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
     }
     // The leader rejects the call before a follower has applied the entry. The last replica may
     // never hear that the entry is committed: the other two are out of service by then.
-    let told = poll::until(TOLD_LIMIT, "a majority to be quarantined", || {
-        Some(quarantined(&cluster, 1)).filter(|told| told.len() > ALL.len() / 2)
-    });
-    let told = told.unwrap();
-    for replica in &told {
+    for replica in await_majority(&cluster) {
         assert_eq!(replica["queue"], "000000000000/us-east-1/poisoned");
         assert_eq!(replica["cause"], "entry");
         let reason = replica["reason"].as_str().unwrap();
@@ -70,10 +66,7 @@ async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
         let mut replicas = replicas.as_array().unwrap().iter();
         assert!(replicas.all(|replica| replica["state"] != open), "{retried:?}");
     }
-    poll::until(TOLD_LIMIT, "a majority to be quarantined again", || {
-        (quarantined(&cluster, 1).len() > ALL.len() / 2).then_some(())
-    })
-    .unwrap();
+    await_majority(&cluster);
     rejected(&cluster, 0, &poisoned).await;
 
     begin_anew(&mut cluster, &[]);
@@ -91,6 +84,14 @@ async fn a_poisoned_entry_stops_one_queue_until_a_retry_with_a_fixed_program() {
         "{bodies:?}"
     );
     assert_eq!(quarantined(&cluster, 0), [Value::Null; 0]);
+}
+
+/// The quarantined replicas, once they are a majority.
+fn await_majority(cluster: &Cluster) -> Vec<Value> {
+    let told = poll::until(TOLD_LIMIT, "a majority to be quarantined", || {
+        Some(quarantined(cluster, 1)).filter(|told| told.len() > ALL.len() / 2)
+    });
+    told.unwrap()
 }
 
 /// The queue has been open since its creation: no restart and no parking has told of its replica.

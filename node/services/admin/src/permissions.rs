@@ -64,6 +64,8 @@ fn equivalents(action: &str) -> &'static [&'static str] {
         "sqs:DeleteMessages" => &["sqs:DeleteMessage"],
         "sqs:ReleaseMessages" => &["sqs:ChangeMessageVisibility"],
         "sns:PeekMessages" => &["sns:Subscribe"],
+        "sqs:DiagnoseQueue" => &["sqs:GetQueueAttributes"],
+        "sns:InspectTopic" | "sns:TestFilters" => &["sns:ListSubscriptionsByTopic"],
         "kinesis:PeekMessages" => &["kinesis:GetRecords"],
         _ => &[],
     }

@@ -9,6 +9,7 @@ use std::time::Duration;
 use anyhow::Context;
 use http::StatusCode;
 use node_cli::client::Target;
+use node_cli::resources::Declarations;
 use node_cluster::Handle;
 use tokio::sync::mpsc;
 use tokio::task::JoinHandle;
@@ -24,6 +25,7 @@ const START_TIMEOUT: Duration = Duration::from_secs(60);
 
 pub(super) struct Cluster<'a> {
     setup: &'a Setup,
+    init: Option<Declarations>,
     routes: &'a Routes,
     /// Ends `dev`. A node that fails cancels it.
     stop: CancellationToken,
@@ -33,9 +35,15 @@ pub(super) struct Cluster<'a> {
 }
 
 impl<'a> Cluster<'a> {
-    pub(super) fn new(setup: &'a Setup, routes: &'a Routes, stop: CancellationToken) -> Self {
+    pub(super) fn new(
+        setup: &'a Setup,
+        init: Option<Declarations>,
+        routes: &'a Routes,
+        stop: CancellationToken,
+    ) -> Self {
         Cluster {
             setup,
+            init,
             routes,
             stop,
             services: Arc::default(),
@@ -52,7 +60,7 @@ impl<'a> Cluster<'a> {
         if self.setup.runs_functions() {
             self.start_runner()?;
         }
-        if let Some(init) = &self.setup.init {
+        if let Some(init) = &self.init {
             let (id, secret) = self.setup.dev.access.root_key()?;
             init.init(&self.setup.endpoint(), "us-east-1", &id, &secret)
                 .await
@@ -69,7 +77,10 @@ impl<'a> Cluster<'a> {
         while let Some((change, reply)) = orders.recv().await {
             let outcome = match self.objection(change) {
                 Some(reason) => Err(Failure(StatusCode::CONFLICT, reason.to_owned())),
-                None => Ok(self.make(change).await?),
+                None => match self.reread_init(change) {
+                    Ok(()) => Ok(self.make(change).await?),
+                    Err(error) => Err(Failure(StatusCode::CONFLICT, format!("{error:#}"))),
+                },
             };
             let _ = reply.send(outcome);
         }
@@ -87,6 +98,14 @@ impl<'a> Cluster<'a> {
             outcome = outcome.and(self.node_ended(index).await);
         }
         outcome
+    }
+
+    /// A reset applies the file as it is now. It deletes nothing if the file cannot be parsed.
+    fn reread_init(&mut self, change: Change) -> anyhow::Result<()> {
+        if let (Change::Reset, Some(path)) = (change, &self.setup.dev.init) {
+            self.init = Some(Declarations::read(path)?);
+        }
+        Ok(())
     }
 
     fn objection(&self, change: Change) -> Option<&'static str> {

@@ -97,14 +97,13 @@ async fn live(
         dev,
         env,
         data,
-        init,
         access,
         master_keys,
         formats,
         limits,
         tls,
     };
-    let mut cluster = Cluster::new(&setup, &routes, stop.clone());
+    let mut cluster = Cluster::new(&setup, init, &routes, stop.clone());
     let serving = async {
         cluster.start().await?;
         announce(&setup, &certificate, &routes.endpoints);

@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use anyhow::Context;
 use api::firehose::formats::Formats;
-use node_cli::resources::Declarations;
 use node_core::access::{AccessConfig, Mode};
 use node_core::admission::Marks;
 use node_core::config::errors::ConfigErrors;
@@ -44,7 +43,6 @@ pub(super) struct Setup {
     pub(super) dev: Dev,
     pub(super) env: Env,
     pub(super) data: DataDir,
-    pub(super) init: Option<Declarations>,
     pub(super) access: AccessConfig,
     pub(super) master_keys: Option<MasterKeys>,
     pub(super) formats: Arc<dyn Formats>,

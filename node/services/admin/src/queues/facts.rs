@@ -21,6 +21,10 @@ pub(crate) struct Facts {
     pub(super) now_ms: u64,
     pub(super) visibility_timeout_ms: u64,
     pub(crate) is_dead_letter_queue: bool,
+    /// The name of this queue's own dead-letter queue.
+    pub(super) dead_letter_queue: Option<String>,
+    /// Whether an open partition has a majority, but no leader answered for it.
+    pub(super) lacks_leader: bool,
     /// `None` unless the counts of all partitions are known.
     pub(crate) counts: Option<Counts>,
     pub(super) is_at_in_flight_limit: bool,
@@ -62,6 +66,7 @@ impl Facts {
             now_ms: stamp.unwrap_or_else(|| backend.catalog.time()).0,
             visibility_timeout_ms: queue.settings.visibility_timeout_ms,
             is_dead_letter_queue,
+            dead_letter_queue: queue.redrive.as_ref().map(|(_, target)| target.name.clone()),
             counts: Some(Counts::default()),
             watched_ms,
             is_history_whole: reports.len() >= nodes && watched_ms >= age_ms,
@@ -109,6 +114,7 @@ impl Facts {
         });
         if let Some(best) = best {
             self.is_at_in_flight_limit |= best.is_full;
+            self.lacks_leader |= best.role == Role::Follower;
             self.locks.extend_from_slice(&best.locks);
         }
     }

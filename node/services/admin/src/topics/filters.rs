@@ -16,6 +16,7 @@ pub(crate) async fn test_filters(
     context: &Context<'_>,
     test: FilterTest,
 ) -> Result<FilterResults, ApiError> {
+    let _turn = context.service.scans.turn(context).await?;
     let wire = serde_json::to_value(&test.attributes).and_then(serde_json::from_value);
     let wire = wire.map_err(|error| invalid(format!("Attributes are not valid: {error}.")))?;
     let attributes = api_sns::message_attributes::check(wire, "");

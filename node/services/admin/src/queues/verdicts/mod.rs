@@ -205,16 +205,25 @@ fn without_trouble(facts: &Facts) -> Verdict {
             // Delays are deliberate, and end within 15 minutes.
             return trouble("AllDelayed", Severity::Ok, summary, advice, command);
         }
+        _ if facts.lacks_leader => {
+            let summary = "No leader answered for a partition.".to_owned();
+            let advice = "An election takes about a second. If this lasts, look for slow nodes.";
+            return trouble("Unknown", Severity::Warning, summary, advice, "status".to_owned());
+        }
         _ => (
             "Healthy",
             format!("Nothing looks stuck: {visible} visible, {in_flight} in flight."),
         ),
     };
+    let dead = facts.dead_letter_queue.as_ref().filter(|_| code == "Empty");
     Verdict {
         code: code.to_owned(),
         severity: Severity::Ok,
         summary,
-        ..Verdict::default()
+        advice: dead.map(|name| format!("Messages that are received too often move to {name}.")),
+        command: dead
+            .filter(|name| !name.starts_with('-'))
+            .map(|name| format!("millrace queue peek {name}")),
     }
 }
 
