@@ -15,7 +15,7 @@ import { Stream } from "./pages/stream";
 import { Topic } from "./pages/topic";
 import { href, route, useRoute } from "./route";
 import { forget, restore, SignIn, type User } from "./sign-in";
-import { App, useApp, usePoll } from "./state";
+import { App, periodFor, useApp, usePoll } from "./state";
 import { Icon, type IconName } from "./ui/icon";
 import "uplot/dist/uPlot.min.css";
 import "./styles/base.css";
@@ -56,7 +56,10 @@ function Console({ restored }: { restored?: User }) {
 function Frame({ credentials, session, onSignOut }: User & { onSignOut(): void }) {
   const { region, page, name, params } = route();
   const client = useMemo(() => new Client(credentials, region, onSignOut), []);
-  const overview = usePoll(() => client.admin("GetOverview", {}));
+  const overview = usePoll(
+    () => client.admin("GetOverview", {}),
+    (data) => periodFor(data?.Resources.length),
+  );
   const sections = SECTIONS.filter(({ page }) => page !== "dev" || session.Dev);
   const { All, One } = sections.find((section) => section.page === page) ?? sections[0]!;
   const main = useRef<HTMLElement>(null);

@@ -31,7 +31,10 @@ export function useArn(kind: Source, name: string) {
 
 /** Loads a value again and again while the tab is visible. After an error the last value stays,
  * unless access was denied. With `null` as the period, it loads only once. */
-export function usePoll<T>(load: () => Promise<T>, periodMs: number | null = POLL_MS): Polled<T> {
+export function usePoll<T>(
+  load: () => Promise<T>,
+  periodMs: number | null | ((data?: T) => number) = POLL_MS,
+): Polled<T> {
   const [state, setState] = useState<{ data?: T; error?: Error }>({});
   const [round, setRound] = useState(0);
   useEffect(() => {
@@ -49,13 +52,17 @@ export function usePoll<T>(load: () => Promise<T>, periodMs: number | null = POL
       // Each denial is audited, so do not repeat it.
       if (isDenied(result.error)) return setState(result);
       setState(({ data }) => ({ data, ...result }));
-      if (periodMs) setTimeout(poll, periodMs);
+      if (periodMs)
+        setTimeout(poll, typeof periodMs === "number" ? periodMs : periodMs(result.data));
     }
     poll();
     return () => ended.abort();
   }, [round]);
   return { ...state, refresh: () => setRound((round) => round + 1) };
 }
+
+/** A period that grows with the size of what is polled, so that polling stays cheap. */
+export const periodFor = (resources = 0) => Math.min(60_000, Math.max(POLL_MS, 8 * resources));
 
 /** Runs what the user asked for, and keeps its error. */
 export function useAction() {

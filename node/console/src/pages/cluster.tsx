@@ -3,14 +3,17 @@
 import { now } from "../api/client";
 import type { ClusterNode } from "../api/types";
 import { bytes, count, duration } from "../format";
-import { useApp, usePoll } from "../state";
+import { periodFor, useApp, usePoll } from "../state";
 import { Badge, Banner, Card, Facts, Loaded, Page } from "../ui/parts";
 import { Events } from "../ui/resource";
 import { Table } from "../ui/table";
 
 export function Cluster() {
   const { client } = useApp();
-  const cluster = usePoll(() => client.admin("GetCluster", {}));
+  const cluster = usePoll(
+    () => client.admin("GetCluster", {}),
+    (data) => periodFor(data?.Groups),
+  );
   return (
     <Page title="Cluster" command="millrace status">
       <Loaded from={cluster}>

@@ -5,14 +5,17 @@ import { count, plural, rate, sum } from "../format";
 import { Diagram, summary } from "../map/diagram";
 import { around, BOXES_MAX, troubled } from "../map/layout";
 import { href, hrefWith, route } from "../route";
-import { useApp, usePoll } from "../state";
+import { periodFor, useApp, usePoll } from "../state";
 import { Banner, Card, Loaded, matchesSearch, Page, Search, Status } from "../ui/parts";
 import { ArnLink, ResourceLink, troubleFirst } from "../ui/resource";
 import { numeric, Table } from "../ui/table";
 
 export function MapPage() {
   const { client, overview } = useApp();
-  const cluster = usePoll(() => client.admin("GetCluster", {}), 5_000);
+  const cluster = usePoll(
+    () => client.admin("GetCluster", {}),
+    (data) => 2 * periodFor(data?.Groups),
+  );
   const problem = cluster.data?.Problems[0];
   const { view, focus } = route().params;
   const actions = (
