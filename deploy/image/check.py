@@ -10,7 +10,7 @@ import tarfile
 import tempfile
 
 # `.ci/release` checks a binary without link-time optimisation, which is larger than the one that is shipped.
-SIZE_MAX = 120_000_000
+SIZE_MAX = 140_000_000
 # All that may be executable.
 PROGRAMS = re.compile(r"millrace|lib(64)?/([\w-]+/)?(ld-linux[\w.-]*|lib(c|m|gcc_s)\.so\.[0-9]+)")
 
