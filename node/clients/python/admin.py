@@ -1,6 +1,7 @@
 """Makes Millrace's admin calls, signed by botocore."""
 
 import json
+import uuid
 
 from botocore.auth import SigV4Auth
 from botocore.awsrequest import AWSRequest
@@ -14,8 +15,13 @@ class Admin:
         self.client = client
 
     def call(self, operation, **members):
-        """Returns the output, or raises `ClientError`. It does not retry."""
-        status, _, body = self.raw(operation, members)
+        """Returns the output, or raises `ClientError`. It retries a 503, as SDKs do."""
+        invocation = {"amz-sdk-invocation-id": str(uuid.uuid4())}
+        for attempt in 1, 2, 3:
+            headers = invocation | {"amz-sdk-request": f"attempt={attempt}; max=3"}
+            status, _, body = self.raw(operation, members, headers)
+            if status != 503:
+                break
         reply = json.loads(body)
         if status == 200:
             return reply

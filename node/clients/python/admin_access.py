@@ -152,6 +152,8 @@ def bad_requests_are_rejected(scene):
         scene.expect("InvalidSignatureException", forger, action)
         scene.expect(DENIED, admin, action, {"Origin": "https://evil.example"})
         scene.expect("SerializationException", admin, action, Misspelled=1)
+    _, headers, _ = admin.raw("GetSession", {}, {"Origin": "https://evil.example"})
+    equal(headers.get("connection"), "close", "a rejection before the body is read")
     for limit in 0, 1001:
         scene.expect("ValidationException", admin, "sqs:ListEvents", Limit=limit)
     named = {"Host": "queues.example", "Origin": "https://queues.example"}

@@ -47,7 +47,11 @@ async function createQueue(QueueName, Attributes) {
     const messages = [];
     for (let page = {}; !page.AtEnd; messages.push(...page.Messages)) {
       const input = { Arn: arn, Limit: 1000, NextToken: page.NextToken };
-      page = await (await fetch(endpoint, signed("PeekMessages", input))).json();
+      await until("a leader", async () => {
+        const response = await fetch(endpoint, signed("PeekMessages", input));
+        page = await response.json();
+        return response.status !== 503;
+      });
       assert.ok(page.Messages, page.message);
     }
     return messages.sort((a, b) => a.Id.localeCompare(b.Id));

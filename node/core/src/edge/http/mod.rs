@@ -112,7 +112,14 @@ impl Frontend {
             simple = Some(responding.await);
         }
         let answered = match simple {
-            Some(response) => Answered::unknown(response),
+            Some(mut response) => {
+                // An unread body ends the connection, so the client must not reuse it.
+                if !hyper::body::Body::is_end_stream(&body) {
+                    early::close(&mut response, head.version);
+                    early::drain(body);
+                }
+                Answered::unknown(response)
+            }
             None => self.answer_call(&head, body, &request_id).await,
         };
         let mut response = answered.response;
