@@ -55,15 +55,8 @@ class Resource:
         self.admin = Admin(client(tuple(cluster.endpoints), "sts", 1))
 
     def call(self, operation, by=None, **members):
-        """Tries three times while the service is unavailable, as an SDK does."""
         admin = Admin(by.client("sts")) if by else self.admin
-        for left in (2, 1, 0):
-            try:
-                return admin.call(operation, Arn=self.arn, **members)
-            except ClientError as error:
-                if not left or code(error) != "ServiceUnavailable":
-                    raise
-                print(f"retrying {operation}")
+        return admin.call(operation, Arn=self.arn, **members)
 
     def peek(self, **members):
         """The messages of all pages. `token` then leads to later ones."""

@@ -177,7 +177,7 @@ def a_crashed_worker(cluster):
     """is restarted as the same instance, also while heartbeats fail"""
     group = Group(cluster, "crashing", 1)
     with group.supervisor(POLITE, secret="wrong") as denied:
-        equal(denied.wait(PATIENCE_SECONDS), 1, "exit code")
+        equal(denied.wait(PATIENCE_SECONDS), 6, "the exit code for a denial")
     iam = group.caller.client("iam")
     iam.create_user(UserName="machine")
     permission = {"UserName": "machine", "PolicyName": "heartbeat"}
