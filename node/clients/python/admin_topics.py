@@ -14,10 +14,9 @@ import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 
 from aws_kinesis_agg.aggregator import AggRecord
-from botocore.exceptions import ClientError
 
 from admin import Admin
-from cluster import check, code, equal, main, rejected
+from cluster import check, equal, main, rejected
 from functions import Function, until
 from identities import REGION, allow, policy, root, unique
 

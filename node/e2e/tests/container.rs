@@ -18,6 +18,8 @@ fn run(arguments: &[&str]) -> Result<String, String> {
     match out.status.code() {
         Some(0) => Ok(text(&out.stdout)),
         Some(1) => Err(text(&out.stderr)),
+        // The code for an unreachable API. A container's health check must exit with 0 or 1.
+        Some(7) if arguments[0] == "smoke" => Err(text(&out.stderr)),
         other => panic!("{arguments:?} ended with {other:?}: {}", text(&out.stderr)),
     }
 }

@@ -144,7 +144,20 @@ async fn lost_nodes_that_were_taken_out_do_not_go_on_by_themselves() {
 /// The catalog first takes all groups for unsettled: an order that was decided on before that is
 /// rejected.
 pub(super) fn recover_all(cluster: &Cluster, asked: usize) {
-    let recover = || cluster.operate(asked, &["unsafe-recover", "all", "--yes"]).ok();
+    let recoveries = || cluster.log(asked).matches("was recovered in a new epoch").count();
+    let before = recoveries();
+    let recover = || {
+        let Err(said) = cluster.operate(asked, &["unsafe-recover", "all", "--yes"]) else {
+            return Some(());
+        };
+        eprintln!("{said}");
+        // A command can fail after its order took effect. Then a repeat finds nothing to do.
+        let is_done = ["nothing to recover from", "every group has a majority"]
+            .iter()
+            .any(|text| said.contains(text))
+            && !said.contains("was not recovered");
+        (is_done && recoveries() > before).then_some(())
+    };
     poll::until(WHOLE_LIMIT, "the queue to be recovered", recover).unwrap();
 }
 
