@@ -259,7 +259,7 @@ impl Builder<'_> {
         let recorded = RECORDED.iter().map(|(kind, of, ..)| (*kind, *of));
         for (kind, of) in recorded.chain([(Kind::ScalingGroup, ResourceType::Alarms)]) {
             let regions = self.scope.regions(self.backend, of).into_iter();
-            // Auto Scaling keeps its claims under a name that is no region.
+            // Auto Scaling keeps its claims under a pseudo-region.
             let regions = regions.filter(|name| api_wire::types::Region::parse(name).is_some());
             self.graph.regions.extend(regions.map(|region| (kind, region)));
         }

@@ -45,14 +45,14 @@ pub(super) fn held_groups(facts: &Facts) -> impl Iterator<Item = &Lock> {
     let is_moving = facts.deleted_ago_ms.is_some_and(|ago| ago < PAUSE_MS);
     facts.locks.iter().filter(move |lock| {
         let left_ms = lock.until_ms.saturating_sub(facts.now_ms);
-        let patience_ms = if lock.receive_count >= 3 || (left_ms > 5 * MINUTE_MS && !is_moving) {
+        let threshold_ms = if lock.receive_count >= 3 || (left_ms > 5 * MINUTE_MS && !is_moving) {
             0
         } else if left_ms > 2 * HOUR_MS {
             5 * SECOND_MS
         } else {
             PAUSE_MS
         };
-        left_ms > 0 && facts.now_ms.saturating_sub(lock.received_ms) >= patience_ms
+        left_ms > 0 && facts.now_ms.saturating_sub(lock.received_ms) >= threshold_ms
     })
 }
 
