@@ -37,8 +37,10 @@ impl Level {
     pub const THIRTEEN: Level = Level(13);
     /// Dead letters record their origin, and selected messages are redriven, deleted or released.
     pub const FOURTEEN: Level = Level(14);
+    /// The catalog holds Flink applications, and shards remember producers.
+    pub const FIFTEEN: Level = Level(15);
     /// The highest level that this binary reads, and writes once its cluster has agreed to it.
-    pub const LATEST: Level = Level::FOURTEEN;
+    pub const LATEST: Level = Level::FIFTEEN;
     /// The lowest level that this binary reads.
     pub const OLDEST: Level = Level::EIGHT;
 

@@ -120,6 +120,10 @@ pub enum Bug {
     ChildFirst,
     /// A selective redrive also takes a message that is already in the outbox.
     RedriveRepeated,
+    /// A producer's retry is stored again after its shard was split or merged.
+    ProducerForgotten,
+    /// An application goes to another runner before the lease of the first has ended.
+    LeaseCutShort,
 }
 
 /// See [`Bug::PoisonPanics`].

@@ -1,0 +1,3 @@
+//! Operations, checks and errors of Managed Service for Apache Flink.
+
+pub mod runner;

@@ -1,0 +1,1 @@
+//! Installs Apache Flink, and runs applications on it.

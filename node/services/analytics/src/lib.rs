@@ -1,0 +1,1 @@
+//! Flink applications on a node.

@@ -1,0 +1,1 @@
+//! SQL queries on the records of streams.
