@@ -111,6 +111,36 @@ impl ApiServer {
         patched.with_context(|| format!("cannot patch {path} at the API server"))
     }
 
+    /// Adds an object to the collection at `path`, unless one of its name exists.
+    ///
+    /// # Errors
+    /// As for [`ApiServer::get`].
+    pub async fn create(&self, path: &str, object: Bytes) -> anyhow::Result<()> {
+        self.change(Request::post(path), object, StatusCode::CONFLICT)
+            .await
+            .with_context(|| format!("cannot add to {path} at the API server"))
+    }
+
+    /// Starts to delete the object at `path`, if it exists. `options` are `DeleteOptions`.
+    ///
+    /// # Errors
+    /// As for [`ApiServer::get`].
+    pub async fn delete(&self, path: &str, options: Bytes) -> anyhow::Result<()> {
+        self.change(Request::delete(path), options, StatusCode::NOT_FOUND)
+            .await
+            .with_context(|| format!("cannot delete {path} at the API server"))
+    }
+
+    /// The status `done` means that the change was made before.
+    async fn change(&self, request: Builder, body: Bytes, done: StatusCode) -> anyhow::Result<()> {
+        let request = request.header("content-type", "application/json");
+        let answer = self.exchange(request, body).await?;
+        if answer.status() != done {
+            accepted(answer)?;
+        }
+        Ok(())
+    }
+
     async fn exchange(&self, request: Builder, body: Bytes) -> anyhow::Result<Response<Bytes>> {
         tokio::time::timeout(TIMEOUT, self.send(request, body))
             .await
