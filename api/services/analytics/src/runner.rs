@@ -34,6 +34,9 @@ pub struct Heartbeat {
     pub leaving: bool,
     /// A report for each of its assignments, by [`Application::id`].
     pub reports: BTreeMap<String, Report>,
+    /// The ids of applications with files or objects in its storage. Most heartbeats omit them.
+    #[serde(default)]
+    pub stored: Vec<String>,
 }
 
 /// All applications that a runner holds the lease of.
@@ -41,6 +44,9 @@ pub struct Heartbeat {
 pub struct Assignments {
     /// In any order.
     pub assignments: Vec<Assignment>,
+    /// The ids in [`Heartbeat::stored`] that this cluster has deleted. Their remains should go.
+    #[serde(default)]
+    pub remove: Vec<String>,
 }
 
 /// The identity of an application.
@@ -167,6 +173,12 @@ pub struct Report {
     /// Current values by their name in CloudWatch, such as `millisBehindLatest`,
     /// `lastCheckpointDuration`, `numberOfFailedCheckpoints` and `numRestarts`.
     pub metrics: BTreeMap<String, f64>,
+    /// The names or ARNs of the streams that it reads, as far as they are known.
+    #[serde(default)]
+    pub sources: Vec<String>,
+    /// The same for the streams that it writes.
+    #[serde(default)]
+    pub sinks: Vec<String>,
 }
 
 /// How far a run has come. From `Failed` on, none of its processes is left.
