@@ -189,6 +189,7 @@ pub const BUGS: &[Bug] = &[
     Bug::FailedDeleted,
     Bug::PositionAhead,
     Bug::ChildFirst,
+    Bug::LeaseCutShort,
     Bug::RedriveRepeated,
 ];
 
