@@ -7,6 +7,7 @@
 pub mod services;
 
 pub use api_admin as admin;
+pub use api_analytics as analytics;
 pub use api_autoscaling as autoscaling;
 pub use api_cloudwatch as cloudwatch;
 #[cfg(feature = "counter")]

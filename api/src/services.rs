@@ -10,8 +10,8 @@ use http::request::Parts;
 use crate::counter;
 use crate::protocol::{self, Entry, Framing, OperationSpec, Recognised, Rejected};
 use crate::{
-    admin, autoscaling, cloudwatch, dynamodb, firehose, glue, iam, kinesis, kms, lambda, logs, sns,
-    sqs, sts,
+    admin, analytics, autoscaling, cloudwatch, dynamodb, firehose, glue, iam, kinesis, kms, lambda,
+    logs, sns, sqs, sts,
 };
 
 /// An operation of any service that is served.
@@ -25,6 +25,8 @@ pub enum Operation {
     Kinesis(kinesis::Operation),
     /// A Data Firehose operation.
     Firehose(firehose::Operation),
+    /// An operation of Managed Service for Apache Flink.
+    Analytics(analytics::Operation),
     /// A Glue operation.
     Glue(glue::Operation),
     /// A DynamoDB operation.
@@ -58,6 +60,7 @@ impl protocol::Operation for Operation {
             Operation::Sns(operation) => operation.spec(),
             Operation::Kinesis(operation) => operation.spec(),
             Operation::Firehose(operation) => operation.spec(),
+            Operation::Analytics(operation) => operation.spec(),
             Operation::Glue(operation) => operation.spec(),
             Operation::DynamoDb(operation) => operation.spec(),
             Operation::CloudWatch(operation) => operation.spec(),
@@ -93,7 +96,16 @@ pub fn recognise<'a>(
     head: &'a Parts,
     body: &'a Bytes,
 ) -> Result<Recognised<'a, Operation>, Rejected> {
-    protocol::recognise(SERVICES, head, body)
+    protocol::recognise(SERVICES, head, body).map_err(|mut rejected| {
+        if let Some(error) = target(head).and_then(analytics::errors::not_served) {
+            rejected.error = error;
+        }
+        rejected
+    })
+}
+
+fn target(head: &Parts) -> Option<&[u8]> {
+    Some(head.headers.get("x-amz-target")?.as_bytes())
 }
 
 /// The response framing when only the request head is known, for example if the body is too long.
@@ -107,13 +119,13 @@ pub fn framing_of(head: &Parts) -> Framing {
 
 /// The limit of a request's body, if its operation has one of its own.
 pub fn body_bytes_max(head: &Parts) -> Option<usize> {
-    protocol::body_bytes_max(SERVICES, head)
+    protocol::body_bytes_max(SERVICES, head).or_else(|| analytics::body_bytes_max(target(head)?))
 }
 
 /// Whether a request is `PutRecord` or `PutRecords` of Kinesis. They have long bodies.
 pub fn puts_records(head: &Parts) -> bool {
-    let target = head.headers.get("x-amz-target");
-    let operation = |prefix: &str| target?.as_bytes().strip_prefix(prefix.as_bytes());
+    let target = target(head);
+    let operation = |prefix: &str| target?.strip_prefix(prefix.as_bytes());
     matches!(
         operation(kinesis::SERVICE.target_prefix),
         Some(b".PutRecord" | b".PutRecords")
@@ -181,6 +193,10 @@ static SERVICES: &[Entry<Operation>] = &[
     Entry {
         service: lambda::SERVICE,
         operation: |name| lambda::Operation::named(name).map(Operation::Lambda),
+    },
+    Entry {
+        service: analytics::SERVICE,
+        operation: |name| analytics::Operation::named(name).map(Operation::Analytics),
     },
     Entry {
         service: admin::SERVICE,

@@ -79,12 +79,15 @@ pub struct QuotaFlags {
     /// Log groups per account and region [default: 20000].
     #[arg(long = "quota-log-groups", env = "MILLRACE_QUOTA_LOG_GROUPS")]
     pub log_groups: Option<u64>,
-    /// Bytes of function code per account and region [default: 80530636800].
+    /// Bytes of function and application code per account and region [default: 80530636800].
     #[arg(
         long = "quota-function-code-bytes",
         env = "MILLRACE_QUOTA_FUNCTION_CODE_BYTES"
     )]
     pub function_code_bytes: Option<u64>,
+    /// Flink applications per account and region [default: 100].
+    #[arg(long = "quota-applications", env = "MILLRACE_QUOTA_APPLICATIONS")]
+    pub applications: Option<u64>,
 }
 
 /// Builds a struct whose fields are those of `$first`, with `$second` for the missing ones.
@@ -94,7 +97,7 @@ macro_rules! merged {
             queues topics fifo_topics subscriptions fifo_subscriptions platform_applications
             streams on_demand_streams shards tables keys key_aliases
             buckets glue_objects delivery_streams
-            functions event_source_mappings log_groups function_code_bytes)
+            functions event_source_mappings log_groups function_code_bytes applications)
     };
     ($type:ident, $first:ident.$or:ident($second:ident): $($quota:ident)*) => {
         $type { $($quota: $first.$quota.$or($second.$quota),)* }

@@ -85,6 +85,7 @@ static KINDS: &[Kind] = &[
             ResourceType::DeliveryStream,
             ResourceType::FunctionCode,
             ResourceType::LogGroup,
+            ResourceType::ApplicationCode,
         ],
         new: || Box::new(Shard::new()),
         load: |rows, chunks| Ok(Box::new(Shard::load(rows, chunks)?)),

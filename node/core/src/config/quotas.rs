@@ -41,8 +41,10 @@ pub struct Quotas {
     pub event_source_mappings: u64,
     /// Log groups.
     pub log_groups: u64,
-    /// Bytes of function code.
+    /// Bytes of the code of functions and applications.
     pub function_code_bytes: u64,
+    /// Flink applications.
+    pub applications: u64,
 }
 
 impl Quotas {
@@ -66,6 +68,7 @@ impl Quotas {
             Quota::EventSourceMappings => self.event_source_mappings,
             Quota::LogGroups => self.log_groups,
             Quota::FunctionCodeBytes => self.function_code_bytes,
+            Quota::Applications => self.applications,
         }
     }
 }
@@ -95,6 +98,7 @@ impl Default for Quotas {
             event_source_mappings: 10_000,
             log_groups: 20_000,
             function_code_bytes: 75 << 30,
+            applications: 100,
         }
     }
 }

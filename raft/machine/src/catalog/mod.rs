@@ -272,7 +272,8 @@ fn is_complete(op: &CatalogOp) -> bool {
         !texts.iter().any(|text| text.contains('\0'))
     };
     if let CatalogOp::Transaction(transaction) = op {
-        let is_writable = |key: &ResourceKey| is_named(key) && key.resource_type().is_of_iam();
+        let is_writable =
+            |key: &ResourceKey| is_named(key) && key.resource_type().allows_transactions();
         return transaction.written().all(|key| key.is_some_and(is_writable));
     }
     op.is_of_cluster() || op.resource().is_some_and(is_named)

@@ -1,7 +1,7 @@
 //! The rules for functions, their code and their queues of events.
 //!
 //! A function lists its code in one attribute. Listed code exists and cannot be deleted, so the
-//! removal of unused code cannot race with an upload.
+//! removal of unused code cannot race with an upload. The same holds for Flink applications.
 
 use super::rules::{Attributes, Records, Rules};
 use crate::catalog::rejection;
@@ -20,7 +20,7 @@ impl Rules for Functions {
         attributes: &Attributes,
     ) -> Result<(), CatalogRejection> {
         listed_code(attributes)
-            .try_for_each(|name| require(records, &named(key, ResourceType::FunctionCode, name)))
+            .try_for_each(|name| require(records, &named(key, key.resource_type().code(), name)))
     }
 
     fn has_groups(&self) -> bool {
@@ -28,7 +28,8 @@ impl Rules for Functions {
     }
 
     fn dependent(&self, key: &ResourceKey) -> Option<ResourceKey> {
-        Some(key.with_type(ResourceType::FunctionEvents))
+        (key.resource_type() == ResourceType::Function)
+            .then(|| key.with_type(ResourceType::FunctionEvents))
     }
 }
 
@@ -47,13 +48,11 @@ impl Rules for Events {
     }
 }
 
-/// Whether `key` is code that its function lists. Code is named `FUNCTION.UUID`.
+/// Whether `key` is code that its owner lists.
 pub(super) fn is_code_in_use(records: &Records, key: &ResourceKey) -> bool {
-    let owner = key.name.rsplit_once('.');
-    let owner = owner.filter(|_| key.resource_type() == ResourceType::FunctionCode);
-    owner
-        .and_then(|(name, _)| records.get(&named(key, ResourceType::Function, name)))
-        .is_some_and(|function| listed_code(&function.attributes).any(|name| name == key.name))
+    key.code_owner()
+        .and_then(|owner| records.get(&owner))
+        .is_some_and(|owner| listed_code(&owner.attributes).any(|name| name == key.name))
 }
 
 fn listed_code(attributes: &Attributes) -> impl Iterator<Item = &str> {

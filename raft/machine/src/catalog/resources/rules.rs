@@ -89,10 +89,11 @@ impl Resources {
             ResourceType::Bucket => &mut self.signers,
             ResourceType::GlueDatabase | ResourceType::GlueTable => &mut self.signers,
             ResourceType::DeliveryStream => &mut self.delivery_streams,
-            ResourceType::Function => &mut self.functions,
+            ResourceType::Function | ResourceType::Application => &mut self.functions,
             ResourceType::FunctionEvents => &mut self.function_events,
             ResourceType::EventSourceMapping => &mut self.mappings,
             ResourceType::FunctionCode
+            | ResourceType::ApplicationCode
             | ResourceType::FunctionCoordinators
             | ResourceType::LogGroup => &mut self.others,
             #[cfg(feature = "counter")]

@@ -46,8 +46,10 @@ pub enum Quota {
     EventSourceMappings = 14,
     /// Log groups.
     LogGroups = 15,
-    /// Bytes of the zip files of functions.
+    /// Bytes of the code of functions and applications.
     FunctionCodeBytes = 16,
+    /// Flink applications.
+    Applications = 17,
 }
 
 /// Why a quota rejects a command.
@@ -113,7 +115,8 @@ impl ResourceRecord {
             ResourceType::Function => one(Quota::Functions),
             ResourceType::EventSourceMapping => one(Quota::EventSourceMappings),
             ResourceType::LogGroup => one(Quota::LogGroups),
-            ResourceType::FunctionCode => {
+            ResourceType::Application => one(Quota::Applications),
+            ResourceType::FunctionCode | ResourceType::ApplicationCode => {
                 let size = self.attributes.get("CodeSize").and_then(|size| size.parse().ok());
                 BTreeMap::from([(Quota::FunctionCodeBytes, size.unwrap_or(0))])
             }

@@ -110,15 +110,29 @@ pub enum ResourceType {
     FunctionCoordinators = 34,
     /// A log group. Its events are the records of one shard.
     LogGroup = 35,
+    /// A Flink application, with its versions, operations and snapshots. It has no groups.
+    Application = 36,
+    /// A jar or script of an application, as the records of one shard.
+    ApplicationCode = 37,
     /// A counter, which exists in tests only.
     #[cfg(feature = "counter")]
     Counter = 100,
 }
 
 impl ResourceType {
-    /// Whether it belongs to IAM. A transaction can write only such records.
-    pub(crate) fn is_of_iam(self) -> bool {
+    /// Whether a transaction can write it: IAM's records, and applications to delete them by
+    /// version.
+    pub(crate) fn allows_transactions(self) -> bool {
         (ResourceType::Account..=ResourceType::TokenKey).contains(&self)
+            || self == ResourceType::Application
+    }
+
+    /// The type that stores the code of a function or an application. Code types return themselves.
+    pub const fn code(self) -> ResourceType {
+        match self {
+            Self::Application | Self::ApplicationCode => Self::ApplicationCode,
+            _ => Self::FunctionCode,
+        }
     }
 
     /// The type that queues this type's deliveries, if it has any.
@@ -160,6 +174,17 @@ pub struct ResourceKey {
 }
 
 impl ResourceKey {
+    /// The function or application that owns this code. Code is named `OWNER.UUID`.
+    pub fn code_owner(&self) -> Option<ResourceKey> {
+        let mut owner = self.with_type(match self.resource_type() {
+            ResourceType::FunctionCode => ResourceType::Function,
+            ResourceType::ApplicationCode => ResourceType::Application,
+            _ => return None,
+        });
+        owner.name.truncate(self.name.rfind('.')?);
+        Some(owner)
+    }
+
     /// The resource of another type that has the same name.
     pub fn with_type(&self, resource_type: ResourceType) -> ResourceKey {
         ResourceKey {

@@ -142,6 +142,8 @@ pub(crate) const RESOURCE_TYPES: Tags = tags(
         (33, Level::THIRTEEN),
         (34, Level::THIRTEEN),
         (35, Level::THIRTEEN),
+        (36, Level::FIFTEEN),
+        (37, Level::FIFTEEN),
     ],
 );
 
@@ -192,6 +194,7 @@ const COMMANDS: &[Tags] = &[
             (14, Level::THIRTEEN),
             (15, Level::THIRTEEN),
             (16, Level::THIRTEEN),
+            (17, Level::FIFTEEN),
         ],
     ),
     tags("command::catalog::QuotaExceeded", &[1..=4], &[]),
