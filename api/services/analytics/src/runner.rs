@@ -97,6 +97,8 @@ pub enum Goal {
 pub struct Run {
     /// Rises with each run of the application.
     pub number: u64,
+    /// When the cluster began it, in milliseconds since the Unix epoch.
+    pub started_ms: u64,
     /// The application's version.
     pub version: u64,
     /// The runtime, such as `FLINK-2_3`.
