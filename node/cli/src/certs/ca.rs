@@ -19,7 +19,7 @@ const SELF_SIGNED_DAYS: u32 = 3_650;
 const AUTHORITY: &str = "ca";
 
 /// A CA and its key.
-pub(super) struct Ca {
+pub struct Ca {
     cluster: String,
     certificate: String,
     issuer: Issuer<'static, KeyPair>,
@@ -40,7 +40,7 @@ impl Ca {
     ///
     /// # Errors
     /// If the cluster's name is not valid in a DNS name.
-    pub(super) fn new(cluster: &str, days: u32) -> anyhow::Result<Ca> {
+    pub fn new(cluster: &str, days: u32) -> anyhow::Result<Ca> {
         let is_label = |label: &str| {
             let is_good = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
             !label.is_empty() && label.len() <= 63 && label.chars().all(is_good)
@@ -80,12 +80,26 @@ impl Ca {
         })
     }
 
-    pub(super) fn certificate(&self) -> &str {
+    /// The CA's certificate, as PEM.
+    pub fn certificate(&self) -> &str {
         &self.certificate
     }
 
     pub(super) fn key(&self) -> String {
         self.issuer.key().serialize_pem()
+    }
+
+    /// Issues a server's certificate and its key, as PEM.
+    ///
+    /// # Errors
+    /// If the host is neither a name nor an address.
+    pub fn issue_server(&self, host: &str, days: u32) -> anyhow::Result<(String, String)> {
+        self.issue(&Leaf {
+            hosts: &[host.to_owned()],
+            node: false,
+            operator: false,
+            days,
+        })
     }
 
     /// Issues a certificate and its key.

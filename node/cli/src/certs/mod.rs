@@ -10,8 +10,8 @@ use node_core::config::errors::ConfigErrors;
 mod ca;
 mod files;
 
-pub use ca::self_signed;
-use ca::{Ca, Leaf};
+use ca::Leaf;
+pub use ca::{Ca, self_signed};
 use files::{create, create_directory};
 
 /// Longer than any certificate should be valid.

@@ -7,7 +7,7 @@ use anyhow::{Context, bail};
 use clap::Args;
 use http::Uri;
 use node_core::{http_client, trust};
-use raft::env::Env;
+use raft::env::{Env, Stream};
 use tokio::sync::OnceCell;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::ClientConfig;
@@ -91,6 +91,25 @@ impl Target {
     pub async fn connect(&self, env: &Env) -> anyhow::Result<Connection> {
         let (profile, endpoint) = (self.load_profile().await?, self.url().await?);
         let region = self.region.clone().or_else(|| profile.region());
+        let stream = self.open(env, &endpoint).await?;
+        let authority = endpoint.authority().context("the endpoint has no host")?;
+        Ok(Connection {
+            http: http_client::Connection::open(stream).await?,
+            host: authority.as_str().to_owned(),
+            retry: None,
+            signer: Signer {
+                credentials: profile.credentials(),
+                region: region.unwrap_or_else(|| DEFAULT_REGION.to_owned()),
+                clock: env.clock.clone(),
+            },
+        })
+    }
+
+    /// Opens a byte stream to `endpoint`, with TLS for `https`.
+    ///
+    /// # Errors
+    /// As for [`Target::connect`].
+    pub async fn open(&self, env: &Env, endpoint: &Uri) -> anyhow::Result<Box<dyn Stream>> {
         let (is_https, default_port) = match endpoint.scheme_str() {
             Some("http") => (false, 80),
             Some("https") => (true, 443),
@@ -109,16 +128,7 @@ impl Target {
             let failed = || format!("the TLS handshake with {address} failed; {advice}");
             stream = Box::new(secured.await.with_context(failed)?);
         }
-        Ok(Connection {
-            http: http_client::Connection::open(stream).await?,
-            host: authority.as_str().to_owned(),
-            retry: None,
-            signer: Signer {
-                credentials: profile.credentials(),
-                region: region.unwrap_or_else(|| DEFAULT_REGION.to_owned()),
-                clock: env.clock.clone(),
-            },
-        })
+        Ok(stream)
     }
 
     async fn load_profile(&self) -> anyhow::Result<&Profile> {
