@@ -50,6 +50,8 @@ pub const ITEMS: u8 = 0x38;
 pub const BLOCKS: u8 = 0x40;
 /// Shard: the records of the open block, in pages that are numbered from 0 in each block.
 pub(crate) const OPEN_RECORDS: u8 = 0x41;
+/// Shard: the last call of each idempotent producer, by the hash of its id.
+pub(crate) const PRODUCERS: u8 = 0x42;
 
 /// Series: the lane and the times of each sealed block, by number.
 pub const POINT_BLOCKS: u8 = 0x48;

@@ -191,6 +191,7 @@ pub const BUGS: &[Bug] = &[
     Bug::ChildFirst,
     Bug::LeaseCutShort,
     Bug::RedriveRepeated,
+    Bug::ProducerForgotten,
 ];
 
 #[cfg(feature = "planted-bugs")]

@@ -14,6 +14,7 @@ pub mod envelope;
 pub mod events;
 pub mod items;
 pub mod move_tasks;
+pub mod producer;
 pub mod queue;
 mod required_level;
 pub mod series;

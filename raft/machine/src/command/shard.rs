@@ -4,6 +4,7 @@ use bytes::Bytes;
 use prost::Message as _;
 
 use super::buffer::{Advance, Buffer, Entries, Failure, Import};
+use super::producer::{Produce, Produced};
 use super::set_level::SetLevel;
 
 /// One command to a shard.
@@ -13,7 +14,7 @@ pub struct ShardCommand {
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
     /// The operation.
-    #[prost(oneof = "ShardOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 40")]
+    #[prost(oneof = "ShardOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 40")]
     pub op: Option<ShardOp>,
 }
 
@@ -72,6 +73,9 @@ pub enum ShardOp {
     /// Records a failure of a buffer's worker. Replies `Done`.
     #[prost(message, tag = "12")]
     Report(Failure),
+    /// Adds the records of an idempotent producer.
+    #[prost(message, tag = "13")]
+    Produce(Produce),
     /// Raises the shard's level. Proposed by the group's leader whenever the cluster's is higher.
     #[prost(message, tag = "40")]
     SetLevel(SetLevel),
@@ -255,7 +259,7 @@ pub struct Span {
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct ShardReply {
     /// The answer.
-    #[prost(oneof = "ShardAnswer", tags = "1, 2, 3, 4, 5")]
+    #[prost(oneof = "ShardAnswer", tags = "1, 2, 3, 4, 5, 6")]
     pub answer: Option<ShardAnswer>,
 }
 
@@ -277,6 +281,9 @@ pub enum ShardAnswer {
     /// The result of a read.
     #[prost(message, tag = "5")]
     Records(Records),
+    /// The stored records of a producer's call. Missing records were throttled.
+    #[prost(message, tag = "6")]
+    Produced(Produced),
 }
 
 /// Success, without a result.
@@ -311,4 +318,12 @@ pub enum ShardRejection {
     Subscribed = 3,
     /// A buffer's cursor has changed since the worker read it.
     Outdated = 4,
+    /// The shard has a later call of the producer.
+    SequencePassed = 5,
+    /// The shard has a different call of the producer with this sequence number.
+    SequenceReused = 6,
+    /// The shard's ancestors must be asked for the producer's call first.
+    AncestorsUnasked = 7,
+    /// The shard has no room for another producer.
+    TooManyProducers = 8,
 }

@@ -6,7 +6,7 @@
 //! - Block boundaries and rows depend only on the applied entries. Payload locations are local to
 //!   the replica.
 //! - An expired record is never read again, even if retention grows (`retention.rs`).
-//! - A retried call puts its records once.
+//! - A retried call puts its records once. Idempotent producers may retry later (`producers.rs`).
 //!
 //! The leader reads records from the state (`view.rs`). Routing records to shards and formatting
 //! sequence numbers happen outside the machine.
@@ -40,6 +40,7 @@ mod blocks;
 mod buffer;
 mod cached_reply;
 mod open_block;
+mod producers;
 mod read;
 mod records;
 mod retention;
@@ -54,6 +55,7 @@ pub use read::FoundRecords;
 use blocks::Blocks;
 use cached_reply::CachedReply;
 use open_block::OpenBlock;
+use producers::Producers;
 use records::Data;
 use rows::MetaRecord;
 use throughput::Throughput;
@@ -72,6 +74,7 @@ pub struct Shard {
     kept_since: Millis,
     throughput: Throughput,
     invocations: Window<CachedReply>,
+    producers: Producers,
     /// Set if it is the buffer of a delivery stream.
     buffer: Option<Buffer>,
     /// What a buffer has imported.
@@ -96,6 +99,7 @@ impl Shard {
             kept_since: Millis(0),
             throughput: Throughput::default(),
             invocations: Window::new(idempotency::limits(idempotency::QUEUE_BYTES)),
+            producers: Producers::default(),
             buffer: None,
             inbox: Inbox::default(),
             has_news: false,
@@ -139,6 +143,7 @@ impl Shard {
         Some(match op {
             ShardOp::Put(put) => self.put_once(now, invocation, &put, Data::Plain)?,
             ShardOp::PutEnvelopes(put) => self.put_once(now, invocation, &put, Data::Envelopes)?,
+            ShardOp::Produce(produce) => self.produce(now, produce)?,
             ShardOp::Append(entries) => self.append_once(now, invocation, entries)?,
             ShardOp::Import(import) => self.import(now, import)?,
             ShardOp::Advance(advance) => self.advance(now, advance)?,
@@ -260,6 +265,7 @@ impl StateMachine for Shard {
             ShardOp::Put(_) | ShardOp::PutEnvelopes(_) | ShardOp::Append(_) => {
                 key.is_none_or(|key| self.invocations.get(&key).is_none())
             }
+            ShardOp::Produce(produce) => !produce.entries.is_empty(),
             ShardOp::Import(_) => true,
             // Results replace the records that they came from, and a full node must drain.
             ShardOp::Advance(_)
@@ -345,6 +351,7 @@ impl StateMachine for Shard {
     }
 
     fn memory_bytes(&self) -> u64 {
-        self.blocks.memory_bytes() + self.open.memory_bytes() + self.remembered().bytes
+        let records = self.blocks.memory_bytes() + self.open.memory_bytes();
+        records + self.remembered().bytes + self.producers.memory_bytes()
     }
 }

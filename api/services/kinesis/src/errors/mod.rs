@@ -8,6 +8,7 @@ use std::fmt::Display;
 use api_wire::error::ApiError;
 
 mod consumers;
+mod producers;
 mod reading;
 mod records;
 mod resources;
@@ -18,6 +19,7 @@ mod tags;
 
 pub use crate::generated::specs::*;
 pub use consumers::*;
+pub use producers::*;
 pub use reading::*;
 pub use records::*;
 pub use resources::*;

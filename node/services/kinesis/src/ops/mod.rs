@@ -21,6 +21,7 @@ mod delete_stream;
 mod describe;
 mod encryption;
 mod places;
+mod producer;
 mod put;
 mod reading;
 mod resharding;

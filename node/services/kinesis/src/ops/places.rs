@@ -2,6 +2,7 @@
 
 use api_kinesis::{SequenceNumber, ShardId};
 use raft::command::catalog::ShardRecord;
+use raft::command::producer::Produced;
 use raft::command::shard::Placed;
 
 use super::Result;
@@ -18,6 +19,13 @@ pub(super) fn fill(
         if let Some(slot) = places.get_mut(number) {
             *slot = Some(place);
         }
+    }
+}
+
+/// Stores the places of the records that a shard has of a producer's call.
+pub(super) fn fill_produced(places: &mut [Option<Result<Place>>], shard: &ShardRecord, stored: &Produced) {
+    for attempt in &stored.attempts {
+        fill(places, places_of(shard, &attempt.into()));
     }
 }
 

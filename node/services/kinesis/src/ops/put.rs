@@ -3,7 +3,8 @@
 //! A shard that is being replaced accepts records until its group closes. Records that it rejects
 //! wait for its children to open. Another attempt of the call may have used different shards. A
 //! call that is a retry, or has waited, therefore first asks closed shards which of its records
-//! they have. So does a call that was signed before a shard closed.
+//! they have. So does a call that was signed before a shard closed. Idempotent producers have
+//! their own way to ask (`producer.rs`).
 
 use std::sync::Arc;
 
@@ -24,7 +25,8 @@ use raft::types::Millis;
 use tokio::time::Instant;
 
 use super::encryption::data_key;
-use super::places::{Place, fill, places_of};
+use super::places::{Place, fill, fill_produced, places_of};
+use super::producer::{Earlier, ProducerCall, rejection_error};
 use super::{Result, find_stream, is_replaced, shard_answer};
 use crate::meters::{Meter, Put};
 use crate::ops::Context;
@@ -91,6 +93,7 @@ struct Call<'a> {
     records: Vec<(HashKey, Entry)>,
     /// Seals the records, if the stream is encrypted.
     key: Option<Arc<SealingKey>>,
+    producer: Option<ProducerCall>,
     begun: Instant,
 }
 
@@ -115,13 +118,16 @@ impl<'a> Call<'a> {
         let settings = &view.settings;
         let is_auto = settings.record_distribution_strategy == RecordDistributionStrategy::Auto;
         let bytes_max = settings.max_record_size_kib as usize * 1024;
+        let producer = ProducerCall::of(context, &records)?;
         let check = |(place, record): (usize, Entry)| {
             if record.bytes() > bytes_max {
                 return Err(errors::record_too_large(record.bytes(), bytes_max, stream));
             }
-            let key = match record.hash_key {
-                Some(key) if !is_auto => key,
-                None if !is_auto => return Err(errors::partition_key_missing(stream)),
+            let key = match (record.hash_key, &producer) {
+                (Some(key), _) if !is_auto => key,
+                (None, _) if !is_auto => return Err(errors::partition_key_missing(stream)),
+                // A producer's retry must reach the same shard, even if the strategy has changed.
+                (key, Some(producer)) => key.unwrap_or_else(|| producer.hash_key(place)),
                 // Retries of the call derive the same key.
                 _ => HashKey::of(&format!("{:x?} {place}", context.invocation)),
             };
@@ -133,6 +139,7 @@ impl<'a> Call<'a> {
             stream,
             records: records.collect::<Result<_>>()?,
             key: None,
+            producer,
             begun: Instant::now(),
         })
     }
@@ -168,10 +175,10 @@ impl<'a> Call<'a> {
         let mut may_be_there = self.context.may_be_retry() || self.may_be_late(&view);
         let until = self.begun + self.context.backend.limits.timeout;
         loop {
-            if may_be_there && !planted(Bug::ParentUnasked) {
+            if may_be_there && self.producer.is_none() && !planted(Bug::ParentUnasked) {
                 fill(&mut places, Box::pin(self.recall(&view)).await?);
             }
-            self.put_missing(&view, &mut places).await;
+            self.put_missing(&view, &mut places).await?;
             if places.iter().flatten().any(Result::is_err) && is_replaced(self.context, &view) {
                 places.fill(None);
             }
@@ -195,7 +202,7 @@ impl<'a> Call<'a> {
     }
 
     /// Puts the records that have no place yet, to all their shards in parallel.
-    async fn put_missing(&self, view: &StreamView, places: &mut [Option<Result<Place>>]) {
+    async fn put_missing(&self, view: &StreamView, places: &mut [Option<Result<Place>>]) -> Result<()> {
         let missing = (0..self.records.len()).filter(|number| places[*number].is_none());
         let routed = missing.filter_map(|number| {
             let (shard, partition) = view.shard_of(self.records[number].0)?;
@@ -209,9 +216,13 @@ impl<'a> Call<'a> {
         // The sort is stable: the records of a shard keep their order.
         routed.sort_by_key(|record| record.shard.number);
         let by_shard = || routed.chunk_by(|a, b| a.shard.number == b.shard.number);
+        if let Some(producer) = &self.producer {
+            return Box::pin(self.produce(producer, view, by_shard().collect(), places)).await;
+        }
         if by_shard().count() == 1 {
             let answer = self.put_to(view, &routed).await;
-            return self.note(&routed, answer, places);
+            self.note(&routed, answer, places);
+            return Ok(());
         }
         // Boxed, because passing a future into `join_all` copies it four times.
         let puts: Vec<_> = by_shard()
@@ -221,10 +232,46 @@ impl<'a> Call<'a> {
         for (records, answer) in by_shard().zip(answers) {
             self.note(records, answer, places);
         }
+        Ok(())
     }
 
-    /// Puts records that all go to one shard.
-    async fn put_to(&self, view: &StreamView, records: &[Routed<'_>]) -> Answer {
+    /// Puts the records of an idempotent producer, to all their shards in parallel.
+    async fn produce(
+        &self,
+        producer: &ProducerCall,
+        view: &StreamView,
+        by_shard: Vec<&[Routed<'_>]>,
+        places: &mut [Option<Result<Place>>],
+    ) -> Result<()> {
+        let mut earlier = vec![Earlier::new(); by_shard.len()];
+        let mut puts = Vec::new();
+        for (records, earlier) in by_shard.iter().zip(&mut earlier) {
+            let command = producer.command(self.entries(records), self.key.is_some());
+            let target = (records[0].shard, records[0].partition);
+            puts.push(producer.put(self.context, view, target, command, earlier));
+        }
+        let answers = join_all(puts).await;
+        for (shard, stored) in earlier.iter().flatten() {
+            fill_produced(places, shard, stored);
+        }
+        for (records, answer) in by_shard.into_iter().zip(answers) {
+            match &answer {
+                Ok(Some(ShardAnswer::Rejected(why))) => rejection_error(*why).map_or(Ok(()), Err)?,
+                Ok(Some(ShardAnswer::Produced(stored))) => {
+                    let last = stored.attempts.last().filter(|_| stored.has_grown);
+let last = last.map(Placed::from).unwrap_or_default();
+                    let missing = records.iter().filter(|record| places[record.number].is_none());
+                    let throttled = missing.filter(|record| !stored.contains(record.number as u32));
+                    self.count(view, records[0].shard, last.numbers.len() + throttled.count(), &last);
+                }
+                _ => {}
+            }
+            self.note(records, answer, places);
+        }
+        Ok(())
+    }
+
+    fn entries(&self, records: &[Routed<'_>]) -> Vec<RecordEntry> {
         let entry = |routed: &Routed| {
             let record = &self.records[routed.number].1;
             RecordEntry {
@@ -236,7 +283,12 @@ impl<'a> Call<'a> {
                 },
             }
         };
-        let entries = records.iter().map(entry).collect();
+        records.iter().map(entry).collect()
+    }
+
+    /// Puts records that all go to one shard.
+    async fn put_to(&self, view: &StreamView, records: &[Routed<'_>]) -> Answer {
+        let entries = self.entries(records);
         let put = match self.key {
             Some(_) => ShardOp::PutEnvelopes(pb::PutRecords { entries }),
             None => ShardOp::Put(pb::PutRecords { entries }),
@@ -254,6 +306,10 @@ impl<'a> Call<'a> {
         let failure = match answer {
             Ok(Some(ShardAnswer::Placed(placed))) => {
                 fill(places, places_of(shard, &placed));
+                None
+            }
+            Ok(Some(ShardAnswer::Produced(stored))) => {
+                fill_produced(places, shard, &stored);
                 None
             }
             Ok(Some(ShardAnswer::Rejected(_))) => return,

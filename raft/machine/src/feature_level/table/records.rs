@@ -21,7 +21,7 @@ pub(super) const RECORDS: &[Tags] = &[
             72..=74,
             127..=127,
         ],
-        &[],
+        &[(66, Level::FIFTEEN)],
     ),
     tags("group::entry::EntryRecord", &[1..=3, 7..=7], &[]),
     tags("group::entry::PayloadRecord", &[4..=6], &[]),

@@ -13,6 +13,7 @@ pub(super) const SHARD_OPS: Tags = tags(
         (10, Level::ELEVEN),
         (11, Level::ELEVEN),
         (12, Level::ELEVEN),
+        (13, Level::FIFTEEN),
     ],
 );
 
@@ -33,9 +34,13 @@ pub(super) const SHARDS: &[Tags] = &[
     tags("command::shard::Records", &[1..=5], &[(6, Level::ELEVEN)]),
     tags("command::shard::Load", &[1..=2], &[]),
     tags("command::shard::Span", &[1..=5], &[]),
-    tags("command::shard::ShardAnswer", &[1..=5], &[]),
+    tags("command::shard::ShardAnswer", &[1..=5], &[(6, Level::FIFTEEN)]),
     tags("command::shard::Placed", &[1..=3], &[]),
-    tags("command::shard::ShardRejection", &[0..=3], &[(4, Level::ELEVEN)]),
+    tags("command::shard::ShardRejection", &[0..=3], &[(4, Level::ELEVEN), (5, Level::FIFTEEN), (6, Level::FIFTEEN), (7, Level::FIFTEEN), (8, Level::FIFTEEN)]),
+    // Only operations, answers and rows of level 15 contain the messages of producers.
+    tags("command::producer::Produce", &[1..=6], &[]),
+    tags("command::producer::Produced", &[1..=4], &[]),
+    tags("command::producer::Attempt", &[1..=3], &[]),
     // Only operations and fields of level 11 contain the messages of buffers.
     tags("command::buffer::Stage", &[0..=3], &[]),
     tags("command::buffer::Entries", &[1..=2], &[]),

@@ -8,6 +8,7 @@ use raft_types::Millis;
 
 use super::Shard;
 use super::open_block::{BLOCK_RECORDS, OpenBlock};
+use super::producers::Producers;
 use super::read::body;
 use super::records::Summary;
 use super::throughput::Throughput;
@@ -86,6 +87,7 @@ impl Shard {
         self.inbox.rows(&mut rows);
         rows.extend(self.blocks.summary_rows(0..u64::MAX).map(|(_, row)| row));
         self.open.rows(&mut rows);
+        self.producers.rows(&mut rows);
         rows
     }
 
@@ -99,6 +101,7 @@ impl Shard {
             let mut rows = vec![Row::encoded(single_key(tables::META), &self.meta())];
             self.inbox.rows(&mut rows);
             self.open.rows(&mut rows);
+            self.producers.rows(&mut rows);
             rows
         });
         let mut bytes = rows.iter().map(Row::approximate_bytes).sum();
@@ -125,6 +128,7 @@ impl Shard {
         self.blocks.take_delta(&mut delta);
         self.inbox.take_delta(&mut delta);
         self.open.take_delta(&mut delta);
+        self.producers.take_delta(&mut delta);
         delta
     }
 
@@ -137,6 +141,7 @@ impl Shard {
         let mut invocations = WindowLoader::new(limits);
         let (mut payloads, mut summaries) = (BTreeMap::new(), BTreeMap::new());
         let (mut pages, mut inbox) = (BTreeMap::new(), Inbox::default());
+        let mut producers = Producers::default();
         for (key, value) in rows {
             match key.first() {
                 Some(&tables::META) => meta = Some(decode_meta(value)?),
@@ -152,6 +157,7 @@ impl Shard {
                     summaries.insert(number_in_key(&key)?, summary);
                 }
                 Some(&tables::OPEN_RECORDS) => drop(pages.insert(number_in_key(&key)?, value)),
+                Some(&tables::PRODUCERS) => producers.load(&key, value)?,
                 table => return Err(LoadError::unknown_table(table, "a shard")),
             }
         }
@@ -174,6 +180,7 @@ impl Shard {
             kept_since: Millis(meta.kept_since_ms),
             throughput: meta.throughput.unwrap_or_default(),
             invocations: invocations.finish(meta.invocations_end)?,
+            producers,
             buffer: meta.buffer.clone(),
             inbox,
             has_news: false,

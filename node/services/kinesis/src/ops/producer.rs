@@ -1,0 +1,134 @@
+//! Puts the records of an idempotent producer. `api/services/kinesis/producers.md` has the
+//! contract, and `raft/machine/src/shard/producers.rs` the shard's side.
+
+use api_kinesis::{Entry, HashKey, errors};
+use api_wire::error::{self, ApiError};
+use bytes::Bytes;
+use futures::future::join_all;
+use node_core::routing::catalog::Partition;
+use node_core::service::client::unexpected_reply;
+use raft::command::catalog::{ShardPhase, ShardRecord};
+use raft::command::producer::{PRODUCERS_MAX, Produce, Produced};
+use raft::command::shard::{RecordEntry, ShardAnswer, ShardOp, ShardRejection};
+use raft::feature_level::Level;
+use raft::planted::{Bug, planted};
+use ring::digest::{self, SHA256};
+
+use super::{Context, Result, shard_answer};
+use crate::view::{StreamView, StreamViewExt, range_of};
+
+/// Short ids such as `test` would collide by accident.
+const ID_BYTES: std::ops::RangeInclusive<usize> = 16..=128;
+
+/// One call of a producer, as a command without records.
+pub(super) struct ProducerCall(Produce);
+
+/// The parts of a call that closed shards have stored.
+pub(super) type Earlier<'a> = Vec<(&'a ShardRecord, Produced)>;
+
+impl ProducerCall {
+    /// Reads the request's headers. Returns `None` for an ordinary put.
+    pub(super) fn of(context: &Context<'_>, records: &[Entry]) -> Result<Option<ProducerCall>> {
+        let id = context.head.headers.get("x-millrace-producer-id");
+        let sequence = context.head.headers.get("x-millrace-producer-sequence");
+        if id.is_none() && sequence.is_none() {
+            return Ok(None);
+        }
+        let id = id.filter(|id| ID_BYTES.contains(&id.len()));
+        let sequence = sequence.and_then(|sequence| sequence.to_str().ok()?.parse().ok());
+        let (id, sequence) = id.zip(sequence).ok_or_else(errors::invalid_producer)?;
+        match context.backend.catalog.read(|catalog| catalog.level()) {
+            Level::ZERO => return Err(error::service_unavailable()),
+            level if level < Level::FIFTEEN => return Err(errors::producers_need_upgrade(level.0)),
+            _ => {}
+        }
+        // Sessions and roles may change between retries, so an id belongs to the account.
+        let account = context.requester.account().unwrap_or_default();
+        let name = digest::digest(&SHA256, &[account.as_bytes(), b"\n", id.as_bytes()].concat());
+        Ok(Some(ProducerCall(Produce {
+            producer: Bytes::copy_from_slice(&name.as_ref()[..16]),
+            sequence,
+            digest: digest_of(records),
+            ..Produce::default()
+        })))
+    }
+
+    /// The hash key of a record without a partition key. It is the same in every retry.
+    pub(super) fn hash_key(&self, position: usize) -> HashKey {
+        HashKey::of(&format!("{:x} {} {position}", self.0.producer, self.0.sequence))
+    }
+
+    /// The command that puts some of the call's records.
+    pub(super) fn command(&self, entries: Vec<RecordEntry>, are_envelopes: bool) -> Produce {
+        Produce { entries, are_envelopes, ..self.0.clone() }
+    }
+
+    /// Sends `command` to a shard, without the records that its ancestors have. Adds those to
+    /// `earlier`. Returns the shard's answer, or an ancestor's rejection.
+    pub(super) async fn put<'a>(
+        &self,
+        context: &Context<'_>,
+        view: &'a StreamView,
+        (shard, partition): (&ShardRecord, &Partition),
+        mut command: Produce,
+        earlier: &mut Earlier<'a>,
+    ) -> Result<Option<ShardAnswer>> {
+        let ancestors = ancestors(view, shard);
+        if !ancestors.is_empty() && !planted(Bug::ProducerForgotten) {
+            let unasked = Produce { has_unasked_ancestors: true, ..command.clone() };
+            let answer = shard_answer(context, partition, ShardOp::Produce(unasked)).await?;
+            if answer != Some(ShardAnswer::Rejected(ShardRejection::AncestorsUnasked.into())) {
+                return Ok(answer);
+            }
+            let ask = |closed| shard_answer(context, closed, ShardOp::Produce(self.0.clone()));
+            let asked: Vec<_> = ancestors.iter().map(|(_, closed)| ask(*closed)).collect();
+            for (answer, (ancestor, _)) in join_all(asked).await.into_iter().zip(ancestors) {
+                match answer? {
+                    Some(ShardAnswer::Produced(stored)) => {
+                        command.entries.retain(|entry| !stored.contains(entry.number));
+                        earlier.push((ancestor, stored));
+                    }
+                    // The ancestor has expired.
+                    None => {}
+                    rejection => return Ok(rejection),
+                }
+            }
+        }
+        shard_answer(context, partition, ShardOp::Produce(command)).await
+    }
+}
+
+/// The error that fails the whole call. Returns `None` if the records wait for the shard's children.
+pub(super) fn rejection_error(rejection: i32) -> Option<ApiError> {
+    match ShardRejection::try_from(rejection).unwrap_or_default() {
+        ShardRejection::Closed => None,
+        ShardRejection::SequencePassed => Some(errors::sequence_passed()),
+        ShardRejection::SequenceReused => Some(errors::sequence_reused()),
+        ShardRejection::TooManyProducers => Some(errors::too_many_producers(PRODUCERS_MAX)),
+        other => Some(unexpected_reply(&other)),
+    }
+}
+
+/// The closed shards that share a hash key with an open one.
+fn ancestors<'a>(view: &'a StreamView, open: &ShardRecord) -> Vec<(&'a ShardRecord, &'a Partition)> {
+    let own = range_of(open);
+    let closed = view.content().shards.iter().filter(|shard| {
+        let range = range_of(shard);
+        shard.phase() == ShardPhase::Closed && range.first <= own.last && own.first <= range.last
+    });
+    closed.filter_map(|shard| Some((shard, view.shard(shard.number)?.1?))).collect()
+}
+
+/// Shards store this digest, so it must not change between releases.
+fn digest_of(records: &[Entry]) -> u64 {
+    let mut digest = digest::Context::new(&SHA256);
+    for record in records {
+        digest.update(&record.hash_key.unwrap_or(HashKey::MIN).to_bytes());
+        let key = record.partition_key.as_deref().unwrap_or_default();
+        for part in [key.as_bytes(), &record.data] {
+            digest.update(&(part.len() as u64).to_le_bytes());
+            digest.update(part);
+        }
+    }
+    bytes::Buf::get_u64(&mut digest.finish().as_ref())
+}

@@ -1,0 +1,100 @@
+//! Messages of idempotent producers. A producer numbers its calls, and repeats each one until all
+//! its records are stored. So a shard only has to remember the producer's last call.
+
+use bytes::Bytes;
+
+use super::shard::{Placed, RecordEntry};
+
+/// A shard remembers at most this many producers.
+pub const PRODUCERS_MAX: usize = 10_000;
+
+/// Appends those records of a producer's call that the shard does not have yet, up to the first one
+/// over the throughput limit. Replies `Produced` or `Rejected`.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Produce {
+    /// A hash of the producer's account and id, 16 bytes.
+    #[prost(bytes = "bytes", tag = "1")]
+    pub producer: Bytes,
+    /// The call's sequence number.
+    #[prost(uint64, tag = "2")]
+    pub sequence: u64,
+    /// A hash of all the call's records.
+    #[prost(fixed64, tag = "3")]
+    pub digest: u64,
+    /// The records, with rising numbers. Without any, the command only looks the call up.
+    #[prost(message, repeated, tag = "4")]
+    pub entries: Vec<RecordEntry>,
+    /// Whether each record's data is an [envelope](super::envelope).
+    #[prost(bool, tag = "5")]
+    pub are_envelopes: bool,
+    /// Whether the shard's ancestors may have some of the records.
+    #[prost(bool, tag = "6")]
+    pub has_unasked_ancestors: bool,
+}
+
+/// The part of a producer's call that a shard has stored. It is a reply and a row.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Produced {
+    /// The call's sequence number.
+    #[prost(uint64, tag = "1")]
+    pub sequence: u64,
+    /// A hash of all the call's records.
+    #[prost(fixed64, tag = "2")]
+    pub digest: u64,
+    /// The attempts that stored records, oldest first. Only a throttled call has several.
+    #[prost(message, repeated, tag = "3")]
+    pub attempts: Vec<Attempt>,
+    /// In a reply, whether this command added the last attempt.
+    #[prost(bool, tag = "4")]
+    pub has_grown: bool,
+}
+
+/// A compact form of [`Placed`].
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct Attempt {
+    /// The index of the first record.
+    #[prost(uint64, tag = "1")]
+    pub first: u64,
+    /// When the records arrived.
+    #[prost(uint64, tag = "2")]
+    pub arrived_ms: u64,
+    /// A bitmap of their positions in the call, lowest bit first.
+    #[prost(bytes = "vec", tag = "3")]
+    pub numbers: Vec<u8>,
+}
+
+impl Produced {
+    /// Whether the record at this position of the call is stored.
+    pub fn contains(&self, number: u32) -> bool {
+        self.attempts.iter().any(|attempt| attempt.contains(number))
+    }
+}
+
+impl Attempt {
+    fn contains(&self, number: u32) -> bool {
+        let byte = self.numbers.get(number as usize / 8);
+        byte.is_some_and(|byte| byte & (1 << (number % 8)) != 0)
+    }
+}
+
+impl From<&Placed> for Attempt {
+    fn from(placed: &Placed) -> Attempt {
+        let last = placed.numbers.iter().max();
+        let mut numbers = vec![0; last.map_or(0, |last| *last as usize / 8 + 1)];
+        for number in &placed.numbers {
+            numbers[*number as usize / 8] |= 1 << (number % 8);
+        }
+        Attempt { first: placed.first, arrived_ms: placed.arrived_ms, numbers }
+    }
+}
+
+impl From<&Attempt> for Placed {
+    fn from(attempt: &Attempt) -> Placed {
+        let numbers = 0..attempt.numbers.len() as u32 * 8;
+        Placed {
+            first: attempt.first,
+            arrived_ms: attempt.arrived_ms,
+            numbers: numbers.filter(|number| attempt.contains(*number)).collect(),
+        }
+    }
+}
