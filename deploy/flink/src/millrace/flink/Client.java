@@ -66,13 +66,12 @@ final class Client {
     }
 
     JsonNode call(String operation, ObjectNode input) throws IOException, InterruptedException {
-        return call(operation, input, Map.of());
+        return call(operation, JSON.writeValueAsBytes(input), Map.of());
     }
 
     /** Retries network errors, server errors and throttling. Header names are in lower case. */
-    JsonNode call(String operation, ObjectNode input, Map<String, String> headers)
+    JsonNode call(String operation, byte[] body, Map<String, String> headers)
             throws IOException, InterruptedException {
-        byte[] body = JSON.writeValueAsBytes(input);
         for (Backoff backoff = new Backoff(); ; ) {
             int node = current;
             try {
