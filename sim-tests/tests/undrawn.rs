@@ -44,6 +44,16 @@ fn functions_process_everything_in_order() {
 }
 
 #[test]
+fn idempotent_producers_store_each_record_once() {
+    let short = Cut {
+        load_s: Some(8),
+        ..Cut::default()
+    };
+    let calls = successes_within(&short, "producers", 1..3, "PutRecords");
+    assert!(calls > 20, "only {calls} calls succeeded");
+}
+
+#[test]
 fn selected_messages_move_once() {
     let short = Cut {
         load_s: Some(8),

@@ -7,7 +7,8 @@ The URLs are the nodes of one cluster. Calls of one check go to different nodes 
 KINESIS_IN_CBOR=1 they are made in the protocol of the Java clients.
 """
 
-from checks.kinesis import aggregation, consumers, metrics, records, settings, shards  # noqa: F401
+from checks.kinesis import (  # noqa: F401
+    aggregation, consumers, metrics, producers, records, settings, shards)
 from cluster import main
 from kinesis_cluster import Streams
 from replies import KINESIS_PROTOCOL

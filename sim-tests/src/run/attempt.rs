@@ -20,6 +20,8 @@ pub struct Written {
     operation: &'static str,
     invocation: String,
     path: String,
+    /// From the member `HttpHeaders` of the input, which nodes ignore in the body.
+    headers: Value,
     body: Bytes,
     listens: Duration,
 }
@@ -32,6 +34,7 @@ impl Written {
             operation: request.operation,
             invocation,
             path: format!("/{}", request.input["Path"].as_str().unwrap_or_default()),
+            headers: request.input["HttpHeaders"].clone(),
             body: wire::body(request.service.wire, request.operation, &request.input),
             listens: Duration::ZERO,
         }
@@ -55,10 +58,13 @@ impl Written {
     where
         S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
     {
-        let request = http::Request::post(&self.path)
+        let mut request = http::Request::post(&self.path)
             .header("host", host)
             .header("amz-sdk-invocation-id", &self.invocation)
             .header("amz-sdk-request", format!("attempt={number}; max=6"));
+        for (name, value) in self.headers.as_object().into_iter().flatten() {
+            request = request.header(name, value.as_str().unwrap_or_default());
+        }
         let request = wire::head(self.service.wire, self.operation, request);
         let reply = exchange(stream, request.body(Full::new(self.body.clone()))?).await?;
         let status = reply.status().as_u16();

@@ -29,6 +29,7 @@ fn workload(bug: Bug) -> Option<&'static str> {
         Bug::AlarmUnannounced | Bug::StepRepeated | Bug::GaugePartial => Some("alarms"),
         Bug::FailedDeleted | Bug::PositionAhead | Bug::ChildFirst => Some("functions"),
         Bug::RedriveRepeated => Some("redrives"),
+        Bug::ProducerForgotten => Some("producers"),
         Bug::NoiseUnheard => Some("tenants"),
         Bug::MoveUnclosed => Some("move_tasks"),
         Bug::GrowthUnnoticed => Some("partitions"),

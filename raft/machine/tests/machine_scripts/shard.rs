@@ -3,6 +3,9 @@
 //!     configure version=1 retention=1d [records=2] [bytes=100]    limits are of a second
 //!     put a b c [call=KEY]                 records whose keys and data are these words
 //!     recall call=KEY                      what the call has put
+//!     produce a b producer=1 sequence=1 [digest=0] [ancestors=unasked]
+//!     crowd producers=9                    one record from each of these producers
+//!     level to=15
 //!     close
 //!     expire                               a leader's tick
 //!     read [from=0] [since=TIME] [max=9]   records with their times, and where to go on
@@ -11,6 +14,8 @@
 
 use bytes::Bytes;
 use prost::Message;
+use raft_machine::command::producer::Produce;
+use raft_machine::command::set_level::SetLevel;
 use raft_machine::command::shard::{
     CloseShard, Configure, Expire, Placed, PutRecords, ReadRecords, Recall, RecordEntry,
     ShardAnswer, ShardCommand, ShardOp, ShardRejection, ShardReply, Span,
@@ -86,6 +91,23 @@ impl Interpreter for Script {
             "put" => ShardOp::Put(PutRecords {
                 entries: entries(&line),
             }),
+            "produce" => ShardOp::Produce(Produce {
+                producer: format!("{:016}", line.number("producer").expect("an id")).into(),
+                sequence: line.number("sequence").expect("a sequence number"),
+                digest: line.number("digest").unwrap_or(0),
+                entries: entries(&line),
+                are_envelopes: false,
+                has_unasked_ancestors: line.value("ancestors").is_some(),
+            }),
+            "crowd" => {
+                for id in 0..line.number("producers").expect("a count") {
+                    self.obey(&format!("produce x producer={id} sequence=1"));
+                }
+                return Vec::new();
+            }
+            "level" => ShardOp::SetLevel(SetLevel {
+                to: line.number("to").expect("a level") as u32,
+            }),
             "recall" => ShardOp::Recall(Recall {}),
             "close" => ShardOp::Close(CloseShard {}),
             "expire" => ShardOp::Expire(Expire {}),
@@ -100,6 +122,9 @@ impl Interpreter for Script {
         vec![match answer.and_then(|reply| reply.answer.as_ref()) {
             Some(ShardAnswer::Done(_)) => "ok".to_owned(),
             Some(ShardAnswer::Placed(placed)) => tell_placed(placed),
+            Some(ShardAnswer::Produced(call)) => {
+                return call.attempts.iter().map(|attempt| tell_placed(&attempt.into())).collect();
+            }
             Some(ShardAnswer::Rejected(why)) => {
                 format!(
                     "rejected: {:?}",

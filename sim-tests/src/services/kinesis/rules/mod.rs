@@ -12,6 +12,7 @@ mod current;
 mod doubled;
 mod lost;
 mod order;
+mod produced;
 mod rejected;
 mod rejects;
 mod sequence;
@@ -25,6 +26,7 @@ const RULES: &[(&str, Rule)] = &[
     (LOST, lost::check),
     ("doubled", doubled::check),
     ("order", order::check),
+    ("produced", produced::check),
     ("sequence", sequence::check),
     ("continued", continued::check),
     ("current", current::check),

@@ -15,7 +15,8 @@ pub(super) fn check(facts: &Facts, _: &Allowance) -> Vec<Finding> {
         // One that is there twice is for another rule.
         let place = places.get(&*put.text).and_then(BTreeMap::first_key_value);
         if let Some((number, _)) = place {
-            keys.entry(&put.key).or_default().insert(number, put);
+            // A producer may repeat a record long after it was stored.
+            keys.entry(&put.key).or_default().entry(number).or_insert(put);
         }
     }
     let mut found = Vec::new();

@@ -6,14 +6,16 @@ use crate::now::now;
 use crate::services::{Context, Manner, Run, Workload, pause};
 
 mod fan_out;
+mod idempotent;
 mod producer;
 mod reader;
 mod reshard;
 mod resharded;
 mod stream;
 
+pub(super) use idempotent::PREFIX;
 pub(super) use producer::text_of;
 use stream::{Shard, Stream};
 
 /// All of them. Runs are drawn by their order.
-pub(super) const WORKLOADS: &[&Workload] = &[&resharded::RESHARDED];
+pub(super) const WORKLOADS: &[&Workload] = &[&resharded::RESHARDED, &resharded::IDEMPOTENT];

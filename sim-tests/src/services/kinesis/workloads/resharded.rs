@@ -4,9 +4,8 @@ use std::time::Duration;
 
 use futures::future::{try_join, try_join_all};
 
-use super::producer::producers;
 use super::reader::Reader;
-use super::{Context, Stream, Workload, fan_out, reshard};
+use super::{Context, Run, Stream, Workload, fan_out, idempotent, producer, reshard};
 
 /// So many of a hundred readers have records sent to them.
 const SENT_PERCENT: u64 = 40;
@@ -15,10 +14,18 @@ pub(super) const RESHARDED: Workload = Workload {
     name: "stream",
     weight: 12,
     end_phase: Duration::from_secs(60),
-    run: |context| Box::pin(run(context)),
+    run: |context| Box::pin(run(context, producer::producers)),
 };
 
-async fn run(context: Context) -> anyhow::Result<()> {
+/// The same with idempotent producers. It runs only on request.
+pub(super) const IDEMPOTENT: Workload = Workload {
+    name: "producers",
+    weight: 0,
+    run: |context| Box::pin(run(context, idempotent::producers)),
+    ..RESHARDED
+};
+
+async fn run(context: Context, producers: fn(&Context, &Stream) -> Vec<Run>) -> anyhow::Result<()> {
     let mut rng = context.rng.child("stream");
     let stream = Stream::create(&context, rng.range(1..3)).await?;
     let until = context.setting.load_end;
