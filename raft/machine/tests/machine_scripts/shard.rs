@@ -123,7 +123,11 @@ impl Interpreter for Script {
             Some(ShardAnswer::Done(_)) => "ok".to_owned(),
             Some(ShardAnswer::Placed(placed)) => tell_placed(placed),
             Some(ShardAnswer::Produced(call)) => {
-                return call.attempts.iter().map(|attempt| tell_placed(&attempt.into())).collect();
+                return call
+                    .attempts
+                    .iter()
+                    .map(|attempt| tell_placed(&attempt.into()))
+                    .collect();
             }
             Some(ShardAnswer::Rejected(why)) => {
                 format!(

@@ -10,23 +10,31 @@ static SEQUENCE_REUSED: ErrorSpec = ErrorSpec::sender("ProducerSequenceReusedExc
 /// One of a producer's headers is missing or malformed.
 pub fn invalid_producer() -> ApiError {
     let message = "An idempotent producer needs two headers: x-millrace-producer-id with 16 to 128 \
-        characters, such as a UUID, and x-millrace-producer-sequence with an unsigned 64-bit number.";
+        characters, such as a UUID, and x-millrace-producer-sequence with a 64-bit number.";
     invalid(message.to_owned())
 }
 
 /// The cluster's feature level is too low for producers.
 pub fn producers_need_upgrade(level: u32) -> ApiError {
-    invalid(format!("Idempotent producers need feature level 15, and the cluster has {level}."))
+    invalid(format!(
+        "Idempotent producers need feature level 15, and the cluster has {level}."
+    ))
 }
 
 /// A shard has a later call of the producer.
 pub fn sequence_passed() -> ApiError {
-    ApiError::new(&SEQUENCE_PASSED, "The producer has already used a higher sequence number.")
+    ApiError::new(
+        &SEQUENCE_PASSED,
+        "The producer has already used a higher sequence number.",
+    )
 }
 
 /// A shard has a different call with the same sequence number.
 pub fn sequence_reused() -> ApiError {
-    ApiError::new(&SEQUENCE_REUSED, "The producer has used this sequence number for other records.")
+    ApiError::new(
+        &SEQUENCE_REUSED,
+        "The producer has used this sequence number for other records.",
+    )
 }
 
 /// A shard has no room for another producer.

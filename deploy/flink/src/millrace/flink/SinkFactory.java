@@ -1,5 +1,9 @@
 package millrace.flink;
 
+import static millrace.flink.SourceFactory.ENDPOINTS;
+import static millrace.flink.SourceFactory.REGION;
+import static millrace.flink.SourceFactory.STREAM;
+
 import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
@@ -30,10 +34,8 @@ import org.apache.flink.types.RowKind;
 
 /** Validates the options of a table that is written, and adds a {@link SinkOperator} to the job. */
 public final class SinkFactory implements DynamicTableSinkFactory {
-    private static final ConfigOption<String> STREAM = text("stream");
-    private static final ConfigOption<String> ENDPOINTS = text("endpoints");
-    private static final ConfigOption<String> REGION = text("region");
-    private static final ConfigOption<String> KEY = text("sink.partition-key");
+    private static final ConfigOption<String> KEY =
+        ConfigOptions.key("sink.partition-key").stringType().noDefaultValue();
     private static final ConfigOption<MemorySize> BUFFER = ConfigOptions.key("sink.buffer-size")
         .memoryType().defaultValue(MemorySize.ofMebiBytes(512));
 
@@ -57,7 +59,7 @@ public final class SinkFactory implements DynamicTableSinkFactory {
         var helper = FactoryUtil.createTableFactoryHelper(this, context);
         var format =
             helper.discoverEncodingFormat(SerializationFormatFactory.class, FactoryUtil.FORMAT);
-        helper.validateExcept("scan.", "source.");
+        helper.validateExcept("scan.");
         ReadableConfig options = helper.getOptions();
         DataType row = context.getPhysicalRowDataType();
         var key = options.getOptional(KEY).map(names -> PartitionKey.of(names, row)).orElse(null);
@@ -78,10 +80,6 @@ public final class SinkFactory implements DynamicTableSinkFactory {
                 + "streaming mode, a checkpoint interval, and checkpoints after tasks finish");
         }
         return interval;
-    }
-
-    private static ConfigOption<String> text(String name) {
-        return ConfigOptions.key(name).stringType().noDefaultValue();
     }
 
     private record Table(EncodingFormat<SerializationSchema<RowData>> format, DataType row,

@@ -23,7 +23,11 @@ pub(super) fn fill(
 }
 
 /// Stores the places of the records that a shard has of a producer's call.
-pub(super) fn fill_produced(places: &mut [Option<Result<Place>>], shard: &ShardRecord, stored: &Produced) {
+pub(super) fn fill_produced(
+    places: &mut [Option<Result<Place>>],
+    shard: &ShardRecord,
+    stored: &Produced,
+) {
     for attempt in &stored.attempts {
         fill(places, places_of(shard, &attempt.into()));
     }

@@ -60,7 +60,11 @@ impl ProducerCall {
 
     /// The command that puts some of the call's records.
     pub(super) fn command(&self, entries: Vec<RecordEntry>, are_envelopes: bool) -> Produce {
-        Produce { entries, are_envelopes, ..self.0.clone() }
+        Produce {
+            entries,
+            are_envelopes,
+            ..self.0.clone()
+        }
     }
 
     /// Sends `command` to a shard, without the records that its ancestors have. Adds those to
@@ -75,7 +79,10 @@ impl ProducerCall {
     ) -> Result<Option<ShardAnswer>> {
         let ancestors = ancestors(view, shard);
         if !ancestors.is_empty() && !planted(Bug::ProducerForgotten) {
-            let unasked = Produce { has_unasked_ancestors: true, ..command.clone() };
+            let unasked = Produce {
+                has_unasked_ancestors: true,
+                ..command.clone()
+            };
             let answer = shard_answer(context, partition, ShardOp::Produce(unasked)).await?;
             if answer != Some(ShardAnswer::Rejected(ShardRejection::AncestorsUnasked.into())) {
                 return Ok(answer);
@@ -98,7 +105,7 @@ impl ProducerCall {
     }
 }
 
-/// The error that fails the whole call. Returns `None` if the records wait for the shard's children.
+/// The error that fails the whole call. Returns `None` if the shard is closed.
 pub(super) fn rejection_error(rejection: i32) -> Option<ApiError> {
     match ShardRejection::try_from(rejection).unwrap_or_default() {
         ShardRejection::Closed => None,
@@ -110,13 +117,18 @@ pub(super) fn rejection_error(rejection: i32) -> Option<ApiError> {
 }
 
 /// The closed shards that share a hash key with an open one.
-fn ancestors<'a>(view: &'a StreamView, open: &ShardRecord) -> Vec<(&'a ShardRecord, &'a Partition)> {
+fn ancestors<'a>(
+    view: &'a StreamView,
+    open: &ShardRecord,
+) -> Vec<(&'a ShardRecord, &'a Partition)> {
     let own = range_of(open);
     let closed = view.content().shards.iter().filter(|shard| {
         let range = range_of(shard);
         shard.phase() == ShardPhase::Closed && range.first <= own.last && own.first <= range.last
     });
-    closed.filter_map(|shard| Some((shard, view.shard(shard.number)?.1?))).collect()
+    closed
+        .filter_map(|shard| Some((shard, view.shard(shard.number)?.1?)))
+        .collect()
 }
 
 /// Shards store this digest, so it must not change between releases.

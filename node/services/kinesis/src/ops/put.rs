@@ -202,7 +202,11 @@ impl<'a> Call<'a> {
     }
 
     /// Puts the records that have no place yet, to all their shards in parallel.
-    async fn put_missing(&self, view: &StreamView, places: &mut [Option<Result<Place>>]) -> Result<()> {
+    async fn put_missing(
+        &self,
+        view: &StreamView,
+        places: &mut [Option<Result<Place>>],
+    ) -> Result<()> {
         let missing = (0..self.records.len()).filter(|number| places[*number].is_none());
         let routed = missing.filter_map(|number| {
             let (shard, partition) = view.shard_of(self.records[number].0)?;
@@ -256,13 +260,20 @@ impl<'a> Call<'a> {
         }
         for (records, answer) in by_shard.into_iter().zip(answers) {
             match &answer {
-                Ok(Some(ShardAnswer::Rejected(why))) => rejection_error(*why).map_or(Ok(()), Err)?,
+                Ok(Some(ShardAnswer::Rejected(why))) => {
+                    rejection_error(*why).map_or(Ok(()), Err)?
+                }
                 Ok(Some(ShardAnswer::Produced(stored))) => {
                     let last = stored.attempts.last().filter(|_| stored.has_grown);
-let last = last.map(Placed::from).unwrap_or_default();
+                    let last = last.map(Placed::from).unwrap_or_default();
                     let missing = records.iter().filter(|record| places[record.number].is_none());
                     let throttled = missing.filter(|record| !stored.contains(record.number as u32));
-                    self.count(view, records[0].shard, last.numbers.len() + throttled.count(), &last);
+                    self.count(
+                        view,
+                        records[0].shard,
+                        last.numbers.len() + throttled.count(),
+                        &last,
+                    );
                 }
                 _ => {}
             }

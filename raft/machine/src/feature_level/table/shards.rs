@@ -36,7 +36,17 @@ pub(super) const SHARDS: &[Tags] = &[
     tags("command::shard::Span", &[1..=5], &[]),
     tags("command::shard::ShardAnswer", &[1..=5], &[(6, Level::FIFTEEN)]),
     tags("command::shard::Placed", &[1..=3], &[]),
-    tags("command::shard::ShardRejection", &[0..=3], &[(4, Level::ELEVEN), (5, Level::FIFTEEN), (6, Level::FIFTEEN), (7, Level::FIFTEEN), (8, Level::FIFTEEN)]),
+    tags(
+        "command::shard::ShardRejection",
+        &[0..=3],
+        &[
+            (4, Level::ELEVEN),
+            (5, Level::FIFTEEN),
+            (6, Level::FIFTEEN),
+            (7, Level::FIFTEEN),
+            (8, Level::FIFTEEN),
+        ],
+    ),
     // Only operations, answers and rows of level 15 contain the messages of producers.
     tags("command::producer::Produce", &[1..=6], &[]),
     tags("command::producer::Produced", &[1..=4], &[]),

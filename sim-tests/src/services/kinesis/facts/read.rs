@@ -17,7 +17,10 @@ type Position = (String, Option<String>);
 pub(in crate::services::kinesis) fn of(history: &History) -> BTreeMap<String, Facts> {
     let mut all: BTreeMap<String, Facts> = BTreeMap::new();
     let mut iterators: BTreeMap<String, Position> = BTreeMap::new();
-    for call in history.of(KINESIS.name).filter(|call| call.input["DryRun"] != true) {
+    for call in history
+        .of(KINESIS.name)
+        .filter(|call| call.input["DryRun"] != true)
+    {
         let facts = all.entry(call.resource.label.clone()).or_default();
         if let Some(error) = error(call) {
             facts.rejections.push(Rejection {
