@@ -45,6 +45,7 @@ static SERVICES: &[Entry] = &[
     (node_lambda::METRICS, |backend, config| {
         Box::new(node_lambda::Lambda::new(backend, &config.lambda, &config.s3))
     }),
+    (&[], |backend, config| Box::new(node_analytics::Analytics::new(backend, &config.s3))),
     (&[], |backend, config| Box::new(node_admin::Admin::new(backend, config.admin))),
     #[cfg(feature = "counter")]
     (&[], |_, _| Box::new(node_counter::Counters)),

@@ -6,6 +6,7 @@ use api_wire::error::{self, ApiError};
 use raft::command::catalog::{
     CatalogAnswer, CatalogOp, RejectionReason, ResourceKey, SetAttributes,
 };
+use tokio::time::Instant;
 
 use super::Request;
 use super::client::unexpected_reply;
@@ -50,4 +51,63 @@ pub async fn change<R: Resource>(
         }
     }
     Err(error::service_unavailable())
+}
+
+/// Edits a parsed resource and returns the result. After a concurrent change, it edits again. An
+/// SDK's retry gets the result of the attempt that was applied, because the catalog remembers it.
+pub async fn edit<R: Resource + Clone>(
+    request: &Request<'_>,
+    key: &ResourceKey,
+    missing: &(dyn Fn() -> ApiError + Sync),
+    edit: &(dyn Fn(&mut R) -> Result<(), ApiError> + Sync),
+    attributes: fn(&R) -> Attributes,
+) -> Result<R, ApiError> {
+    let until = Instant::now() + request.backend.limits.timeout;
+    while Instant::now() < until {
+        request.catch_up().await?;
+        let before = request
+            .backend
+            .catalog
+            .resource_here::<R>(key)
+            .ok_or_else(missing)?;
+        let mut after = R::clone(&before);
+        let edited = edit(&mut after);
+        let (version, changes) = match edited {
+            Ok(()) => (
+                before.record.version,
+                difference(attributes(&before), attributes(&after)),
+            ),
+            // An earlier attempt may be the cause. No record has this version, so this only asks.
+            Err(_) if request.may_be_retry() => (u64::MAX, Attributes::new()),
+            Err(error) => return Err(error),
+        };
+        let command = SetAttributes {
+            key: Some(key.clone()),
+            changes,
+            version,
+        };
+        match request.catalog_answer(CatalogOp::SetAttributes(command)).await? {
+            CatalogAnswer::Resource(record) => {
+                // The caller's next call on this node must see the change.
+                request.catch_up().await?;
+                return Ok(R::parse(&record));
+            }
+            CatalogAnswer::Rejected(why) if why.reason() == RejectionReason::ResourceChanged => {
+                edited?;
+            }
+            // The resource, or one that it refers to, was deleted meanwhile.
+            _ => break,
+        }
+    }
+    Err(error::service_unavailable())
+}
+
+/// The changes that turn `before` into `after`. An empty value removes an attribute.
+pub fn difference(before: Attributes, mut after: Attributes) -> Attributes {
+    for (name, value) in before {
+        if *after.entry(name.clone()).or_default() == value {
+            after.remove(&name);
+        }
+    }
+    after
 }

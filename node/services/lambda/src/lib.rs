@@ -24,7 +24,7 @@ use raft::peers::pb::ServiceMessage;
 use raft::types::GroupId;
 use tokio::sync::{Notify, Semaphore};
 
-mod code;
+pub mod code;
 mod control;
 mod coordinator;
 mod counters;

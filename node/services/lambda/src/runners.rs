@@ -15,7 +15,7 @@ use ring::digest::{SHA256, digest};
 use serde::de::DeserializeOwned;
 use tokio::time::Instant;
 
-use crate::function::FunctionName;
+use crate::function::{Function, FunctionName};
 use crate::invoker::{convert, encode};
 use crate::{Context, PRINCIPAL, code, partitions};
 
@@ -119,7 +119,7 @@ pub(crate) async fn read_function_code(context: &Context<'_>, input: RunnerReque
     let (arn, id) = id.split_once(' ').unwrap_or_default();
     let function =
         FunctionName::from_arn(arn).ok_or_else(|| invalid("The code's id is malformed."))?;
-    respond(code::read(context.backend, &function.key, id, offset).await?)
+    respond(code::read::<Function>(context.backend, &function.key, id, offset).await?)
 }
 
 async fn parse<T: DeserializeOwned + Send + 'static>(input: RunnerRequest) -> Result<T, ApiError> {

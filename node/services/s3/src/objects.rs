@@ -111,11 +111,23 @@ impl Objects {
         key: &str,
         bytes_max: usize,
     ) -> Result<Bytes, ApiError> {
+        self.open(requester, bucket, key)
+            .await?
+            .into_body()
+            .read(bytes_max)
+            .await
+    }
+
+    /// Starts to read an object of any size.
+    ///
+    /// # Errors
+    /// S3's, such as `AccessDenied`.
+    pub async fn open(&self, requester: &Requester, bucket: &str, key: &str) -> Outcome {
         names::check_key(key)?;
         let found = self.bucket(bucket).await?;
         check_internal(&self.access, requester, "s3:GetObject", &found, key)?;
         let request = StoreRequest::new(Operation::GetObject, bucket, key);
-        self.store.call(request).await?.into_body().read(bytes_max).await
+        self.store.call(request).await
     }
 
     /// An existing bucket. A stale catalog could name the wrong owner, so it catches up first.

@@ -37,8 +37,8 @@ const BODY_BYTES_MAX: usize = 4_096;
 /// How long a request waits for its body, or for a node during a start or reset.
 const TIMEOUT: Duration = Duration::from_secs(10);
 /// The services, by LocalStack's names.
-const SERVICES: &str =
-    "autoscaling cloudwatch dynamodb firehose glue iam kinesis kms lambda logs s3 sns sqs sts";
+const SERVICES: &str = "autoscaling cloudwatch dynamodb firehose glue iam kinesis kinesisanalyticsv2 \
+     kms lambda logs s3 sns sqs sts";
 
 /// What the API ports share with the cluster.
 pub(super) struct Routes {

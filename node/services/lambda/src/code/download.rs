@@ -13,7 +13,7 @@ use ring::hmac;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
 
-use super::{PIECE_BYTES, SECRET, Zip, key, read};
+use super::{Function, PIECE_BYTES, SECRET, Zip, key, read};
 
 /// No bucket can have this name.
 const PATH: &str = "/_function-code/";
@@ -89,7 +89,7 @@ async fn download(
     let backend = backend.clone();
     let pieces = stream::iter((0..zip.bytes).step_by(PIECE_BYTES as usize)).then(move |offset| {
         let (backend, key, _held) = (backend.clone(), key.clone(), &slot);
-        async move { read(&backend, &key, &key.name, offset).await }
+        async move { read::<Function>(&backend, &key, &key.name, offset).await }
     });
     let response = Response::builder().header(CONTENT_TYPE, "application/zip");
     let response = response.header(CONTENT_LENGTH, zip.bytes);

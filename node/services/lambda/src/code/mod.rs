@@ -1,6 +1,10 @@
 //! Stores zip files. Each is a resource with one shard, whose records are the file's pieces.
+//!
+//! Flink applications store their jars and scripts here too. An owner is a function or an
+//! application.
 
 use std::io::Cursor;
+use std::marker::PhantomData;
 use std::time::Duration;
 
 use api_lambda::{archive, errors, specs};
@@ -23,29 +27,34 @@ use raft::types::GroupId;
 use ring::digest::{SHA256, digest};
 use ring::rand::SystemRandom;
 
-use crate::function::Code;
+pub use crate::function::CODE_IDS;
+use crate::function::{Code, Function};
 
 pub(crate) mod download;
 pub(crate) mod sweeper;
 
-const PIECE_BYTES: u64 = 1 << 20;
+/// The size of a record.
+pub const PIECE_BYTES: u64 = 1 << 20;
 /// About 1,000 years. A shard without a retention is never parked.
 const RETENTION_MS: u64 = 1 << 45;
 /// The attribute that the catalog counts towards the quota.
 const SIZE: &str = "CodeSize";
 /// The attribute with the key that signs download URLs.
 const SECRET: &str = "Secret";
+const TYPES: [ResourceType; 2] = [ResourceType::FunctionCode, ResourceType::ApplicationCode];
 
-struct Zip {
+struct Zip<Owner = Function> {
+    owner: PhantomData<Owner>,
     bytes: u64,
 }
 
-impl Resource for Zip {
-    const TYPE: ResourceType = ResourceType::FunctionCode;
+impl<Owner: Resource> Resource for Zip<Owner> {
+    const TYPE: ResourceType = Owner::TYPE.code();
 
-    fn parse(record: &ResourceRecord) -> Zip {
+    fn parse(record: &ResourceRecord) -> Self {
         let bytes = record.attributes.get(SIZE).and_then(|size| size.parse().ok());
         Zip {
+            owner: PhantomData,
             bytes: bytes.unwrap_or(0),
         }
     }
@@ -75,19 +84,33 @@ pub(crate) async fn check(backend: &Backend, function: &str, zip: Bytes) -> Resu
         .map_err(|_| internal_failure())?
 }
 
-/// Stores a file. The sweeper removes it unless its function soon refers to it.
+/// Stores a whole file.
 pub(crate) async fn write(
     request: &Request<'_>,
     function: &ResourceKey,
     id: &str,
     zip: &[u8],
 ) -> Result<(), ApiError> {
+    let file = create(request, function, id, zip.len() as u64).await?;
+    for (index, piece) in (0..).zip(zip.chunks(PIECE_BYTES as usize)) {
+        append(request, file, index, Bytes::copy_from_slice(piece)).await?;
+    }
+    Ok(())
+}
+
+/// Creates an empty file for `bytes`. The sweeper removes it unless its owner soon refers to it.
+pub async fn create(
+    request: &Request<'_>,
+    owner: &ResourceKey,
+    id: &str,
+    bytes: u64,
+) -> Result<GroupId, ApiError> {
     let backend = request.backend;
     let secret = ring::rand::generate::<[u8; 32]>(&SystemRandom::new());
     let secret = hex::encode(secret.map_err(|_| internal_failure())?.expose());
     let command = CreateResource {
-        key: Some(key(function, id)),
-        complete: Attributes::from([(SIZE.into(), zip.len().to_string()), (SECRET.into(), secret)]),
+        key: Some(key(owner, id)),
+        complete: Attributes::from([(SIZE.into(), bytes.to_string()), (SECRET.into(), secret)]),
         partitions: 1,
         replicas: backend.partitions.replicas,
         ..CreateResource::default()
@@ -96,40 +119,46 @@ pub(crate) async fn write(
         create_once_free(request, Bytes::new(), command, internal_failure, internal_failure);
     let group = GroupId(*created.await?.partitions.first().ok_or_else(internal_failure)?);
     request.catch_up().await?;
-    for (index, piece) in (0..).zip(zip.chunks(PIECE_BYTES as usize)) {
-        let entry = RecordEntry {
-            data: Bytes::copy_from_slice(piece),
-            ..RecordEntry::default()
-        };
-        let put = ShardOp::Put(PutRecords {
-            entries: vec![entry],
-        });
-        match backend
-            .internal()
-            .shard_once(group, fresh_invocation(&backend.env), put)
-            .await
-        {
-            Ok(ShardAnswer::Placed(placed)) if placed.first == index => {}
-            Err(RouteError::Busy(_)) => return Err(errors::throttled()),
-            _ => return Err(service_unavailable()),
-        }
+    Ok(group)
+}
+
+/// Stores the next piece of a file. All but the last have [`PIECE_BYTES`].
+pub async fn append(
+    request: &Request<'_>,
+    file: GroupId,
+    index: u64,
+    data: Bytes,
+) -> Result<(), ApiError> {
+    let backend = request.backend;
+    let entries = vec![RecordEntry {
+        data,
+        ..RecordEntry::default()
+    }];
+    let put = ShardOp::Put(PutRecords { entries });
+    match backend
+        .internal()
+        .shard_once(file, fresh_invocation(&backend.env), put)
+        .await
+    {
+        Ok(ShardAnswer::Placed(placed)) if placed.first == index => Ok(()),
+        Err(RouteError::Busy(_)) => Err(request.call.framing.throttled()),
+        _ => Err(service_unavailable()),
     }
-    Ok(())
 }
 
 /// Reads up to 1 MiB from `offset` on. The result is empty only at the end of the file.
-pub(crate) async fn read(
+pub async fn read<Owner: Resource>(
     backend: &Backend,
-    function: &ResourceKey,
+    owner: &ResourceKey,
     id: &str,
     offset: u64,
 ) -> Result<Bytes, ApiError> {
     let zip = backend
         .catalog
-        .resource::<Zip>(&key(function, id), backend.limits.timeout)
+        .resource::<Zip<Owner>>(&key(owner, id), backend.limits.timeout)
         .await;
     let zip = zip.map_err(|_| service_unavailable())?;
-    let zip = zip.ok_or_else(|| errors::not_found("The function's code was deleted."))?;
+    let zip = zip.ok_or_else(|| errors::not_found("The code was deleted."))?;
     if offset >= zip.bytes {
         return Ok(Bytes::new());
     }
@@ -149,15 +178,15 @@ pub(crate) async fn read(
     Ok(piece.ok_or_else(service_unavailable)?.data.slice(start..))
 }
 
-/// Deletes a file unless its function refers to it, which the catalog checks. After a failure it is
+/// Deletes a file unless its owner refers to it, which the catalog checks. After a failure it is
 /// left to the sweeper.
-pub(crate) async fn discard(backend: &Backend, function: &ResourceKey, id: &str) {
+pub async fn discard(backend: &Backend, owner: &ResourceKey, id: &str) {
     // Nodes of an earlier level could not read the command.
-    if backend.catalog.read(|c| c.may_have(Zip::TYPE)) {
+    if backend.catalog.read(|c| c.may_have(owner.resource_type())) {
         drop(
             backend
                 .internal()
-                .catalog(CatalogOp::DeleteResource(key(function, id)))
+                .catalog(CatalogOp::DeleteResource(key(owner, id)))
                 .await,
         );
     }
@@ -170,13 +199,13 @@ pub(crate) fn newer_settings(key: &ResourceKey, machine: &Machine) -> Option<Byt
         retention_ms: RETENTION_MS,
         ..Configure::default()
     };
-    (key.resource_type() == Zip::TYPE && machine.as_shard()?.config_version() == 0)
+    (TYPES.contains(&key.resource_type()) && machine.as_shard()?.config_version() == 0)
         .then(|| ShardCommand::own(ShardOp::Configure(settings)))
 }
 
-fn key(function: &ResourceKey, id: &str) -> ResourceKey {
+fn key(owner: &ResourceKey, id: &str) -> ResourceKey {
     ResourceKey {
         name: id.to_owned(),
-        ..function.with_type(Zip::TYPE)
+        ..owner.with_type(owner.resource_type().code())
     }
 }

@@ -8,7 +8,7 @@ use node_core::workers::frame::{Guard, Sweep};
 use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::machine::catalog::Catalog;
 
-use crate::function::CODE_IDS;
+use super::{CODE_IDS, TYPES};
 
 /// Code must be unused in two passes. Uploads and runners' downloads have that long to finish.
 const INTERVAL: Duration = Duration::from_secs(60);
@@ -23,7 +23,10 @@ impl Sweep for CodeSweeper {
         let mut before = BTreeSet::new();
         loop {
             tokio::time::sleep(INTERVAL).await;
-            let unused = self.unused().await;
+            let mut unused = BTreeSet::new();
+            for code_type in TYPES {
+                unused.extend(self.unused(code_type).await);
+            }
             for key in unused.intersection(&before) {
                 super::discard(&self.0, key, &key.name).await;
             }
@@ -33,9 +36,9 @@ impl Sweep for CodeSweeper {
 }
 
 impl CodeSweeper {
-    async fn unused(&self) -> BTreeSet<ResourceKey> {
+    async fn unused(&self, code_type: ResourceType) -> BTreeSet<ResourceKey> {
         let (catalog, mut unused) = (&self.0.catalog, BTreeSet::new());
-        let mut next = Some(ResourceKey::default().with_type(ResourceType::FunctionCode));
+        let mut next = Some(ResourceKey::default().with_type(code_type));
         while let Some(first) = next.filter(|_| catalog.group().leadership().leads) {
             next = catalog.read(|c| {
                 let mut keys = c.all_from(first.clone()).filter_map(|code| code.key.as_ref());
@@ -50,11 +53,9 @@ impl CodeSweeper {
 }
 
 fn is_listed(catalog: &Catalog, code: &ResourceKey) -> Option<bool> {
-    let mut function = code.with_type(ResourceType::Function);
-    function.name.truncate(code.name.rfind('.')?);
     Some(
         catalog
-            .resource(&function)?
+            .resource(&code.code_owner()?)?
             .attributes
             .get(CODE_IDS)?
             .contains(&code.name),

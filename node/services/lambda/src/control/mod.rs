@@ -5,11 +5,9 @@ use std::sync::Arc;
 use api_lambda::{Done, errors};
 use api_wire::error::{ApiError, service_unavailable};
 use api_wire::page::{self, List};
-use node_core::routing::catalog::{Resource, View};
-use node_core::service::change_attributes::Attributes;
+use node_core::routing::catalog::View;
+use node_core::service::change_attributes;
 use node_core::service::random_id;
-use raft::command::catalog::{CatalogAnswer, CatalogOp, RejectionReason, SetAttributes};
-use tokio::time::Instant;
 
 use crate::Context;
 use crate::function::{Function, FunctionName};
@@ -57,56 +55,20 @@ async fn current(context: &Context<'_>, name: &FunctionName) -> Result<Arc<View<
         .ok_or_else(|| name.not_found())
 }
 
-/// Edits a function and returns the result. After a concurrent change, it edits again. An SDK's
-/// retry gets the result of the attempt that was applied, because the catalog remembers it.
+/// Edits a function and returns the result.
 async fn change(
     context: &Context<'_>,
     name: &FunctionName,
-    edit: impl Fn(&mut Function) -> Result<()>,
+    edit: impl Fn(&mut Function) -> Result<()> + Sync,
 ) -> Result<Function> {
-    let until = Instant::now() + context.backend.limits.timeout;
-    while Instant::now() < until {
-        let before = current(context, name).await?;
-        let mut after = Function::clone(&before);
-        let edited = edit(&mut after);
-        let (version, changes) = match edited {
-            Ok(()) => (
-                before.record.version,
-                difference(before.attributes(), after.attributes()),
-            ),
-            // An earlier attempt may be the cause. No record has this version, so this only asks.
-            Err(_) if context.may_be_retry() => (u64::MAX, Attributes::new()),
-            Err(error) => return Err(error),
-        };
-        let command = SetAttributes {
-            key: Some(name.key.clone()),
-            changes,
-            version,
-        };
-        match context.catalog_answer(CatalogOp::SetAttributes(command)).await? {
-            CatalogAnswer::Resource(record) => {
-                // The caller's next invocation on this node must see the change.
-                context.catch_up().await?;
-                return Ok(Function::parse(&record));
-            }
-            CatalogAnswer::Rejected(why) if why.reason() == RejectionReason::ResourceChanged => {
-                edited?;
-            }
-            // The function or its new code was deleted meanwhile.
-            _ => break,
-        }
-    }
-    Err(service_unavailable())
-}
-
-/// An empty value removes an attribute.
-fn difference(before: Attributes, mut after: Attributes) -> Attributes {
-    for (name, value) in before {
-        if *after.entry(name.clone()).or_default() == value {
-            after.remove(&name);
-        }
-    }
-    after
+    change_attributes::edit(
+        context,
+        &name.key,
+        &|| name.not_found(),
+        &edit,
+        Function::attributes,
+    )
+    .await
 }
 
 /// Replaces a revision, if it is the one that the caller expects.

@@ -11,6 +11,7 @@ mod name;
 mod record;
 
 pub(crate) use name::FunctionName;
+pub use record::CODE_IDS;
 pub(crate) use record::*;
 
 /// The version that serves an invocation.

@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 /// The name of the version that can change.
 pub(crate) const LATEST: &str = "$LATEST";
 /// The attribute with the ids of all versions' code. The catalog keeps that code from deletion.
-pub(crate) const CODE_IDS: &str = "Code";
+pub const CODE_IDS: &str = "Code";
 const SETTINGS: &str = "Settings";
 const VERSION_PREFIX: &str = "Version/";
 

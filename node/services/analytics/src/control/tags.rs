@@ -1,0 +1,88 @@
+//! The tags of applications.
+
+use api_analytics::errors::invalid;
+use api_analytics::*;
+use api_wire::error::ApiError;
+use api_wire::tags::{self, Pass, Rule, Tags};
+use node_core::service::Request;
+use raft::command::catalog::{
+    CatalogAnswer, CatalogOp, RejectionReason, TagResource, UntagResource,
+};
+
+use crate::{Context, Result, record, store};
+
+const TAGS_MAX: u32 = 50;
+
+pub(crate) async fn tag_resource(context: &Context<'_>, input: TagResourceInput) -> Result<Done> {
+    let name = name_in(context, &input.resource_arn)?;
+    let command = TagResource {
+        key: store::current(context, name).await?.record.key.clone(),
+        tags: check(&input.tags)?,
+        tags_max: TAGS_MAX,
+    };
+    apply(context, name, CatalogOp::TagResource(command)).await
+}
+
+pub(crate) async fn untag_resource(
+    context: &Context<'_>,
+    input: UntagResourceInput,
+) -> Result<Done> {
+    let name = name_in(context, &input.resource_arn)?;
+    let command = UntagResource {
+        key: store::current(context, name).await?.record.key.clone(),
+        tag_keys: input.tag_keys,
+    };
+    apply(context, name, CatalogOp::UntagResource(command)).await
+}
+
+pub(crate) async fn list_tags_for_resource(
+    context: &Context<'_>,
+    input: ListTagsForResourceInput,
+) -> Result<ListTagsForResourceOutput> {
+    let application = store::current(context, name_in(context, &input.resource_arn)?).await?;
+    let tag = |(key, value)| Tag {
+        key,
+        value: Some(value),
+    };
+    let tags = Some(application.record.tags.clone().into_iter().map(tag).collect());
+    Ok(ListTagsForResourceOutput { tags })
+}
+
+/// The name in the ARN of one of the caller's applications.
+pub(crate) fn name_in<'a>(request: &Request<'_>, arn: &'a str) -> Result<&'a str> {
+    let prefix = record::arn(&store::key(&request.call.caller, ""));
+    arn.strip_prefix(&prefix)
+        .ok_or_else(|| invalid(format!("ResourceARN must start with {prefix}.")))
+}
+
+pub(crate) fn pairs(tags: &[Tag]) -> impl Iterator<Item = (&String, &str)> {
+    tags.iter()
+        .map(|tag| (&tag.key, tag.value.as_deref().unwrap_or_default()))
+}
+
+pub(super) fn check(given: &[Tag]) -> Result<Tags> {
+    const RULES: Pass = &[
+        (Rule::CountMax(TAGS_MAX as usize), |_| too_many()),
+        (Rule::DistinctKeys, |_| invalid("Tag keys must be unique.")),
+        (Rule::NoReservedPrefixInAnyCase, |_| {
+            invalid("The prefix aws: is reserved.")
+        }),
+    ];
+    let given = pairs(given).map(|(key, value)| (key.clone(), value.to_owned()));
+    tags::check(&[RULES], given, "")
+}
+
+async fn apply(context: &Context<'_>, name: &str, op: CatalogOp) -> Result<Done> {
+    let CatalogAnswer::Rejected(rejection) = context.catalog_answer(op).await? else {
+        return Ok(Done {});
+    };
+    Err(match rejection.reason() {
+        RejectionReason::TooManyTags => too_many(),
+        _ => store::missing(name),
+    })
+}
+
+fn too_many() -> ApiError {
+    let message = format!("An application has at most {TAGS_MAX} tags.");
+    ApiError::new(&specs::TOO_MANY_TAGS, message)
+}
