@@ -2,6 +2,7 @@
 
 pub(crate) mod compiled;
 pub(crate) mod first_call;
+pub(crate) mod flink;
 mod installed;
 pub(crate) mod npm;
 mod script;
