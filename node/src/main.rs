@@ -157,6 +157,7 @@ async fn execute(
             node_cli::help::print_completions(shell, Cli::command());
             Ok(())
         }
+        Command::Sql(flags) => node_sql::run(flags, env).await,
         Command::Client(command) => node_cli::run(command, env).await,
     }
 }

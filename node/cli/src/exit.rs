@@ -46,3 +46,8 @@ impl Exit {
         }
     }
 }
+
+/// An error that ends the process as an invalid command line does.
+pub fn usage(message: &str) -> anyhow::Error {
+    Exit::Usage.because(message).into()
+}

@@ -8,7 +8,7 @@ use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 
 #[macro_use]
-mod print;
+pub mod print;
 
 pub mod access;
 pub mod alarm;
@@ -43,7 +43,9 @@ pub mod workers;
 
 use cluster::command::Cluster;
 use exit::Exit;
+pub use exit::usage;
 pub use kubernetes::find_zone;
+pub use parse::time as parse_time;
 
 /// A command that runs no node.
 #[derive(Subcommand, Debug)]

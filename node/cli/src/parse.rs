@@ -62,7 +62,7 @@ pub(crate) fn object(text: &str) -> anyhow::Result<Value> {
 }
 
 /// An age, or a time of RFC 3339. Returns milliseconds since the Unix epoch.
-pub(crate) fn time(time: &str) -> Result<u64, &'static str> {
+pub fn time(time: &str) -> Result<u64, &'static str> {
     let now_ms = UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as u64;
     let age = |(unit, seconds): (char, u64)| {
         let count: u64 = time.strip_suffix(unit)?.parse().ok()?;

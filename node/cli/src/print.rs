@@ -21,7 +21,7 @@ macro_rules! eprintln {
 }
 
 /// Writes to standard output, and ends the process if that fails.
-pub(crate) fn write(text: &str) {
+pub fn write(text: &str) {
     match std::io::stdout().write_all(text.as_bytes()) {
         Ok(()) => {}
         Err(error) if error.kind() == ErrorKind::BrokenPipe => {
@@ -42,7 +42,7 @@ pub(crate) fn lines(lines: impl IntoIterator<Item = String>) {
 }
 
 /// Writes lines to standard error, if it is still open.
-pub(crate) fn note(text: &str) {
+pub fn note(text: &str) {
     for line in text.split('\n') {
         let _ = writeln!(std::io::stderr(), "{}", escape(line));
     }
@@ -54,7 +54,7 @@ fn is_unsafe(c: char) -> bool {
 }
 
 /// Makes one harmless line of any text.
-pub(crate) fn escape(text: &str) -> String {
+pub fn escape(text: &str) -> String {
     let mut line = String::new();
     for c in text.chars() {
         match is_unsafe(c) {
@@ -71,7 +71,7 @@ pub(crate) fn json(encoded: &str) {
 }
 
 /// The encoder escapes only the first 32 control characters.
-pub(crate) fn escape_json(encoded: &str) -> String {
+pub fn escape_json(encoded: &str) -> String {
     let mut text = String::new();
     for c in encoded.chars() {
         match is_unsafe(c) && c != '\n' {
@@ -83,13 +83,14 @@ pub(crate) fn escape_json(encoded: &str) -> String {
 }
 
 /// A table whose rows may come in batches. Columns only grow.
-pub(crate) struct Table {
+pub struct Table {
     header: Option<Vec<String>>,
     widths: Vec<usize>,
 }
 
 impl Table {
-    pub(crate) fn new(header: &[&str]) -> Table {
+    /// A table with these column names.
+    pub fn new(header: &[&str]) -> Table {
         Table {
             header: Some(header.iter().map(|name| name.to_string()).collect()),
             widths: vec![0; header.len()],
@@ -97,7 +98,7 @@ impl Table {
     }
 
     /// Aligns and escapes a batch. The header precedes the first row.
-    pub(crate) fn lines(&mut self, rows: impl IntoIterator<Item: AsRef<[String]>>) -> Vec<String> {
+    pub fn lines(&mut self, rows: impl IntoIterator<Item: AsRef<[String]>>) -> Vec<String> {
         let escaped = |row: &[String]| Vec::from_iter(row.iter().map(|cell| escape(cell)));
         let mut rows = Vec::from_iter(rows.into_iter().map(|row| escaped(row.as_ref())));
         if let Some(header) = self.header.take_if(|_| !rows.is_empty()) {

@@ -1,1 +1,80 @@
-//! SQL queries on the records of streams.
+//! `millrace sql`: queries on the records of streams. SQLite runs them in this process, over
+//! virtual tables that read through the public API. `deploy/docs/sql.md` is the manual.
+
+use std::io::{IsTerminal, stderr, stdin};
+use std::sync::Arc;
+
+use futures::future::BoxFuture;
+use node_cli::client::Target;
+use node_cli::print::note;
+use raft::env::Env;
+
+use crate::scan::Source;
+
+mod join;
+mod json;
+mod output;
+mod prompt;
+mod query;
+mod record;
+mod scan;
+mod syntax;
+mod table;
+
+const GREETING: &str = "\
+Each stream is a table: shard, sequence_number, partition_key, arrived, data.
+Try: SELECT data->>'city', count(*) FROM orders WHERE arrived > ago('1h') GROUP BY 1;
+End a query with a semicolon. Ctrl-C cancels it, and Ctrl-D exits.";
+
+/// Flags of `sql`.
+#[derive(clap::Args, Debug)]
+pub struct Flags {
+    /// Queries, separated by semicolons [default: a prompt, or standard input].
+    query: Option<String>,
+    /// Print new records as they arrive. To start earlier, add WHERE arrived > ago('1h').
+    #[arg(long)]
+    follow: bool,
+    /// Output format.
+    #[arg(long, value_enum, default_value_t)]
+    output: output::Format,
+    #[command(flatten)]
+    target: Target,
+}
+
+/// Runs the command. The future is boxed so that it is compiled in this crate.
+///
+/// # Errors
+/// If a query fails, except at the prompt.
+pub fn run(flags: Flags, env: Env) -> BoxFuture<'static, anyhow::Result<()>> {
+    Box::pin(async { tokio::task::spawn_blocking(move || session(&flags, &env)).await? })
+}
+
+fn session(flags: &Flags, env: &Env) -> anyhow::Result<()> {
+    let source = || Arc::new(Source::new(&flags.target, env, flags.follow));
+    let run = |script: &str, source: Arc<Source>| {
+        let mut statements = syntax::statements(script).into_iter();
+        statements.try_for_each(|place| query::run(script, place, &source, flags.output))
+    };
+    if let Some(script) = &flags.query {
+        return run(script, source());
+    }
+    if !stdin().is_terminal() || !stderr().is_terminal() {
+        return run(&std::io::read_to_string(stdin())?, source());
+    }
+    note(GREETING);
+    let mut prompt = prompt::Prompt::open();
+    while let Some(script) = prompt.read()? {
+        let source = source();
+        let cancel = source.cancel.clone();
+        let interrupt = tokio::spawn(async move {
+            if tokio::signal::ctrl_c().await.is_ok() {
+                cancel.cancel();
+            }
+        });
+        if let Err(error) = run(&script, source) {
+            node_cli::report(&error);
+        }
+        interrupt.abort();
+    }
+    Ok(())
+}

@@ -74,6 +74,11 @@ pub enum Command {
     /// Manage and invoke Lambda functions, show their logs, or run them on this machine.
     #[command(visible_alias = "functions")]
     Function(node_cli::access::Flags<functions::Command>),
+    /// Query the records of streams with SQL.
+    ///
+    /// Each stream is a table with the columns shard, sequence_number, partition_key, arrived and
+    /// data. The dialect is SQLite's.
+    Sql(node_sql::Flags),
     /// The commands that run no node.
     #[command(flatten)]
     Client(node_cli::Command),

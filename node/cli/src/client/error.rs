@@ -108,7 +108,7 @@ pub(crate) fn exit(error: &anyhow::Error) -> Exit {
 }
 
 /// Whether a call failed with this error code.
-pub(crate) fn has_code(error: &anyhow::Error, code: &str) -> bool {
+pub fn has_code(error: &anyhow::Error, code: &str) -> bool {
     error
         .downcast_ref()
         .is_some_and(|error: &ServiceError| error.code == code)

@@ -29,8 +29,8 @@ mod target;
 
 pub(crate) use admin::beside;
 pub(crate) use api::*;
-pub use error::ServiceError;
-pub(crate) use error::{elements, exit, has_code, is_not_found};
+pub use error::{ServiceError, has_code};
+pub(crate) use error::{elements, exit, is_not_found};
 pub use target::Target;
 
 /// The largest answer is that of GetRecords: 10 MiB and one more record, in base64.
@@ -169,7 +169,7 @@ impl Connection {
     ///
     /// # Errors
     /// As for [`Connection::call`], or if the response is not JSON.
-    pub(crate) async fn stream(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
+    pub async fn stream(&mut self, operation: &str, input: &Value) -> anyhow::Result<Value> {
         let body = self.stream_bytes(operation, input.to_string().into()).await?;
         output(&body)
     }
@@ -178,7 +178,7 @@ impl Connection {
     ///
     /// # Errors
     /// As for [`Connection::call`].
-    pub(crate) async fn stream_bytes(
+    pub async fn stream_bytes(
         &mut self,
         operation: &str,
         input: Bytes,

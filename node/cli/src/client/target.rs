@@ -77,7 +77,7 @@ impl Target {
     }
 
     /// Like [`Target::connect`], but calls have a timeout, and transient failures are retried.
-    pub(crate) async fn client(&self, env: &Env) -> anyhow::Result<Connection> {
+    pub async fn client(&self, env: &Env) -> anyhow::Result<Connection> {
         let mut connection = in_time(self.connect(env)).await?;
         connection.retry = Some((self.clone(), env.clone()));
         Ok(connection)
