@@ -22,12 +22,14 @@ fn drills_and_every_command() {
         "--no-runner",
     ];
     let (dev, _) = Dev::start(directory.path(), ports.address(0).port(), &flags);
-    let mut script = venv::script("commands.py");
-    root::sign_in(&mut script)
-        .env("MILLRACE_BINARY", harness::millrace_command().get_program())
-        .env("MILLRACE_ADMIN", ports.address(2).to_string())
-        .arg(format!("http://{}", ports.address(0)));
-    assert!(script.status().unwrap().success());
+    for name in ["commands.py", "sql.py"] {
+        let mut script = venv::script(name);
+        root::sign_in(&mut script)
+            .env("MILLRACE_BINARY", harness::millrace_command().get_program())
+            .env("MILLRACE_ADMIN", ports.address(2).to_string())
+            .arg(format!("http://{}", ports.address(0)));
+        assert!(script.status().unwrap().success());
+    }
     dev.stop();
 }
 
@@ -46,8 +48,9 @@ fn check_examples(command: &Command, parser: &mut Command) {
     assert!(!examples.is_empty(), "{command} has no example in examples.txt");
     for example in examples {
         // Every second part is in quotes.
+        let quote = example.chars().find(|c| ['\'', '"'].contains(c));
         let words = example
-            .split('\'')
+            .split(quote.unwrap_or('"'))
             .enumerate()
             .flat_map(|(index, part)| match index % 2 {
                 0 => part.split_whitespace().collect(),

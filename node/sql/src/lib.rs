@@ -8,6 +8,7 @@ use futures::future::BoxFuture;
 use node_cli::client::Target;
 use node_cli::print::note;
 use raft::env::Env;
+use tokio::signal::unix::{SignalKind, signal};
 
 use crate::scan::Source;
 
@@ -66,10 +67,10 @@ fn session(flags: &Flags, env: &Env) -> anyhow::Result<()> {
     while let Some(script) = prompt.read()? {
         let source = source();
         let cancel = source.cancel.clone();
+        let mut ctrl_c = signal(SignalKind::interrupt())?;
         let interrupt = tokio::spawn(async move {
-            if tokio::signal::ctrl_c().await.is_ok() {
-                cancel.cancel();
-            }
+            ctrl_c.recv().await;
+            cancel.cancel();
         });
         if let Err(error) = run(&script, source) {
             node_cli::report(&error);

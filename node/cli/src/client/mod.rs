@@ -178,11 +178,7 @@ impl Connection {
     ///
     /// # Errors
     /// As for [`Connection::call`].
-    pub async fn stream_bytes(
-        &mut self,
-        operation: &str,
-        input: Bytes,
-    ) -> anyhow::Result<Bytes> {
+    pub async fn stream_bytes(&mut self, operation: &str, input: Bytes) -> anyhow::Result<Bytes> {
         self.send("kinesis", of_stream(operation), input).await
     }
 
