@@ -1,12 +1,9 @@
 //! Queue mappings and asynchronous invocations, and all mappings under failures.
 
-use std::io::{BufRead, BufReader, Write};
-use std::process::Stdio;
-
 use harness::{Balancer, Cluster, Load, root};
 
 use crate::lambda::script;
-use crate::tools::run_script;
+use crate::tools::{pass_with_kills, run_script};
 
 #[test]
 fn queues_and_events_reach_their_functions() {
@@ -43,17 +40,5 @@ fn mappings_lose_nothing_and_keep_order_under_kills() {
     for (name, default) in [("LAMBDA_COUNT", "1000"), ("LAMBDA_KILLS", "2")] {
         script.arg(std::env::var(name).as_deref().unwrap_or(default));
     }
-    let mut child = script
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .spawn()
-        .unwrap();
-    let mut answers = child.stdin.take().unwrap();
-    let lines = BufReader::new(child.stdout.take().unwrap()).lines();
-    for (turn, _) in lines.filter(|line| line.as_ref().unwrap() == "kill").enumerate() {
-        cluster.kill(turn % 3);
-        cluster.restart(&[turn % 3]);
-        writeln!(answers).unwrap();
-    }
-    assert!(child.wait().unwrap().success());
+    pass_with_kills(script, &mut cluster);
 }

@@ -9,4 +9,4 @@ mod script;
 pub(crate) mod seaweed;
 pub(crate) mod venv;
 
-pub(crate) use script::{pass, pass_enforcing, pass_with, run_script};
+pub(crate) use script::{pass, pass_enforcing, pass_with, pass_with_kills, run_script};

@@ -1,6 +1,7 @@
 //! Scripts that are clients, in whatever language.
 
-use std::process::Command;
+use std::io::{BufRead, BufReader, Write};
+use std::process::{Command, Stdio};
 use std::time::Instant;
 
 use harness::{Cluster, Load, SharedCluster, root};
@@ -50,4 +51,23 @@ pub(crate) fn run_script(mut script: Command, cluster: &Cluster) -> Result<(), S
         return Ok(());
     }
     Err(format!("{script:?} ended with {}:\n{stdout}{stderr}", out.status))
+}
+
+/// Runs a script that must succeed. At each line `kill`, this kills and restarts the next of three
+/// nodes, and answers with a line.
+pub(crate) fn pass_with_kills(mut script: Command, cluster: &mut Cluster) {
+    script.stdin(Stdio::piped()).stdout(Stdio::piped());
+    let mut child = script.spawn().unwrap();
+    let mut node = 0;
+    for line in BufReader::new(child.stdout.take().unwrap()).lines() {
+        let line = line.unwrap();
+        println!("{line}");
+        if line == "kill" {
+            cluster.kill(node);
+            cluster.restart(&[node]);
+            node = (node + 1) % 3;
+            writeln!(child.stdin.as_ref().unwrap()).unwrap();
+        }
+    }
+    assert!(child.wait().unwrap().success());
 }

@@ -1,0 +1,25 @@
+//! SQL applications on real Flink: the source's options, and exact results under faults.
+
+use harness::{Cluster, Load, root};
+
+use crate::lambda::script;
+use crate::tools::{flink, pass_with_kills};
+
+pub(crate) fn pass_on_nodes(nodes: usize, name: &str, flags: &[&str]) {
+    flink::install("FLINK-2_3");
+    let mut script = script(name);
+    Load::Heavy.reserve();
+    let mut cluster = Cluster::start_enforcing(nodes, &["--unlimited-shards"]);
+    root::sign_in(&mut script).args(flags).args(cluster.endpoints());
+    pass_with_kills(script, &mut cluster);
+}
+
+#[test]
+fn the_source_follows_its_options() {
+    pass_on_nodes(1, "flink_source.py", &[]);
+}
+
+#[test]
+fn windows_equal_a_batch_under_faults() {
+    pass_on_nodes(3, "flink_windows.py", &[]);
+}
