@@ -5,10 +5,10 @@ use http::Uri;
 use node_cli::client::Target;
 use rustix::process::geteuid;
 
+use crate::failover::KeySource;
+
 const DEFAULT_PROCESSES: u16 = 32;
 const NOBODY: u32 = 65534;
-
-type KeySource = Box<dyn Fn() -> anyhow::Result<(String, String)> + Send + Sync>;
 
 /// A runner's settings.
 pub struct Config {
@@ -16,7 +16,7 @@ pub struct Config {
     pub flags: Flags,
     /// The first endpoint, and the credentials.
     pub target: Target,
-    /// Returns an access key id and a secret for each new connection, to replace the target's.
+    /// Replaces the target's credentials.
     pub key: Option<KeySource>,
 }
 

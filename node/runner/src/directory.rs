@@ -13,18 +13,21 @@ const PREFIX: &str = "millrace-runner-";
 const MARKER: &str = "locked";
 
 /// A runner's directory. It is locked, so a later runner can tell whether it was abandoned.
-pub(crate) struct Workspace {
+pub struct Workspace {
     path: PathBuf,
     next: AtomicU64,
     _lock: File,
 }
 
 /// A directory in the workspace. Dropping it removes it in the background.
-pub(crate) struct Directory(pub(crate) PathBuf);
+pub struct Directory(pub PathBuf);
 
 impl Workspace {
     /// Only the runner and `group` can enter it.
-    pub(crate) fn create(env: &Env, group: Option<u32>) -> io::Result<Workspace> {
+    ///
+    /// # Errors
+    /// If it cannot be created.
+    pub fn create(env: &Env, group: Option<u32>) -> io::Result<Workspace> {
         let parent = std::path::absolute(std::env::temp_dir())?;
         for entry in fs::read_dir(&parent)?.flatten() {
             if entry.file_name().to_string_lossy().starts_with(PREFIX) {
@@ -47,7 +50,10 @@ impl Workspace {
     }
 
     /// A new directory that belongs to `owner`, or to the runner.
-    pub(crate) fn directory(&self, owner: Option<u32>) -> io::Result<Directory> {
+    ///
+    /// # Errors
+    /// If it cannot be created.
+    pub fn directory(&self, owner: Option<u32>) -> io::Result<Directory> {
         let path = self
             .path
             .join(self.next.fetch_add(1, Ordering::Relaxed).to_string());

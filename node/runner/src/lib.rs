@@ -14,7 +14,8 @@ use tokio_util::sync::CancellationToken;
 mod client;
 mod code;
 mod config;
-mod directory;
+pub mod directory;
+pub mod failover;
 mod failure;
 mod host;
 mod memory;
@@ -38,10 +39,7 @@ pub fn run(
     stop: CancellationToken,
 ) -> BoxFuture<'static, anyhow::Result<()>> {
     Box::pin(async move {
-        // This hides the runner's memory and environment from processes of the same user.
-        #[cfg(target_os = "linux")]
-        rustix::process::set_dumpable_behavior(rustix::process::DumpableBehavior::NotDumpable)
-            .context("cannot protect the runner's credentials")?;
+        protect_credentials()?;
         let grace = Duration::from_secs(config.flags.grace_seconds.into());
         let host = Arc::new(host::Host::open(config, env).await?);
         let pool = Arc::new(pool::Pool::new(host.clone()));
@@ -49,7 +47,7 @@ pub fn run(
         let serve = async {
             join_all((0..COORDINATORS).map(|coordinator| polling.serve(coordinator))).await;
             let all_logs_sent = host.log_budget.acquire_many(host::LOG_BUDGET_BYTES);
-            let _ = timeout(client::CALL_TIMEOUT, all_logs_sent).await;
+            let _ = timeout(failover::CALL_TIMEOUT, all_logs_sent).await;
         };
         let grace_ended = async {
             stop.cancelled().await;
@@ -63,4 +61,15 @@ pub fn run(
         }
         Ok(())
     })
+}
+
+/// Hides this process's memory and environment from other processes of the same user.
+///
+/// # Errors
+/// If the kernel refuses.
+pub fn protect_credentials() -> anyhow::Result<()> {
+    #[cfg(target_os = "linux")]
+    rustix::process::set_dumpable_behavior(rustix::process::DumpableBehavior::NotDumpable)
+        .context("cannot protect the runner's credentials")?;
+    Ok(())
 }

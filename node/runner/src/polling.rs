@@ -11,7 +11,8 @@ use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep, timeout_at};
 use tokio_util::sync::CancellationToken;
 
-use crate::client::{Client, RETRIES};
+use crate::client::Client;
+use crate::failover::RETRIES;
 use crate::failure::Failure;
 use crate::host::Host;
 use crate::pool::Pool;

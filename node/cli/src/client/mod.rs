@@ -198,8 +198,13 @@ impl Connection {
     }
 
     /// Signs further requests with this key.
-    pub fn sign_with(&mut self, access_key_id: &str, secret: &str) {
-        self.signer.credentials = Credentials::new(access_key_id, secret, None, None, "millrace");
+    pub(crate) fn sign_with(&mut self, access_key_id: &str, secret: &str) {
+        self.sign_as(access_key_id, secret, None);
+    }
+
+    /// Signs further requests with this key, which may belong to a session.
+    pub fn sign_as(&mut self, access_key_id: &str, secret: &str, token: Option<String>) {
+        self.signer.credentials = Credentials::new(access_key_id, secret, token, None, "millrace");
     }
 
     /// Signs a request for `service`, sends it, and returns the response's body.
