@@ -153,6 +153,7 @@ async fn execute(
             node::run(config, services, env.with_test_clock(), stop_on_signal()?).await
         }
         Command::Function(flags) => node::cli::functions::run(flags, env).await,
+        Command::Flink(command) => command.run(env).await,
         Command::Completions { shell } => {
             node_cli::help::print_completions(shell, Cli::command());
             Ok(())

@@ -1,1 +1,98 @@
-//! Installs Apache Flink, and runs applications on it.
+//! Installs Apache Flink, and runs applications on it. A runner is a client of the public API.
+//! All that must survive it is in the cluster or in its storage.
+
+use std::sync::Arc;
+
+use anyhow::Context;
+use clap::Subcommand;
+use futures::future::{BoxFuture, LocalBoxFuture};
+use node_cli::stop_on_signal;
+use node_runner::failover::Failover;
+use raft::env::Env;
+use tokio_util::sync::CancellationToken;
+
+mod config;
+mod heartbeat;
+mod install;
+mod jvm;
+mod platform;
+mod processes;
+mod protocol;
+mod steering;
+mod storage;
+
+pub use config::Config;
+
+/// The subcommands of `flink`.
+#[derive(Subcommand, Debug)]
+pub enum Command {
+    /// Download Apache Flink, and build Millrace's connector for it.
+    Install(install::Flags),
+    /// Run one JVM of an application. This is the entry point of pods.
+    #[command(hide = true)]
+    Exec(jvm::ExecFlags),
+    /// Run the cluster's analytics applications, each on a Flink of its own.
+    ///
+    /// Needs credentials of the operator's account. Applications are not sandboxed, so use a
+    /// machine or container that has no node's data.
+    Run(Box<config::Flags>),
+}
+
+impl Command {
+    /// Runs the subcommand. The future is boxed so that it is compiled in this crate.
+    pub fn run(self, env: Env) -> LocalBoxFuture<'static, anyhow::Result<()>> {
+        Box::pin(async move {
+            match self {
+Command::Install(flags) => install::run(&flags),
+Command::Exec(flags) => jvm::exec(&env, &flags, stop_on_signal()?).await,
+Command::Run(flags) => {
+                    let config = Config { flags: *flags, key: None, is_alone: false };
+                    run(config, env, stop_on_signal()?).await
+                }
+            }
+        })
+    }
+}
+
+/// Runs applications until `stop`.
+///
+/// # Errors
+/// If the configuration is invalid, or the storage cannot be used at the start.
+pub fn run(
+    Config { flags, key, is_alone }: Config,
+    env: Env,
+    stop: CancellationToken,
+) -> BoxFuture<'static, anyhow::Result<()>> {
+    Box::pin(async move {
+        node_runner::protect_credentials()?;
+        let mut endpoints = vec![flags.target.url().await?];
+        endpoints.extend(flags.fallback_endpoints);
+        endpoints.dedup();
+        let urls = endpoints.iter().map(|url| url.to_string().trim_end_matches('/').to_owned());
+        let urls: Vec<String> = urls.collect();
+        let ca = flags.target.ca_bundle.as_ref().filter(|path| !path.is_empty());
+        let ca = ca.map(std::fs::read_to_string).transpose().context("cannot read --ca-bundle")?;
+        let site = Arc::new(steering::Site {
+            platform: Box::new(processes::Processes::new(&env, urls, ca, flags.memory_mib)?),
+            storage: storage::open(&flags.state)?,
+            http: node_core::http_client::Client::new(env.net.clone(), true),
+            options: flags.options.into_iter().collect(),
+        });
+        let fresh = format!("{:012x}{:016x}", env.clock.now().0, env.random.next_u64());
+        let storage = steering::files::storage_id(&*site.storage, &fresh).await?;
+        let identity = api_analytics::runner::Heartbeat {
+            runner: if is_alone { storage.clone() } else { fresh },
+            storage,
+            sequence: env.clock.now().0,
+            capacity: flags.max_applications,
+            ..Default::default()
+        };
+        let cluster = Failover::new(flags.target, endpoints, key, env);
+        let mut runner = heartbeat::Runner::new(site, cluster, identity);
+        runner.serve(&stop).await;
+        if !is_alone {
+            runner.leave().await;
+        }
+        Ok(())
+    })
+}

@@ -79,6 +79,9 @@ pub enum Command {
     /// Each stream is a table with the columns shard, sequence_number, partition_key, arrived and
     /// data. The dialect is SQLite's.
     Sql(node_sql::Flags),
+    /// Install Apache Flink, or run the cluster's analytics applications.
+    #[command(subcommand)]
+    Flink(node_flink::Command),
     /// The commands that run no node.
     #[command(flatten)]
     Client(node_cli::Command),
@@ -134,12 +137,12 @@ pub struct Dev {
     /// milliseconds of CPU time per message, but some parsers require the signature.
     #[arg(long, env = "MILLRACE_UNSIGNED_QUEUE_NOTIFICATIONS")]
     pub unsigned_queue_notifications: bool,
-    /// Do not run Lambda functions. Without this flag or `--auth enforce`, every user of this
-    /// machine can run code as you.
+    /// Do not run Lambda functions or Flink applications. Without this flag or `--auth enforce`,
+    /// every user of this machine can run code as you.
     #[arg(long, env = "MILLRACE_NO_RUNNER")]
     pub no_runner: bool,
-    /// Run Lambda functions even off loopback and without `--auth enforce`. Anyone who can connect
-    /// can then run code as you.
+    /// Run functions and applications even off loopback and without `--auth enforce`. Anyone who
+    /// can connect can then run code as you.
     #[arg(long, env = "MILLRACE_RUNNER", conflicts_with = "no_runner")]
     pub runner: bool,
     /// Access control.

@@ -28,7 +28,7 @@ mod files;
 mod gateway;
 mod output;
 
-pub use exec::ExecFlags;
+pub(crate) use exec::ExecFlags;
 pub(crate) use exec::exec;
 pub(crate) use output::cause;
 

@@ -1,0 +1,65 @@
+//! A runner's settings.
+
+use std::path::Path;
+
+use clap::Args;
+use http::Uri;
+use node_cli::client::Target;
+use node_runner::failover::KeySource;
+
+const DEFAULT_APPLICATIONS: u32 = 8;
+const DEFAULT_MEMORY_MIB: u32 = 1536;
+
+/// Flags of `flink run`.
+#[derive(Args, Debug)]
+pub struct Flags {
+    /// The directory for checkpoints and snapshots. Runners that share it replace each other.
+    #[arg(long, env = "MILLRACE_FLINK_STATE")]
+    pub(crate) state: String,
+    /// Comma-separated URLs of other nodes, for when the endpoint fails.
+    #[arg(long, env = "MILLRACE_FALLBACK_ENDPOINTS", value_delimiter = ',')]
+    pub(crate) fallback_endpoints: Vec<Uri>,
+    /// The most applications that run at a time.
+    #[arg(long, env = "MILLRACE_MAX_APPLICATIONS", default_value_t = DEFAULT_APPLICATIONS)]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..=200))]
+    pub(crate) max_applications: u32,
+    /// The memory of each JVM.
+    #[arg(long, env = "MILLRACE_FLINK_MEMORY_MIB", default_value_t = DEFAULT_MEMORY_MIB)]
+    #[arg(value_parser = clap::value_parser!(u32).range(768..=1 << 20))]
+    pub(crate) memory_mib: u32,
+    /// A Flink option for all applications, such as state.backend.type=rocksdb. Can be repeated.
+    #[arg(long = "option", short = 'D', value_name = "KEY=VALUE", value_parser = option)]
+    pub(crate) options: Vec<(String, String)>,
+    #[command(flatten)]
+    pub(crate) target: Target,
+}
+
+/// A runner's settings.
+pub struct Config {
+    pub(crate) flags: Flags,
+    /// Replaces the target's credentials.
+    pub(crate) key: Option<KeySource>,
+    /// No other runner can use its storage. So it keeps its id and its leases across restarts.
+    pub(crate) is_alone: bool,
+}
+
+impl Config {
+    /// The settings in `dev`, where a fast start matters more than throughput.
+    pub fn for_dev(target: Target, key: KeySource, state: &Path) -> Config {
+        let java = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+        let flags = Flags {
+            state: state.display().to_string(),
+            fallback_endpoints: Vec::new(),
+            max_applications: DEFAULT_APPLICATIONS,
+            memory_mib: DEFAULT_MEMORY_MIB,
+            options: vec![("env.java.opts.all".to_owned(), java.to_owned())],
+            target,
+        };
+        Config { flags, key: Some(key), is_alone: true }
+    }
+}
+
+fn option(text: &str) -> Result<(String, String), &'static str> {
+    let (key, value) = text.split_once('=').ok_or("expected KEY=VALUE")?;
+    Ok((key.to_owned(), value.to_owned()))
+}

@@ -1,0 +1,384 @@
+//! Steers one run towards its goal, in steps that can each fail or be interrupted.
+//!
+//! Every start and every end of a run passes through [`Steering::halt`], which ends all processes
+//! and then reads the storage. So a crash, a new runner and an orderly stop share one path.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use api_analytics::runner::{Application, Assignment, Goal, Phase, Report, Run};
+use node_core::http_client::Client;
+use raft::env::Backoff;
+use tokio::sync::watch;
+use tokio::time::{Instant, sleep, timeout};
+
+use self::files::{Files, Progress};
+use self::rest::{Job, Rest, Savepoint};
+use crate::platform::{Deployment, Launch, Platform, Status};
+use crate::storage::Storage;
+
+pub(crate) mod files;
+mod rest;
+
+const STEP: Duration = Duration::from_secs(1);
+const METRICS_INTERVAL: Duration = Duration::from_secs(5);
+const RESTARTS: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(60));
+/// A run without a checkpoint is given up after this many failures, or after the timeout.
+const FAILURES_MAX: u32 = 3;
+const START_TIMEOUT: Duration = Duration::from_secs(15 * 60);
+/// A Flink that has stopped answering is replaced after this time.
+const SILENCE_MAX: Duration = Duration::from_secs(3 * 60);
+/// How long a snapshot waits for the job to run. Once it has begun, Flink's own timeout applies.
+const SNAPSHOT_WAIT: Duration = Duration::from_secs(5 * 60);
+const ERROR_BYTES_MAX: usize = 2000;
+
+/// What all runs of a runner share.
+pub(crate) struct Site {
+    pub(crate) platform: Box<dyn Platform>,
+    pub(crate) storage: Arc<dyn Storage>,
+    pub(crate) http: Client,
+    /// The operator's options for Flink.
+    pub(crate) options: BTreeMap<String, String>,
+}
+
+struct Steering {
+    site: Arc<Site>,
+    deployment: Box<dyn Deployment>,
+    files: Files,
+    /// With a fixed id, another application's Flink at the same address is not mistaken for ours.
+    job_id: String,
+    report: Report,
+    began: Instant,
+    attempt: Attempt,
+    /// The number of starts since the last checkpoint.
+    starts: u32,
+    /// The restarts that the current Flink does not know of.
+    earlier_restarts: f64,
+    /// When each requested snapshot was first seen, or last seen in progress.
+    waiting: BTreeMap<String, Instant>,
+}
+
+/// One start of Flink.
+struct Attempt {
+    began: Instant,
+    /// When Flink last described the job.
+    seen: Option<Instant>,
+    measured: Option<Instant>,
+    has_checkpoint: bool,
+}
+
+/// Steers until the task is aborted.
+pub(crate) async fn steer(
+    site: Arc<Site>,
+    assigned: watch::Receiver<Assignment>,
+    reporter: watch::Sender<Report>,
+) {
+    let mut steering = Steering::new(site, &assigned);
+    loop {
+        let assignment = assigned.borrow().clone();
+        let application = &assignment.application.name;
+        // Discarding goes first, because it may be what frees a full disk.
+        let discarded = steering.discard(&assignment).await;
+        if let Err(error) = steering.step(&assignment).await.and(discarded) {
+            steering.note(format!("{error:#}"));
+        }
+        steering.expire_snapshots(&assignment);
+        let Report { phase, error, .. } = &steering.report;
+        let before = reporter.send_replace(steering.report.clone());
+        if before.phase != *phase || (before.error != *error && error.is_some()) {
+            tracing::info!(application, ?phase, error, "an application's state changed");
+        }
+        sleep(STEP).await;
+    }
+}
+
+/// Ends the processes of a deleted application, and removes its files.
+pub(crate) async fn remove(site: Arc<Site>, id: String) -> anyhow::Result<()> {
+    let (_lease, assigned) = watch::channel(Assignment {
+        application: Application { id, ..Application::default() },
+        run: Run::default(),
+        goal: Goal::Delete,
+        take: Vec::new(),
+        discard: Vec::new(),
+        credentials: None,
+    });
+    Steering::new(site, &assigned).delete().await
+}
+
+impl Steering {
+    fn new(site: Arc<Site>, assigned: &watch::Receiver<Assignment>) -> Steering {
+        let Assignment { application, run, .. } = assigned.borrow().clone();
+        Steering {
+            deployment: site.platform.open(assigned.clone()),
+            files: Files::new(site.storage.clone(), &application.id, run.number),
+            site,
+            job_id: format!("{}{:016x}", application.id, run.number),
+            report: Report { run: run.number, ..Report::default() },
+            began: Instant::now(),
+            attempt: Attempt::new(),
+            starts: 0,
+            earlier_restarts: 0.0,
+            waiting: BTreeMap::new(),
+        }
+    }
+
+    async fn step(&mut self, assignment: &Assignment) -> anyhow::Result<()> {
+        match assignment.goal {
+            Goal::Delete if self.report.phase != Phase::Deleted => return self.delete().await,
+            _ if self.has_ended() => return Ok(()),
+            Goal::Cancel => {
+                self.halt().await?;
+                self.report.phase = Phase::Stopped;
+                return Ok(());
+            }
+            _ => self.report.phase = Phase::Starting,
+        }
+        if self.files.attempt == 0 {
+            // The platform may still run the attempt of an earlier runner.
+            self.report.checkpointed |= self.files.progress().await? != Progress::None;
+        }
+        if !self.report.checkpointed && self.began.elapsed() > START_TIMEOUT {
+            self.report.error.get_or_insert_with(|| format!("no checkpoint completed within {START_TIMEOUT:?}"));
+            return self.give_up().await;
+        }
+        match self.deployment.status().await? {
+            Status::Absent => return self.start(assignment).await,
+            Status::Pending(reason) => reason.into_iter().for_each(|reason| self.note(reason)),
+            Status::Started { rest, dashboard } => {
+                let url = format!("{rest}/jobs/{}", self.job_id);
+                let rest = Rest { http: self.site.http.clone(), url };
+                if let Ok(job) = rest.job().await {
+                    self.attempt.seen = Some(Instant::now());
+                    self.report.dashboard = Some(dashboard);
+                    return self.supervise(assignment, &rest, &job).await;
+                }
+            }
+            Status::Exited(exit) => {
+                self.note(exit.err().unwrap_or_else(|| "Flink exited".to_owned()));
+                return match self.attempt.seen {
+                    // The code failed before it made a job, and would do so again.
+                    None => self.give_up().await,
+                    Some(_) => self.halt().await.map(drop),
+                };
+            }
+        }
+        if self.attempt.is_silent() {
+            self.note("Flink does not respond".to_owned());
+            self.halt().await?;
+        } else if let Goal::Stop(id) = &assignment.goal && self.files.snapshot(id).await?.is_some() {
+            // Flink's own failover would resume from before the snapshot.
+            self.halt().await?;
+        }
+        Ok(())
+    }
+
+    /// Ends all processes, and reports what the storage shows. Returns the checkpoint to resume
+    /// from, if the run has one and has not ended.
+    async fn halt(&mut self) -> anyhow::Result<Option<String>> {
+        self.deployment.stop().await?;
+        let report = &mut self.report;
+        (report.phase, report.dashboard) = (Phase::Starting, None);
+        report.metrics.retain(|name, _| name == "numRestarts");
+        let progress = self.files.progress().await?;
+        report.checkpointed |= progress != Progress::None;
+        match progress {
+            Progress::None => {}
+            Progress::Resume(path) => return Ok(Some(path)),
+            Progress::Finished => report.phase = Phase::Finished,
+            Progress::Stopped { snapshot, path } => {
+                report.snapshots.insert(snapshot, Ok(path));
+                report.phase = Phase::Stopped;
+            }
+        }
+        Ok(None)
+    }
+
+    /// A checkpoint may have committed output. So a run that turns out to have one is resumed.
+    async fn give_up(&mut self) -> anyhow::Result<()> {
+        self.halt().await?;
+        if !self.report.checkpointed {
+            self.report.phase = Phase::Failed;
+        }
+        Ok(())
+    }
+
+    async fn delete(&mut self) -> anyhow::Result<()> {
+        self.deployment.stop().await?;
+        self.files.remove_application().await?;
+        self.report.phase = Phase::Deleted;
+        Ok(())
+    }
+
+    async fn start(&mut self, assignment: &Assignment) -> anyhow::Result<()> {
+        if self.starts >= FAILURES_MAX && !self.report.checkpointed {
+            return self.give_up().await;
+        }
+        if self.starts > 0 && self.attempt.began.elapsed() < RESTARTS.pause(self.starts) {
+            return Ok(());
+        }
+        let checkpoint = self.halt().await?;
+        if self.has_ended() {
+            return Ok(());
+        }
+        if self.starts > 0 || checkpoint.is_some() {
+            let restarts = self.report.metrics.entry("numRestarts".to_owned()).or_default();
+            *restarts += 1.0;
+            self.earlier_restarts = *restarts;
+        }
+        (self.starts, self.attempt) = (self.starts + 1, Attempt::new());
+        anyhow::ensure!(checkpoint.is_some() || !self.report.checkpointed, "the run's checkpoints are not in the storage");
+        anyhow::ensure!(assignment.credentials.is_some(), "the application's role cannot be assumed");
+        self.files.begin_attempt().await?;
+        let launch = self.launch(checkpoint.as_ref().or(assignment.run.restore.as_ref()));
+        self.deployment.start(launch).await
+    }
+
+    fn launch(&self, restore: Option<&String>) -> Launch {
+        let directory = self.files.url(&self.files.directory());
+        let mut options = self.site.options.clone();
+        for (key, value) in [
+            ("$internal.pipeline.job-id", self.job_id.as_str()),
+            ("execution.checkpointing.dir", &directory),
+            ("execution.checkpointing.externalized-checkpoint-retention", "RETAIN_ON_CANCELLATION"),
+            ("restart-strategy.type", "exponential-delay"),
+            // Flink caches its answers for this long.
+            ("web.refresh-interval", "900"),
+            ("metrics.fetcher.update-interval", "2000"),
+        ] {
+            options.insert(key.to_owned(), value.to_owned());
+        }
+        Launch { directory, restore: restore.map(|path| self.files.url(path)), options }
+    }
+
+    async fn supervise(&mut self, assignment: &Assignment, rest: &Rest, job: &Job) -> anyhow::Result<()> {
+        self.report.sources = job.streams("millrace-source");
+        self.report.sinks = job.streams("millrace-sink");
+        match job.state() {
+            "INITIALIZING" => return Ok(()),
+            "FINISHED" => {
+                self.files.mark_finished().await?;
+                return self.halt().await.map(drop);
+            }
+            // Failed tasks are restarted without end, so Flink found this one unrecoverable.
+            "FAILED" | "CANCELED" => {
+                let cause = rest.failures(1).await.unwrap_or_default().pop();
+                self.note(cause.unwrap_or_else(|| format!("the job is {}", job.state())));
+                return self.give_up().await;
+            }
+            _ if job.is_running() => self.report.phase = Phase::Running,
+            _ => {}
+        }
+        for id in requested(assignment) {
+            if !self.report.snapshots.contains_key(id) {
+                self.snapshot(assignment, id, rest, job).await?;
+            }
+        }
+        if self.has_ended() {
+            return Ok(());
+        }
+        if !self.attempt.has_checkpoint && rest.ensure_checkpoint(job).await? {
+            self.files.mark_checkpointed().await?;
+            (self.report.checkpointed, self.report.error) = (true, None);
+            (self.attempt.has_checkpoint, self.starts) = (true, 0);
+            self.files.prune().await?;
+        }
+        let is_due = self.attempt.measured.is_none_or(|at| at.elapsed() >= METRICS_INTERVAL);
+        if is_due || !self.report.checkpointed {
+            let failures = rest.failures(FAILURES_MAX).await?;
+            self.report.error = failures.first().cloned().or(self.report.error.take());
+            if failures.len() >= FAILURES_MAX as usize && !self.report.checkpointed {
+                return self.give_up().await;
+            }
+        }
+        if is_due {
+            if let Ok(Ok(mut metrics)) = timeout(METRICS_INTERVAL, rest.metrics(job)).await {
+                *metrics.entry("numRestarts".to_owned()).or_default() += self.earlier_restarts;
+                self.report.metrics = metrics;
+            }
+            self.attempt.measured = Some(Instant::now());
+        }
+        Ok(())
+    }
+
+    async fn snapshot(&mut self, assignment: &Assignment, id: &str, rest: &Rest, job: &Job) -> anyhow::Result<()> {
+        let is_stop = matches!(&assignment.goal, Goal::Stop(stop) if stop == id);
+        let target = self.files.snapshot_target(id)?;
+        let others_ended = assignment.take.iter().all(|id| self.report.snapshots.contains_key(id));
+        let outcome = match (rest.savepoint(id).await?, self.files.snapshot(id).await?) {
+            // The sinks of a stopping job still commit after the snapshot is written.
+            (Savepoint::InProgress, _) => None,
+            // The next step sees that the job has finished.
+            (Savepoint::Done, Some(_)) if is_stop => return Ok(()),
+            (_, Some(_)) if is_stop => return self.halt().await.map(drop),
+            (_, Some(path)) => Some(Ok(path)),
+            (Savepoint::Failed(reason), None) => Some(Err(reason)),
+(Savepoint::Done, None) => Some(Err("the snapshot is not in the storage".to_owned())),
+            _ if !job.is_running() => return Ok(()),
+            _ if !is_stop => rest.take(id, &target).await.map(|()| None)?,
+            _ if !others_ended => None,
+            _ => {
+                self.files.mark_stop(id).await?;
+                rest.stop(id, &target).await.map(|()| None)?
+            }
+        };
+        self.waiting.insert(id.to_owned(), Instant::now());
+        self.report.snapshots.extend(outcome.map(|outcome| (id.to_owned(), outcome)));
+        Ok(())
+    }
+
+    /// Fails the snapshots that cannot begin, and forgets those that the cluster has recorded.
+    fn expire_snapshots(&mut self, assignment: &Assignment) {
+        let has_ended = self.has_ended();
+        let is_requested = |id: &String| requested(assignment).any(|it| it == id);
+        self.waiting.retain(|id, _| is_requested(id));
+        self.report.snapshots.retain(|id, _| has_ended || is_requested(id));
+        for id in requested(assignment).filter(|_| !has_ended) {
+            if self.waiting.entry(id.clone()).or_insert_with(Instant::now).elapsed() > SNAPSHOT_WAIT {
+                let reason = self.report.error.as_deref().unwrap_or("the job is not running");
+                self.report.snapshots.entry(id.clone()).or_insert(Err(reason.to_owned()));
+            }
+        }
+    }
+
+    async fn discard(&mut self, assignment: &Assignment) -> anyhow::Result<()> {
+        self.report.discarded.retain(|path| assignment.discard.contains(path));
+        for path in &assignment.discard {
+            if !self.report.discarded.contains(path) {
+                self.files.discard(path).await?;
+                self.report.discarded.push(path.clone());
+            }
+        }
+        Ok(())
+    }
+
+    fn has_ended(&self) -> bool {
+        !matches!(self.report.phase, Phase::Starting | Phase::Running)
+    }
+
+    fn note(&mut self, mut error: String) {
+        while error.len() > ERROR_BYTES_MAX {
+            error.pop();
+        }
+        self.report.error = Some(error);
+    }
+}
+
+impl Attempt {
+    fn new() -> Attempt {
+        Attempt { began: Instant::now(), seen: None, measured: None, has_checkpoint: false }
+    }
+
+    fn is_silent(&self) -> bool {
+        Instant::now() > self.seen.map_or(self.began + START_TIMEOUT, |seen| seen + SILENCE_MAX)
+    }
+}
+
+/// The ids of the snapshots to take. That of a stop is the last.
+fn requested(assignment: &Assignment) -> impl Iterator<Item = &String> {
+    let stop = match &assignment.goal {
+        Goal::Stop(id) => Some(id),
+        _ => None,
+    };
+    assignment.take.iter().chain(stop)
+}
