@@ -19,6 +19,7 @@ mod events;
 mod firehose_buffers;
 mod firehose_control;
 mod firehose_options;
+mod flink_runner;
 mod flink_sql;
 mod frameworks;
 mod full_disks;

@@ -38,7 +38,14 @@ struct Task {
 
 impl Runner {
     pub(crate) fn new(site: Arc<Site>, cluster: Failover, heartbeat: Heartbeat) -> Runner {
-        Runner { site, cluster, heartbeat, tasks: BTreeMap::new(), sweep: JoinSet::new(), next_sweep: Instant::now() }
+        Runner {
+            site,
+            cluster,
+            heartbeat,
+            tasks: BTreeMap::new(),
+            sweep: JoinSet::new(),
+            next_sweep: Instant::now(),
+        }
     }
 
     /// Steers until `stop`, and then lets go of all applications.
@@ -55,7 +62,9 @@ impl Runner {
             };
             if was_answered.replace(answer.is_ok()) != Some(answer.is_ok()) {
                 match &answer {
-                    Ok(_) => tracing::info!(runtimes = ?self.heartbeat.runtimes, "the Flink runner is connected"),
+                    Ok(_) => {
+                        tracing::info!(runtimes = ?self.heartbeat.runtimes, "the Flink runner is connected")
+                    }
                     Err(error) => tracing::warn!("the Flink runner's heartbeat failed: {error:#}"),
                 }
             }
@@ -64,7 +73,9 @@ impl Runner {
                 self.follow(Assignments::default()).await;
             }
             // A process that was frozen may read an old answer.
-            if let Ok(answer) = answer && sent.elapsed() < TIMEOUT {
+            if let Ok(answer) = answer
+                && sent.elapsed() < TIMEOUT
+            {
                 expiry = sent + LEASE;
                 self.follow(answer).await;
             }
@@ -76,7 +87,9 @@ impl Runner {
     /// Gives the leases back, so that a successor need not wait for their end.
     pub(crate) async fn leave(&mut self) {
         self.heartbeat.leaving = true;
-        if self.send().await.is_err() && let Err(error) = self.send().await {
+        if self.send().await.is_err()
+            && let Err(error) = self.send().await
+        {
             tracing::warn!("cannot give the leases back: {error:#}");
         }
     }
@@ -91,7 +104,10 @@ impl Runner {
                 Err(advice) => drop(self.heartbeat.missing.insert(runtime, advice)),
             }
         }
-        let reports = self.tasks.iter().map(|(id, task)| (id.clone(), task.report.borrow().clone()));
+        let reports = self
+            .tasks
+            .iter()
+            .map(|(id, task)| (id.clone(), task.report.borrow().clone()));
         self.heartbeat.reports = reports.collect();
         let request = request("RunnerHeartbeat", &self.heartbeat)?;
         self.heartbeat.stored.clear();
@@ -99,7 +115,10 @@ impl Runner {
     }
 
     async fn follow(&mut self, answer: Assignments) {
-        let by_id = answer.assignments.into_iter().map(|it| (it.application.id.clone(), it));
+        let by_id = answer
+            .assignments
+            .into_iter()
+            .map(|it| (it.application.id.clone(), it));
         let mut wanted: BTreeMap<_, _> = by_id.filter(|(id, _)| files::is_id(id)).collect();
         for (id, task) in std::mem::take(&mut self.tasks) {
             let run = task.assignment.borrow().run.number;
@@ -116,14 +135,25 @@ impl Runner {
             }
         }
         for (id, assignment) in wanted {
-            let (reporter, report) = watch::channel(Report { run: assignment.run.number, ..Report::default() });
+            let (reporter, report) = watch::channel(Report {
+                run: assignment.run.number,
+                ..Report::default()
+            });
             let (assignment, assigned) = watch::channel(assignment);
             let steering = tokio::spawn(steering::steer(self.site.clone(), assigned, reporter));
-            self.tasks.insert(id, Task { assignment, report, steering });
+            self.tasks.insert(
+                id,
+                Task {
+                    assignment,
+                    report,
+                    steering,
+                },
+            );
         }
         for id in answer.remove.into_iter().filter(|id| files::is_id(id)) {
             let removal = steering::remove(self.site.clone(), id);
-            self.sweep.spawn(removal.map(|removed| removed.map(|()| Vec::new())));
+            self.sweep
+                .spawn(removal.map(|removed| removed.map(|()| Vec::new())));
         }
     }
 
@@ -131,11 +161,13 @@ impl Runner {
         while let Some(Ok(outcome)) = self.sweep.try_join_next() {
             match outcome {
                 Ok(ids) => self.heartbeat.stored.extend(ids),
-                Err(error) => tracing::warn!("cannot clean up after deleted applications: {error:#}"),
+                Err(error) => {
+                    tracing::warn!("cannot clean up after deleted applications: {error:#}")
+                }
             }
         }
         if Instant::now() >= self.next_sweep && self.sweep.is_empty() {
-self.next_sweep = Instant::now() + SWEEP_INTERVAL;
+            self.next_sweep = Instant::now() + SWEEP_INTERVAL;
             self.sweep.spawn(files::applications(self.site.storage.clone()));
         }
     }

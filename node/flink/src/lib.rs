@@ -43,10 +43,14 @@ impl Command {
     pub fn run(self, env: Env) -> LocalBoxFuture<'static, anyhow::Result<()>> {
         Box::pin(async move {
             match self {
-Command::Install(flags) => install::run(&flags),
-Command::Exec(flags) => jvm::exec(&env, &flags, stop_on_signal()?).await,
-Command::Run(flags) => {
-                    let config = Config { flags: *flags, key: None, is_alone: false };
+                Command::Install(flags) => install::run(&flags),
+                Command::Exec(flags) => jvm::exec(&env, &flags, stop_on_signal()?).await,
+                Command::Run(flags) => {
+                    let config = Config {
+                        flags: *flags,
+                        key: None,
+                        is_alone: false,
+                    };
                     run(config, env, stop_on_signal()?).await
                 }
             }
@@ -59,7 +63,11 @@ Command::Run(flags) => {
 /// # Errors
 /// If the configuration is invalid, or the storage cannot be used at the start.
 pub fn run(
-    Config { flags, key, is_alone }: Config,
+    Config {
+        flags,
+        key,
+        is_alone,
+    }: Config,
     env: Env,
     stop: CancellationToken,
 ) -> BoxFuture<'static, anyhow::Result<()>> {
@@ -68,10 +76,15 @@ pub fn run(
         let mut endpoints = vec![flags.target.url().await?];
         endpoints.extend(flags.fallback_endpoints);
         endpoints.dedup();
-        let urls = endpoints.iter().map(|url| url.to_string().trim_end_matches('/').to_owned());
+        let urls = endpoints
+            .iter()
+            .map(|url| url.to_string().trim_end_matches('/').to_owned());
         let urls: Vec<String> = urls.collect();
         let ca = flags.target.ca_bundle.as_ref().filter(|path| !path.is_empty());
-        let ca = ca.map(std::fs::read_to_string).transpose().context("cannot read --ca-bundle")?;
+        let ca = ca
+            .map(std::fs::read_to_string)
+            .transpose()
+            .context("cannot read --ca-bundle")?;
         let site = Arc::new(steering::Site {
             platform: Box::new(processes::Processes::new(&env, urls, ca, flags.memory_mib)?),
             storage: storage::open(&flags.state)?,

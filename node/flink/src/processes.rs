@@ -51,36 +51,66 @@ struct Process {
 }
 
 impl Processes {
-    pub(crate) fn new(env: &Env, endpoints: Vec<String>, ca: Option<String>, memory_mib: u32) -> anyhow::Result<Processes> {
-        let workspace = Workspace::create(env, None).context("cannot create a directory in TMPDIR")?;
-        Ok(Processes { env: env.clone(), endpoints, ca, memory_mib, workspace: Arc::new(workspace) })
+    pub(crate) fn new(
+        env: &Env,
+        endpoints: Vec<String>,
+        ca: Option<String>,
+        memory_mib: u32,
+    ) -> anyhow::Result<Processes> {
+        let workspace =
+            Workspace::create(env, None).context("cannot create a directory in TMPDIR")?;
+        Ok(Processes {
+            env: env.clone(),
+            endpoints,
+            ca,
+            memory_mib,
+            workspace: Arc::new(workspace),
+        })
     }
 }
 
 impl Platform for Processes {
     fn runtimes(&self) -> BTreeMap<String, Result<(), String>> {
         let names = install::RUNTIMES.iter().map(|runtime| runtime.name);
-        names.map(|name| (name.to_owned(), install::find(name).map(drop))).collect()
+        names
+            .map(|name| (name.to_owned(), install::find(name).map(drop)))
+            .collect()
     }
 
     fn open(&self, assignment: watch::Receiver<Assignment>) -> Box<dyn Deployment> {
-        Box::new(Slot { host: self.clone(), assignment, process: None })
+        Box::new(Slot {
+            host: self.clone(),
+            assignment,
+            process: None,
+        })
     }
 }
 
 impl Deployment for Slot {
     fn status(&mut self) -> BoxFuture<'_, anyhow::Result<Status>> {
         Box::pin(async {
-            let Some(process) = &mut self.process else { return Ok(Status::Absent) };
+            let Some(process) = &mut self.process else {
+                return Ok(Status::Absent);
+            };
             let Some(exit) = process.task.try_join_next() else {
                 let rest = format!("http://127.0.0.1:{}", process.port);
-                return Ok(Status::Started { dashboard: rest.clone(), rest });
+                return Ok(Status::Started {
+                    dashboard: rest.clone(),
+                    rest,
+                });
             };
             self.process = None;
             let exit = exit??;
             // Neither a kill nor a port that was taken meanwhile is the application's fault.
-            ensure!(!exit.killed && !exit.cause.contains("Could not start rest endpoint"), exit.cause);
-            Ok(Status::Exited(if exit.success { Ok(()) } else { Err(exit.cause) }))
+            ensure!(
+                !exit.killed && !exit.cause.contains("Could not start rest endpoint"),
+                exit.cause
+            );
+            Ok(Status::Exited(if exit.success {
+                Ok(())
+            } else {
+                Err(exit.cause)
+            }))
         })
     }
 
@@ -103,15 +133,43 @@ impl Deployment for Slot {
 }
 
 impl Slot {
-    fn spawn(&self, Launch { restore, mut options, .. }: Launch) -> anyhow::Result<Process> {
-        let Assignment { application, run, credentials, .. } = self.assignment.borrow().clone();
-        let Processes { env, endpoints, ca, memory_mib, workspace } = self.host.clone();
+    fn spawn(
+        &self,
+        Launch {
+            restore,
+            mut options,
+            ..
+        }: Launch,
+    ) -> anyhow::Result<Process> {
+        let Assignment {
+            application,
+            run,
+            credentials,
+            ..
+        } = self.assignment.borrow().clone();
+        let Processes {
+            env,
+            endpoints,
+            ca,
+            memory_mib,
+            workspace,
+        } = self.host.clone();
         let port = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?.port();
         options.insert("rest.port".to_owned(), port.to_string());
-        let launch = jvm::Launch { application, run, role: jvm::Role::Single, endpoints, ca, restore, memory_mib, configuration: options };
+        let launch = jvm::Launch {
+            application,
+            run,
+            role: jvm::Role::Single,
+            endpoints,
+            ca,
+            restore,
+            memory_mib,
+            configuration: options,
+        };
         let (group, directory) = (ProcessGroup::start(0)?, workspace.directory(None)?);
         let (renewed, credentials) = watch::channel(credentials);
-        let renewals = pass_on_renewals(self.assignment.clone(), start_timer(&group, LEASE)?, renewed);
+        let renewals =
+            pass_on_renewals(self.assignment.clone(), start_timer(&group, LEASE)?, renewed);
         let (stop, mut task) = (CancellationToken::new(), JoinSet::new());
         let (stopping, id) = (stop.clone(), Some(group.id()));
         task.spawn(async move {
@@ -121,7 +179,12 @@ impl Slot {
                 () = renewals => Err(anyhow::anyhow!("the lease ended")),
             }
         });
-        Ok(Process { _group: group, task, stop, port })
+        Ok(Process {
+            _group: group,
+            task,
+            stop,
+            port,
+        })
     }
 }
 
@@ -142,7 +205,9 @@ async fn pass_on_renewals(
     credentials: watch::Sender<Option<Credentials>>,
 ) {
     // The id is not reused, because the timer is reaped only after this function.
-    let Some(pid) = timer.id().and_then(|id| Pid::from_raw(id.cast_signed())) else { return };
+    let Some(pid) = timer.id().and_then(|id| Pid::from_raw(id.cast_signed())) else {
+        return;
+    };
     while assignment.changed().await.is_ok() {
         let _ = kill_process(pid, Signal::URG);
         credentials.send_replace(assignment.borrow().credentials.clone());

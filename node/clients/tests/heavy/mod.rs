@@ -6,6 +6,7 @@
 mod application;
 mod browser;
 mod fleet;
+mod flink_runner;
 mod flink_sql;
 mod functions;
 mod history;

@@ -96,7 +96,10 @@ pub(crate) async fn steer(
 /// Ends the processes of a deleted application, and removes its files.
 pub(crate) async fn remove(site: Arc<Site>, id: String) -> anyhow::Result<()> {
     let (_lease, assigned) = watch::channel(Assignment {
-        application: Application { id, ..Application::default() },
+        application: Application {
+            id,
+            ..Application::default()
+        },
         run: Run::default(),
         goal: Goal::Delete,
         take: Vec::new(),
@@ -108,13 +111,18 @@ pub(crate) async fn remove(site: Arc<Site>, id: String) -> anyhow::Result<()> {
 
 impl Steering {
     fn new(site: Arc<Site>, assigned: &watch::Receiver<Assignment>) -> Steering {
-        let Assignment { application, run, .. } = assigned.borrow().clone();
+        let Assignment {
+            application, run, ..
+        } = assigned.borrow().clone();
         Steering {
             deployment: site.platform.open(assigned.clone()),
             files: Files::new(site.storage.clone(), &application.id, run.number),
             site,
             job_id: format!("{}{:016x}", application.id, run.number),
-            report: Report { run: run.number, ..Report::default() },
+            report: Report {
+                run: run.number,
+                ..Report::default()
+            },
             began: Instant::now(),
             attempt: Attempt::new(),
             starts: 0,
@@ -139,7 +147,9 @@ impl Steering {
             self.report.checkpointed |= self.files.progress().await? != Progress::None;
         }
         if !self.report.checkpointed && self.began.elapsed() > START_TIMEOUT {
-            self.report.error.get_or_insert_with(|| format!("no checkpoint completed within {START_TIMEOUT:?}"));
+            self.report
+                .error
+                .get_or_insert_with(|| format!("no checkpoint completed within {START_TIMEOUT:?}"));
             return self.give_up().await;
         }
         match self.deployment.status().await? {
@@ -147,7 +157,10 @@ impl Steering {
             Status::Pending(reason) => reason.into_iter().for_each(|reason| self.note(reason)),
             Status::Started { rest, dashboard } => {
                 let url = format!("{rest}/jobs/{}", self.job_id);
-                let rest = Rest { http: self.site.http.clone(), url };
+                let rest = Rest {
+                    http: self.site.http.clone(),
+                    url,
+                };
                 if let Ok(job) = rest.job().await {
                     self.attempt.seen = Some(Instant::now());
                     self.report.dashboard = Some(dashboard);
@@ -166,7 +179,9 @@ impl Steering {
         if self.attempt.is_silent() {
             self.note("Flink does not respond".to_owned());
             self.halt().await?;
-        } else if let Goal::Stop(id) = &assignment.goal && self.files.snapshot(id).await?.is_some() {
+        } else if let Goal::Stop(id) = &assignment.goal
+            && self.files.snapshot(id).await?.is_some()
+        {
             // Flink's own failover would resume from before the snapshot.
             self.halt().await?;
         }
@@ -227,8 +242,14 @@ impl Steering {
             self.earlier_restarts = *restarts;
         }
         (self.starts, self.attempt) = (self.starts + 1, Attempt::new());
-        anyhow::ensure!(checkpoint.is_some() || !self.report.checkpointed, "the run's checkpoints are not in the storage");
-        anyhow::ensure!(assignment.credentials.is_some(), "the application's role cannot be assumed");
+        anyhow::ensure!(
+            checkpoint.is_some() || !self.report.checkpointed,
+            "the run's checkpoints are not in the storage"
+        );
+        anyhow::ensure!(
+            assignment.credentials.is_some(),
+            "the application's role cannot be assumed"
+        );
         self.files.begin_attempt().await?;
         let launch = self.launch(checkpoint.as_ref().or(assignment.run.restore.as_ref()));
         self.deployment.start(launch).await
@@ -240,7 +261,10 @@ impl Steering {
         for (key, value) in [
             ("$internal.pipeline.job-id", self.job_id.as_str()),
             ("execution.checkpointing.dir", &directory),
-            ("execution.checkpointing.externalized-checkpoint-retention", "RETAIN_ON_CANCELLATION"),
+            (
+                "execution.checkpointing.externalized-checkpoint-retention",
+                "RETAIN_ON_CANCELLATION",
+            ),
             ("restart-strategy.type", "exponential-delay"),
             // Flink caches its answers for this long.
             ("web.refresh-interval", "900"),
@@ -248,10 +272,19 @@ impl Steering {
         ] {
             options.insert(key.to_owned(), value.to_owned());
         }
-        Launch { directory, restore: restore.map(|path| self.files.url(path)), options }
+        Launch {
+            directory,
+            restore: restore.map(|path| self.files.url(path)),
+            options,
+        }
     }
 
-    async fn supervise(&mut self, assignment: &Assignment, rest: &Rest, job: &Job) -> anyhow::Result<()> {
+    async fn supervise(
+        &mut self,
+        assignment: &Assignment,
+        rest: &Rest,
+        job: &Job,
+    ) -> anyhow::Result<()> {
         self.report.sources = job.streams("millrace-source");
         self.report.sinks = job.streams("millrace-sink");
         match job.state() {
@@ -283,7 +316,10 @@ impl Steering {
             (self.attempt.has_checkpoint, self.starts) = (true, 0);
             self.files.prune().await?;
         }
-        let is_due = self.attempt.measured.is_none_or(|at| at.elapsed() >= METRICS_INTERVAL);
+        let is_due = self
+            .attempt
+            .measured
+            .is_none_or(|at| at.elapsed() >= METRICS_INTERVAL);
         if is_due || !self.report.checkpointed {
             let failures = rest.failures(FAILURES_MAX).await?;
             self.report.error = failures.first().cloned().or(self.report.error.take());
@@ -301,10 +337,19 @@ impl Steering {
         Ok(())
     }
 
-    async fn snapshot(&mut self, assignment: &Assignment, id: &str, rest: &Rest, job: &Job) -> anyhow::Result<()> {
+    async fn snapshot(
+        &mut self,
+        assignment: &Assignment,
+        id: &str,
+        rest: &Rest,
+        job: &Job,
+    ) -> anyhow::Result<()> {
         let is_stop = matches!(&assignment.goal, Goal::Stop(stop) if stop == id);
         let target = self.files.snapshot_target(id)?;
-        let others_ended = assignment.take.iter().all(|id| self.report.snapshots.contains_key(id));
+        let others_ended = assignment
+            .take
+            .iter()
+            .all(|id| self.report.snapshots.contains_key(id));
         let outcome = match (rest.savepoint(id).await?, self.files.snapshot(id).await?) {
             // The sinks of a stopping job still commit after the snapshot is written.
             (Savepoint::InProgress, _) => None,
@@ -313,7 +358,7 @@ impl Steering {
             (_, Some(_)) if is_stop => return self.halt().await.map(drop),
             (_, Some(path)) => Some(Ok(path)),
             (Savepoint::Failed(reason), None) => Some(Err(reason)),
-(Savepoint::Done, None) => Some(Err("the snapshot is not in the storage".to_owned())),
+            (Savepoint::Done, None) => Some(Err("the snapshot is not in the storage".to_owned())),
             _ if !job.is_running() => return Ok(()),
             _ if !is_stop => rest.take(id, &target).await.map(|()| None)?,
             _ if !others_ended => None,
@@ -323,7 +368,9 @@ impl Steering {
             }
         };
         self.waiting.insert(id.to_owned(), Instant::now());
-        self.report.snapshots.extend(outcome.map(|outcome| (id.to_owned(), outcome)));
+        self.report
+            .snapshots
+            .extend(outcome.map(|outcome| (id.to_owned(), outcome)));
         Ok(())
     }
 
@@ -332,17 +379,30 @@ impl Steering {
         let has_ended = self.has_ended();
         let is_requested = |id: &String| requested(assignment).any(|it| it == id);
         self.waiting.retain(|id, _| is_requested(id));
-        self.report.snapshots.retain(|id, _| has_ended || is_requested(id));
+        self.report
+            .snapshots
+            .retain(|id, _| has_ended || is_requested(id));
         for id in requested(assignment).filter(|_| !has_ended) {
-            if self.waiting.entry(id.clone()).or_insert_with(Instant::now).elapsed() > SNAPSHOT_WAIT {
+            if self
+                .waiting
+                .entry(id.clone())
+                .or_insert_with(Instant::now)
+                .elapsed()
+                > SNAPSHOT_WAIT
+            {
                 let reason = self.report.error.as_deref().unwrap_or("the job is not running");
-                self.report.snapshots.entry(id.clone()).or_insert(Err(reason.to_owned()));
+                self.report
+                    .snapshots
+                    .entry(id.clone())
+                    .or_insert(Err(reason.to_owned()));
             }
         }
     }
 
     async fn discard(&mut self, assignment: &Assignment) -> anyhow::Result<()> {
-        self.report.discarded.retain(|path| assignment.discard.contains(path));
+        self.report
+            .discarded
+            .retain(|path| assignment.discard.contains(path));
         for path in &assignment.discard {
             if !self.report.discarded.contains(path) {
                 self.files.discard(path).await?;
@@ -366,11 +426,19 @@ impl Steering {
 
 impl Attempt {
     fn new() -> Attempt {
-        Attempt { began: Instant::now(), seen: None, measured: None, has_checkpoint: false }
+        Attempt {
+            began: Instant::now(),
+            seen: None,
+            measured: None,
+            has_checkpoint: false,
+        }
     }
 
     fn is_silent(&self) -> bool {
-        Instant::now() > self.seen.map_or(self.began + START_TIMEOUT, |seen| seen + SILENCE_MAX)
+        Instant::now()
+            > self
+                .seen
+                .map_or(self.began + START_TIMEOUT, |seen| seen + SILENCE_MAX)
     }
 }
 

@@ -183,7 +183,9 @@ impl<'a> Cluster<'a> {
         let config = node_runner::Config {
             flags: node_runner::Flags::for_dev(),
             target: Target::at(self.setup.endpoint().parse()?),
-            key: Some(Arc::new(move || access.root_key().map(|(id, secret)| (id, secret, None)))),
+            key: Some(Arc::new(move || {
+                access.root_key().map(|(id, secret)| (id, secret, None))
+            })),
         };
         let (stop, needed) = (self.stop.child_token(), self.services.lambda.coordinating.clone());
         let runner = node_runner::run(config, self.setup.env.clone(), stop.clone());
