@@ -54,6 +54,16 @@ fn idempotent_producers_store_each_record_once() {
 }
 
 #[test]
+fn applications_have_one_runner_and_their_operations_end() {
+    let short = Cut {
+        load_s: Some(8),
+        ..Cut::default()
+    };
+    let updates = successes_within(&short, "applications", 1..2, "UpdateApplication");
+    assert!(updates > 0, "no application was updated");
+}
+
+#[test]
 fn selected_messages_move_once() {
     let short = Cut {
         load_s: Some(8),

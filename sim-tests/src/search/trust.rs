@@ -30,6 +30,7 @@ fn workload(bug: Bug) -> Option<&'static str> {
         Bug::FailedDeleted | Bug::PositionAhead | Bug::ChildFirst => Some("functions"),
         Bug::RedriveRepeated => Some("redrives"),
         Bug::ProducerForgotten => Some("producers"),
+        Bug::LeaseCutShort => Some("applications"),
         Bug::NoiseUnheard => Some("tenants"),
         Bug::MoveUnclosed => Some("move_tasks"),
         Bug::GrowthUnnoticed => Some("partitions"),

@@ -9,6 +9,7 @@ use std::time::Duration;
 use crate::history::{History, Resource};
 use crate::rules::Violation;
 
+mod analytics;
 mod client;
 mod cloudwatch;
 mod counter;
@@ -78,6 +79,7 @@ pub const SERVICES: &[Service] = &[
     cloudwatch::CLOUDWATCH,
     lambda::LAMBDA,
     redrive::ADMIN,
+    analytics::ANALYTICS,
 ];
 
 /// The workloads of all services, and last the operator, who knows none of them.
