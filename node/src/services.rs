@@ -45,7 +45,9 @@ static SERVICES: &[Entry] = &[
     (node_lambda::METRICS, |backend, config| {
         Box::new(node_lambda::Lambda::new(backend, &config.lambda, &config.s3))
     }),
-    (&[], |backend, config| Box::new(node_analytics::Analytics::new(backend, &config.s3))),
+    (node_analytics::METRICS, |backend, config| {
+        Box::new(node_analytics::Analytics::new(backend, &config.analytics, &config.s3))
+    }),
     (&[], |backend, config| Box::new(node_admin::Admin::new(backend, config.admin))),
     #[cfg(feature = "counter")]
     (&[], |_, _| Box::new(node_counter::Counters)),
@@ -79,6 +81,8 @@ pub struct ServicesConfig {
     pub sts: StsConfig,
     /// Where functions run.
     pub lambda: node_lambda::LambdaConfig,
+    /// How `dev` learns that it needs a Flink runner.
+    pub analytics: node_analytics::AnalyticsConfig,
     /// What the console is told about this node.
     pub admin: node_admin::AdminConfig,
     /// The object store.

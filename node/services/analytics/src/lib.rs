@@ -5,19 +5,31 @@ use std::sync::Arc;
 use api_analytics::specs;
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, quota_reached};
+use futures::future::BoxFuture;
 use node_core::access::Target;
+use node_core::meters::Gauges;
+use node_core::metrics::Page;
 use node_core::service::{Backend, Service};
+use node_core::workers::Workers;
 use node_s3::{Objects, S3Config};
 use raft::command::catalog::{Quota, QuotaExceeded, ResourceKey};
-use tokio::sync::Semaphore;
+use raft::peers::pb::ServiceMessage;
+use raft::types::GroupId;
+use tokio::sync::{Notify, Semaphore};
 
+mod calls;
 mod code;
 mod control;
 mod describe;
-mod lifecycle;
+mod metrics;
+mod outline;
 mod permissions;
 mod record;
+mod runners;
 mod store;
+
+pub use metrics::METRICS;
+pub use outline::ApplicationOutline;
 
 /// The service principal that assumes an application's role.
 const PRINCIPAL: &str = "kinesisanalytics.amazonaws.com";
@@ -25,18 +37,25 @@ const PRINCIPAL: &str = "kinesisanalytics.amazonaws.com";
 type Context<'a> = node_core::service::Context<'a, Analytics>;
 type Result<T> = std::result::Result<T, ApiError>;
 
+/// A node's settings for Flink applications.
+#[derive(Clone, Debug, Default)]
+pub struct AnalyticsConfig {
+    /// Notified while this node leads a catalog with applications. `dev` then starts its runner.
+    pub needed: Arc<Notify>,
+}
+
 /// The service.
 pub struct Analytics {
-    backend: Backend,
+    leader: runners::Leader,
     objects: Objects,
     uploads: Semaphore,
 }
 
 impl Analytics {
     /// Creates the service.
-    pub fn new(backend: &Backend, s3: &S3Config) -> Analytics {
+    pub fn new(backend: &Backend, config: &AnalyticsConfig, s3: &S3Config) -> Analytics {
         Analytics {
-            backend: backend.clone(),
+            leader: runners::Leader::new(backend, config.needed.clone()),
             objects: Objects::new(backend, s3),
             uploads: Semaphore::new(code::UPLOADS_MAX),
         }
@@ -45,8 +64,10 @@ impl Analytics {
 
 mod handlers {
     use crate::Analytics;
+    use crate::calls::{operations::*, snapshots::*, *};
     use crate::control::{applications::*, tags::*};
     use crate::describe::*;
+    use crate::runners::{jobs::*, runner_heartbeat};
 
     macro_rules! pending {
         ($($name:ident)*) => {$(
@@ -57,16 +78,34 @@ mod handlers {
     }
     pending!(discover_input_schema);
 
-    pending!(start_application stop_application rollback_application delete_application
-        create_application_snapshot delete_application_snapshot describe_application_snapshot
-        list_application_snapshots describe_application_operation list_application_operations
-        create_application_presigned_url runner_heartbeat read_application_code
-        put_application_logs);
-
     api_analytics::with_handlers!(node_core::handlers! { Analytics serves api_analytics; });
 }
 
 impl Service for Analytics {
+    fn data_operations(&self) -> &'static [&'static str] {
+        &["RunnerHeartbeat", "PutApplicationLogs", "ReadApplicationCode"]
+    }
+
+    fn answer_node(
+        &self,
+        _: GroupId,
+        message: ServiceMessage,
+    ) -> BoxFuture<'_, Option<ServiceMessage>> {
+        Box::pin(self.leader.answer(message))
+    }
+
+    fn add_workers(&self, _: &Backend, workers: &mut Workers) {
+        workers.add_sweep(self.leader.clone());
+    }
+
+    fn sample<'a>(&'a self, _: &'a Backend, gauges: &'a mut Gauges) -> BoxFuture<'a, ()> {
+        Box::pin(async { metrics::sample(&self.leader, gauges) })
+    }
+
+    fn collect<'a>(&'a self, _: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+        Box::pin(async { metrics::collect(&self.leader, page) })
+    }
+
     fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
         let name = arn.resource.strip_prefix("application/")?;
         let application = backend.catalog.resource_at::<record::Application>(arn, name)?;

@@ -37,6 +37,23 @@ pub(crate) async fn current(context: &Context<'_>, name: &str) -> Result<Arc<Vie
     found.ok_or_else(|| missing(name))
 }
 
+/// The applications in the local catalog from the key `first` on, while their keys are wanted.
+pub(crate) fn scan(
+    backend: &Backend,
+    first: &ResourceKey,
+    is_wanted: &dyn Fn(&ResourceKey) -> bool,
+) -> Vec<Arc<View<Application>>> {
+    let keys = backend.catalog.read(|catalog| {
+        let keys = catalog
+            .all_from(first.clone())
+            .filter_map(|record| record.key.clone());
+        Vec::from_iter(keys.take_while(is_wanted))
+    });
+    keys.iter()
+        .filter_map(|key| backend.catalog.resource_here(key))
+        .collect()
+}
+
 /// Edits an application. An SDK's retry gets the record that its first attempt wrote.
 pub(crate) async fn change(
     context: &Context<'_>,

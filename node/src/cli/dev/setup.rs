@@ -93,6 +93,7 @@ impl Setup {
                 ..dev.firehose.resolve(&sns)
             },
             lambda: dev.lambda.resolve(&sns),
+            analytics: Default::default(),
             sns,
             s3: self.s3()?,
             sts: StsConfig {

@@ -120,6 +120,7 @@ fn services(given: &Server, wrong: &mut ConfigErrors) -> ServicesConfig {
         logs: given.cloudwatch.logs(),
         firehose: given.firehose.resolve(&sns),
         lambda: given.lambda.resolve(&sns),
+        analytics: Default::default(),
         sns,
         sqs: node_sqs::SqsConfig::default(),
         kinesis: kinesis(given, wrong),

@@ -16,7 +16,10 @@ mod runners;
 /// The service. Its workload checks the rules itself, because they are about what runners did.
 pub(super) const ANALYTICS: Service = Service {
     name: "analytics",
-    wire: Wire::Json { version: "1.1", target: "KinesisAnalytics_20180523" },
+    wire: Wire::Json {
+        version: "1.1",
+        target: "KinesisAnalytics_20180523",
+    },
     workloads: &[&APPLICATIONS],
     judge: |_, _| Vec::new(),
     tell: |_, _, _| Lines::new(),
@@ -43,7 +46,13 @@ async fn run(context: Context) -> Result<()> {
     }
     let runners = runners::Runners::default();
     let runners = try_join(runners.run(&context, "one"), runners.run(&context, "other"));
-    let owners = ["a", "b", "c"].map(|name| Owner { context: &context, name }.run());
+    let owners = ["a", "b", "c"].map(|name| {
+        Owner {
+            context: &context,
+            name,
+        }
+        .run()
+    });
     tokio::select! {
         biased;
         verdict = runners => verdict.map(drop),
@@ -52,7 +61,12 @@ async fn run(context: Context) -> Result<()> {
 }
 
 async fn call(context: &Context, manner: Manner, operation: &'static str, input: Value) -> Outcome {
-    let request = Request { service: &ANALYTICS, label: &context.name, operation, input };
+    let request = Request {
+        service: &ANALYTICS,
+        label: &context.name,
+        operation,
+        input,
+    };
     context.client.call_so(manner, request).await
 }
 
@@ -64,16 +78,24 @@ struct Owner<'a> {
 
 impl Owner<'_> {
     async fn run(self) -> Result<()> {
-        let Some(created) = self.create().await else { return Ok(()) };
+        let Some(created) = self.create().await else {
+            return Ok(());
+        };
         self.change().await;
         self.context.phase("waits for its operations");
         let pending = json!({"OperationStatus": "IN_PROGRESS"});
         self.until("ListApplicationOperations", pending, |outcome| {
-            outcome.done().is_some_and(|list| list["ApplicationOperationInfoList"] == json!([]))
-        }).await?;
+            outcome
+                .done()
+                .is_some_and(|list| list["ApplicationOperationInfoList"] == json!([]))
+        })
+        .await?;
         self.until("ListApplicationSnapshots", json!({}), |outcome| {
-            outcome.done().is_some_and(|list| !list.to_string().contains("CREATING"))
-        }).await?;
+            outcome
+                .done()
+                .is_some_and(|list| !list.to_string().contains("CREATING"))
+        })
+        .await?;
         self.until("DeleteApplication", json!({"CreateTimestamp": created}), |outcome| {
             matches!(outcome, Outcome::Rejected(error) if error.to_string().contains("NotFound"))
         }).await
@@ -105,13 +127,19 @@ impl Owner<'_> {
     async fn change(&self) {
         let mut rng = self.context.rng.child(self.name);
         for number in (0..).take_while(|number| *number < CALLS_MIN || self.context.loading()) {
-            let Some(detail) = self.describe().await else { continue };
-            let mut version = json!({"CurrentApplicationVersionId": detail["ApplicationVersionId"]});
+            let Some(detail) = self.describe().await else {
+                continue;
+            };
+            let mut version =
+                json!({"CurrentApplicationVersionId": detail["ApplicationVersionId"]});
             let (operation, input) = match rng.range(0..6) {
                 _ if detail["ApplicationStatus"] == "READY" => ("StartApplication", json!({})),
                 0 => ("StopApplication", json!({"Force": rng.percent(40)})),
                 1 => ("RollbackApplication", version),
-                2 => ("CreateApplicationSnapshot", json!({"SnapshotName": number.to_string()})),
+                2 => (
+                    "CreateApplicationSnapshot",
+                    json!({"SnapshotName": number.to_string()}),
+                ),
                 _ => {
                     let role = format!("arn:aws:iam::000000000000:role/flink-{number}");
                     version["ServiceExecutionRoleUpdate"] = role.into();
@@ -123,14 +151,23 @@ impl Owner<'_> {
         }
     }
 
-    async fn until(&self, operation: &'static str, input: Value, has_ended: fn(&Outcome) -> bool) -> Result<()> {
+    async fn until(
+        &self,
+        operation: &'static str,
+        input: Value,
+        has_ended: fn(&Outcome) -> bool,
+    ) -> Result<()> {
         let until = now() + TIMEOUT;
         loop {
             let outcome = self.call(operation, input.clone()).await;
             if has_ended(&outcome) {
                 return Ok(());
             }
-            ensure!(now() < until, "operations end: {operation} of {} gives {outcome:?}", self.name);
+            ensure!(
+                now() < until,
+                "operations end: {operation} of {} gives {outcome:?}",
+                self.name
+            );
             sleep(Duration::from_secs(1)).await;
         }
     }

@@ -14,8 +14,8 @@ use raft::command::catalog::{CreateResource, ResourceKey};
 use super::{settings, tags};
 use crate::code::{self, Source};
 use crate::describe::{detail, logging};
-use crate::record::{self, Application, Version};
-use crate::{Context, PRINCIPAL, Result, lifecycle, store};
+use crate::record::{self, Application, Version, lifecycle};
+use crate::{Context, PRINCIPAL, Result, store};
 
 /// The attribute by which a retry of `CreateApplication` recognises its own application.
 const CREATED_BY: &str = "CreatedBy";
@@ -117,7 +117,7 @@ async fn create(context: &Context<'_>, input: CreateApplicationInput) -> Result<
     let source = update.map_or(Ok(None), |update| settings::apply(&mut version, update))?;
     let version = complete(context, &key, version, source).await?;
     let application = Application {
-        id: format!("{:016x}", backend.env.random.next_u64()),
+        id: crate::runners::new_id(backend),
         description: input.application_description,
         versions: [(1, version.clone())].into(),
         ..Application::default()

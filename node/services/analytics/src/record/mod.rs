@@ -11,7 +11,9 @@ use node_lambda::code::CODE_IDS;
 use raft::command::catalog::{ResourceKey, ResourceRecord, ResourceType};
 use serde::{Deserialize, Serialize};
 
-use crate::lifecycle::Lifecycle;
+pub(crate) mod lifecycle;
+
+use lifecycle::Lifecycle;
 
 const ID: &str = "Id";
 const DESCRIPTION: &str = "Description";

@@ -1,0 +1,225 @@
+//! The state of an application, as a pure function of calls and of its runner's reports.
+//!
+//! The state is part of the application's record, so the names of its fields are on disk.
+
+use api_analytics::runner::{Assignment, Goal, Run};
+use api_analytics::*;
+use serde::{Deserialize, Serialize};
+
+use crate::record::Application;
+
+mod commands;
+mod operations;
+mod reports;
+mod snapshots;
+#[cfg(test)]
+mod tests;
+
+pub(crate) use commands::updated;
+pub(crate) use operations::{Operation, shorten};
+pub(crate) use snapshots::Snapshot;
+
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Lifecycle {
+    status: Status,
+    /// The last number of an operation or a snapshot.
+    counter: u64,
+    /// The number of the latest run.
+    runs: u64,
+    /// It stays until a runner reports its end, even after a force stop has given up waiting.
+    run: Option<ActiveRun>,
+    /// It begins when `run` has ended.
+    next: Option<NextRun>,
+    /// During an update, the path of the state that the old version ended with.
+    fallback: Option<String>,
+    /// The last two versions that ran, the newer first.
+    proven: [Option<u64>; 2],
+    /// What a caller last asked to restore. It is only shown.
+    restore: Restore,
+    allow_non_restored_state: bool,
+    /// Oldest first. Only the last one can be in progress.
+    pub(crate) operations: Vec<Operation>,
+    /// Oldest first.
+    pub(crate) snapshots: Vec<Snapshot>,
+    /// The paths of deleted snapshots that still have files.
+    discard: Vec<String>,
+    /// The storage of the last runner.
+    pub(crate) storage: Option<String>,
+    pub(crate) lease: Option<Lease>,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Serialize, Deserialize)]
+enum Status {
+    #[default]
+    Ready,
+    Starting,
+    Running,
+    Stopping,
+    ForceStopping,
+    Updating,
+    RollingBack,
+    Deleting,
+}
+
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+struct ActiveRun {
+    version: u64,
+    started_ms: u64,
+    restore: Option<String>,
+    allow_non_restored_state: bool,
+    goal: Goal,
+}
+
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+enum NextRun {
+    /// The current version starts with the state that the run before ends with.
+    Continue,
+    /// It starts from the snapshot at this path, or without state.
+    From(Option<String>),
+}
+
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+enum Restore {
+    #[default]
+    Latest,
+    Skip,
+    Named(String),
+}
+
+/// A runner's right to act on an application. [`crate::runners`] has the rules.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Lease {
+    pub(crate) runner: String,
+    /// The term of the catalog's leader that granted it.
+    pub(crate) term: u64,
+    /// Identifies an unbroken series of heartbeats at that leader.
+    pub(crate) session: u64,
+}
+
+impl Lifecycle {
+    pub(crate) fn status(&self) -> ApplicationStatus {
+        match self.status {
+            Status::Ready => ApplicationStatus::Ready,
+            Status::Starting => ApplicationStatus::Starting,
+            Status::Running => ApplicationStatus::Running,
+            Status::Stopping => ApplicationStatus::Stopping,
+            Status::ForceStopping => ApplicationStatus::ForceStopping,
+            Status::Updating => ApplicationStatus::Updating,
+            Status::RollingBack => ApplicationStatus::RollingBack,
+            Status::Deleting => ApplicationStatus::Deleting,
+        }
+    }
+
+    /// The versions that must be kept with their code.
+    pub(crate) fn versions(&self) -> Vec<u64> {
+        let running = self.run.as_ref().map(|run| run.version);
+        self.proven.into_iter().chain([running]).flatten().collect()
+    }
+
+    /// `None` before the first start.
+    pub(crate) fn run_configuration(&self) -> Option<RunConfigurationDescription> {
+        let (application_restore_type, snapshot_name) = match self.restore.clone() {
+            Restore::Latest => (ApplicationRestoreType::RestoreFromLatestSnapshot, None),
+            Restore::Skip => (ApplicationRestoreType::SkipRestoreFromSnapshot, None),
+            Restore::Named(name) => (ApplicationRestoreType::RestoreFromCustomSnapshot, Some(name)),
+        };
+        let restore = ApplicationRestoreConfiguration {
+            application_restore_type,
+            snapshot_name,
+            snapshot_arn: None,
+        };
+        (self.runs > 0).then_some(RunConfigurationDescription {
+            application_restore_configuration_description: Some(restore),
+            flink_run_configuration_description: Some(FlinkRunConfiguration {
+                allow_non_restored_state: Some(self.allow_non_restored_state),
+            }),
+        })
+    }
+
+    /// Whether a runner has anything to do.
+    pub(crate) fn needs_runner(&self) -> bool {
+        self.status != Status::Ready || self.run.is_some() || !self.discard.is_empty()
+    }
+
+    /// Whether its runner must be able to start Flink, rather than only clean up.
+    pub(crate) fn needs_flink(&self) -> bool {
+        self.next.is_some() || self.run.as_ref().is_some_and(|run| run.goal != Goal::Cancel)
+    }
+
+    /// The storage that its next runner must have.
+    pub(crate) fn required_storage(&self) -> Option<&String> {
+        let has_state = self.needs_runner() || self.latest_snapshot().is_some();
+        self.storage.as_ref().filter(|_| has_state)
+    }
+
+    fn set_goal(&mut self, goal: Goal) {
+        if let Some(run) = &mut self.run {
+            run.goal = goal;
+        }
+    }
+
+    /// Leaves a transient status.
+    fn settle(&mut self, status: Status) {
+        (self.status, self.next, self.fallback) = (status, None, None);
+    }
+}
+
+impl Application {
+    /// The version of the active run, or else the current one.
+    pub(crate) fn running_version(&self) -> &crate::record::Version {
+        let running = self
+            .lifecycle
+            .run
+            .as_ref()
+            .and_then(|run| self.versions.get(&run.version));
+        running.map_or(self.current(), AsRef::as_ref)
+    }
+
+    /// What its runner should do. It has no credentials yet.
+    pub(crate) fn assignment(&self) -> Assignment {
+        let life = &self.lifecycle;
+        let active = life.run.as_ref();
+        let goal = match life.status {
+            Status::Deleting => Goal::Delete,
+            _ => active.map_or(Goal::Cancel, |run| run.goal.clone()),
+        };
+        Assignment {
+            application: self.identity(),
+            run: Run {
+                number: life.runs,
+                started_ms: active.map_or(0, |run| run.started_ms),
+                restore: active.and_then(|run| run.restore.clone()),
+                allow_non_restored_state: active.is_some_and(|run| run.allow_non_restored_state),
+                ..self.running_version().run().unwrap_or_default()
+            },
+            goal,
+            take: life.snapshots_to_take(),
+            discard: life.files_to_discard(),
+            credentials: None,
+        }
+    }
+
+    /// Runs the current version as soon as no other run is left.
+    fn launch(&mut self, restore: Option<String>, now_ms: u64) {
+        let (version, life) = (self.current().id, &mut self.lifecycle);
+        if life.run.is_some() {
+            life.next = Some(NextRun::From(restore));
+            return life.set_goal(Goal::Cancel);
+        }
+        life.runs += 1;
+        life.run = Some(ActiveRun {
+            version,
+            started_ms: now_ms,
+            restore,
+            allow_non_restored_state: life.allow_non_restored_state,
+            goal: Goal::Run,
+        });
+    }
+
+    /// Makes a copy of the version `to` current, as a new operation.
+    fn begin_rollback(&mut self, operation: &str, to: u64, now_ms: u64) {
+        let version = self.roll_back(to, now_ms);
+        self.lifecycle.begin(operation, Some(version), now_ms);
+        self.lifecycle.status = Status::RollingBack;
+    }
+}
