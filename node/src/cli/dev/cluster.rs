@@ -11,6 +11,7 @@ use http::StatusCode;
 use node_cli::client::Target;
 use node_cli::resources::Declarations;
 use node_cluster::Handle;
+use node_runner::failover::KeySource;
 use tokio::sync::mpsc;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
@@ -31,7 +32,7 @@ pub(super) struct Cluster<'a> {
     stop: CancellationToken,
     services: Arc<ServicesConfig>,
     threads: [Option<JoinHandle<anyhow::Result<()>>>; NODES as usize],
-    runner: Option<(CancellationToken, JoinHandle<()>)>,
+    runners: Vec<(CancellationToken, JoinHandle<()>)>,
 }
 
 impl<'a> Cluster<'a> {
@@ -48,7 +49,7 @@ impl<'a> Cluster<'a> {
             stop,
             services: Arc::default(),
             threads: Default::default(),
-            runner: None,
+            runners: Vec::new(),
         }
     }
 
@@ -58,7 +59,7 @@ impl<'a> Cluster<'a> {
         (0..NODES).for_each(|index| self.start_node(index));
         until(|| (0..NODES).all(|index| self.routes.ready(index).is_some())).await;
         if self.setup.runs_functions() {
-            self.start_runner()?;
+            self.start_runners()?;
         }
         if let Some(init) = &self.init {
             let (id, secret) = self.setup.dev.access.root_key()?;
@@ -87,9 +88,9 @@ impl<'a> Cluster<'a> {
         Ok(())
     }
 
-    /// Waits for all nodes and the runner to end, and returns the first error.
+    /// Waits for all nodes and the runners to end, and returns the first error.
     pub(super) async fn ended(&mut self) -> anyhow::Result<()> {
-        if let Some((stop, runner)) = self.runner.take() {
+        while let Some((stop, runner)) = self.runners.pop() {
             stop.cancel();
             let _ = runner.await;
         }
@@ -177,27 +178,35 @@ impl<'a> Cluster<'a> {
         ended.context("a node panicked")?
     }
 
-    /// The runner waits for the first function.
-    fn start_runner(&mut self) -> anyhow::Result<()> {
-        let access = self.setup.dev.access.clone();
+    /// The runners wait for the first function and the first application.
+    fn start_runners(&mut self) -> anyhow::Result<()> {
+        let Setup { dev, data, env, .. } = self.setup;
+        let (access, stop) = (dev.access.clone(), self.stop.child_token());
+        let key: KeySource =
+            Arc::new(move || access.root_key().map(|(id, secret)| (id, secret, None)));
+        let target = Target::at(self.setup.endpoint().parse()?);
+        let config = node_flink::Config::for_dev(target.clone(), key.clone(), &data.flink_state());
+        let applications = node_flink::run(config, env.clone(), stop.clone());
         let config = node_runner::Config {
             flags: node_runner::Flags::for_dev(),
-            target: Target::at(self.setup.endpoint().parse()?),
-            key: Some(Arc::new(move || {
-                access.root_key().map(|(id, secret)| (id, secret, None))
-            })),
+            target,
+            key: Some(key),
         };
-        let (stop, needed) = (self.stop.child_token(), self.services.lambda.coordinating.clone());
-        let runner = node_runner::run(config, self.setup.env.clone(), stop.clone());
-        let stopping = stop.clone();
-        let task = tokio::spawn(async move {
-            if stopping.run_until_cancelled(needed.notified()).await.is_some()
-                && let Err(error) = runner.await
-            {
-                tracing::error!("cannot run functions: {error:#}");
-            }
-        });
-        self.runner = Some((stop, task));
+        let functions = node_runner::run(config, env.clone(), stop.clone());
+        for (what, runner, needed) in [
+            ("functions", functions, &self.services.lambda.coordinating),
+            ("applications", applications, &self.services.analytics.needed),
+        ] {
+            let (stopping, needed) = (stop.clone(), needed.clone());
+            let task = tokio::spawn(async move {
+                if stopping.run_until_cancelled(needed.notified()).await.is_some()
+                    && let Err(error) = runner.await
+                {
+                    tracing::error!("cannot run {what}: {error:#}");
+                }
+            });
+            self.runners.push((stop.clone(), task));
+        }
         Ok(())
     }
 }

@@ -7,8 +7,8 @@ use std::{fs, io};
 use anyhow::{Context, ensure};
 use raft::env::Env;
 
-/// The directories of the nodes, then that of S3.
-const PARTS: [&str; 4] = ["node-1", "node-2", "node-3", "s3"];
+/// The directories of the nodes, then those of S3 and Flink.
+const PARTS: [&str; 5] = ["node-1", "node-2", "node-3", "s3", "flink-state"];
 /// Exists if `dev` created all [`PARTS`]. Otherwise they may hold the user's own files.
 const OWNED: &str = ".made-by-dev";
 /// Exists during a reset, so that the next start finishes an interrupted one.
@@ -62,6 +62,10 @@ impl DataDir {
 
     pub(super) fn s3(&self) -> PathBuf {
         self.path.join("s3")
+    }
+
+    pub(super) fn flink_state(&self) -> PathBuf {
+        self.path.join("flink-state")
     }
 
     /// Whether [`DataDir::clear`] would delete only what `dev` made.
