@@ -22,6 +22,7 @@ mod firehose_control;
 mod firehose_options;
 mod flink_runner;
 mod flink_sql;
+mod flink_jars;
 mod frameworks;
 mod full_disks;
 mod heavy;

@@ -8,6 +8,7 @@ mod browser;
 mod fleet;
 mod flink_runner;
 mod flink_sql;
+mod flink_jars;
 mod functions;
 mod history;
 mod leaders;
