@@ -62,11 +62,13 @@ def records(admin, stream):
 
 
 class Application:
-    """A new application. `code` is the text of a script or the bytes of a jar."""
+    """A new application. `code` is a script, the bytes of a jar, or its location in S3."""
 
     def __init__(self, admin, code, runtime="FLINK-2_3", properties=None, parallelism=1, checkpoint_ms=1000, role=None):
         self.admin, self.api, self.name = admin, admin.client("kinesisanalyticsv2"), unique("application")
         member, kind = ("TextContent", "PLAINTEXT") if isinstance(code, str) else ("ZipFileContent", "ZIPFILE")
+        if isinstance(code, dict):
+            member = "S3ContentLocation"
         checkpoints = {"CheckpointingEnabled": True, "CheckpointInterval": checkpoint_ms, "MinPauseBetweenCheckpoints": 0}
         configuration = {
             "ApplicationCodeConfiguration": {"CodeContent": {member: code}, "CodeContentType": kind},

@@ -6,9 +6,9 @@
 mod application;
 mod browser;
 mod fleet;
+mod flink_jars;
 mod flink_runner;
 mod flink_sql;
-mod flink_jars;
 mod functions;
 mod history;
 mod leaders;
