@@ -20,12 +20,13 @@ from pathlib import Path
 
 from cluster import equal
 from identities import allow, policy, root
-from operations import rules
-from operations.scenes import SCENES
+from operations import rules, scenes
+from operations.analytics import Analytics
 from operations.signer import Signer, until
-from replies import API_SOURCES, served
+from replies import API_SOURCES, DIRECTORIES, served
 
 HOUR = 3600
+SCENES = scenes.SCENES | {Analytics.service: Analytics}
 
 
 class Trial:
@@ -104,6 +105,8 @@ class Trial:
             caller = self.nobody
         elif name in rules.FOR_CLUSTER_ROOT:
             caller = self.admin
+        elif name in rules.FOR_APPLICATIONS:
+            caller = self.scene.application
         else:
             self.give(*(allow(*permission) for permission in rules.permissions(name, self.scene)))
         reply = self.call(caller, operation)
@@ -145,7 +148,8 @@ def main():
     for node in admin.at_each_node():
         until(lambda: not node.call("sts", "GetCallerIdentity", {}).code, "the node's clock to be right")
     # Counters exist in test builds only. S3 has its own trial, in `checks/s3/access.py`.
-    equal({path.name for path in API_SOURCES.iterdir()} - {"admin", "counter", "s3"}, set(SCENES), "services")
+    tried = {DIRECTORIES.get(service, service) for service in SCENES}
+    equal({path.name for path in API_SOURCES.iterdir()} - {"admin", "counter", "s3"}, tried, "services")
     failures = sum(try_service(admin, expired, service, served(service), options.only) for service in SCENES)
     sys.exit(1 if failures else 0)
 

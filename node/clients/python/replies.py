@@ -22,6 +22,8 @@ import cbor
 # Makes boto3 speak the protocol of the Java clients to Kinesis.
 KINESIS_PROTOCOL = "cbor" if os.environ.get("KINESIS_IN_CBOR") else "json"
 API_SOURCES = Path(__file__).parents[3] / "api/services"
+# The services whose directory has another name.
+DIRECTORIES = {"kinesisanalytics": "analytics", "kinesisanalyticsv2": "analytics"}
 
 # Where AWS itself departs from its model: (shape, member, fault). Each needs a source.
 EXCEPTIONS = {
@@ -82,7 +84,7 @@ def check_sqs(operation, protocol, body):
 
 def served(service):
     """The names in a service's table of operations."""
-    sources = API_SOURCES / service / "src"
+    sources = API_SOURCES / DIRECTORIES.get(service, service) / "src"
     table = sources / ("generated.rs" if (sources / "generated.rs").exists() else "lib.rs")
     names = re.findall(r"^    (\w+) \{\s+on_resource:", table.read_text(), re.MULTILINE)
     assert names, f"no operations in {sources}"

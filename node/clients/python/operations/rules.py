@@ -17,9 +17,11 @@ _WRONG_TOKEN = {
 }
 
 _OF_RUNNERS = {f"lambda:{name}" for name in ("PollInvocations", "PutFunctionLogs", "ReadFunctionCode", "ReportInvocation")}
+_OF_RUNNERS.add("kinesisanalytics:RunnerHeartbeat")
 
 FOR_EVERYONE = {"sts:GetCallerIdentity", "sts:GetSessionToken", "sts:AssumeRoleWithWebIdentity"}
 FOR_CLUSTER_ROOT = {"iam:CreateAccount", "iam:ListAccounts", "iam:ResetAccountRootKeys", *_OF_RUNNERS}
+FOR_APPLICATIONS = {"kinesisanalytics:PutApplicationLogs", "kinesisanalytics:ReadApplicationCode"}
 TELLS_ACCOUNT = {"sts:GetAccessKeyInfo"}
 
 _ON_SOURCE = ["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:GetQueueAttributes"]
@@ -35,6 +37,8 @@ _ACTIONS = {
     "firehose:CreateDeliveryStream": ["firehose:CreateDeliveryStream", ("iam:PassRole", "RoleArn")],
     "firehose:UpdateDestination": ["firehose:UpdateDestination", ("iam:PassRole", "RoleArn")],
     "firehose:GetDeliveryStatus": ["firehose:DescribeDeliveryStream"],
+    "kinesisanalytics:CreateApplication": ["kinesisanalytics:CreateApplication", ("iam:PassRole", "ServiceExecutionRole")],
+    "kinesisanalytics:DiscoverInputSchema": ["kinesisanalytics:DiscoverInputSchema", ("iam:PassRole", "ServiceExecutionRole")],
     "lambda:CreateFunction": ["lambda:CreateFunction", ("iam:PassRole", "Role")],
     "lambda:GetEventSourceMappingStatus": ["lambda:GetEventSourceMapping"],
     "lambda:Invoke": ["lambda:InvokeFunction"],
@@ -71,6 +75,9 @@ LEAVES_NO_TRACE = {
     *(f"kms:{name}" for name in ("Encrypt", "Decrypt", "ReEncrypt", "GenerateRandom", "GenerateDataKey")),
     "kms:GenerateDataKeyWithoutPlaintext",
     "kinesis:SubscribeToShard",
+    "kinesisanalytics:CreateApplicationPresignedUrl",
+    "kinesisanalytics:DiscoverInputSchema",
+    *FOR_APPLICATIONS,
     "lambda:Invoke",
     *_OF_RUNNERS,
     "sts:AssumeRole",
@@ -106,6 +113,8 @@ def error(name, case):
         return 400, _WRONG_TOKEN[name, case], "oken"
     if (name, case) == ("iam:SimulatePrincipalPolicy", "other account"):
         return 400, "InvalidInput", "of your account"
+    if service == "kinesisanalytics" and name.endswith("Resource") and case == "other account":
+        return 400, "InvalidArgumentException", "ResourceARN must start with"
     # A queue's policy or an unsubscribe link can admit anonymous callers, so these reach authorization.
     is_anonymous = case == "unsigned" and (service == "sqs" or name == "sns:Unsubscribe")
     is_denial = is_anonymous or case not in _ERRORS

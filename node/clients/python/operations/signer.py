@@ -19,7 +19,7 @@ from botocore.parsers import create_parser
 from botocore.serialize import create_serializer
 
 from identities import REGION
-from replies import API_SOURCES
+from replies import API_SOURCES, DIRECTORIES
 
 _connections = urllib3.PoolManager(retries=False, timeout=60)
 _turns = itertools.count()
@@ -28,8 +28,9 @@ _turns = itertools.count()
 @functools.cache
 def model(name):
     """A service's model, with the operations that only Millrace has."""
+    name = "kinesisanalyticsv2" if name == "kinesisanalytics" else name
     description = botocore.loaders.Loader().load_service_model(name, "service-2")
-    extension = API_SOURCES / name / "extension.json"
+    extension = API_SOURCES / DIRECTORIES.get(name, name) / "extension.json"
     if extension.exists():
         added = json.loads(extension.read_text())
         description["shapes"].update(added["shapes"])
@@ -94,6 +95,10 @@ class Signer:
     def _send(self, operation, arguments, invocation):
         protocol, service = operation.service_model.resolved_protocol, operation.service_model.signing_name
         parts = create_serializer(protocol).serialize_to_request(arguments, operation)
+        # The messages of Flink runners have no model.
+        is_raw = arguments and operation.input_shape is None
+        if is_raw:
+            parts["body"] = json.dumps(arguments).encode()
         parts.pop("host_prefix", None)
         parts["headers"]["amz-sdk-invocation-id"] = invocation
         prepare_request_dict(parts, self.endpoints[next(_turns) % len(self.endpoints)])
@@ -108,6 +113,8 @@ class Signer:
             got.close()
             return Reply(200, None, "", {})
         response = {"status_code": got.status, "headers": got.headers, "body": got.read()}
+        if is_raw and got.status == 200:
+            return Reply(200, None, "", json.loads(response["body"]))
         document = create_parser(protocol).parse(response, operation.output_shape)
         document.pop("ResponseMetadata", None)
         error = document.get("Error", {})
