@@ -23,6 +23,7 @@ mod control;
 mod describe;
 mod metrics;
 mod outline;
+mod discover;
 mod permissions;
 mod record;
 mod runners;
@@ -68,15 +69,8 @@ mod handlers {
     use crate::control::{applications::*, tags::*};
     use crate::describe::*;
     use crate::runners::{jobs::*, runner_heartbeat};
+    use crate::discover::*;
 
-    macro_rules! pending {
-        ($($name:ident)*) => {$(
-            async fn $name(_: &crate::Context<'_>, _: api_analytics::ListApplicationsInput) -> crate::Result<()> {
-                Err(api_analytics::errors::unsupported("This operation is not served yet."))
-            }
-        )*};
-    }
-    pending!(discover_input_schema);
 
     api_analytics::with_handlers!(node_core::handlers! { Analytics serves api_analytics; });
 }

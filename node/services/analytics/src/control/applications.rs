@@ -5,6 +5,7 @@ use std::sync::Arc;
 use api_analytics::errors::{concurrent, ensure, in_use, invalid};
 use api_analytics::*;
 use api_wire::error::{ApiError, service_unavailable};
+use node_core::access::Requester;
 use node_core::routing::catalog::Resource;
 use node_core::service::Backend;
 use node_core::service::change_attributes::Attributes;
@@ -202,19 +203,7 @@ async fn complete(
     source: Option<Source>,
 ) -> Result<Arc<Version>> {
     settings::check(key, &version)?;
-    let Backend {
-        access, catalog, ..
-    } = context.backend;
-    let role =
-        node_iam::service_session(access, catalog, PRINCIPAL, &record::arn(key), &version.role);
-    // Terraform retries when it sees the first sentence.
-    let role = role.ok_or_else(|| {
-        invalid(format!(
-            "Kinesis Data Analytics service doesn't have sufficient privileges to assume the \
-             role {}. It must exist, and trust {PRINCIPAL}.",
-            version.role
-        ))
-    })?;
+    let role = assume(context.backend, key, &version.role)?;
     if let Some((source, is_sql)) = source.zip(version.is_sql) {
         version.code = Some(code::store(context, key, &role, source, is_sql).await?);
     }
@@ -261,4 +250,20 @@ fn outdated(application: &Application) -> ApiError {
     concurrent(format!(
         "The application has changed. Its current version is {id}."
     ))
+}
+
+/// A session of a role, on behalf of an application.
+pub(crate) fn assume(backend: &Backend, key: &ResourceKey, arn: &str) -> Result<Requester> {
+    let Backend {
+        access, catalog, ..
+    } = backend;
+    let role =
+        node_iam::service_session(access, catalog, PRINCIPAL, &record::arn(key), arn);
+    // Terraform retries when it sees the first sentence.
+    role.ok_or_else(|| {
+        invalid(format!(
+            "Kinesis Data Analytics service doesn't have sufficient privileges to assume the \
+             role {arn}. It must exist, and trust {PRINCIPAL}."
+        ))
+    })
 }
