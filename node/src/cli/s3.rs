@@ -7,10 +7,6 @@ use node_core::config::errors::ConfigErrors;
 use node_s3::{RemoteConfig, S3Config, StoreConfig};
 use serde::Deserialize;
 
-/// These have no flags, because other users of a machine can see a process's arguments.
-const KEY_ID: &str = "MILLRACE_S3_ACCESS_KEY_ID";
-const SECRET: &str = "MILLRACE_S3_SECRET_ACCESS_KEY";
-
 /// Flags for the object store. In a configuration file they form the table `s3`.
 #[derive(Args, Clone, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -60,7 +56,11 @@ impl S3Flags {
     pub(super) fn checked(&self, wrong: &mut ConfigErrors) -> S3Config {
         let store = match self.s3_endpoint.as_deref() {
             None | Some("") => Ok(StoreConfig::None),
-            Some(endpoint) => self.remote(endpoint).map(StoreConfig::Remote),
+            Some(endpoint) => {
+                let (region, file) =
+                    (self.s3_region.as_deref(), self.s3_credentials_file.as_deref());
+                RemoteConfig::from_flags("s3", endpoint, region, file).map(StoreConfig::Remote)
+            }
         };
         let domains = self
             .s3_domain
@@ -75,42 +75,5 @@ impl S3Flags {
         }
         let store = store.map_err(|message| wrong.add(message)).unwrap_or_default();
         S3Config { store, domains }
-    }
-
-    fn remote(&self, endpoint: &str) -> Result<RemoteConfig, String> {
-        let is_origin = endpoint.parse().is_ok_and(|url: http::Uri| {
-            matches!(url.scheme_str(), Some("http" | "https")) && url.path() == "/"
-        });
-        if !is_origin || endpoint.contains(['@', '?', '#']) {
-            return Err("--s3-endpoint must be http(s)://HOST[:PORT], without a path".to_owned());
-        }
-        let region = self.s3_region.as_deref().filter(|region| !region.is_empty());
-        let region = api::types::Region::parse(region.unwrap_or("us-east-1"));
-        let text = match &self.s3_credentials_file {
-            Some(path) if !path.as_os_str().is_empty() => std::fs::read_to_string(path)
-                .map_err(|error| format!("cannot read --s3-credentials-file: {error}"))?,
-            _ => [KEY_ID, SECRET]
-                .map(|name| std::env::var(name).unwrap_or_default())
-                .join(":"),
-        };
-        let (id, secret) = text.split_once(':').unwrap_or_default();
-        let [access_key_id, secret] = [id, secret].map(|part| part.trim().to_owned());
-        if [&access_key_id, &secret]
-            .iter()
-            .any(|part| part.is_empty() || part.contains(char::is_control))
-        {
-            return Err(format!(
-                "--s3-endpoint needs credentials: set {KEY_ID} and {SECRET}, or write \
-                 ACCESS_KEY_ID:SECRET into --s3-credentials-file"
-            ));
-        }
-        Ok(RemoteConfig {
-            endpoint: endpoint.trim_end_matches('/').to_owned(),
-            region: region
-                .ok_or("--s3-region must be a name such as us-east-1")?
-                .to_string(),
-            access_key_id,
-            secret,
-        })
     }
 }

@@ -83,7 +83,11 @@ pub(crate) async fn read(
 }
 
 /// The size and the content of an object.
-pub(crate) async fn open(context: &Context<'_>, role: &Requester, object: &S3Object) -> Result<(u64, Body)> {
+pub(crate) async fn open(
+    context: &Context<'_>,
+    role: &Requester,
+    object: &S3Object,
+) -> Result<(u64, Body)> {
     let bucket = Arn::parse(&object.bucket_arn).filter(|arn| arn.service == "s3");
     let bucket = bucket.ok_or_else(|| invalid("BucketARN must be the ARN of an S3 bucket."))?;
     ensure(

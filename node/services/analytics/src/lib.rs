@@ -21,9 +21,9 @@ mod calls;
 mod code;
 mod control;
 mod describe;
+mod discover;
 mod metrics;
 mod outline;
-mod discover;
 mod permissions;
 mod record;
 mod runners;
@@ -68,9 +68,8 @@ mod handlers {
     use crate::calls::{operations::*, snapshots::*, *};
     use crate::control::{applications::*, tags::*};
     use crate::describe::*;
-    use crate::runners::{jobs::*, runner_heartbeat};
     use crate::discover::*;
-
+    use crate::runners::{jobs::*, runner_heartbeat};
 
     api_analytics::with_handlers!(node_core::handlers! { Analytics serves api_analytics; });
 }

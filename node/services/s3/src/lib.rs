@@ -27,7 +27,7 @@ pub use metrics::METRICS;
 use metrics::TRANSFER_SLOTS;
 pub use objects::Objects;
 pub use outline::buckets_of;
-pub use store::{Directory, ObjectInfo, RemoteConfig, Store, StoreRequest};
+pub use store::{Directory, ObjectInfo, RemoteConfig, Store, StoreRequest, ask};
 
 /// The service.
 pub struct S3 {

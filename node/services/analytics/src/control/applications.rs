@@ -257,8 +257,7 @@ pub(crate) fn assume(backend: &Backend, key: &ResourceKey, arn: &str) -> Result<
     let Backend {
         access, catalog, ..
     } = backend;
-    let role =
-        node_iam::service_session(access, catalog, PRINCIPAL, &record::arn(key), arn);
+    let role = node_iam::service_session(access, catalog, PRINCIPAL, &record::arn(key), arn);
     // Terraform retries when it sees the first sentence.
     role.ok_or_else(|| {
         invalid(format!(

@@ -58,7 +58,7 @@ impl StoreRequest {
     }
 
     /// Adds a query parameter.
-    pub(crate) fn with(mut self, name: &str, value: impl ToString) -> StoreRequest {
+    pub fn with(mut self, name: &str, value: impl ToString) -> StoreRequest {
         self.parameters.insert(name.to_owned(), value.to_string());
         self
     }
@@ -125,7 +125,10 @@ pub(crate) fn etag(response: &Response<Body>) -> Option<String> {
 }
 
 /// Executes an operation, and reads the document of its response.
-pub(crate) async fn ask<T: serde::de::DeserializeOwned>(
+///
+/// # Errors
+/// As for [`Store::call`], or if the document is malformed.
+pub async fn ask<T: serde::de::DeserializeOwned>(
     store: &dyn Store,
     request: StoreRequest,
 ) -> Result<T, ApiError> {
