@@ -2,18 +2,17 @@
 
 use api_analytics::errors::{ensure, invalid};
 use api_analytics::runner::Code;
+use api_s3::payload::Digest;
 use api_wire::arn::Arn;
 use api_wire::error::{Fault, internal_failure, service_unavailable};
 use api_wire::protocol::Body;
 use base64::prelude::*;
 use bytes::Bytes;
 use futures::TryStreamExt;
-use md5::{Digest, Md5};
 use node_core::access::Requester;
 use node_core::service::{Backend, random_id};
 use node_lambda::code::{self as files, PIECE_BYTES};
 use raft::command::catalog::ResourceKey;
-use ring::digest::{self, SHA256};
 use tokio::time::timeout;
 
 use crate::record::{Application, S3Object, StoredCode};
@@ -64,7 +63,7 @@ pub(crate) async fn store(
     }
     let (sha256, md5) = copied?;
     file.sha256 = BASE64_STANDARD.encode(sha256.finish());
-    let md5 = hex::encode(md5.finalize());
+    let md5 = hex::encode(md5.finish());
     Ok(StoredCode { file, md5, origin })
 }
 
@@ -124,10 +123,11 @@ async fn copy(
     application: &ResourceKey,
     file: &Code,
     body: Body,
-) -> Result<(digest::Context, Md5)> {
+) -> Result<(Digest, Digest)> {
     let Backend { env, limits, .. } = context.backend;
     let group = files::create(context, application, &file.id, file.bytes).await?;
-    let mut digests = (digest::Context::new(&SHA256), Md5::new());
+    let digests = Digest::named("sha256").zip(Digest::named("md5"));
+    let mut digests = digests.ok_or_else(internal_failure)?;
     let (mut body, mut rest) = (body.into_stream(), Bytes::new());
     for index in 0..file.bytes.div_ceil(PIECE_BYTES) {
         let size = PIECE_BYTES.min(file.bytes - index * PIECE_BYTES) as usize;

@@ -7,7 +7,8 @@ static CRC_64: crc::Crc<u64, crc::Table<16>> =
     crc::Crc::<u64, crc::Table<16>>::new(&crc::CRC_64_NVME);
 
 /// A checksum in progress.
-pub(super) enum Digest {
+#[expect(missing_docs, reason = "each variant is named for its algorithm")]
+pub enum Digest {
     Crc32(crc32fast::Hasher),
     Crc32c(u32),
     Crc64(crc::Digest<'static, u64, crc::Table<16>>),
@@ -17,7 +18,7 @@ pub(super) enum Digest {
 
 impl Digest {
     /// `name` is the end of a header `x-amz-checksum-…`.
-    pub(super) fn named(name: &str) -> Option<Digest> {
+    pub fn named(name: &str) -> Option<Digest> {
         let sha = |algorithm| Digest::Sha(Box::new(Context::new(algorithm)));
         Some(match name {
             "crc32" => Digest::Crc32(crc32fast::Hasher::new()),
@@ -31,7 +32,8 @@ impl Digest {
         })
     }
 
-    pub(super) fn update(&mut self, data: &[u8]) {
+    /// Adds data.
+    pub fn update(&mut self, data: &[u8]) {
         match self {
             Digest::Crc32(state) => state.update(data),
             Digest::Crc32c(state) => *state = crc32c::crc32c_append(*state, data),
@@ -41,7 +43,8 @@ impl Digest {
         }
     }
 
-    pub(super) fn finish(self) -> Vec<u8> {
+    /// The checksum of all data.
+    pub fn finish(self) -> Vec<u8> {
         match self {
             Digest::Crc32(state) => state.finalize().to_be_bytes().to_vec(),
             Digest::Crc32c(state) => state.to_be_bytes().to_vec(),

@@ -16,7 +16,7 @@ mod digest;
 mod tests;
 
 use chunks::Chunks;
-use digest::Digest;
+pub use digest::Digest;
 
 /// S3's limit on one upload or part: 5 GiB.
 pub const UPLOAD_BYTES_MAX: u64 = 5 << 30;
