@@ -69,13 +69,15 @@ class Producer:
             node.meta.events.register("before-sign", self.identify)
 
     def identify(self, request, **_):
-        request.headers["x-millrace-producer-id"] = "test"
+        request.headers["x-millrace-producer-id"] = "the-input-of-the-windows"
         request.headers["x-millrace-producer-sequence"] = str(self.round)
 
     def put(self, stream, events):
         def attempt():
-            with contextlib.suppress(BotoCoreError, ClientError):
+            try:
                 return random.choice(self.nodes).put_records(StreamName=stream, Records=batch)["FailedRecordCount"] == 0
+            except (BotoCoreError, ClientError) as error:
+                print(f"retrying a put: {error}", file=sys.stderr)
 
         batch = [{"PartitionKey": who, "Data": json.dumps({"who": who, "n": n, "ms": ms})} for who, n, ms in events]
         until(f"a put to {stream}", attempt)
