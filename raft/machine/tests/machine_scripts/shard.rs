@@ -15,7 +15,7 @@
 use bytes::Bytes;
 use prost::Message;
 use raft_machine::command::producer::Produce;
-use raft_machine::command::set_level::SetLevel;
+use raft_machine::command::queue::SetLevel;
 use raft_machine::command::shard::{
     CloseShard, Configure, Expire, Placed, PutRecords, ReadRecords, Recall, RecordEntry,
     ShardAnswer, ShardCommand, ShardOp, ShardRejection, ShardReply, Span,

@@ -41,6 +41,8 @@ final class SinkOperator extends AbstractStreamOperator<Void>
     private static final int CALL_BYTES_MAX = 1 << 20;
     /** The upper half of the buffer takes at least this many checkpoint intervals to fill. */
     private static final int PACED_INTERVALS = 4;
+    /** It also takes this long, because checkpoints may be slower than their interval. */
+    private static final Duration PACED_EXTRA = Duration.ofMinutes(1);
     /** Shards remember a producer for 24 hours. The rest allows for clock skew and the restore. */
     private static final Duration REMEMBERED = Duration.ofHours(23);
 
@@ -154,8 +156,8 @@ final class SinkOperator extends AbstractStreamOperator<Void>
     private void pace(int addedBytes) throws InterruptedException {
         double half = settings.bufferBytes / 2.0;
         if (bufferedBytes() > half) {
-            long fillNanos = settings.checkpointInterval.toNanos() * PACED_INTERVALS;
-            TimeUnit.NANOSECONDS.sleep((long) (addedBytes / half * fillNanos));
+            var fill = settings.checkpointInterval.multipliedBy(PACED_INTERVALS).plus(PACED_EXTRA);
+            TimeUnit.NANOSECONDS.sleep((long) (addedBytes / half * fill.toNanos()));
         }
     }
 

@@ -1,5 +1,6 @@
 """Idempotent producers, through the sample in their documentation."""
 
+import json
 import uuid
 from pathlib import Path
 
@@ -11,9 +12,9 @@ exec(DOCUMENT.read_text().split("```python")[1].split("```")[0], SAMPLE)
 LOW, HIGH = "0", str(2**128 - 1)
 
 
-def _producer(cluster, node=0, name=None):
+def _producer(cluster, node=0, name=None, account="test"):
     endpoint = cluster.endpoints[node % len(cluster.endpoints)]
-    kinesis = client(endpoint, service="kinesis")
+    kinesis = client(endpoint, account, service="kinesis")
     return SAMPLE["Producer"](kinesis, name or str(uuid.uuid4()))
 
 
@@ -67,6 +68,19 @@ def producers_do_not_suppress_each_other(cluster):
         equal(reply["EncryptionType"], "KMS", "encryption")
     for producer, sequence in (_producer(cluster, name="short"), 1), (_producer(cluster), -1):
         rejected("InvalidArgumentException", lambda: producer.put(name, sequence, [_record("x")]))
+    equal(_texts(cluster, name), ["aa"], "records")
+
+
+@check
+def accounts_have_their_own_producer_ids(cluster):
+    """the same call under the same id is stored for each account"""
+    name, own = cluster.stream(), _producer(cluster)
+    arn, account = cluster.until_active(name)["StreamARN"], "111122223333"
+    grant = {"Effect": "Allow", "Principal": {"AWS": account}, "Action": "kinesis:PutRecord"}
+    policy = {"Version": "2012-10-17", "Statement": [grant | {"Resource": arn}]}
+    cluster[0].put_resource_policy(ResourceARN=arn, Policy=json.dumps(policy))
+    for producer in [own, _producer(cluster, name=own.id, account=account)] * 2:
+        producer.kinesis.put_record(StreamARN=arn, **_record("a"))
     equal(_texts(cluster, name), ["aa"], "records")
 
 
