@@ -15,15 +15,14 @@ use raft::env::Env;
 use serde_json::{Value, json};
 
 use crate::access::{Shared, items};
-use crate::client::{Connection, LOGS, is_not_found, text};
+use crate::client::{Connection, text};
+use crate::logs::{Logs, printable};
 use crate::manage::{Create, Delete};
 use crate::print::fields;
 
 const FUNCTIONS: &str = "/2015-03-31/functions";
 /// Longer than the longest timeout of a function.
 const INVOKE_TIMEOUT: Duration = Duration::from_secs(16 * 60);
-/// `--follow` misses an event that arrives this much later than a newer one.
-const LATE_MS: u64 = 30_000;
 
 /// The subcommands of `function` that are clients.
 #[derive(Subcommand, Debug)]
@@ -70,12 +69,9 @@ pub enum Function {
     Logs {
         /// The function's name or ARN.
         function: String,
-        /// Start this many minutes ago.
-        #[arg(long, default_value_t = 10)]
-        minutes: u32,
-        /// Keep printing new output.
-        #[arg(long, short)]
-        follow: bool,
+        /// Which part of it.
+        #[command(flatten)]
+        logs: Logs,
     },
 }
 
@@ -132,19 +128,11 @@ impl Function {
             }
             Function::Logs {
                 function,
-                minutes,
-                follow,
+logs,
             } => {
                 let found = get(connection, &path(&function, "/configuration")).await?;
-                let mut tail = Tail {
-                    group: text(&found["LoggingConfig"]["LogGroup"]),
-                    start_ms: env.clock.now().0.saturating_sub(u64::from(minutes) * 60_000),
-                    last_id: String::new(),
-                };
-                while tail.print_new(connection, shared).await.map(|()| follow)? {
-                    tokio::time::sleep(Duration::from_secs(1)).await;
-                }
-                Ok(())
+let group = text(&found["LoggingConfig"]["LogGroup"]);
+logs.print(env, connection, shared, json!({ "logGroupName": group })).await
             }
         }
     }
@@ -217,46 +205,6 @@ async fn invoke(
     Ok(())
 }
 
-/// A position in a log group.
-struct Tail<'a> {
-    group: &'a str,
-    start_ms: u64,
-    /// Millrace's event ids rise in the order of arrival.
-    last_id: String,
-}
-
-impl Tail<'_> {
-    async fn print_new(
-        &mut self,
-        connection: &mut Connection,
-        shared: &Shared,
-    ) -> anyhow::Result<()> {
-        let mut input = json!({ "logGroupName": self.group, "startTime": self.start_ms });
-        let seen = self.last_id.clone();
-        loop {
-            let page = match connection.invoke(LOGS, "FilterLogEvents", &input).await {
-                // The function's first output creates the group.
-                Err(error) if is_not_found(&error) => return Ok(()),
-                page => page?,
-            };
-            for event in items(&page["events"]).filter(|event| *text(&event["eventId"]) > *seen) {
-                let time_ms = event["timestamp"].as_u64().unwrap_or_default();
-                let time = utc(time_ms).format("%FT%T%.3fZ");
-                // Runtimes separate the lines of a stack trace with carriage returns.
-                let message = text(&event["message"]).trim_end().replace('\r', "\n");
-                let entry = format!("{time} {}", printable(&message)).replace('\t', "  ");
-                shared.print(event, entry.lines().map(str::to_owned));
-                self.start_ms = self.start_ms.max(time_ms.saturating_sub(LATE_MS));
-                self.last_id = text(&event["eventId"]).max(&self.last_id).to_owned();
-            }
-            match page.get("nextToken") {
-                Some(token) => input["nextToken"] = token.clone(),
-                None => return Ok(()),
-            }
-        }
-    }
-}
-
 /// The items of all pages of a list.
 async fn all(connection: &mut Connection, path: &str, member: &str) -> anyhow::Result<Vec<Value>> {
     let (mut all, mut next) = (Vec::new(), Some(path.to_owned()));
@@ -282,7 +230,3 @@ fn path(function: &str, part: &str) -> String {
     )
 }
 
-/// A function's output must not control the terminal.
-fn printable(text: &str) -> String {
-    text.replace(|c: char| c.is_control() && !matches!(c, '\n' | '\t'), " ")
-}

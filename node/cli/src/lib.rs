@@ -12,6 +12,7 @@ pub mod print;
 
 pub mod access;
 pub mod alarm;
+pub mod analytics;
 pub mod bench;
 pub mod bucket;
 pub mod certs;
@@ -24,6 +25,7 @@ pub mod health;
 pub mod help;
 pub mod key;
 pub mod kubernetes;
+mod logs;
 mod manage;
 mod map;
 mod operator_tls;
@@ -79,6 +81,8 @@ pub enum Command {
     Table(access::Flags<table::Table>),
     /// Manage delivery streams, and put records.
     Firehose(access::Flags<firehose::Firehose>),
+    /// Manage applications that process streams on Apache Flink.
+    Analytics(access::Flags<analytics::Analytics>),
     /// Show the user or role that your credentials belong to.
     Whoami(access::Shared),
     /// Manage Auto Scaling groups.
@@ -162,6 +166,7 @@ pub fn run(command: Command, env: Env) -> LocalBoxFuture<'static, anyhow::Result
             Command::Bucket(flags) => flags.command.run(&env, &flags.shared).await,
             Command::Table(flags) => flags.command.run(&env, &flags.shared).await,
             Command::Firehose(flags) => flags.command.run(&env, &flags.shared).await,
+            Command::Analytics(flags) => flags.command.run(&env, &flags.shared).await,
             Command::Whoami(shared) => access::whoami(&env, &shared).await,
             Command::Scaling(flags) => flags.command.run(&env, &flags.shared).await,
             Command::Account(flags) => flags.command.run(&env, &flags.shared).await,

@@ -21,6 +21,7 @@ impl Api {
 }
 
 pub(crate) const ADMIN: Api = Api("millrace", Json("1.0", "Millrace"));
+pub(crate) const ANALYTICS: Api = Api("kinesisanalytics", Json("1.1", "KinesisAnalytics_20180523"));
 pub(crate) const AUTOSCALING: Api = Api("autoscaling", Query("2011-01-01"));
 pub(crate) const CLOUDWATCH: Api = Api("monitoring", Json("1.0", "GraniteServiceVersion20100801"));
 pub(crate) const DYNAMODB: Api = Api("dynamodb", Json("1.0", "DynamoDB_20120810"));

@@ -1,0 +1,298 @@
+//! `millrace analytics`: Flink applications from the command line.
+
+use std::time::Duration;
+
+use anyhow::bail;
+use clap::{Args, Subcommand};
+use raft::env::Env;
+use serde_json::{Value, json};
+
+use crate::access::{Shared, items};
+use crate::client::{ANALYTICS, Connection, is_not_found, text};
+use crate::logs::{Logs, printable};
+use crate::manage::{Create, Delete};
+use crate::print::{self, section, table};
+use crate::progress::Progress;
+
+mod settings;
+
+use settings::Settings;
+
+const POLL_PAUSE: Duration = Duration::from_millis(500);
+/// How many operations and snapshots `show` lists.
+const RECENT: u32 = 5;
+const CONFIGURATION: &str = "ApplicationConfigurationDescription";
+
+/// The subcommands of `analytics`.
+#[derive(Subcommand, Debug)]
+pub enum Analytics {
+    /// List the applications.
+    List,
+    /// Show an application's status, dashboard, and recent operations and snapshots.
+    Show {
+        /// The application's name.
+        name: String,
+    },
+    /// Create an application (CreateApplication). It runs once you start it.
+    Create {
+        /// The name and further settings.
+        #[command(flatten)]
+        create: Create,
+        /// The code and its settings.
+        #[command(flatten)]
+        settings: Settings,
+        /// The name or ARN of the role that it runs as.
+        #[arg(long)]
+        role: String,
+        /// FLINK-2_3 or FLINK-1_20.
+        #[arg(long, default_value = "FLINK-2_3")]
+        runtime: String,
+    },
+    /// Start an application from its latest snapshot, and wait until it runs.
+    Start {
+        /// The application.
+        #[command(flatten)]
+        operation: Operation,
+        /// Start from this snapshot instead.
+        #[arg(long)]
+        snapshot: Option<String>,
+        /// Start without any state. Input that is read again is also written again.
+        #[arg(long, conflicts_with = "snapshot")]
+        no_snapshot: bool,
+    },
+    /// Change an application. A running one keeps its state, and rolls back if the change fails.
+    #[command(mut_group("changes", |group| group.required(true)))]
+    Update {
+        /// The application.
+        #[command(flatten)]
+        operation: Operation,
+        /// What to change.
+        #[command(flatten)]
+        settings: Settings,
+    },
+    /// Take a snapshot, and stop an application.
+    Stop {
+        /// The application.
+        #[command(flatten)]
+        operation: Operation,
+        /// Take no snapshot. The next start repeats all work since the latest one.
+        #[arg(long)]
+        force: bool,
+    },
+    /// Print an application's output.
+    Logs {
+        /// The application's name.
+        name: String,
+        /// Which part of it.
+        #[command(flatten)]
+        logs: Logs,
+    },
+    /// Stop an application, and delete it with its snapshots.
+    Delete(Delete),
+}
+
+impl Analytics {
+    pub(crate) async fn run(self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
+        let client = &mut shared.target.client(env).await?;
+        match self {
+            Analytics::List => list(client, shared).await,
+            Analytics::Show { name } => show(client, shared, &name).await,
+            Analytics::Create { create, settings, role, runtime } => {
+                let input = json!({
+                    "RuntimeEnvironment": runtime,
+                    "ServiceExecutionRole": role_arn(client, role).await?,
+                    "ApplicationConfiguration": settings.create()?,
+                });
+                let input = create.input("ApplicationName", input);
+                let output = client.invoke(ANALYTICS, "CreateApplication", &input).await?;
+                shared.done("created the application", &create.name, output)
+            }
+            Analytics::Start { operation, snapshot, no_snapshot } => {
+                let kind = match snapshot {
+                    Some(_) => "RESTORE_FROM_CUSTOM_SNAPSHOT",
+                    None if no_snapshot => "SKIP_RESTORE_FROM_SNAPSHOT",
+                    None => "RESTORE_FROM_LATEST_SNAPSHOT",
+                };
+                let mut input = json!({});
+                input["RunConfiguration"]["ApplicationRestoreConfiguration"] =
+                    json!({ "ApplicationRestoreType": kind, "SnapshotName": snapshot });
+                operation.run(client, shared, ["StartApplication", "started"], input).await
+            }
+            Analytics::Update { operation, settings } => {
+                let current = describe(client, &operation.name).await?;
+                let input = json!({
+                    "CurrentApplicationVersionId": current["ApplicationVersionId"],
+                    "ApplicationConfigurationUpdate": settings.update(&current[CONFIGURATION])?,
+                });
+                operation.run(client, shared, ["UpdateApplication", "updated"], input).await
+            }
+            Analytics::Stop { operation, force } => {
+                let input = json!({ "Force": force });
+                operation.run(client, shared, ["StopApplication", "stopped"], input).await
+            }
+            Analytics::Logs { name, logs } => {
+                let source = log_source(&describe(client, &name).await?);
+                logs.print(env, client, shared, source).await
+            }
+            Analytics::Delete(flags) => delete(client, shared, &flags).await,
+        }
+    }
+}
+
+/// Flags of the commands that begin an operation.
+#[derive(Args, Debug)]
+pub struct Operation {
+    /// The application's name.
+    name: String,
+    /// Return once the operation has begun.
+    #[arg(long)]
+    no_wait: bool,
+}
+
+impl Operation {
+    async fn run(&self, client: &mut Connection, shared: &Shared, [operation, done]: [&str; 2], input: Value) -> anyhow::Result<()> {
+        let name = &self.name;
+        let output = call(client, operation, name, input).await?;
+        if self.no_wait {
+            return shared.done(&format!("began {operation} for"), name, output);
+        }
+        let mut progress = Progress::delayed();
+        let details = loop {
+            let details = details(client, name, &output).await?;
+            let application = describe(client, name).await?;
+            let status = text(&application["ApplicationStatus"]);
+            if details["OperationStatus"] != "IN_PROGRESS" && status != "ROLLING_BACK" {
+                if details["OperationStatus"] == "SUCCESSFUL" {
+                    break details;
+                }
+                let cause = printable(cause(&details).unwrap_or("it was cancelled"));
+                bail!("{operation} failed, and {name} is {status}: {cause}");
+            }
+            progress.say(format!("{name} is {status}"));
+            tokio::time::sleep(POLL_PAUSE).await;
+        };
+        shared.done(&format!("{done} the application"), name, details)
+    }
+}
+
+async fn list(client: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
+    let all = client.list(ANALYTICS, "ListApplications", "ApplicationSummaries", ["NextToken"; 2]).await?;
+    let members = ["ApplicationName", "ApplicationStatus", "ApplicationVersionId", "RuntimeEnvironment"];
+    let rows = all.iter().map(|one| cells(one, members));
+    shared.print(&json!({ "ApplicationSummaries": all }), table(["NAME", "STATUS", "VERSION", "RUNTIME"], rows));
+    Ok(())
+}
+
+async fn show(client: &mut Connection, shared: &Shared, name: &str) -> anyhow::Result<()> {
+    let mut found = describe(client, name).await?;
+    // The rest is left out if the caller may not see it, or the application does not run.
+    let (url, recent) = (json!({ "UrlType": "FLINK_DASHBOARD_URL" }), json!({ "Limit": RECENT }));
+    for (operation, input, member) in [
+        ("CreateApplicationPresignedUrl", &url, "AuthorizedUrl"),
+        ("ListApplicationOperations", &recent, "ApplicationOperationInfoList"),
+        ("ListApplicationSnapshots", &recent, "SnapshotSummaries"),
+    ] {
+        if let Ok(mut output) = call(client, operation, name, input.clone()).await {
+            found[member] = output[member].take();
+        }
+    }
+    let failed = items(&found["ApplicationOperationInfoList"]).find(|one| one["OperationStatus"] == "FAILED");
+    if let Some(failed) = failed {
+        found["LastFailure"] = details(client, name, failed).await.unwrap_or_default();
+    }
+    shared.print(&found, summary(&found));
+    Ok(())
+}
+
+fn summary(found: &Value) -> Vec<String> {
+    let flink = &found[CONFIGURATION]["FlinkApplicationConfigurationDescription"];
+    let checkpoints = &flink["CheckpointConfigurationDescription"];
+    let interval = checkpoints["CheckpointInterval"].as_f64().filter(|_| checkpoints["CheckpointingEnabled"] == true);
+    let interval = json!(interval.map(|ms| format!("every {} s", ms / 1e3)));
+    let facts = [
+        ("status", &found["ApplicationStatus"]),
+        ("version", &found["ApplicationVersionId"]),
+        ("runtime", &found["RuntimeEnvironment"]),
+        ("role", &found["ServiceExecutionRole"]),
+        ("parallelism", &flink["ParallelismConfigurationDescription"]["Parallelism"]),
+        ("checkpoints", &interval),
+        ("dashboard", &found["AuthorizedUrl"]),
+    ];
+    let mut lines = Vec::from(facts.map(|(name, value)| format!("{name:13}{}", cell(value))));
+    let operations = items(&found["ApplicationOperationInfoList"]).map(|one| cells(one, ["Operation", "OperationStatus", "StartTime"]));
+    lines.extend(section(["OPERATION", "STATUS", "STARTED"], operations));
+    let snapshots = items(&found["SnapshotSummaries"]).map(|one| cells(one, ["SnapshotName", "SnapshotStatus", "SnapshotCreationTimestamp"]));
+    lines.extend(section(["SNAPSHOT", "STATUS", "CREATED"], snapshots));
+    if let Some(cause) = cause(&found["LastFailure"]) {
+        lines.extend(format!("\nlast failure: {cause}").lines().map(str::to_owned));
+    }
+    lines
+}
+
+async fn delete(client: &mut Connection, shared: &Shared, flags: &Delete) -> anyhow::Result<()> {
+    let name = &flags.name;
+    let created = describe(client, name).await?["CreateTimestamp"].take();
+    flags.confirm("application")?;
+    let output = call(client, "DeleteApplication", name, json!({ "CreateTimestamp": created })).await?;
+    let mut progress = Progress::delayed();
+    loop {
+        match describe(client, name).await {
+            Ok(found) if found["CreateTimestamp"] == created => progress.say(format!("{name} is DELETING")),
+            Err(error) if !is_not_found(&error) => return Err(error),
+            _ => return shared.done("deleted the application", name, output),
+        }
+        tokio::time::sleep(POLL_PAUSE).await;
+    }
+}
+
+async fn call(client: &mut Connection, operation: &str, name: &str, mut input: Value) -> anyhow::Result<Value> {
+    input["ApplicationName"] = name.into();
+    client.invoke(ANALYTICS, operation, &input).await
+}
+
+async fn describe(client: &mut Connection, name: &str) -> anyhow::Result<Value> {
+    Ok(call(client, "DescribeApplication", name, json!({})).await?["ApplicationDetail"].take())
+}
+
+/// Describes the operation that `named` has the id of.
+async fn details(client: &mut Connection, name: &str, named: &Value) -> anyhow::Result<Value> {
+    let input = json!({ "OperationId": named["OperationId"] });
+    let mut output = call(client, "DescribeApplicationOperation", name, input).await?;
+    Ok(output["ApplicationOperationInfoDetails"].take())
+}
+
+fn cause(details: &Value) -> Option<&str> {
+    details["OperationFailureDetails"]["ErrorInfo"]["ErrorString"].as_str()
+}
+
+async fn role_arn(client: &mut Connection, role: String) -> anyhow::Result<String> {
+    if role.starts_with("arn:") {
+        return Ok(role);
+    }
+    let caller = client.identity().await?;
+    let partition = api_wire::arn::partition_of(client.region());
+    Ok(format!("arn:{partition}:iam::{}:role/{role}", text(&caller["Account"])))
+}
+
+fn log_source(application: &Value) -> Value {
+    let arn = text(&application["CloudWatchLoggingOptionDescriptions"][0]["LogStreamARN"]);
+    let names = arn.split_once(":log-group:").and_then(|(_, rest)| rest.split_once(":log-stream:"));
+    match names {
+        Some((group, stream)) => json!({ "logGroupName": group, "logStreamNames": [stream] }),
+        None => {
+            let name = text(&application["ApplicationName"]);
+            json!({ "logGroupName": format!("/aws/kinesis-analytics/{name}") })
+        }
+    }
+}
+
+fn cells<const N: usize>(item: &Value, members: [&str; N]) -> [String; N] {
+    members.map(|member| match item[member].as_f64() {
+        Some(seconds) if member.contains("Time") => print::time((seconds * 1e3) as u64),
+        _ => cell(&item[member]),
+    })
+}
+
+fn cell(value: &Value) -> String {
+    value.as_str().map_or_else(|| print::cell(value.as_number()), str::to_owned)
+}
