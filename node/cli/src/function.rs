@@ -126,13 +126,11 @@ impl Function {
                     .await
                     .context("no response")?
             }
-            Function::Logs {
-                function,
-logs,
-            } => {
+            Function::Logs { function, logs } => {
                 let found = get(connection, &path(&function, "/configuration")).await?;
-let group = text(&found["LoggingConfig"]["LogGroup"]);
-logs.print(env, connection, shared, json!({ "logGroupName": group })).await
+                let group = text(&found["LoggingConfig"]["LogGroup"]);
+                logs.print(env, connection, shared, json!({ "logGroupName": group }))
+                    .await
             }
         }
     }
@@ -229,4 +227,3 @@ fn path(function: &str, part: &str) -> String {
         utf8_percent_encode(function, NON_ALPHANUMERIC)
     )
 }
-

@@ -27,7 +27,13 @@ pub struct Logs {
 
 impl Logs {
     /// `source` has the members of FilterLogEvents that name the group and its streams.
-    pub(crate) async fn print(&self, env: &Env, connection: &mut Connection, shared: &Shared, source: Value) -> anyhow::Result<()> {
+    pub(crate) async fn print(
+        &self,
+        env: &Env,
+        connection: &mut Connection,
+        shared: &Shared,
+        source: Value,
+    ) -> anyhow::Result<()> {
         let mut tail = Tail {
             source,
             start_ms: env.clock.now().0.saturating_sub(u64::from(self.minutes) * 60_000),
@@ -55,7 +61,7 @@ impl Tail {
         shared: &Shared,
     ) -> anyhow::Result<()> {
         let mut input = self.source.clone();
-input["startTime"] = self.start_ms.into();
+        input["startTime"] = self.start_ms.into();
         let seen = self.last_id.clone();
         loop {
             let page = match connection.invoke(LOGS, "FilterLogEvents", &input).await {

@@ -4,10 +4,18 @@ import { type ComponentType, render } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { Client } from "./api/client";
 import { compact, nameOf, sum } from "./format";
+import { Application } from "./pages/application";
 import { Cluster } from "./pages/cluster";
 import { DeadLetters } from "./pages/dead-letters";
 import { DevTools } from "./pages/dev";
-import { DeadLetterQueues, MessageSources, Queues, Streams, Topics } from "./pages/lists";
+import {
+  Applications,
+  DeadLetterQueues,
+  MessageSources,
+  Queues,
+  Streams,
+  Topics,
+} from "./pages/lists";
 import { MapPage } from "./pages/map";
 import { Messages } from "./pages/messages";
 import { Queue } from "./pages/queue";
@@ -36,6 +44,8 @@ const SECTIONS: Section[] = [
   { page: "queues", title: "Queues", icon: "queue", All: Queues, One: Queue },
   { page: "topics", title: "Topics", icon: "topic", All: Topics, One: Topic },
   { page: "streams", title: "Streams", icon: "stream", All: Streams, One: Stream },
+  { page: "applications", title: "Analytics", icon: "application", All: Applications,
+    One: Application },
   { page: "messages", title: "Messages", icon: "messages", All: MessageSources, One: Messages },
   { page: "dead-letters", title: "Dead letters", icon: "dead-letters", All: DeadLetterQueues,
     One: DeadLetters },

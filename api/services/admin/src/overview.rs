@@ -39,6 +39,8 @@ structures! {
         rate_out?: f64,
         /// A few words, such as "4 shards" or "2 of 3 workers".
         detail?: String,
+        /// The URL of a running application's Flink.
+        dashboard?: String,
         trouble?: Verdict,
     }
 
@@ -56,7 +58,8 @@ structures! {
 enumerations! {
     /// The type of a resource.
     enum Kind {
-        Bucket, Topic, Queue, Stream, Function, DeliveryStream, ScalingGroup, Consumer, Endpoint
+        Bucket, Topic, Queue, Stream, Function, Application, DeliveryStream, ScalingGroup,
+        Consumer, Endpoint
     }
     /// What connects two resources.
     enum LinkKind { Subscription, DeadLetter, Notification, Trigger, Delivery, Scaling }

@@ -97,7 +97,12 @@ impl Analytics {
         match self {
             Analytics::List => list(client, shared).await,
             Analytics::Show { name } => show(client, shared, &name).await,
-            Analytics::Create { create, settings, role, runtime } => {
+            Analytics::Create {
+                create,
+                settings,
+                role,
+                runtime,
+            } => {
                 let input = json!({
                     "RuntimeEnvironment": runtime,
                     "ServiceExecutionRole": role_arn(client, role).await?,
@@ -107,7 +112,11 @@ impl Analytics {
                 let output = client.invoke(ANALYTICS, "CreateApplication", &input).await?;
                 shared.done("created the application", &create.name, output)
             }
-            Analytics::Start { operation, snapshot, no_snapshot } => {
+            Analytics::Start {
+                operation,
+                snapshot,
+                no_snapshot,
+            } => {
                 let kind = match snapshot {
                     Some(_) => "RESTORE_FROM_CUSTOM_SNAPSHOT",
                     None if no_snapshot => "SKIP_RESTORE_FROM_SNAPSHOT",
@@ -116,19 +125,28 @@ impl Analytics {
                 let mut input = json!({});
                 input["RunConfiguration"]["ApplicationRestoreConfiguration"] =
                     json!({ "ApplicationRestoreType": kind, "SnapshotName": snapshot });
-                operation.run(client, shared, ["StartApplication", "started"], input).await
+                operation
+                    .run(client, shared, ["StartApplication", "started"], input)
+                    .await
             }
-            Analytics::Update { operation, settings } => {
+            Analytics::Update {
+                operation,
+                settings,
+            } => {
                 let current = describe(client, &operation.name).await?;
                 let input = json!({
                     "CurrentApplicationVersionId": current["ApplicationVersionId"],
                     "ApplicationConfigurationUpdate": settings.update(&current[CONFIGURATION])?,
                 });
-                operation.run(client, shared, ["UpdateApplication", "updated"], input).await
+                operation
+                    .run(client, shared, ["UpdateApplication", "updated"], input)
+                    .await
             }
             Analytics::Stop { operation, force } => {
                 let input = json!({ "Force": force });
-                operation.run(client, shared, ["StopApplication", "stopped"], input).await
+                operation
+                    .run(client, shared, ["StopApplication", "stopped"], input)
+                    .await
             }
             Analytics::Logs { name, logs } => {
                 let source = log_source(&describe(client, &name).await?);
@@ -150,7 +168,13 @@ pub struct Operation {
 }
 
 impl Operation {
-    async fn run(&self, client: &mut Connection, shared: &Shared, [operation, done]: [&str; 2], input: Value) -> anyhow::Result<()> {
+    async fn run(
+        &self,
+        client: &mut Connection,
+        shared: &Shared,
+        [operation, done]: [&str; 2],
+        input: Value,
+    ) -> anyhow::Result<()> {
         let name = &self.name;
         let output = call(client, operation, name, input).await?;
         if self.no_wait {
@@ -176,27 +200,50 @@ impl Operation {
 }
 
 async fn list(client: &mut Connection, shared: &Shared) -> anyhow::Result<()> {
-    let all = client.list(ANALYTICS, "ListApplications", "ApplicationSummaries", ["NextToken"; 2]).await?;
-    let members = ["ApplicationName", "ApplicationStatus", "ApplicationVersionId", "RuntimeEnvironment"];
+    let all = client
+        .list(
+            ANALYTICS,
+            "ListApplications",
+            "ApplicationSummaries",
+            ["NextToken"; 2],
+        )
+        .await?;
+    let members = [
+        "ApplicationName",
+        "ApplicationStatus",
+        "ApplicationVersionId",
+        "RuntimeEnvironment",
+    ];
     let rows = all.iter().map(|one| cells(one, members));
-    shared.print(&json!({ "ApplicationSummaries": all }), table(["NAME", "STATUS", "VERSION", "RUNTIME"], rows));
+    shared.print(
+        &json!({ "ApplicationSummaries": all }),
+        table(["NAME", "STATUS", "VERSION", "RUNTIME"], rows),
+    );
     Ok(())
 }
 
 async fn show(client: &mut Connection, shared: &Shared, name: &str) -> anyhow::Result<()> {
     let mut found = describe(client, name).await?;
     // The rest is left out if the caller may not see it, or the application does not run.
-    let (url, recent) = (json!({ "UrlType": "FLINK_DASHBOARD_URL" }), json!({ "Limit": RECENT }));
+    let (url, recent) = (
+        json!({ "UrlType": "FLINK_DASHBOARD_URL" }),
+        json!({ "Limit": RECENT }),
+    );
     for (operation, input, member) in [
         ("CreateApplicationPresignedUrl", &url, "AuthorizedUrl"),
-        ("ListApplicationOperations", &recent, "ApplicationOperationInfoList"),
+        (
+            "ListApplicationOperations",
+            &recent,
+            "ApplicationOperationInfoList",
+        ),
         ("ListApplicationSnapshots", &recent, "SnapshotSummaries"),
     ] {
         if let Ok(mut output) = call(client, operation, name, input.clone()).await {
             found[member] = output[member].take();
         }
     }
-    let failed = items(&found["ApplicationOperationInfoList"]).find(|one| one["OperationStatus"] == "FAILED");
+    let failed = items(&found["ApplicationOperationInfoList"])
+        .find(|one| one["OperationStatus"] == "FAILED");
     if let Some(failed) = failed {
         found["LastFailure"] = details(client, name, failed).await.unwrap_or_default();
     }
@@ -207,21 +254,32 @@ async fn show(client: &mut Connection, shared: &Shared, name: &str) -> anyhow::R
 fn summary(found: &Value) -> Vec<String> {
     let flink = &found[CONFIGURATION]["FlinkApplicationConfigurationDescription"];
     let checkpoints = &flink["CheckpointConfigurationDescription"];
-    let interval = checkpoints["CheckpointInterval"].as_f64().filter(|_| checkpoints["CheckpointingEnabled"] == true);
+    let interval = checkpoints["CheckpointInterval"]
+        .as_f64()
+        .filter(|_| checkpoints["CheckpointingEnabled"] == true);
     let interval = json!(interval.map(|ms| format!("every {} s", ms / 1e3)));
     let facts = [
         ("status", &found["ApplicationStatus"]),
         ("version", &found["ApplicationVersionId"]),
         ("runtime", &found["RuntimeEnvironment"]),
         ("role", &found["ServiceExecutionRole"]),
-        ("parallelism", &flink["ParallelismConfigurationDescription"]["Parallelism"]),
+        (
+            "parallelism",
+            &flink["ParallelismConfigurationDescription"]["Parallelism"],
+        ),
         ("checkpoints", &interval),
         ("dashboard", &found["AuthorizedUrl"]),
     ];
     let mut lines = Vec::from(facts.map(|(name, value)| format!("{name:13}{}", cell(value))));
-    let operations = items(&found["ApplicationOperationInfoList"]).map(|one| cells(one, ["Operation", "OperationStatus", "StartTime"]));
+    let operations = items(&found["ApplicationOperationInfoList"])
+        .map(|one| cells(one, ["Operation", "OperationStatus", "StartTime"]));
     lines.extend(section(["OPERATION", "STATUS", "STARTED"], operations));
-    let snapshots = items(&found["SnapshotSummaries"]).map(|one| cells(one, ["SnapshotName", "SnapshotStatus", "SnapshotCreationTimestamp"]));
+    let snapshots = items(&found["SnapshotSummaries"]).map(|one| {
+        cells(
+            one,
+            ["SnapshotName", "SnapshotStatus", "SnapshotCreationTimestamp"],
+        )
+    });
     lines.extend(section(["SNAPSHOT", "STATUS", "CREATED"], snapshots));
     if let Some(cause) = cause(&found["LastFailure"]) {
         lines.extend(format!("\nlast failure: {cause}").lines().map(str::to_owned));
@@ -233,11 +291,19 @@ async fn delete(client: &mut Connection, shared: &Shared, flags: &Delete) -> any
     let name = &flags.name;
     let created = describe(client, name).await?["CreateTimestamp"].take();
     flags.confirm("application")?;
-    let output = call(client, "DeleteApplication", name, json!({ "CreateTimestamp": created })).await?;
+    let output = call(
+        client,
+        "DeleteApplication",
+        name,
+        json!({ "CreateTimestamp": created }),
+    )
+    .await?;
     let mut progress = Progress::delayed();
     loop {
         match describe(client, name).await {
-            Ok(found) if found["CreateTimestamp"] == created => progress.say(format!("{name} is DELETING")),
+            Ok(found) if found["CreateTimestamp"] == created => {
+                progress.say(format!("{name} is DELETING"))
+            }
             Err(error) if !is_not_found(&error) => return Err(error),
             _ => return shared.done("deleted the application", name, output),
         }
@@ -245,7 +311,12 @@ async fn delete(client: &mut Connection, shared: &Shared, flags: &Delete) -> any
     }
 }
 
-async fn call(client: &mut Connection, operation: &str, name: &str, mut input: Value) -> anyhow::Result<Value> {
+async fn call(
+    client: &mut Connection,
+    operation: &str,
+    name: &str,
+    mut input: Value,
+) -> anyhow::Result<Value> {
     input["ApplicationName"] = name.into();
     client.invoke(ANALYTICS, operation, &input).await
 }
@@ -271,12 +342,17 @@ async fn role_arn(client: &mut Connection, role: String) -> anyhow::Result<Strin
     }
     let caller = client.identity().await?;
     let partition = api_wire::arn::partition_of(client.region());
-    Ok(format!("arn:{partition}:iam::{}:role/{role}", text(&caller["Account"])))
+    Ok(format!(
+        "arn:{partition}:iam::{}:role/{role}",
+        text(&caller["Account"])
+    ))
 }
 
 fn log_source(application: &Value) -> Value {
     let arn = text(&application["CloudWatchLoggingOptionDescriptions"][0]["LogStreamARN"]);
-    let names = arn.split_once(":log-group:").and_then(|(_, rest)| rest.split_once(":log-stream:"));
+    let names = arn
+        .split_once(":log-group:")
+        .and_then(|(_, rest)| rest.split_once(":log-stream:"));
     match names {
         Some((group, stream)) => json!({ "logGroupName": group, "logStreamNames": [stream] }),
         None => {
@@ -294,5 +370,7 @@ fn cells<const N: usize>(item: &Value, members: [&str; N]) -> [String; N] {
 }
 
 fn cell(value: &Value) -> String {
-    value.as_str().map_or_else(|| print::cell(value.as_number()), str::to_owned)
+    value
+        .as_str()
+        .map_or_else(|| print::cell(value.as_number()), str::to_owned)
 }

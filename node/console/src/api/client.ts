@@ -12,6 +12,7 @@ const JSON_SERVICES = {
   millrace: ["Millrace", "1.0"],
   sqs: ["AmazonSQS", "1.0"],
   kinesis: ["Kinesis_20131202", "1.1"],
+  kinesisanalytics: ["KinesisAnalytics_20180523", "1.1"],
   monitoring: ["GraniteServiceVersion20100801", "1.0"],
 };
 const QUERY_VERSIONS = { sns: "2010-03-31", sts: "2011-06-15" };

@@ -48,6 +48,7 @@ export type Kind =
   | "queue"
   | "stream"
   | "function"
+  | "application"
   | "delivery-stream"
   | "scaling-group"
   | "consumer"
@@ -82,6 +83,8 @@ export interface Resource {
   RateOut?: number;
   /** A few words, such as "4 shards" or "2 of 3 workers". */
   Detail?: string;
+  /** The HTTP URL of a running application's Flink. */
+  Dashboard?: string;
   Trouble?: Verdict;
 }
 

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Link, Resource } from "../api/types";
 import { age, compact, rate, words } from "../format";
 import { Icon } from "../ui/icon";
-import { iconOf, usePageOf } from "../ui/resource";
+import { DashboardLink, iconOf, usePageOf } from "../ui/resource";
 import { layout, type Place } from "./layout";
 
 const BOX = { width: 196, height: 58 };
@@ -46,6 +46,16 @@ export function Diagram(props: { resources: Resource[]; links: Link[] }) {
         {boxes.map((place) => (
           <Box key={place.resource.Arn} {...place} onActive={setActive} />
         ))}
+        {boxes
+          .filter(({ resource }) => resource.Dashboard)
+          .map(({ resource, column, row }) => (
+            <span
+              class="caption"
+              style={{ width: BOX.width, left: left(column), top: top(row) + BOX.height }}
+            >
+              <DashboardLink of={resource} />
+            </span>
+          ))}
       </div>
     </div>
   );

@@ -7,7 +7,7 @@ import { summary } from "../map/diagram";
 import { href } from "../route";
 import { useApp } from "../state";
 import { Loaded, matchesSearch, Page, Search, Status } from "../ui/parts";
-import { ArnLink, ResourceLink, troubleFirst, urgency } from "../ui/resource";
+import { ArnLink, DashboardLink, ResourceLink, troubleFirst, urgency } from "../ui/resource";
 import { type Column, numeric, Table } from "../ui/table";
 
 const status: Column<Resource> = {
@@ -125,6 +125,16 @@ export function DeadLetterQueues() {
     />
   );
 }
+
+export const Applications = () => (
+  <List
+    title="Analytics"
+    noun="Flink application"
+    command="millrace analytics list"
+    includes={(row) => row.Kind === "application"}
+    columns={[status, detail, { title: "Open", cell: (row) => <DashboardLink of={row} /> }]}
+  />
+);
 
 export const Topics = () => (
   <List

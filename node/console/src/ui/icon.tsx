@@ -7,6 +7,7 @@ const PATHS = {
   stream: "M2 5q4-3 8 0t8 0M2 10q4-3 8 0t8 0M2 15q4-3 8 0t8 0",
   bucket: "M3 5c0-3 14-3 14 0S3 8 3 5l2 11c1 2 9 2 10 0l2-11",
   function: "M5 3h3l6 14h3M10 8l-6 9",
+  application: "M15 6V3H5l6 7-6 7h10v-3",
   "delivery-stream": "M10 2v10M6 8l4 4 4-4M3 12v5h14v-5",
   "scaling-group": "M3 3h5v5H3zM12 3h5v5h-5zM3 12h5v5H3zM14.5 12v5M12 14.5h5",
   consumer: "M2 10h10M9 6l4 4-4 4M13 3h4v14h-4",

@@ -21,7 +21,7 @@ export function usePageOf() {
   const { client, session } = useApp();
   return ({ Arn, Kind, Name, Missing, IsDeadLetterQueue }: Resource) => {
     const isLocal = !Missing && Arn.includes(`:${client.region}:${session.Account}:`);
-    if (!isLocal || !["queue", "topic", "stream"].includes(Kind))
+    if (!isLocal || !["queue", "topic", "stream", "application"].includes(Kind))
       return href("map", "", { focus: Arn });
     return href(IsDeadLetterQueue ? "dead-letters" : `${Kind}s`, Name);
   };
@@ -36,6 +36,13 @@ export function ResourceLink({ resource, to }: { resource: Resource; to?: string
     </a>
   );
 }
+
+export const DashboardLink = ({ of, class: name }: { of?: Resource; class?: string }) =>
+  of?.Dashboard?.match(/^https?:/) ? (
+    <a class={name} href={of.Dashboard} target="_blank" rel="noreferrer">
+      Flink dashboard
+    </a>
+  ) : null;
 
 export const useResource = (arn: string) =>
   useApp().overview.data?.Resources.find(({ Arn }) => Arn === arn);

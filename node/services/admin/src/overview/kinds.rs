@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use api_admin::{Kind, LinkKind, Resource, Severity, Verdict};
-use futures::future::join3;
+use futures::future::join4;
+use node_analytics::ApplicationOutline;
 use node_core::routing::catalog::{self, View};
 use node_core::service::Backend;
 use node_lambda::{FunctionOutline, MappingOutline};
@@ -26,11 +27,12 @@ pub(super) async fn build(backend: &Backend, scope: Scope) -> Graph {
     };
     let queues = map.views::<Queue>(Kind::Queue).await;
     let topics = map.views::<node_sns::Topic>(Kind::Topic).await;
-    let (facts, listings);
-    (map.survey, facts, listings) = join3(
+    let (facts, listings, applications);
+    (map.survey, facts, listings, applications) = join4(
         survey::survey(backend, &scope),
         survey::facts(backend, &queues),
         topics::subscriptions(backend, &topics),
+        ApplicationOutline::all(backend, &scope.account, &scope.region),
     )
     .await;
     let mut arns = Vec::new();
@@ -52,6 +54,9 @@ pub(super) async fn build(backend: &Backend, scope: Scope) -> Graph {
     }
     for key in map.keys(Kind::DeliveryStream, ResourceType::DeliveryStream) {
         map.delivery_stream(&key);
+    }
+    for application in applications {
+        map.application(application);
     }
     map.buckets();
     map.scaling_groups();
@@ -176,6 +181,32 @@ impl Builder<'_> {
         };
         if let Some(destination) = &mapping.on_failure {
             self.graph.link(to, LinkKind::DeadLetter, destination);
+        }
+        Some(())
+    }
+
+    fn application(&mut self, outline: ApplicationOutline) -> Option<()> {
+        let scope = self.scope;
+        let (kind, arn) = describe(&scope.key(ResourceType::Application, &outline.name))?;
+        let application = self.graph.add(kind, &arn, &outline.name);
+        let status = outline.status.to_lowercase().replace('_', " ");
+        application.detail = Some(match outline.lag_ms {
+            Some(lag_ms @ 1000..) => format!("{status}, {} s behind", lag_ms / 1000),
+            _ => status,
+        });
+        application.dashboard = outline.dashboard;
+        if let Some(error) = outline.error {
+            warn(application, "Failing", error, "analytics");
+        }
+        let stream_arn = |name: String| match name.starts_with("arn:") {
+            true => Some(name),
+            false => Some(describe(&scope.key(ResourceType::Stream, &name))?.1),
+        };
+        for source in outline.sources.into_iter().filter_map(stream_arn) {
+            self.graph.link(&source, LinkKind::Delivery, &arn);
+        }
+        for sink in outline.sinks.into_iter().filter_map(stream_arn) {
+            self.graph.link(&arn, LinkKind::Delivery, &sink);
         }
         Some(())
     }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
-use api_admin::{Kind, Link, LinkKind, Overview, OverviewInput};
+use api_admin::{Kind, Link, LinkKind, Overview, OverviewInput, Resource};
 use api_wire::error::ApiError;
 use node_core::access::{Keys, Mode, Target};
 use node_core::service::Backend;
@@ -26,12 +26,13 @@ pub(crate) use survey::{ReportQueues, SurveyScope};
 const CATALOG_WAIT: Duration = Duration::from_millis(500);
 
 /// The action that shows each kind. An endpoint is shown with the link that leads to it.
-const LIST_ACTIONS: [(Kind, &str); 8] = [
+const LIST_ACTIONS: [(Kind, &str); 9] = [
     (Kind::Bucket, "s3:ListAllMyBuckets"),
     (Kind::Topic, "sns:ListTopics"),
     (Kind::Queue, "sqs:ListQueues"),
     (Kind::Stream, "kinesis:ListStreams"),
     (Kind::Function, "lambda:ListFunctions"),
+    (Kind::Application, "kinesisanalytics:ListApplications"),
     (Kind::DeliveryStream, "firehose:ListDeliveryStreams"),
     (Kind::ScalingGroup, "autoscaling:DescribeAutoScalingGroups"),
     (Kind::Consumer, "kinesis:ListStreamConsumers"),
@@ -74,21 +75,41 @@ pub(crate) async fn get_overview(
     let now = context.backend.env.clock.stamp();
     Ok(Overview {
         time: now.unwrap_or_else(|| context.backend.catalog.time()).0,
-        resources: resources.cloned().collect(),
+        resources: resources.map(|one| redacted(context, one.clone())).collect(),
         links,
         regions: regions.into_iter().cloned().collect(),
         truncated: graph.truncated.iter().any(is_wanted),
     })
 }
 
-/// A denial only hides something, so it is not recorded.
+/// An application's dashboard and its errors can show records, so listing is not enough for them.
+fn redacted(context: &Context<'_>, mut resource: Resource) -> Resource {
+    if resource.kind == Kind::Application {
+        let target = Target::named(resource.arn.clone());
+        if !may_on(context, "kinesisanalytics:CreateApplicationPresignedUrl", &target) {
+            resource.dashboard = None;
+        }
+        if let Some(trouble) = &mut resource.trouble
+            && !may_on(context, "kinesisanalytics:DescribeApplicationOperation", &target)
+        {
+            trouble.summary = "It has failed.".to_owned();
+        }
+    }
+    resource
+}
+
 fn may(context: &Context<'_>, action: &str) -> bool {
-    let (access, region) = (&context.backend.access, context.call.caller.region.as_str());
+    let region = context.call.caller.region.as_str();
     let buckets = action.starts_with("s3:").then(|| scope::bucket_arn(region, "*"));
-    let target = buckets.map_or_else(Target::any, Target::named);
+    may_on(context, action, &buckets.map_or_else(Target::any, Target::named))
+}
+
+/// A denial only hides something, so it is not recorded.
+fn may_on(context: &Context<'_>, action: &str, target: &Target) -> bool {
+    let access = &context.backend.access;
     access.mode() != Mode::Enforce
         || access
-            .denial(&context.requester, action, &target, &Keys::default())
+            .denial(&context.requester, action, target, &Keys::default())
             .is_none()
 }
 

@@ -13,11 +13,17 @@ const REGIONS_MAX: usize = 100;
 
 /// The kinds that the catalog keeps by account and region, with the service and the prefix of
 /// their ARNs.
-pub(super) const RECORDED: [(Kind, ResourceType, &str, &str); 5] = [
+pub(super) const RECORDED: [(Kind, ResourceType, &str, &str); 6] = [
     (Kind::Queue, ResourceType::Queue, "sqs", ""),
     (Kind::Topic, ResourceType::Topic, "sns", ""),
     (Kind::Stream, ResourceType::Stream, "kinesis", "stream/"),
     (Kind::Function, ResourceType::Function, "lambda", "function:"),
+    (
+        Kind::Application,
+        ResourceType::Application,
+        "kinesisanalytics",
+        "application/",
+    ),
     (
         Kind::DeliveryStream,
         ResourceType::DeliveryStream,

@@ -1,0 +1,150 @@
+// One Flink application: does it run, does it keep up, and what has been done to it?
+
+import { duration, quote, time, words } from "../format";
+import { href } from "../route";
+import { useApp, usePoll } from "../state";
+import { Charts, type Graph } from "../ui/charts";
+import { Badge, Banner, Card, Facts, Loaded, Page } from "../ui/parts";
+import { DashboardLink, useResource } from "../ui/resource";
+import { Table } from "../ui/table";
+
+const GRAPHS: Graph[] = [
+  { title: "Lag", stat: "Maximum", metrics: { Behind: "millisBehindLatest" }, format: duration },
+  {
+    title: "Checkpoints",
+    stat: "Maximum",
+    metrics: { Duration: "lastCheckpointDuration" },
+    format: duration,
+  },
+  {
+    title: "Failures",
+    stat: "Maximum",
+    metrics: { Restarts: "numRestarts", Checkpoints: "numberOfFailedCheckpoints" },
+  },
+];
+const TONES: Record<string, string> = { SUCCESSFUL: "ok", READY: "ok", FAILED: "critical" };
+
+/** The members of AWS's responses that this page shows. */
+interface Outputs {
+  DescribeApplication: {
+    ApplicationDetail: {
+      ApplicationARN: string;
+      ApplicationStatus: string;
+      ApplicationVersionId: number;
+      RuntimeEnvironment: string;
+    };
+  };
+  ListApplicationOperations: {
+    ApplicationOperationInfoList: {
+      Operation: string;
+      OperationStatus: string;
+      StartTime: number;
+    }[];
+  };
+  ListApplicationSnapshots: {
+    SnapshotSummaries: {
+      SnapshotName: string;
+      SnapshotStatus: string;
+      SnapshotCreationTimestamp: number;
+      ApplicationVersionId: number;
+    }[];
+  };
+}
+
+function useOutput<Name extends keyof Outputs>(operation: Name, ApplicationName: string) {
+  const { client } = useApp();
+  return usePoll(() =>
+    client.json<Outputs[Name]>("kinesisanalytics", operation, { ApplicationName }),
+  );
+}
+
+const plain = (status: string) => status.toLowerCase().replace("_", " ");
+const badge = (status: string) => <Badge tone={TONES[status]}>{plain(status)}</Badge>;
+
+export function Application({ name }: { name: string }) {
+  const application = useOutput("DescribeApplication", name);
+  const arn = application.data?.ApplicationDetail.ApplicationARN ?? "";
+  const resource = useResource(arn);
+  const actions = (
+    <>
+      <a class="button" href={href("map", "", { focus: arn })}>
+        Show on map
+      </a>
+      <DashboardLink of={resource} class="button primary" />
+    </>
+  );
+  return (
+    <Page
+      title={name}
+      parent={["Analytics", href("applications")]}
+      command={`millrace analytics show ${quote(name)}`}
+      actions={actions}
+    >
+      {resource?.Trouble && (
+        <Banner
+          verdict={{ ...resource.Trouble, Command: `millrace analytics logs ${quote(name)}` }}
+        />
+      )}
+      <Loaded from={application}>
+        {({ ApplicationDetail: detail }) => (
+          <>
+            <Facts
+              large
+              of={{
+                Status: plain(detail.ApplicationStatus),
+                Version: detail.ApplicationVersionId,
+                Runtime: detail.RuntimeEnvironment,
+              }}
+            />
+            <Charts
+              namespace="AWS/KinesisAnalytics"
+              dimension={{ Name: "Application", Value: name }}
+              graphs={GRAPHS}
+            />
+            <Operations name={name} />
+            <Snapshots name={name} />
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+const Operations = ({ name }: { name: string }) => (
+  <Card title="Recent operations">
+    <Loaded from={useOutput("ListApplicationOperations", name)}>
+      {(output) => (
+        <Table
+          rows={output.ApplicationOperationInfoList}
+          pageRows={5}
+          empty="It has not been started yet."
+          columns={[
+            { title: "Operation", cell: (row) => words(row.Operation) },
+            { title: "Status", cell: (row) => badge(row.OperationStatus) },
+            { title: "Started", cell: (row) => time(row.StartTime * 1_000) },
+          ]}
+        />
+      )}
+    </Loaded>
+  </Card>
+);
+
+const Snapshots = ({ name }: { name: string }) => (
+  <Card title="Recent snapshots">
+    <Loaded from={useOutput("ListApplicationSnapshots", name)}>
+      {(output) => (
+        <Table
+          rows={output.SnapshotSummaries}
+          pageRows={5}
+          empty="It has no snapshot."
+          columns={[
+            { title: "Name", cell: (row) => row.SnapshotName },
+            { title: "Status", cell: (row) => badge(row.SnapshotStatus) },
+            { title: "Version", cell: (row) => row.ApplicationVersionId },
+            { title: "Created", cell: (row) => time(row.SnapshotCreationTimestamp * 1_000) },
+          ]}
+        />
+      )}
+    </Loaded>
+  </Card>
+);
