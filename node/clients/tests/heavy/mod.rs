@@ -6,6 +6,7 @@
 mod application;
 mod browser;
 mod fleet;
+mod flink_example;
 mod flink_jars;
 mod flink_runner;
 mod flink_sql;
