@@ -30,7 +30,8 @@ pub(crate) async fn describe_application_operation(
         application_operation_info_details: Some(ApplicationOperationInfoDetails {
             operation: found.name.clone(),
             start_time: Timestamp::from_millis(found.started_ms).ok_or_else(internal_failure)?,
-            end_time: found.ended_ms.and_then(Timestamp::from_millis),
+            // AWS's model requires an end, even while the operation is in progress.
+            end_time: Timestamp::from_millis(found.ended_ms.unwrap_or(found.started_ms)),
             operation_status: found.status(),
             application_version_change_details: change,
             operation_failure_details: failure,
