@@ -161,8 +161,9 @@ def only_the_application_reads_its_code_and_writes_its_logs():
     for caller in neighbor, owner, operator:
         equal(post(caller, "ReadApplicationCode", read), "AccessDeniedException")
         equal(post(caller, "PutApplicationLogs", logs), "AccessDeniedException")
-    for forged in other["application"], other["application"] | {"name": app.name}:
-        equal(post(neighbor, "ReadApplicationCode", read | {"application": forged}), MISSING)
+    theirs = other["application"]
+    for forged, error in (theirs, INVALID), (theirs | {"name": app.name}, MISSING):
+        equal(post(neighbor, "ReadApplicationCode", read | {"application": forged}), error)
     equal([post(itself, "PutApplicationLogs", logs) for _ in range(2)], [{}, {}])
     group = f"/aws/kinesis-analytics/{app.name}"
     events = owner.client("logs").filter_log_events(logGroupName=group)["events"]
@@ -170,9 +171,9 @@ def only_the_application_reads_its_code_and_writes_its_logs():
     for statement, is_trusted in (TRUST | {"Effect": "Deny"}, False), (TRUST, True):
         iam.update_assume_role_policy(RoleName="flink", PolicyDocument=policy(statement))
         equal(bool(runner.job(app).get("credentials")), is_trusted)
-    journal = str(Admin(operator.client("sqs")).call("ListEvents"))
-    assert "UpdateAssumeRolePolicy" in journal, journal
-    assert journal.count("'RunnerHeartbeat'") <= 2, "only the denials are recorded"
+    journal = Admin(operator.client("sqs")).call("ListEvents")["Events"]
+    assert "UpdateAssumeRolePolicy" in str(journal), journal
+    assert sum("RunnerHeartbeat" in str(event) for event in journal) <= 2, "more than the denials"
 
 
 def updates_need_a_checkpoint_or_are_rolled_back():
