@@ -70,7 +70,10 @@ pub(super) fn unpack(archive: &Path, scratch: &Path) -> anyhow::Result<PathBuf> 
     eprintln!("unpacking Flink");
     if archive.extension().is_some_and(|extension| extension == "whl") {
         zip::ZipArchive::new(File::open(archive)?)?.extract(scratch)?;
-        return Ok(scratch.join("pyflink/lib"));
+        let lib = scratch.join("pyflink/lib");
+        // The zip library makes directories private, but another user may run Flink.
+        fs::set_permissions(&lib, scratch.metadata()?.permissions())?;
+        return Ok(lib);
     }
     let mut tar = Command::new("tar");
     tar.args(["--no-same-owner", "--strip-components=1", "-xzf"])
