@@ -8,12 +8,13 @@ use crate::lambda::script;
 use crate::tools::{flink, run_script};
 
 /// Runs a script on a node that checks access and has a certificate.
-pub(crate) fn pass_with_tls(mut script: Command) {
+pub(crate) fn pass_with_tls(mut script: Command, flags: &[&str]) {
     Load::Heavy.reserve();
     let directory = tempfile::tempdir().unwrap();
     let authority = Authority::new(&directory.path().join("made"), "orders");
     let certificate = authority.api("127.0.0.1");
-    let cluster = Cluster::start_enforcing(1, &["--api-tls-dir", certificate.to_str().unwrap()]);
+    let tls = ["--api-tls-dir", certificate.to_str().unwrap()];
+    let cluster = Cluster::start_enforcing(1, &[&tls[..], flags].concat());
     root::sign_in(&mut script);
     script.env("AWS_CA_BUNDLE", authority.directory().join("ca.crt"));
     run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
@@ -22,5 +23,5 @@ pub(crate) fn pass_with_tls(mut script: Command) {
 #[test]
 fn a_jar_finds_millrace_instead_of_aws() {
     flink::install("FLINK-2_3");
-    pass_with_tls(script("flink_jars.py"));
+    pass_with_tls(script("flink_jars.py"), &[]);
 }
