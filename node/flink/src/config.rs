@@ -13,9 +13,12 @@ const DEFAULT_MEMORY_MIB: u32 = 1536;
 /// Flags of `flink run`.
 #[derive(Args, Debug)]
 pub struct Flags {
-    /// The directory for checkpoints and snapshots. Runners that share it replace each other.
+    /// The directory or s3://BUCKET/PREFIX for checkpoints and snapshots. Runners that share it
+    /// replace each other.
     #[arg(long, env = "MILLRACE_FLINK_STATE")]
     pub(crate) state: String,
+    #[command(flatten)]
+    pub(crate) bucket: crate::storage::BucketFlags,
     /// Comma-separated URLs of other nodes, for when the endpoint fails.
     #[arg(long, env = "MILLRACE_FALLBACK_ENDPOINTS", value_delimiter = ',')]
     pub(crate) fallback_endpoints: Vec<Uri>,
@@ -49,6 +52,7 @@ impl Config {
         let java = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
         let flags = Flags {
             state: state.display().to_string(),
+            bucket: Default::default(),
             fallback_endpoints: Vec::new(),
             max_applications: DEFAULT_APPLICATIONS,
             memory_mib: DEFAULT_MEMORY_MIB,

@@ -99,7 +99,7 @@ impl Runner {
         self.heartbeat.runtimes.clear();
         self.heartbeat.missing.clear();
         for (runtime, found) in self.site.platform.runtimes() {
-            match found {
+            match found.and_then(|()| self.site.storage.check(&runtime)) {
                 Ok(()) => self.heartbeat.runtimes.push(runtime),
                 Err(advice) => drop(self.heartbeat.missing.insert(runtime, advice)),
             }

@@ -85,11 +85,14 @@ pub fn run(
             .map(std::fs::read_to_string)
             .transpose()
             .context("cannot read --ca-bundle")?;
+        let storage = storage::open(&flags.state, &flags.bucket, &env)?;
+        let mut options = flags.options.into_iter().collect();
+        storage.configure(&mut options);
         let site = Arc::new(steering::Site {
             platform: Box::new(processes::Processes::new(&env, urls, ca, flags.memory_mib)?),
-            storage: storage::open(&flags.state)?,
+            storage,
             http: node_core::http_client::Client::new(env.net.clone(), true),
-            options: flags.options.into_iter().collect(),
+            options,
         });
         let fresh = format!("{:012x}{:016x}", env.clock.now().0, env.random.next_u64());
         let storage = steering::files::storage_id(&*site.storage, &fresh).await?;

@@ -43,6 +43,13 @@ const AWS_LIBRARY: Artifact = Artifact {
     sha256: "b3b940a060044304193594756757d9b0d167c63e61e72654a2e41d166f3be67d",
     origin: Origin::Maven("com/amazonaws/aws-kinesisanalytics-runtime/1.2.0"),
 };
+/// Both runtimes use this version.
+const S3_PLUGIN: Artifact = Artifact {
+    file: "flink-s3-fs-presto-2.3.0.jar",
+    sha256: "ab017e92278a2fe1f41872dfe6d0ef0a5fcd32322cf79ae4c81934cabec2e3a3",
+    origin: Origin::Maven("org/apache/flink/flink-s3-fs-presto/2.3.0"),
+};
+const S3_DIRECTORY: &str = "plugins/s3";
 const INSTALL_JDK: &str = "install a JDK 17, such as openjdk-17-jdk-headless, or set JAVA_HOME";
 
 /// Flags of `flink install`.
@@ -52,6 +59,9 @@ pub struct Flags {
     #[arg(long, value_delimiter = ',', default_value = RUNTIMES[0].name)]
     #[arg(value_parser = PossibleValuesParser::new(RUNTIMES.map(|runtime| runtime.name)))]
     runtime: Vec<String>,
+    /// Add the plugin for checkpoints in S3.
+    #[arg(long)]
+    s3: bool,
     /// Download nothing, and take the files from this directory.
     #[arg(long, value_name = "DIRECTORY")]
     from: Option<PathBuf>,
@@ -123,6 +133,12 @@ pub(crate) fn find(name: &str) -> Result<Installation, String> {
     }
 }
 
+/// Says what to run, unless a runtime has the plugin for S3.
+pub(crate) fn find_s3_plugin(name: &str) -> Result<(), String> {
+    let found = find(name)?.root.join(S3_DIRECTORY).exists().then_some(());
+    found.ok_or(format!("{name} lacks S3: run `millrace flink install --runtime {name} --s3`"))
+}
+
 /// Installs the missing parts.
 pub(crate) fn run(flags: &Flags) -> anyhow::Result<()> {
     let is_wanted = |runtime: &&Runtime| flags.runtime.iter().any(|name| name == runtime.name);
@@ -154,6 +170,11 @@ fn install(flags: &Flags, runtime: &Runtime, target: &Installation) -> anyhow::R
     add(root, &lib, &|scratch| {
         download::unpack(&runtime.archive.fetch(flags, scratch)?, scratch)
     })?;
+    if flags.s3 {
+        add(root, &root.join(S3_DIRECTORY), &|scratch| {
+            S3_PLUGIN.fetch(flags, scratch).map(|_| scratch.to_owned())
+        })?;
+    }
     add(root, &target.own, &|scratch| {
         compile::build(runtime, &lib, scratch)
     })

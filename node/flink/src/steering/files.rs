@@ -223,7 +223,8 @@ mod tests {
     async fn a_run_resumes_from_the_latest_state_that_may_have_committed() {
         const ID: &str = "0123456789abcdef";
         let root = tempfile::tempdir().unwrap();
-        let storage = crate::storage::open(root.path().to_str().unwrap()).unwrap();
+        let (path, env) = (root.path().to_str().unwrap(), raft::env::Env::real().unwrap());
+let storage = crate::storage::open(path, &Default::default(), &env).unwrap();
         let full = |path: &str| format!("a/{}", path.replace("ID", ID));
         let resume = |path| Progress::Resume(full(path));
         let stopped = Progress::Stopped {

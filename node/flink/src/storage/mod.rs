@@ -1,15 +1,28 @@
 //! The storage of checkpoints and snapshots. Paths are relative to its root.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use futures::future::BoxFuture;
+use raft::env::Env;
 
 mod directory;
+mod s3;
+
+pub(crate) use s3::BucketFlags;
 
 /// The files that Flink and the runners share.
 pub(crate) trait Storage: Send + Sync {
     /// The URL of the root as Flink names it, without a final slash.
     fn url(&self) -> &str;
+
+    /// Adds the options with which Flink reaches it.
+    fn configure(&self, _options: &mut BTreeMap<String, String>) {}
+
+    /// Says what to install, if a runtime cannot use it.
+    fn check(&self, _runtime: &str) -> Result<(), String> {
+        Ok(())
+    }
 
     /// All files in and below a directory, relative to it. A missing directory has none.
     fn list(&self, directory: String) -> BoxFuture<'_, anyhow::Result<Vec<String>>>;
@@ -22,8 +35,12 @@ pub(crate) trait Storage: Send + Sync {
 }
 
 /// Opens the storage that `--state` names.
-pub(crate) fn open(location: &str) -> anyhow::Result<Arc<dyn Storage>> {
+pub(crate) fn open(location: &str, flags: &BucketFlags, env: &Env) -> anyhow::Result<Arc<dyn Storage>> {
+    if let Some(path) = location.strip_prefix("s3://") {
+        return Ok(Arc::new(s3::Bucket::open(path, flags, env)?));
+    }
+    anyhow::ensure!(flags.state_endpoint.is_none(), "--state-endpoint needs a --state in S3");
     let path = location.strip_prefix("file://").unwrap_or(location);
-    anyhow::ensure!(!path.contains("://"), "--state must be a directory");
+    anyhow::ensure!(!path.contains("://"), "--state must be a directory or s3://BUCKET/PREFIX");
     Ok(Arc::new(directory::Directory::open(path)?))
 }
