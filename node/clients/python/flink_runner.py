@@ -11,7 +11,7 @@ import tempfile
 import urllib.request
 
 from cluster import equal, rejected
-from flink_support import Application, Runner, dev, failure, jvms, records, succeeded, until
+from flink_support import Application, Runner, dev, failure, jvms, records, state_in_s3, succeeded, until
 from functions import is_running
 from identities import root, unique
 from kinesis_proxy import UNAVAILABLE, start_proxy
@@ -115,6 +115,25 @@ def updates(admin):
         equal((runner.jvms(), len(files(runner, "*/runs/*/*/started"))), ([], 1))
 
 
+def in_s3(admin):
+    counter, (arguments, keys) = Counter(admin), state_in_s3()
+    # State goes into files of its own, as large state does.
+    flag = "-Dexecution.checkpointing.data-inline-threshold=0"
+    with Runner(admin, flag, **arguments) as runner:
+        succeeded(counter.start())
+        counter.counts()
+        os.kill(*runner.jvms(), signal.SIGKILL)
+        counter.counts()
+        succeeded(counter.stop())
+    assert any("/snapshots/" in key and key.endswith("/_metadata") for key in keys()), keys()
+    with Runner(admin, flag, **arguments):
+        succeeded(counter.start())
+        counter.counts()
+        assert os.environ["STORE_SECRET"] not in counter.logs()
+        counter.delete()
+        until("the removal of all files", lambda: [key[:9] for key in keys()] == ["flink/id/"])
+
+
 def takeovers(admin):
     counter = Counter(admin)
     with Runner(admin) as first:
@@ -199,4 +218,4 @@ def in_dev(port):
 if sys.argv[1] == "in_dev":
     in_dev(sys.argv[2])
 else:
-    {it.__name__: it for it in (basics, updates, takeovers, interrupted_stops)}[sys.argv[1]](root(sys.argv[2:]))
+    {it.__name__: it for it in (basics, in_s3, updates, takeovers, interrupted_stops)}[sys.argv[1]](root(sys.argv[2:]))

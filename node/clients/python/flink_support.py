@@ -14,6 +14,8 @@ import subprocess
 import tempfile
 import time
 
+import boto3
+
 from identities import REGION, Caller, allow, policy, unique
 
 PATIENCE_SECONDS = 600
@@ -193,6 +195,16 @@ class Runner:
         if error:
             print(pathlib.Path(self.directory.name, "log").read_text())
         self.directory.cleanup()
+
+
+def state_in_s3():
+    """Makes a bucket at STORE_URL. Returns a runner's arguments, and a function that lists its keys."""
+    url, key, secret = (os.environ[f"STORE_{name}"] for name in ("URL", "KEY_ID", "SECRET"))
+    s3 = boto3.resource("s3", REGION, endpoint_url=url, aws_access_key_id=key, aws_secret_access_key=secret)
+    bucket = s3.create_bucket(Bucket=unique("state"))
+    arguments = {"state": f"s3://{bucket.name}/flink", "MILLRACE_STATE_ENDPOINT": url}
+    arguments |= {"MILLRACE_STATE_ACCESS_KEY_ID": key, "MILLRACE_STATE_SECRET_ACCESS_KEY": secret}
+    return arguments, lambda: [it.key for it in bucket.objects.all()]
 
 
 @contextlib.contextmanager

@@ -9,6 +9,7 @@ mod fleet;
 mod flink_example;
 mod flink_jars;
 mod flink_runner;
+mod flink_s3;
 mod flink_sql;
 mod functions;
 mod history;
