@@ -136,7 +136,9 @@ pub(crate) fn find(name: &str) -> Result<Installation, String> {
 /// Says what to run, unless a runtime has the plugin for S3.
 pub(crate) fn find_s3_plugin(name: &str) -> Result<(), String> {
     let found = find(name)?.root.join(S3_DIRECTORY).exists().then_some(());
-    found.ok_or(format!("{name} lacks S3: run `millrace flink install --runtime {name} --s3`"))
+    found.ok_or(format!(
+        "{name} lacks S3: run `millrace flink install --runtime {name} --s3`"
+    ))
 }
 
 /// Installs the missing parts.

@@ -224,7 +224,7 @@ mod tests {
         const ID: &str = "0123456789abcdef";
         let root = tempfile::tempdir().unwrap();
         let (path, env) = (root.path().to_str().unwrap(), raft::env::Env::real().unwrap());
-let storage = crate::storage::open(path, &Default::default(), &env).unwrap();
+        let storage = crate::storage::open(path, &Default::default(), &env).unwrap();
         let full = |path: &str| format!("a/{}", path.replace("ID", ID));
         let resume = |path| Progress::Resume(full(path));
         let stopped = Progress::Stopped {
