@@ -13,7 +13,7 @@ fn pass(runtime: &str, script: &str, arguments: &[&str]) {
     run(millrace.args(["flink", "install", "--s3", "--runtime", runtime])).unwrap();
     let (store, mut script) = (Seaweed::start(), crate::lambda::script(script));
     script.args(arguments).envs(store.variables());
-    pass_with_tls(script);
+    pass_with_tls(script, &store.flags());
 }
 
 #[test]
