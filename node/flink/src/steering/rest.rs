@@ -196,7 +196,7 @@ impl Job {
         let names = plan
             .split(label)
             .skip(1)
-            .filter_map(|rest| rest.strip_prefix(['(', '['])?.split([')', ']']).next());
+            .filter_map(|rest| rest.strip_prefix('(')?.split(')').next());
         let names = BTreeSet::from_iter(names.filter(|name| name.len() <= STREAM_BYTES_MAX));
         names.into_iter().take(STREAMS_MAX).map(str::to_owned).collect()
     }
@@ -205,7 +205,9 @@ impl Job {
 /// The application's metric that an operator's metric counts towards, and how.
 fn total_of(id: &str) -> Option<(&'static str, &'static str)> {
     let (operator, name) = id.rsplit_once('.')?;
-    let is_sink = operator.starts_with("Sink_") || operator.ends_with("_Writer");
+    let is_sink = operator.starts_with("millrace-sink")
+        || operator.starts_with("Sink_")
+        || operator.ends_with("_Writer");
     match name {
         "millisBehindLatest" => Some(("millisBehindLatest", "max")),
         "numLateRecordsDropped" => Some(("numLateRecordsDropped", "sum")),

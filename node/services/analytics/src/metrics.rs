@@ -44,6 +44,9 @@ const PUBLISHED: &[(&str, &str)] = &[
     (FAILED_NAME, "Count"),
     ("lastCheckpointSize", "Bytes"),
     ("numberOfCompletedCheckpoints", "Count"),
+    ("numLateRecordsDropped", "Count"),
+    ("numRecordsIn", "Count"),
+    ("numRecordsOut", "Count"),
     ("uptime", "Milliseconds"),
 ];
 
