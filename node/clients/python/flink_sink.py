@@ -8,7 +8,6 @@ It needs the root's credentials, and `millrace flink install`.
 import json
 import os
 import pathlib
-import re
 import subprocess
 import sys
 import tempfile
@@ -90,16 +89,6 @@ def expect(stream, numbers):
     assert found == numbers, f"expected {len(numbers)} records, got {len(found)}: {found}"
 
 
-def backdate(savepoint):
-    """Sets the time in the sink's state to 1970. It follows the version, 1."""
-    changes = 0
-    for file in savepoint.iterdir():
-        state, count = re.subn(rb"(?s)(?<=\0\0\0\x01).{8}(?=\x01\x01\0&)", bytes(8), file.read_bytes())
-        file.write_bytes(state)
-        changes += count
-    assert changes == 1, changes
-
-
 def restores():
     source, out = new_stream(ShardCount=1), new_stream(ShardCount=2, MaxRecordSizeInKiB=2048)
     script = sink(out) + f"""
@@ -128,10 +117,9 @@ def restores():
     stopped = stop()
     expect(out, range(PART))
 
-    backdate(stopped)
     Proxy.producers.clear()
-    buffer(1, {RESTORE: stopped.as_uri()})
-    assert not Proxy.producers, "an old stop's commit was repeated"
+    buffer(1, {RESTORE: stopped.as_uri(), "millrace.stop-finished": "true"})
+    assert not Proxy.producers, "a finished stop's commit was repeated"
     Proxy.failures = 1
     half_committed = stop(error="failed during stopping")
     assert len(records(ADMIN, out)) <= PART + 500, "only the first call was sent"

@@ -251,7 +251,12 @@ impl Steering {
             "the application's role cannot be assumed"
         );
         self.files.begin_attempt().await?;
-        let launch = self.launch(checkpoint.as_ref().or(assignment.run.restore.as_ref()));
+        let mut launch = self.launch(checkpoint.as_ref().or(assignment.run.restore.as_ref()));
+        // Our sink skips the last commit of a finished stop, and repeats that of any other.
+        let stop_finished = checkpoint.is_none().to_string();
+        launch
+            .options
+            .insert("millrace.stop-finished".to_owned(), stop_finished);
         self.deployment.start(launch).await
     }
 

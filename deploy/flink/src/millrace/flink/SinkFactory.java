@@ -38,6 +38,9 @@ public final class SinkFactory implements DynamicTableSinkFactory {
         ConfigOptions.key("sink.partition-key").stringType().noDefaultValue();
     private static final ConfigOption<MemorySize> BUFFER = ConfigOptions.key("sink.buffer-size")
         .memoryType().defaultValue(MemorySize.ofMebiBytes(512));
+    /** A setting of the job. The runner sets it unless it resumes an interrupted run. */
+    private static final ConfigOption<Boolean> STOP_FINISHED =
+        ConfigOptions.key("millrace.stop-finished").booleanType().defaultValue(false);
 
     @Override
     public String factoryIdentifier() {
@@ -67,8 +70,9 @@ public final class SinkFactory implements DynamicTableSinkFactory {
             throw new ValidationException("a changelog format needs 'sink.partition-key'");
         }
         var client = new Client.Settings(options.get(ENDPOINTS), options.get(REGION));
+        ReadableConfig job = context.getConfiguration();
         return new Table(format, row, new SinkOperator.Settings(client, options.get(STREAM), key,
-            options.get(BUFFER).getBytes(), checkpointInterval(context.getConfiguration())));
+            options.get(BUFFER).getBytes(), checkpointInterval(job), job.get(STOP_FINISHED)));
     }
 
     private static Duration checkpointInterval(ReadableConfig job) {

@@ -48,7 +48,7 @@ final class SinkOperator extends AbstractStreamOperator<Void>
 
     /** Without a key, records get random partition keys. */
     record Settings(Client.Settings client, String stream, PartitionKey key, long bufferBytes,
-        Duration checkpointInterval) implements Serializable {}
+        Duration checkpointInterval, boolean hasStopFinished) implements Serializable {}
 
     /** The calls between two checkpoints. */
     private record Commit(String producer, long checkpoint, Spool bodies) {
@@ -91,8 +91,8 @@ final class SinkOperator extends AbstractStreamOperator<Void>
             }
             boolean isOld = System.currentTimeMillis() - state.readLong() > REMEMBERED.toMillis();
             boolean isStop = state.readBoolean();
-            if (isOld && isStop) {
-                // The stop succeeded only after its commit, which shards may have forgotten.
+            if (isStop && settings.hasStopFinished) {
+                // The stop finished only after its commit, which shards may have forgotten.
                 continue;
             }
             if (isOld) {
