@@ -1,4 +1,5 @@
-# Flink applications from a jar and from a script. They are not started, so Java is not needed.
+# A Flink application from a jar. It is not started, so Java is not needed. There is no script,
+# because this version of the provider rejects the runtime FLINK-2_3.
 
 resource "aws_iam_role" "flink" {
   name = "flink"
@@ -31,7 +32,7 @@ resource "aws_cloudwatch_log_group" "flink" {
 
 resource "aws_kinesisanalyticsv2_application" "jar" {
   name                   = "jar"
-  runtime_environment    = var.full ? "FLINK-1_20" : "FLINK-2_3"
+  runtime_environment    = "FLINK-1_20"
   service_execution_role = aws_iam_role.flink.arn
   tags                   = local.tags
   depends_on             = [aws_iam_role_policy.flink]
@@ -79,20 +80,6 @@ resource "aws_kinesisanalyticsv2_application" "jar" {
     for_each = var.full ? [1] : []
     content {
       log_stream_arn = "${aws_cloudwatch_log_group.flink.arn}:log-stream:jar"
-    }
-  }
-}
-
-resource "aws_kinesisanalyticsv2_application" "script" {
-  name                   = "script"
-  runtime_environment    = "FLINK-2_3"
-  service_execution_role = aws_iam_role.flink.arn
-  application_configuration {
-    application_code_configuration {
-      code_content_type = "PLAINTEXT"
-      code_content {
-        text_content = "INSERT INTO copies SELECT ${var.full ? "*" : "page"} FROM clicks"
-      }
     }
   }
 }

@@ -9,10 +9,11 @@ from operations.scenes import Scene, tags
 from operations.signer import until
 
 _sequence = itertools.count(1)
+_NEED_A_RUN = ("Describe", "Snapshot", "Stop", "Rollback", "Url", "Logs", "Code")
 
 
 class Analytics(Scene):
-    """An application that runs its second version, and has a snapshot."""
+    """An application. For operations that need it, it runs its second version and has a snapshot."""
 
     service, also = "kinesisanalytics", ("CurrentApplicationVersionId",)
 
@@ -40,7 +41,7 @@ class Analytics(Scene):
             record = {"StreamName": "old", "Data": b'{"a": 1}', "PartitionKey": "a"}
             until(lambda: not owner.call("kinesis", "PutRecord", record).code, "the stream")
             self.special[operation] = {"ResourceARN": f"arn:aws:kinesis:{REGION}:{self.account}:stream/old"}
-        if operation != "StartApplication":
+        if any(word in operation for word in _NEED_A_RUN):
             self.run()
 
     def run(self):
