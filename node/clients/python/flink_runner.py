@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 """The runner on real Flink: flink_runner.py SCENARIO (PORT | ENDPOINT...), with MILLRACE_BINARY."""
 
-import datetime
 import json
 import os
 import pathlib
@@ -48,12 +47,6 @@ class Counter(Application):
         self.put(tag)
         until("the output", lambda: any(row["n"] == len(self.expected) for row in self.written()))
         equal(self.written(), self.expected)
-
-    def metric(self, name):
-        now, hour = datetime.datetime.now(datetime.timezone.utc), datetime.timedelta(hours=1)
-        series = {"Namespace": "AWS/KinesisAnalytics", "MetricName": name, "Dimensions": [{"Name": "Application", "Value": self.name}]}
-        found = self.admin.client("cloudwatch").get_metric_statistics(**series, StartTime=now - hour, EndTime=now + hour, Period=60, Statistics=["Maximum"])
-        return max((point["Maximum"] for point in found["Datapoints"]), default=-1)
 
 
 def files(runner, pattern):

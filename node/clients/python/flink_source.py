@@ -3,7 +3,7 @@
 
     flink_source.py [--long] URL
 
-`--long` adds wrong scripts, each of which starts a JVM.
+`--long` waits for a metric, and adds wrong scripts, each of which starts a JVM.
 """
 
 import datetime
@@ -124,6 +124,8 @@ def only_a_shard_that_answers_is_idle():
     put("events", "1200", HIGH)
     put("events", "2100")
     reads.wait(LOW, 20)
+    if "--long" in sys.argv:
+        until("the outage to show as lag", lambda: application.metric("millisBehindLatest") > 5000)
     reads.unavailable = None
     expect("window", "100", "2300")
 

@@ -8,6 +8,7 @@ They need MILLRACE_BINARY, after `millrace flink install`.
 """
 
 import contextlib
+import datetime
 import os
 import pathlib
 import subprocess
@@ -135,6 +136,12 @@ class Application:
             return "\n".join(event["message"] for page in pages for event in page["events"])
         except logs.exceptions.ResourceNotFoundException:
             return ""
+
+    def metric(self, name):
+        now, hour = datetime.datetime.now(datetime.timezone.utc), datetime.timedelta(hours=1)
+        series = {"Namespace": "AWS/KinesisAnalytics", "MetricName": name, "Dimensions": [{"Name": "Application", "Value": self.name}]}
+        found = self.admin.client("cloudwatch").get_metric_statistics(**series, StartTime=now - hour, EndTime=now + hour, Period=60, Statistics=["Maximum"])
+        return max((point["Maximum"] for point in found["Datapoints"]), default=-1)
 
     def delete(self):
         self.call("delete_application", CreateTimestamp=self.describe()["CreateTimestamp"])

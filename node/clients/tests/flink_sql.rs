@@ -9,7 +9,8 @@ pub(crate) fn pass_on_nodes(nodes: usize, name: &str, flags: &[&str]) {
     flink::install("FLINK-2_3");
     let mut script = script(name);
     Load::Heavy.reserve();
-    let mut cluster = Cluster::start_enforcing(nodes, &["--unlimited-shards"]);
+    let node_flags = ["--unlimited-shards", "--service-metrics=true"];
+    let mut cluster = Cluster::start_enforcing(nodes, &node_flags);
     root::sign_in(&mut script).args(flags).args(cluster.endpoints());
     pass_with_kills(script, &mut cluster);
 }
