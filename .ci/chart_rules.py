@@ -12,6 +12,7 @@ from api_server import serving
 CHART = sys.argv[1]
 NOTHING = []
 OWN_SECRETS = ["--set", "auth.rootSecret=our-root", "--set", "encryption.secret=our-key"]
+FLINK = ["--set", "flink.enabled=true,flink.secret=ours,flink.claim=checkpoints"]
 ROOT, MASTER_KEY = "release-millrace-root", "release-millrace-master-key"
 
 # Settings that must not install, and a word of the reason.
@@ -43,6 +44,10 @@ REJECTED = [
     (["--set", "runners.replicas=1"], "runners.secret"),
     (["--set", "runners.maxProcesses=0"], "maxProcesses"),
     (["--set", "runners.resources.limits.memory=lots"], "memory"),
+    ([*FLINK, "--set", "flink.secret="], "flink.secret"),
+    ([*FLINK, "--set", "flink.claim="], "flink.claim"),
+    ([*FLINK, "--set", "flink.namespace=messages"], "flink.namespace"),
+    (["--set", "flink.memoryMiB=512"], "memoryMiB"),
     (["--set", "antiAffinity=hard"], "antiAffinity"),
     (["--set", "topologySpread.zones=Always"], "zones"),
     (["--set", "podDisruptionBudget.maxUnavailable=0"], "maxUnavailable"),
@@ -106,6 +111,9 @@ def pods_are_restricted():
     """What the Pod Security Standard `restricted` demands."""
     objects = render("--set", "runners.replicas=1,runners.secret=ours")
     pods = [one(objects, kind)["spec"]["template"]["spec"] for kind in ("StatefulSet", "Deployment")]
+    flink = render(*FLINK)
+    pods.append(one(flink, "Deployment")["spec"]["template"]["spec"])
+    pods.append(one(flink, "PodTemplate")["template"]["spec"])
     for pod in [*pods, one(objects, "Pod")["spec"]]:
         assert pod["securityContext"]["runAsNonRoot"] and pod["securityContext"]["runAsUser"] > 0
         assert pod["securityContext"]["seccompProfile"] == {"type": "RuntimeDefault"}
@@ -342,7 +350,25 @@ def runners_have_nothing_of_a_node():
     assert [rule["ports"] for rule in rules if any(map(admits, rule["from"]))] == [[{"port": "aws"}]]
 
 
+def flink_stays_in_its_namespace():
+    closed = ["--set", "networkPolicy.clientsFrom[0].ipBlock.cidr=10.0.0.0/8"]
+    objects = render(*FLINK, *closed)
+    flink = [it for it in objects if it["metadata"].get("namespace") == "messages-flink"]
+    others = [it for it in objects if it not in flink]
+    assert len(others) == len(render(*closed))
+    assert "secret" not in str(one(flink, "PodTemplate")).lower()
+    rules = one(others, "NetworkPolicy")["spec"]["ingress"]
+    assert [rule["ports"] for rule in rules if "messages-flink" in str(rule)] == [[{"port": "aws"}]]
+    policy = one(flink, "NetworkPolicy")["spec"]
+    application = one(flink, "PodTemplate")["template"]["metadata"]["labels"]
+    runner = one(flink, "Deployment")["spec"]["template"]["metadata"]["labels"]
+    assert policy["podSelector"]["matchLabels"] == application != runner
+    sources = [rule["from"] for rule in policy["ingress"]]
+    assert sources == [[{"podSelector": {"matchLabels": runner}}]]
+
+
 RULES = [
+    flink_stays_in_its_namespace,
     runners_have_nothing_of_a_node,
     nodes_scale_only_the_named_workloads,
     nodes_reach_the_store,

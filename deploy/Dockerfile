@@ -28,6 +28,29 @@ USER 65532:65532
 ENTRYPOINT ["/millrace"]
 CMD ["functions", "run"]
 
+# The image of the Flink runner and of its applications, with Java and Apache Flink:
+#
+#     docker build -f deploy/Dockerfile -t millrace:dev-flink --target flink .
+FROM docker.io/library/debian:bookworm-slim AS java
+RUN apt-get update && apt-get install -y --no-install-recommends openjdk-17-jre-headless \
+    && rm -rf /var/lib/apt/lists/*
+ENV MILLRACE_FLINK_HOME=/opt/flink
+
+FROM java AS flink-install
+RUN apt-get update && apt-get install -y --no-install-recommends \
+    curl openjdk-17-jdk-headless python3-pip
+COPY --from=build /rootfs/millrace /millrace
+ARG FLINK_RUNTIMES=FLINK-2_3,FLINK-1_20
+RUN /millrace flink install --runtime "$FLINK_RUNTIMES"
+
+FROM java AS flink
+COPY --from=flink-install /opt/flink /opt/flink
+COPY --from=build /rootfs/millrace /millrace
+RUN useradd --uid 65532 millrace
+USER 65532:65532
+ENTRYPOINT ["/millrace"]
+CMD ["flink", "run"]
+
 FROM scratch
 ARG VERSION=dev
 ARG REVISION=unknown

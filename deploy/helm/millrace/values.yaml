@@ -107,6 +107,31 @@ runners:
   nodeSelector: {}
   tolerations: []
 
+# The runner of analytics applications, which starts pods with Apache Flink.
+flink:
+  enabled: false
+  # An existing namespace for Flink alone. Defaults to the release's, with -flink after it.
+  namespace: ""
+  # A secret in that namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+  secret: ""
+  # A ReadWriteMany volume claim in that namespace, for checkpoints and snapshots.
+  claim: ""
+  # Defaults to the nodes' image, with -flink after its tag.
+  image: ""
+  # Defaults to the release's service, over HTTP.
+  endpoint: ""
+  maxApplications: 8
+  # For each job manager and task manager.
+  memoryMiB: 1536
+  cpu: 500m
+  tmpSize: 8Gi
+  # Flink's options for all applications, as strings.
+  options: {}
+  # NetworkPolicy rules for what else applications may reach.
+  extraEgress: []
+  nodeSelector: {}
+  tolerations: []
+
 auth:
   # off, audit or enforce. With auto, a new release gets enforce, and an upgrade keeps the current mode.
   mode: auto

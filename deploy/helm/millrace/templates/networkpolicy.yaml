@@ -25,6 +25,12 @@ spec:
         - podSelector:
             matchLabels:
               {{- include "millrace.selector" $ | nindent 14 }}
+        {{- $flink := include "millrace.flink" $ | fromJson }}
+        {{- if $flink.enabled }}
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: {{ $flink.namespace | quote }}
+        {{- end }}
       {{- end }}
     # Metrics and health; a machine can always reach its own pods.
     - ports:
