@@ -85,7 +85,7 @@ def run(command, input, check, seconds, environment=None):
     return done.stdout
 
 
-def until(what, condition, seconds):
+def until(what, condition, seconds, pause=0.5):
     """Asks again and again until `condition()` gives something true, which it returns."""
     end = time.monotonic() + seconds
     while True:
@@ -97,4 +97,4 @@ def until(what, condition, seconds):
             failure = f": {trouble}"
         if time.monotonic() > end:
             raise Trouble(f"not within {seconds} s: {what}{failure}")
-        time.sleep(0.5)
+        time.sleep(pause)

@@ -4,6 +4,7 @@ import pathlib
 import subprocess
 import tempfile
 
+import flink_image
 import python_image
 
 ASSEMBLE = pathlib.Path(__file__).resolve().parent.parent / "image/assemble.py"
@@ -20,6 +21,9 @@ def load(cluster, options):
         for image, generation in [(options.image, 1), (options.next_image, 2)]:
             label = f"millrace.test/generation={generation}"
             subprocess.run([ASSEMBLE, options.binary, archive, "--tag", image, "--label", label], check=True)
+            cluster.load(archive)
+        if options.flink:
+            flink_image.make(archive, f"{options.image}-flink", options.binary)
             cluster.load(archive)
         python_image.make(archive, options.client_image)
         cluster.load(archive)

@@ -8,7 +8,7 @@ import threading
 from cluster import Trouble, until
 from release import NAME
 
-SCRIPTS = [pathlib.Path(__file__).with_name(name) for name in ("client.py", "fleet_client.py")]
+SCRIPTS = sorted(pathlib.Path(__file__).parent.glob("*client.py"))
 POD = "recording-client"
 # If all goes well a few seconds; this is the client's own patience with queues that do not answer, one after the other.
 REPORT_SECONDS = 600

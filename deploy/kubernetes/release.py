@@ -25,13 +25,15 @@ class Release:
     def helm(self, *arguments, **options):
         return self.cluster.helm("-n", self.namespace, *arguments, **options)
 
-    def install(self, image):
+    def install(self, image, nodes):
         # One that is there already is somebody's, and must not be taken away at the end.
         self.cluster.kubectl("create", "namespace", self.namespace)
         self.ours = True
         self.cluster.kubectl("label", "namespace", self.namespace, "pod-security.kubernetes.io/enforce=restricted")
         scaling = ["--set", f"scaling.workloads.workers.name={WORKERS}"]
-        self.helm("install", NAME, CHART, *image_values(image), *SMALL, *scaling, "--wait", "--timeout", "180s")
+        size = ["--set", f"replicas={nodes},bootstrapExpect={nodes}"]
+        values = [*image_values(image), *SMALL, *scaling, *size]
+        self.helm("install", NAME, CHART, *values, "--wait", "--timeout", "180s")
 
     def uninstall(self):
         """Takes everything away that `install` made, the volumes too."""
