@@ -149,11 +149,3 @@ runners:
   secret: runner-credentials
   graceSeconds: 120
   nodeSelector: {pool: functions}
-flink:
-  enabled: true
-  secret: flink-credentials
-  claim: checkpoints
-  options: {state.backend.type: rocksdb}
-  nodeSelector: {pool: analytics}
-  extraEgress:
-    - ports: [{port: 5432}]
