@@ -26,6 +26,9 @@ pub struct Flags {
     #[arg(long, env = "MILLRACE_MAX_APPLICATIONS", default_value_t = DEFAULT_APPLICATIONS)]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=200))]
     pub(crate) max_applications: u32,
+    /// Run Flink in pods made from this Kubernetes pod template, not in child processes.
+    #[arg(long, value_name = "NAME")]
+    pub(crate) pod_template: Option<String>,
     /// The memory of each JVM.
     #[arg(long, env = "MILLRACE_FLINK_MEMORY_MIB", default_value_t = DEFAULT_MEMORY_MIB)]
     #[arg(value_parser = clap::value_parser!(u32).range(768..=1 << 20))]
@@ -55,6 +58,7 @@ impl Config {
             bucket: Default::default(),
             fallback_endpoints: Vec::new(),
             max_applications: DEFAULT_APPLICATIONS,
+            pod_template: None,
             memory_mib: DEFAULT_MEMORY_MIB,
             options: vec![("env.java.opts.all".to_owned(), java.to_owned())],
             target,

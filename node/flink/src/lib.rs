@@ -15,6 +15,7 @@ mod config;
 mod heartbeat;
 mod install;
 mod jvm;
+mod kubernetes;
 mod platform;
 mod processes;
 mod protocol;
@@ -88,8 +89,22 @@ pub fn run(
         let storage = storage::open(&flags.state, &flags.bucket, &env)?;
         let mut options = flags.options.into_iter().collect();
         storage.configure(&mut options);
+        let platform: Box<dyn platform::Platform> = match flags.pod_template.clone() {
+            Some(template) => {
+                let api = Arc::new(node_core::http_client::ApiServer::of_this_pod(&env)?);
+                Box::new(kubernetes::Kubernetes {
+                    namespace: api.namespace()?,
+                    api,
+                    template,
+                    endpoints: urls,
+                    ca,
+                    memory_mib: flags.memory_mib,
+                })
+            }
+            None => Box::new(processes::Processes::new(&env, urls, ca, flags.memory_mib)?),
+        };
         let site = Arc::new(steering::Site {
-            platform: Box::new(processes::Processes::new(&env, urls, ca, flags.memory_mib)?),
+            platform,
             storage,
             http: node_core::http_client::Client::new(env.net.clone(), true),
             options,

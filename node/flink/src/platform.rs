@@ -6,10 +6,17 @@ use api_analytics::runner::Assignment;
 use futures::future::BoxFuture;
 use tokio::sync::watch;
 
+use crate::install;
+
 /// A place where Flink runs.
 pub(crate) trait Platform: Send + Sync {
     /// Each runtime, and what to install if it cannot be started. Each heartbeat asks.
-    fn runtimes(&self) -> BTreeMap<String, Result<(), String>>;
+    fn runtimes(&self) -> BTreeMap<String, Result<(), String>> {
+        let names = install::RUNTIMES.iter().map(|runtime| runtime.name);
+        names
+            .map(|name| (name.to_owned(), install::find(name).map(drop)))
+            .collect()
+    }
 
     /// The deployment of one run, which need not exist yet. Each renewal of the lease updates
     /// `assignment`, but never its run.
@@ -50,7 +57,12 @@ pub(crate) enum Status {
     /// It has no address yet, perhaps for the given reason.
     Pending(Option<String>),
     /// Its REST API is, or soon will be, at `rest`, such as `http://10.0.0.1:8081`.
-    Started { rest: String, dashboard: String },
+    Started {
+        rest: String,
+        dashboard: String,
+        /// Why one of its processes does not run.
+        trouble: Option<String>,
+    },
     /// The job manager has exited: successfully, or for the given root cause.
     Exited(Result<(), String>),
 }

@@ -1,6 +1,5 @@
 //! The platform for `dev` and plain hosts: one JVM for each application, as a child process.
 
-use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, TcpListener};
 use std::process::Stdio;
 use std::sync::Arc;
@@ -18,8 +17,8 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
+use crate::jvm;
 use crate::platform::{Deployment, Launch, Platform, Status};
-use crate::{install, jvm};
 
 /// This script kills its process group after `$1` seconds without SIGURG. So a JVM ends with the
 /// lease even if the runner is frozen. SIGURG does no harm before the trap is set.
@@ -70,13 +69,6 @@ impl Processes {
 }
 
 impl Platform for Processes {
-    fn runtimes(&self) -> BTreeMap<String, Result<(), String>> {
-        let names = install::RUNTIMES.iter().map(|runtime| runtime.name);
-        names
-            .map(|name| (name.to_owned(), install::find(name).map(drop)))
-            .collect()
-    }
-
     fn open(&self, assignment: watch::Receiver<Assignment>) -> Box<dyn Deployment> {
         Box::new(Slot {
             host: self.clone(),
@@ -97,6 +89,7 @@ impl Deployment for Slot {
                 return Ok(Status::Started {
                     dashboard: rest.clone(),
                     rest,
+                    trouble: None,
                 });
             };
             self.process = None;

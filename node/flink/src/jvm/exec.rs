@@ -13,6 +13,8 @@ use tokio_util::sync::CancellationToken;
 
 use super::Launch;
 
+/// Starts the cause of an exit that is not the application's fault.
+pub(crate) const INTERRUPTED: &str = "Flink was interrupted";
 const RELOAD_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Flags of `flink exec`.
@@ -62,8 +64,9 @@ pub(crate) async fn exec(
     let error = match exit {
         _ if stop.is_cancelled() => return Ok(()),
         Ok(exit) if exit.success => return Ok(()),
+        Ok(exit) if exit.killed => anyhow!(exit.cause).context(INTERRUPTED),
         Ok(exit) => anyhow!(exit.cause),
-        Err(error) => error,
+        Err(error) => error.context(INTERRUPTED),
     };
     if let Some(path) = &flags.termination_log {
         let _ = std::fs::write(path, format!("{error:#}"));

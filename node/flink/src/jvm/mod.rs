@@ -29,7 +29,7 @@ mod gateway;
 mod output;
 
 pub(crate) use exec::ExecFlags;
-pub(crate) use exec::exec;
+pub(crate) use exec::{INTERRUPTED, exec};
 pub(crate) use output::cause;
 
 /// The time between SIGTERM and SIGKILL.

@@ -155,7 +155,11 @@ impl Steering {
         match self.deployment.status().await? {
             Status::Absent => return self.start(assignment).await,
             Status::Pending(reason) => reason.into_iter().for_each(|reason| self.note(reason)),
-            Status::Started { rest, dashboard } => {
+            Status::Started {
+                rest,
+                dashboard,
+                trouble,
+            } => {
                 let url = format!("{rest}/jobs/{}", self.job_id);
                 let rest = Rest {
                     http: self.site.http.clone(),
@@ -164,8 +168,14 @@ impl Steering {
                 if let Ok(job) = rest.job().await {
                     self.attempt.seen = Some(Instant::now());
                     self.report.dashboard = Some(dashboard);
-                    return self.supervise(assignment, &rest, &job).await;
+                    self.supervise(assignment, &rest, &job).await?;
+                    // Flink itself only knows that slots are missing.
+                    if let Some(trouble) = trouble.filter(|_| !job.is_running()) {
+                        self.note(trouble);
+                    }
+                    return Ok(());
                 }
+                trouble.into_iter().for_each(|trouble| self.note(trouble));
             }
             Status::Exited(exit) => {
                 self.note(exit.err().unwrap_or_else(|| "Flink exited".to_owned()));
