@@ -64,6 +64,7 @@ def results_equal_those_of_plain_sqlite(run):
         "SELECT data->>'t', count(*), sum(data->>'id') FROM a GROUP BY 1",
         """SELECT data->>'$.in."x y"[#-1]', data->'in'->'x y'->>1, json_array(data->'t'), 'data->>''t''' FROM a""",
         """SELECT value, json_extract(data, '$.t') FROM a, json_each(data->'$.in."x y"')""",
+        "SELECT data->>'in', data->'$' FROM a",
         f"{pairs} FULL JOIN b ON a.data->>'id' = b.data->>'id'",
         f"{pairs} JOIN b ON a.partition_key = b.data->>'id'",
         f"{pairs} LEFT JOIN b ON CAST(a.data->>'id' AS INTEGER) = b.data->>'id'",
@@ -101,6 +102,11 @@ def a_query_reads_only_what_it_needs(run):
     equal((rows, call["ShardIteratorType"]), ([(500,)], "AT_TIMESTAMP"))
     equal(run.rows(f"SELECT count(*) FROM s WHERE arrived BETWEEN ago('1h') AND '{last}'"), [(500,)])
     equal(run.rows("SELECT * FROM s WHERE arrived > '2999'"), [])
+    _, [call] = run.calls("GetShardIterator", "SELECT count(*) FROM s WHERE arrived >= '1970-01-2'")
+    equal(round(call["Timestamp"]), 19 * 86_400)
+    lagging_clock = iter(["InvalidArgumentException"])
+    with proxy("GetShardIterator", lambda _: next(lagging_clock, None)) as endpoint:
+        equal(run.rows("SELECT count(*) FROM s WHERE arrived > ago('1h')", endpoint), [(501,)])
     rows, calls = run.calls("GetRecords", "SELECT * FROM s WHERE arrived < '2001'")
     equal((rows, {call["Limit"] for call in calls}), ([], {200}), "only the first page")
     rows, calls = run.calls("ListShards", "SELECT a.* FROM s a JOIN s b ON a.data->>'n' = b.data->>'n'")
@@ -146,6 +152,7 @@ def errors_have_a_position_and_an_exit_code(run):
     run.stream("s", [1])
     run("sql 'SELECT 1; -- ;\nSELECT dta FROM s'", USAGE)
     says(run.errors, "no such column: dta at line 2, column 8")
+    run("""sql 'SELECT "dta" FROM s'""", USAGE)
     run("sql 'CREATE TABLE t(x)'", USAGE)
     run("sql 'SELECT * FROM missing'", NOT_FOUND)
     run("sql 'SELECT * FROM s WHERE arrived > 5'", 1)

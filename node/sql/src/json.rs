@@ -28,7 +28,7 @@ pub(crate) fn register(db: &Connection) -> rusqlite::Result<()> {
             let found = path.find(json);
             let is_nested = found.is_some_and(|json| json.starts_with(['{', '[']));
             if name == "->" || name == "json_extract" && is_nested {
-                return Ok((found.map(str::to_owned).into(), Some(JSON_SUBTYPE)));
+                return Ok((found.map(minify).into(), Some(JSON_SUBTYPE)));
             }
             Ok((Value::try_from(to_sql(found, &mut String::new()))?, None))
         })?;
@@ -93,7 +93,7 @@ impl Path {
     }
 }
 
-/// Converts valid JSON as `->>` does. A string with escapes is decoded into `text`.
+/// Converts valid JSON as `->>` does. A value that `json` does not hold is built in `text`.
 pub(crate) fn to_sql<'a>(json: Option<&'a str>, text: &'a mut String) -> ValueRef<'a> {
     let json = json.unwrap_or("null");
     match json.as_bytes() {
@@ -105,10 +105,24 @@ pub(crate) fn to_sql<'a>(json: Option<&'a str>, text: &'a mut String) -> ValueRe
             *text = decoded;
             text.as_str().into()
         }),
+        [b'{' | b'[', ..] => {
+            *text = minify(json);
+            text.as_str().into()
+        }
         _ => (json.parse().map(ValueRef::Integer))
             .or_else(|_| json.parse().map(ValueRef::Real))
             .unwrap_or(json.into()),
     }
+}
+
+/// Removes white space outside strings, as SQLite does, so that equal values have equal texts.
+fn minify(json: &str) -> String {
+    let (mut is_quoted, mut is_escaped) = (false, false);
+    String::from_iter(json.chars().filter(|&next| {
+        is_quoted ^= next == '"' && !is_escaped;
+        is_escaped = next == '\\' && !is_escaped;
+        is_quoted || !next.is_ascii_whitespace()
+    }))
 }
 
 /// Finds the first member of this name without allocating.

@@ -7,6 +7,7 @@ use std::sync::atomic::Ordering::Relaxed;
 
 use anyhow::{Result, ensure};
 use node_cli::usage;
+use rusqlite::config::DbConfig;
 use rusqlite::functions::FunctionFlags;
 use rusqlite::hooks::{AuthAction, AuthContext, Authorization};
 use rusqlite::{Connection, Error};
@@ -63,6 +64,8 @@ fn open(source: &Source) -> Result<Connection> {
     // A sort keeps runs of 4 MB in memory, and two more threads write them to disk.
     db.execute_batch("PRAGMA temp_store = FILE; PRAGMA cache_size = -4000")?;
     db.query_row("PRAGMA threads = 2", [], |_| Ok(()))?;
+    // Otherwise a misspelt "name" silently becomes a string.
+    db.set_db_config(DbConfig::SQLITE_DBCONFIG_DQS_DML, false)?;
     json::register(&db)?;
     let flags = FunctionFlags::SQLITE_UTF8 | FunctionFlags::SQLITE_DETERMINISTIC;
     db.create_scalar_function("ago", 1, flags, |call| {

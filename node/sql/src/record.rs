@@ -94,7 +94,12 @@ pub(crate) fn format_time(ms: u64) -> String {
 
 /// The earliest time whose text starts with `prefix`.
 pub(crate) fn parse_time(prefix: &str) -> Option<u64> {
-    let whole = prefix.to_owned() + "0000-01-01 00:00:00.000".get(prefix.len()..)?;
+    let mut whole = prefix.to_owned();
+    // The first month or day that starts with 1 is 10, not 11.
+    if let [.., b'-', b'1'..=b'9'] = prefix.as_bytes() {
+        whole.push('0');
+    }
+    whole.push_str("0000-01-01 00:00:00.000".get(whole.len()..)?);
     let time = chrono::NaiveDateTime::parse_from_str(&whole, TIME_FORMAT).ok()?;
     Some(time.and_utc().timestamp_millis().max(0) as u64)
 }

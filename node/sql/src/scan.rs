@@ -260,8 +260,12 @@ impl Shard {
             let mut output = connection.stream("GetShardIterator", &input).await;
             let is_invalid = |error| has_code(error, "InvalidArgumentException");
             if output.as_ref().is_err_and(is_invalid) && !input["Timestamp"].take().is_null() {
-                // The time is in the future.
-                input["ShardIteratorType"] = json!("LATEST");
+                // The node finds the time in the future. But its clock may lag, as after a restart.
+                let now_ms = std::time::UNIX_EPOCH.elapsed()?.as_millis() as u64;
+                input["ShardIteratorType"] = match self.follow || self.from_ms > Some(now_ms) {
+                    true => json!("LATEST"),
+                    false => json!("TRIM_HORIZON"),
+                };
                 output = connection.stream("GetShardIterator", &input).await;
             }
             self.iterator = output?["ShardIterator"].as_str().map(str::to_owned);
