@@ -26,11 +26,12 @@ def build(main, version, *libraries):
     source = Path(__file__).parent.parent / f"java/flink/{main}.java"
     path = ":".join(map(str, [HOME / version / "lib/*", HOME / version / AWS_LIBRARY, *libraries]))
     javac = ["javac", "-J-XX:TieredStopAtLevel=1", "-proc:none", "-cp", path, "-d", scratch]
-    subprocess.run([*javac, source], check=True)
+    subprocess.run([*javac, source, source.with_stem("ClientBootstrap")], check=True)
     files, content = {}, io.BytesIO()
     for library in map(zipfile.ZipFile, libraries):
         files |= {name: library.read(name) for name in library.namelist()}
-    files[f"{main}.class"] = (scratch / f"{main}.class").read_bytes()
+    for file in [scratch / f"{main}.class", *scratch.glob("shaded/**/*.class")]:
+        files[str(file.relative_to(scratch))] = file.read_bytes()
     files["META-INF/MANIFEST.MF"] = f"Main-Class: {main}\n"
     with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED, compresslevel=1) as jar:
         for name, data in files.items():
@@ -115,6 +116,7 @@ def a_jar_sees_its_properties_its_role_and_no_aws():
         "http: 403",
     ]:
         assert expected in events, (expected, [it for it in events if not it.startswith("INFO")])
+    assert any(it.startswith("native: java.lang.SecurityException: the SDK's CRT") for it in events)
     printed, logged = [it for it in events if "\nCaused by: java.lang.Exception: inner" in it]
     assert printed.startswith("java.lang.Exception: outer\n\tat Probe.main"), printed
     assert logged.startswith("WARN Probe first\n second\n"), logged

@@ -18,6 +18,7 @@ public class Probe {
         show("properties", () -> groups);
         show("home", () -> System.getProperty("user.home"));
         show("metadata", () -> new InetSocketAddress("169.254.169.254", 80));
+        show("native", () -> new shaded.awssdk.crt.io.ClientBootstrap());
         show("other", () -> new InetSocketAddress("localhost", 443).getPort());
         show("https", () -> call("https://1.data-kinesis.eu-west-1.amazonaws.com"));
         show("http", () -> call("http://SQS.us-east-1.api.aws"));

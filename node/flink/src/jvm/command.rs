@@ -84,6 +84,7 @@ pub(super) fn build(
         &format!("-Dmillrace.http={}", gateway.http.port()),
         &format!("-Dmillrace.https={}", gateway.https.port()),
         &format!("-Dmillrace.reachable={}", reachable.join(",")),
+        &format!("-Dmillrace.native={}", option("millrace.allow-native-clients")),
     ]);
     command.args(option("env.java.opts.all").split_whitespace());
     command.args(match launch.role {

@@ -39,6 +39,15 @@ public final class Addresses {
         return port;
     }
 
+    /** Native code has its own resolver, so only the operator can allow it. */
+    public static void checkNative(String client) {
+        if (!Boolean.getBoolean("millrace.native")) {
+            throw new SecurityException(client + " is native code, and could reach the real AWS: "
+                    + "use a Java client, or set its endpoint and start the runner with "
+                    + "-D millrace.allow-native-clients=true");
+        }
+    }
+
     private static boolean isAws(String host) {
         for (String domain : REACHABLE) {
             if (!domain.isBlank() && ".".concat(host).endsWith(".".concat(domain.strip()))) {

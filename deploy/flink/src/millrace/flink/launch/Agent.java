@@ -19,11 +19,9 @@ public final class Agent implements ClassFileTransformer {
 
     public static void premain(String certificates, Instrumentation jvm) {
         try {
-            var agent = new Agent();
             Class<?>[] classes = {InetAddress.class, Class.forName(HOLDER)};
-            jvm.addTransformer(agent, true);
+            jvm.addTransformer(new Agent(), true);
             jvm.retransformClasses(classes);
-            jvm.removeTransformer(agent);
             // The JVM ignores a transformer's failure, so check the effect.
             var probe = new InetSocketAddress("millrace-probe.amazonaws.com", 443);
             if (probe.getPort() == 443 || !probe.getAddress().isLoopbackAddress()) {
@@ -40,7 +38,9 @@ public final class Agent implements ClassFileTransformer {
     @Override
     public byte[] transform(
             ClassLoader loader, String name, Class<?> type, ProtectionDomain domain, byte[] bytes) {
-        if (type == null) {
+        boolean isHolder = type != null && type.getName().equals(HOLDER);
+        String client = name == null ? null : nativeClient(name);
+        if (type != InetAddress.class && !isHolder && client == null) {
             return null;
         }
         var writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
@@ -49,7 +49,11 @@ public final class Agent implements ClassFileTransformer {
             public MethodVisitor visitMethod(
                     int access, String method, String descriptor, String generic, String[] thrown) {
                 var code = super.visitMethod(access, method, descriptor, generic, thrown);
-                if (type != InetAddress.class && method.equals("<init>")) {
+                if (client != null && method.equals("<init>")) {
+                    code.visitLdcInsn(client);
+                    code.visitMethodInsn(
+                            INVOKESTATIC, ADDRESSES, "checkNative", "(Ljava/lang/String;)V", false);
+                } else if (isHolder && method.equals("<init>")) {
                     replacePort(code);
                 } else if (method.equals("getAddressesFromNameService")) {
                     returnIfResolved(code);
@@ -58,6 +62,14 @@ public final class Agent implements ClassFileTransformer {
             }
         }, 0);
         return writer.toByteArray();
+    }
+
+    /** Names the native client that needs this class to connect. Shading keeps a name's end. */
+    private static String nativeClient(String name) {
+        if (name.endsWith("/kinesis/producer/Daemon")) {
+            return "the Kinesis Producer Library";
+        }
+        return name.endsWith("/crt/io/ClientBootstrap") ? "the SDK's CRT client" : null;
     }
 
     /** Emits {@code port = Addresses.port(address, port)}. */
