@@ -19,6 +19,8 @@ use crate::steering::{self, Site, files};
 const TIMEOUT: Duration = Duration::from_secs(5);
 /// The time between two searches for the remains of deleted applications.
 const SWEEP_INTERVAL: Duration = Duration::from_secs(60);
+/// This keeps a heartbeat below a node's limit for requests.
+const REPORTS_BYTES_MAX: usize = 4 << 20;
 
 pub(crate) struct Runner {
     site: Arc<Site>,
@@ -108,7 +110,7 @@ impl Runner {
             .tasks
             .iter()
             .map(|(id, task)| (id.clone(), task.report.borrow().clone()));
-        self.heartbeat.reports = reports.collect();
+        self.heartbeat.reports = within_limit(reports.collect());
         let request = request("RunnerHeartbeat", &self.heartbeat)?;
         self.heartbeat.stored.clear();
         self.cluster.poll(SERVICE, &request, TIMEOUT).await
@@ -170,5 +172,41 @@ impl Runner {
             self.next_sweep = Instant::now() + SWEEP_INTERVAL;
             self.sweep.spawn(files::applications(self.site.storage.clone()));
         }
+    }
+}
+
+/// Leaves out the largest reports. An application's code shapes its report, and a rejected
+/// heartbeat would cost all others their lease.
+fn within_limit(mut reports: BTreeMap<String, Report>) -> BTreeMap<String, Report> {
+    let bytes = |report: &Report| serde_json::to_vec(report).map_or(0, |json| json.len());
+    let mut sizes = Vec::from_iter(reports.iter().map(|(id, report)| (bytes(report), id.clone())));
+    sizes.sort_unstable();
+    let mut total = 0;
+    for (bytes, id) in sizes {
+        total += bytes;
+        if total > REPORTS_BYTES_MAX {
+            tracing::warn!(
+                id,
+                bytes,
+                "an application's report does not fit into the heartbeat"
+            );
+            reports.remove(&id);
+        }
+    }
+    reports
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_huge_report_displaces_no_other() {
+        let huge = Report {
+            error: Some("\0".repeat(REPORTS_BYTES_MAX / 6)),
+            ..Report::default()
+        };
+        let all = [("a".to_owned(), huge), ("b".to_owned(), Report::default())];
+        assert_eq!(Vec::from_iter(within_limit(all.into()).into_keys()), ["b"]);
     }
 }
