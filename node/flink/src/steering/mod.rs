@@ -136,7 +136,10 @@ impl Steering {
             Goal::Delete if self.report.phase != Phase::Deleted => return self.delete().await,
             _ if self.has_ended() => return Ok(()),
             Goal::Cancel => {
-                self.halt().await?;
+                // A force stop must end even if the storage cannot be read.
+                if self.halt().await.is_err() {
+                    self.deployment.stop().await?;
+                }
                 self.report.phase = Phase::Stopped;
                 return Ok(());
             }
