@@ -134,6 +134,8 @@ def a_jar_sees_its_properties_its_role_and_no_aws():
 
     port = json.loads((directory / "config.yaml").read_text())["rest.port"]
     assert get(f"http://127.0.0.1:{port}/jars") == 404
+    jobs = urllib.request.urlopen(f"http://127.0.0.1:{port}/jobs")
+    assert jobs.headers["Access-Control-Allow-Origin"] != "*"
     sockets = {link.resolve().name for link in (process / "fd").iterdir()}
     rows = [it.split() for table in process.glob("net/tcp*") for it in table.open()]
     listeners = [row[1] for row in rows if row[3] == "0A" and f"socket:[{row[9]}]" in sockets]

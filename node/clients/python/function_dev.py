@@ -54,6 +54,20 @@ def web_pages_are_rejected(function):
         until("success without an origin", lambda: status(*request) // 100 == 2)
 
 
+def web_pages_cannot_deploy_applications(role):
+    def call(operation, body, **headers):
+        headers["X-Amz-Target"] = f"KinesisAnalytics_20180523.{operation}"
+        return status("POST", "/", body, **headers)
+
+    new = {"ApplicationName": "page", "RuntimeEnvironment": "FLINK-2_3", "ServiceExecutionRole": role}
+    console = {"Origin": f"http://127.0.0.1:{PORT}"}
+    rebound = {"Origin": f"http://evil.example:{PORT}", "Host": f"evil.example:{PORT}"}
+    for headers in (console, rebound, {"Origin": "https://evil.example"}):
+        equal(call("CreateApplication", new, **headers) // 100, 4)
+        equal(call("ListApplications", {}, **headers) == 200, headers is console)
+    equal(call("CreateApplication", new), 200)
+
+
 with dev() as runners:
     admin.client("lambda").list_functions()
     equal(runners(), [])
@@ -61,6 +75,7 @@ with dev() as runners:
     pid = function.call("os.getpid()")
     equal(len(runners()), 1)
     web_pages_are_rejected(function)
+    web_pages_cannot_deploy_applications(function.role)
 until("the process to end with dev", lambda: not is_running(pid))
 
 with dev("--auth=enforce", "--root-credentials-file=keys"):

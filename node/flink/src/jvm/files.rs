@@ -73,6 +73,8 @@ fn configuration(launch: &Launch) -> anyhow::Result<Value> {
         "execution.shutdown-on-application-finish": false,
         "web.submit.enable": false,
         "web.cancel.enable": false,
+        // By default any web page can read the job's id, and then stop the job.
+        "web.access-control-allow-origin": "https://none.invalid",
         // A jar's own copy of AWS's library would look for the properties in /etc.
         "classloader.parent-first-patterns.additional":
             ["com.amazonaws.services.kinesisanalytics.runtime."],

@@ -1,10 +1,10 @@
-//! Keeps web pages of other sites away from the admin calls.
+//! Keeps web pages of other sites away from the admin calls and from Flink applications.
 
 use std::net::IpAddr;
 
 use api_admin::SERVICE;
 use api_wire::error::{ACCESS_DENIED, ApiError};
-use api_wire::protocol::{Body, Codec, Framing};
+use api_wire::protocol::{Body, Framing};
 use http::header::{HOST, ORIGIN, USER_AGENT};
 use http::request::Parts;
 use http::{Response, Uri};
@@ -49,15 +49,31 @@ fn is_trusted(backend: &Backend, host: &str) -> bool {
     })
 }
 
-/// The response to an admin call that fails [`check_origin`].
+/// The response to a call that a page may not make.
 pub(crate) fn reject_call(backend: &Backend, head: &Parts) -> Option<Response<Body>> {
     head.headers.get(ORIGIN)?;
-    let target = head.headers.get("x-amz-target")?.as_bytes();
-    target.strip_prefix(SERVICE.target_prefix.as_bytes())?;
-    let error = check_origin(backend, head).err()?;
-    let framing = Framing {
-        service: &SERVICE,
-        codec: Codec::AwsJson10,
+    let target = head.headers.get("x-amz-target")?.to_str().ok()?;
+    let (prefix, operation) = target.split_once('.')?;
+    let (service, checked) = if prefix == SERVICE.target_prefix {
+        (&SERVICE, check_origin(backend, head))
+    } else if prefix == api_analytics::SERVICE.target_prefix {
+        (&api_analytics::SERVICE, check_analytics(backend, head, operation))
+    } else {
+        return None;
     };
-    Some(framing.fail(&error, &random_id(&backend.env).to_string()))
+    let error = checked.err()?;
+    let codec = service.protocols[0];
+    Some(Framing { service, codec }.fail(&error, &random_id(&backend.env).to_string()))
+}
+
+/// Applications are code. So where any credentials pass, a page may only read, as the console does.
+fn check_analytics(backend: &Backend, head: &Parts, operation: &str) -> Result<(), ApiError> {
+    if backend.access.mode() == Mode::Enforce {
+        Ok(())
+    } else if operation.starts_with("Describe") || operation.starts_with("List") {
+        check_origin(backend, head)
+    } else {
+        let message = "Web pages can change Flink applications only with --auth enforce.";
+        Err(ApiError::new(&ACCESS_DENIED, message))
+    }
 }
