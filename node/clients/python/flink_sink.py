@@ -5,6 +5,7 @@
 It needs the root's credentials, and `millrace flink install`.
 """
 
+import contextlib
 import json
 import os
 import pathlib
@@ -62,10 +63,10 @@ def command(verb, argument="", settings=None, error=None):
     assert error in found if error else not found, f"{verb}: expected {error}, got {found}"
 
 
-def stop(error=None):
+def stop(error=None, verb="stop"):
     """Returns the savepoint."""
     directory = pathlib.Path(tempfile.mkdtemp(dir=DIRECTORY))
-    command("stop", directory.as_uri(), error=error)
+    command(verb, directory.as_uri(), error=error)
     return next(directory.iterdir())
 
 
@@ -147,6 +148,54 @@ def restores():
     expect(out, [*range(5 * PART), *range(2 * PART, 5 * PART)])
 
 
+def snapshot_after_failed_checkpoints():
+    source, out = new_stream(ShardCount=1), new_stream(ShardCount=1, MaxRecordSizeInKiB=2048)
+    script = sink(out) + f"""
+        CREATE TABLE i (n BIGINT) WITH (
+            'connector' = 'millrace', 'stream' = '{source}', 'format' = 'json');
+        INSERT INTO o SELECT n, n, REPEAT('x', IF(n = 1, {2**20}, 0)) FROM i"""
+    directory = pathlib.Path(tempfile.mkdtemp(dir=DIRECTORY))
+    settings = {INTERVAL: "200 ms", "execution.checkpointing.dir": directory.as_uri()}
+    Proxy.producers.clear()
+    Proxy.has_large_record.clear()
+    command("start", script, settings | {"execution.checkpointing.tolerable-failed-checkpoints": "9999"})
+    KINESIS.put_record(StreamName=source, PartitionKey="k", Data='{"n": 0}')
+    until("the first commit", lambda: Proxy.producers)
+    [producer], [job] = Proxy.producers, directory.iterdir()
+
+    # A checkpoint whose metadata exists fails, and Flink removes its directory.
+    obstacles = [job / f"chk-{number}/_metadata" for number in range(2000)]
+    for obstacle in obstacles:
+        with contextlib.suppress(OSError):
+            obstacle.mkdir(parents=True)
+
+    def await_failures():
+        before = sum(it.is_dir() for it in obstacles)
+        until("failed checkpoints", lambda: sum(it.is_dir() for it in obstacles) <= before - 3)
+
+    await_failures()
+    KINESIS.put_record(StreamName=source, PartitionKey="k", Data='{"n": 1}')
+    assert Proxy.has_large_record.wait(PATIENCE_SECONDS)
+    await_failures()
+    snapshot = stop(verb="snapshot")
+    command("cancel")
+
+    # After a failover, the job would commit other rows under a higher number.
+    def add_headers(request, **_):
+        request.headers["x-millrace-producer-id"] = producer
+        request.headers["x-millrace-producer-sequence"] = str(2**60)
+
+    KINESIS.meta.events.register("before-sign", add_headers)
+    KINESIS.put_record(StreamName=out, PartitionKey="k", Data='{"n": 2}')
+    KINESIS.meta.events.unregister("before-sign", add_headers)
+    expect(out, [0, 2])
+    command("start", script, settings | {RESTORE: snapshot.as_uri()})
+    KINESIS.put_record(StreamName=source, PartitionKey="k", Data='{"n": 3}')
+    until("the output", lambda: any(json.loads(data)["n"] == 3 for data in records(ADMIN, out)))
+    stop()
+    expect(out, range(4))
+
+
 def limits():
     def rows(count, width):
         return f"""CREATE TABLE i (n BIGINT) WITH ('connector' = 'datagen',
@@ -197,6 +246,7 @@ PROXY = kinesis_proxy.start_proxy(ADMIN.endpoints, Proxy.intercept)
 with tempfile.TemporaryDirectory() as DIRECTORY, start_jvm() as JVM:
     try:
         restores()
+        snapshot_after_failed_checkpoints()
         limits()
     finally:
         JVM.kill()

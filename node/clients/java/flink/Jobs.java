@@ -43,6 +43,9 @@ public class Jobs {
             }
             case "stop" ->
                 job.stopWithSavepoint(false, command.argument, SavepointFormatType.CANONICAL).get();
+            case "snapshot" ->
+                job.triggerSavepoint(command.argument, SavepointFormatType.CANONICAL).get();
+            case "cancel" -> job.cancel().get();
             case "wait" -> job.getJobExecutionResult().get();
             default -> throw new IllegalArgumentException(command.verb);
         }

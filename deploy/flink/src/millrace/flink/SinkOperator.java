@@ -70,6 +70,7 @@ final class SinkOperator extends AbstractStreamOperator<Void>
     private transient ArrayNode batch;
     private transient int batchBytes;
     private transient SnapshotType snapshotType;
+    private transient String snapshotProducer;
 
     SinkOperator(Settings settings, SerializationSchema<RowData> encoder, UUID submission) {
         this.settings = settings;
@@ -170,12 +171,12 @@ final class SinkOperator extends AbstractStreamOperator<Void>
     public OperatorSnapshotFutures snapshotState(long checkpoint, long timestamp,
             CheckpointOptions options, CheckpointStreamFactory streams) throws Exception {
         snapshotType = options.getCheckpointType();
+        // A failover can discard a savepoint's calls. Later numbers must not cover them.
+        UUID id = snapshotType.isSavepoint() ? UUID.randomUUID() : submission;
+        snapshotProducer = id + "/" + getRuntimeContext().getTaskInfo().getIndexOfThisSubtask();
         spoolBatch();
         if (spool != null) {
-            // A failover can discard a savepoint's calls. Later numbers must not cover them.
-            UUID id = snapshotType.isSavepoint() ? UUID.randomUUID() : submission;
-            int subtask = getRuntimeContext().getTaskInfo().getIndexOfThisSubtask();
-            pending.add(new Commit(id + "/" + subtask, checkpoint, spool));
+            pending.add(new Commit(snapshotProducer, checkpoint, spool));
             spool = null;
         }
         return super.snapshotState(checkpoint, timestamp, options, streams);
@@ -191,8 +192,13 @@ final class SinkOperator extends AbstractStreamOperator<Void>
         var state = new DataOutputStream(context.getRawOperatorStateOutput());
         state.writeInt(STATE_VERSION);
         state.writeLong(System.currentTimeMillis());
-        state.writeBoolean(snapshotType instanceof SavepointType type && type.isSynchronous());
+        boolean isStop = snapshotType instanceof SavepointType type && type.isSynchronous();
+        state.writeBoolean(isStop);
         for (Commit commit : pending) {
+            if (snapshotType.isSavepoint() && !isStop) {
+                // A failover can also discard the calls of an earlier, incomplete checkpoint.
+                commit = new Commit(snapshotProducer, commit.checkpoint, commit.bodies);
+            }
             for (int index = 0; index < commit.bodies.size(); index++) {
                 state.writeBoolean(true);
                 commit.call(index).write(state);
