@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::bail;
-use clap::{Args, Subcommand};
+use clap::{Arg, Args, Subcommand};
 use raft::env::Env;
 use serde_json::{Value, json};
 
@@ -34,6 +34,7 @@ pub enum Analytics {
         name: String,
     },
     /// Create an application (CreateApplication). It runs once you start it.
+    #[command(mut_args(require_code))]
     Create {
         /// The name and further settings.
         #[command(flatten)]
@@ -61,7 +62,6 @@ pub enum Analytics {
         no_snapshot: bool,
     },
     /// Change an application. A running one keeps its state, and rolls back if the change fails.
-    #[command(mut_group("changes", |group| group.required(true)))]
     Update {
         /// The application.
         #[command(flatten)]
@@ -69,6 +69,9 @@ pub enum Analytics {
         /// What to change.
         #[command(flatten)]
         settings: Settings,
+        /// The name or ARN of another role.
+        #[arg(long)]
+        role: Option<String>,
     },
     /// Take a snapshot, and stop an application.
     Stop {
@@ -89,6 +92,13 @@ pub enum Analytics {
     },
     /// Stop an application, and delete it with its snapshots.
     Delete(Delete),
+}
+
+fn require_code(flag: Arg) -> Arg {
+    match flag.get_id() == "code" {
+        true => flag.required_unless_present("input"),
+        false => flag,
+    }
 }
 
 impl Analytics {

@@ -18,7 +18,7 @@ const CHECKPOINT_PAUSE_MS: u64 = 5_000;
 
 /// Flags of `create` and `update`.
 #[derive(Args, Debug)]
-#[group(id = "changes")]
+#[group(skip)]
 pub struct Settings {
     /// A Flink SQL script, a jar, or the s3:// URL of a jar.
     code: Option<String>,

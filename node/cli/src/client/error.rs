@@ -7,10 +7,11 @@ use crate::exit::{Exit, Failure};
 use crate::print::escape;
 
 /// The command that lists the resources of each service.
-const COMMANDS: [(&str, &str); 10] = [
+const COMMANDS: [(&str, &str); 11] = [
     ("sqs", "queue"),
     ("sns", "topic"),
     ("kinesis", "stream"),
+    ("kinesisanalytics", "analytics"),
     ("s3", "bucket"),
     ("lambda", "function"),
     ("firehose", "firehose"),
