@@ -8,7 +8,11 @@ import base64
 import datetime
 import itertools
 import json
+import os
+import subprocess
 import sys
+import tempfile
+import types
 import uuid
 
 import urllib3
@@ -297,6 +301,63 @@ def nothing_waits_for_a_runner_that_is_gone():
     equal((back.report(watched, "Deleted"), watched.state(), new.state()), (None, None, None))
 
 
+def command(line, *, during=lambda: None, code=0):
+    """Runs `millrace analytics`, and returns all that it printed."""
+    keys = {"AWS_ACCESS_KEY_ID": owner.key, "AWS_SECRET_ACCESS_KEY": owner.secret}
+    words = [os.environ["MILLRACE_BINARY"], "analytics", *line.split()]
+    words += ["--endpoint", endpoints[0], "--region", REGION]
+    runner.beat()
+    child = subprocess.Popen(words, env=keys, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+    try:
+        during()
+        output = child.communicate(timeout=120)[0].decode()
+    finally:
+        child.kill()
+    equal(child.returncode, code, output)
+    return output
+
+
+def the_command_waits_for_its_operations():
+    def once_asked_to_end(action):
+        return lambda: until("a new goal", lambda: runner.job(cli)["goal"] != "Run") and action()
+
+    def roll_back():
+        runner.stop(cli, "before")
+        runner.report(cli, "Failed", error="Cannot map checkpoint/savepoint state")
+        runner.report(cli, "Running", checkpointed=True, dashboard=DASHBOARD)
+
+    command("create cli --role flink", code=2)
+    with tempfile.NamedTemporaryFile("w") as file:
+        print(SCRIPT, file=file, flush=True)
+        command(f"create cli {file.name} --role flink --checkpoint-seconds 3 --property g:a=1")
+        command(f"update cli {file.name} --role flink --parallelism 2 --property g:b=2")
+    command("start cli", during=lambda: runner.report(cli, "Running", checkpointed=True))
+    run = runner.job(cli)["run"]
+    equal((run["parallelism"], run["checkpoint_interval_ms"]), (2, 3000))
+    equal(run["properties"], {"g": {"a": "1", "b": "2"}})
+    output = command("update cli --parallelism 3", during=once_asked_to_end(roll_back), code=1)
+    assert "cli is RUNNING: Cannot map" in output and "--no-snapshot" in output, output
+    output = command("show cli")
+    assert "last failure: Cannot map" in output and "UPDATE-" in output, output
+    assert "RUNNING" in command("list")
+    the_map_hides_what_could_show_records()
+    command("stop cli", during=once_asked_to_end(lambda: runner.stop(cli, "last")))
+    command("delete cli", during=lambda: runner.report(cli, "Deleted"))
+    command("logs cli", code=5)
+
+
+def the_map_hides_what_could_show_records():
+    def shown(caller):
+        runner.report(cli, "Starting", error="secret", dashboard=DASHBOARD, sources=["a"])
+        overview = Admin(caller.client("sqs")).call("GetOverview")
+        [found] = [one for one in overview["Resources"] if one["Kind"] == "application"]
+        return found.get("Dashboard"), found["Trouble"]["Summary"], len(overview["Links"])
+
+    lister = owner.user(allow(["millrace:GetOverview", "kinesisanalytics:ListApplications"]))
+    until("the report on the map", lambda: shown(owner) == (DASHBOARD, "secret", 1))
+    equal(shown(lister), (None, "It has failed.", 0))
+
+
 role = iam.create_role(RoleName="flink", AssumeRolePolicyDocument=policy(TRUST))["Role"]["Arn"]
 iam.put_role_policy(RoleName="flink", PolicyName="logs", PolicyDocument=policy(allow("logs:*")))
 app, watched, runner = Application(), Application(), Runner()
@@ -309,4 +370,6 @@ snapshots_are_restored_and_discarded()
 reports_become_metrics_and_a_link()
 a_lease_outlasts_the_leader()
 nothing_waits_for_a_runner_that_is_gone()
+cli, runner = types.SimpleNamespace(name="cli"), Runner()
+the_command_waits_for_its_operations()
 equal(replies.FAULTS, [])

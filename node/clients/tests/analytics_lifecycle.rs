@@ -5,11 +5,11 @@ use std::process::Stdio;
 
 use harness::{Cluster, root};
 
-use crate::tools::venv;
+use crate::lambda::script;
 
 #[test]
 fn applications_follow_calls_and_a_scripted_runner() {
-    let mut script = venv::script("analytics_lifecycle.py");
+    let mut script = script("analytics_lifecycle.py");
     root::sign_in(&mut script);
     let mut cluster = Cluster::start_enforcing(3, &["--service-metrics=true"]);
     script.args(cluster.endpoints());

@@ -1,4 +1,4 @@
-//! SQL applications on real Flink: the source's options, and exact results under faults.
+//! SQL applications on real Flink: exact results under faults.
 
 use harness::{Cluster, Load, root};
 
@@ -13,11 +13,6 @@ pub(crate) fn pass_on_nodes(nodes: usize, name: &str, flags: &[&str]) {
     let mut cluster = Cluster::start_enforcing(nodes, &node_flags);
     root::sign_in(&mut script).args(flags).args(cluster.endpoints());
     pass_with_kills(script, &mut cluster);
-}
-
-#[test]
-fn the_source_follows_its_options() {
-    pass_on_nodes(1, "flink_source.py", &[]);
 }
 
 #[test]

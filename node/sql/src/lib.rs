@@ -22,11 +22,6 @@ mod scan;
 mod syntax;
 mod table;
 
-const GREETING: &str = "\
-Each stream is a table: shard, sequence_number, partition_key, arrived, data.
-Try: SELECT data->>'city', count(*) FROM orders WHERE arrived > ago('1h') GROUP BY 1;
-End a query with a semicolon. Ctrl-C cancels it, and Ctrl-D exits.";
-
 /// Flags of `sql`.
 #[derive(clap::Args, Debug)]
 pub struct Flags {
@@ -62,7 +57,7 @@ fn session(flags: &Flags, env: &Env) -> anyhow::Result<()> {
     if !stdin().is_terminal() || !stderr().is_terminal() {
         return run(&std::io::read_to_string(stdin())?, source());
     }
-    note(GREETING);
+    note(prompt::HELP);
     let mut prompt = prompt::Prompt::open();
     while let Some(script) = prompt.read()? {
         let source = source();

@@ -9,6 +9,11 @@ use console::{Key, Term};
 
 use crate::syntax;
 
+pub(crate) const HELP: &str = "\
+Each stream is a table: shard, sequence_number, partition_key, arrived, data.
+`millrace stream list` shows their names.
+Try: SELECT data->>'city', count(*) FROM orders WHERE arrived > ago('1h') GROUP BY 1;
+End a query with a semicolon. Ctrl-C cancels it, and Ctrl-D exits.";
 const HISTORY_FILE: &str = ".millrace_sql_history";
 const HISTORY_MAX: usize = 1_000;
 const CTRL_D: char = '\x04';
@@ -49,6 +54,10 @@ impl Prompt {
                 (Key::CtrlC, _) => script.clear(),
                 _ if matches!(script.trim_matches([' ', '.', ';']), "exit" | "quit") => {
                     return Ok(None);
+                }
+                _ if matches!(script.trim_matches([' ', '.', ';']), "help" | "tables") => {
+                    self.terminal.write_line(HELP)?;
+                    script.clear();
                 }
                 (_, Some(";")) => break,
                 _ if script.is_empty() => {}

@@ -40,7 +40,11 @@ pub(crate) fn run(
             ..
         } => {
             let offset = place.start + offset as usize;
-            usage(&format!("{msg} at {}", syntax::point_at(script, offset)))
+            let advice = match msg.starts_with("no such column") {
+                true => "\nnext: for a member of the record's JSON, write data->>'NAME'",
+                false => "",
+            };
+            usage(&format!("{msg} at {}{advice}", syntax::point_at(script, offset)))
         }
         error => usage(&error.to_string()),
     })?;

@@ -22,6 +22,10 @@ const POLL_PAUSE: Duration = Duration::from_millis(500);
 /// How many operations and snapshots `show` lists.
 const RECENT: u32 = 5;
 const CONFIGURATION: &str = "ApplicationConfigurationDescription";
+/// What Flink says if a snapshot does not fit the code.
+const MISMATCHES: [&str; 2] = ["Cannot map checkpoint", "StateMigrationException"];
+const MISMATCH_ADVICE: &str = "the snapshot does not fit this code; to run it without the old \
+    state, use `stop`, `update` and `start --no-snapshot`";
 
 /// The subcommands of `analytics`.
 #[derive(Subcommand, Debug)]
@@ -82,7 +86,7 @@ pub enum Analytics {
         #[arg(long)]
         force: bool,
     },
-    /// Print an application's output.
+    /// Print Flink's log, and what the application prints.
     Logs {
         /// The application's name.
         name: String,
@@ -142,12 +146,16 @@ impl Analytics {
             Analytics::Update {
                 operation,
                 settings,
+                role,
             } => {
                 let current = describe(client, &operation.name).await?;
-                let input = json!({
+                let mut input = json!({
                     "CurrentApplicationVersionId": current["ApplicationVersionId"],
                     "ApplicationConfigurationUpdate": settings.update(&current[CONFIGURATION])?,
                 });
+                if let Some(role) = role {
+                    input["ServiceExecutionRoleUpdate"] = role_arn(client, role).await?.into();
+                }
                 operation
                     .run(client, shared, ["UpdateApplication", "updated"], input)
                     .await
@@ -200,7 +208,11 @@ impl Operation {
                     break details;
                 }
                 let cause = printable(cause(&details).unwrap_or("it was cancelled"));
-                bail!("{operation} failed, and {name} is {status}: {cause}");
+                let advice = match MISMATCHES.iter().any(|text| cause.contains(text)) {
+                    true => MISMATCH_ADVICE.to_owned(),
+                    false => format!("`millrace analytics logs {name}` has the details"),
+                };
+                bail!("{operation} failed, and {name} is {status}: {cause}\nnext: {advice}");
             }
             progress.say(format!("{name} is {status}"));
             tokio::time::sleep(POLL_PAUSE).await;

@@ -3,6 +3,11 @@
 use crate::flink_sql::pass_on_nodes;
 
 #[test]
+fn the_source_follows_its_options() {
+    pass_on_nodes(1, "flink_source.py", &[]);
+}
+
+#[test]
 fn errors_name_their_place_in_the_script() {
     pass_on_nodes(1, "flink_source.py", &["--long"]);
 }

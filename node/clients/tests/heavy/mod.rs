@@ -10,6 +10,7 @@ mod flink_example;
 mod flink_jars;
 mod flink_runner;
 mod flink_s3;
+mod flink_sink;
 mod flink_sql;
 mod functions;
 mod history;

@@ -32,6 +32,9 @@ logger.tokens.name = org.apache.flink.runtime.security.token
 logger.tokens.level = ERROR
 logger.files.name = org.apache.flink.runtime.webmonitor.WebMonitorUtils
 logger.files.level = ERROR
+# The runner asks for the job before it exists.
+logger.polls.name = org.apache.flink.runtime.rest.handler.job.JobDetailsHandler
+logger.polls.level = OFF
 ";
 
 pub(super) fn write(launch: &Launch, directory: &Path, gateway_ca: &str) -> anyhow::Result<()> {

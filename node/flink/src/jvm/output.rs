@@ -86,6 +86,10 @@ pub(crate) fn cause(trace: &str) -> String {
         .clone()
         .find(|it| it.contains("line ") && it.contains(", column "));
     let message = located.or_else(|| messages.next()).unwrap_or_default().trim();
+    // These messages explain themselves.
+    let message = message
+        .trim_start_matches("millrace.flink.Client$Rejected: ")
+        .trim_start_matches("org.apache.flink.table.api.ValidationException: ");
     let start = &message.as_bytes()[..message.len().min(CAUSE_BYTES_MAX)];
     start.utf8_chunks().map(|chunk| chunk.valid()).collect()
 }

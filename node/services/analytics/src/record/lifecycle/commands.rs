@@ -40,7 +40,12 @@ impl Application {
     }
 
     pub(crate) fn stop(&mut self, now_ms: u64) -> Result<()> {
-        self.lifecycle.require(&[Running], "stopped without Force")?;
+        let verb = if self.lifecycle.status == Ready {
+            "stopped"
+        } else {
+            "stopped without Force"
+        };
+        self.lifecycle.require(&[Running], verb)?;
         self.lifecycle.begin("StopApplication", None, now_ms);
         self.lifecycle.status = Stopping;
         self.end_run("STOP", now_ms);
