@@ -46,6 +46,7 @@ REJECTED = [
     (["--set", "runners.resources.limits.memory=lots"], "memory"),
     ([*FLINK, "--set", "flink.secret="], "flink.secret"),
     ([*FLINK, "--set", "flink.claim="], "flink.claim"),
+    ([*FLINK, "--set", "flink.claim=,flink.s3.url=s3://state"], "flink.s3.endpoint"),
     ([*FLINK, "--set", "flink.namespace=messages"], "flink.namespace"),
     (["--set", "flink.memoryMiB=512"], "memoryMiB"),
     (["--set", "antiAffinity=hard"], "antiAffinity"),

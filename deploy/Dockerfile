@@ -41,7 +41,7 @@ RUN apt-get update && apt-get install -y --no-install-recommends \
     curl openjdk-17-jdk-headless python3-pip
 COPY --from=build /rootfs/millrace /millrace
 ARG FLINK_RUNTIMES=FLINK-2_3,FLINK-1_20
-RUN /millrace flink install --runtime "$FLINK_RUNTIMES"
+RUN /millrace flink install --s3 --runtime "$FLINK_RUNTIMES"
 
 FROM java AS flink
 COPY --from=flink-install /opt/flink /opt/flink

@@ -116,6 +116,12 @@ flink:
   secret: ""
   # A ReadWriteMany volume claim in that namespace, for checkpoints and snapshots.
   claim: ""
+  # Instead of a claim: s3://BUCKET/PREFIX. Add MILLRACE_STATE_ACCESS_KEY_ID and
+  # MILLRACE_STATE_SECRET_ACCESS_KEY to the secret.
+  s3:
+    url: ""
+    endpoint: ""
+    region: ""
   # Defaults to the nodes' image, with -flink after its tag.
   image: ""
   # Defaults to the release's service, over HTTP.

@@ -10,6 +10,7 @@ The values under `flink`, as JSON. Defaults are repeated here, because
   "namespace" (printf "%s-flink" .Release.Namespace)
   "image" (printf "%s-flink" (include "millrace.image" .))
   "endpoint" (printf "http://%s:%v" $host .Values.service.port)
+  "s3" dict
   "maxApplications" 8
   "memoryMiB" 1536
   "cpu" "500m"

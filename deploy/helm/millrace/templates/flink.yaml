@@ -6,8 +6,11 @@
 {{- if and (empty $flink.secret) (eq (include "millrace.access" . | fromJson).mode "enforce") }}
 {{- fail "the Flink runner needs credentials: set flink.secret, as deploy/analytics.md describes" }}
 {{- end }}
-{{- if empty $flink.claim }}
-{{- fail "Flink needs a place for checkpoints: set flink.claim" }}
+{{- if eq (empty $flink.claim) (empty $flink.s3.url) }}
+{{- fail "Flink needs one place for checkpoints: set flink.claim or flink.s3.url" }}
+{{- end }}
+{{- if and $flink.s3.url (not (and $flink.s3.endpoint $flink.secret)) }}
+{{- fail "flink.s3.url needs flink.s3.endpoint, and the store's key in flink.secret" }}
 {{- end }}
 apiVersion: apps/v1
 kind: Deployment
@@ -37,7 +40,13 @@ spec:
             - run
             - --pod-template={{ $flink.name }}
             - --endpoint={{ $flink.endpoint }}
+            {{- if $flink.claim }}
             - --state=/state
+            {{- else }}
+            - --state={{ $flink.s3.url }}
+            - --state-endpoint={{ $flink.s3.endpoint }}
+            - --state-region={{ $flink.s3.region | default "us-east-1" }}
+            {{- end }}
             - --max-applications={{ $flink.maxApplications }}
             - --memory-mib={{ int $flink.memoryMiB }}
             {{- range $key, $value := $flink.options }}

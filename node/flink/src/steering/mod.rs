@@ -292,7 +292,7 @@ impl Steering {
         }
         Launch {
             directory,
-            restore: restore.map(|path| self.files.url(path)),
+            restore: restore.map(|path| self.files.metadata_url(path)),
             options,
         }
     }
