@@ -13,7 +13,7 @@ import urllib.request
 import zipfile
 from pathlib import Path
 
-from flink_support import Application, Runner, failure, new_role, records, state_in_s3, succeeded, until
+from flink_support import Application, Runner, failure, new_role, records, succeeded, until
 from identities import REGION, Caller, allow, root, unique
 
 BINARY = os.environ["MILLRACE_BINARY"]
@@ -181,8 +181,7 @@ with tempfile.TemporaryDirectory() as name, socket.socket() as dead:
     scratch = Path(name)
     dead.bind(("127.0.0.1", 0))
     nodes = [admin.endpoints[0].replace("http:", "https:"), "https://%s:%d" % dead.getsockname()]
-    state = state_in_s3()[0] if "STORE_URL" in os.environ else {}
-    with Runner(root(nodes), **state, AWS_CA_BUNDLE=os.environ["AWS_CA_BUNDLE"]) as runner:
+    with Runner(root(nodes), AWS_CA_BUNDLE=os.environ["AWS_CA_BUNDLE"]) as runner:
         if sys.argv[1] == "--long":
             a_flood_of_output_keeps_the_cause_of_a_failure()
             apaches_connector_resumes_from_a_snapshot(sys.argv[2])

@@ -43,7 +43,8 @@ const AWS_LIBRARY: Artifact = Artifact {
     sha256: "b3b940a060044304193594756757d9b0d167c63e61e72654a2e41d166f3be67d",
     origin: Origin::Maven("com/amazonaws/aws-kinesisanalytics-runtime/1.2.0"),
 };
-/// Both runtimes use this version.
+/// The only runtime that can load the plugin.
+const S3_RUNTIME: &str = "FLINK-2_3";
 const S3_PLUGIN: Artifact = Artifact {
     file: "flink-s3-fs-presto-2.3.0.jar",
     sha256: "ab017e92278a2fe1f41872dfe6d0ef0a5fcd32322cf79ae4c81934cabec2e3a3",
@@ -59,7 +60,7 @@ pub struct Flags {
     #[arg(long, value_delimiter = ',', default_value = RUNTIMES[0].name)]
     #[arg(value_parser = PossibleValuesParser::new(RUNTIMES.map(|runtime| runtime.name)))]
     runtime: Vec<String>,
-    /// Add the plugin for checkpoints in S3.
+    /// Add the plugin for checkpoints in S3 to FLINK-2_3.
     #[arg(long)]
     s3: bool,
     /// Download nothing, and take the files from this directory.
@@ -135,6 +136,9 @@ pub(crate) fn find(name: &str) -> Result<Installation, String> {
 
 /// Says what to run, unless a runtime has the plugin for S3.
 pub(crate) fn find_s3_plugin(name: &str) -> Result<(), String> {
+    if name != S3_RUNTIME {
+        return Err(format!("{name} needs a runner whose --state is a directory"));
+    }
     let found = find(name)?.root.join(S3_DIRECTORY).exists().then_some(());
     found.ok_or(format!(
         "{name} lacks S3: run `millrace flink install --runtime {name} --s3`"
@@ -143,6 +147,10 @@ pub(crate) fn find_s3_plugin(name: &str) -> Result<(), String> {
 
 /// Installs the missing parts.
 pub(crate) fn run(flags: &Flags) -> anyhow::Result<()> {
+    anyhow::ensure!(
+        !flags.s3 || flags.runtime.iter().any(|name| name == S3_RUNTIME),
+        "--s3 needs the runtime {S3_RUNTIME}"
+    );
     let is_wanted = |runtime: &&Runtime| flags.runtime.iter().any(|name| name == runtime.name);
     for runtime in RUNTIMES.iter().filter(is_wanted) {
         let target = Installation::locate(runtime)?;
@@ -172,7 +180,7 @@ fn install(flags: &Flags, runtime: &Runtime, target: &Installation) -> anyhow::R
     add(root, &lib, &|scratch| {
         download::unpack(&runtime.archive.fetch(flags, scratch)?, scratch)
     })?;
-    if flags.s3 {
+    if flags.s3 && runtime.name == S3_RUNTIME {
         add(root, &root.join(S3_DIRECTORY), &|scratch| {
             S3_PLUGIN.fetch(flags, scratch).map(|_| scratch.to_owned())
         })?;

@@ -56,11 +56,6 @@ impl Files {
         format!("{}/{path}", self.storage.url())
     }
 
-    /// The URL to restore from. In SeaweedFS, Flink would take the directory itself for a file.
-    pub(super) fn metadata_url(&self, path: &str) -> String {
-        self.url(path) + METADATA
-    }
-
     /// The directory of the latest attempt.
     pub(super) fn directory(&self) -> String {
         format!("{}/runs/{}/{}", self.application, self.number, self.attempt)

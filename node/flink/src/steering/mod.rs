@@ -264,7 +264,11 @@ impl Steering {
             "the application's role cannot be assumed"
         );
         self.files.begin_attempt().await?;
-        let mut launch = self.launch(checkpoint.as_ref().or(assignment.run.restore.as_ref()));
+        let restore = checkpoint.as_ref().or(assignment.run.restore.as_ref());
+        if let Some(path) = restore {
+            self.site.storage.prepare_restore(path.clone()).await?;
+        }
+        let mut launch = self.launch(restore);
         // Our sink skips the last commit of a finished stop, and repeats that of any other.
         let stop_finished = checkpoint.is_none().to_string();
         launch
@@ -292,7 +296,7 @@ impl Steering {
         }
         Launch {
             directory,
-            restore: restore.map(|path| self.files.metadata_url(path)),
+            restore: restore.map(|path| self.files.url(path)),
             options,
         }
     }

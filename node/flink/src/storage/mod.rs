@@ -30,6 +30,11 @@ pub(crate) trait Storage: Send + Sync {
     /// Creates an empty file durably, unless it exists.
     fn mark(&self, file: String) -> BoxFuture<'_, anyhow::Result<()>>;
 
+    /// Lets Flink restore the checkpoint or snapshot in a directory.
+    fn prepare_restore(&self, _directory: String) -> BoxFuture<'_, anyhow::Result<()>> {
+        Box::pin(async { Ok(()) })
+    }
+
     /// Removes a directory with its content, if it exists.
     fn remove(&self, directory: String) -> BoxFuture<'_, anyhow::Result<()>>;
 }

@@ -8,6 +8,7 @@ use anyhow::{Context, Result, ensure};
 use api_s3::Operation;
 use api_s3::xml::Listing;
 use futures::future::{BoxFuture, try_join_all};
+use http::header::{CONTENT_TYPE, HeaderValue};
 use node_s3::{RemoteConfig, Store, StoreConfig, StoreRequest};
 use raft::env::Env;
 
@@ -78,7 +79,13 @@ impl Bucket {
     }
 
     async fn write(&self, operation: Operation, file: String) -> Result<()> {
-        let request = StoreRequest::new(operation, &self.name, &format!("{}{file}", self.prefix));
+        let mut request =
+            StoreRequest::new(operation, &self.name, &format!("{}{file}", self.prefix));
+        if file.ends_with('/') {
+            request
+                .headers
+                .insert(CONTENT_TYPE, HeaderValue::from_static("application/x-directory"));
+        }
         let written = self.store.call(request).await.map(drop);
         written.with_context(|| format!("cannot change {}/{file}", self.url))
     }
@@ -139,11 +146,23 @@ impl Storage for Bucket {
         Box::pin(self.write(Operation::PutObject, file))
     }
 
+    /// SeaweedFS describes a directory as an empty file, unless it has a marker. Flink would then
+    /// look for the state's files one level too high.
+    fn prepare_restore(&self, directory: String) -> BoxFuture<'_, Result<()>> {
+        self.mark(directory + "/")
+    }
+
     fn remove(&self, directory: String) -> BoxFuture<'_, Result<()>> {
         Box::pin(async move {
-            for files in self.list(directory.clone()).await?.chunks(DELETES_AT_ONCE) {
-                let files = files.iter().map(|file| format!("{directory}/{file}"));
-                let deletes = files.map(|file| self.write(Operation::DeleteObject, file));
+            let all = self.list(directory.clone()).await?.into_iter();
+            let (markers, files): (Vec<_>, Vec<_>) = all
+                .map(|file| format!("{directory}/{file}"))
+                .partition(|file| file.ends_with('/'));
+            // Some stores remove only the marker of an empty directory.
+            for files in files.chunks(DELETES_AT_ONCE).chain(markers.rchunks(1)) {
+                let deletes = files
+                    .iter()
+                    .map(|file| self.write(Operation::DeleteObject, file.clone()));
                 try_join_all(Vec::from_iter(deletes)).await?;
             }
             Ok(())
