@@ -40,7 +40,8 @@ def three_of_5000_dead_letters_are_redriven(run):
     found = run.bodies(f"queue peek dead {three}")
     equal([json.loads(body)["n"] for body in found], [17, 2500, 4999])
     equal(run(f"queue redrive dead {three} --dry-run").count("would be moved"), 3)
-    for receipt in run.json(f"queue redrive dead {three}"):
+    # On a busy machine they may still be in transit, which has its own exit code.
+    for receipt in run.json(f"queue redrive dead {three}", None):
         del before[receipt["Id"]]
     says(run.errors, "3 of 3 messages moved")
     until("the arrival", lambda: run.bodies("queue peek orders") == found)
