@@ -155,7 +155,7 @@ aggregate.add_user_record("b", "two")
 with Runner(admin):
     put("words", "second")
     since = stored_words()[1]["ApproximateArrivalTimestamp"].isoformat()
-    role = new_role(admin, allow([f"kinesis:{action}" for action in ACTIONS]))
+    role = new_role(admin, allow([f"kinesis:{action}" for action in ACTIONS]), allow("logs:*"))
     application = Application(admin, SCRIPT.format(proxy=start_proxy(admin.endpoints, reads), since=since), role=role)
     starting = application.call("start_application")
     # LATEST includes this record, although Flink is not reading yet.
