@@ -22,7 +22,6 @@ mod firehose_buffers;
 mod firehose_control;
 mod firehose_options;
 mod flink_jars;
-mod flink_runner;
 mod flink_sql;
 mod frameworks;
 mod full_disks;

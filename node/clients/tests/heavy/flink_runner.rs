@@ -1,8 +1,31 @@
-//! The Flink runner's scenarios that start many JVMs, or wait for a lease.
+//! The Flink runner: kills, updates, takeovers and `dev`.
 
-use harness::{Ports, run};
+use std::process::Command;
 
-use crate::flink_runner::{pass, scenario};
+use harness::{Cluster, Load, Ports, root, run};
+
+use crate::lambda::script;
+use crate::tools::{flink, run_script};
+
+pub(crate) fn scenario(name: &str) -> Command {
+    Load::Heavy.reserve();
+    flink::install("FLINK-2_3");
+    let mut script = script("flink_runner.py");
+    script.arg(name);
+    script
+}
+
+fn pass(name: &str) {
+    let mut script = scenario(name);
+    root::sign_in(&mut script);
+    let cluster = Cluster::start_enforcing(1, &[]);
+    run_script(script, &cluster).unwrap_or_else(|failure| panic!("{failure}"));
+}
+
+#[test]
+fn an_application_starts_survives_a_kill_and_stops() {
+    pass("basics");
+}
 
 #[test]
 fn updates_keep_state_or_roll_back() {

@@ -4,8 +4,8 @@ use std::process::Command;
 
 use harness::{millrace_command, run};
 
+use super::flink_runner::scenario;
 use crate::flink_jars::pass_with_tls;
-use crate::flink_runner::scenario;
 use crate::tools::seaweed::Seaweed;
 
 #[test]
