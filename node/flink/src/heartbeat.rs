@@ -50,7 +50,7 @@ impl Runner {
         }
     }
 
-    /// Steers until `stop`, and then lets go of all applications.
+    /// Steers until `stop`, and then releases all applications.
     pub(crate) async fn serve(&mut self, stop: &CancellationToken) {
         let (mut expiry, mut was_answered) = (Instant::now(), None);
         while !stop.is_cancelled() {

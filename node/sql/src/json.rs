@@ -7,7 +7,7 @@ use rusqlite::types::{Value, ValueRef};
 use serde::de::{Deserializer, IgnoredAny, MapAccess, Visitor};
 use serde_json::value::RawValue;
 
-/// Tells SQLite's other functions that a text is JSON.
+/// Tells SQLite's other functions that a value is JSON.
 const JSON_SUBTYPE: u32 = b'J' as u32;
 
 /// Replaces SQLite's functions.
