@@ -39,8 +39,10 @@ impl Level {
     pub const FOURTEEN: Level = Level(14);
     /// The catalog holds Flink applications, and shards remember producers.
     pub const FIFTEEN: Level = Level(15);
+    /// Video streams store fragments.
+    pub const SIXTEEN: Level = Level(16);
     /// The highest level that this binary reads, and writes once its cluster has agreed to it.
-    pub const LATEST: Level = Level::FIFTEEN;
+    pub const LATEST: Level = Level::SIXTEEN;
     /// The lowest level that this binary reads.
     pub const OLDEST: Level = Level::EIGHT;
 

@@ -124,6 +124,10 @@ pub enum Bug {
     ProducerForgotten,
     /// An application goes to another runner before the lease of the first has ended.
     LeaseCutShort,
+    /// A fragment that a producer resends after a broken connection is stored again.
+    FragmentStoredTwice,
+    /// A fragment is acknowledged as persisted before it is closed.
+    PersistedEarly,
 }
 
 /// See [`Bug::PoisonPanics`].
@@ -192,6 +196,8 @@ pub const BUGS: &[Bug] = &[
     Bug::LeaseCutShort,
     Bug::RedriveRepeated,
     Bug::ProducerForgotten,
+    Bug::FragmentStoredTwice,
+    Bug::PersistedEarly,
 ];
 
 #[cfg(feature = "planted-bugs")]

@@ -1,0 +1,1 @@
+//! Operations, checks and errors of Kinesis Video Streams.

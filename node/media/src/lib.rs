@@ -1,0 +1,1 @@
+//! Reads and writes Matroska, and writes MP4.

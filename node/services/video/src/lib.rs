@@ -1,0 +1,1 @@
+//! Kinesis Video Streams on a node.
