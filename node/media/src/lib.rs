@@ -1,1 +1,3 @@
 //! Reads and writes Matroska, and writes MP4.
+
+pub mod ebml;
