@@ -182,21 +182,22 @@ impl Member {
     fn serve(&self, tasks: &mut Tasks, port: http::Port, handle: &Handle) -> CancellationToken {
         let core = &self.core;
         let readiness = core.readiness.clone();
+        let drain = CancellationToken::new();
+        let stop = http::Stop {
+            drain: drain.clone(),
+            end: tasks.end.clone(),
+        };
         let frontend = http::Frontend::new(
             core.registry.clone(),
             self.services.clone(),
             Box::new(move || readiness.may_serve()),
             core.live.requests.clone(),
             &core.config,
+            stop,
         );
-        let drain = CancellationToken::new();
-        let stop = http::Stop {
-            drain: drain.clone(),
-            end: tasks.end.clone(),
-        };
         let frontend = Arc::new(frontend);
         *handle.frontend.lock() = (Arc::downgrade(&frontend), tasks.end.clone());
-        tasks.spawn_safe(frontend.run(port, stop));
+        tasks.spawn_safe(frontend.run(port));
         drain
     }
 }

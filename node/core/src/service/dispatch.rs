@@ -3,8 +3,9 @@
 use std::ops::Deref;
 
 use api_wire::error::ApiError;
-use api_wire::protocol::{Body, Operation};
-use http::Response;
+use api_wire::protocol::{Body, ByteStream, Operation};
+use http::header::CONTENT_TYPE;
+use http::{HeaderValue, Response};
 use serde::Serialize;
 
 use super::client::unexpected_reply;
@@ -108,6 +109,19 @@ impl<T: Serialize> Output for T {
 
 /// The output of a handler that has built its own response, such as an event stream.
 pub struct Streamed(pub Response<Body>);
+
+impl Streamed {
+    /// A successful response of raw bytes. The service bounds the number of such transfers.
+    pub fn raw(request: &Request<'_>, content_type: &'static str, body: ByteStream) -> Streamed {
+        let mut response = Response::new(Body::Stream(body));
+        let headers = response.headers_mut();
+        headers.insert(CONTENT_TYPE, HeaderValue::from_static(content_type));
+        if let Ok(id) = HeaderValue::from_str(request.request_id) {
+            headers.insert("x-amzn-requestid", id);
+        }
+        Streamed(response)
+    }
+}
 
 impl Output for Streamed {
     fn into_response<O: Operation>(self, _: &Request<'_>) -> Response<Body> {

@@ -53,7 +53,7 @@ pub use internal_call::{CallError, CallInput, InternalCall};
 pub(crate) use management::ManagementCall;
 pub(crate) use request::invocation;
 pub use request::{Call, Operation, Request, Waited, fresh_invocation, random_id};
-pub use streaming::{Arrival, StreamingService};
+pub use streaming::{Arrival, BodyReader, StreamingService};
 
 /// The response to a request, once it is ready.
 pub type Responding<'a> = BoxFuture<'a, Response<Body>>;

@@ -7,20 +7,27 @@ use std::sync::OnceLock;
 
 use api_wire::error::{self, ApiError};
 use api_wire::protocol::ByteStream;
+use futures::future::BoxFuture;
 use http::request::Parts;
+use parking_lot::Mutex;
+use tokio_util::sync::CancellationToken;
 
 use super::{
-    Call, ManagementCall, Proof, Request, Responding, Services, Verify, Waited, fresh_invocation,
-    invocation,
+    Backend, Call, ManagementCall, Proof, Request, Responding, Services, Verify, Waited,
+    fresh_invocation, invocation,
 };
 use crate::admission::bodies::{BodyBudget, Share};
 
 /// See [`Service::streaming`](super::Service::streaming).
 pub trait StreamingService: Sync {
     /// Answers a request. `100 Continue` is sent when `body` is first polled. The body can be read
-    /// until the response's head is returned.
+    /// until the response's head is returned. For longer, see [`Arrival::keep_reading`].
     fn answer<'a>(&'a self, arrival: &'a Arrival<'a>, body: ByteStream) -> Responding<'a>;
 }
+
+/// Reads a body that has no timeouts. The token is cancelled when the node begins to stop.
+pub type BodyReader =
+    Box<dyn FnOnce(ByteStream, CancellationToken) -> BoxFuture<'static, ()> + Send>;
 
 /// A request of which only the head has been read.
 pub struct Arrival<'a> {
@@ -32,9 +39,25 @@ pub struct Arrival<'a> {
     pub(crate) bodies: &'a BodyBudget,
     /// The operation's name in metrics.
     pub(crate) operation: OnceLock<&'static str>,
+    pub(crate) reader: Mutex<Option<BodyReader>>,
 }
 
 impl Arrival<'_> {
+    /// Access to the cluster.
+    pub fn backend(&self) -> &Backend {
+        self.services.backend()
+    }
+
+    /// Names the operation in metrics, for a request that has no signature to authenticate.
+    pub fn name(&self, operation: &'static str) {
+        self.operation.get_or_init(|| operation);
+    }
+
+    /// Gives the body to `reader`, which runs while the response is sent.
+    pub fn keep_reading(&self, reader: BodyReader) {
+        *self.reader.lock() = Some(reader);
+    }
+
     /// An empty share of the body budget, for the parts of the body that the service holds.
     pub fn share(&self) -> Share<'_> {
         self.bodies.share()

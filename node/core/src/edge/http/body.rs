@@ -4,7 +4,7 @@
 use std::future::poll_fn;
 use std::pin::Pin;
 use std::sync::Arc;
-use std::task::{Poll, ready};
+use std::task::{Context, Poll, ready};
 use std::time::Duration;
 
 use api_wire::error;
@@ -82,18 +82,11 @@ impl Lent {
     pub(super) fn stream(&self) -> ByteStream {
         let next = |(lent, credit): (Lent, Duration)| async move {
             let asked = Instant::now();
-            let frame = poll_fn(|context| {
-                let mut body = lent.0.lock();
-                let frame = ready!(Pin::new(body.as_mut().ok_or(())?).poll_frame(context));
-                Poll::Ready(frame.transpose().map_err(drop))
-            });
-            let data = match tokio::time::timeout(credit.min(PAUSE_TIMEOUT), frame).await {
-                Ok(Ok(Some(frame))) => frame.into_data().unwrap_or_default(),
-                Ok(Ok(None)) => {
-                    lent.take_back();
-                    return Ok(None);
-                }
-                Ok(Err(())) | Err(_) => return Err(error::request_timeout()),
+            let data = poll_fn(|context| lent.poll_data(context));
+            let data = match tokio::time::timeout(credit.min(PAUSE_TIMEOUT), data).await {
+                Ok(Some(Ok(data))) => data,
+                Ok(None) => return Ok(None),
+                Ok(Some(Err(()))) | Err(_) => return Err(error::request_timeout()),
             };
             // Each byte earns a millisecond, so a client must keep up 1,000 bytes a second.
             let earned = Duration::from_millis(data.len() as u64);
@@ -101,6 +94,16 @@ impl Lent {
             Ok(Some((data, (lent, credit.min(BODY_TIMEOUT)))))
         };
         Box::pin(futures::stream::try_unfold((self.clone(), BODY_TIMEOUT), next))
+    }
+
+    /// The next piece, without a timeout.
+    pub(super) fn poll_data(&self, context: &mut Context<'_>) -> Poll<Option<Result<Bytes, ()>>> {
+        let mut body = self.0.lock();
+        let frame = ready!(Pin::new(body.as_mut().ok_or(())?).poll_frame(context));
+        if frame.is_none() {
+            *body = None;
+        }
+        Poll::Ready(frame.map(|frame| Ok(frame.map_err(drop)?.into_data().unwrap_or_default())))
     }
 
     /// The body, unless it has been read to its end.

@@ -30,6 +30,7 @@ mod port;
 pub mod relay;
 mod reply;
 mod serve;
+mod two_way;
 
 use body::BodyError;
 pub use port::Port;
@@ -49,6 +50,7 @@ pub struct Frontend {
     metrics: Arc<Requests>,
     requests: Semaphore,
     bodies: Arc<BodyBudget>,
+    stop: Stop,
 }
 
 #[warn(clippy::large_futures, reason = "each request copies these futures")]
@@ -60,6 +62,7 @@ impl Frontend {
         may_serve: Box<dyn Fn() -> bool + Send + Sync>,
         metrics: Arc<Requests>,
         config: &Config,
+        stop: Stop,
     ) -> Frontend {
         let backend = services.backend();
         let limits = backend.limits;
@@ -74,6 +77,7 @@ impl Frontend {
             metrics,
             requests: Semaphore::new(limits.requests),
             bodies: Arc::new(BodyBudget::within(limits.bodies_bytes, memory)),
+            stop,
         }
     }
 
@@ -81,12 +85,11 @@ impl Frontend {
     /// [`Stop::end`].
     ///
     /// The future is boxed so that the path of a request is compiled in this crate.
-    pub fn run(self: Arc<Self>, port: Port, stop: Stop) -> BoxFuture<'static, ()> {
-        Box::pin(self.serve(port, stop))
+    pub fn run(self: Arc<Self>, port: Port) -> BoxFuture<'static, ()> {
+        Box::pin(self.serve(port))
     }
 
-    async fn serve(self: Arc<Self>, port: Port, stop: Stop) {
-        let end = stop.end.clone();
+    async fn serve(self: Arc<Self>, port: Port) {
         let service = || {
             let client = Client::new(self.clone());
             move |request| {
@@ -94,10 +97,10 @@ impl Frontend {
                 async move { frontend.answer(request).await }
             }
         };
-        serve(&port, stop, service).await;
+        serve(&port, self.stop.clone(), service).await;
         // New connections are now rejected, so clients go to another node.
         drop(port);
-        end.cancelled().await;
+        self.stop.end.cancelled().await;
     }
 
     async fn answer(&self, request: Request<Incoming>) -> Response<Body> {
@@ -184,9 +187,18 @@ impl Frontend {
             services: &self.services,
             bodies: &self.bodies,
             operation: OnceLock::new(),
+            reader: Default::default(),
         };
         let mut response = service.answer(&arrival, lent.stream()).await;
-        let rest = lent.take_back();
+        let rest = match arrival.reader.into_inner() {
+            Some(reader) => {
+                two_way::spawn(reader, lent, self.stop.clone(), self.metrics.clone()).await;
+                // The reader may stop before the body ends.
+                early::close(&mut response, head.version);
+                None
+            }
+            None => lent.take_back(),
+        };
         if rest.is_some() || skips_continue {
             early::close(&mut response, head.version);
         }

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use api_wire::error;
 use api_wire::protocol::Body;
-use futures::StreamExt;
 use futures::future::BoxFuture;
+use futures::{StreamExt, stream};
 use http::Response;
 use hyper::body::Incoming;
 use tokio_util::sync::CancellationToken;
@@ -40,7 +40,7 @@ impl Frontend {
         (self.may_serve)().then(|| self.services.backend())
     }
 
-    /// Answers a request from another port. At `end`, waiting calls fail and event streams end.
+    /// Answers a request from another port. At `end`, waiting calls fail and streams end.
     pub fn relay(self: Arc<Self>, request: Request, end: CancellationToken) -> Responding<'static> {
         Box::pin(async move {
             let (head, body) = request.into_parts();
@@ -53,7 +53,17 @@ impl Frontend {
                 });
             response.map(|body| match body {
                 Body::Events(all) => Body::Events(Box::pin(all.take_until(end.cancelled_owned()))),
-                other => other,
+                Body::Stream(all) => {
+                    let ended = end.clone();
+                    let abort = stream::once(async move {
+                        stream::iter(
+                            ended.is_cancelled().then(|| Err(error::service_unavailable())),
+                        )
+                    });
+                    let pieces = all.take_until(end.cancelled_owned());
+                    Body::Stream(pieces.chain(abort.flatten()).boxed())
+                }
+                whole => whole,
             })
         })
     }

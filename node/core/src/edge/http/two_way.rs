@@ -1,0 +1,33 @@
+//! Requests whose body is still read while their response is streamed, such as `PutMedia`.
+
+use std::pin::Pin;
+use std::sync::Arc;
+
+use api_wire::error;
+use futures::{FutureExt, StreamExt, stream};
+
+use super::body::Lent;
+use super::{Stop, early};
+use crate::metrics::Requests;
+use crate::service::BodyReader;
+
+/// Runs `reader` in a task, so that it can finish its work after the client has left. The request
+/// counts as in progress until then, and a node that stops waits for it.
+pub(super) async fn spawn(reader: BodyReader, body: Lent, stop: Stop, metrics: Arc<Requests>) {
+    let lent = body.clone();
+    let pieces = stream::poll_fn(move |context| lent.poll_data(context));
+    let mut pieces = pieces
+        .map(|piece| piece.map_err(|()| error::request_timeout()))
+        .peekable();
+    // hyper sends `100 Continue` only if it sees the body polled before it gets the response.
+    Pin::new(&mut pieces).peek().now_or_never();
+    tokio::task::yield_now().await;
+    let reading = reader(pieces.boxed(), stop.drain);
+    tokio::spawn(stop.end.run_until_cancelled_owned(async move {
+        let _started = metrics.started();
+        reading.await;
+        if let Some(rest) = body.take_back() {
+            early::drain(rest);
+        }
+    }));
+}
