@@ -1,3 +1,4 @@
 //! Reads and writes Matroska, and writes MP4.
 
 pub mod ebml;
+pub mod write;
