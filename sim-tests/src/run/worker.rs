@@ -5,13 +5,17 @@ use std::sync::{Arc, mpsc};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use rustix::time::{ClockId, clock_gettime};
+
 use super::panics::THREAD;
 use super::{Outcome, Progress, Report, endings, run_with};
 use crate::scenario::{Case, Scenario};
 
-/// Simulated time that has stood still for so long will not go on: the slowest steps there are take
-/// less than a second.
-const TIMEOUT: Duration = Duration::from_secs(90);
+/// A step that has used this much CPU time is in an endless loop. Steps need less than a second.
+const CPU_TIMEOUT: Duration = Duration::from_secs(90);
+/// A step that has taken this long is deadlocked. At idle priority on a busy machine, a healthy one
+/// can wait for minutes.
+const WALL_TIMEOUT: Duration = Duration::from_secs(60 * 60);
 const LOOK_EVERY: Duration = Duration::from_millis(500);
 
 /// Plays a scenario on a thread of its own. A run that stands still is left alone: its thread
@@ -30,19 +34,24 @@ pub fn play(scenario: Scenario) -> Outcome {
     if let Err(error) = thread.spawn(body) {
         panic!("a thread cannot be started: {error}");
     }
-    let (mut last, mut since) = (progress.get(), Instant::now());
-    while since.elapsed() < TIMEOUT {
+    let (mut last, mut since, mut used) = (progress.get(), Instant::now(), cpu_time());
+    while cpu_time() < used + CPU_TIMEOUT && since.elapsed() < WALL_TIMEOUT {
         if let Ok(outcome) = outcome.recv_timeout(LOOK_EVERY) {
             return outcome;
         }
         if progress.get() != last {
-            (last, since) = (progress.get(), Instant::now());
+            (last, since, used) = (progress.get(), Instant::now(), cpu_time());
         }
     }
     let mut outcome = Outcome::nothing(whole);
     outcome.simulated = last;
-    outcome.violations = vec![endings::of_standstill(TIMEOUT, last)];
+    outcome.violations = vec![endings::of_standstill(since.elapsed(), last)];
     outcome
+}
+
+/// The CPU time that this process has used.
+fn cpu_time() -> Duration {
+    clock_gettime(ClockId::ProcessCPUTime).try_into().unwrap_or_default()
 }
 
 /// Plays the case that standard input holds, and writes the report to standard output.
