@@ -1,7 +1,7 @@
 // Bundles the console into dist.
 
 import { createHash } from "node:crypto";
-import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { buildSync } from "esbuild";
 
 const outdir = "dist";
@@ -10,7 +10,18 @@ const licences = Object.keys(JSON.parse(read("package.json")).dependencies).map(
   (name) => `/*! ${name}\n${read(`node_modules/${name}/LICENSE`)}*/`,
 );
 
+// The content security policy admits only scripts with these hashes.
+const hash = (name) =>
+  createHash("sha256")
+    .update(read(`${outdir}/${name}`))
+    .digest("base64");
+
+// hls.js is four times the size of the rest, so only the player loads it.
+mkdirSync(outdir, { recursive: true });
+copyFileSync("node_modules/hls.js/dist/hls.min.js", `${outdir}/hls.js`);
+
 buildSync({
+  define: { HLS_HASH: JSON.stringify(hash("hls.js")) },
   entryPoints: { console: "src/main.tsx" },
   outdir,
   bundle: true,
@@ -20,8 +31,6 @@ buildSync({
   footer: { js: licences.join("\n") },
 });
 
-// The content security policy admits only the script with this hash.
-const hash = createHash("sha256").update(read(`${outdir}/console.js`));
-const page = read("src/index.html").replace("HASH", hash.digest("base64"));
+const page = read("src/index.html").replace("HASH", hash("console.js"));
 writeFileSync(`${outdir}/index.html`, page);
 copyFileSync("src/icon.svg", `${outdir}/icon.svg`);

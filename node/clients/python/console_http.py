@@ -23,12 +23,13 @@ def get(cluster, path, headers=None):
 @check
 def files(cluster):
     """Each file has its type, the security headers, and an ETag of its own."""
-    script = get(cluster, CONSOLE + "console.js").data
-    digest = "sha256-" + base64.b64encode(hashlib.sha256(script).digest()).decode()
+    scripts = [get(cluster, CONSOLE + name).data for name in ("console.js", "hls.js")]
+    digest, player = ("sha256-" + base64.b64encode(hashlib.sha256(script).digest()).decode() for script in scripts)
     assert f'integrity="{digest}"'.encode() in get(cluster, CONSOLE).data
     types = {
         "": "text/html",
         "console.js": "text/javascript",
+        "hls.js": "text/javascript",
         "console.css": "text/css",
         "icon.svg": "image/svg+xml",
     }
@@ -37,7 +38,7 @@ def files(cluster):
         reply = get(cluster, CONSOLE + name, {"If-None-Match": etag})
         equal((reply.status, reply.headers["Content-Type"].split(";")[0]), (200, media_type))
         policy = set(reply.headers["Content-Security-Policy"].split("; "))
-        assert {"default-src 'none'", f"script-src '{digest}'", "frame-ancestors 'none'"} < policy
+        assert {"default-src 'none'", f"script-src '{digest}' '{player}'", "frame-ancestors 'none'"} < policy
         equal(reply.headers["X-Content-Type-Options"], "nosniff")
         equal(reply.headers["Cross-Origin-Opener-Policy"], "same-origin")
         equal(reply.headers["Referrer-Policy"], "no-referrer")

@@ -15,12 +15,14 @@ import {
   Queues,
   Streams,
   Topics,
+  VideoStreams,
 } from "./pages/lists";
 import { MapPage } from "./pages/map";
 import { Messages } from "./pages/messages";
 import { Queue } from "./pages/queue";
 import { Stream } from "./pages/stream";
 import { Topic } from "./pages/topic";
+import { VideoStream } from "./pages/video";
 import { href, route, useRoute } from "./route";
 import { forget, restore, SignIn, type User } from "./sign-in";
 import { App, periodFor, useApp, usePoll } from "./state";
@@ -44,6 +46,8 @@ const SECTIONS: Section[] = [
   { page: "queues", title: "Queues", icon: "queue", All: Queues, One: Queue },
   { page: "topics", title: "Topics", icon: "topic", All: Topics, One: Topic },
   { page: "streams", title: "Streams", icon: "stream", All: Streams, One: Stream },
+  { page: "video-streams", title: "Video", icon: "video-stream", All: VideoStreams,
+    One: VideoStream },
   { page: "applications", title: "Analytics", icon: "application", All: Applications,
     One: Application },
   { page: "messages", title: "Messages", icon: "messages", All: MessageSources, One: Messages },

@@ -61,6 +61,17 @@ export class Client {
     });
   }
 
+  video<Output>(name: string, input: object) {
+    const [headers, body] = [{ "content-type": "application/json" }, JSON.stringify(input)];
+    return this.send<Output>({
+      service: "kinesisvideo",
+      method: "POST",
+      path: `/${name}`,
+      headers,
+      body,
+    });
+  }
+
   async query<Output>(
     service: keyof typeof QUERY_VERSIONS,
     Action: string,
@@ -119,18 +130,21 @@ export class Client {
     const date = Date.parse(response.headers.get("date") ?? "");
     if (Math.abs(date - now()) > 5_000) skewMs = date - Date.now();
     if (response.ok) return JSON.parse(text || "{}");
-    const [code, message] = parseError(text, response.status);
+    const [code, message] = parseError(text, response);
     if (code.startsWith("ExpiredToken")) this.onExpiry?.();
     const wasSkewed = Math.abs(date - signedAt) > 60_000;
     throw new ApiError(code, message, response.status >= 500 || /Throttl/.test(code) || wasSkewed);
   }
 }
 
-function parseError(text: string, status: number): [code: string, message: string] {
+function parseError(text: string, { status, headers }: Response): [code: string, message: string] {
   const unknown = `The server answered with status ${status}.`;
   try {
     const body = JSON.parse(text);
-    const code = String(body.__type ?? body.Error?.Code).replace(/.*#/, "");
+    const code = String(body.__type ?? body.Error?.Code ?? headers.get("x-amzn-errortype")).replace(
+      /.*#/,
+      "",
+    );
     return [code, String(body.message ?? body.Message ?? body.Error?.Message ?? unknown)];
   } catch {
     return ["Unknown", unknown];

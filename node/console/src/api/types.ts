@@ -47,6 +47,7 @@ export type Kind =
   | "topic"
   | "queue"
   | "stream"
+  | "video-stream"
   | "function"
   | "application"
   | "delivery-stream"

@@ -156,6 +156,16 @@ export const Streams = () => (
   />
 );
 
+export const VideoStreams = () => (
+  <List
+    title="Video"
+    noun="video stream"
+    command="millrace video list"
+    includes={(row) => row.Kind === "video-stream"}
+    columns={[status, detail]}
+  />
+);
+
 export const MessageSources = () => (
   <List
     title="Messages"

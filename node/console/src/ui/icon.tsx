@@ -5,6 +5,7 @@ const PATHS = {
   queue: "M2 5h16v10H2zM7 8v4m4-4v4m4-4v4",
   topic: "M2 10h16M7 10c4 0 2-6 7-6h4M7 10c4 0 2 6 7 6h4",
   stream: "M2 5q4-3 8 0t8 0M2 10q4-3 8 0t8 0M2 15q4-3 8 0t8 0",
+  "video-stream": "M2 5h11v10H2zM13 9l5-3v8l-5-3",
   bucket: "M3 5c0-3 14-3 14 0S3 8 3 5l2 11c1 2 9 2 10 0l2-11",
   function: "M5 3h3l6 14h3M10 8l-6 9",
   application: "M15 6V3H5l6 7-6 7h10v-3",

@@ -52,7 +52,8 @@ export const Card = (props: { title: string; actions?: Children; children: Child
 function Command({ text }: { text: string }) {
   const { region } = route();
   const isRegional =
-    /^millrace (map|queue|topic|stream|analytics)\b/.test(text) && !text.includes(" --region ");
+    /^millrace (map|queue|topic|stream|video|analytics)\b/.test(text) &&
+    !text.includes(" --region ");
   const command = isRegional && region !== "us-east-1" ? `${text} --region ${region}` : text;
   const [copied, setCopied] = useState("");
   const copy = () => navigator.clipboard.writeText(command).then(() => setCopied(command));

@@ -21,7 +21,7 @@ export function usePageOf() {
   const { client, session } = useApp();
   return ({ Arn, Kind, Name, Missing, IsDeadLetterQueue }: Resource) => {
     const isLocal = !Missing && Arn.includes(`:${client.region}:${session.Account}:`);
-    if (!isLocal || !["queue", "topic", "stream", "application"].includes(Kind))
+    if (!isLocal || !["queue", "topic", "stream", "video-stream", "application"].includes(Kind))
       return href("map", "", { focus: Arn });
     return href(IsDeadLetterQueue ? "dead-letters" : `${Kind}s`, Name);
   };

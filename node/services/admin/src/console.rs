@@ -15,27 +15,30 @@ pub const CONSOLE_PATH: &str = "/_millrace/console/";
 
 const PAGE: &[u8] = include_bytes!("../../../console/dist/index.html");
 const SCRIPT: &[u8] = include_bytes!("../../../console/dist/console.js");
+const PLAYER: &[u8] = include_bytes!("../../../console/dist/hls.js");
 const STYLES: &[u8] = include_bytes!("../../../console/dist/console.css");
 const ICON: &[u8] = include_bytes!("../../../console/dist/icon.svg");
 
 /// The name, type and content of each file.
-const FILES: [(&str, &str, &[u8]); 4] = [
+const FILES: [(&str, &str, &[u8]); 5] = [
     ("", "text/html; charset=utf-8", PAGE),
     ("console.js", "text/javascript; charset=utf-8", SCRIPT),
+    ("hls.js", "text/javascript; charset=utf-8", PLAYER),
     ("console.css", "text/css; charset=utf-8", STYLES),
     ("icon.svg", "image/svg+xml", ICON),
 ];
 
-static ETAGS: LazyLock<[String; 4]> =
+static ETAGS: LazyLock<[String; FILES.len()]> =
     LazyLock::new(|| FILES.map(|(_, _, content)| format!("\"{}\"", sha256(content))));
 
-/// The script is named by its hash, because `'self'` would include every object in S3.
+/// Scripts are named by their hashes, because `'self'` would include every object in S3.
 static POLICY: LazyLock<String> = LazyLock::new(|| {
     format!(
-        "default-src 'none'; script-src 'sha256-{}'; style-src 'self'; img-src 'self'; \
-         connect-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'; \
-         require-trusted-types-for 'script'",
-        sha256(SCRIPT)
+        "default-src 'none'; script-src 'sha256-{}' 'sha256-{}'; style-src 'self'; \
+         img-src 'self'; media-src blob:; connect-src 'self'; frame-ancestors 'none'; \
+         base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'",
+        sha256(SCRIPT),
+        sha256(PLAYER)
     )
 });
 
