@@ -42,6 +42,7 @@ pub use base::message_row::MessageRow;
 pub use base::payload::Stored;
 pub use base::row;
 pub use base::row::{DeferredRows, Delta, LoadError, Row, RowValue};
+pub use base::run::Run;
 pub use base::skip::Skip;
 pub use base::window::WindowStats;
 pub use kind::MachineKind;

@@ -81,9 +81,21 @@ impl ScanCursor {
         bytes: &mut usize,
         bytes_max: usize,
     ) {
+        self.take_weighed(numbered, Row::approximate_bytes, rows, bytes, bytes_max);
+    }
+
+    /// Like `take_numbered`, but `weigh` gives the bytes of a row.
+    pub(crate) fn take_weighed(
+        &mut self,
+        numbered: impl Iterator<Item = (u64, Row)>,
+        weigh: impl Fn(&Row) -> usize,
+        rows: &mut Vec<Row>,
+        bytes: &mut usize,
+        bytes_max: usize,
+    ) {
         for (number, row) in numbered {
             self.next = number + 1;
-            *bytes += row.approximate_bytes();
+            *bytes += weigh(&row);
             rows.push(row);
             if *bytes >= bytes_max {
                 return;

@@ -217,6 +217,7 @@ fn a_list_that_names_less_than_a_payload_is_rejected() {
         let chunk = Chunk {
             file: StdDisk.open(&dir.path().join("file"), true).unwrap(),
             list: list.into(),
+            run: None,
             first: 1,
             live,
             histories: Default::default(),

@@ -13,10 +13,11 @@ use raft_types::{DiskFile, Millis};
 use super::row::LoadError;
 use crate::base::message::Message;
 use crate::base::message_row::MessageRow;
-use crate::base::payload::{Payload, Stored};
+use crate::base::payload::{Label, Payload, Stored};
+use crate::base::run::Run;
 
 /// The size of a list entry, without its group name.
-const ENTRY_BYTES: usize = 8 + 8 + 4 + 4 + 2;
+pub(super) const ENTRY_BYTES: usize = 8 + 8 + 4 + 4 + 2;
 
 /// Builds a chunk of payloads for a file.
 #[derive(Default)]
@@ -27,6 +28,14 @@ pub struct ChunkWriter {
 }
 
 impl ChunkWriter {
+    /// A chunk with room for `bytes` of records.
+    pub fn with_capacity(bytes: usize) -> ChunkWriter {
+        ChunkWriter {
+            records: Vec::with_capacity(bytes),
+            ..ChunkWriter::default()
+        }
+    }
+
     /// Adds a message's payload, whose record goes to `file`, in which this chunk begins at
     /// `start`.
     ///
@@ -58,7 +67,7 @@ impl ChunkWriter {
             at,
             length,
             sent,
-            group: (!group.is_empty()).then(|| group.into()),
+            label: Label::of_group(group),
         };
         self.placed.push((sequence, stored));
         Ok(())
@@ -76,6 +85,8 @@ pub struct Chunk {
     pub file: Arc<dyn DiskFile>,
     /// Its list.
     pub list: Bytes,
+    /// Set if the chunk is a run. The list is then empty here.
+    pub run: Option<Arc<Run>>,
     /// The first sequence that it may have; [`Chunk::live`] counts from there.
     pub first: u64,
     /// Which messages are still there.
@@ -115,7 +126,7 @@ impl Chunk {
             at,
             length,
             sent,
-            group: (!group.is_empty()).then(|| group.into()),
+            label: Label::of_group(group),
         });
         let history = self.histories.remove(&sequence);
         Ok((sequence, MessageRow::restore(payload, history)?))
@@ -123,7 +134,7 @@ impl Chunk {
 }
 
 /// The numbers of the next entry of a list.
-fn entry(list: &mut Bytes) -> Result<(u64, Millis, u32, u32, usize), LoadError> {
+pub(super) fn entry(list: &mut Bytes) -> Result<(u64, Millis, u32, u32, usize), LoadError> {
     if list.len() < ENTRY_BYTES {
         return Err(damaged());
     }
@@ -136,7 +147,7 @@ fn entry(list: &mut Bytes) -> Result<(u64, Millis, u32, u32, usize), LoadError> 
     Ok((sequence, sent, at, length, group))
 }
 
-fn damaged() -> LoadError {
+pub(super) fn damaged() -> LoadError {
     LoadError::Damaged("the list of a payload chunk is damaged".into())
 }
 

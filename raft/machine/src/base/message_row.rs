@@ -18,6 +18,7 @@ pub struct MessageRow {
     payload: Payload,
     history: History,
     is_block: bool,
+    joins_run: bool,
 }
 
 /// A message as a row holds it.
@@ -55,6 +56,9 @@ struct MessageRecord {
     /// See [`MessageRow::is_block`].
     #[prost(bool, tag = "15")]
     is_block: bool,
+    /// See [`MessageRow::joins_run`].
+    #[prost(bool, tag = "16")]
+    joins_run: bool,
 }
 
 impl MessageRecord {
@@ -107,6 +111,7 @@ impl MessageRow {
             payload: message.payload().clone(),
             history: message.history(),
             is_block: false,
+            joins_run: false,
         }
     }
 
@@ -116,6 +121,19 @@ impl MessageRow {
             is_block: true,
             ..MessageRow::unreceived(payload)
         }
+    }
+
+    /// The row of a block without a summary (`blocks.rs`).
+    pub(crate) fn block_of_run(payload: Payload) -> MessageRow {
+        MessageRow {
+            joins_run: true,
+            ..MessageRow::block(payload)
+        }
+    }
+
+    /// Whether it is a block that is stored in a [`Run`](crate::Run).
+    pub fn joins_run(&self) -> bool {
+        self.joins_run
     }
 
     /// Whether it is a block of records. Its payload goes to a file even if it comes alone: a shard
@@ -165,6 +183,7 @@ impl MessageRow {
             group: fields.group.to_owned(),
             deduplication_id: fields.deduplication_id.to_owned(),
             is_block: self.is_block,
+            joins_run: self.joins_run,
             ..self.history_record()
         };
         Ok(record.encode_to_vec().into())
@@ -225,6 +244,7 @@ impl MessageRow {
         let record = MessageRecord::of(value)?;
         Ok(MessageRow {
             is_block: record.is_block,
+            joins_run: record.joins_run,
             ..MessageRow::new(&record.message()?)
         })
     }

@@ -2,6 +2,7 @@
 //! changes since the last cut.
 
 pub(crate) mod arn_partition;
+pub(crate) mod blocks;
 pub(crate) mod chunk;
 pub(crate) mod clock;
 pub(crate) mod dedup;
@@ -17,6 +18,7 @@ pub(crate) mod outbox;
 pub(crate) mod payload;
 pub(crate) mod ring;
 pub mod row;
+pub(crate) mod run;
 pub(crate) mod settings;
 pub(crate) mod skip;
 pub(crate) mod window;

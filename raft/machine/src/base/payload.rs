@@ -15,6 +15,7 @@ use bytes::Bytes;
 use raft_types::{DiskFile, Millis};
 
 use super::message_id::MessageId;
+use super::run::Run;
 
 /// The estimated memory of a message, excluding its payload.
 const OVERHEAD_BYTES: u64 = 150;
@@ -51,12 +52,32 @@ pub(crate) struct Packed {
 #[derive(Clone)]
 pub struct Stored {
     pub(crate) file: Arc<dyn DiskFile>,
-    /// Where its record begins.
+    /// Where its record begins. In a run: its index in the list.
     pub(crate) at: u32,
-    /// The record's length: a checksum and the packed payload.
+    /// The record's length: a checksum and the packed payload. In a run: an upper bound.
     pub(crate) length: u32,
     pub(crate) sent: Millis,
-    pub(crate) group: Option<Arc<str>>,
+    pub(crate) label: Label,
+}
+
+/// A payload has a message group or a run, never both. A third variant for neither would cost
+/// every message 8 bytes.
+#[derive(Clone)]
+pub(crate) enum Label {
+    Group(Arc<str>),
+    Run(Option<Arc<Run>>),
+}
+
+const _: () = assert!(size_of::<Payload>() <= 48);
+
+impl Label {
+    /// The label of a message group; the empty name means none.
+    pub(crate) fn of_group(name: &str) -> Label {
+        match name.is_empty() {
+            true => Label::Run(None),
+            false => Label::Group(name.into()),
+        }
+    }
 }
 
 const ID: Range<usize> = 0..16;
@@ -121,7 +142,10 @@ impl Payload {
     pub(crate) fn group(&self) -> &str {
         match self {
             Payload::InMemory(packed) => packed.group(),
-            Payload::OnDisk(stored) => stored.group.as_deref().unwrap_or_default(),
+            Payload::OnDisk(stored) => match &stored.label {
+                Label::Group(name) => name,
+                Label::Run(_) => "",
+            },
         }
     }
 
@@ -161,7 +185,15 @@ impl Stored {
         length as usize >= CHECKSUM + HEADER
     }
 
-    /// Reads several payloads in order. Neighbours in a file share one read.
+    /// The run that it is in.
+    pub(crate) fn run(&self) -> Option<&Arc<Run>> {
+        match &self.label {
+            Label::Run(run) => run.as_ref(),
+            Label::Group(_) => None,
+        }
+    }
+
+    /// Reads several payloads that have no [`Run`], in order. Neighbours in a file share one read.
     pub(crate) fn read_all(payloads: &[Stored]) -> io::Result<Vec<Packed>> {
         let mut packed = Vec::with_capacity(payloads.len());
         for run in payloads.chunk_by(Stored::is_followed_by) {
@@ -184,8 +216,12 @@ impl Stored {
     ) -> Vec<(Arc<dyn DiskFile>, Range<u64>)> {
         let mut spans: Vec<(Arc<dyn DiskFile>, Range<u64>)> = Vec::new();
         for payload in payloads {
-            let start = u64::from(payload.at);
-            let end = start + u64::from(payload.length);
+            let at = u64::from(payload.at);
+            let (start, end) = match payload.run() {
+                // The next checkpoint reads the list again.
+                Some(run) => (0, run.list_at),
+                None => (at, at + u64::from(payload.length)),
+            };
             match spans
                 .last_mut()
                 .filter(|(file, _)| Arc::ptr_eq(file, &payload.file))
@@ -202,6 +238,9 @@ impl Stored {
     }
 
     fn read(&self) -> io::Result<Packed> {
+        if let Some(run) = self.run() {
+            return run.locate(self.at)?.read();
+        }
         let mut record = vec![0; self.length as usize];
         self.file.read_exact_at(&mut record, u64::from(self.at))?;
         self.unpack(&record)

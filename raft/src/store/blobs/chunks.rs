@@ -23,6 +23,8 @@ pub(super) struct Entry {
     pub(super) live: Bits,
     /// The live messages that have their own row, with their delivery history.
     pub(super) with_row: Bits,
+    /// Whether it is a run of blocks (`runs.rs`).
+    pub(super) is_run: bool,
     /// Whether its row has to be written again.
     pub(super) changed: bool,
 }
@@ -43,6 +45,8 @@ struct ChunkRecord {
     live: Bytes,
     #[prost(bytes = "bytes", tag = "7")]
     with_row: Bytes,
+    #[prost(bool, tag = "8")]
+    is_run: bool,
 }
 
 /// All chunks of a group, by their first sequence. They do not overlap.
@@ -111,6 +115,19 @@ fn key(first: u64) -> Bytes {
 }
 
 impl Entry {
+    /// A chunk whose row is not written yet. The caller says which payloads are live.
+    pub(super) fn new(file: u64, list_at: u64, list: &[u8], payloads: u64) -> Entry {
+        Entry {
+            file,
+            list_at,
+            list_bytes: u32::try_from(list.len()).expect("a list is far smaller than 4 GiB"),
+            list_checksum: crc32c::crc32c(list),
+            payloads,
+            changed: true,
+            ..Entry::default()
+        }
+    }
+
     fn row(&self, first: u64) -> Row {
         let record = ChunkRecord {
             file: self.file,
@@ -120,6 +137,7 @@ impl Entry {
             payloads: self.payloads,
             live: Bytes::copy_from_slice(self.live.as_bytes()),
             with_row: Bytes::copy_from_slice(self.with_row.as_bytes()),
+            is_run: self.is_run,
         };
         Row::from((key(first), Bytes::from(record.encode_to_vec())))
     }
@@ -135,6 +153,7 @@ impl Entry {
             payloads: record.payloads,
             live: Bits::from_bytes(&record.live),
             with_row: Bits::from_bytes(&record.with_row),
+            is_run: record.is_run,
             changed: false,
         })
     }

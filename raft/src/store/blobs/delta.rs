@@ -45,7 +45,9 @@ impl BlobIndex {
         self.end = self.end.max(new.last().map_or(0, |(sequence, _)| sequence + 1));
         self.has_blocks |= new.iter().any(|(_, message)| message.is_block());
         let mut stored = self.move_remains()?;
-        if bytes >= self.options.bytes_min || self.has_blocks {
+        if new.iter().any(|(_, message)| message.joins_run()) {
+            stored.extend(self.add_runs(&new)?);
+        } else if bytes >= self.options.bytes_min || self.has_blocks {
             stored.extend(self.add(new, &mut rows)?);
         } else {
             for (sequence, message) in new {

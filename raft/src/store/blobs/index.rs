@@ -13,7 +13,7 @@ use super::{BlobOptions, Loaded, files};
 use crate::env::DiskFile;
 use crate::env::encryption::Cipher;
 use crate::machine::row::number_in_key;
-use crate::machine::{Chunk, Stored, tables};
+use crate::machine::{Chunk, Run, Stored, tables};
 use crate::store::{Checkpoint, StoreError};
 use crate::types::GroupId;
 
@@ -106,8 +106,15 @@ impl BlobIndex {
         let mut chunks = Vec::new();
         for (first, entry) in self.chunks.iter() {
             let file = self.open[&entry.file].clone();
+            let (mut list, mut run) = (read_list(&*file, entry)?, None);
+            if entry.is_run {
+                let list = std::mem::take(&mut list);
+                run = Some(Run::new(file.clone(), first, entry.list_at, list).map_err(wrong)?);
+                self.has_blocks = true;
+            }
             chunks.push(Chunk {
-                list: read_list(&*file, entry)?,
+                list,
+                run,
                 file,
                 first,
                 live: entry.live.clone(),

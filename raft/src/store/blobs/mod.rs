@@ -30,6 +30,7 @@ mod delta;
 pub(super) mod files;
 mod index;
 mod open_files;
+mod runs;
 mod stage;
 mod write;
 

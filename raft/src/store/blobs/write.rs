@@ -12,7 +12,7 @@ use crate::machine::{Bits, Chunk, ChunkWriter, Delta, MessageRow, Row, tables};
 use crate::store::StoreError;
 
 /// A chunk is complete with the payload that reaches this: it is put together in memory.
-const CHUNK_BYTES_MAX: u64 = 4 << 20;
+pub(super) const CHUNK_BYTES_MAX: u64 = 4 << 20;
 /// A file with less than this share of live payloads is compacted.
 const SPARSE_SHARE: u64 = 8;
 /// The same for blocks of time series, where the remainder may stay for a year.
@@ -58,7 +58,7 @@ impl BlobIndex {
         messages: &[(u64, MessageRow)],
         with_row: Bits,
     ) -> Result<Placed, StoreError> {
-        let mut last = self.take_last()?;
+        let mut last = self.take_last(self.options.file_bytes)?;
         let start = u32::try_from(last.end).expect("a file is far smaller than 4 GiB");
         let mut chunk = ChunkWriter::default();
         let mut live = Bits::default();
@@ -70,14 +70,9 @@ impl BlobIndex {
         let (records, list, placed) = chunk.finish();
         last.append(&records)?;
         let entry = Entry {
-            file: last.number,
-            list_at: last.end,
-            list_bytes: u32::try_from(list.len()).expect("a list is far smaller than 4 GiB"),
-            list_checksum: crc32c::crc32c(&list),
-            payloads: messages.len() as u64,
             live,
             with_row,
-            changed: true,
+            ..Entry::new(last.number, last.end, &list, messages.len() as u64)
         };
         last.append(&list)?;
         self.chunks.insert(first, entry);
@@ -112,6 +107,7 @@ impl BlobIndex {
             let file = self.open[&entry.file].clone();
             let chunk = Chunk {
                 list: read_list(&*file, &entry)?,
+                run: None,
                 file,
                 first,
                 live: entry.live,
@@ -127,13 +123,9 @@ impl BlobIndex {
         Ok(placed)
     }
 
-    /// The file that the next chunk goes to.
-    fn take_last(&mut self) -> Result<ActiveFile, StoreError> {
-        if self
-            .last
-            .as_ref()
-            .is_some_and(|last| last.end >= self.options.file_bytes)
-        {
+    /// The file that the next chunk goes to. A new one is started at `file_bytes`.
+    pub(super) fn take_last(&mut self, file_bytes: u64) -> Result<ActiveFile, StoreError> {
+        if self.last.as_ref().is_some_and(|last| last.end >= file_bytes) {
             self.sync()?;
             self.last = None;
         }

@@ -54,7 +54,11 @@ pub(super) const RECORDS: &[Tags] = &[
     ),
     tags("machine::base::inbox::InboxRecord", &[1..=2], &[]),
     tags("machine::queue::moves::MovesRecord", &[1..=5], &[]),
-    tags("machine::base::message_row::MessageRecord", &[1..=15], &[]),
+    tags(
+        "machine::base::message_row::MessageRecord",
+        &[1..=15],
+        &[(16, Level::SIXTEEN)],
+    ),
     tags(
         "machine::queue::cached_reply::CachedReplyRecord",
         &[1..=5],

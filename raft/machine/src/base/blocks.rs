@@ -1,0 +1,236 @@
+//! Numbered blocks of opaque bytes. They are added at the end and dropped from the front.
+//!
+//! They have the rows and payload files of a shard's blocks, but no summaries. So a block needs no
+//! memory of its own after its checkpoint: one entry describes a whole run (`run.rs`). Runs are
+//! local to the replica, and must not affect how an entry is applied.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::ops::Range;
+use std::sync::Arc;
+
+use bytes::Bytes;
+use raft_types::Millis;
+
+use super::chunk::Chunk;
+use super::message_row::MessageRow;
+use super::payload::{Payload, Stored};
+use super::ring::NUMBERS_END;
+use super::row::{Delta, LoadError, Row, RowValue, number_in_key, numbered_key};
+use super::run::Run;
+use crate::scan::ScanCursor;
+use crate::tables;
+
+/// The estimated memory of a run, including its share of the store's indexes.
+const RUN_MEMORY_BYTES: u64 = 700;
+/// Each block counts as this much in a slice. Replicas must cut the same slices, and they do not
+/// know the size of a block in a run.
+const SLICED_BYTES: usize = 512 << 10;
+
+/// Blocks by number, from 0.
+#[derive(Default)]
+pub(crate) struct Blocks {
+    /// By the number of their last block. A block is in the first place at or after its number.
+    places: BTreeMap<u64, Place>,
+    numbers: Range<u64>,
+    /// The numbers that the last cut held.
+    saved: Range<u64>,
+    bytes: u64,
+    memory_bytes: u64,
+}
+
+enum Place {
+    One(Payload),
+    Run(Arc<Run>),
+}
+
+/// A block that can be read without its machine, even after it was dropped.
+#[derive(Clone)]
+pub(crate) struct Block(Payload);
+
+impl Block {
+    /// Whether [`Block::read`] returns at once.
+    pub(crate) fn is_in_memory(&self) -> bool {
+        matches!(self.0, Payload::InMemory(_))
+    }
+
+    /// Returns its bytes. Blocks on the disk if they are in a file.
+    ///
+    /// # Errors
+    /// If the file is unreadable or corrupt.
+    pub(crate) fn read(&self) -> io::Result<Bytes> {
+        let [_, body, _] = self.0.fetch()?.shared();
+        Ok(body)
+    }
+}
+
+impl Blocks {
+    /// Adds a block that consists of `parts`, and returns its number.
+    pub(crate) fn push(&mut self, parts: &[&[u8]]) -> u64 {
+        let number = self.numbers.end;
+        self.numbers.end += 1;
+        self.insert(number, Place::One(Payload::of_parts(Millis(0), parts)));
+        number
+    }
+
+    /// The block with a number, if it is still there.
+    pub(crate) fn get(&self, number: u64) -> Option<Block> {
+        if !self.numbers.contains(&number) {
+            return None;
+        }
+        Some(Block(match self.places.range(number..).next()?.1 {
+            Place::One(payload) => payload.clone(),
+            Place::Run(run) => Payload::OnDisk(run.block(number)),
+        }))
+    }
+
+    /// Drops all blocks with lower numbers. The next delta has a key for each.
+    pub(crate) fn drop_before(&mut self, number: u64) {
+        self.numbers.start = number.clamp(self.numbers.start, self.numbers.end);
+        self.remove(0..self.numbers.start);
+    }
+
+    /// Evicts blocks that are now in files. They come in the order of their numbers.
+    pub(crate) fn release(&mut self, stored: Vec<(u64, Stored)>) {
+        for (number, stored) in stored {
+            if let Some(run) = stored.run().filter(|_| self.numbers.contains(&number)) {
+                self.remove(run.numbers.clone());
+                self.insert(run.numbers.end - 1, Place::Run(run.clone()));
+            }
+        }
+    }
+
+    fn insert(&mut self, last: u64, place: Place) {
+        let (bytes, memory_bytes) = place.sizes();
+        self.bytes += bytes;
+        self.memory_bytes += memory_bytes;
+        self.places.insert(last, place);
+    }
+
+    /// Removes the places whose last block has one of these numbers.
+    fn remove(&mut self, numbers: Range<u64>) {
+        while let Some((&last, place)) = self.places.range(numbers.clone()).next() {
+            let (bytes, memory_bytes) = place.sizes();
+            self.bytes -= bytes;
+            self.memory_bytes -= memory_bytes;
+            self.places.remove(&last);
+        }
+    }
+
+    /// The numbers of all blocks.
+    pub(crate) fn numbers(&self) -> Range<u64> {
+        self.numbers.clone()
+    }
+
+    /// The number of the next block.
+    pub(crate) fn end(&self) -> u64 {
+        self.numbers.end
+    }
+
+    /// The number after those that the last cut held.
+    pub(crate) fn saved_end(&self) -> u64 {
+        self.saved.end
+    }
+
+    /// Their approximate bytes on this replica. A run counts in full until its last block goes.
+    pub(crate) fn bytes(&self) -> u64 {
+        self.bytes
+    }
+
+    /// Their approximate memory.
+    pub(crate) fn memory_bytes(&self) -> u64 {
+        self.memory_bytes
+    }
+
+    /// Adds the rows of all blocks.
+    pub(crate) fn rows(&self, rows: &mut Vec<Row>) {
+        rows.extend(self.rows_in(self.numbers()).map(|(_, row)| row));
+    }
+
+    fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
+        let numbers = numbers.start.max(self.numbers.start)..numbers.end.min(self.numbers.end);
+        numbers.map(|number| {
+            let Block(payload) = self.get(number).expect("every block has a place");
+            let key = numbered_key(tables::MESSAGES, number);
+            let value = RowValue::Message(MessageRow::block_of_run(payload));
+            (number, Row { key, value })
+        })
+    }
+
+    /// As [`ScanCursor::take_numbered`], for a cursor that is at the table of blocks.
+    pub(crate) fn scan(
+        &self,
+        cursor: &mut ScanCursor,
+        rows: &mut Vec<Row>,
+        bytes: &mut usize,
+        bytes_max: usize,
+    ) {
+        let numbered = self.rows_in(cursor.next..cursor.ends[cursor.table - 1]);
+        match cursor.is_slice {
+            true => cursor.take_weighed(numbered, |_| SLICED_BYTES, rows, bytes, bytes_max),
+            false => cursor.take_numbered(numbered, rows, bytes, bytes_max),
+        }
+    }
+
+    /// Adds what changed since the last call.
+    pub(crate) fn take_delta(&mut self, delta: &mut Delta) {
+        let saved = std::mem::replace(&mut self.saved, self.numbers.clone());
+        let new = self.rows_in(saved.end..self.end());
+        delta.puts.extend(new.map(|(_, row)| row));
+        for number in saved.start..self.numbers.start.min(saved.end) {
+            delta.deletes.push(numbered_key(tables::MESSAGES, number));
+        }
+    }
+
+    /// Loads the blocks before `end` from rows of [`tables::MESSAGES`] and from chunks.
+    ///
+    /// # Errors
+    /// If they are not consecutive.
+    pub(crate) fn load(
+        rows: Vec<(Bytes, Bytes)>,
+        chunks: Vec<Chunk>,
+        end: u64,
+    ) -> Result<Blocks, LoadError> {
+        let damaged = || LoadError::Damaged(format!("the blocks before {end} are not complete"));
+        let mut places = Vec::new();
+        for (key, value) in rows {
+            let number = number_in_key(&key)?;
+            let payload = MessageRow::from_encoded(value)?.into_payload();
+            places.push((number..number.saturating_add(1), Place::One(payload)));
+        }
+        for Chunk { run, live, .. } in chunks {
+            let run = run.ok_or_else(damaged)?;
+            let length = run.numbers.end - run.numbers.start;
+            let dropped = live.iter().next().ok_or_else(damaged)?;
+            if !live.iter().eq(dropped..length) {
+                return Err(damaged());
+            }
+            places.push((run.numbers.start + dropped..run.numbers.end, Place::Run(run)));
+        }
+        places.sort_by_key(|(numbers, _)| numbers.start);
+        let first = places.first().map_or(end, |(numbers, _)| numbers.start);
+        let (mut blocks, mut next) = (Blocks::default(), first);
+        for (numbers, place) in places {
+            if numbers.start != next {
+                return Err(damaged());
+            }
+            next = numbers.end;
+            blocks.insert(next - 1, place);
+        }
+        if next != end || end >= NUMBERS_END {
+            return Err(damaged());
+        }
+        (blocks.numbers, blocks.saved) = (first..end, first..end);
+        Ok(blocks)
+    }
+}
+
+impl Place {
+    /// Its approximate bytes, and its approximate memory.
+    fn sizes(&self) -> (u64, u64) {
+        match self {
+            Place::One(payload) => (payload.approximate_bytes(), payload.memory_bytes()),
+            Place::Run(run) => (run.bytes, RUN_MEMORY_BYTES),
+        }
+    }
+}

@@ -1,0 +1,93 @@
+//! A run is a chunk of consecutive blocks whose list stays in the file.
+//!
+//! It takes the same memory for any number of blocks. In return, each read fetches the list first.
+
+use std::io;
+use std::ops::Range;
+use std::sync::Arc;
+
+use bytes::Bytes;
+use raft_types::{DiskFile, Millis};
+
+use super::chunk::{ENTRY_BYTES, damaged, entry};
+use super::payload::{Label, Stored};
+use super::ring::NUMBERS_END;
+use super::row::LoadError;
+
+/// Consecutive blocks in one file.
+pub struct Run {
+    file: Arc<dyn DiskFile>,
+    pub(super) list_at: u64,
+    list_checksum: u32,
+    /// The blocks that it was written with. The oldest may have been dropped since.
+    pub(super) numbers: Range<u64>,
+    /// The bytes of all their records.
+    pub(super) bytes: u64,
+    record_bytes_max: u32,
+}
+
+impl Run {
+    /// Describes the chunk whose `list` is in `file` at `list_at`.
+    ///
+    /// # Errors
+    /// If the list does not have consecutive blocks from `first` on.
+    pub fn new(
+        file: Arc<dyn DiskFile>,
+        first: u64,
+        list_at: u64,
+        mut list: Bytes,
+    ) -> Result<Arc<Run>, LoadError> {
+        let mut run = Run {
+            file,
+            list_at,
+            list_checksum: crc32c::crc32c(&list),
+            numbers: first..first,
+            bytes: 0,
+            record_bytes_max: 0,
+        };
+        while run.numbers.is_empty() || !list.is_empty() {
+            let (number, _, _, length, group) = entry(&mut list)?;
+            if number != run.numbers.end || number >= NUMBERS_END || group != 0 {
+                return Err(damaged());
+            }
+            run.numbers.end += 1;
+            run.bytes += u64::from(length);
+            run.record_bytes_max = run.record_bytes_max.max(length);
+        }
+        Ok(Arc::new(run))
+    }
+
+    /// Refers to one of its blocks.
+    ///
+    /// # Panics
+    /// If it has no such block.
+    pub fn block(self: &Arc<Run>, number: u64) -> Stored {
+        assert!(self.numbers.contains(&number), "the run lacks block {number}");
+        Stored {
+            file: self.file.clone(),
+            at: u32::try_from(number - self.numbers.start).expect("a list is smaller than 4 GiB"),
+            length: self.record_bytes_max,
+            sent: Millis(0),
+            label: Label::Run(Some(self.clone())),
+        }
+    }
+
+    /// Reads the list, and returns the record of its entry at `index`.
+    pub(super) fn locate(&self, index: u32) -> io::Result<Stored> {
+        let invalid = || io::Error::new(io::ErrorKind::InvalidData, damaged().to_string());
+        let mut list = vec![0; (self.numbers.end - self.numbers.start) as usize * ENTRY_BYTES];
+        self.file.read_exact_at(&mut list, self.list_at)?;
+        if crc32c::crc32c(&list) != self.list_checksum {
+            return Err(invalid());
+        }
+        let mut rest = Bytes::from(list).slice(index as usize * ENTRY_BYTES..);
+        let (_, sent, at, length, _) = entry(&mut rest).map_err(|_| invalid())?;
+        Ok(Stored {
+            file: self.file.clone(),
+            at,
+            length,
+            sent,
+            label: Label::of_group(""),
+        })
+    }
+}

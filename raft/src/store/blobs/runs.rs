@@ -1,0 +1,77 @@
+//! Writes blocks as runs (`machine/src/base/run.rs`).
+//!
+//! A camera's checkpoint has only a few blocks. So they join the newest chunk: their records are
+//! appended to its file, followed by a longer copy of its list. Nothing is overwritten, and the old
+//! list stays valid for the previous checkpoint.
+
+use super::chunks::Entry;
+use super::files;
+use super::index::{BlobIndex, Placed, read_list};
+use super::write::CHUNK_BYTES_MAX;
+use crate::machine::{ChunkWriter, MessageRow, Run};
+use crate::store::StoreError;
+
+/// A group's new files grow by the usual size for each this many files that it has. Every file
+/// takes memory, but a large one keeps expired blocks for longer.
+const FILES_PER_STEP: u64 = 8;
+/// They grow to this multiple of the usual size.
+const STEPS_MAX: u64 = 8;
+
+impl BlobIndex {
+    /// Writes new blocks, which are sorted by number.
+    pub(super) fn add_runs(&mut self, blocks: &[(u64, MessageRow)]) -> Result<Placed, StoreError> {
+        let mut placed = Placed::new();
+        while placed.len() < blocks.len() {
+            let some = self.extend_run(&blocks[placed.len()..])?;
+            placed.extend(some);
+        }
+        Ok(placed)
+    }
+
+    /// Writes at least the first of `blocks`.
+    fn extend_run(&mut self, blocks: &[(u64, MessageRow)]) -> Result<Placed, StoreError> {
+        let steps = (self.open.len() as u64 / FILES_PER_STEP).clamp(1, STEPS_MAX);
+        let mut last = self.take_last(self.options.file_bytes * steps)?;
+        let (next, span) = (blocks[0].0, self.options.chunk_span);
+        let newest = next.checked_sub(1).and_then(|before| self.chunks.of(before));
+        let newest = newest.filter(|(first, entry)| {
+            let has_room = entry.file == last.number && entry.payloads < span;
+            entry.is_run && has_room && first + entry.payloads == next
+        });
+        let (first, mut live, old_list) = match newest {
+            Some((first, entry)) => (first, entry.live.clone(), read_list(&*last.file, entry)?),
+            None => (next, Default::default(), Default::default()),
+        };
+
+        let start = u32::try_from(last.end).expect("a file is far smaller than 4 GiB");
+        let (mut end, mut bytes) = (next, 0);
+        for (number, block) in blocks {
+            // A snapshot skips the blocks that expire while it is sent.
+            if *number != end || end - first == span || bytes >= CHUNK_BYTES_MAX {
+                break;
+            }
+            (end, bytes) = (end + 1, bytes + block.approximate_bytes());
+        }
+        let mut chunk = ChunkWriter::with_capacity(bytes as usize);
+        for (number, block) in &blocks[..(end - next) as usize] {
+            let added = chunk.add(*number, block, &last.file, start);
+            added.map_err(files::unreadable)?;
+            live.put(number - first, true);
+        }
+        let (records, new_list, _) = chunk.finish();
+        last.append(&records)?;
+        let (list_at, list) = (last.end, [&old_list[..], &new_list].concat());
+        last.append(&list)?;
+
+        let entry = Entry {
+            live,
+            is_run: true,
+            ..Entry::new(last.number, list_at, &list, end - first)
+        };
+        self.chunks.insert(first, entry);
+        let run = Run::new(last.file.clone(), first, list_at, list.into());
+        let run = run.map_err(|error| StoreError::Unreadable(error.to_string()))?;
+        self.last = Some(last);
+        Ok((next..end).map(|number| (number, run.block(number))).collect())
+    }
+}
