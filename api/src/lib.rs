@@ -24,6 +24,7 @@ pub use api_s3 as s3;
 pub use api_sns as sns;
 pub use api_sqs as sqs;
 pub use api_sts as sts;
+pub use api_video as video;
 pub use api_wire::{
     arn, endpoint, error, foreign, json, protocol, signature, sigv4, text, timestamp, types,
 };

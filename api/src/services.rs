@@ -11,7 +11,7 @@ use crate::counter;
 use crate::protocol::{self, Entry, Framing, OperationSpec, Recognised, Rejected};
 use crate::{
     admin, analytics, autoscaling, cloudwatch, dynamodb, firehose, glue, iam, kinesis, kms, lambda,
-    logs, sns, sqs, sts,
+    logs, sns, sqs, sts, video,
 };
 
 /// An operation of any service that is served.
@@ -27,6 +27,8 @@ pub enum Operation {
     Firehose(firehose::Operation),
     /// An operation of Managed Service for Apache Flink.
     Analytics(analytics::Operation),
+    /// A Kinesis Video Streams operation.
+    Video(video::Operation),
     /// A Glue operation.
     Glue(glue::Operation),
     /// A DynamoDB operation.
@@ -61,6 +63,7 @@ impl protocol::Operation for Operation {
             Operation::Kinesis(operation) => operation.spec(),
             Operation::Firehose(operation) => operation.spec(),
             Operation::Analytics(operation) => operation.spec(),
+            Operation::Video(operation) => operation.spec(),
             Operation::Glue(operation) => operation.spec(),
             Operation::DynamoDb(operation) => operation.spec(),
             Operation::CloudWatch(operation) => operation.spec(),
@@ -197,6 +200,10 @@ static SERVICES: &[Entry<Operation>] = &[
     Entry {
         service: analytics::SERVICE,
         operation: |name| analytics::Operation::named(name).map(Operation::Analytics),
+    },
+    Entry {
+        service: video::SERVICE,
+        operation: |name| video::Operation::named(name).map(Operation::Video),
     },
     Entry {
         service: admin::SERVICE,

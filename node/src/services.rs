@@ -48,6 +48,9 @@ static SERVICES: &[Entry] = &[
     (node_analytics::METRICS, |backend, config| {
         Box::new(node_analytics::Analytics::new(backend, &config.analytics, &config.s3))
     }),
+    (node_video::METRICS, |backend, config| {
+        Box::new(node_video::Video::new(backend, &config.video))
+    }),
     (&[], |backend, config| Box::new(node_admin::Admin::new(backend, config.admin))),
     #[cfg(feature = "counter")]
     (&[], |_, _| Box::new(node_counter::Counters)),
@@ -83,6 +86,8 @@ pub struct ServicesConfig {
     pub lambda: node_lambda::LambdaConfig,
     /// How `dev` learns that it needs a Flink runner.
     pub analytics: node_analytics::AnalyticsConfig,
+    /// Video stream settings.
+    pub video: node_video::VideoConfig,
     /// What the console is told about this node.
     pub admin: node_admin::AdminConfig,
     /// The object store.

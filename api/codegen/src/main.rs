@@ -38,10 +38,12 @@ fn main() -> Result<()> {
             }
             Ok(())
         }
-        [command, service, source, operations @ ..] if command == "import" => {
-            let file = fs::File::open(source).with_context(|| format!("cannot open {source}"))?;
-            let json = std::io::read_to_string(flate2::read::GzDecoder::new(file))?;
-            let mut model: Model = serde_json::from_str(&json)?;
+        [command, service, sources, operations @ ..] if command == "import" => {
+            let mut models = sources.split(',').map(read_compressed);
+            let mut model = models.next().context(USAGE)??;
+            for other in models {
+                model.merge(other?);
+            }
             if !model.is_rest() {
                 model
                     .operations
@@ -103,6 +105,12 @@ fn jobs() -> Result<Vec<Job>> {
     });
     jobs.retain(|job| job.operations.exists() || job.output.exists());
     Ok(jobs)
+}
+
+fn read_compressed(path: &str) -> Result<Model> {
+    let file = fs::File::open(path).with_context(|| format!("cannot open {path}"))?;
+    let json = std::io::read_to_string(flate2::read::GzDecoder::new(file))?;
+    Ok(serde_json::from_str(&json)?)
 }
 
 fn api() -> PathBuf {

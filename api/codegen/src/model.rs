@@ -166,6 +166,14 @@ impl Model {
         Ok(())
     }
 
+    /// Adds another model of the same service. If both have a shape, this model's is kept.
+    pub(crate) fn merge(&mut self, other: Model) {
+        self.operations.extend(other.operations);
+        for (name, shape) in other.shapes {
+            self.shapes.entry(name).or_insert(shape);
+        }
+    }
+
     /// Drops all other operations, and the shapes that only they need.
     pub(crate) fn keep_only(&mut self, operations: &[String]) {
         self.operations.retain(|name, _| operations.contains(name));

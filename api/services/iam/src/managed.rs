@@ -4,7 +4,7 @@ use serde_json::json;
 
 /// Each policy's name and actions. Its position is its id, so add new ones at the end.
 #[rustfmt::skip]
-const POLICIES: [(&str, &str); 13] = [
+const POLICIES: [(&str, &str); 15] = [
     ("AdministratorAccess", "*"),
     ("AmazonDynamoDBFullAccess", "dynamodb:*"),
     ("AmazonDynamoDBReadOnlyAccess", "dynamodb:BatchGetItem dynamodb:Describe* dynamodb:GetItem \
@@ -23,6 +23,9 @@ const POLICIES: [(&str, &str); 13] = [
     ("IAMFullAccess", "iam:*"),
     ("IAMReadOnlyAccess", "iam:Get* iam:List* iam:SimulateCustomPolicy \
         iam:SimulatePrincipalPolicy"),
+    ("AmazonKinesisVideoStreamsFullAccess", "kinesisvideo:*"),
+    ("AmazonKinesisVideoStreamsReadOnlyAccess", "kinesisvideo:Describe* kinesisvideo:Get* \
+        kinesisvideo:List*"),
 ];
 
 /// The name and the document of each policy.

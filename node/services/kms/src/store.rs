@@ -24,8 +24,12 @@ use tokio::time::Instant;
 use crate::key::{self, Key};
 
 /// The aliases of the AWS managed keys.
-pub(crate) const MANAGED_ALIASES: [&str; 3] =
-    ["alias/aws/kinesis", "alias/aws/sns", "alias/aws/sqs"];
+pub(crate) const MANAGED_ALIASES: [&str; 4] = [
+    "alias/aws/kinesis",
+    "alias/aws/kinesisvideo",
+    "alias/aws/sns",
+    "alias/aws/sqs",
+];
 /// The attribute of an alias that has its key's id.
 pub(crate) const TARGET: &str = "TargetKeyId";
 /// A scan lets other tasks run after this many attributes.

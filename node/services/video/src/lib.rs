@@ -1,1 +1,69 @@
-//! Kinesis Video Streams on a node.
+//! Amazon Kinesis Video Streams on a node. A stream is a resource in the catalog, with one group
+//! that stores its fragments. See `README.md`.
+
+use std::sync::Arc;
+
+use api_video::specs;
+use api_wire::arn::Arn;
+use api_wire::error::{ApiError, quota_reached};
+use node_core::access::Target;
+use node_core::service::{Backend, Service};
+use raft::command::catalog::{QuotaExceeded, ResourceKey};
+
+mod control;
+mod notifications;
+mod operations;
+mod pending;
+mod permissions;
+mod streams;
+
+pub use streams::{Settings, VideoStream};
+
+/// The service's metrics.
+pub static METRICS: &[&node_core::metrics::Declaration] = &[];
+
+type Context<'a> = node_core::service::Context<'a, Video>;
+type Result<T, E = ApiError> = std::result::Result<T, E>;
+
+/// The settings of video streams on a node.
+#[derive(Clone, Debug, Default)]
+pub struct VideoConfig {}
+
+/// The Kinesis Video Streams service.
+pub struct Video {
+    config: VideoConfig,
+}
+
+impl Video {
+    /// Creates the service for one node.
+    pub fn new(backend: &Backend, config: &VideoConfig) -> Video {
+        Video {
+            config: config.clone(),
+        }
+    }
+}
+
+impl Service for Video {
+    fn data_operations(&self) -> &'static [&'static str] {
+        &[
+            "PutMedia",
+            "GetMedia",
+            "ListFragments",
+            "GetMediaForFragmentList",
+            "GetImages",
+            "GetClip",
+            "GetHLSStreamingSessionURL",
+            "GetDASHStreamingSessionURL",
+            "GetDataEndpoint",
+        ]
+    }
+
+    fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
+        permissions::target(backend, arn)
+    }
+
+    fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {
+        let message = quota_reached(exceeded.limit, "video streams");
+        ApiError::new(&specs::ACCOUNT_STREAM_LIMIT_EXCEEDED, message)
+    }
+}

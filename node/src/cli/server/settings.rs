@@ -114,6 +114,7 @@ impl Server {
 fn services(given: &Server, wrong: &mut ConfigErrors) -> ServicesConfig {
     let sns = sns(given, wrong);
     ServicesConfig {
+        video: node_video::VideoConfig::default(),
         admin: node_admin::AdminConfig::default(),
         scaling: given.scaling.checked(wrong),
         cloudwatch: given.cloudwatch.resolve(),

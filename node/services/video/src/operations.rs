@@ -1,0 +1,10 @@
+//! Finds each operation's handler by its name.
+
+use crate::Video;
+use crate::control::*;
+use crate::notifications::*;
+use crate::pending::*;
+
+api_video::with_handlers!(node_core::handlers! {
+    Video serves api_video;
+});
