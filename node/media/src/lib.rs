@@ -1,4 +1,5 @@
 //! Reads and writes Matroska, and writes MP4.
 
 pub mod ebml;
+pub mod matroska;
 pub mod write;
