@@ -23,7 +23,7 @@ import cbor
 KINESIS_PROTOCOL = "cbor" if os.environ.get("KINESIS_IN_CBOR") else "json"
 API_SOURCES = Path(__file__).parents[3] / "api/services"
 # The services whose directory has another name.
-DIRECTORIES = {"kinesisanalytics": "analytics", "kinesisanalyticsv2": "analytics"}
+DIRECTORIES = {"kinesisanalytics": "analytics", "kinesisanalyticsv2": "analytics", "kinesisvideo": "video"}
 
 # Where AWS itself departs from its model: (shape, member, fault). Each needs a source.
 EXCEPTIONS = {
