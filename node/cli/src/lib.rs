@@ -41,6 +41,7 @@ pub mod stream;
 pub mod table;
 pub mod telemetry;
 pub mod topic;
+pub mod video;
 pub mod workers;
 
 use cluster::command::Cluster;
@@ -75,6 +76,8 @@ pub enum Command {
     Topic(access::Flags<topic::Topic>),
     /// Manage streams, and put and read records.
     Stream(access::Flags<stream::Stream>),
+    /// Manage video streams, record cameras, save clips and play.
+    Video(access::Flags<video::Video>),
     /// Manage S3 buckets.
     Bucket(access::Flags<bucket::Bucket>),
     /// Manage DynamoDB tables.
@@ -163,6 +166,7 @@ pub fn run(command: Command, env: Env) -> LocalBoxFuture<'static, anyhow::Result
             Command::Queue(flags) => flags.command.run(&env, &flags.shared).await,
             Command::Topic(flags) => flags.command.run(&env, &flags.shared).await,
             Command::Stream(flags) => flags.command.run(&env, &flags.shared).await,
+            Command::Video(flags) => flags.command.run(&env, &flags.shared).await,
             Command::Bucket(flags) => flags.command.run(&env, &flags.shared).await,
             Command::Table(flags) => flags.command.run(&env, &flags.shared).await,
             Command::Firehose(flags) => flags.command.run(&env, &flags.shared).await,

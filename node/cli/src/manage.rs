@@ -57,6 +57,15 @@ pub(crate) const STREAM: Kind = Kind {
     description: &["/StreamDescriptionSummary"],
     delete: ("DeleteStream", |id| json!({ "StreamARN": id })),
 };
+pub(crate) const VIDEO_STREAM: Kind = Kind {
+    noun: "video stream",
+    command: "video",
+    api: client::VIDEO,
+    create: ("CreateStream", "StreamName"),
+    describe: ("DescribeStream", |id| json!({ "StreamARN": id })),
+    description: &["/StreamInfo"],
+    delete: ("DeleteStream", |id| json!({ "StreamARN": id })),
+};
 pub(crate) const DELIVERY_STREAM: Kind = Kind {
     noun: "delivery stream",
     command: "firehose",
@@ -116,6 +125,12 @@ impl Kind {
                 client.queue_url(&arn)?
             }
             service @ ("sns" | "kinesis") => client.resolve(service, name).await?,
+            // Its ARN includes the time of its creation.
+            "kinesisvideo" => {
+                let input = json!({ "StreamName": name });
+                let found = client.invoke(self.api, "DescribeStream", &input).await?;
+                client::text(&found["StreamInfo"]["StreamARN"]).to_owned()
+            }
             _ => name.to_owned(),
         }))
     }

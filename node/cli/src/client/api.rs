@@ -1,6 +1,6 @@
 //! How to call each service whose operations take a document.
 
-use Protocol::{Json, Query};
+use Protocol::{Json, Query, Rest};
 
 /// A service's signing name, and its protocol.
 #[derive(Clone, Copy, Debug)]
@@ -12,6 +12,8 @@ pub(super) enum Protocol {
     Json(&'static str, &'static str),
     /// The API's version.
     Query(&'static str),
+    /// JSON, posted to `/operationName`.
+    Rest,
 }
 
 impl Api {
@@ -31,3 +33,4 @@ pub(crate) const KMS: Api = Api("kms", Json("1.1", "TrentService"));
 pub(crate) const LOGS: Api = Api("logs", Json("1.1", "Logs_20140328"));
 pub(crate) const SNS: Api = Api("sns", Query("2010-03-31"));
 pub(crate) const SQS: Api = Api("sqs", Json("1.0", "AmazonSQS"));
+pub(crate) const VIDEO: Api = Api("kinesisvideo", Rest);

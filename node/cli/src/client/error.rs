@@ -7,11 +7,12 @@ use crate::exit::{Exit, Failure};
 use crate::print::escape;
 
 /// The command that lists the resources of each service.
-const COMMANDS: [(&str, &str); 11] = [
+const COMMANDS: [(&str, &str); 12] = [
     ("sqs", "queue"),
     ("sns", "topic"),
     ("kinesis", "stream"),
     ("kinesisanalytics", "analytics"),
+    ("kinesisvideo", "video"),
     ("s3", "bucket"),
     ("lambda", "function"),
     ("firehose", "firehose"),
@@ -67,8 +68,13 @@ impl ServiceError {
     }
 
     /// Whether a retry may succeed.
-    pub(super) fn is_transient(&self) -> bool {
-        matches!(self.status.as_u16(), 429 | 500 | 502..=504) || self.code.contains("Throttl")
+    pub(crate) fn is_transient(&self) -> bool {
+        matches!(self.status.as_u16(), 429 | 500 | 502..=504)
+            || self.code.contains("Throttl")
+            || matches!(
+                &*self.code,
+                "ClientLimitExceededException" | "ConnectionLimitExceededException"
+            )
     }
 
     fn exit(&self) -> Exit {

@@ -25,6 +25,7 @@ mod error;
 mod profile;
 mod queue_policy;
 mod signer;
+mod streaming;
 mod target;
 
 pub(crate) use admin::beside;
@@ -155,6 +156,11 @@ impl Connection {
                 let request = Request::post("/")
                     .header("content-type", format!("application/x-amz-json-{version}"))
                     .header("x-amz-target", format!("{prefix}.{operation}"));
+                output(&self.send(service, request, input.to_string().into()).await?)
+            }
+            Protocol::Rest => {
+                let path = format!("/{}{}", operation[..1].to_lowercase(), &operation[1..]);
+                let request = Request::post(path).header("content-type", "application/json");
                 output(&self.send(service, request, input.to_string().into()).await?)
             }
             Protocol::Query(version) => {

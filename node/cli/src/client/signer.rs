@@ -12,6 +12,9 @@ use bytes::Bytes;
 use http::Request;
 use raft::env::Clock;
 
+/// If a request has this header, its value is signed in place of the body's hash.
+pub(super) const PAYLOAD_HEADER: &str = "x-amz-content-sha256";
+
 pub(super) struct Signer {
     pub(super) credentials: Credentials,
     pub(super) region: String,
@@ -39,7 +42,10 @@ impl Signer {
             request.method().as_str(),
             request.uri().to_string(),
             headers.collect::<anyhow::Result<Vec<_>>>()?.into_iter(),
-            SignableBody::Bytes(request.body()),
+            match request.headers().get(PAYLOAD_HEADER) {
+                Some(value) => SignableBody::Precomputed(value.to_str()?.to_owned()),
+                None => SignableBody::Bytes(request.body()),
+            },
         )?;
         let (signature, _) = sign(signable, &params.into())?.into_parts();
         signature.apply_to_request_http1x(request);

@@ -89,20 +89,31 @@ impl Target {
     /// If the profile cannot be read, the endpoint is not an HTTP URL, the connection fails, or the
     /// certificate is untrusted.
     pub async fn connect(&self, env: &Env) -> anyhow::Result<Connection> {
+        let (stream, host, signer) = self.dial(env).await?;
+        let http = http_client::Connection::open(stream).await?;
+        Ok(Connection {
+            http,
+            host,
+            retry: None,
+            signer,
+        })
+    }
+
+    /// A byte stream to the endpoint, with the `host` header and the signer for its requests.
+    pub(super) async fn dial(
+        &self,
+        env: &Env,
+    ) -> anyhow::Result<(Box<dyn Stream>, String, Signer)> {
         let (profile, endpoint) = (self.load_profile().await?, self.url().await?);
         let region = self.region.clone().or_else(|| profile.region());
         let stream = self.open(env, &endpoint).await?;
         let authority = endpoint.authority().context("the endpoint has no host")?;
-        Ok(Connection {
-            http: http_client::Connection::open(stream).await?,
-            host: authority.as_str().to_owned(),
-            retry: None,
-            signer: Signer {
-                credentials: profile.credentials(),
-                region: region.unwrap_or_else(|| DEFAULT_REGION.to_owned()),
-                clock: env.clock.clone(),
-            },
-        })
+        let signer = Signer {
+            credentials: profile.credentials(),
+            region: region.unwrap_or_else(|| DEFAULT_REGION.to_owned()),
+            clock: env.clock.clone(),
+        };
+        Ok((stream, authority.as_str().to_owned(), signer))
     }
 
     /// Opens a byte stream to `endpoint`, with TLS for `https`.

@@ -15,7 +15,7 @@ const HEADER: &str = "\
 # Left out: messages and other data; IAM, KMS keys, alarms, scaling groups, Glue and log groups;
 # streams' policies, consumers and shard metrics; topics' data protection policies, replays, SMS
 # and push settings; functions' versions, aliases, permissions and asynchronous settings;
-# and any other setting that the file has no key for.
+# video streams; and any other setting that the file has no key for.
 ";
 
 pub(super) async fn export(client: &mut Connection, scope: &Scope) -> anyhow::Result<String> {

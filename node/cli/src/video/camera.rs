@@ -1,0 +1,316 @@
+//! Reads an RTSP camera over TCP, and cuts its frames into fragments at key frames.
+
+use std::convert::Infallible;
+use std::time::Duration;
+
+use anyhow::{Context, ensure};
+use futures::StreamExt;
+use node_media::write::{self, Block, Track, TrackKind};
+use percent_encoding::percent_decode_str;
+use raft::env::Env;
+use retina::client::{
+    Credentials, Demuxed, InitialTimestampPolicy, PlayOptions, Session, SessionOptions,
+    SetupOptions, Stream,
+};
+use retina::codec::{CodecItem, FrameFormat, ParametersRef};
+use tokio::time::{Instant, sleep, timeout, timeout_at};
+use tokio_util::sync::CancellationToken;
+
+use super::buffer::{Buffer, Fragment, Segment};
+use crate::exit::Exit;
+use crate::progress::Progress;
+
+/// The timeout for connecting, and for each video frame.
+const TIMEOUT: Duration = Duration::from_secs(15);
+const RECONNECT_PAUSE: Duration = Duration::from_secs(1);
+/// A fragment ends at the first key frame after this duration.
+const DURATION_MS_MIN: i64 = 500;
+/// At these limits a fragment ends without a key frame.
+const DURATION_MS_MAX: i64 = 10_000;
+const BYTES_MAX: usize = 16 << 20;
+/// How far a frame's time may be outside its fragment. PutMedia allows 20 seconds in all.
+const SKEW_MS_MAX: i64 = 4_000;
+const VIDEO_TRACK: u8 = 1;
+const AUDIO_TRACK: u8 = 2;
+
+/// It has no `Debug`, because it holds a password.
+pub(super) struct Camera {
+    url: String,
+    credentials: Option<Credentials>,
+    wants_audio: bool,
+}
+
+impl Camera {
+    pub(super) fn new(url: &str, wants_audio: bool) -> anyhow::Result<Camera> {
+        let rule = "a camera's URL must start with rtsp://; pipe other sources through ffmpeg";
+        let rest = url.strip_prefix("rtsp://").context(Exit::Usage.because(rule))?;
+        // People do not escape the `/`, `#` and `@` in their passwords.
+        let (login, address) = rest.rsplit_once('@').unwrap_or(("", rest));
+        let decode = |text| percent_decode_str(text).decode_utf8_lossy().into_owned();
+        let (username, password) = match login.split_once(':') {
+            Some((user, password)) => (decode(user), decode(password)),
+            None => (
+                decode(login),
+                std::env::var("MILLRACE_CAMERA_PASSWORD").unwrap_or_default(),
+            ),
+        };
+        Ok(Camera {
+            url: format!("rtsp://{address}"),
+            credentials: (!login.is_empty()).then_some(Credentials { username, password }),
+            wants_audio,
+        })
+    }
+
+    /// Records until `stop`. Once the camera has sent a key frame, each failure is retried.
+    pub(super) async fn read(
+        &self,
+        env: &Env,
+        buffer: Buffer<'_>,
+        stop: &CancellationToken,
+    ) -> anyhow::Result<()> {
+        let (mut has_worked, mut failures, mut drops) = <(bool, Progress, Progress)>::default();
+        let mut keep = |fragment: Option<Fragment>| {
+            if fragment.is_some_and(|fragment| !buffer.offer(fragment)) {
+                drops.say("the buffer is full: dropping video".to_owned());
+            }
+        };
+        loop {
+            let mut cutter = Cutter::default();
+            let ended = stop
+                .run_until_cancelled(self.record(env, &mut cutter, &mut keep))
+                .await;
+            keep(cutter.cut());
+            let Some(Err(error)) = ended else { return Ok(()) };
+            has_worked |= cutter.origin.is_some();
+            ensure!(has_worked, "cannot read the camera: {}", explain(&error));
+            failures.say(format!("reconnecting to the camera: {}", explain(&error)));
+            stop.run_until_cancelled(sleep(RECONNECT_PAUSE)).await;
+        }
+    }
+
+    async fn connect(&self) -> anyhow::Result<Demuxed> {
+        let options = SessionOptions::default().creds(self.credentials.clone());
+        let mut session = Session::describe(self.url.parse()?, options).await?;
+        let find = |media: &str| {
+            let mut streams = session.streams().iter();
+            streams.position(|stream| stream.media() == media && codec_id(stream).is_some())
+        };
+        let video = find("video").context("it has no H.264 or H.265 video")?;
+        let audio = find("audio").filter(|_| self.wants_audio);
+        let has_audio = session.streams().iter().any(|stream| stream.media() == "audio");
+        if self.wants_audio && has_audio && audio.is_none() {
+            eprintln!("recording without audio: the camera's audio is not AAC");
+        }
+        for stream in [video].into_iter().chain(audio) {
+            session
+                .setup(stream, SetupOptions::default().frame_format(FrameFormat::MP4))
+                .await?;
+        }
+        let options = PlayOptions::default().initial_timestamp(InitialTimestampPolicy::Permissive);
+        Ok(session.play(options).await?.demuxed()?)
+    }
+
+    async fn record(
+        &self,
+        env: &Env,
+        cutter: &mut Cutter,
+        keep: &mut impl FnMut(Option<Fragment>),
+    ) -> anyhow::Result<Infallible> {
+        let mut session = timeout(TIMEOUT, self.connect()).await.context("no response")??;
+        let is_played_audio =
+            |stream: &&Stream| stream.media() == "audio" && stream.ctx().is_some();
+        cutter.audio = session.streams().iter().find(is_played_audio).and_then(track);
+        let mut deadline = Instant::now() + TIMEOUT;
+        loop {
+            let item = timeout_at(deadline, session.next())
+                .await
+                .context("it sends no video")?;
+            let (track, time, is_key, data) = match item.context("it closed the connection")?? {
+                CodecItem::VideoFrame(it) => {
+                    deadline = Instant::now() + TIMEOUT;
+                    if it.has_new_parameters() || cutter.video.is_none() {
+                        keep(cutter.cut());
+                        cutter.video = track(&session.streams()[it.stream_id()]);
+                    }
+                    (
+                        VIDEO_TRACK,
+                        it.timestamp(),
+                        it.is_random_access_point(),
+                        it.into_data(),
+                    )
+                }
+                CodecItem::AudioFrame(it) => {
+                    (AUDIO_TRACK, it.timestamp(), true, it.data().to_vec())
+                }
+                _ => continue,
+            };
+            let time_ms = (time.elapsed_secs() * 1e3).round() as i64;
+            keep(cutter.push(
+                Frame {
+                    track,
+                    time_ms,
+                    is_key,
+                    data,
+                },
+                env.clock.now().0,
+            )?);
+        }
+    }
+}
+
+struct Frame {
+    track: u8,
+    /// On the camera's clock.
+    time_ms: i64,
+    is_key: bool,
+    data: Vec<u8>,
+}
+
+/// Makes fragments of one session's frames.
+#[derive(Default)]
+struct Cutter {
+    video: Option<Track>,
+    audio: Option<Track>,
+    /// The first key frame's time on the camera's clock, and on ours.
+    origin: Option<(i64, u64)>,
+    /// The open fragment. It starts with video.
+    frames: Vec<Frame>,
+    bytes: usize,
+    /// The lowest timecode for the next fragment. With B-frames, times do not always rise.
+    timecode_min: i64,
+}
+
+impl Cutter {
+    /// Returns the fragment that ends before this frame.
+    fn push(&mut self, frame: Frame, now_ms: u64) -> anyhow::Result<Option<Fragment>> {
+        let is_video = frame.track == VIDEO_TRACK;
+        if self.frames.is_empty() && !(is_video && frame.is_key) {
+            return Ok(None);
+        }
+        let (origin_ms, _) = *self.origin.get_or_insert((frame.time_ms, now_ms));
+        let start_ms = self.frames.first().unwrap_or(&frame).time_ms;
+        let offset = frame.time_ms - start_ms.max(origin_ms + self.timecode_min);
+        ensure!(
+            (-SKEW_MS_MAX..DURATION_MS_MAX + SKEW_MS_MAX).contains(&offset),
+            "its timestamps jumped{}",
+            if is_video { "" } else { "; try --no-audio" }
+        );
+        ensure!(
+            self.bytes + frame.data.len() < 2 * BYTES_MAX,
+            "its frames are too large"
+        );
+        let limit = if frame.is_key {
+            DURATION_MS_MIN
+        } else {
+            DURATION_MS_MAX
+        };
+        let is_due = is_video && (offset >= limit || self.bytes >= BYTES_MAX);
+        let ended = if is_due { self.cut() } else { None };
+        self.bytes += size_of::<Frame>() + frame.data.len();
+        self.frames.push(frame);
+        Ok(ended)
+    }
+
+    fn cut(&mut self) -> Option<Fragment> {
+        let (frames, (origin_ms, start_ms)) = (std::mem::take(&mut self.frames), self.origin?);
+        let timecode = (frames.first()?.time_ms - origin_ms).max(self.timecode_min);
+        (self.bytes, self.timecode_min) = (0, timecode + 1);
+        let blocks = Vec::from_iter(frames.iter().map(|frame| Block {
+            track: frame.track,
+            offset: (frame.time_ms - origin_ms - timecode) as i16,
+            is_key: frame.is_key,
+            data: &frame.data,
+        }));
+        // PutMedia rejects a long fragment that lacks one of its header's tracks.
+        let is_silent = blocks.iter().all(|block| block.track == VIDEO_TRACK)
+            && blocks
+                .iter()
+                .any(|block| i64::from(block.offset) >= DURATION_MS_MIN);
+        let mut tracks = vec![self.video.clone()?];
+        tracks.extend(self.audio.clone().filter(|_| !is_silent));
+        let (header, timecode) = (write::header(&tracks).into(), timecode as u64);
+        Some(Fragment {
+            segment: Segment { header, start_ms },
+            timecode,
+            bytes: write::cluster(timecode, &blocks).into(),
+        })
+    }
+}
+
+fn codec_id(stream: &Stream) -> Option<&'static str> {
+    match stream.encoding_name() {
+        "h264" => Some("V_MPEG4/ISO/AVC"),
+        "h265" => Some("V_MPEGH/ISO/HEVC"),
+        "mpeg4-generic" => Some("A_AAC"),
+        _ => None,
+    }
+}
+
+fn track(stream: &Stream) -> Option<Track> {
+    let (private, kind) = match stream.parameters()? {
+        ParametersRef::Video(video) => {
+            let (width, height) = video.pixel_dimensions();
+            (video.extra_data(), TrackKind::Video { width, height })
+        }
+        ParametersRef::Audio(audio) => {
+            let (sample_rate, channels) = (audio.clock_rate(), audio.channels().get());
+            (
+                audio.extra_data(),
+                TrackKind::Audio {
+                    sample_rate,
+                    channels,
+                },
+            )
+        }
+        ParametersRef::Message(_) => return None,
+    };
+    Some(Track {
+        codec_id: codec_id(stream)?,
+        codec_private: private.to_vec(),
+        kind,
+    })
+}
+
+/// Leaves out URLs and dumps of messages, because some cameras take the password in the path.
+fn explain(error: &anyhow::Error) -> String {
+    if error.downcast_ref().and_then(retina::Error::status_code) == Some(401) {
+        return "the user name or password is wrong or missing".to_owned();
+    }
+    let text = error.to_string();
+    let line = text.lines().next().unwrap_or_default();
+    Vec::from_iter(line.split(' ').filter(|word| !word.contains('/'))).join(" ")
+}
+
+#[test]
+fn rare_key_frames_missing_audio_and_a_jump() {
+    let kind = TrackKind::Video {
+        width: 16,
+        height: 16,
+    };
+    let track = Track {
+        codec_id: "any",
+        codec_private: Vec::new(),
+        kind,
+    };
+    let mut cutter = Cutter::default();
+    (cutter.video, cutter.audio) = (Some(track.clone()), Some(track.clone()));
+    let mut push = |second: i64| {
+        let (time_ms, is_key) = (second * 1000, [2, 4, 17].contains(&second));
+        cutter.push(
+            Frame {
+                track: VIDEO_TRACK,
+                time_ms,
+                is_key,
+                data: vec![0],
+            },
+            0,
+        )
+    };
+    let fragments = Vec::from_iter((0..20).filter_map(|second| push(second).unwrap()));
+    assert_eq!(
+        Vec::from_iter(fragments.iter().map(|it| it.timecode)),
+        [0, 2_000, 12_000]
+    );
+    assert_eq!(fragments[0].segment.header, write::header(&[track]));
+    assert!(push(60).is_err() && push(3).is_err());
+}
