@@ -22,3 +22,4 @@ mod rules;
 mod stage;
 mod takeover;
 mod users;
+mod video_example;
