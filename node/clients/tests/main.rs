@@ -46,4 +46,5 @@ mod scaling_backends;
 mod sealing;
 mod service_metrics;
 mod tools;
+mod video_commands;
 mod words;

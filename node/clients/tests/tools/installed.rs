@@ -38,6 +38,18 @@ pub(super) fn once(
     directory
 }
 
+/// The path of a program from a package of conda-forge.
+pub(crate) fn conda_program(package: &str, version: &str, program: &str) -> PathBuf {
+    let (wanted, path) = (format!("{package}={version}"), format!("prefix/bin/{program}"));
+    let install = |directory: &Path| {
+        run(Command::new("micromamba")
+            .args(["create", "--yes", "--quiet", "--override-channels"])
+            .args(["--channel", "conda-forge", &wanted, "--prefix"])
+            .arg(directory.join("prefix")));
+    };
+    once(package, &wanted, &path, install).join(path)
+}
+
 /// Runs an installer.
 pub(super) fn run(command: &mut Command) {
     let out = command.output().unwrap_or_else(|e| panic!("{command:?}: {e}"));

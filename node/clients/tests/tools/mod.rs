@@ -9,4 +9,5 @@ mod script;
 pub(crate) mod seaweed;
 pub(crate) mod venv;
 
+pub(crate) use installed::conda_program;
 pub(crate) use script::{pass, pass_enforcing, pass_with, pass_with_kills, run_script};

@@ -3,16 +3,14 @@
 use std::fs::{self, File};
 use std::io::{Read, Write};
 use std::net::TcpStream;
-use std::path::PathBuf;
 use std::process::{Child, Command};
 use std::time::Duration;
 
 use harness::{Ports, poll};
 use tempfile::TempDir;
 
-use super::installed::{once, run};
+use super::conda_program;
 
-const PACKAGE: &str = "seaweedfs=4.18";
 const KEY_ID: &str = "store-key";
 const SECRET: &str = "store-secret";
 /// Its servers. Each has a port for HTTP, and the next one for gRPC.
@@ -76,7 +74,7 @@ impl Seaweed {
         self.kill();
         let log = self.directory.path().join("log");
         let output = File::create(&log).unwrap();
-        let mut weed = Command::new(program());
+        let mut weed = Command::new(conda_program("seaweedfs", "4.18", "weed"));
         weed.args([
             "-logtostderr",
             "server",
@@ -126,15 +124,4 @@ impl Drop for Seaweed {
     fn drop(&mut self) {
         self.kill();
     }
-}
-
-fn program() -> PathBuf {
-    const WEED: &str = "prefix/bin/weed";
-    let install = |directory: &std::path::Path| {
-        run(Command::new("micromamba")
-            .args(["create", "--yes", "--quiet", "--override-channels"])
-            .args(["--channel", "conda-forge", PACKAGE, "--prefix"])
-            .arg(directory.join("prefix")));
-    };
-    once("seaweedfs", PACKAGE, WEED, install).join(WEED)
 }
