@@ -20,6 +20,7 @@ pub mod rows;
 pub mod series;
 pub mod shard;
 pub mod topic;
+pub mod video;
 pub mod xml;
 
 #[expect(dead_code, reason = "its own tests print what was decoded")]

@@ -10,7 +10,7 @@ use raft::machine::Reply;
 use raft::machine::{Delta, FromFiles, Machine, MachineKind};
 
 use crate::recipe::Recipe;
-use crate::{catalog, events, items, queue, series, shard, topic};
+use crate::{catalog, events, items, queue, series, shard, topic, video};
 
 /// Rows by key, as a store holds them.
 pub type Rows = BTreeMap<Bytes, Bytes>;
@@ -19,7 +19,7 @@ pub type Rows = BTreeMap<Bytes, Bytes>;
 pub struct History {
     kind: MachineKind,
     now: u64,
-    begun: bool,
+    first_ms: Option<u64>,
 }
 
 impl History {
@@ -28,7 +28,7 @@ impl History {
         History {
             kind,
             now: 1_000_000,
-            begun: false,
+            first_ms: None,
         }
     }
 
@@ -39,6 +39,8 @@ impl History {
             240..250 => self.now.saturating_sub(3_000),
             _ => self.now.saturating_add(queue::span(recipe)),
         };
+        let is_first = self.first_ms.is_none();
+        let first_ms = *self.first_ms.get_or_insert(self.now);
         let subscriptions = topic::ids(machine);
         let command = |recipe: &mut Recipe| match self.kind {
             MachineKind::Catalog => catalog::command(recipe),
@@ -48,9 +50,10 @@ impl History {
             MachineKind::Series => series::command(recipe, self.now / 1_000),
             MachineKind::Shard => shard::command(recipe),
             MachineKind::Topic => topic::command(recipe, &subscriptions),
+            MachineKind::Video => video::command(recipe, first_ms.min(1 << 48) * 1_000),
         };
         let mut commands: Vec<Bytes> = (0..=recipe.below(4)).map(|_| command(recipe)).collect();
-        if !std::mem::replace(&mut self.begun, true) && self.kind == MachineKind::Catalog {
+        if is_first && self.kind == MachineKind::Catalog {
             commands.insert(0, catalog::first_node());
         }
         Batch {

@@ -10,7 +10,7 @@ use raft::machine::{Machine, MachineKind};
 
 const BATCHES_MAX: usize = 24;
 
-const KINDS: [MachineKind; 7] = [
+const KINDS: [MachineKind; 8] = [
     MachineKind::Queue,
     MachineKind::Catalog,
     MachineKind::Topic,
@@ -18,6 +18,7 @@ const KINDS: [MachineKind; 7] = [
     MachineKind::Shard,
     MachineKind::Events,
     MachineKind::Series,
+    MachineKind::Video,
 ];
 
 fuzz_target!(|data: &[u8]| {

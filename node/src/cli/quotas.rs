@@ -88,6 +88,9 @@ pub struct QuotaFlags {
     /// Flink applications per account and region [default: 100].
     #[arg(long = "quota-applications", env = "MILLRACE_QUOTA_APPLICATIONS")]
     pub applications: Option<u64>,
+    /// Video streams per account and region [default: 10000].
+    #[arg(long = "quota-video-streams", env = "MILLRACE_QUOTA_VIDEO_STREAMS")]
+    pub video_streams: Option<u64>,
 }
 
 /// Builds a struct whose fields are those of `$first`, with `$second` for the missing ones.
@@ -96,7 +99,7 @@ macro_rules! merged {
         merged!($type, $first.$or($second):
             queues topics fifo_topics subscriptions fifo_subscriptions platform_applications
             streams on_demand_streams shards tables keys key_aliases
-            buckets glue_objects delivery_streams
+            buckets glue_objects delivery_streams video_streams
             functions event_source_mappings log_groups function_code_bytes applications)
     };
     ($type:ident, $first:ident.$or:ident($second:ident): $($quota:ident)*) => {

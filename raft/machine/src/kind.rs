@@ -12,6 +12,7 @@ use super::queue::Queue;
 use super::series::Series;
 use super::shard::Shard;
 use super::topic::Topic;
+use super::video::Video;
 use super::{Chunk, LoadError, StateMachine};
 use crate::command::catalog::{GroupRecord, ResourceKey, ResourceType};
 
@@ -104,6 +105,13 @@ static KINDS: &[Kind] = &[
         new: || Box::new(Series::new()),
         load: |rows, chunks| Ok(Box::new(Series::load(rows, chunks)?)),
     },
+    Kind {
+        number: MachineKind::Video,
+        name: "video",
+        resources: &[ResourceType::VideoStream],
+        new: || Box::new(Video::default()),
+        load: |rows, chunks| Ok(Box::new(Video::load(rows, chunks)?)),
+    },
     #[cfg(feature = "counter")]
     Kind {
         number: MachineKind::Counter,
@@ -139,6 +147,8 @@ pub enum MachineKind {
     Events = 6,
     /// A partition of time series.
     Series = 7,
+    /// A video stream.
+    Video = 8,
     /// A counter, which exists in tests only.
     #[cfg(feature = "counter")]
     Counter = 100,

@@ -34,6 +34,7 @@ pub mod series;
 pub mod shard;
 pub mod tables;
 pub mod topic;
+pub mod video;
 mod wake;
 
 pub use base::chunk::{Bits, Chunk, ChunkWriter};
@@ -111,6 +112,12 @@ impl Machine {
     /// The partition of time series, if it is one.
     #[inline]
     pub fn as_series(&self) -> Option<&series::Series> {
+        self.downcast()
+    }
+
+    /// The video stream, if it is one.
+    #[inline]
+    pub fn as_video(&self) -> Option<&video::Video> {
         self.downcast()
     }
 

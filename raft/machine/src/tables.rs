@@ -26,10 +26,10 @@ pub(crate) const RESOURCES: u8 = 0x17;
 
 /// Queue and topic: deduplication ids of the last minutes, numbered in order of arrival.
 pub(crate) const DEDUPLICATION: u8 = 0x20;
-/// Queue and topic: messages, by sequence. Shard and series: sealed blocks, by number.
+/// Queue and topic: messages, by sequence. Shard, series and video: sealed blocks, by number.
 pub const MESSAGES: u8 = 0x21;
 /// Queue: messages that leave for another partition, by the number of their entry in the outbox.
-/// Events: intents and events, by number.
+/// Events: intents and events, by number. Video: notifications, by number.
 pub(crate) const OUTBOX: u8 = 0x22;
 /// Queue and shard: the groups and subscriptions that messages came from.
 pub(crate) const INBOX: u8 = 0x23;
@@ -59,6 +59,13 @@ pub const POINT_BLOCKS: u8 = 0x48;
 pub(crate) const OPEN_POINTS: u8 = 0x49;
 /// Series: names and the latest values of gauges, by id.
 pub(crate) const SERIES: u8 = 0x4a;
+
+/// Video: the summaries of the index's sealed pages, numbered in order.
+pub(crate) const PAGES: u8 = 0x50;
+/// Video: the rows of the index's open page, numbered in order.
+pub(crate) const FRAGMENTS: u8 = 0x51;
+/// Video: the outcomes of recently closed fragments, numbered in order.
+pub(crate) const RECEIPTS: u8 = 0x52;
 
 /// Belongs to the store: chunks of payloads, by their first sequence (`store/blobs`).
 pub const CHUNKS: u8 = 0x7f;

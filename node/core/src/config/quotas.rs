@@ -45,6 +45,8 @@ pub struct Quotas {
     pub function_code_bytes: u64,
     /// Flink applications.
     pub applications: u64,
+    /// Video streams.
+    pub video_streams: u64,
 }
 
 impl Quotas {
@@ -69,6 +71,7 @@ impl Quotas {
             Quota::LogGroups => self.log_groups,
             Quota::FunctionCodeBytes => self.function_code_bytes,
             Quota::Applications => self.applications,
+            Quota::VideoStreams => self.video_streams,
         }
     }
 }
@@ -99,6 +102,7 @@ impl Default for Quotas {
             log_groups: 20_000,
             function_code_bytes: 75 << 30,
             applications: 100,
+            video_streams: 10_000,
         }
     }
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use prost::Message;
-use raft::command::catalog::{CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply, GroupRecord};
+use raft::command::catalog::{CatalogAnswer, CatalogCommand, CatalogOp, CatalogReply};
 use raft::command::events::{EventsCommand, EventsOp, EventsReply};
 use raft::command::items::{ItemsAnswer, ItemsCommand, ItemsOp, ItemsReply};
 use raft::command::queue::{QueueCommand, QueueOp};
@@ -14,6 +14,7 @@ use raft::command::shard::{
     ReadRecords, Records, ShardAnswer, ShardCommand, ShardOp, ShardRejection, ShardReply,
 };
 use raft::command::topic::{List, Listed, TopicAnswer, TopicCommand, TopicOp, TopicReply};
+use raft::command::video::VideoReply;
 use raft::machine::Reply;
 use raft::types::{GroupId, NodeId};
 
@@ -159,10 +160,36 @@ impl InternalClient {
         }
     }
 
+    /// Executes a command on a video stream. `wait` is set for a query, and holds how long it may
+    /// wait for a fragment.
+    ///
+    /// # Errors
+    /// As for [`InternalClient::queue`].
+    pub async fn video(
+        &self,
+        group: GroupId,
+        bytes: Bytes,
+        wait: Option<Duration>,
+    ) -> Result<VideoReply, RouteError> {
+        let command = Command {
+            group,
+            replicas: self.replicas(group),
+            bytes,
+            receive: wait,
+        };
+        let reply = self.router.command(command).await?;
+        reply.into_message().ok_or(RouteError::Unavailable(group))
+    }
+
     async fn partition(&self, group: GroupId, command: Bytes) -> Result<Reply, RouteError> {
-        let record = self.catalog.read(|c| c.group(group).cloned());
-        let replicas = record.map_or_else(Vec::new, |record: GroupRecord| replicas(&record));
-        self.give(group, replicas.into(), command).await
+        self.give(group, self.replicas(group), command).await
+    }
+
+    fn replicas(&self, group: GroupId) -> Arc<[NodeId]> {
+        self.catalog
+            .read(|c| c.group(group).map(replicas))
+            .unwrap_or_default()
+            .into()
     }
 
     /// Executes a command on the catalog, which may reject it.

@@ -95,8 +95,15 @@ impl Local {
         receive: Option<Duration>,
     ) -> impl Future<Output = Result<Done, ProposeError>> + Send + use<> {
         let id = group;
-        if let Some(wait) = receive.filter(|_| self.is_shard(id)) {
-            return Either::Left(Either::Left(self.read_records(id, command, wait)));
+        match receive.and_then(|wait| Some((self.kind(id)?, wait))) {
+            Some((MachineKind::Shard, wait)) => {
+                return Either::Left(Either::Left(self.read_records(id, command, wait)));
+            }
+            Some((MachineKind::Video, wait)) => {
+                let read = self.clone().read_video(id, command, wait);
+                return Either::Left(Either::Left(read.boxed()));
+            }
+            _ => {}
         }
         let Some(group) = self.groups.get(id) else {
             if self.groups.is_parked(id) {
@@ -139,6 +146,36 @@ impl Local {
             None => return Either::Right(group.propose(command).map_ok(Done::at_once)),
         };
         Either::Left(Either::Left(boxed))
+    }
+
+    /// A group's kind, whether it is open or not.
+    pub(super) fn kind(&self, id: GroupId) -> Option<MachineKind> {
+        match self.groups.get(id) {
+            Some(group) => Some(group.kind()),
+            None => self
+                .catalog
+                .get()?
+                .read(|c| c.group(id).map(MachineKind::of_group)),
+        }
+    }
+
+    /// A group's replica, which is woken if it is parked.
+    pub(super) async fn open(&self, id: GroupId) -> Result<Arc<Group>, ProposeError> {
+        if let Some(group) = self.groups.get(id) {
+            return Ok(group);
+        }
+        let group = self.groups.wake(id).await.ok_or(ProposeError::Stopped)?;
+        group.lead_or_follow(WAKE_MAX).await?;
+        Ok(group)
+    }
+
+    /// The command with the catalog's settings for a group, if they are newer than its own.
+    pub(super) fn newer_settings(&self, group: &Group) -> Option<Bytes> {
+        let catalog = self.catalog.get()?;
+        let key = catalog.read(|c| c.group(group.id())?.resource.clone())?;
+        group
+            .replica()
+            .read(|machine| catalog.newer_settings(&key, machine))
     }
 
     /// Executes a command on a parked group. The node that is asked first should become its leader.

@@ -11,3 +11,4 @@ pub mod readers;
 pub mod router;
 mod series;
 mod shards;
+mod video;

@@ -1,6 +1,5 @@
 //! Reads records at their shard's leader, from its state. No read goes through the log.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -11,24 +10,13 @@ use raft::command::shard::{
     Expire, ReadRecords, Records, ShardAnswer, ShardCommand, ShardOp, ShardReply,
 };
 use raft::group::{Group, ProposeError};
-use raft::machine::{MachineKind, Reply};
+use raft::machine::Reply;
 use raft::types::{GroupId, Millis};
 use tokio::time::Instant;
 
-use super::local::{Done, Local, WAKE_MAX};
+use super::local::{Done, Local};
 
 impl Local {
-    /// Whether a group is a shard, open or not.
-    pub(super) fn is_shard(&self, id: GroupId) -> bool {
-        if let Some(group) = self.groups.get(id) {
-            return group.kind() == MachineKind::Shard;
-        }
-        let of_record = |catalog: &Arc<super::catalog::CatalogView>| {
-            catalog.read(|c| c.group(id).map(MachineKind::of_group))
-        };
-        self.catalog.get().and_then(of_record) == Some(MachineKind::Shard)
-    }
-
     /// Reads records from a shard that this node leads, and waits up to `wait` for the first one.
     pub(super) fn read_records(
         &self,
@@ -41,14 +29,7 @@ impl Local {
             let Some(ShardOp::Read(question)) = operation(&command) else {
                 return Ok(Done::at_once(Reply::Unintelligible));
             };
-            let group = match local.groups.get(id) {
-                Some(group) => group,
-                None => {
-                    let group = local.groups.wake(id).await.ok_or(ProposeError::Stopped)?;
-                    group.lead_or_follow(WAKE_MAX).await?;
-                    group
-                }
-            };
+            let group = local.open(id).await?;
             if group.leadership().leads
                 && let Err(rejection) = local.readers.admit(id, &question)
             {
@@ -77,15 +58,11 @@ impl Local {
 
     /// Whether the catalog has a longer retention for a shard than its machine has.
     fn lacks_longer_retention(&self, shard: &Group) -> Option<bool> {
-        let catalog = self.catalog.get()?;
-        let key = catalog.read(|c| c.group(shard.id())?.resource.clone())?;
-        shard.replica().read(|machine| {
-            let ShardOp::Configure(newer) = operation(&catalog.newer_settings(&key, machine)?)?
-            else {
-                return None;
-            };
-            Some(Millis(newer.retention_ms) > machine.as_shard()?.retention()?)
-        })
+        let ShardOp::Configure(newer) = operation(&self.newer_settings(shard)?)? else {
+            return None;
+        };
+        let retention = shard.replica().read(|machine| machine.as_shard()?.retention())?;
+        Some(Millis(newer.retention_ms) > retention)
     }
 }
 

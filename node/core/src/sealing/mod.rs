@@ -168,7 +168,7 @@ impl Sealer {
         let kms = self.kms.service(key_arn)?;
         let key = kms.generate_data_key(usage).await?;
         // On AWS, SQS and SNS verify a new data key, so their senders need `kms:Decrypt` too.
-        if service != "kinesis" {
+        if !service.starts_with("kinesis") {
             kms.decrypt(usage, &key.wrapped).await?;
         }
         SealingKey::new(key_arn, &encryption.resource, &key)
@@ -247,6 +247,7 @@ fn context_of(resource: &str) -> Option<(&'static str, &'static str)> {
         ("sqs", "aws:sqs:arn"),
         ("sns", "aws:sns:topicArn"),
         ("kinesis", "aws:kinesis:arn"),
+        ("kinesisvideo", "aws:kinesisvideo:arn"),
         ("firehose", "aws:firehose:arn"),
     ];
     all.into_iter().find(|(known, _)| *known == service)

@@ -6,15 +6,19 @@ use std::sync::Arc;
 use api_video::specs;
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, quota_reached};
+use bytes::Bytes;
 use node_core::access::Target;
+use node_core::routing::catalog::CatalogView;
 use node_core::service::{Backend, Service};
 use raft::command::catalog::{QuotaExceeded, ResourceKey};
+use raft::machine::Machine;
 
 mod control;
 mod notifications;
 mod operations;
 mod pending;
 mod permissions;
+mod store;
 mod streams;
 
 pub use streams::{Settings, VideoStream};
@@ -32,6 +36,7 @@ pub struct VideoConfig {}
 /// The Kinesis Video Streams service.
 pub struct Video {
     config: VideoConfig,
+    read_budget: store::ReadBudget,
 }
 
 impl Video {
@@ -39,6 +44,7 @@ impl Video {
     pub fn new(backend: &Backend, config: &VideoConfig) -> Video {
         Video {
             config: config.clone(),
+            read_budget: store::ReadBudget::default(),
         }
     }
 }
@@ -60,6 +66,15 @@ impl Service for Video {
 
     fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {
         permissions::target(backend, arn)
+    }
+
+    fn newer_settings(
+        &self,
+        catalog: &CatalogView,
+        key: &ResourceKey,
+        machine: &Machine,
+    ) -> Option<Bytes> {
+        store::newer_settings(catalog, key, machine)
     }
 
     fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {

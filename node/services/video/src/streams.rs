@@ -52,7 +52,7 @@ pub struct Settings {
 }
 
 impl Resource for Settings {
-    const TYPE: ResourceType = ResourceType::ApplicationCode;
+    const TYPE: ResourceType = ResourceType::VideoStream;
 
     fn parse(record: &ResourceRecord) -> Settings {
         let text = |name: &str| record.attributes.get(name).cloned();

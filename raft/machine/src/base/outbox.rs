@@ -20,9 +20,9 @@ pub(crate) trait Outgoing: prost::Message + Default + Clone {
     fn target(&self) -> GroupId;
 }
 
-/// The entries in transit.
+/// The entries in transit. With another `TABLE`, it is a plain table of numbered rows.
 #[derive(Default)]
-pub(crate) struct Outbox<E> {
+pub(crate) struct Outbox<E, const TABLE: u8 = { tables::OUTBOX }> {
     /// How many entries there have been.
     count: u64,
     entries: BTreeMap<u64, E>,
@@ -34,9 +34,9 @@ pub(crate) struct Outbox<E> {
     touched: Vec<u64>,
 }
 
-impl<E: prost::Message + Default> Outbox<E> {
+impl<E: prost::Message + Default, const TABLE: u8> Outbox<E, TABLE> {
     /// An empty outbox whose last entry had the number `count`.
-    pub(crate) fn after(count: u64) -> Outbox<E> {
+    pub(crate) fn after(count: u64) -> Self {
         Outbox {
             count,
             saved: count,
@@ -50,8 +50,20 @@ impl<E: prost::Message + Default> Outbox<E> {
     }
 
     /// Entries on their way, by number.
-    pub(crate) fn iter(&self) -> impl ExactSizeIterator<Item = (u64, &E)> {
+    pub(crate) fn iter(&self) -> impl ExactSizeIterator<Item = (u64, &E)> + DoubleEndedIterator {
         self.entries.iter().map(|(number, entry)| (*number, entry))
+    }
+
+    /// The oldest entry.
+    pub(crate) fn first(&self) -> Option<(u64, &E)> {
+        self.iter().next()
+    }
+
+    /// Removes the oldest entry.
+    pub(crate) fn pop(&mut self) -> Option<E> {
+        let (number, entry) = self.entries.pop_first()?;
+        self.gone.extend((number <= self.saved).then_some(number));
+        Some(entry)
     }
 
     /// Adds an entry and gives its number.
@@ -99,7 +111,7 @@ impl<E: prost::Message + Default> Outbox<E> {
     }
 
     pub(crate) fn rows(&self, rows: &mut Vec<Row>) {
-        rows.extend(self.iter().map(row));
+        rows.extend(self.iter().map(Self::row));
     }
 
     /// The number after those that the last cut held.
@@ -110,13 +122,13 @@ impl<E: prost::Message + Default> Outbox<E> {
     /// Rows of the entries with numbers in a range.
     pub(crate) fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
         let there = self.entries.range(numbers);
-        there.map(|(number, entry)| (*number, row((*number, entry))))
+        there.map(|(number, entry)| (*number, Self::row((*number, entry))))
     }
 
     /// Adds what changed since the last call.
     pub(crate) fn take_delta(&mut self, delta: &mut Delta) {
         let gone = std::mem::take(&mut self.gone).into_iter();
-        let gone = gone.map(|number| numbered_key(tables::OUTBOX, number));
+        let gone = gone.map(|number| numbered_key(TABLE, number));
         delta.deletes.extend(gone);
         let mut touched = std::mem::take(&mut self.touched);
         touched.sort_unstable();
@@ -125,14 +137,13 @@ impl<E: prost::Message + Default> Outbox<E> {
         let touched = touched.filter_map(|number| Some((number, self.entries.get(&number)?)));
         let new = self.entries.range(self.saved + 1..);
         let new = new.map(|(number, entry)| (*number, entry));
-        delta.puts.extend(touched.chain(new).map(row));
+        delta.puts.extend(touched.chain(new).map(Self::row));
         self.saved = self.count;
     }
 
     /// Restores a row, and returns its number.
     pub(crate) fn load(&mut self, key: &[u8], value: Bytes) -> Result<u64, LoadError> {
-        let entry =
-            E::decode(value).map_err(|error| LoadError::undecodable(tables::OUTBOX, error))?;
+        let entry = E::decode(value).map_err(|error| LoadError::undecodable(TABLE, error))?;
         let number = number_in_key(key)?;
         if number > self.count {
             return Err(LoadError::Damaged("an entry's number exceeds the counter".into()));
@@ -140,10 +151,10 @@ impl<E: prost::Message + Default> Outbox<E> {
         self.entries.insert(number, entry);
         Ok(number)
     }
-}
 
-fn row<E: prost::Message>((number, entry): (u64, &E)) -> Row {
-    Row::encoded(numbered_key(tables::OUTBOX, number), entry)
+    fn row((number, entry): (u64, &E)) -> Row {
+        Row::encoded(numbered_key(TABLE, number), entry)
+    }
 }
 
 #[cfg(test)]
@@ -171,7 +182,7 @@ mod tests {
 
     #[test]
     fn one_entry_for_each_of_many_targets_arrives_there_once_and_none_waits_for_another() {
-        let mut outbox = Outbox::default();
+        let mut outbox = Outbox::<Note>::default();
         let mut inboxes: Vec<Inbox> = (0..5).map(|_| Inbox::default()).collect();
         let mut arrived = [0; 5];
         for _ in 0..3 {
@@ -196,7 +207,7 @@ mod tests {
 
     #[test]
     fn deltas_tell_what_rows_do() {
-        let mut outbox = Outbox::default();
+        let mut outbox = Outbox::<Note>::default();
         for to in 0..6 {
             outbox.push(Note { to });
         }

@@ -21,6 +21,7 @@ pub mod series;
 mod set_level;
 pub mod shard;
 pub mod topic;
+pub mod video;
 
 pub(crate) use required_level::operation_tag;
 pub use required_level::{RequiredLevel, required_level, without_newer};

@@ -9,6 +9,7 @@ mod catalog;
 mod check;
 mod queue;
 mod shard;
+mod video;
 mod words;
 
 #[test]
@@ -19,6 +20,11 @@ fn queue_stories() {
 #[test]
 fn shard_stories() {
     check::directory("shard", shard::Script::new);
+}
+
+#[test]
+fn video_stories() {
+    check::directory("video", video::Script::new);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use raft::machine::MachineKind;
 use raft::types::{GroupId, NodeId};
 
 use super::{Command, Router};
@@ -69,7 +70,10 @@ impl Router {
         let parked = self.groups.parked_messages(command.group);
         command.receive.is_some_and(|wait| !wait.is_zero())
             && parked.is_some_and(|messages| messages.count == 0)
-            && !self.local.is_shard(command.group)
+            && !matches!(
+                self.local.kind(command.group),
+                Some(MachineKind::Shard | MachineKind::Video)
+            )
     }
 
     /// Chooses the hinted node, the leader that this replica knows, or each replica in turn. A long

@@ -14,6 +14,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use raft::command::shard::{Expire, ShardCommand, ShardOp};
+use raft::command::video::{VideoCommand, VideoOp};
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::{Machine, MachineKind, Wake};
@@ -53,6 +54,7 @@ impl Worker for Expiry {
         let has_old_records = |machine: &Machine| {
             let (shard, now) = (machine.as_shard(), group.time(machine));
             shard.is_some_and(|shard| shard.has_expired(now))
+                || machine.as_video().is_some_and(|video| video.has_expired(now))
         };
         if group.replica().read(has_old_records) {
             return Need::Turn;
@@ -71,8 +73,12 @@ impl Worker for Expiry {
 
     async fn work(&self, turn: &Turn) -> Option<Duration> {
         let group = self.groups.get(turn.group)?;
-        if group.kind() == MachineKind::Shard {
-            let expire = ShardCommand::own(ShardOp::Expire(Expire {}));
+        let expire = match group.kind() {
+            MachineKind::Shard => Some(ShardCommand::own(ShardOp::Expire(Expire {}))),
+            MachineKind::Video => Some(VideoCommand::encoded(VideoOp::Expire(()))),
+            _ => None,
+        };
+        if let Some(expire) = expire {
             let expired = tokio::time::timeout(INTERVAL, group.propose(expire)).await;
             return Some(if matches!(expired, Ok(Ok(_))) {
                 BUSY_INTERVAL

@@ -84,7 +84,7 @@ impl Resources {
             | ResourceType::TextDeliveries => &mut self.deliveries,
             ResourceType::Signer | ResourceType::StreamAccount => &mut self.signers,
             ResourceType::Metrics | ResourceType::Stream | ResourceType::Table => &mut self.others,
-            ResourceType::Alarms => &mut self.others,
+            ResourceType::Alarms | ResourceType::VideoStream => &mut self.others,
             ResourceType::Key | ResourceType::KeyAlias => &mut self.signers,
             ResourceType::Bucket => &mut self.signers,
             ResourceType::GlueDatabase | ResourceType::GlueTable => &mut self.signers,

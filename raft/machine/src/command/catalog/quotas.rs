@@ -50,6 +50,8 @@ pub enum Quota {
     FunctionCodeBytes = 16,
     /// Flink applications.
     Applications = 17,
+    /// Video streams.
+    VideoStreams = 18,
 }
 
 /// Why a quota rejects a command.
@@ -116,6 +118,7 @@ impl ResourceRecord {
             ResourceType::EventSourceMapping => one(Quota::EventSourceMappings),
             ResourceType::LogGroup => one(Quota::LogGroups),
             ResourceType::Application => one(Quota::Applications),
+            ResourceType::VideoStream => one(Quota::VideoStreams),
             ResourceType::FunctionCode | ResourceType::ApplicationCode => {
                 let size = self.attributes.get("CodeSize").and_then(|size| size.parse().ok());
                 BTreeMap::from([(Quota::FunctionCodeBytes, size.unwrap_or(0))])

@@ -114,6 +114,8 @@ pub enum ResourceType {
     Application = 36,
     /// A jar or script of an application, as the records of one shard.
     ApplicationCode = 37,
+    /// A video stream. It has one group.
+    VideoStream = 38,
     /// A counter, which exists in tests only.
     #[cfg(feature = "counter")]
     Counter = 100,

@@ -25,6 +25,7 @@ mod records;
 mod series;
 mod shards;
 mod topics;
+mod video;
 
 use events::{EVENTS, EVENTS_OPS};
 use items::{ITEMS, ITEMS_OPS};
@@ -34,6 +35,7 @@ use records::RECORDS;
 use series::{SERIES, SERIES_OPS};
 use shards::{SHARD_OPS, SHARDS};
 use topics::{TOPIC_OPS, TOPICS};
+use video::{VIDEO, VIDEO_OPS};
 
 /// `QueueOp::SetLevel`, whose level is the one that it sets.
 pub(crate) const SET_LEVEL: u32 = 40;
@@ -97,6 +99,7 @@ pub const fn ops(kind: MachineKind) -> &'static Tags {
         MachineKind::Shard => &SHARD_OPS,
         MachineKind::Events => &EVENTS_OPS,
         MachineKind::Series => &SERIES_OPS,
+        MachineKind::Video => &VIDEO_OPS,
         #[cfg(feature = "counter")]
         MachineKind::Counter => &COUNTER_OPS,
     }
@@ -144,6 +147,7 @@ pub(crate) const RESOURCE_TYPES: Tags = tags(
         (35, Level::THIRTEEN),
         (36, Level::FIFTEEN),
         (37, Level::FIFTEEN),
+        (38, Level::SIXTEEN),
     ],
 );
 
@@ -195,6 +199,7 @@ const COMMANDS: &[Tags] = &[
             (15, Level::THIRTEEN),
             (16, Level::THIRTEEN),
             (17, Level::FIFTEEN),
+            (18, Level::SIXTEEN),
         ],
     ),
     tags("command::catalog::QuotaExceeded", &[1..=4], &[]),
@@ -311,6 +316,7 @@ pub fn all() -> impl Iterator<Item = &'static Tags> {
     .chain(EVENTS)
     .chain(SERIES)
     .chain(SHARDS)
+    .chain(VIDEO)
     .chain(RECORDS)
     .chain(PEERS)
 }

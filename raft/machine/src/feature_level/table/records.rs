@@ -7,7 +7,7 @@ pub(super) const RECORDS: &[Tags] = &[
     tags(
         "machine::kind::MachineKind",
         &[1..=5, 100..=100],
-        &[(6, Level::ELEVEN), (7, Level::TWELVE)],
+        &[(6, Level::ELEVEN), (7, Level::TWELVE), (8, Level::SIXTEEN)],
     ),
     tags(
         "machine::tables",
@@ -19,6 +19,7 @@ pub(super) const RECORDS: &[Tags] = &[
             56..=56,
             64..=65,
             72..=74,
+            80..=82,
             127..=127,
         ],
         &[(66, Level::FIFTEEN)],

@@ -1,0 +1,344 @@
+//! Commands, queries and replies of a video stream. Times are milliseconds since the Unix epoch.
+
+use std::ops::{Bound, RangeBounds};
+
+use bytes::Bytes;
+use prost::Message as _;
+
+use super::set_level::SetLevel;
+use super::shard::Configure;
+
+/// One command to a video stream. Each is safe to retry without an idempotency key.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct VideoCommand {
+    /// The operation.
+    #[prost(oneof = "VideoOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 40")]
+    pub op: Option<VideoOp>,
+}
+
+impl VideoCommand {
+    /// The tag of [`VideoOp::Configure`].
+    pub(crate) const CONFIGURE: u32 = 7;
+
+    /// The encoded command.
+    pub fn encoded(op: VideoOp) -> Bytes {
+        VideoCommand { op: Some(op) }.encode_to_vec().into()
+    }
+}
+
+/// The operations of a video stream.
+#[derive(Clone, PartialEq, prost::Oneof)]
+pub enum VideoOp {
+    /// Reserves a fragment number.
+    #[prost(message, tag = "2")]
+    Begin(()),
+    /// Stores a part. Nothing refers to it until its fragment is closed.
+    #[prost(message, tag = "3")]
+    Append(Append),
+    /// Makes a fragment visible, and reserves a number for the next one.
+    #[prost(message, tag = "4")]
+    Close(Box<Close>),
+    /// Records that this [connection](Close::connection) has ended cleanly.
+    #[prost(message, tag = "5")]
+    End(u64),
+    /// Removes the notifications up to this number.
+    #[prost(message, tag = "6")]
+    Notified(u64),
+    /// Sets the retention. The limits on throughput are ignored.
+    #[prost(message, tag = "7")]
+    Configure(Configure),
+    /// Does nothing, but its batch drops expired data.
+    #[prost(message, tag = "8")]
+    Expire(()),
+    /// Reads the index. It never enters the log.
+    #[prost(message, tag = "9")]
+    List(List),
+    /// Reads a part. It never enters the log.
+    #[prost(message, tag = "10")]
+    Read(ReadPart),
+    /// Raises the machine's level.
+    #[prost(message, tag = "40")]
+    SetLevel(SetLevel),
+}
+
+/// A part of a fragment.
+#[derive(Clone, PartialEq, Eq, prost::Message)]
+pub struct Append {
+    /// The number that was reserved for the fragment.
+    #[prost(uint64, tag = "1")]
+    pub reserved: u64,
+    /// Opaque bytes.
+    #[prost(bytes = "bytes", tag = "2")]
+    pub data: Bytes,
+}
+
+/// The end of a fragment.
+#[derive(Clone, PartialEq, Eq, prost::Message)]
+pub struct Close {
+    /// Its row. The machine sets the number, the position and the running totals.
+    #[prost(message, required, tag = "1")]
+    pub fragment: Fragment,
+    /// Its last part.
+    #[prost(bytes = "bytes", tag = "2")]
+    pub data: Bytes,
+    /// Identifies the producer's connection: the first number that was reserved for it.
+    #[prost(uint64, tag = "3")]
+    pub connection: u64,
+    /// The cluster's SHA-256.
+    #[prost(bytes = "vec", tag = "4")]
+    pub digest: Vec<u8>,
+    /// The details of a [`Notification`], if one is wanted.
+    #[prost(bytes = "bytes", optional, tag = "5")]
+    pub notification: Option<Bytes>,
+    /// When the connection arrived, by its node's clock.
+    #[prost(uint64, tag = "6")]
+    pub connected_ms: u64,
+}
+
+/// A row of the index.
+#[derive(Clone, PartialEq, Eq, prost::Message)]
+pub struct Fragment {
+    /// How many fragments were stored before it.
+    #[prost(uint64, tag = "1")]
+    pub position: u64,
+    /// Rises with the position, with gaps.
+    #[prost(uint64, tag = "2")]
+    pub number: u64,
+    /// When it began to arrive. Never lower than its predecessor's.
+    #[prost(uint64, tag = "3")]
+    pub server_ms: u64,
+    /// Its start by the producer's clock.
+    #[prost(uint64, tag = "4")]
+    pub producer_ms: u64,
+    /// Its duration.
+    #[prost(uint64, tag = "5")]
+    pub duration_ms: u64,
+    /// Where its predecessor ends on the timeline. Rises with the position.
+    #[prost(uint64, tag = "6")]
+    pub elapsed_ms: u64,
+    /// Its start on a timeline that follows the producer's clock, but has no gaps at breaks.
+    #[prost(uint64, tag = "7")]
+    pub timeline_ms: u64,
+    /// How often the header has changed or the producer's clock has jumped, up to this fragment.
+    #[prost(uint64, tag = "8")]
+    pub breaks: u64,
+    /// Its size before encryption, without the header.
+    #[prost(uint64, tag = "9")]
+    pub bytes: u64,
+    /// A hash of its header.
+    #[prost(fixed64, tag = "10")]
+    pub header_id: u64,
+    /// Whether its first frame is a key frame.
+    #[prost(bool, tag = "11")]
+    pub starts_with_key: bool,
+    /// Whether its header and parts are envelopes.
+    #[prost(bool, tag = "12")]
+    pub is_sealed: bool,
+    /// The number that was reserved for it. It keeps that number unless it was overtaken.
+    #[prost(uint64, tag = "13")]
+    pub reserved: u64,
+    /// The block of each part.
+    #[prost(uint64, repeated, tag = "14")]
+    pub blocks: Vec<u64>,
+    /// Its header. Absent in replies, and if the previous row of its page has the same one.
+    #[prost(bytes = "bytes", optional, tag = "15")]
+    pub header: Option<Bytes>,
+}
+
+impl Fragment {
+    /// The number of its parts.
+    pub fn parts(&self) -> usize {
+        self.blocks.len()
+    }
+}
+
+/// A stored fragment that is still to be announced.
+#[derive(Clone, PartialEq, Eq, prost::Message)]
+pub struct Notification {
+    /// Its row.
+    #[prost(message, required, tag = "1")]
+    pub fragment: Fragment,
+    /// Opaque bytes.
+    #[prost(bytes = "bytes", tag = "2")]
+    pub details: Bytes,
+}
+
+/// Lists fragments from one page: the first or the last that may have some.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct List {
+    /// The wanted fragments.
+    #[prost(message, required, tag = "1")]
+    pub select: Select,
+    /// The most to return.
+    #[prost(uint64, tag = "2")]
+    pub limit: u64,
+    /// Whether to list by falling position.
+    #[prost(bool, tag = "3")]
+    pub is_reverse: bool,
+    /// Whether to return the first listed fragment's header, too.
+    #[prost(bool, tag = "4")]
+    pub wants_header: bool,
+}
+
+/// Names a stored part.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct ReadPart {
+    /// Its fragment's [`Fragment::reserved`].
+    #[prost(uint64, tag = "1")]
+    pub reserved: u64,
+    /// Its block.
+    #[prost(uint64, tag = "2")]
+    pub block: u64,
+}
+
+/// The reply to any operation.
+#[derive(Clone, PartialEq, Eq, prost::Message)]
+pub struct VideoReply {
+    /// After `Begin` and `Close`: the number for the next fragment.
+    #[prost(uint64, tag = "1")]
+    pub reserved: u64,
+    /// After `Append`: the part's block.
+    #[prost(uint64, tag = "2")]
+    pub block: u64,
+    /// After `Close`: the fragment's final number. Absent if it was open for too long.
+    #[prost(uint64, optional, tag = "3")]
+    pub number: Option<u64>,
+    /// After `Close`: whether another connection had already stored the fragment.
+    #[prost(bool, tag = "4")]
+    pub is_resend: bool,
+    /// The listed fragments.
+    #[prost(message, repeated, tag = "5")]
+    pub fragments: Vec<Fragment>,
+    /// The position at which to resume, if another page may have wanted fragments.
+    #[prost(uint64, optional, tag = "6")]
+    pub resume: Option<u64>,
+    /// The part or the header, unless it has expired.
+    #[prost(bytes = "bytes", optional, tag = "7")]
+    pub data: Option<Bytes>,
+}
+
+/// The fragments whose fields all lie in given ranges.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub struct Select {
+    #[prost(message, required, tag = "1")]
+    pub(crate) positions: Interval,
+    #[prost(message, required, tag = "2")]
+    numbers: Interval,
+    #[prost(message, required, tag = "3")]
+    server_ms: Interval,
+    #[prost(message, required, tag = "4")]
+    producer_ms: Interval,
+    #[prost(message, required, tag = "5")]
+    elapsed_ms: Interval,
+}
+
+/// An inclusive range.
+#[derive(Clone, Copy, PartialEq, Eq, prost::Message)]
+pub(crate) struct Interval {
+    #[prost(uint64, tag = "1")]
+    pub(crate) min: u64,
+    #[prost(uint64, tag = "2")]
+    pub(crate) max: u64,
+}
+
+impl Select {
+    /// Every fragment.
+    pub const ALL: Select = Select::of(
+        [Interval {
+            min: 0,
+            max: u64::MAX,
+        }; 5],
+    );
+
+    /// Narrows it by position.
+    pub fn positions(mut self, range: impl RangeBounds<u64>) -> Select {
+        self.positions.narrow(range);
+        self
+    }
+
+    /// Narrows it by number.
+    pub fn numbers(mut self, range: impl RangeBounds<u64>) -> Select {
+        self.numbers.narrow(range);
+        self
+    }
+
+    /// Narrows it by server time.
+    pub fn server_ms(mut self, range: impl RangeBounds<u64>) -> Select {
+        self.server_ms.narrow(range);
+        self
+    }
+
+    /// Narrows it by producer time.
+    pub fn producer_ms(mut self, range: impl RangeBounds<u64>) -> Select {
+        self.producer_ms.narrow(range);
+        self
+    }
+
+    /// Narrows it by [`Fragment::elapsed_ms`].
+    pub fn elapsed_ms(mut self, range: impl RangeBounds<u64>) -> Select {
+        self.elapsed_ms.narrow(range);
+        self
+    }
+
+    /// The narrowest selection that has this row.
+    pub(crate) fn only(row: &Fragment) -> Select {
+        let keys = [
+            row.position,
+            row.number,
+            row.server_ms,
+            row.producer_ms,
+            row.elapsed_ms,
+        ];
+        Select::of(keys.map(|key| Interval { min: key, max: key }))
+    }
+
+    /// The narrowest selection that includes both.
+    pub(crate) fn with(&self, other: &Select) -> Select {
+        let mut all = self.intervals();
+        for (own, other) in all.iter_mut().zip(other.intervals()) {
+            (own.min, own.max) = (own.min.min(other.min), own.max.max(other.max));
+        }
+        Select::of(all)
+    }
+
+    /// Whether a fragment could be in both.
+    pub(crate) fn overlaps(&self, other: &Select) -> bool {
+        let mut pairs = self.intervals().into_iter().zip(other.intervals());
+        pairs.all(|(own, other)| own.min.max(other.min) <= own.max.min(other.max))
+    }
+
+    const fn of([positions, numbers, server_ms, producer_ms, elapsed_ms]: [Interval; 5]) -> Select {
+        Select {
+            positions,
+            numbers,
+            server_ms,
+            producer_ms,
+            elapsed_ms,
+        }
+    }
+
+    fn intervals(&self) -> [Interval; 5] {
+        [
+            self.positions,
+            self.numbers,
+            self.server_ms,
+            self.producer_ms,
+            self.elapsed_ms,
+        ]
+    }
+}
+
+impl Interval {
+    fn narrow(&mut self, range: impl RangeBounds<u64>) {
+        let inclusive = |bound: Bound<&u64>, step, widest| match bound {
+            Bound::Included(bound) => Some(*bound),
+            Bound::Excluded(bound) => bound.checked_add_signed(step),
+            Bound::Unbounded => Some(widest),
+        };
+        let min = inclusive(range.start_bound(), 1, 0);
+        let (min, max) = min
+            .zip(inclusive(range.end_bound(), -1, u64::MAX))
+            .unwrap_or((1, 0));
+        (self.min, self.max) = (self.min.max(min), self.max.min(max));
+    }
+}

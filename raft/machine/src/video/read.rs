@@ -1,0 +1,129 @@
+//! Queries. Each reads at most one block, so the caller lists a long range page by page.
+
+use std::io;
+
+use prost::Message as _;
+use raft_types::Millis;
+
+use super::Video;
+use super::pages::Sealed;
+use crate::FromFiles;
+use crate::base::blocks::Block;
+use crate::command::video::{Fragment, List, Select, VideoOp, VideoReply};
+
+/// An answer that may still need a block.
+enum Found {
+    Ready(VideoReply),
+    Page(Block, Listing),
+    Part { block: Block, reserved: u64 },
+}
+
+/// What to take from a page.
+struct Listing {
+    list: List,
+    /// A fragment with a part before this block has expired.
+    first_block: u64,
+    resume: Option<u64>,
+}
+
+impl Video {
+    /// Answers a query. `None` for any other operation.
+    pub fn query(
+        &self,
+        op: &VideoOp,
+        now: Millis,
+    ) -> Option<impl FromFiles<Output = VideoReply> + use<>> {
+        let found = match op {
+            VideoOp::List(list) => self.list(*list, now),
+            VideoOp::Read(part) => {
+                let reserved = part.reserved;
+                self.blocks
+                    .get(part.block)
+                    .map(|block| Found::Part { block, reserved })
+            }
+            _ => return None,
+        };
+        Some(found.unwrap_or(Found::Ready(VideoReply::default())))
+    }
+
+    fn list(&self, mut list: List, now: Millis) -> Option<Found> {
+        list.select = list.select.server_ms(self.kept_since_ms(now)..);
+        let pages = self
+            .all_pages()
+            .filter_map(|page| Some((page.block, page.bounds.as_ref()?)));
+        let mut pages = pages.filter(|(_, bounds)| bounds.overlaps(&list.select));
+        let ((block, _), resume) = match list.is_reverse {
+            false => (pages.next()?, pages.next().map(|(_, next)| next.positions.min)),
+            true => (
+                pages.next_back()?,
+                pages.next_back().map(|(_, next)| next.positions.max),
+            ),
+        };
+        let first_block = self.blocks.numbers().start;
+        let listing = Listing {
+            list,
+            first_block,
+            resume,
+        };
+        Some(match block {
+            Some(block) => Found::Page(self.blocks.get(block)?, listing),
+            None => Found::Ready(listing.of(self.open.iter().map(|(_, row)| row))),
+        })
+    }
+}
+
+impl Listing {
+    fn of<'a>(&self, page: impl Iterator<Item = &'a Fragment>) -> VideoReply {
+        let (mut header, mut wanted) = (None, Vec::new());
+        for row in page {
+            header = row.header.as_ref().or(header);
+            if self.list.select.overlaps(&Select::only(row))
+                && row.blocks.iter().all(|block| *block >= self.first_block)
+            {
+                wanted.push((row, header));
+            }
+        }
+        if self.list.is_reverse {
+            wanted.reverse();
+        }
+        wanted.truncate(usize::try_from(self.list.limit).unwrap_or(usize::MAX));
+        let first = wanted.first().filter(|_| self.list.wants_header);
+        let rows = wanted.iter().map(|&(row, _)| Fragment {
+            header: None,
+            ..row.clone()
+        });
+        VideoReply {
+            data: first.and_then(|(_, header)| header.cloned()),
+            fragments: rows.collect(),
+            resume: self.resume,
+            ..VideoReply::default()
+        }
+    }
+}
+
+impl FromFiles for Found {
+    type Output = VideoReply;
+
+    fn has_all(&self) -> bool {
+        match self {
+            Found::Ready(_) => true,
+            Found::Page(block, _) | Found::Part { block, .. } => block.is_in_memory(),
+        }
+    }
+
+    fn read(self) -> io::Result<VideoReply> {
+        Ok(match self {
+            Found::Ready(reply) => reply,
+            Found::Page(block, listing) => listing.of(Sealed::decode(block.read()?)?.rows.iter()),
+            Found::Part { block, reserved } => {
+                // After a recovery, the block may belong to another fragment.
+                let block = block.read()?;
+                let data = block.strip_prefix(&reserved.to_le_bytes());
+                VideoReply {
+                    data: data.map(|data| block.slice_ref(data)),
+                    ..VideoReply::default()
+                }
+            }
+        })
+    }
+}

@@ -1,0 +1,121 @@
+//! Recognizes retried commands and resent fragments.
+//!
+//! A producer whose connection breaks resends what it has not seen acknowledged. A node that dies
+//! cannot report the break, so every connection counts as broken until it has ended cleanly. After
+//! that, the same bytes are a new fragment: people send one file again and again.
+
+use std::collections::BTreeSet;
+
+use raft_types::planted::{Bug, planted};
+
+use super::Video;
+use crate::command::video::Close;
+
+/// The most receipts kept.
+const RECEIPTS_MAX: usize = 512;
+/// How long after its arrival a fragment is recognized.
+const RESEND_MS_MAX: u64 = 3_600_000;
+/// The tolerated difference between two nodes' clocks.
+const SKEW_MS_MAX: u64 = 1_000;
+
+/// The outcome of a recent `Close`.
+#[derive(Clone, PartialEq, prost::Message)]
+pub(super) struct Receipt {
+    #[prost(uint64, tag = "1")]
+    reserved: u64,
+    /// The stored fragment's number.
+    #[prost(uint64, tag = "2")]
+    pub(super) number: u64,
+    /// When the stored fragment began to arrive.
+    #[prost(uint64, tag = "3")]
+    server_ms: u64,
+    #[prost(uint64, tag = "4")]
+    connection: u64,
+    #[prost(bytes = "vec", tag = "5")]
+    digest: Vec<u8>,
+    /// For a resend: the connection that had sent it last.
+    #[prost(uint64, optional, tag = "6")]
+    pub(super) resumes: Option<u64>,
+    /// After a clean end: the last number reserved by then.
+    #[prost(uint64, optional, tag = "7")]
+    ended: Option<u64>,
+    /// The time of that end.
+    #[prost(uint64, tag = "8")]
+    ended_ms: u64,
+}
+
+impl Receipt {
+    /// Whether its connection ended cleanly before another one arrived. The other's number is not
+    /// enough: a node that was cut off gets it late.
+    fn ended_before(&self, other: &Close) -> bool {
+        self.ended.is_some_and(|ended| ended < other.connection)
+            && self.ended_ms.saturating_sub(SKEW_MS_MAX) <= other.connected_ms
+    }
+}
+
+impl Video {
+    /// The receipt of an earlier attempt.
+    pub(super) fn receipt(&self, reserved: u64) -> Option<&Receipt> {
+        self.newest_receipts()
+            .find(|receipt| receipt.reserved == reserved)
+    }
+
+    /// The receipt for a first attempt. It has a number only if the fragment is a resend.
+    pub(super) fn new_receipt(&self, close: &Close) -> Receipt {
+        let since_ms = self.meta.now_ms.saturating_sub(RESEND_MS_MAX);
+        let earlier = self.newest_receipts().find(|earlier| {
+            earlier.digest == close.digest
+                && earlier.connection != close.connection
+                && !earlier.ended_before(close)
+                && earlier.server_ms >= since_ms.max(self.meta.settings.kept_since_ms)
+                && !planted(Bug::FragmentStoredTwice)
+        });
+        Receipt {
+            reserved: close.fragment.reserved,
+            number: earlier.map_or(0, |earlier| earlier.number),
+            server_ms: earlier.map_or(close.fragment.server_ms, |earlier| earlier.server_ms),
+            connection: close.connection,
+            digest: close.digest.clone(),
+            resumes: earlier.map(|earlier| earlier.connection),
+            ended: None,
+            ended_ms: 0,
+        }
+    }
+
+    /// Keeps a receipt. A retry whose receipt was evicted is rejected, not stored again.
+    pub(super) fn remember(&mut self, receipt: Receipt) {
+        self.receipts.push(receipt);
+        if self.receipts.iter().len() > RECEIPTS_MAX
+            && let Some(evicted) = self.receipts.pop()
+        {
+            self.meta.void = self.meta.void.max(evicted.reserved);
+        }
+    }
+
+    /// Ends a connection, and the older ones whose work it has finished.
+    pub(super) fn end(&mut self, connection: u64) {
+        let mut connections = BTreeSet::from([connection]);
+        for receipt in self.newest_receipts() {
+            if connections.contains(&receipt.connection) {
+                // A newer connection may still break, and resend.
+                connections.extend(receipt.resumes.filter(|other| *other < connection));
+            }
+        }
+        let open = self
+            .receipts
+            .iter()
+            .filter(|(_, receipt)| receipt.ended.is_none());
+        let ended = open.filter(|(_, receipt)| connections.contains(&receipt.connection));
+        let ended: Vec<u64> = ended.map(|(key, _)| key).collect();
+        for key in ended {
+            self.receipts.change(key, |receipt| {
+                receipt.ended = Some(self.meta.reserved);
+                receipt.ended_ms = self.meta.now_ms;
+            });
+        }
+    }
+
+    fn newest_receipts(&self) -> impl Iterator<Item = &Receipt> {
+        self.receipts.iter().rev().map(|(_, receipt)| receipt)
+    }
+}
