@@ -274,7 +274,10 @@ fn is_complete(op: &CatalogOp) -> bool {
     if let CatalogOp::Transaction(transaction) = op {
         let is_writable =
             |key: &ResourceKey| is_named(key) && key.resource_type().allows_transactions();
-        return transaction.written().all(|key| key.is_some_and(is_writable));
+        // A put would leave a video stream without its group.
+        let mut puts = transaction.puts.iter().flat_map(|put| &put.key);
+        return puts.all(|key| key.resource_type() != ResourceType::VideoStream)
+            && transaction.written().all(|key| key.is_some_and(is_writable));
     }
     op.is_of_cluster() || op.resource().is_some_and(is_named)
 }

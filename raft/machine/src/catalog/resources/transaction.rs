@@ -11,7 +11,7 @@ use crate::catalog::cluster::Cluster;
 use crate::catalog::{Answer, rejection};
 use crate::command::catalog::{
     CatalogAnswer, CatalogRejection, RECORD_BYTES_MAX, RangeRead, RejectionReason, ResourceKey,
-    ResourceRecord, Transaction,
+    ResourceRecord, ResourceType, Transaction,
 };
 
 impl Resources {
@@ -23,7 +23,9 @@ impl Resources {
     ) -> Answer {
         self.validate(&command)?;
         for key in command.deletes {
-            if self.records.remove(&key).is_some() {
+            if key.resource_type() == ResourceType::VideoStream && self.records.contains_key(&key) {
+                self.delete(cluster, now, key)?;
+            } else if self.records.remove(&key).is_some() {
                 self.changed(cluster, key);
             }
         }

@@ -122,11 +122,11 @@ pub enum ResourceType {
 }
 
 impl ResourceType {
-    /// Whether a transaction can write it: IAM's records, and applications to delete them by
-    /// version.
+    /// Whether a transaction can write it: IAM's records, and applications and video streams to
+    /// delete them by version.
     pub(crate) fn allows_transactions(self) -> bool {
         (ResourceType::Account..=ResourceType::TokenKey).contains(&self)
-            || self == ResourceType::Application
+            || matches!(self, ResourceType::Application | ResourceType::VideoStream)
     }
 
     /// The type that stores the code of a function or an application. Code types return themselves.
