@@ -5,7 +5,7 @@
 //!
 //! [`cluster`] has the nodes and groups. [`resources`] has what all resource types share:
 //! attributes, tags and groups. A new type is a line in
-//! [`ResourceType`](crate::command::catalog::ResourceType), and its own rules go beside [`queues`].
+//! [`ResourceType`], and its own rules go beside [`queues`].
 
 use std::collections::BTreeSet;
 
@@ -18,7 +18,7 @@ use crate::base::idempotency;
 use crate::base::window::Window;
 use crate::command::catalog::{
     CatalogAnswer, CatalogCommand, CatalogOp, CatalogRejection, CatalogReply, RejectionReason,
-    ResourceKey,
+    ResourceKey, ResourceType,
 };
 use crate::command::{Batch, required_level};
 use crate::feature_level::Level;
