@@ -1,0 +1,230 @@
+//! The playable tracks of a Matroska header: H.264 or H.265 video, and AAC audio.
+
+use mp4_atom::esds::DecoderSpecific;
+use mp4_atom::{Atom, Audio, Avc1, Avcc, Codec, Decode, Esds, Hvc1, Hvcc, Mp4a, Visual};
+
+use crate::ebml::{self, find, find_all};
+use crate::nal;
+
+const VIDEO_TYPE: u64 = 1;
+const AUDIO_TYPE: u64 = 2;
+/// Parameter sets may be repeated before each key frame. Real ones have about 100 bytes.
+const PARAMETER_SETS_BYTES_MAX: usize = 2_048;
+/// By their index in AAC's configuration (ISO 14496-3, 1.6.3.4).
+const SAMPLE_RATES: [u32; 13] = [
+    96_000, 88_200, 64_000, 48_000, 44_100, 32_000, 24_000, 22_050, 16_000, 12_000, 11_025, 8_000,
+    7_350,
+];
+const AAC_FRAME_SAMPLES: i64 = 1_024;
+
+/// Why stored media cannot be played.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Unplayable {
+    /// A track has this unsupported codec. It is empty if there is no video.
+    #[error("the video must be H.264 or H.265, and any audio must be AAC, but the codec is {0:?}")]
+    Codec(String),
+    /// A track has no CodecPrivate.
+    #[error("a track has no codec private data")]
+    NoCodecData,
+    /// A track's CodecPrivate cannot be used.
+    #[error("a track has invalid codec private data")]
+    CodecData,
+    /// A frame cannot be used, for this reason.
+    #[error("{0}")]
+    Frame(&'static str),
+}
+
+/// The first video track and the first audio track of a header.
+pub struct Tracks {
+    /// The unit of timecodes.
+    pub(crate) timecode_ns: u32,
+    video: Track,
+    audio: Option<Result<Track, Unplayable>>,
+}
+
+/// A track with a supported codec.
+#[derive(Clone, Debug)]
+pub struct Track {
+    /// Its number in blocks.
+    pub number: u64,
+    /// In pixels. It is 0 for audio, and if the header does not tell.
+    pub width: u16,
+    /// As the width.
+    pub height: u16,
+    /// The codec's name for players (RFC 6381), such as `avc1.64001f`.
+    pub codec_name: String,
+    pub(crate) codec: Codec,
+    /// The duration of a frame, or 0 if it is unknown.
+    pub(crate) frame_ns: i64,
+    /// NAL units with their lengths, as in a frame.
+    pub(crate) parameter_sets: Vec<u8>,
+}
+
+impl Tracks {
+    /// Reads the elements that precede the first cluster.
+    ///
+    /// # Errors
+    /// If there is no playable video.
+    pub fn parse(header: &[u8]) -> Result<Tracks, Unplayable> {
+        let segment = find(header, ebml::SEGMENT).unwrap_or(header);
+        let scale = find(segment, ebml::INFO).and_then(|info| uint(info, ebml::TIMESTAMP_SCALE));
+        let of_type = |wanted| {
+            find_all(find(segment, ebml::TRACKS)?, ebml::TRACK_ENTRY)
+                .find(|entry| uint(entry, ebml::TRACK_TYPE) == Some(wanted))
+                .map(|entry| Track::parse(entry, wanted))
+        };
+        Ok(Tracks {
+            timecode_ns: scale.unwrap_or(1_000_000),
+            video: of_type(VIDEO_TYPE).ok_or(Unplayable::Codec(String::new()))??,
+            audio: of_type(AUDIO_TYPE),
+        })
+    }
+
+    /// The video track.
+    pub fn video(&self) -> &Track {
+        &self.video
+    }
+
+    /// The video track, and then the audio track if there is one.
+    ///
+    /// # Errors
+    /// If the audio is not playable.
+    pub fn all(&self) -> Result<Vec<Track>, Unplayable> {
+        [Ok(self.video.clone())]
+            .into_iter()
+            .chain(self.audio.clone())
+            .collect()
+    }
+}
+
+impl Track {
+    /// Whether it is video rather than audio.
+    pub fn is_video(&self) -> bool {
+        !matches!(self.codec, Codec::Mp4a(_))
+    }
+
+    /// Whether a decoder for `earlier` can go on with this track, given its parameter sets.
+    pub fn can_follow(&self, earlier: &Track) -> bool {
+        match (&self.codec, &earlier.codec) {
+            (Codec::Avc1(_), Codec::Avc1(_)) | (Codec::Hvc1(_), Codec::Hvc1(_)) => true,
+            (this, earlier) => this == earlier,
+        }
+    }
+
+    fn parse(entry: &[u8], track_type: u64) -> Result<Track, Unplayable> {
+        let codec_id = ebml::text(find(entry, ebml::CODEC_ID).unwrap_or_default());
+        let configure = match (track_type, &*codec_id) {
+            (VIDEO_TYPE, "V_MPEG4/ISO/AVC") => Track::with_avc,
+            (VIDEO_TYPE, "V_MPEGH/ISO/HEVC") => Track::with_hevc,
+            (AUDIO_TYPE, "A_AAC") => Track::with_aac,
+            _ => return Err(Unplayable::Codec(codec_id.chars().take(64).collect())),
+        };
+        let pixels = |id| {
+            find(entry, ebml::VIDEO)
+                .and_then(|video| uint(video, id))
+                .unwrap_or(0)
+        };
+        let track = Track {
+            number: uint(entry, ebml::TRACK_NUMBER).unwrap_or(0),
+            width: pixels(ebml::PIXEL_WIDTH),
+            height: pixels(ebml::PIXEL_HEIGHT),
+            codec_name: String::new(),
+            codec: Avc1::default().into(),
+            frame_ns: uint::<u32>(entry, ebml::DEFAULT_DURATION).map_or(0, i64::from),
+            parameter_sets: Vec::new(),
+        };
+        let data = find(entry, ebml::CODEC_PRIVATE).filter(|data| !data.is_empty());
+        configure(track, data.ok_or(Unplayable::NoCodecData)?)
+            .filter(|track| track.parameter_sets.len() <= PARAMETER_SETS_BYTES_MAX)
+            .ok_or(Unplayable::CodecData)
+    }
+
+    fn with_avc(mut self, data: &[u8]) -> Option<Track> {
+        let unit = |kind| nal::annex_b(data)?.find(|unit| unit[0] & 0x1F == kind);
+        let avcc = match unit(7).zip(unit(8)) {
+            Some((sps, pps)) => Avcc::new(sps, pps),
+            None => Avcc::decode_body(&mut &*data),
+        };
+        let avcc = avcc.ok().filter(|avcc| avcc.length_size == 4)?;
+        let sets = avcc
+            .sequence_parameter_sets
+            .iter()
+            .chain(&avcc.picture_parameter_sets);
+        self.parameter_sets = nal::with_lengths(sets.map(Vec::as_slice));
+        self.codec_name = format!(
+            "avc1.{:02x}{:02x}{:02x}",
+            avcc.avc_profile_indication, avcc.profile_compatibility, avcc.avc_level_indication
+        );
+        self.codec = Codec::Avc1(Avc1 {
+            visual: self.visual(),
+            avcc,
+            ..Avc1::default()
+        });
+        Some(self)
+    }
+
+    fn with_hevc(mut self, mut data: &[u8]) -> Option<Track> {
+        let hvcc = Hvcc::decode_body(&mut data).ok();
+        let hvcc = hvcc.filter(|hvcc| hvcc.length_size_minus_one == 3)?;
+        let sets = hvcc
+            .arrays
+            .iter()
+            .filter(|array| (32..=34).contains(&array.nal_unit_type));
+        self.parameter_sets =
+            nal::with_lengths(sets.flat_map(|array| &array.nalus).map(Vec::as_slice));
+        self.codec_name = format!(
+            "hvc1.{}.{:X}.{}{}.{:X}",
+            hvcc.general_profile_idc,
+            u32::from_be_bytes(hvcc.general_profile_compatibility_flags).reverse_bits(),
+            if hvcc.general_tier_flag { 'H' } else { 'L' },
+            hvcc.general_level_idc,
+            hvcc.general_constraint_indicator_flags[0],
+        );
+        self.codec = Codec::Hvc1(Hvc1 {
+            visual: self.visual(),
+            hvcc,
+            ..Hvc1::default()
+        });
+        Some(self)
+    }
+
+    fn with_aac(mut self, mut data: &[u8]) -> Option<Track> {
+        let config = DecoderSpecific::decode(&mut data)
+            .ok()
+            .filter(|config| config.profile > 0)?;
+        let rate = *SAMPLE_RATES.get(usize::from(config.freq_index))?;
+        self.frame_ns = AAC_FRAME_SAMPLES * 1_000_000_000 / i64::from(rate);
+        self.codec_name = format!("mp4a.40.{}", config.profile);
+        let audio = Audio {
+            data_reference_index: 1,
+            channel_count: config.chan_conf.into(),
+            sample_size: 16,
+            sample_rate: u16::try_from(rate).unwrap_or(0).into(),
+        };
+        let mut esds = Esds::default();
+        let decoder = &mut esds.es_desc.dec_config;
+        // These mean MPEG-4 audio (ISO 14496-1, tables 5 and 6).
+        (decoder.object_type_indication, decoder.stream_type) = (0x40, 5);
+        decoder.dec_specific = Some(config);
+        self.codec = Codec::Mp4a(Mp4a {
+            audio,
+            esds,
+            btrt: None,
+            taic: None,
+        });
+        Some(self)
+    }
+
+    fn visual(&self) -> Visual {
+        Visual {
+            data_reference_index: 1,
+            width: self.width,
+            height: self.height,
+            ..Visual::default()
+        }
+    }
+}
+
+fn uint<T: TryFrom<u64>>(parent: &[u8], id: u32) -> Option<T> {
+    ebml::uint(find(parent, id)?)?.try_into().ok()
+}
