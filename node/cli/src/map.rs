@@ -85,6 +85,9 @@ fn details(resource: &Resource, now_ms: u64) -> String {
         resource
             .oldest_time
             .map(|time| format!("oldest {}", age(now_ms, Some(time)))),
+        resource
+            .stored_bytes
+            .map(|bytes| indicatif::DecimalBytes(bytes).to_string()),
         resource.detail.clone(),
     ];
     Vec::from_iter(parts.into_iter().flatten()).join(", ")

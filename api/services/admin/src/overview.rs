@@ -34,6 +34,8 @@ structures! {
         delayed?: u64,
         oldest_time?: u64,
         waiting_receives?: u64,
+        /// The size of a video stream's largest replica.
+        stored_bytes?: u64,
         rate_in?: f64,
         /// For a queue, deletes.
         rate_out?: f64,
@@ -59,7 +61,7 @@ enumerations! {
     /// The type of a resource.
     enum Kind {
         Bucket, Topic, Queue, Stream, Function, Application, DeliveryStream, ScalingGroup,
-        Consumer, Endpoint
+        VideoStream, Consumer, Endpoint
     }
     /// What connects two resources.
     enum LinkKind { Subscription, DeadLetter, Notification, Trigger, Delivery, Scaling }

@@ -46,6 +46,9 @@ pub(super) async fn build(backend: &Backend, scope: Scope) -> Graph {
     for stream in map.views::<node_kinesis::Stream>(Kind::Stream).await {
         map.stream(&stream.record);
     }
+    for stream in map.views::<node_video::Settings>(Kind::VideoStream).await {
+        map.video_stream(&stream);
+    }
     for key in map.keys(Kind::Function, ResourceType::Function) {
         map.function(&key);
     }
@@ -136,6 +139,26 @@ impl Builder<'_> {
             let rate = self.rate(&arn, Flow::Pushed(consumer.name.clone()));
             self.graph.add(Kind::Consumer, &to, &consumer.name).rate_in = rate;
             self.graph.link(&arn, LinkKind::Delivery, &to).rate = rate;
+        }
+        Some(())
+    }
+
+    fn video_stream(&mut self, view: &node_video::VideoStream) -> Option<()> {
+        let (kind, metered) = describe(view.record.key.as_ref()?)?;
+        let rates = (self.rate(&metered, Flow::In), self.rate(&metered, Flow::Out));
+        let stream = self.graph.add(kind, &view.arn, &view.name);
+        (stream.rate_in, stream.rate_out) = rates;
+        stream.stored_bytes = self
+            .survey
+            .video_bytes
+            .get(view.record.partitions.first()?)
+            .copied();
+        stream.detail = Some(match view.retention_hours {
+            0 => "no retention".to_owned(),
+            hours => format!("kept for {}", counted(hours.into(), "hour")),
+        });
+        if let Some(topic) = view.topic() {
+            self.graph.link(&view.arn, LinkKind::Notification, topic);
         }
         Some(())
     }

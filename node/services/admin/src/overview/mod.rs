@@ -26,7 +26,7 @@ pub(crate) use survey::{ReportQueues, SurveyScope};
 const CATALOG_WAIT: Duration = Duration::from_millis(500);
 
 /// The action that shows each kind. An endpoint is shown with the link that leads to it.
-const LIST_ACTIONS: [(Kind, &str); 9] = [
+const LIST_ACTIONS: [(Kind, &str); 10] = [
     (Kind::Bucket, "s3:ListAllMyBuckets"),
     (Kind::Topic, "sns:ListTopics"),
     (Kind::Queue, "sqs:ListQueues"),
@@ -35,6 +35,7 @@ const LIST_ACTIONS: [(Kind, &str); 9] = [
     (Kind::Application, "kinesisanalytics:ListApplications"),
     (Kind::DeliveryStream, "firehose:ListDeliveryStreams"),
     (Kind::ScalingGroup, "autoscaling:DescribeAutoScalingGroups"),
+    (Kind::VideoStream, "kinesisvideo:ListStreams"),
     (Kind::Consumer, "kinesis:ListStreamConsumers"),
 ];
 

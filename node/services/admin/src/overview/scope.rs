@@ -13,10 +13,16 @@ const REGIONS_MAX: usize = 100;
 
 /// The kinds that the catalog keeps by account and region, with the service and the prefix of
 /// their ARNs.
-pub(super) const RECORDED: [(Kind, ResourceType, &str, &str); 6] = [
+pub(super) const RECORDED: [(Kind, ResourceType, &str, &str); 7] = [
     (Kind::Queue, ResourceType::Queue, "sqs", ""),
     (Kind::Topic, ResourceType::Topic, "sns", ""),
     (Kind::Stream, ResourceType::Stream, "kinesis", "stream/"),
+    (
+        Kind::VideoStream,
+        ResourceType::VideoStream,
+        "kinesisvideo",
+        "stream/",
+    ),
     (Kind::Function, ResourceType::Function, "lambda", "function:"),
     (
         Kind::Application,
@@ -78,7 +84,8 @@ impl Scope {
     }
 }
 
-/// The kind and the ARN of a key, if its type is in [`RECORDED`].
+/// The kind and the ARN of a key, if its type is in [`RECORDED`]. A video stream's ARN lacks its
+/// creation time.
 pub(super) fn describe(key: &ResourceKey) -> Option<(Kind, String)> {
     let (kind, _, service, prefix) = RECORDED.iter().find(|row| row.1 == key.resource_type())?;
     let resource = format!("{prefix}{}", key.name);

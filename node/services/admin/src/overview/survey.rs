@@ -9,7 +9,7 @@ use node_autoscaling::{GroupOutline, outline_groups};
 use node_core::meters::Part;
 use node_core::service::Backend;
 use node_sqs::view::{Queue, QueueView};
-use raft::command::catalog::ResourceType;
+use raft::command::catalog::{ResourceKey, ResourceType};
 use raft::types::GroupId;
 use serde::{Deserialize, Serialize};
 use tokio::task::consume_budget;
@@ -52,6 +52,8 @@ fn flows(part: &Part, metric: &str) -> Vec<Flow> {
         )
         | (_, "DeliveryToS3.Records" | "DeliveryToHttpEndpoint.Records") => vec![Flow::Out],
         (_, "NumberOfMessagesReceived") => vec![Flow::Received],
+        (_, "PutMedia.IncomingFragments") => vec![Flow::In],
+        (_, "GetMedia.OutgoingFragments") => vec![Flow::Out],
         (_, "Errors") => vec![Flow::Failed],
         (_, "Throttles" | "WriteProvisionedThroughputExceeded") => vec![Flow::Throttled],
         _ => Vec::new(),
@@ -69,6 +71,9 @@ pub(crate) struct Survey {
     pub(super) rates: BTreeMap<String, Vec<(Flow, f64)>>,
     /// By the UUID of a mapping, or the ARN of a delivery stream.
     pub(super) errors: BTreeMap<String, String>,
+    /// The bytes of each video stream's largest replica, by its group.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) video_bytes: BTreeMap<u64, u64>,
     pub(super) scaling_groups: Vec<GroupOutline>,
     /// The entries that the replica of these groups had applied.
     scaling_applied: u64,
@@ -81,6 +86,10 @@ pub(super) async fn survey(backend: &Backend, scope: &Scope) -> Survey {
             all.rates.entry(arn).or_default().extend(rates);
         }
         all.errors.extend(one.errors);
+        for (group, bytes) in one.video_bytes {
+            let largest = all.video_bytes.entry(group).or_default();
+            *largest = bytes.max(*largest);
+        }
         if one.scaling_applied > all.scaling_applied {
             (all.scaling_applied, all.scaling_groups) = (one.scaling_applied, one.scaling_groups);
         }
@@ -117,6 +126,9 @@ impl Question for SurveyScope {
                 .errors
                 .extend(describe(&key).map(|(_, arn)| arn).zip(error));
         }
+        for key in scope.keys(backend, ResourceType::VideoStream).0 {
+            survey.video_bytes.extend(stored_bytes(backend, &key));
+        }
         let alarms = scope.key(ResourceType::Alarms, "");
         let id = backend.catalog.read(|catalog| {
             catalog
@@ -133,6 +145,18 @@ impl Question for SurveyScope {
         }
         Some(survey)
     }
+}
+
+/// A resource's only group, and the size of its replica on this node.
+fn stored_bytes(backend: &Backend, key: &ResourceKey) -> Option<(u64, u64)> {
+    let id = backend
+        .catalog
+        .read(|c| c.resource(key)?.partitions.first().copied())?;
+    let bytes = match backend.groups.get(GroupId(id)) {
+        Some(group) => group.replica().read(|machine| machine.message_bytes()),
+        None => backend.groups.parked_messages(GroupId(id))?.bytes,
+    };
+    Some((id, bytes))
 }
 
 /// Asks a node about queues, by the groups of their first partitions.
