@@ -46,5 +46,6 @@ mod scaling_backends;
 mod sealing;
 mod service_metrics;
 mod tools;
+mod video_capture;
 mod video_commands;
 mod words;

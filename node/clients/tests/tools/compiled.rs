@@ -25,6 +25,11 @@ pub(crate) fn kinesis(class: &str) -> Command {
     java_of(KINESIS, "kinesis-clients", "kinesis-programs", class)
 }
 
+/// The same for the clients of video streams.
+pub(crate) fn video(class: &str) -> Command {
+    java_of("clients/java/video", "video-clients", "video-programs", class)
+}
+
 /// Runs a program of a directory with the libraries of its project. Both are installed under these
 /// names.
 fn java_of(directory: &str, libraries: &str, programs: &str, class: &str) -> Command {

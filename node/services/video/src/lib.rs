@@ -7,24 +7,28 @@ use api_video::specs;
 use api_wire::arn::Arn;
 use api_wire::error::{ApiError, quota_reached};
 use bytes::Bytes;
+use futures::future::BoxFuture;
+use http::request::Parts;
 use node_core::access::Target;
+use node_core::metrics::Page;
 use node_core::routing::catalog::CatalogView;
-use node_core::service::{Backend, Service};
+use node_core::service::{Backend, Service, StreamingService};
 use raft::command::catalog::{QuotaExceeded, ResourceKey};
 use raft::machine::Machine;
 
+mod capture;
 mod control;
+mod metrics;
 mod notifications;
 mod operations;
 mod pending;
 mod permissions;
+mod routes;
 mod store;
 mod streams;
 
+pub use metrics::METRICS;
 pub use streams::{Settings, VideoStream};
-
-/// The service's metrics.
-pub static METRICS: &[&node_core::metrics::Declaration] = &[];
 
 type Context<'a> = node_core::service::Context<'a, Video>;
 type Result<T, E = ApiError> = std::result::Result<T, E>;
@@ -35,6 +39,7 @@ pub struct VideoConfig {}
 
 /// The Kinesis Video Streams service.
 pub struct Video {
+    connections: capture::Connections,
     config: VideoConfig,
     read_budget: store::ReadBudget,
 }
@@ -43,6 +48,7 @@ impl Video {
     /// Creates the service for one node.
     pub fn new(backend: &Backend, config: &VideoConfig) -> Video {
         Video {
+            connections: capture::Connections::new(backend),
             config: config.clone(),
             read_budget: store::ReadBudget::default(),
         }
@@ -62,6 +68,15 @@ impl Service for Video {
             "GetDASHStreamingSessionURL",
             "GetDataEndpoint",
         ]
+    }
+
+    fn streaming(&self, head: &Parts) -> Option<&dyn StreamingService> {
+        routes::claims(head).then_some(self)
+    }
+
+    fn collect<'a>(&'a self, _: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+        self.connections.collect(page);
+        Box::pin(async {})
     }
 
     fn target(&self, backend: &Backend, arn: Arn<'_>) -> Option<Arc<Target>> {

@@ -1,0 +1,43 @@
+//! `PutMedia` with raw bytes, ffmpeg and AWS's Java clients, while nodes stop.
+
+use std::io::{BufRead, BufReader, Write};
+use std::process::{Command, Stdio};
+
+use harness::{Cluster, Load, root};
+
+use crate::tools::{compiled, venv};
+
+#[test]
+fn persisted_fragments_are_read_once_after_kills() {
+    let (checks, mut java) = (venv::script("video_capture.py"), compiled::video("Failover"));
+    Load::Busy.reserve();
+    let mut cluster = Cluster::start_enforcing(3, &[]);
+    serve(checks, &mut cluster);
+    java.env("LD_LIBRARY_PATH", cluster.directory());
+    serve(java, &mut cluster);
+}
+
+/// Runs a client that must succeed, and stops or starts the nodes that it names.
+fn serve(mut client: Command, cluster: &mut Cluster) {
+    root::sign_in(&mut client).args(cluster.endpoints());
+    let mut client = client
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .spawn()
+        .unwrap();
+    for line in BufReader::new(client.stdout.take().unwrap()).lines() {
+        let line = line.unwrap();
+        println!("{line}");
+        let (verb, node) = line.split_once(' ').unwrap_or((&line, ""));
+        let mut node = node.parse().unwrap_or_default();
+        match verb {
+            "leader" => node = cluster.leader_of("camera"),
+            "kill" => cluster.kill(node),
+            "terminate" => cluster.terminate(node),
+            "restart" => cluster.restart(&[node]),
+            _ => continue,
+        }
+        writeln!(client.stdin.as_ref().unwrap(), "{node}").unwrap();
+    }
+    assert!(client.wait().unwrap().success());
+}

@@ -1,0 +1,130 @@
+//! One `PutMedia` request: stores its fragments in order, and acknowledges each.
+
+use std::sync::Arc;
+
+use api_video::specs;
+use api_wire::timestamp::Timestamp;
+use node_core::meters::Events;
+use node_core::service::Backend;
+use node_media::matroska::{Event, Summary};
+use raft::planted::{Bug, planted};
+use tokio::time::Instant;
+
+use super::acks::{Ack, Acks, Failure};
+use super::connections::Connection;
+use super::input::{Input, Step};
+use crate::metrics::VIDEO;
+use crate::store::{Closing, Store, Writer};
+use crate::{VideoStream, notifications, streams};
+
+pub(super) struct Session {
+    pub(super) backend: Backend,
+    pub(super) stream: Arc<VideoStream>,
+    pub(super) store: Store,
+    /// The producer time of the timecode 0.
+    pub(super) origin_ms: u64,
+    /// It is dropped before `acks`, so a producer that sees the response end can connect again.
+    pub(super) connection: Connection,
+    pub(super) acks: Acks,
+}
+
+impl Session {
+    pub(super) async fn run(mut self, mut input: Input) {
+        self.meter(|events| events.add(VIDEO.count("PutMedia.Requests"), 1));
+        if let Err(failure) = self.receive(&mut input).await {
+            self.connection.count_error(failure.code);
+            self.meter(|events| {
+                events.add(VIDEO.count("PutMedia.ErrorAckCount"), 1);
+                events.add(VIDEO.count("PutMedia.Success"), 0);
+            });
+            self.acks.send(Ack::Error(failure)).await;
+            self.acks.flush().await;
+        }
+    }
+
+    async fn receive(&mut self, input: &mut Input) -> Result<(), Failure> {
+        let mut writer = loop {
+            match input.next().await? {
+                Step::Media(Event::Header(header)) => break self.store.writer(header),
+                Step::Idle => self.acks.send(Ack::Idle).await,
+                _ => return Ok(()),
+            }
+        };
+        let (mut producer_ms, mut bytes) = (0, 0);
+        loop {
+            match input.next().await? {
+                Step::Media(Event::Header(_)) => return Err(Failure::INTERNAL),
+                Step::Media(Event::Begin { timecode, time_ms }) => {
+                    self.acks.timecode = Some(timecode);
+                    (producer_ms, bytes) = (self.origin_ms.saturating_add(time_ms), 0);
+                    Timestamp::from_millis(producer_ms).ok_or(Failure::INVALID_TIME)?;
+                    self.acks.number = Some(writer.begin().await?);
+                    self.acks.send(Ack::Buffering).await;
+                }
+                Step::Media(Event::Cluster(piece)) => {
+                    bytes += piece.len() as u64;
+                    writer.append(&piece).await?;
+                }
+                Step::Media(Event::Trailer(piece)) => {
+                    bytes += piece.len() as u64;
+                    writer.append_tags(&piece).await?;
+                }
+                Step::Media(Event::End(summary)) => {
+                    self.close(&mut writer, producer_ms, bytes, summary).await?;
+                }
+                Step::Idle => self.acks.send(Ack::Idle).await,
+                Step::Finished if self.acks.flush().await => return Ok(writer.end().await?),
+                // The stream keeps what it needs to recognize fragments that are sent again.
+                Step::Finished | Step::Abandoned => return Ok(()),
+            }
+        }
+    }
+
+    async fn close(
+        &mut self,
+        writer: &mut Writer,
+        producer_ms: u64,
+        bytes: u64,
+        summary: Summary,
+    ) -> Result<(), Failure> {
+        let received = Instant::now();
+        self.acks.send(Ack::Received).await;
+        // Retention and notifications can change during a request.
+        match streams::by_arn(&self.backend, &self.stream.arn).await {
+            Ok(stream) => self.stream = stream,
+            Err(error) if error.is(&specs::RESOURCE_NOT_FOUND) => return Err(Failure::DELETED),
+            Err(_) => return Err(Failure::INTERNAL),
+        }
+        let is_early = planted(Bug::PersistedEarly);
+        if is_early {
+            self.acks.send(Ack::Persisted).await;
+        }
+        let closing = Closing {
+            producer_ms,
+            duration_ms: summary.duration_ms,
+            starts_with_key: summary.starts_with_key,
+            notification: notifications::payload(&self.stream, &summary.tags),
+        };
+        let persisted = writer.close(closing).await?;
+        self.connection.count_fragment(bytes, persisted.is_resend);
+        self.meter(|events| {
+            let latency = VIDEO.metric("PutMedia.FragmentPersistLatency", "Milliseconds");
+            events.add(latency, received.elapsed().as_millis() as u64);
+            events.add(VIDEO.bytes("PutMedia.IncomingBytes"), bytes);
+            events.add(VIDEO.count("PutMedia.IncomingFragments"), 1);
+            events.add(VIDEO.count("PutMedia.Success"), 1);
+        });
+        self.acks.number = Some(persisted.number);
+        if self.stream.retention_hours > 0 && !is_early {
+            self.acks.send(Ack::Persisted).await;
+        }
+        (self.acks.timecode, self.acks.number) = (None, None);
+        Ok(())
+    }
+
+    fn meter(&self, record: impl FnOnce(&mut Events)) {
+        self.backend
+            .meters
+            .record(self.stream.record.key.as_ref(), record);
+    }
+}

@@ -1,0 +1,17 @@
+//! The requests that are not in AWS's models. The service claims them by their paths.
+
+use api_wire::protocol::ByteStream;
+use http::request::Parts;
+use node_core::service::{Arrival, Responding, StreamingService};
+
+use crate::{Video, capture};
+
+pub(crate) fn claims(head: &Parts) -> bool {
+    capture::claims(head)
+}
+
+impl StreamingService for Video {
+    fn answer<'a>(&'a self, arrival: &'a Arrival<'a>, _: ByteStream) -> Responding<'a> {
+        Box::pin(capture::put_media(self, arrival))
+    }
+}
