@@ -48,4 +48,5 @@ mod service_metrics;
 mod tools;
 mod video_capture;
 mod video_commands;
+mod video_play;
 mod words;

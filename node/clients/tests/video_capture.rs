@@ -18,7 +18,7 @@ fn persisted_fragments_are_read_once_after_kills() {
 }
 
 /// Runs a client that must succeed, and stops or starts the nodes that it names.
-fn serve(mut client: Command, cluster: &mut Cluster) {
+pub(crate) fn serve(mut client: Command, cluster: &mut Cluster) {
     root::sign_in(&mut client).args(cluster.endpoints());
     let mut client = client
         .stdin(Stdio::piped())

@@ -1,18 +1,8 @@
 "use strict";
 /** A tab of Chromium, in which things are found as a user finds them: by role and name. */
 
-const { execSync } = require("node:child_process");
-const { chromium } = require("playwright-core");
+const { launch } = require("../chromium");
 const { endpoint } = require("./cluster");
-
-function launch() {
-  return chromium.launch({
-    executablePath: execSync("command -v chromium").toString().trim(),
-    // Chromium's sandbox does not start as root.
-    chromiumSandbox: process.getuid() !== 0,
-    args: ["--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
-  });
-}
 
 class Tab {
   /** Page errors, violations of the CSP, dialogs, and requests to other origins. */

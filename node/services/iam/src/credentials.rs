@@ -15,6 +15,7 @@ use node_core::access::{Access, Credentials, CredentialsKind, Mode};
 use node_core::service::{Backend, Request};
 use raft::machine::catalog::Catalog;
 use raft::types::Millis;
+use ring::hmac;
 use ring::rand::{SecureRandom, SystemRandom};
 
 use crate::Result;
@@ -75,6 +76,14 @@ pub async fn prepare_sessions(request: &Request<'_>) -> Result {
         request.catch_up().await?;
     }
     Ok(())
+}
+
+/// A key that all nodes derive from the secret for tokens, after [`prepare_sessions`]. Keys for
+/// different purposes are independent.
+pub fn signing_key(backend: &Backend, purpose: &str) -> Option<hmac::Key> {
+    let key = |secret: &[u8]| hmac::Key::new(hmac::HMAC_SHA256, secret);
+    let root = key(token_key(backend)?.get(SECRET)?.as_bytes());
+    Some(key(hmac::sign(&root, purpose.as_bytes()).as_ref()))
 }
 
 pub(crate) fn token_key(backend: &Backend) -> Option<Entity<'static>> {

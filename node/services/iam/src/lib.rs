@@ -28,7 +28,7 @@ mod service_roles;
 mod simulate;
 mod tags;
 
-pub use credentials::{Issued, issue, prepare_sessions};
+pub use credentials::{Issued, issue, prepare_sessions, signing_key};
 pub use directory::Directory;
 pub use entity::{Entity, Kind};
 pub use service_roles::{ServiceSession, pass_role, service_session};

@@ -23,6 +23,7 @@ mod notifications;
 mod operations;
 mod pending;
 mod permissions;
+mod play;
 mod routes;
 mod store;
 mod streams;
@@ -42,6 +43,7 @@ pub struct Video {
     connections: capture::Connections,
     config: VideoConfig,
     read_budget: store::ReadBudget,
+    playback: play::Slots,
 }
 
 impl Video {
@@ -51,6 +53,7 @@ impl Video {
             connections: capture::Connections::new(backend),
             config: config.clone(),
             read_budget: store::ReadBudget::default(),
+            playback: play::Slots::default(),
         }
     }
 }

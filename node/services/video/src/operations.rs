@@ -4,6 +4,7 @@ use crate::Video;
 use crate::control::*;
 use crate::notifications::*;
 use crate::pending::*;
+use crate::play::*;
 
 api_video::with_handlers!(node_core::handlers! {
     Video serves api_video;

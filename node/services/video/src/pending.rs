@@ -22,21 +22,3 @@ pub(crate) async fn get_media_for_fragment_list(
 pub(crate) async fn get_images(_: &Context<'_>, _: GetImagesInput) -> Result<()> {
     Err(errors::invalid("GetImages is not served yet."))
 }
-
-pub(crate) async fn get_clip(_: &Context<'_>, _: GetClipInput) -> Result<()> {
-    Err(errors::invalid("GetClip is not served yet."))
-}
-
-pub(crate) async fn get_hls_streaming_session_url(
-    _: &Context<'_>,
-    _: GetHlsStreamingSessionUrlInput,
-) -> Result<()> {
-    Err(errors::invalid("GetHlsStreamingSessionUrl is not served yet."))
-}
-
-pub(crate) async fn get_dash_streaming_session_url(
-    _: &Context<'_>,
-    _: GetDashStreamingSessionUrlInput,
-) -> Result<()> {
-    Err(errors::invalid("GetDashStreamingSessionUrl is not served yet."))
-}

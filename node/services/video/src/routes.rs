@@ -4,14 +4,17 @@ use api_wire::protocol::ByteStream;
 use http::request::Parts;
 use node_core::service::{Arrival, Responding, StreamingService};
 
-use crate::{Video, capture};
+use crate::{Video, capture, play};
 
 pub(crate) fn claims(head: &Parts) -> bool {
-    capture::claims(head)
+    capture::claims(head) || play::claims(head)
 }
 
 impl StreamingService for Video {
     fn answer<'a>(&'a self, arrival: &'a Arrival<'a>, _: ByteStream) -> Responding<'a> {
-        Box::pin(capture::put_media(self, arrival))
+        match play::claims(arrival.head) {
+            true => Box::pin(play::serve(self, arrival)),
+            false => Box::pin(capture::put_media(self, arrival)),
+        }
     }
 }

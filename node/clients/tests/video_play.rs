@@ -1,0 +1,22 @@
+//! Clips, HLS and DASH with ffmpeg, and with Chromium while the stream's leader is killed.
+
+use harness::{Cluster, Load};
+
+use crate::tools::{npm, venv};
+use crate::video_capture::serve;
+
+#[test]
+fn ffmpeg_and_chromium_play_through_a_failover() {
+    let [checks, mut players] = ["video_play.py", "video_players.py"].map(venv::script);
+    let browser = npm::script("players.js");
+    players.arg(browser.get_program()).args(browser.get_args());
+    players.envs(
+        browser
+            .get_envs()
+            .filter_map(|(name, value)| Some((name, value?))),
+    );
+    Load::Busy.reserve();
+    let mut cluster = Cluster::start_enforcing(3, &[]);
+    serve(checks, &mut cluster);
+    serve(players, &mut cluster);
+}

@@ -1,0 +1,184 @@
+//! The operations that start streaming sessions.
+
+use api_video::errors::{ensure, invalid};
+use api_video::*;
+use api_wire::error::service_unavailable;
+use api_wire::timestamp::Timestamp;
+
+use super::selection::Selection;
+use super::session::{Discontinuities, KEY_PURPOSE, LATE_MS_MAX, Mode, Session};
+use super::{media, no_fragments};
+use crate::store::{Select, Store};
+use crate::{Context, Result, streams};
+
+const DEFAULT_SECONDS: u32 = 300;
+const DEFAULT_LIVE_FRAGMENTS: u64 = 5;
+const DEFAULT_ON_DEMAND_FRAGMENTS: u64 = 1_000;
+/// A replay offers these at once, because players want some to start.
+const FIRST_REPLAY_FRAGMENTS: usize = 3;
+
+pub(crate) async fn get_hls_streaming_session_url(
+    context: &Context<'_>,
+    input: GetHlsStreamingSessionUrlInput,
+) -> Result<GetHlsStreamingSessionUrlOutput> {
+    ensure!(
+        input.container_format != Some(ContainerFormat::MpegTs),
+        "ContainerFormat MPEG_TS is not supported. Use FRAGMENTED_MP4."
+    );
+    let selector = input.hls_fragment_selector.as_ref();
+    let range = selector.and_then(|selector| selector.timestamp_range.as_ref());
+    let options = Options {
+        mode: match input.playback_mode {
+            None | Some(HlsPlaybackMode::Live) => Mode::Live,
+            Some(HlsPlaybackMode::LiveReplay) => Mode::LiveReplay,
+            Some(HlsPlaybackMode::OnDemand) => Mode::OnDemand,
+        },
+        by_producer: selector.and_then(|selector| selector.fragment_selector_type)
+            == Some(HlsFragmentSelectorType::ProducerTimestamp),
+        start: range.and_then(|range| range.start_timestamp),
+        end: range.and_then(|range| range.end_timestamp),
+        seconds: input.expires,
+        fragments_max: input.max_media_playlist_fragment_results,
+    };
+    let mut session = options.start_session(context, &input).await?;
+    session.shows_times =
+        input.display_fragment_timestamp == Some(HlsDisplayFragmentTimestamp::Always);
+    session.set_discontinuities(match input.discontinuity_mode {
+        None if options.by_producer => Discontinuities::Never,
+        None | Some(HlsDiscontinuityMode::Always) => Discontinuities::Always,
+        Some(HlsDiscontinuityMode::Never) => Discontinuities::Never,
+        Some(HlsDiscontinuityMode::OnDiscontinuity) => Discontinuities::AtBreaks,
+    });
+    let url = url(context, "hls/v1/getHLSMasterPlaylist.m3u8", &session).await?;
+    Ok(GetHlsStreamingSessionUrlOutput {
+        hls_streaming_session_url: Some(url),
+    })
+}
+
+pub(crate) async fn get_dash_streaming_session_url(
+    context: &Context<'_>,
+    input: GetDashStreamingSessionUrlInput,
+) -> Result<GetDashStreamingSessionUrlOutput> {
+    let selector = input.dash_fragment_selector.as_ref();
+    let range = selector.and_then(|selector| selector.timestamp_range.as_ref());
+    let options = Options {
+        mode: match input.playback_mode {
+            None | Some(DashPlaybackMode::Live) => Mode::Live,
+            Some(DashPlaybackMode::LiveReplay) => Mode::LiveReplay,
+            Some(DashPlaybackMode::OnDemand) => Mode::OnDemand,
+        },
+        by_producer: selector.and_then(|selector| selector.fragment_selector_type)
+            == Some(DashFragmentSelectorType::ProducerTimestamp),
+        start: range.and_then(|range| range.start_timestamp),
+        end: range.and_then(|range| range.end_timestamp),
+        seconds: input.expires,
+        fragments_max: input.max_manifest_fragment_results,
+    };
+    let session = Session {
+        is_dash: true,
+        shows_times: input.display_fragment_timestamp == Some(DashDisplayFragmentTimestamp::Always),
+        shows_numbers: input.display_fragment_number == Some(DashDisplayFragmentNumber::Always),
+        ..options.start_session(context, &input).await?
+    };
+    let url = url(context, "dash/v1/getDASHManifest.mpd", &session).await?;
+    Ok(GetDashStreamingSessionUrlOutput {
+        dash_streaming_session_url: Some(url),
+    })
+}
+
+/// The options that HLS and DASH share.
+struct Options {
+    mode: Mode,
+    by_producer: bool,
+    start: Option<Timestamp>,
+    end: Option<Timestamp>,
+    seconds: Option<u32>,
+    fragments_max: Option<u64>,
+}
+
+impl Options {
+    async fn start_session(
+        &self,
+        context: &Context<'_>,
+        input: &impl NamesStream,
+    ) -> Result<Session> {
+        let selection = self.selection()?;
+        let stream = streams::find(context, input).await?;
+        stream.check_retention()?;
+        let store = Store::new(context.backend, &stream, Some(context.requester.clone()));
+        let limit = self.fragments_max.unwrap_or(match self.mode {
+            Mode::Live | Mode::LiveReplay => DEFAULT_LIVE_FRAGMENTS,
+            Mode::OnDemand => DEFAULT_ON_DEMAND_FRAGMENTS,
+        }) as usize;
+        let mut fragments = match self.mode {
+            Mode::Live => store.last(Select::ALL, limit).await?,
+            Mode::LiveReplay => {
+                selection
+                    .oldest(&store, limit.min(FIRST_REPLAY_FRAGMENTS))
+                    .await?
+            }
+            Mode::OnDemand => selection.oldest(&store, limit).await?,
+        };
+        let now_ms = context
+            .backend
+            .env
+            .clock
+            .stamp()
+            .ok_or_else(service_unavailable)?
+            .0;
+        let last = fragments.last().cloned().ok_or_else(no_fragments)?;
+        if self.mode == Mode::Live {
+            if last.server_ms + last.duration_ms + LATE_MS_MAX < now_ms {
+                return Err(no_fragments());
+            }
+            // Fragments before a break may be days old, or have other tracks.
+            fragments.retain(|fragment| fragment.breaks == last.breaks);
+        }
+        let first = &fragments[0];
+        // This checks the codecs, and that the caller may decrypt.
+        media::tracks(&store, first).await?;
+        Ok(Session {
+            stream_arn: stream.arn.clone(),
+            expires_ms: now_ms + u64::from(self.seconds.unwrap_or(DEFAULT_SECONDS)) * 1_000,
+            mode: self.mode.into(),
+            selection: Selection {
+                start_ms: selection.time_ms(first),
+                ..selection
+            },
+            fragments_max: if self.mode == Mode::OnDemand {
+                fragments.len()
+            } else {
+                limit
+            } as u32,
+            first_position: first.position,
+            first_breaks: first.breaks,
+            origin_ms: first.elapsed_ms,
+            live_since_ms: now_ms.saturating_sub(fragments.iter().map(media::span_ms).sum()),
+            ..Session::default()
+        })
+    }
+
+    fn selection(&self) -> Result<Selection> {
+        let start = match (self.mode, self.start, self.end) {
+            (Mode::Live, None, None) => Ok(Timestamp::default()),
+            (Mode::LiveReplay, Some(start), _) | (Mode::OnDemand, Some(start), Some(_)) => {
+                Ok(start)
+            }
+            (Mode::Live, ..) => Err("PlaybackMode LIVE takes no TimestampRange."),
+            (Mode::LiveReplay, ..) => Err("PlaybackMode LIVE_REPLAY needs a StartTimestamp."),
+            (Mode::OnDemand, ..) => Err("PlaybackMode ON_DEMAND needs a complete TimestampRange."),
+        };
+        Selection::new(self.by_producer, start.map_err(invalid)?, self.end)
+    }
+}
+
+async fn url(context: &Context<'_>, path: &str, session: &Session) -> Result<String> {
+    node_iam::prepare_sessions(context).await?;
+    let key =
+        node_iam::signing_key(context.backend, KEY_PURPOSE).ok_or_else(service_unavailable)?;
+    Ok(format!(
+        "{}/{path}?SessionToken={}",
+        streams::endpoint(context)?,
+        session.sign(&key)
+    ))
+}
