@@ -18,9 +18,10 @@ from botocore.awsrequest import AWSRequest
 from botocore.credentials import Credentials
 
 from cluster import check, equal, main
+from harness.video import CLUSTER, SEGMENT, element, tags
 from identities import REGION, Caller, allow, root, unique
 
-CLUSTER = bytes.fromhex("1f43b675")
+END = tags(AWS_KINESISVIDEO_END_OF_FRAGMENT="")
 UNKNOWN_SIZE = b"\xff"
 STORED = ["BUFFERING", "RECEIVED", "PERSISTED"]
 
@@ -29,14 +30,9 @@ def size(count):
     return (1 << 56 | count).to_bytes(8, "big")
 
 
-def element(id, *children):
-    return bytes.fromhex(id) + size(sum(map(len, children))) + b"".join(children)
-
-
 def header(tracks=1):
     entries = [element("ae", element("d7", bytes([n + 1]))) for n in range(tracks)]
-    segment = bytes.fromhex("18538067") + UNKNOWN_SIZE
-    return element("1a45dfa3") + segment + element("1654ae6b", *entries)
+    return element("1a45dfa3") + SEGMENT + UNKNOWN_SIZE + element("1654ae6b", *entries)
 
 
 def block(offset=0, track=1, length=100):
@@ -46,14 +42,6 @@ def block(offset=0, track=1, length=100):
 def fragment(timecode, *blocks, sized=False):
     body = element("e7", timecode.to_bytes(8, "big")) + b"".join(blocks or [block(), block(40)])
     return CLUSTER + (size(len(body)) if sized else UNKNOWN_SIZE) + body
-
-
-def tag(name):
-    simple = element("67c8", element("45a3", name.encode()), element("4487"))
-    return element("1254c367", element("7373", simple))
-
-
-END = tag("AWS_KINESISVIDEO_END_OF_FRAGMENT")
 
 
 class Stream:
@@ -169,7 +157,7 @@ def kvssink(owner):
     """A fragment ends at the next cluster or at its tag, while the body stays open."""
     for tls in (False, True):
         stream, time = Stream(owner), 1_700_000_000_000
-        sent = [fragment(time, block(length=1_200_000), block(40)) + tag("door") * 10]
+        sent = [fragment(time, block(length=1_200_000), block(40)) + tags(DOOR="open") * 10]
         sent.append(fragment(time + 80) + END)
         producer = Producer(stream, tls=tls).send(header(), sent[0])
         acks = producer.acks("BUFFERING")
@@ -214,7 +202,7 @@ def error_ids(owner):
         (4006, "INVALID_MKV_DATA", 9, fragment(9, block(length=600_000)) + bytes(2 << 20)),
         (4006, "INVALID_MKV_DATA", None, header()),
         (4007, "INVALID_PRODUCER_TIMESTAMP", 1 << 62, fragment(1 << 62)),
-        (4009, "FRAGMENT_METADATA_LIMIT_REACHED", 9, fragment(9) + tag("door") * 11),
+        (4009, "FRAGMENT_METADATA_LIMIT_REACHED", 9, fragment(9) + tags(DOOR="open") * 11),
         (4010, "TRACK_NUMBER_MISMATCH", 9, fragment(9, block(track=3))),
         (4011, "FRAMES_MISSING_FOR_TRACK", 9, fragment(9, block(), block(2000))),
     ]:

@@ -1,0 +1,60 @@
+//! A producer's Matroska. The splitter's result must not depend on how the bytes arrive, and the
+//! fragments that it accepts must be safe to parse.
+
+#![no_main]
+
+use bytes::Bytes;
+use libfuzzer_sys::fuzz_target;
+use node_media::matroska::{Event, SplitError, Splitter, Summary};
+use node_media::tracks::Tracks;
+use node_media::{frames, mp4};
+
+fuzz_target!(|data: &[u8]| {
+    fuzz::memory::limit_to_request(data.len());
+    let whole = split(data, usize::MAX);
+    assert_eq!(split(data, 1 + data.len() % 7), whole);
+    if let Ok(tracks) = Tracks::parse(&whole.header) {
+        for track in tracks.all().unwrap_or_default() {
+            drop(mp4::init_segment(&track));
+            for (fragment, _) in &whole.fragments {
+                let mut frames = frames::frames(&tracks, &track, fragment).unwrap_or_default();
+                frames::repeat_parameter_sets(&track, &mut frames);
+            }
+        }
+    }
+});
+
+#[derive(Debug, Default, PartialEq)]
+struct Outcome {
+    header: Bytes,
+    fragments: Vec<(Bytes, Summary)>,
+    error: Option<SplitError>,
+}
+
+fn split(data: &[u8], piece_bytes: usize) -> Outcome {
+    let (mut splitter, mut outcome) = (Splitter::default(), Outcome::default());
+    let mut open = None;
+    for mut piece in data
+        .chunks(piece_bytes)
+        .map(Bytes::copy_from_slice)
+        .chain([Bytes::new()])
+    {
+        if piece.is_empty() {
+            splitter.finish();
+        }
+        while let Ok(Some(event)) = splitter.next(&mut piece) {
+            match event {
+                Event::Header(header) => outcome.header = header,
+                Event::Begin { .. } => assert!(open.replace(Vec::new()).is_none()),
+                Event::Cluster(bytes) | Event::Trailer(bytes) => {
+                    open.as_mut().unwrap().extend_from_slice(&bytes);
+                }
+                Event::End(summary) => {
+                    outcome.fragments.push((open.take().unwrap().into(), summary))
+                }
+            }
+        }
+    }
+    outcome.error = splitter.next(&mut Bytes::new()).err();
+    outcome
+}
