@@ -23,10 +23,11 @@ from identities import allow, policy, root
 from operations import rules, scenes
 from operations.analytics import Analytics
 from operations.signer import Signer, until
+from operations.video import Video
 from replies import API_SOURCES, DIRECTORIES, served
 
 HOUR = 3600
-SCENES = scenes.SCENES | {Analytics.service: Analytics}
+SCENES = scenes.SCENES | {Analytics.service: Analytics, Video.service: Video}
 
 
 class Trial:

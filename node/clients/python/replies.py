@@ -144,7 +144,8 @@ def _check_success(operation, protocol, body):
     elif protocol == "rest-json":
         members = shape.members.items() if shape else ()
         in_body = {name for name, member in members if "location" not in member.serialization}
-        assert in_body or not body, f"{operation.name} answered {body!r}"
+        is_empty_structure = shape is not None and not members and body == b"{}"
+        assert in_body or not body or is_empty_structure, f"{operation.name} answered {body!r}"
         document = json.loads(body) if in_body and not operation.has_streaming_output else {}
         assert set(document) <= in_body, f"{operation.name} answered {body!r}"
     elif protocol == "query":

@@ -48,5 +48,6 @@ mod service_metrics;
 mod tools;
 mod video_capture;
 mod video_commands;
+mod video_control;
 mod video_play;
 mod words;

@@ -39,6 +39,7 @@ _ACTIONS = {
     "firehose:GetDeliveryStatus": ["firehose:DescribeDeliveryStream"],
     "kinesisanalytics:CreateApplication": ["kinesisanalytics:CreateApplication", ("iam:PassRole", "ServiceExecutionRole")],
     "kinesisanalytics:DiscoverInputSchema": ["kinesisanalytics:DiscoverInputSchema", ("iam:PassRole", "ServiceExecutionRole")],
+    "kinesisvideo:UpdateNotificationConfiguration": ["kinesisvideo:UpdateNotificationConfiguration", ("sns:Publish", "TopicArn")],
     "lambda:CreateFunction": ["lambda:CreateFunction", ("iam:PassRole", "Role")],
     "lambda:GetEventSourceMappingStatus": ["lambda:GetEventSourceMapping"],
     "lambda:Invoke": ["lambda:InvokeFunction"],
@@ -66,6 +67,8 @@ ENDS_IN = {
     "autoscaling:SetInstanceProtection": "ValidationError",
     # Only an invocation tells the id of its code.
     "lambda:ReadFunctionCode": "ResourceNotFoundException",
+    # The nodes have no ffmpeg.
+    "kinesisvideo:GetImages": "InvalidArgumentException",
     # Users have no passwords.
     "iam:DeleteLoginProfile": "NoSuchEntity",
 }
@@ -87,6 +90,7 @@ LEAVES_NO_TRACE = {
 _READS = ("Get", "List", "Describe", "Check", "Query", "Scan", "BatchGet", "TransactGet", "Simulate", "Filter")
 # Members that differ from one read to the next.
 _FLEETING = {"ShardIterator", "NextShardIterator", "MillisBehindLatest", "Credentials", "Code"}
+_FLEETING |= {"HLSStreamingSessionURL", "DASHStreamingSessionURL"}
 
 
 def is_read(name):
@@ -123,6 +127,6 @@ def error(name, case):
         return 400, "AWS.SimpleQueueService.NonExistentQueue", "or you do not have access to it"
     if is_denial and service == "sns":
         return 403, "AuthorizationError", words
-    if service == "lambda":
+    if service in ("lambda", "kinesisvideo"):
         return 403, json_code, words
     return (403, query_code, words) if service in _HAVE_QUERY else (400, json_code, words)

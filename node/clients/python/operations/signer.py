@@ -30,6 +30,9 @@ def model(name):
     """A service's model, with the operations that only Millrace has."""
     name = "kinesisanalyticsv2" if name == "kinesisanalytics" else name
     description = botocore.loaders.Loader().load_service_model(name, "service-2")
+    for other in ("kinesis-video-media", "kinesis-video-archived-media") if name == "kinesisvideo" else ():
+        added = botocore.loaders.Loader().load_service_model(other, "service-2")
+        description.update({part: added[part] | description[part] for part in ("operations", "shapes")})
     extension = API_SOURCES / DIRECTORIES.get(name, name) / "extension.json"
     if extension.exists():
         added = json.loads(extension.read_text())
@@ -109,7 +112,7 @@ class Signer:
                 SigV4Auth(Credentials(self.key, self.secret, self.token), service, REGION).add_auth(request)
         sent = request.prepare()
         got = _connections.urlopen(sent.method, sent.url, body=sent.body, headers=dict(sent.headers), preload_content=False)
-        if got.status == 200 and operation.has_event_stream_output:
+        if got.status == 200 and (operation.has_event_stream_output or operation.name == "GetMedia"):
             got.close()
             return Reply(200, None, "", {})
         response = {"status_code": got.status, "headers": got.headers, "body": got.read()}

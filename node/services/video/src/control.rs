@@ -15,6 +15,7 @@ use raft::command::catalog::{
     TagResource, Transaction, UntagResource,
 };
 
+use crate::store::Store;
 use crate::streams::{self, KEY_ERRORS, Settings, StreamRef, VERSION};
 use crate::{Context, Result};
 
@@ -166,6 +167,10 @@ pub(crate) async fn update_data_retention(
         Ok(())
     };
     streams::edit(context, &input, &change).await?;
+    let stream = streams::find(context, &input).await?;
+    Store::new(context.backend, &stream, None)
+        .configure(&stream)
+        .await?;
     Ok(UpdateDataRetentionOutput {})
 }
 

@@ -13,6 +13,7 @@ use node_core::access::Target;
 use node_core::metrics::Page;
 use node_core::routing::catalog::CatalogView;
 use node_core::service::{Backend, Service, StreamingService};
+use node_core::workers::Workers;
 use raft::command::catalog::{QuotaExceeded, ResourceKey};
 use raft::machine::Machine;
 
@@ -40,6 +41,7 @@ pub struct VideoConfig {}
 
 /// The Kinesis Video Streams service.
 pub struct Video {
+    notifications: Arc<notifications::Outcomes>,
     connections: capture::Connections,
     config: VideoConfig,
     read_budget: store::ReadBudget,
@@ -50,6 +52,7 @@ impl Video {
     /// Creates the service for one node.
     pub fn new(backend: &Backend, config: &VideoConfig) -> Video {
         Video {
+            notifications: Arc::default(),
             connections: capture::Connections::new(backend),
             config: config.clone(),
             read_budget: store::ReadBudget::default(),
@@ -78,6 +81,7 @@ impl Service for Video {
     }
 
     fn collect<'a>(&'a self, _: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
+        self.notifications.collect(page);
         self.connections.collect(page);
         Box::pin(async {})
     }
@@ -93,6 +97,13 @@ impl Service for Video {
         machine: &Machine,
     ) -> Option<Bytes> {
         store::newer_settings(catalog, key, machine)
+    }
+
+    fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
+        workers.add(notifications::Courier {
+            backend: backend.clone(),
+            outcomes: self.notifications.clone(),
+        });
     }
 
     fn over_quota(&self, _: &ResourceKey, exceeded: QuotaExceeded) -> ApiError {

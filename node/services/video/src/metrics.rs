@@ -12,6 +12,8 @@ node_core::declare_metrics! {
     /// The metrics about video streams.
     METRICS;
 
+    NOTIFICATIONS: Counter One ["outcome"] "millrace_video_notifications_total"
+        "Notifications of video streams: `ok`, or `failed` if they could not be published.";
     PRODUCERS: Gauge One [] "millrace_video_producers"
         "Open PutMedia connections.";
     PRODUCER_ERRORS: Counter One ["code"] "millrace_video_producer_errors_total"

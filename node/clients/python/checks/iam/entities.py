@@ -122,12 +122,12 @@ def aws_managed_policies(account):
     """They are valid, and cannot be changed."""
     iam = account.iam
     names = listed(iam.list_policies, "Policies", "PolicyName", Scope="AWS")
-    equal(len(names), 13)
+    equal(len(names), 15)
     for name in names:
         version = iam.get_policy_version(PolicyArn=f"arn:aws:iam::aws:policy/{name}", VersionId="v1")
         account.create("Policy", name, PolicyDocument=json.dumps(version["PolicyVersion"]["Document"]))
     equal(listed(iam.list_policies, "Policies", "PolicyName", Scope="Local"), names)
-    equal(len(listed(iam.list_policies, "Policies")), 26)
+    equal(len(listed(iam.list_policies, "Policies")), 30)
     fails("AccessDenied", iam.delete_policy, PolicyArn=ADMINISTRATOR)
     fails("AccessDenied", iam.create_policy_version, PolicyArn=ADMINISTRATOR, PolicyDocument=SEND)
 

@@ -107,7 +107,7 @@ def an_alias_follows_its_target(cluster):
     rejected("InvalidAliasNameException", kms.create_alias, AliasName="alias/aws/a", TargetKeyId=first)
     rejected("InvalidArnException", kms.disable_key, KeyId="alias/a")
     names = [alias["AliasName"].removeprefix("alias/") for alias in listed(kms, "list_aliases", "Aliases")]
-    equal(names, ["a", "aws/kinesis", "aws/sns", "aws/sqs", "b", "c"])
+    equal(names, ["a", "aws/kinesis", "aws/kinesisvideo", "aws/sns", "aws/sqs", "b", "c"])
     kms.update_alias(AliasName="alias/a", TargetKeyId=second)
     [alias] = kms.list_aliases(KeyId=second)["Aliases"]
     for name in ("alias/a", alias["AliasArn"], alias["TargetKeyId"]):

@@ -16,16 +16,27 @@ use node_core::service::destinations::{Numbered, Transfer, TransferError};
 use crate::streams::{self, Settings, VideoStream};
 use crate::{Context, Result};
 
+mod courier;
+
+pub(crate) use courier::{Courier, Outcomes};
+
 /// The Matroska tag that asks for a notification.
 const TRIGGER: &str = "AWS_KINESISVIDEO_NOTIFICATION";
 /// Tags with this prefix are for the service, and stay out of the message.
-const RESERVED: &str = "AWS_KINESISVIDEO_";
+const RESERVED: &str = "AWS";
+/// Longer tags stay out of the message. These are AWS's limits.
+const NAME_BYTES_MAX: usize = 128;
+const VALUE_BYTES_MAX: usize = 256;
 
 /// The payload of a fragment's notification, if its tags ask for one and the stream sends them.
 pub(crate) fn payload(stream: &VideoStream, tags: &[(String, String)]) -> Option<Bytes> {
     stream.topic().filter(|_| stream.retention_hours > 0)?;
     tags.iter().find(|(name, _)| name == TRIGGER)?;
-    let custom = tags.iter().filter(|(name, _)| !name.starts_with(RESERVED));
+    let custom = tags.iter().filter(|(name, value)| {
+        !name.starts_with(RESERVED)
+            && name.len() <= NAME_BYTES_MAX
+            && value.len() <= VALUE_BYTES_MAX
+    });
     serde_json::to_vec(&BTreeMap::from_iter(custom.cloned()))
         .ok()
         .map(Bytes::from)
