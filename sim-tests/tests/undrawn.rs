@@ -73,6 +73,16 @@ fn selected_messages_move_once() {
     assert!(redrives > 10, "only {redrives} redrives succeeded");
 }
 
+#[test]
+fn persisted_fragments_are_read_once() {
+    let short = Cut {
+        load_s: Some(8),
+        ..Cut::default()
+    };
+    let pages = successes_within(&short, "cameras", 1..2, "ListFragments");
+    assert!(pages > 3, "only {pages} pages of fragments were compared");
+}
+
 /// Runs a workload, which must break no rule. Returns how often `operation` succeeded.
 fn successes(workload: &str, seeds: std::ops::Range<u64>, operation: &str) -> usize {
     successes_within(&Cut::default(), workload, seeds, operation)

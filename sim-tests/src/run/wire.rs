@@ -19,7 +19,7 @@ pub(super) fn body(wire: Wire, operation: &str, input: &Value) -> Bytes {
     if let Wire::Objects = wire {
         return input["Body"].as_str().unwrap_or_default().to_owned().into();
     }
-    if let Wire::Functions = wire {
+    if let Wire::Functions | Wire::Posts { .. } = wire {
         return input.get("Body").map(Value::to_string).unwrap_or_default().into();
     }
     let Wire::Form { version, maps } = wire else {
@@ -52,6 +52,7 @@ pub(super) fn head(wire: Wire, operation: &str, request: Builder) -> Builder {
             })
             .header("authorization", FOR_LAMBDA)
             .header("x-amz-invocation-type", "Event"),
+        Wire::Posts { authorization } => request.header("authorization", authorization),
         Wire::Json { version, target } => request
             .header("content-type", format!("application/x-amz-json-{version}"))
             .header("x-amz-target", format!("{target}.{operation}")),
@@ -71,7 +72,7 @@ pub(super) fn reply(wire: Wire, operation: &str, body: &[u8]) -> anyhow::Result<
     }
     let mut reply: Value =
         serde_json::from_slice(body).map_err(|error| anyhow!("not JSON: {error}"))?;
-    if matches!(wire, Wire::Json { .. } | Wire::Functions) {
+    if matches!(wire, Wire::Json { .. } | Wire::Functions | Wire::Posts { .. }) {
         return Ok(reply);
     }
     let error = &reply["Error"];

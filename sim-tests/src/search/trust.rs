@@ -31,6 +31,7 @@ fn workload(bug: Bug) -> Option<&'static str> {
         Bug::RedriveRepeated => Some("redrives"),
         Bug::ProducerForgotten => Some("producers"),
         Bug::LeaseCutShort => Some("applications"),
+        Bug::FragmentStoredTwice | Bug::PersistedEarly => Some("cameras"),
         Bug::NoiseUnheard => Some("tenants"),
         Bug::MoveUnclosed => Some("move_tasks"),
         Bug::GrowthUnnoticed => Some("partitions"),

@@ -26,6 +26,7 @@ mod redrive;
 mod s3;
 mod sns;
 pub mod sqs;
+mod video;
 mod wire;
 mod workload;
 
@@ -80,6 +81,7 @@ pub const SERVICES: &[Service] = &[
     lambda::LAMBDA,
     redrive::ADMIN,
     analytics::ANALYTICS,
+    video::VIDEO,
 ];
 
 /// The workloads of all services, and last the operator, who knows none of them.

@@ -14,6 +14,11 @@ pub enum Wire {
     Objects,
     /// Lambda's REST-JSON. An input has a `Path` and may have a `Body`. Invocations are events.
     Functions,
+    /// REST-JSON in which every request is a POST. An input has a `Path` and a `Body`.
+    Posts {
+        /// The header whose scope names the service.
+        authorization: &'static str,
+    },
     /// Forms, which are answered in JSON.
     Form {
         /// The version of the service's model.
