@@ -4,7 +4,7 @@ use mp4_atom::esds::DecoderSpecific;
 use mp4_atom::{Atom, Audio, Avc1, Avcc, Codec, Decode, Esds, Hvc1, Hvcc, Mp4a, Visual};
 
 use crate::ebml::{self, find, find_all};
-use crate::nal;
+use crate::{nal, write};
 
 const VIDEO_TYPE: u64 = 1;
 const AUDIO_TYPE: u64 = 2;
@@ -109,6 +109,19 @@ impl Track {
             (Codec::Avc1(_), Codec::Avc1(_)) | (Codec::Hvc1(_), Codec::Hvc1(_)) => true,
             (this, earlier) => this == earlier,
         }
+    }
+
+    /// A video track as [`write::header`] takes it.
+    pub fn for_matroska(&self) -> Option<write::Track> {
+        let mut codec_private = Vec::new();
+        let (codec_id, encoded) = match &self.codec {
+            Codec::Avc1(avc) => ("V_MPEG4/ISO/AVC", avc.avcc.encode_body(&mut codec_private)),
+            Codec::Hvc1(hevc) => ("V_MPEGH/ISO/HEVC", hevc.hvcc.encode_body(&mut codec_private)),
+            _ => return None,
+        };
+        let (width, height) = (self.width.into(), self.height.into());
+        let kind = write::TrackKind::Video { width, height };
+        encoded.is_ok().then_some(write::Track { codec_id, codec_private, kind })
     }
 
     fn parse(entry: &[u8], track_type: u64) -> Result<Track, Unplayable> {

@@ -15,6 +15,7 @@ mod access;
 mod api_tls;
 mod cloudwatch;
 pub mod dev;
+mod ffmpeg;
 mod firehose;
 pub mod functions;
 mod gateways;

@@ -1,6 +1,7 @@
 //! Amazon Kinesis Video Streams on a node. A stream is a resource in the catalog, with one group
 //! that stores its fragments. See `README.md`.
 
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use api_video::specs;
@@ -16,15 +17,17 @@ use node_core::service::{Backend, Service, StreamingService};
 use node_core::workers::Workers;
 use raft::command::catalog::{QuotaExceeded, ResourceKey};
 use raft::machine::Machine;
+use tokio::sync::Semaphore;
 
 mod capture;
 mod control;
+mod images;
 mod metrics;
 mod notifications;
 mod operations;
-mod pending;
 mod permissions;
 mod play;
+mod read;
 mod routes;
 mod store;
 mod streams;
@@ -37,13 +40,18 @@ type Result<T, E = ApiError> = std::result::Result<T, E>;
 
 /// The settings of video streams on a node.
 #[derive(Clone, Debug, Default)]
-pub struct VideoConfig {}
+pub struct VideoConfig {
+    /// The program that decodes video for `GetImages`.
+    pub ffmpeg: Option<PathBuf>,
+}
 
 /// The Kinesis Video Streams service.
 pub struct Video {
     notifications: Arc<notifications::Outcomes>,
     connections: capture::Connections,
     config: VideoConfig,
+    readers: Arc<Semaphore>,
+    decoders: Semaphore,
     read_budget: store::ReadBudget,
     playback: play::Slots,
 }
@@ -55,6 +63,8 @@ impl Video {
             notifications: Arc::default(),
             connections: capture::Connections::new(backend),
             config: config.clone(),
+            readers: Arc::new(Semaphore::new(read::READERS_MAX)),
+            decoders: Semaphore::new(images::DECODERS_MAX),
             read_budget: store::ReadBudget::default(),
             playback: play::Slots::default(),
         }
@@ -82,6 +92,7 @@ impl Service for Video {
 
     fn collect<'a>(&'a self, _: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
         self.notifications.collect(page);
+        page.gauge(&metrics::READERS, [], read::READERS_MAX - self.readers.available_permits());
         self.connections.collect(page);
         Box::pin(async {})
     }

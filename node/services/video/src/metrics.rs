@@ -14,6 +14,8 @@ node_core::declare_metrics! {
 
     NOTIFICATIONS: Counter One ["outcome"] "millrace_video_notifications_total"
         "Notifications of video streams: `ok`, or `failed` if they could not be published.";
+    READERS: Gauge One [] "millrace_video_readers"
+        "Open responses of GetMedia and GetMediaForFragmentList, out of 256.";
     PRODUCERS: Gauge One [] "millrace_video_producers"
         "Open PutMedia connections.";
     PRODUCER_ERRORS: Counter One ["code"] "millrace_video_producer_errors_total"

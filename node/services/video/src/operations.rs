@@ -2,8 +2,9 @@
 
 use crate::Video;
 use crate::control::*;
+use crate::images::*;
+use crate::read::*;
 use crate::notifications::*;
-use crate::pending::*;
 use crate::play::*;
 
 api_video::with_handlers!(node_core::handlers! {

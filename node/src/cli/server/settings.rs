@@ -114,7 +114,7 @@ impl Server {
 fn services(given: &Server, wrong: &mut ConfigErrors) -> ServicesConfig {
     let sns = sns(given, wrong);
     ServicesConfig {
-        video: node_video::VideoConfig::default(),
+        video: video(given, wrong),
         admin: node_admin::AdminConfig::default(),
         scaling: given.scaling.checked(wrong),
         cloudwatch: given.cloudwatch.resolve(),
@@ -128,6 +128,14 @@ fn services(given: &Server, wrong: &mut ConfigErrors) -> ServicesConfig {
         sts: sts(given, wrong),
         s3: given.s3.checked(wrong),
     }
+}
+
+fn video(given: &Server, wrong: &mut ConfigErrors) -> node_video::VideoConfig {
+    let ffmpeg = given.ffmpeg.as_deref().and_then(crate::cli::ffmpeg::find);
+    if let (Some(name), None) = (&given.ffmpeg, &ffmpeg) {
+        wrong.add(format!("--ffmpeg: {} is not an executable file", name.display()));
+    }
+    node_video::VideoConfig { ffmpeg }
 }
 
 fn access(given: &Server, wrong: &mut ConfigErrors) -> AccessConfig {

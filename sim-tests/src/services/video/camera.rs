@@ -1,7 +1,8 @@
 //! A producer. Like the real ones, it begins each connection with the first fragment that was not
 //! acknowledged as persisted, and it ends a request only after the last acknowledgement.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
+use std::time::Duration;
 
 use anyhow::{Result, ensure};
 use bytes::Bytes;
@@ -15,6 +16,7 @@ use tokio::time::timeout;
 
 use super::ledger::{FRAGMENT_MS, Ledger, header};
 use super::{PATIENCE, Transfer, open, text};
+use crate::now::now;
 use crate::rng::Rng;
 use crate::services::{Context, pause};
 
@@ -22,10 +24,14 @@ use crate::services::{Context, pause};
 const FRAGMENTS_MIN: usize = 10;
 /// The camera stops filming while this many fragments are not acknowledged.
 const BUFFER_MAX: usize = 8;
+/// After a clean end, equal bytes are a new fragment. A stream tells a straggling older connection
+/// from a new one by the clock. So no request ends cleanly this soon after an unanswered one.
+const AMBIGUOUS: Duration = Duration::from_secs(2);
 
 /// Records until the load ends and every fragment is acknowledged.
 pub(super) async fn record(context: &Context, ledger: &RefCell<Ledger>) -> Result<()> {
     let mut rng = context.rng.child("camera");
+    let unanswered = Cell::new(Duration::ZERO);
     loop {
         let (filmed, acknowledged) = (ledger.borrow().footage.len(), ledger.borrow().unacknowledged());
         let is_filming = context.loading() || filmed < FRAGMENTS_MIN;
@@ -35,16 +41,19 @@ pub(super) async fn record(context: &Context, ledger: &RefCell<Ledger>) -> Resul
         if is_filming && filmed - acknowledged < BUFFER_MAX {
             (0..rng.range(1..5)).for_each(|_| ledger.borrow_mut().film());
         }
-        let first = send(context, ledger, Rng::new(rng.next()));
+        let first = send(context, ledger, &unanswered, Rng::new(rng.next()));
         let overlapping = async {
             if !rng.percent(25) {
                 return Ok(None);
             }
             pause(&mut rng, 400).await;
-            send(context, ledger, Rng::new(rng.next())).await
+            send(context, ledger, &unanswered, Rng::new(rng.next())).await
         };
         let (first, overlapping) = try_join(first, overlapping).await?;
         for (sender, mut transfer) in first.into_iter().chain(overlapping) {
+            if now() < unanswered.get() + AMBIGUOUS + context.setting.clock_slack {
+                break;
+            }
             if is_filming && rng.percent(30) {
                 // A producer that renews its connection may end the old one inside a frame.
                 let mut ledger = ledger.borrow_mut();
@@ -63,6 +72,7 @@ pub(super) async fn record(context: &Context, ledger: &RefCell<Ledger>) -> Resul
 async fn send(
     context: &Context,
     ledger: &RefCell<Ledger>,
+    unanswered: &Cell<Duration>,
     mut rng: Rng,
 ) -> Result<Option<(UnboundedSender<Bytes>, Transfer)>> {
     let (sender, pieces) = unbounded();
@@ -70,7 +80,7 @@ async fn send(
     let request = http::Request::post("/putMedia")
         .header("x-amzn-stream-name", &context.name)
         .header("x-amzn-fragment-timecode-type", "RELATIVE")
-        .header("x-amzn-producer-start-timestamp", 2_000_000_000 + crate::now::now().as_secs());
+        .header("x-amzn-producer-start-timestamp", 2_000_000_000 + now().as_secs());
     _ = sender.unbounded_send(Bytes::from(header()));
     let Some(mut transfer) = open(context, &mut rng, request, body).await? else {
         return Ok(None);
@@ -95,16 +105,20 @@ async fn send(
         }
         std::future::pending().await
     };
+    let mut is_answered = false;
     let is_complete = tokio::select! {
         biased;
         () = send_until_break => false,
-        heard = listen(&mut transfer, ledger, indexes.end - 1) => heard?,
+        heard = listen(&mut transfer, ledger, indexes.end - 1, &mut is_answered) => heard?,
     };
+    if !is_answered {
+        unanswered.set(now());
+    }
     Ok(is_complete.then_some((sender, transfer)))
 }
 
 /// Reads acknowledgements. Returns whether that of the `last` fragment came.
-async fn listen(transfer: &mut Transfer, ledger: &RefCell<Ledger>, last: usize) -> Result<bool> {
+async fn listen(transfer: &mut Transfer, ledger: &RefCell<Ledger>, last: usize, is_answered: &mut bool) -> Result<bool> {
     let mut buffer = Vec::new();
     while let Ok(Some(Ok(frame))) = timeout(PATIENCE, transfer.body.frame()).await {
         buffer.extend(frame.into_data().unwrap_or_default());
@@ -116,6 +130,7 @@ async fn listen(transfer: &mut Transfer, ledger: &RefCell<Ledger>, last: usize) 
                 ensure!(matches!(id, 4000 | 4003 | 5000..), "good media was rejected: {event}");
                 return Ok(false);
             }
+            *is_answered |= event["EventType"] == "BUFFERING";
             if event["EventType"] == "PERSISTED" {
                 let index = (event["FragmentTimecode"].as_u64().unwrap_or(0) / FRAGMENT_MS) as usize;
                 ledger.borrow_mut().persisted(index, text(&event["FragmentNumber"]))?;

@@ -106,11 +106,11 @@ impl Acks {
 /// An error that ends the request. Producers discard a fragment after most ids from 4000 to 4012,
 /// so those are never used for the cluster's own problems.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub(super) struct Failure {
+pub(crate) struct Failure {
     #[serde(rename = "ErrorCode")]
-    pub(super) code: &'static str,
+    pub(crate) code: &'static str,
     #[serde(rename = "ErrorId")]
-    id: u16,
+    pub(crate) id: u16,
 }
 
 impl Failure {
@@ -118,7 +118,7 @@ impl Failure {
     pub(super) const OPEN_TOO_LONG: Failure = failure(4003, "MAX_CONNECTION_DURATION_REACHED");
     pub(super) const INVALID_TIME: Failure = failure(4007, "INVALID_PRODUCER_TIMESTAMP");
     pub(super) const DELETED: Failure = failure(4008, "STREAM_NOT_ACTIVE");
-    pub(super) const INTERNAL: Failure = failure(5000, "INTERNAL_ERROR");
+    pub(crate) const INTERNAL: Failure = failure(5000, "INTERNAL_ERROR");
 }
 
 const fn failure(id: u16, code: &'static str) -> Failure {

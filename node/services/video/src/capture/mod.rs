@@ -19,6 +19,7 @@ mod input;
 mod session;
 
 use acks::Acks;
+pub(crate) use acks::Failure;
 pub(crate) use connections::Connections;
 use input::Input;
 use session::Session;

@@ -1,0 +1,14 @@
+//! `GetMedia`, `ListFragments`, `GetMediaForFragmentList` and `GetImages`.
+
+use harness::{Cluster, Load, root};
+
+use crate::tools::{pass_with_kills, venv};
+
+#[test]
+fn fragments_and_images_are_read_through_failovers() {
+    Load::Busy.reserve();
+    let mut cluster = Cluster::start_enforcing(3, &["--ffmpeg=ffmpeg"]);
+    let mut script = venv::script("video_reading.py");
+    root::sign_in(script.args(cluster.endpoints()));
+    pass_with_kills(script, &mut cluster);
+}

@@ -1,0 +1,110 @@
+//! Reads fragments as they were stored: their list here, and their Matroska in `media`.
+
+use std::ops::RangeInclusive;
+
+use api_video::errors::{self, ensure};
+use api_video::{FragmentSelectorType, ListFragmentsInput, ListFragmentsOutput};
+use api_wire::timestamp::Timestamp;
+use base64::prelude::{BASE64_STANDARD, Engine};
+
+use crate::store::{Fragment, Select, Store, format_number};
+use crate::{Context, Result, VideoStream, streams};
+
+mod media;
+
+pub(crate) use media::{READERS_MAX, get_media, get_media_for_fragment_list};
+
+const PAGE_MAX: u64 = 1000;
+/// More than any fragment lasts.
+const LOOK_BACK_MS: u64 = 60_000;
+
+pub(crate) async fn list_fragments(
+    context: &Context<'_>,
+    input: ListFragmentsInput,
+) -> Result<ListFragmentsOutput> {
+    let stream = streams::find(context, &input).await?;
+    // A token holds the selection, because later calls need not repeat it.
+    let [number, by_producer, start, end] = match (&input.next_token, &input.fragment_selector) {
+        (Some(token), _) => parse_token(&stream, token)?,
+        (None, Some(selector)) => {
+            let range = &selector.timestamp_range;
+            let (start, end) = (range.start_timestamp.as_millis(), range.end_timestamp.as_millis());
+            let kind = selector.fragment_selector_type;
+            [0, (kind == FragmentSelectorType::ProducerTimestamp).into(), start, end]
+        }
+        (None, None) => [0, 0, 0, u64::MAX],
+    };
+    ensure!(start <= end, "EndTimestamp must not be before StartTimestamp.");
+    let origin = if by_producer == 0 { Origin::Server } else { Origin::Producer };
+    let select = origin.within(start..=end).numbers(number..);
+    let limit = input.max_results.unwrap_or(PAGE_MAX) as usize;
+    let found = match stream.retention_hours {
+        0 => Vec::new(),
+        _ => store_of(context, &stream).first(select, limit + 1).await?,
+    };
+    let page = found.iter().take(limit).map(|fragment| api_video::Fragment {
+        fragment_number: Some(format_number(fragment.number)),
+        fragment_size_in_bytes: Some(fragment.bytes as i64),
+        producer_timestamp: Timestamp::from_millis(fragment.producer_ms),
+        server_timestamp: Timestamp::from_millis(fragment.server_ms),
+        fragment_length_in_milliseconds: Some(fragment.duration_ms as i64),
+    });
+    let next = found.get(limit);
+    Ok(ListFragmentsOutput {
+        fragments: Some(page.collect()),
+        next_token: next.map(|next| token(&stream, &[next.number, by_producer, start, end])),
+    })
+}
+
+/// The store of a stream, which uses the KMS key with the caller's permissions.
+pub(crate) fn store_of(context: &Context<'_>, stream: &VideoStream) -> Store {
+    Store::new(context.backend, stream, Some(context.requester.clone()))
+}
+
+/// One of a fragment's two timestamps.
+#[derive(Clone, Copy)]
+pub(crate) enum Origin {
+    Server,
+    Producer,
+}
+
+impl Origin {
+    pub(crate) fn start_of(self, fragment: &Fragment) -> u64 {
+        match self {
+            Origin::Server => fragment.server_ms,
+            Origin::Producer => fragment.producer_ms,
+        }
+    }
+
+    /// The first millisecond after the fragment.
+    pub(crate) fn end_of(self, fragment: &Fragment) -> u64 {
+        self.start_of(fragment).saturating_add(fragment.duration_ms.max(1))
+    }
+
+    /// Selects the fragments that start within `times`.
+    pub(crate) fn within(self, times: RangeInclusive<u64>) -> Select {
+        match self {
+            Origin::Server => Select::ALL.server_ms(times),
+            Origin::Producer => Select::ALL.producer_ms(times),
+        }
+    }
+
+    /// The newest fragment that starts at `time` or shortly before.
+    pub(crate) async fn newest_at(self, store: &Store, time: u64) -> Result<Option<Fragment>> {
+        let select = self.within(time.saturating_sub(LOOK_BACK_MS)..=time);
+        Ok(store.last(select, 1).await?.pop())
+    }
+}
+
+/// A `NextToken`. It grants nothing, so it is not signed.
+pub(crate) fn token(stream: &VideoStream, numbers: &[u64]) -> String {
+    BASE64_STANDARD.encode(format!("{}{numbers:?}", stream.arn))
+}
+
+pub(crate) fn parse_token<const N: usize>(stream: &VideoStream, token: &str) -> Result<[u64; N]> {
+    let parsed = BASE64_STANDARD.decode(token).ok().and_then(|text| {
+        let numbers = text.strip_prefix(stream.arn.as_bytes())?;
+        serde_json::from_slice::<Vec<u64>>(numbers).ok()?.try_into().ok()
+    });
+    parsed.ok_or_else(|| errors::invalid("The NextToken is not valid for this request."))
+}
