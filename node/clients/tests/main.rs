@@ -50,4 +50,5 @@ mod video_capture;
 mod video_commands;
 mod video_control;
 mod video_play;
+mod video_reading;
 mod words;

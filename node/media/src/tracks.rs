@@ -121,7 +121,11 @@ impl Track {
         };
         let (width, height) = (self.width.into(), self.height.into());
         let kind = write::TrackKind::Video { width, height };
-        encoded.is_ok().then_some(write::Track { codec_id, codec_private, kind })
+        encoded.is_ok().then_some(write::Track {
+            codec_id,
+            codec_private,
+            kind,
+        })
     }
 
     fn parse(entry: &[u8], track_type: u64) -> Result<Track, Unplayable> {

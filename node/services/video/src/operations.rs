@@ -3,9 +3,9 @@
 use crate::Video;
 use crate::control::*;
 use crate::images::*;
-use crate::read::*;
 use crate::notifications::*;
 use crate::play::*;
+use crate::read::*;
 
 api_video::with_handlers!(node_core::handlers! {
     Video serves api_video;

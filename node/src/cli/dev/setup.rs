@@ -96,7 +96,9 @@ impl Setup {
             analytics: Default::default(),
             sns,
             s3: self.s3()?,
-            video: node_video::VideoConfig { ffmpeg: crate::cli::ffmpeg::find("ffmpeg".as_ref()) },
+            video: node_video::VideoConfig {
+                ffmpeg: crate::cli::ffmpeg::find("ffmpeg".as_ref()),
+            },
             sts: StsConfig {
                 private_endpoints: true,
                 private_issuer: dev.oidc.checked(&mut ConfigErrors::default()),

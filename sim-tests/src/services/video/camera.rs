@@ -33,7 +33,8 @@ pub(super) async fn record(context: &Context, ledger: &RefCell<Ledger>) -> Resul
     let mut rng = context.rng.child("camera");
     let unanswered = Cell::new(Duration::ZERO);
     loop {
-        let (filmed, acknowledged) = (ledger.borrow().footage.len(), ledger.borrow().unacknowledged());
+        let (filmed, acknowledged) =
+            (ledger.borrow().footage.len(), ledger.borrow().unacknowledged());
         let is_filming = context.loading() || filmed < FRAGMENTS_MIN;
         if !is_filming && acknowledged == filmed {
             return Ok(());
@@ -118,7 +119,12 @@ async fn send(
 }
 
 /// Reads acknowledgements. Returns whether that of the `last` fragment came.
-async fn listen(transfer: &mut Transfer, ledger: &RefCell<Ledger>, last: usize, is_answered: &mut bool) -> Result<bool> {
+async fn listen(
+    transfer: &mut Transfer,
+    ledger: &RefCell<Ledger>,
+    last: usize,
+    is_answered: &mut bool,
+) -> Result<bool> {
     let mut buffer = Vec::new();
     while let Ok(Some(Ok(frame))) = timeout(PATIENCE, transfer.body.frame()).await {
         buffer.extend(frame.into_data().unwrap_or_default());
@@ -127,13 +133,19 @@ async fn listen(transfer: &mut Transfer, ledger: &RefCell<Ledger>, last: usize, 
             tracing::debug!(%event, "acknowledgement");
             if let Some(id) = event["ErrorId"].as_u64() {
                 // After any other error, a real producer drops the fragment.
-                ensure!(matches!(id, 4000 | 4003 | 5000..), "good media was rejected: {event}");
+                ensure!(
+                    matches!(id, 4000 | 4003 | 5000..),
+                    "good media was rejected: {event}"
+                );
                 return Ok(false);
             }
             *is_answered |= event["EventType"] == "BUFFERING";
             if event["EventType"] == "PERSISTED" {
-                let index = (event["FragmentTimecode"].as_u64().unwrap_or(0) / FRAGMENT_MS) as usize;
-                ledger.borrow_mut().persisted(index, text(&event["FragmentNumber"]))?;
+                let index =
+                    (event["FragmentTimecode"].as_u64().unwrap_or(0) / FRAGMENT_MS) as usize;
+                ledger
+                    .borrow_mut()
+                    .persisted(index, text(&event["FragmentNumber"]))?;
                 if index == last {
                     return Ok(true);
                 }
