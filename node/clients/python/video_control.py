@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Manages video streams on three nodes in `enforce` mode, which allow an account three streams.
 
-    video_control.py URL URL URL
+    video_control.py now|later URL URL URL
 
+`later` runs when the nodes' clocks are two hours ahead.
 After the line `kill`, it waits for a line that says that the next node was killed and restarted.
 """
 
@@ -19,6 +20,7 @@ import replies
 from cluster import code, equal, receive_exactly, rejected
 from harness.video import PutMedia, Video, clip, persisted, split, tags
 from identities import REGION, allow, deny, policy, root
+from operations.signer import Signer, until
 
 invalid = partial(rejected, "InvalidArgumentException")
 missing = partial(rejected, "ResourceNotFoundException", status=404)
@@ -39,6 +41,10 @@ def with_headers(client, headers):
 
     client.meta.events.register("before-sign", change)
     return client
+
+
+def retention_change(hours):
+    return {"Operation": ("INCREASE" if hours > 0 else "DECREASE") + "_DATA_RETENTION", "DataRetentionChangeInHours": abs(hours)}
 
 
 def versions_and_retention(owner):
@@ -69,9 +75,7 @@ def versions_and_retention(owner):
     equal((now("DeviceName"), now("MediaType")), (str(outcomes.index(None)), "video/h264"))
 
     def retain(hours, version=None):
-        operation = ("INCREASE" if hours > 0 else "DECREASE") + "_DATA_RETENTION"
-        change = {"Operation": operation, "DataRetentionChangeInHours": abs(hours)}
-        b.update_data_retention(CurrentVersion=version or now("Version"), **change, **door)
+        b.update_data_retention(CurrentVersion=version or now("Version"), **retention_change(hours), **door)
         return now("DataRetentionInHours")
 
     # Only a stream with retention acknowledges fragments as persisted.
@@ -102,8 +106,7 @@ def retries_take_effect_once(owner):
     (arn,) = {node.create_stream(StreamName="door")["StreamARN"] for node in clients}
     version = clients[0].describe_stream(StreamARN=arn)["StreamInfo"]["Version"]
     for node in clients:
-        change = {"Operation": "INCREASE_DATA_RETENTION", "DataRetentionChangeInHours": 5}
-        node.update_data_retention(StreamARN=arn, CurrentVersion=version, **change)
+        node.update_data_retention(StreamARN=arn, CurrentVersion=version, **retention_change(5))
         equal(node.describe_stream(StreamARN=arn)["StreamInfo"]["DataRetentionInHours"], 5)
     for node in clients:
         node.delete_stream(StreamARN=arn)
@@ -262,10 +265,39 @@ def notifications(owner):
     assert "NotificationConfiguration" not in video.control.describe_notification_configuration(StreamName=name)
 
 
-if __name__ == "__main__":
+def change_retention(signer, name, hours):
+    version = signer.must("kinesisvideo", "DescribeStream", StreamName=name)["StreamInfo"]["Version"]
+    signer.must("kinesisvideo", "UpdateDataRetention", StreamName=name, CurrentVersion=version, **retention_change(hours))
+
+
+def first_run(admin):
+    video = Video(admin)
+    for name, hours in {"increased": 1, "decreased": 5, "expired": 1}.items():
+        video.control.create_stream(StreamName=name, DataRetentionInHours=hours)
+        equal(len(persisted(video.put(name, clip()))), 3)
+    change_retention(Signer(admin.endpoints, admin.key, admin.secret), "increased", 4)
     for check in (versions_and_retention, retries_take_effect_once, lists_tags_and_endpoints, policies, keys, notifications):
         began = time.monotonic()
-        check(root(sys.argv[1:]).account())
+        check(admin.account())
         print(f"ok {check.__name__} ({time.monotonic() - began:.1f} s)", flush=True)
-    own = root(sys.argv[1:]).client("kinesisvideo").meta.service_model.operation_names
+    own = video.control.meta.service_model.operation_names
     equal(replies.unseen("kinesisvideo", "rest-json", own.__contains__), [], "operations without a checked reply")
+
+
+def two_hours_later(admin):
+    """A new retention applies to stored fragments, but brings back none that have expired."""
+    signer = Signer(admin.endpoints, admin.key, admin.secret, seconds_behind=-7200)
+    for node in signer.at_each_node():
+        until(lambda: not node.call("kinesisvideo", "ListStreams", {}).code, "the node's clock")
+
+    def count(name):
+        return len(signer.must("kinesisvideo", "ListFragments", StreamName=name)["Fragments"])
+
+    equal((count("increased"), count("decreased")), (3, 3))
+    for name, hours in {"decreased": -4, "expired": 4}.items():
+        change_retention(signer, name, hours)
+        equal(count(name), 0, name)
+
+
+if __name__ == "__main__":
+    {"now": first_run, "later": two_hours_later}[sys.argv[1]](root(sys.argv[2:]))

@@ -4,11 +4,23 @@ use harness::{Cluster, Load, root};
 
 use crate::tools::{pass_with_kills, venv};
 
+const TWO_HOURS_MS: i64 = 7_200_000;
+
 #[test]
 fn streams_are_managed_and_notify_once() {
     Load::Busy.reserve();
-    let mut cluster = Cluster::start_enforcing(3, &["--quota-video-streams=3"]);
-    let mut script = venv::script("video_control.py");
-    root::sign_in(script.args(cluster.endpoints()));
-    pass_with_kills(script, &mut cluster);
+    let mut cluster = Cluster::describe_only(3);
+    for i in 0..3 {
+        cluster.set_flag(i, "--auth", Some("enforce"));
+        cluster.set_flag(i, "--quota-video-streams", Some("3"));
+        cluster.shift_clock(i, 0);
+    }
+    cluster.restart(&[0, 1, 2]);
+    cluster.await_level(0);
+    for (step, offset_ms) in [("now", 0), ("later", TWO_HOURS_MS)] {
+        (0..3).for_each(|i| cluster.shift_clock(i, offset_ms));
+        let mut script = venv::script("video_control.py");
+        root::sign_in(script.arg(step).args(cluster.endpoints()));
+        pass_with_kills(script, &mut cluster);
+    }
 }
