@@ -180,11 +180,12 @@ async fn when_all_disks_are_full_consumers_make_room_and_nothing_is_lost() {
 }
 
 /// Runs a script on three nodes with small disks. No node may end.
-fn passes_on_small_disks(script: &str) {
+fn passes_on_small_disks(script: &str, flags: &[&str]) {
     Load::Busy.reserve();
     let mut script = venv::script(script);
     // Without their own limits, shards throttle only for lack of room.
-    let mut cluster = Cluster::start_on_disks(3, DISK_BYTES, &["--unlimited-shards"]);
+    let flags = [&["--unlimited-shards"], flags].concat();
+    let mut cluster = Cluster::start_on_disks(3, DISK_BYTES, &flags);
     for node in 0..3 {
         script.args([
             cluster.endpoint(node),
@@ -207,10 +208,16 @@ fn passes_on_small_disks(script: &str) {
 
 #[test]
 fn each_service_is_throttled_by_full_disks_and_can_be_emptied() {
-    passes_on_small_disks("disks_filled_by_services.py");
+    passes_on_small_disks("disks_filled_by_services.py", &[]);
 }
 
 #[test]
 fn a_majority_with_room_goes_on_and_the_largest_queue_is_throttled_first() {
-    passes_on_small_disks("disks_filled_by_others.py");
+    passes_on_small_disks("disks_filled_by_others.py", &[]);
+}
+
+#[test]
+fn cameras_are_throttled_at_their_share_and_queues_are_not() {
+    let flags = ["--video-disk-bytes", "4194304", "--park-after-seconds", "2"];
+    passes_on_small_disks("disks_filled_by_cameras.py", &flags);
 }

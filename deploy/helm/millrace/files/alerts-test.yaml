@@ -192,6 +192,21 @@ tests:
         eval_time: 10m
         exp_samples: []
 
+  - name: video that is throttled for a moment
+    interval: 30s
+    input_series:
+      - series: millrace_video_disk_full{instance="one"}
+        values: 0x4 1 0x40
+    promql_expr_test:
+      - expr: ALERTS{alertname="MillraceVideoDiskFull", alertstate="firing"}
+        eval_time: 5m
+        exp_samples:
+          - labels: ALERTS{alertname="MillraceVideoDiskFull", alertstate="firing", instance="one", severity="critical"}
+            value: 1
+      - expr: ALERTS{alertname="MillraceVideoDiskFull", alertstate="firing"}
+        eval_time: 15m
+        exp_samples: []
+
   - name: a clock that is a year behind, one that was off for a moment, and a node that hears too few
     interval: 30s
     input_series:

@@ -262,6 +262,14 @@ groups:
           summary: "the {{ $labels.resource }} of {{ $labels.instance }} is full or nearly full"
           description: The largest resources cannot grow on this node, and soon none can. Writes continue if a majority of a group's replicas has space, and are throttled otherwise. This node's replicas fall behind, so their groups cannot survive another failure. Receives and deletes continue.
           runbook: "`millrace status` shows which nodes are FULL and the size of each group. Add consumers, delete unused queues, topics, streams or tables, or increase the volume size or memory limit. If other files are filling the disk, remove them."
+      - alert: MillraceVideoDiskFull
+        expr: max_over_time(millrace_video_disk_full[10m]) == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has no room for more video"
+          description: Video streams with a replica on this node are throttled, so recordings have gaps. Video has used its share of the disk, or the disk is nearly full.
+          runbook: Compare `millrace_video_disk_bytes` with `millrace_video_disk_limit_bytes`. Shorten retentions, delete streams, or increase the volume size or `--video-disk-bytes`.
 
   - name: millrace-clock
     rules:

@@ -133,6 +133,12 @@ node_core::declare_metrics! {
         "Whether this node's disk or memory is above its high watermark. If so, its largest resources cannot grow. Above the hard watermark, none can.";
     ADMISSION_REJECTED: Counter One [] "millrace_admission_refused_total"
         "Commands that this node throttled as leader because they add data and no majority of their group has space.";
+    VIDEO_DISK: Gauge Bytes [] "millrace_video_disk_bytes"
+        "Video that this node stores, including parked streams.";
+    VIDEO_DISK_LIMIT: Gauge Bytes [] "millrace_video_disk_limit_bytes"
+        "Video's share of this node's disk (`--video-disk-bytes`).";
+    VIDEO_DISK_FULL: Gauge One [] "millrace_video_disk_full"
+        "Whether this node throttles its video streams, because they have used their share or the disk is nearly full.";
     MEMORY_STORED: Gauge Bytes [] "millrace_memory_stored_bytes"
         "Estimated memory used by the catalog and by open replicas, including their messages.";
     MEMORY_LIMIT: Gauge Bytes [] "millrace_memory_limit_bytes"

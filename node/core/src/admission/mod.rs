@@ -1,6 +1,6 @@
 //! Admission control for new data. Every node watches its disk and memory (`watch.rs`) and reports
 //! to its peers. Above the high watermark, its largest resources may not grow (`largest.rs`). Above
-//! the hard watermark, nothing may.
+//! the hard watermark, nothing may. Video has a share of its own (`video.rs`).
 //!
 //! A leader throttles the commands that add bytes unless a majority of the group has room
 //! (`raft/src/group/backpressure.rs`). The client gets the service's throttling error, which SDKs
@@ -21,9 +21,11 @@ use raft::machine::MachineKind;
 pub mod bodies;
 mod largest;
 mod marks;
+mod video;
 mod watch;
 
 pub use marks::Marks;
+pub use video::VideoUsage;
 pub use watch::{Watched, watch};
 
 /// The parts of a node that are above their high watermark.

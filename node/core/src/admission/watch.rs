@@ -18,6 +18,7 @@ use raft::wal::LogSpace;
 use tokio_util::sync::CancellationToken;
 
 use super::marks::{self, Gauge, Marks};
+use super::video::{VideoShare, VideoUsage};
 use super::{Admission, Full, largest};
 
 /// The interval between disk checks. The disk must not be able to fill up from the high watermark
@@ -37,9 +38,15 @@ struct Found {
     space: Option<Space>,
     memory_bytes: u64,
     memory_limit_bytes: Option<u64>,
+    video: VideoUsage,
 }
 
 impl Watched {
+    /// How much of its share of the disk video uses.
+    pub fn video(&self) -> VideoUsage {
+        self.0.lock().video
+    }
+
     /// The stored bytes in memory, and the process's memory limit in bytes.
     pub fn memory(&self) -> (u64, Option<u64>) {
         let found = *self.0.lock();
@@ -72,6 +79,7 @@ pub async fn watch(
     let mut interval = groups.cadence().every(INTERVAL);
     let (mut disk, mut memory, mut looks) = (Gauge::default(), Gauge::default(), 0_u32);
     let mut in_memory = InMemory::new(&groups);
+    let mut video = VideoShare::default();
     while stop.run_until_cancelled(interval.tick()).await.is_some() {
         worker.wake();
         let space = watched.0.lock().space;
@@ -91,6 +99,7 @@ pub async fn watch(
             groups.press(used.saturating_add(log) >= bounds.low);
         }
         if looks.is_multiple_of(MEMORY_LOOKS) {
+            video.measure(&groups).await;
             let bytes = in_memory.bytes(&groups).await;
             watched.0.lock().memory_bytes = bytes;
             if let Some(limit) = limit {
@@ -103,8 +112,10 @@ pub async fn watch(
                 tracing::warn!(bytes, limit, "this node's memory is full");
             }
         }
+        let usage = video.look(&marks, space, groups.wal().segment_bytes());
+        watched.0.lock().video = usage;
         let is_stale = looks.is_multiple_of(MEMORY_LOOKS);
-        report(&admission, &groups, [disk, memory], space, is_stale).await;
+        report(&admission, &groups, [disk, memory], &video, space, is_stale).await;
         looks = looks.wrapping_add(1);
     }
     Ok(())
@@ -115,6 +126,7 @@ async fn report(
     admission: &Admission,
     groups: &Groups,
     [disk, memory]: [Gauge; 2],
+    video: &VideoShare,
     space: Option<Space>,
     is_stale: bool,
 ) {
@@ -132,10 +144,14 @@ async fn report(
             free_bytes,
             only_memory: !full.disk,
         })
-    } else if full.any() {
+    } else if full.any() || video.is_throttled() {
         match groups.shortages().of(groups.me()) {
             known @ Some(Shortage::Largest(_)) if !is_stale && full == admission.own() => known,
-            _ => Some(Shortage::Largest(largest::groups(groups, full).await)),
+            _ => {
+                let mut throttled = largest::groups(groups, full).await;
+                throttled.extend(video.throttled());
+                Some(Shortage::Largest(throttled))
+            }
         }
     } else {
         None

@@ -27,7 +27,7 @@ impl Server {
             config node_id renumber data_dir listen peer_listen admin_listen advertise
             peer_tls_dir insecure_peers open_metrics queues_in_metrics service_metrics seeds
             bootstrap_expect join zone zone_from_kubernetes_node replicas replace_after_seconds
-            park_after_seconds master_key_file
+            park_after_seconds master_key_file video_disk_bytes
             partitions partitions_max grow_after_seconds grow_at_percent fifo_partitions
             heartbeat_ms election_min_ms election_max_ms checkpoint_bytes segment_bytes
             snapshot_bytes_per_second disk_high_percent disk_low_percent memory_limit_bytes

@@ -219,6 +219,11 @@ pub struct Server {
     #[arg(long, env = "MILLRACE_DISK_LOW_PERCENT")]
     #[arg(help_heading = "Limits")]
     pub disk_low_percent: Option<u64>,
+    /// Bytes that video streams may store on this node. Beyond that, only cameras are throttled
+    /// [default: half of the disk].
+    #[arg(long, env = "MILLRACE_VIDEO_DISK_BYTES")]
+    #[arg(help_heading = "Limits")]
+    pub video_disk_bytes: Option<u64>,
     /// Memory limit in bytes. The largest resources are throttled when stored data reaches 60% of
     /// it, and all resources at 70% [default: the cgroup limit, or the machine's memory].
     #[arg(long, env = "MILLRACE_MEMORY_LIMIT_BYTES")]

@@ -89,6 +89,7 @@ impl Server {
             marks: Marks {
                 disk_high_percent,
                 disk_low_percent,
+                video_disk_bytes: self.video_disk_bytes,
                 memory_limit_bytes: self
                     .memory_limit_bytes
                     .map(|bytes| wrong.at_least("--memory-limit-bytes", bytes, MEMORY_BYTES_MIN)),

@@ -3,13 +3,22 @@
 use node_core::admission::{Admission, Watched};
 use node_core::metrics::Page;
 
-use crate::metrics::{ADMISSION_FULL, ADMISSION_REJECTED, MEMORY_LIMIT, MEMORY_STORED};
+use crate::metrics::{
+    ADMISSION_FULL, ADMISSION_REJECTED, MEMORY_LIMIT, MEMORY_STORED, VIDEO_DISK, VIDEO_DISK_FULL,
+    VIDEO_DISK_LIMIT,
+};
 
 pub(super) fn collect(admission: &Admission, watched: &Watched, page: &mut Page) {
     let full = admission.own();
     page.gauge(&ADMISSION_FULL, ["disk".into()], full.disk);
     page.gauge(&ADMISSION_FULL, ["memory".into()], full.memory);
     page.counter(&ADMISSION_REJECTED, [], admission.rejected());
+    let video = watched.video();
+    page.gauge(&VIDEO_DISK, [], video.bytes);
+    page.gauge(&VIDEO_DISK_FULL, [], video.is_throttled);
+    if let Some(limit) = video.limit_bytes {
+        page.gauge(&VIDEO_DISK_LIMIT, [], limit);
+    }
     let (stored, limit) = watched.memory();
     page.gauge(&MEMORY_STORED, [], stored);
     if let Some(limit) = limit {

@@ -1,0 +1,140 @@
+//! Limits video to its share of the disk, so that cameras cannot cause others to be throttled.
+//!
+//! Video streams stop growing when they have used their share. They also stop at the disk's low
+//! watermark, whatever has filled it: the space above is left to the other resources.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use raft::command::catalog::ResourceType;
+use raft::env::Space;
+use raft::groups::Groups;
+use raft::machine::Machine;
+use raft::types::GroupId;
+
+use super::marks::{Bounds, Gauge, Marks};
+
+/// Throttling ends 1 % below a limit, or this far if that is less. Recordings have a gap meanwhile.
+const HYSTERESIS_BYTES_MAX: u64 = 256 << 20;
+/// Replicas to read before yielding to other tasks.
+const GROUPS_AT_ONCE: usize = 256;
+
+/// How much of its share video uses on this node.
+#[derive(Clone, Copy, Default)]
+pub struct VideoUsage {
+    /// The bytes of open and parked streams.
+    pub bytes: u64,
+    /// The share, unless the disk's size is needed and unknown.
+    pub limit_bytes: Option<u64>,
+    /// Whether streams with a replica here may not grow.
+    pub is_throttled: bool,
+}
+
+/// Tracks this node's video streams.
+#[derive(Default)]
+pub(super) struct VideoShare {
+    sizes: BTreeMap<GroupId, u64>,
+    bytes: u64,
+    share: Gauge,
+    disk: Gauge,
+}
+
+impl VideoShare {
+    /// Measures the streams.
+    pub(super) async fn measure(&mut self, groups: &Groups) {
+        let mut sizes = BTreeMap::new();
+        for some in streams(groups).chunks(GROUPS_AT_ONCE) {
+            for &id in some {
+                let Some(group) = groups.get(id) else {
+                    let parked = groups.parked_messages(id).map(|parked| parked.bytes);
+                    // A replica that is opening or quarantined still has its files.
+                    let bytes = parked.or_else(|| self.sizes.get(&id).copied());
+                    sizes.insert(id, bytes.unwrap_or(0));
+                    continue;
+                };
+                sizes.insert(id, group.replica().read(Machine::stored_bytes));
+                if self.disk.full {
+                    // Only a checkpoint deletes expired files, and no write will cause one. The
+                    // next fault check finds a stopped replica.
+                    let _ = group.checkpoint().await;
+                }
+            }
+            tokio::task::yield_now().await;
+        }
+        (self.bytes, self.sizes) = (sizes.values().sum(), sizes);
+    }
+
+    /// Compares the last measurement and the disk with their limits.
+    pub(super) fn look(
+        &mut self,
+        marks: &Marks,
+        space: Option<Space>,
+        segment_bytes: u64,
+    ) -> VideoUsage {
+        let was_throttled = self.is_throttled();
+        let limit_bytes = marks
+            .video_disk_bytes
+            .or(space.map(|space| space.total_bytes / 2));
+        if let Some(limit) = limit_bytes {
+            self.share.look(self.bytes, bounds(limit));
+        }
+        if let Some(space) = space {
+            let used = space.total_bytes.saturating_sub(space.free_bytes);
+            self.disk.look(used, bounds(marks.disk(space, segment_bytes).low));
+        }
+        let (bytes, is_throttled) = (self.bytes, self.is_throttled());
+        if is_throttled && !was_throttled {
+            let cause = match self.share.full {
+                true => "it has reached --video-disk-bytes",
+                false => "this node's disk is nearly full",
+            };
+            tracing::warn!(bytes, limit_bytes, "video is throttled: {cause}");
+        }
+        VideoUsage {
+            bytes,
+            limit_bytes,
+            is_throttled,
+        }
+    }
+
+    pub(super) fn is_throttled(&self) -> bool {
+        (self.share.full || self.disk.full) && !self.sizes.is_empty()
+    }
+
+    /// The groups that may not grow here.
+    pub(super) fn throttled(&self) -> BTreeSet<GroupId> {
+        match self.is_throttled() {
+            true => self.sizes.keys().copied().collect(),
+            false => BTreeSet::new(),
+        }
+    }
+}
+
+fn bounds(limit_bytes: u64) -> Bounds {
+    Bounds {
+        hard: u64::MAX,
+        high: limit_bytes,
+        low: limit_bytes - (limit_bytes / 100).min(HYSTERESIS_BYTES_MAX),
+    }
+}
+
+/// The groups of the video streams that are placed on this node.
+fn streams(groups: &Groups) -> Vec<GroupId> {
+    let list = |machine: &Machine| {
+        let catalog = machine.as_catalog()?;
+        let streams = catalog.all(ResourceType::VideoStream);
+        let ids = streams
+            .flat_map(|stream| &stream.partitions)
+            .map(|id| GroupId(*id));
+        let me = groups.me().0;
+        let is_here = |id: &GroupId| {
+            catalog
+                .group(*id)
+                .is_some_and(|group| group.members.contains(&me))
+        };
+        Some(ids.filter(is_here).collect())
+    };
+    let catalog = groups.get(GroupId::CATALOG);
+    catalog
+        .and_then(|catalog| catalog.replica().read(list))
+        .unwrap_or_default()
+}
