@@ -116,6 +116,8 @@ class Signer:
             got.close()
             return Reply(200, None, "", {})
         response = {"status_code": got.status, "headers": got.headers, "body": got.read()}
+        if got.status == 200 and operation.has_streaming_output and service == "kinesisvideo":
+            return Reply(200, None, "", {"Payload": response["body"]})
         if is_raw and got.status == 200:
             return Reply(200, None, "", json.loads(response["body"]))
         document = create_parser(protocol).parse(response, operation.output_shape)
