@@ -14,13 +14,21 @@ fuzz_target!(|data: &[u8]| {
     let whole = split(data, usize::MAX);
     assert_eq!(split(data, 1 + data.len() % 7), whole);
     if let Ok(tracks) = Tracks::parse(&whole.header) {
+        let mut clip = mp4::Clip::default();
         for track in tracks.all().unwrap_or_default() {
             drop(mp4::init_segment(&track));
-            for (fragment, _) in &whole.fragments {
+            for (fragment, summary) in &whole.fragments {
                 let mut frames = frames::frames(&tracks, &track, fragment).unwrap_or_default();
                 frames::repeat_parameter_sets(&track, &mut frames);
+                let placement = mp4::Placement {
+                    cluster_ms: 0,
+                    span_ms: 0..summary.duration_ms as i64,
+                };
+                drop(mp4::segment_head(&track, &frames, &placement, 1));
+                clip.add(&track, &frames, &placement);
             }
         }
+        drop(clip.head());
     }
 });
 

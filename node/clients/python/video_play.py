@@ -79,12 +79,12 @@ def found(pattern, url):
 numbers = partial(found, r'(?:FragmentNumber=|kvs:fn=")(\d+)')
 
 
-def probe(source):
+def probe(source, *options):
     """Decodes a URL or a file. Returns each picture's time and width, and the hashes of each track's packets."""
     command = "ffprobe -v error -of json -show_data_hash crc32 -show_entries".split()
     command.append("packet=codec_type,data_hash:frame=width,pts_time")
     url, data = (source, b"") if isinstance(source, str) else ("-", source)
-    done = subprocess.run([*command, url], input=data, capture_output=True, timeout=120)
+    done = subprocess.run([*command, *options, url], input=data, capture_output=True, timeout=120)
     equal((done.returncode, done.stderr), (0, b""), url)
     items = json.loads(done.stdout)["packets_and_frames"]
     shown = [(float(item["pts_time"]), item["width"]) for item in items if "width" in item]
@@ -106,8 +106,12 @@ def frames_come_back_as_they_were_sent(cluster):
     for data in clip(audio=True, options=B_FRAMES), h265, cut_between_b_frames():
         stream, sent = Stream(cluster.video, data), probe(data)
         equal(len(sent[0]), 30)
-        for source in stream.clip(), stream.url(), stream.url("DASH"):
+        for source in stream.clip(), stream.url():
             equal(probe(source), sent, source[:50])
+        # ffmpeg stops reading DASH at the end of any track.
+        equal(probe(stream.url("DASH"), "-select_streams", "v")[:2], sent[:2])
+        if sent[2]:
+            equal(probe(stream.url("DASH"), "-select_streams", "a")[2], sent[2])
 
 
 @check
