@@ -94,7 +94,8 @@ def probe(source, *options):
 
 def cut_between_b_frames(seconds=3):
     """As ffmpeg cuts into a pipe: most fragments start without a key frame, and they overlap in time."""
-    data = clip(seconds, audio=True, options=(*B_FRAMES, "-cluster_time_limit", "9000", "-cluster_size_limit", "5000"))
+    cuts = "-r 25 -g 25 -cluster_time_limit 9000 -cluster_size_limit 5000".split()
+    data = clip(seconds, audio=True, options=(*B_FRAMES, *cuts))
     assert len(split(data)[1]) > seconds
     return data
 
@@ -105,7 +106,7 @@ def frames_come_back_as_they_were_sent(cluster):
     h265 = clip(codec="libx265", options=("-x265-params", "log-level=none:pools=none"))
     for data in clip(audio=True, options=B_FRAMES), h265, cut_between_b_frames():
         stream, sent = Stream(cluster.video, data), probe(data)
-        equal(len(sent[0]), 30)
+        assert len(sent[0]) >= 30
         for source in stream.clip(), stream.url():
             equal(probe(source), sent, source[:50])
         # ffmpeg stops reading DASH at the end of any track.

@@ -1,7 +1,7 @@
 //! `GetClip`. The fragments are read twice, one at a time: first for the index, then for the
 //! frames. So no clip is ever in memory, and bad media is reported before the reply begins.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use api_video::{ClipFragmentSelectorType, GetClipInput};
 use futures::stream::{self, StreamExt, TryStreamExt};
@@ -36,8 +36,11 @@ pub(crate) async fn get_clip(context: &Context<'_>, input: GetClipInput) -> Resu
     let slot = take(&context.service.playback.clips, 1)?;
     let store = Store::new(context.backend, &stream, Some(context.requester.clone()));
     let mut fragments = selection.oldest(&store, FRAGMENTS_MAX).await?;
-    let mut seen = BTreeSet::new();
-    fragments.retain(|fragment| !selection.by_producer || seen.insert(fragment.producer_ms));
+    if selection.by_producer {
+        // A time that returns after a break belongs to a duplicate.
+        let mut seen = BTreeMap::new();
+        fragments.retain(|one| *seen.entry(one.producer_ms).or_insert(one.breaks) == one.breaks);
+    }
     let source = Source {
         tracks: media::tracks(&store, &fragments[0]).await?,
         first_breaks: fragments[0].breaks,

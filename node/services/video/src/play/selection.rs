@@ -10,6 +10,8 @@ use crate::Result;
 use crate::store::{Fragment, Select, Store};
 
 const RANGE_MS_MAX: u64 = 24 * 3_600_000;
+/// With B-frames, a few fragments can start before their predecessor without a break.
+const OVERLAPPING_MAX: usize = 32;
 
 /// An inclusive range of the times at which fragments start.
 #[derive(Clone, Copy, prost::Message)]
@@ -47,29 +49,30 @@ impl Selection {
     /// The oldest fragment in the range and its successors, up to [`Selection::end`].
     pub(super) async fn oldest(&self, store: &Store, limit: usize) -> Result<Vec<Fragment>> {
         let times = self.start_ms..self.end_ms.map_or(u64::MAX, |end_ms| end_ms + 1);
-        let mut fragments = store.first(self.select(times), limit).await?;
-        let first = fragments.first().ok_or_else(no_fragments)?;
-        if let Some(end) = self.end(store, first.position, self.time_ms(first)).await? {
-            fragments.retain(|fragment| fragment.position < end);
-        }
-        Ok(fragments)
+        let first = store.first(self.select(times), 1).await?.pop().ok_or_else(no_fragments)?;
+        let end = self.starting_at(&first).end(store, first.position, first.breaks).await?;
+        let fragments = store.first(Select::ALL.positions(first.position..end), limit).await?;
+        (!fragments.is_empty()).then_some(fragments).ok_or_else(no_fragments)
     }
 
-    /// The first position after `first` that is past the range, or where the producer's time has
-    /// returned to `first_ms`. So a recording that was sent twice is selected once.
-    pub(super) async fn end(
-        &self,
-        store: &Store,
-        first: u64,
-        first_ms: u64,
-    ) -> Result<Option<u64>> {
-        let later = self.end_ms.map(|end_ms| end_ms + 1..u64::MAX);
-        let earlier = self.by_producer.then_some(0..first_ms.saturating_add(1));
-        let mut found = Vec::new();
-        for times in later.into_iter().chain(earlier) {
-            found.extend(store.first(self.select(times).positions(first + 1..), 1).await?);
+    pub(super) fn starting_at(self, first: &Fragment) -> Selection {
+        Selection { start_ms: self.time_ms(first), ..self }
+    }
+
+    /// The first position after `first` that is past the range, or where a break has returned the
+    /// producer's time to the start. So a recording that was sent twice is selected once. The
+    /// result is `u64::MAX` while there is no such fragment.
+    pub(super) async fn end(&self, store: &Store, first: u64, first_breaks: u64) -> Result<u64> {
+        let after = |times| self.select(times).positions(first + 1..);
+        let mut ends = Vec::new();
+        if self.by_producer {
+            ends = store.first(after(0..self.start_ms + 1), OVERLAPPING_MAX).await?;
+            ends.retain(|fragment| fragment.breaks != first_breaks);
         }
-        Ok(found.iter().map(|fragment| fragment.position).min())
+        if let Some(end_ms) = self.end_ms {
+            ends.extend(store.first(after(end_ms + 1..u64::MAX), 1).await?);
+        }
+        Ok(ends.iter().map(|fragment| fragment.position).min().unwrap_or(u64::MAX))
     }
 
     fn select(&self, times: Range<u64>) -> Select {

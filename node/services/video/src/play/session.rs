@@ -184,12 +184,11 @@ impl Session {
     /// The position after the session's last fragment, or `u64::MAX` while that is open.
     async fn end(&self, store: &Store) -> Result<u64> {
         let (first, selection) = (self.first_position, &self.selection);
-        let end = match self.mode() {
-            Mode::Live => None,
-            Mode::LiveReplay => selection.end(store, first, selection.start_ms).await?,
-            Mode::OnDemand => Some(first + u64::from(self.fragments_max)),
-        };
-        Ok(end.unwrap_or(u64::MAX))
+        match self.mode() {
+            Mode::Live => Ok(u64::MAX),
+            Mode::LiveReplay => selection.end(store, first, self.first_breaks).await,
+            Mode::OnDemand => Ok(first + u64::from(self.fragments_max)),
+        }
     }
 }
 

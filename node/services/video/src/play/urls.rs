@@ -141,10 +141,7 @@ impl Options {
             stream_arn: stream.arn.clone(),
             expires_ms: now_ms + u64::from(self.seconds.unwrap_or(DEFAULT_SECONDS)) * 1_000,
             mode: self.mode.into(),
-            selection: Selection {
-                start_ms: selection.time_ms(first),
-                ..selection
-            },
+            selection: selection.starting_at(first),
             fragments_max: if self.mode == Mode::OnDemand {
                 fragments.len()
             } else {
