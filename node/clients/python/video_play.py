@@ -94,7 +94,7 @@ def probe(source, *options):
 
 def cut_between_b_frames(seconds=3):
     """As ffmpeg cuts into a pipe: most fragments start without a key frame, and they overlap in time."""
-    cuts = "-r 25 -g 25 -cluster_time_limit 9000 -cluster_size_limit 5000".split()
+    cuts = "-cluster_time_limit 9000 -cluster_size_limit 5000".split()
     data = clip(seconds, audio=True, options=(*B_FRAMES, *cuts))
     assert len(split(data)[1]) > seconds
     return data
@@ -105,8 +105,10 @@ def frames_come_back_as_they_were_sent(cluster):
     """In a clip, in HLS and in DASH."""
     h265 = clip(codec="libx265", options=("-x265-params", "log-level=none:pools=none"))
     for data in clip(audio=True, options=B_FRAMES), h265, cut_between_b_frames():
-        stream, sent = Stream(cluster.video, data), probe(data)
-        assert len(sent[0]) >= 30
+        stream, sent = Stream(cluster.video), probe(data)
+        stream.put(clip(), at=-60)
+        stream.put(data)
+        equal(len(sent[0]), 30)
         for source in stream.clip(), stream.url():
             equal(probe(source), sent, source[:50])
         # ffmpeg stops reading DASH at the end of any track.

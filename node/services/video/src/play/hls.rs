@@ -52,7 +52,10 @@ pub(super) fn media_playlist(
         text += "#EXT-X-INDEPENDENT-SEGMENTS\n";
     }
     let query = format!("SessionToken={token}&TrackNumber={track}");
-    for (index, fragment) in window.fragments.iter().enumerate() {
+    // ffmpeg's last fragment often has only audio, and hls.js stalls at an empty last segment.
+    let has_frames = |one: &Fragment| track != 1 || one.duration_ms > 0 || one.starts_with_key;
+    let last = window.fragments.iter().rposition(has_frames).unwrap_or(0);
+    for (index, fragment) in window.fragments[..=last].iter().enumerate() {
         if discontinuities(fragment) != discontinuities(previous) {
             text += "#EXT-X-DISCONTINUITY\n";
         }

@@ -8,7 +8,7 @@ use api_wire::timestamp::Timestamp;
 use super::selection::Selection;
 use super::session::{Discontinuities, KEY_PURPOSE, LATE_MS_MAX, Mode, Session};
 use super::{media, no_fragments};
-use crate::store::{Select, Store};
+use crate::store::{Fragment, Select, Store};
 use crate::{Context, Result, streams};
 
 const DEFAULT_SECONDS: u32 = 300;
@@ -16,6 +16,8 @@ const DEFAULT_LIVE_FRAGMENTS: u64 = 5;
 const DEFAULT_ON_DEMAND_FRAGMENTS: u64 = 1_000;
 /// A replay offers these at once, because players want some to start.
 const FIRST_REPLAY_FRAGMENTS: usize = 3;
+/// How far a session skips ahead to start with a key frame.
+const SKIPPED_MS_MAX: u64 = 10_000;
 
 pub(crate) async fn get_hls_streaming_session_url(
     context: &Context<'_>,
@@ -45,7 +47,8 @@ pub(crate) async fn get_hls_streaming_session_url(
         input.display_fragment_timestamp == Some(HlsDisplayFragmentTimestamp::Always);
     session.set_discontinuities(match input.discontinuity_mode {
         None if options.by_producer => Discontinuities::Never,
-        None | Some(HlsDiscontinuityMode::Always) => Discontinuities::Always,
+        None => session.discontinuities(),
+        Some(HlsDiscontinuityMode::Always) => Discontinuities::Always,
         Some(HlsDiscontinuityMode::Never) => Discontinuities::Never,
         Some(HlsDiscontinuityMode::OnDiscontinuity) => Discontinuities::AtBreaks,
     });
@@ -76,6 +79,7 @@ pub(crate) async fn get_dash_streaming_session_url(
     };
     let session = Session {
         is_dash: true,
+        discontinuities: Discontinuities::Never.into(),
         shows_times: input.display_fragment_timestamp == Some(DashDisplayFragmentTimestamp::Always),
         shows_numbers: input.display_fragment_number == Some(DashDisplayFragmentNumber::Always),
         ..options.start_session(context, &input).await?
@@ -134,6 +138,12 @@ impl Options {
             // Fragments before a break may be days old, or have other tracks.
             fragments.retain(|fragment| fragment.breaks == last.breaks);
         }
+        // After a discontinuity, players drop frames up to the next key frame.
+        let discontinuities = match fragments.iter().all(|fragment| fragment.starts_with_key) {
+            true => Discontinuities::Always,
+            false => Discontinuities::AtBreaks,
+        };
+        fragments.drain(..first_key(&fragments).unwrap_or(0));
         let first = &fragments[0];
         // This checks the codecs, and that the caller may decrypt.
         media::tracks(&store, first).await?;
@@ -151,6 +161,7 @@ impl Options {
             first_breaks: first.breaks,
             origin_ms: first.elapsed_ms,
             live_since_ms: now_ms.saturating_sub(fragments.iter().map(media::span_ms).sum()),
+            discontinuities: discontinuities.into(),
             ..Session::default()
         })
     }
@@ -167,6 +178,15 @@ impl Options {
         };
         Selection::new(self.by_producer, start.map_err(invalid)?, self.end)
     }
+}
+
+/// The index of an early fragment that starts with a key frame. Players may stall on any other.
+fn first_key(fragments: &[Fragment]) -> Option<usize> {
+    let first = fragments.first()?;
+    let is_early = |fragment: &&Fragment| {
+        fragment.breaks == first.breaks && fragment.elapsed_ms <= first.elapsed_ms + SKIPPED_MS_MAX
+    };
+    fragments.iter().take_while(is_early).position(|fragment| fragment.starts_with_key)
 }
 
 async fn url(context: &Context<'_>, path: &str, session: &Session) -> Result<String> {
