@@ -31,7 +31,6 @@ mod rounds;
 mod series;
 mod threads;
 mod versions;
-mod video;
 
 const GROUPS: u64 = 5;
 

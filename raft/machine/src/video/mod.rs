@@ -31,6 +31,8 @@ use resends::Receipt;
 
 /// A fragment continues its predecessor if it starts this close to that one's end.
 const JITTER_MS_MAX: u64 = 500;
+/// The same for a fragment without a leading key frame, which may have been cut between B-frames.
+const REORDERING_MS_MAX: u64 = 2_000;
 /// The most notifications that wait. The oldest is dropped, so that a topic cannot stop a camera.
 const NOTIFICATIONS_MAX: usize = 1_000;
 
@@ -194,8 +196,12 @@ impl Video {
 /// Sets the fields that follow from the previous row.
 fn place_after(row: &mut Fragment, last: &Fragment) {
     let end = |start_ms: u64| start_ms.saturating_add(last.duration_ms);
+    let tolerance_ms = match row.starts_with_key {
+        true => JITTER_MS_MAX,
+        false => REORDERING_MS_MAX,
+    };
     let continues = row.header_id == last.header_id
-        && row.producer_ms.abs_diff(end(last.producer_ms)) <= JITTER_MS_MAX;
+        && row.producer_ms.abs_diff(end(last.producer_ms)) <= tolerance_ms;
     row.position = last.position.saturating_add(1);
     row.server_ms = row.server_ms.max(last.server_ms);
     row.breaks = last.breaks.saturating_add(u64::from(!continues));
