@@ -45,7 +45,8 @@ def recordings(browser, video):
 def failover(browser, caller):
     """Returns false if the leader moved to the node of the camera and the players, which must stay."""
     stream = Stream(Video(caller), name="camera")
-    header, fragments = split(clip(120, audio=True, options=B_FRAMES))
+    header, fragments = split(clip(120, audio=True, options=(*B_FRAMES, "-cluster_time_limit", "9000")))
+    equal(len(fragments), 120)
     stream.put(header + fragments[0])
     node = (ask("leader") + 1) % 3
     stream.video = Video(caller, node)

@@ -186,7 +186,10 @@ fn first_key(fragments: &[Fragment]) -> Option<usize> {
     let is_early = |fragment: &&Fragment| {
         fragment.breaks == first.breaks && fragment.elapsed_ms <= first.elapsed_ms + SKIPPED_MS_MAX
     };
-    fragments.iter().take_while(is_early).position(|fragment| fragment.starts_with_key)
+    fragments
+        .iter()
+        .take_while(is_early)
+        .position(|fragment| fragment.starts_with_key)
 }
 
 async fn url(context: &Context<'_>, path: &str, session: &Session) -> Result<String> {
