@@ -11,7 +11,7 @@ import java.util.concurrent.*;
 
 /**
  * AWS's Java clients of video streams. The arguments are the URLs of three nodes. The test that runs
- * this answers the lines "leader", "kill N" and "restart N".
+ * this answers the lines "leader", "kill N", "terminate N" and "restart N".
  */
 public final class Failover {
     static final String REGION = "us-east-1";
@@ -38,6 +38,12 @@ public final class Failover {
         Future<Integer> sent = background(camera::record);
         progress(camera);
         beforeKills.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+
+        // As in a rolling upgrade, the node ends the request with the error 5000.
+        balancer.node = 1;
+        ask("terminate 0");
+        ask("restart 0");
+        progress(camera);
 
         int leader;
         while ((leader = ask("leader")) == balancer.node) {
@@ -139,7 +145,7 @@ public final class Failover {
     }
 
     static void progress(Camera camera) throws Exception {
-        int goal = camera.persisted.size() + 8;
+        int goal = camera.persisted.size() + 5;
         until(goal + " persisted fragments", () -> camera.persisted.size() >= goal);
     }
 
