@@ -1,8 +1,13 @@
 //! The errors that several operations return.
 
-use api_wire::error::ApiError;
+use api_wire::error::{ApiError, ErrorSpec};
 
 use crate::generated::specs;
+
+/// A denial by IAM has the status 403, as in other REST services. The model lists 401.
+pub(crate) static DENIED: ErrorSpec = ErrorSpec::sender("AccessDeniedException")
+    .rest_members(&["Message"])
+    .status(403);
 
 /// `InvalidArgumentException`.
 pub fn invalid(message: impl Into<String>) -> ApiError {

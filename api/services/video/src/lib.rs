@@ -22,6 +22,7 @@ pub const SERVICE: Service = Service {
     clock_skew_minutes: 5,
     throttled: errors::throttled,
     invalid: &specs::INVALID_ARGUMENT,
+    denied: Some(&errors::DENIED),
     ..Service::UNKNOWN
 };
 
