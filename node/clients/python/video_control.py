@@ -185,17 +185,18 @@ def keys(owner):
         for action in ("kms:GenerateDataKey", "kms:Decrypt")
     )
 
-    def read(caller, name, numbers):
+    def read(caller, name, numbers, error=b""):
         data = caller.archive.get_media_for_fragment_list(StreamName=name, Fragments=numbers)["Payload"].read()
-        assert all(fragment in data for fragment in split(clip())[1])
+        equal([fragment in data for fragment in split(clip())[1]], [not error] * 3)
+        assert error in data, data
 
     no_key(PutMedia, caller=reader.caller, stream=name)
     stored = {"name": name, "numbers": persisted(producer.put(name, clip()))}
     read(reader, **stored)
-    no_key(read, caller=producer, **stored)
+    read(producer, error=b"KMS_KEY_ACCESS_DENIED", **stored)
     kms.disable_key(KeyId=key)
     video.describe(name)
-    no_key(read, caller=reader, **stored)
+    read(reader, error=b"KMS_KEY_DISABLED", **stored)
     no_key(PutMedia, caller=owner, stream=name)
     # The managed key needs no permission.
     name = video.create(KmsKeyId="alias/aws/kinesisvideo")
