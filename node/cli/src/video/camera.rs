@@ -184,7 +184,8 @@ impl Cutter {
     /// Returns the fragment that ends before this frame.
     fn push(&mut self, frame: Frame, now_ms: u64) -> anyhow::Result<Option<Fragment>> {
         let is_video = frame.track == VIDEO_TRACK;
-        if self.frames.is_empty() && !(is_video && frame.is_key) {
+        let may_start = is_video && (frame.is_key || self.origin.is_some());
+        if self.frames.is_empty() && !may_start {
             return Ok(None);
         }
         let (origin_ms, _) = *self.origin.get_or_insert((frame.time_ms, now_ms));

@@ -53,7 +53,7 @@ pub enum Video {
     /// Fragments are sent again until they are persisted. Ctrl-C ends the recording and waits for
     /// the rest. Exits with 9 if only a part was persisted.
     Put(put::Put),
-    /// Save a time range as an MP4 file, up to 200 fragments or 100 MB.
+    /// Save a time range as an MP4 file, up to 24 hours, 200 fragments or 100 MB.
     #[command(mut_arg("since", |since| since.required(true)))]
     Clip {
         /// The stream's name.
