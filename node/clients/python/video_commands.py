@@ -14,6 +14,7 @@ import subprocess
 import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime, timezone
 from urllib.parse import urlsplit
 
 from cluster import equal
@@ -44,9 +45,9 @@ def recording(run):
     return pathlib.Path(run.directory.name, "in.mkv").read_bytes()
 
 
-def counter(run, stream):
+def lister(run, stream):
     archive = run.caller.client("kinesis-video-archived-media")
-    return lambda: len(archive.list_fragments(StreamName=stream)["Fragments"])
+    return lambda: archive.list_fragments(StreamName=stream)["Fragments"]
 
 
 def clip(run, stream, times="--since 1d"):
@@ -79,7 +80,7 @@ def a_file_comes_back_as_a_clip_and_plays(run):
 
     # A finished upload is no retry, so the same file is stored again.
     run("video put door in.mkv --create")
-    equal(counter(run, "door")(), 24)
+    equal(len(lister(run, "door")()), 24)
     says(run("video url door"), ".m3u8?")
     run("video delete door")
     run("video clip door out.mp4 --since 1h", NOT_FOUND)
@@ -166,7 +167,7 @@ def a_camera_is_recorded_and_returns_with_another_codec(run):
     ffmpeg(run, f"{SCENE} -f lavfi -i sine -t 2 {H264} -c:a aac h264.mp4")
     ffmpeg(run, f"{SCENE} -t 2 {H265} h265.mp4")
     run("video create door")
-    count, url = counter(run, "door"), f"rtsp://ada:{PASSWORD}@{CAMERA}/door"
+    listed, url = lister(run, "door"), f"rtsp://ada:{PASSWORD}@{CAMERA}/door"
 
     def camera(file):
         output = f"-c copy -f rtsp -rtsp_transport tcp rtsp://{CAMERA}/door"
@@ -188,26 +189,32 @@ def a_camera_is_recorded_and_returns_with_another_codec(run):
             ]:
                 run(f"video put {words}", status)
                 assert reason in run.errors and "hunter" not in run.errors, run.errors
-            until("three fragments", lambda: count() >= 3)
+            until("three fragments", lambda: len(listed()) >= 3)
             is_loop_of("h264.mp4", clip(run, "door"))
             assert len(frames(run, "out.mp4", "a")) > 20
         says(put.stderr.readline(), "reconnecting")
-        since = subprocess.check_output(["date", "-u", "+%FT%T.%3NZ"], text=True).strip()
+        ended = datetime.now(timezone.utc)
+
+        def later():
+            times = (it["ProducerTimestamp"] for it in listed())
+            return sorted(time for time in times if time > ended)
+
         with camera("h265.mp4"):
-            goal = count() + 4
-            until("more fragments", lambda: count() >= goal)
+            # On a busy machine, the first of these can still be from the old session.
+            until("more fragments", lambda: len(later()) >= 5)
+            since = later()[-3].isoformat()
             is_loop_of("h265.mp4", clip(run, "door", f"--producer-time --since {since}"))
             put.send_signal(signal.SIGINT)
             out, errors = put.communicate(timeout=120)
     assert put.returncode == 0 and "hunter" not in errors, errors
-    equal(json.loads(out)["Fragments"], count())
+    equal(json.loads(out)["Fragments"], len(listed()))
 
 
 def a_pipe_outlasts_its_node_and_ends_at_ctrl_c(run):
     whole = recording(run)
     middle, last = [found.start() for found in re.finditer(CLUSTER, whole)][5::6]
     run("video create door")
-    count = counter(run, "door")
+    listed = lister(run, "door")
     with run.start(f"video put door - --fallback {sys.argv[2]}", stdin=subprocess.PIPE) as put:
 
         def send(part):
@@ -215,7 +222,7 @@ def a_pipe_outlasts_its_node_and_ends_at_ctrl_c(run):
             put.stdin.flush()
 
         send(whole[:middle])
-        until("the first fragments", lambda: count() == 5)
+        until("the first fragments", lambda: len(listed()) == 5)
         print("kill", flush=True)
         send(whole[middle:last])
         input()
@@ -229,7 +236,7 @@ def a_pipe_outlasts_its_node_and_ends_at_ctrl_c(run):
 
 
 def passes(check):
-    check(Shell(ROOT.account()))
+    check(Shell(ROOT.aclen(listed())))
     print("ok", check.__name__, flush=True)
 
 

@@ -68,6 +68,6 @@ def play(stage):
 
 def second_in(picture):
     """Reads the brightness of the square in the corner."""
-    command = ["ffmpeg", "-v", "error", "-i", picture, "-vf", "crop=2:2:8:8"]
+    command = ["ffmpeg", "-v", "error", "-i", picture, "-vf", "crop=2:2:304:8"]
     pixels = subprocess.check_output([*command, "-pix_fmt", "yuv420p", "-f", "rawvideo", "-"])
     return round((pixels[0] - 30) / 10)
