@@ -166,7 +166,7 @@ impl Rules {
             ..
         }) = self.tracks.first()
         {
-            // Blocks have no durations. A single frame is assumed to last as long as the one before.
+            // Blocks have no durations. A lone frame is assumed to last as long as the one before.
             let average_ns = (frames.last_ns - frames.first_ns).checked_div(frames.count - 1);
             let end_ns = frames.last_ns + frame_ns.or(average_ns).unwrap_or(self.advance_ns);
             self.summary.duration_ms =
