@@ -30,7 +30,7 @@ mod reader;
 mod writer;
 
 pub(crate) use reader::ReadBudget;
-pub(crate) use writer::{Closing, Persisted, Writer};
+pub(crate) use writer::{Closing, Writer};
 
 /// Fills a fragment number up to AWS's 47 digits.
 const NUMBER_PREFIX: &str = "913438523331814323926820626";
