@@ -49,7 +49,7 @@ mod tools;
 mod video_capture;
 mod video_commands;
 mod video_control;
-mod video_store;
 mod video_play;
 mod video_reading;
+mod video_store;
 mod words;

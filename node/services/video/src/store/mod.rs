@@ -82,6 +82,18 @@ impl Store {
         self.execute(settings(stream), None).await.map(drop)
     }
 
+    /// Waits for the time, which a node may not know just after its start.
+    async fn now_ms(&self) -> Result<u64> {
+        let begun = Instant::now();
+        while begun.elapsed() < OUTAGE_MAX {
+            if let Some(now) = self.clock.stamp() {
+                return Ok(now.0);
+            }
+            tokio::time::sleep(RETRY.pause(0)).await;
+        }
+        Err(StoreError::Unavailable)
+    }
+
     /// `wait` is set for a query. The router retries through an election. Writes are retried for
     /// longer, because an error would cost the producer its connection.
     async fn execute(&self, op: VideoOp, wait: Option<Duration>) -> Result<VideoReply> {

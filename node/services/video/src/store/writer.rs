@@ -98,7 +98,7 @@ impl Writer {
         }
         self.row = Fragment {
             reserved,
-            server_ms: self.store.clock.stamp().ok_or(StoreError::Unavailable)?.0,
+            server_ms: self.store.now_ms().await?,
             header: Some(self.header.clone()),
             header_id: self.header_id,
             is_sealed: self.key.is_some(),
