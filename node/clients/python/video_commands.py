@@ -236,7 +236,7 @@ def a_pipe_outlasts_its_node_and_ends_at_ctrl_c(run):
 
 
 def passes(check):
-    check(Shell(ROOT.aclen(listed())))
+    check(Shell(ROOT.account()))
     print("ok", check.__name__, flush=True)
 
 
