@@ -99,10 +99,12 @@ impl Origin {
         }
     }
 
-    /// The newest fragment that starts at `time` or shortly before.
+    /// The newest fragment that holds `time`, or else the one that ended last before it.
     pub(crate) async fn newest_at(self, store: &Store, time: u64) -> Result<Option<Fragment>> {
         let select = self.within(time.saturating_sub(LOOK_BACK_MS)..=time);
-        Ok(store.last(select, 1).await?.pop())
+        // Producer times may go back, so the newest candidate need not be the right one.
+        let candidates = store.last(select, PAGE_MAX as usize).await?.into_iter();
+        Ok(candidates.max_by_key(|fragment| self.end_of(fragment).min(time.saturating_add(1))))
     }
 }
 
