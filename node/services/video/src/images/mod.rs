@@ -6,6 +6,7 @@ use api_video::errors::{self, ensure};
 use api_video::{GetImagesInput, GetImagesOutput, Image, ImageError, ImageSelectorType};
 use api_wire::timestamp::Timestamp;
 use base64::prelude::{BASE64_STANDARD, Engine};
+use bytes::Bytes;
 use node_media::frames::{Frame, frames};
 use node_media::tracks::Tracks;
 use node_media::write::Track;
@@ -128,7 +129,7 @@ async fn page(
             (sample.fragment.number == fragment.number).then_some(sample.offset_ns)
         });
         let offsets: Vec<i64> = offsets.collect();
-        let (track, frames) = match decodable(store, fragment, offsets[0]).await {
+        let (track, frames) = match decodable(store, fragment, &offsets).await {
             Ok(Some(found)) => found,
             Ok(None) => {
                 images.resize(images.len() + offsets.len(), Err(ImageError::MediaError));
@@ -156,21 +157,30 @@ async fn page(
     Ok(images)
 }
 
-/// The video frames from the key frame before `offset_ns` to the end of the fragment. Without such
+/// The video frames from the key frame before the first offset until after the last. Without such
 /// a key frame, they start at the next one. Their times count from the fragment's start.
 async fn decodable(
     store: &Store,
     fragment: &Fragment,
-    offset_ns: i64,
+    offsets_ns: &[i64],
 ) -> Result<Option<(Track, Vec<Frame>)>, StoreError> {
     let Ok(tracks) = Tracks::parse(&store.header(fragment).await?) else {
         return Ok(None);
     };
     let track = tracks.video();
-    let Ok(mut all) = frames(&tracks, track, &store.whole(fragment).await?) else {
+    let frames_of = |other: &Fragment, bytes: Bytes| {
+        // Without a break, neighbours are only seconds apart.
+        let shift_ns = other.producer_ms.wrapping_sub(fragment.producer_ms) as i64 * 1_000_000;
+        let mut found = frames(&tracks, track, &bytes).ok()?;
+        for frame in &mut found {
+            frame.time_ns = frame.time_ns.saturating_add(shift_ns);
+        }
+        Some(found)
+    };
+    let Some(mut all) = frames_of(fragment, store.whole(fragment).await?) else {
         return Ok(None);
     };
-    let is_start = |frame: &Frame| frame.is_key && frame.time_ns <= offset_ns;
+    let is_start = |frame: &Frame| frame.is_key && frame.time_ns <= offsets_ns[0];
     if !all.iter().any(is_start) && fragment.position > 0 {
         let select = Select::ALL.positions(..fragment.position);
         let mut bytes = 0;
@@ -180,15 +190,9 @@ async fn decodable(
             if is_too_far || earlier.breaks != fragment.breaks || all.iter().any(is_start) {
                 break;
             }
-            let Ok(mut more) = frames(&tracks, track, &store.whole(&earlier).await?) else {
+            let Some(more) = frames_of(&earlier, store.whole(&earlier).await?) else {
                 break;
             };
-            // Without a break, neighbours are only seconds apart.
-            let shift_ns =
-                earlier.producer_ms.wrapping_sub(fragment.producer_ms) as i64 * 1_000_000;
-            for frame in &mut more {
-                frame.time_ns = frame.time_ns.saturating_add(shift_ns);
-            }
             all.splice(..0, more);
         }
     }
@@ -196,5 +200,17 @@ async fn decodable(
         .iter()
         .rposition(is_start)
         .or_else(|| all.iter().position(|frame| frame.is_key));
+    // B-frames that are shown near the end may be stored in the next fragment.
+    let near_end_ns = (fragment.duration_ms as i64 - GAP_MS_MAX as i64) * 1_000_000;
+    if offsets_ns.last() >= Some(&near_end_ns)
+        && let Some(next) = store
+            .first(Select::ALL.numbers(fragment.number + 1..), 1)
+            .await?
+            .pop()
+        && next.breaks == fragment.breaks
+        && next.bytes <= EARLIER_BYTES_MAX
+    {
+        all.extend(frames_of(&next, store.whole(&next).await?).unwrap_or_default());
+    }
     Ok(track.for_matroska().zip(start.map(|start| all.split_off(start))))
 }
