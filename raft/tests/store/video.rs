@@ -3,7 +3,7 @@
 use prost::Message as _;
 use raft::command::shard::Configure;
 use raft::command::video::{Close, Fragment, ReadPart, VideoCommand, VideoOp, VideoReply};
-use raft::command::{Batch, SetLevel};
+use raft::command::{Batch, set_level};
 use raft::env::Disk;
 use raft::env::encryption::Cipher;
 use raft::env::real::StdDisk;
@@ -36,9 +36,10 @@ impl Camera {
             now_ms: 1_800_000_000_000,
             reserved: 0,
         };
-        camera.apply(VideoOp::SetLevel(SetLevel {
-            to: Level::SIXTEEN.0,
-        }));
+        camera.machine.apply(&Batch {
+            commands: vec![set_level(Level::SIXTEEN)],
+            ..Batch::default()
+        });
         camera.apply(VideoOp::Configure(Configure {
             version: 1,
             retention_ms: fragments * FRAGMENT_MS,
