@@ -106,15 +106,18 @@ def frames_come_back_as_they_were_sent(cluster):
     h265 = clip(codec="libx265", options=("-x265-params", "log-level=none:pools=none"))
     for data in clip(audio=True, options=B_FRAMES), h265, cut_between_b_frames():
         stream, sent = Stream(cluster.video), probe(data)
+        # No fragment can be placed before a stream's first one, as the second of the cut ones is.
         stream.put(clip(), at=-60)
         stream.put(data)
         equal(len(sent[0]), 30)
-        for source in stream.clip(), stream.url():
-            equal(probe(source), sent, source[:50])
+        equal(probe(stream.clip()), sent)
         # ffmpeg stops reading DASH at the end of any track.
-        equal(probe(stream.url("DASH"), "-select_streams", "v")[:2], sent[:2])
-        if sent[2]:
-            equal(probe(stream.url("DASH"), "-select_streams", "a")[2], sent[2])
+        dash = partial(probe, stream.url("DASH"), "-select_streams")
+        for pictures, *packets in probe(stream.url()), (*dash("v")[:2], sent[2] and dash("a")[2]):
+            equal((len(pictures), *packets), (30, *sent[1:]))
+            # ffmpeg shifts its times when a later segment reorders frames further than the first.
+            if data != cut_between_b_frames():
+                equal(pictures, sent[0])
 
 
 @check

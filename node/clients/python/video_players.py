@@ -38,7 +38,8 @@ def recordings(browser, video):
     stream.put(clip(2, audio=True, options=LARGER), at=60)
     modes = ("NEVER", "ON_DISCONTINUITY")
     urls = [stream.url(selector=select(0.1), DiscontinuityMode=mode) for mode in modes]
-    for state in play(browser, [*urls, stream.url("DASH")]):
+    urls += [stream.url(selector=select(60), DiscontinuityMode="ALWAYS"), stream.url("DASH")]
+    for state in play(browser, urls):
         equal((state["width"], len(state["buffered"])), (320, 1))
 
 

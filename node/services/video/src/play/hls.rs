@@ -52,10 +52,15 @@ pub(super) fn media_playlist(
         text += "#EXT-X-INDEPENDENT-SEGMENTS\n";
     }
     let query = format!("SessionToken={token}&TrackNumber={track}");
-    // ffmpeg's last fragment often has only audio, and hls.js stalls at an empty last segment.
-    let has_frames = |one: &Fragment| track != 1 || one.duration_ms > 0 || one.starts_with_key;
-    let last = window.fragments.iter().rposition(has_frames).unwrap_or(0);
-    for (index, fragment) in window.fragments[..=last].iter().enumerate() {
+    // ffmpeg's last fragment often has only audio. hls.js stalls if the video ends with an empty
+    // segment, or if the audio has more discontinuities than the video.
+    let has_video = |one: &&Fragment| one.duration_ms > 0 || one.starts_with_key;
+    let last = window.fragments.iter().rfind(has_video).unwrap_or(previous);
+    let listed = window.fragments.iter().take_while(|one| match track {
+        1 => one.position <= last.position,
+        _ => discontinuities(one) <= discontinuities(last),
+    });
+    for (index, fragment) in listed.enumerate() {
         if discontinuities(fragment) != discontinuities(previous) {
             text += "#EXT-X-DISCONTINUITY\n";
         }
