@@ -197,8 +197,11 @@ def image_options(video):
 
 
 def readers_are_bounded(video):
-    name = recorded(video, HEADER + fragment(0, ms=19_000))
-    readers = [get_media(video, name, "NOW") for _ in range(256)]
+    name, readers = video.create(), []
+    for _ in range(4):
+        # Each fragment keeps the earlier readers waiting.
+        persisted(video.put(name, HEADER + fragment(0, ms=19_000)))
+        readers += [get_media(video, name, "NOW") for _ in range(64)]
     rejected("ConnectionLimitExceededException", get_media, video=video, name=name, kind="NOW")
     video.control.delete_stream(StreamARN=video.describe(name)["StreamARN"])
     for reader in readers:

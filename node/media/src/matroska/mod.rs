@@ -105,6 +105,8 @@ pub struct Splitter {
     held: BytesMut,
     /// The offsets at which the Cluster starts and, if it has a size, ends.
     cluster: (u64, Option<u64>),
+    /// Whether the last Cluster had a size.
+    is_sized: bool,
     /// The offset at which the current BlockGroup ends, and whether it refers to another frame.
     group: Option<(u64, bool)>,
     /// The current block, until its group has ended.
@@ -150,13 +152,18 @@ impl Splitter {
     }
 
     /// Whether the open fragment's Cluster is complete, so that only tags can still be added.
+    /// It must have a size: producers that write none mark the end of their tags themselves.
     pub fn may_cut(&self) -> bool {
+        self.is_sized && self.is_after_cluster()
+    }
+
+    fn is_after_cluster(&self) -> bool {
         self.place == Place::AfterCluster && self.passing == 0
     }
 
-    /// Ends the fragment if [`Splitter::may_cut`]. A live source may be silent until its next one.
+    /// Ends a fragment whose Cluster is complete. A live source may be silent until its next one.
     pub fn cut(&mut self) {
-        if self.may_cut() && matches!(self.error, None | Some(SplitError::Invalid(_))) {
+        if self.is_after_cluster() && matches!(self.error, None | Some(SplitError::Invalid(_))) {
             self.error = self.end_fragment().err().or(self.error);
         }
     }
@@ -275,6 +282,7 @@ impl Splitter {
                 }
                 self.place = Place::BeforeTimecode;
                 self.cluster = (self.offset - head.bytes as u64, end);
+                self.is_sized = head.size.is_some();
             }
             ebml::TIMESTAMP => {
                 let timecode = ebml::uint(&body).ok_or(ebml::Malformed)?;
