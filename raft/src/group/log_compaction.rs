@@ -27,6 +27,9 @@ const BUFFER_BYTES_MAX: u64 = 512 << 10;
 /// The same limit for a partition of time series. Its sealed blocks wait in memory until then.
 const SERIES_BYTES_MAX: u64 = 16 << 20;
 
+/// The same limit for a video stream. A node has many cameras, and each holds this much in memory.
+const VIDEO_BYTES_MAX: u64 = 768 << 10;
+
 /// How urgently the WAL needs the space of a group's oldest entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Pressure {
@@ -61,11 +64,15 @@ impl Group {
     /// Frees the memory of entries that are applied here and, on a leader, that all followers have.
     /// The machine has its own copy of their messages.
     pub(super) fn trim_cache(&self) {
-        let end = {
+        let mut end = {
             let metrics = self.metrics.borrow_watched();
             let matched = metrics.replication.iter().flatten().map(|(_, last)| *last);
             matched.fold(metrics.last_applied, Ord::min).next_index()
         };
+        if self.kind == MachineKind::Video {
+            // While a follower is absent, cameras would fill the cache that queues need.
+            end = end.max(self.replica.checkpointed());
+        }
         self.log.uncache_before(LogIndex(end));
     }
 
@@ -107,6 +114,7 @@ impl Group {
         self.log.bytes_since_purge() <= KEPT_BYTES_MAX.min(checkpoint_bytes)
             && self.replica.senders().is_empty()
             && !(self.is_buffer() && self.uncovered_bytes() > BUFFER_BYTES_MAX)
+            && !(self.kind == MachineKind::Video && self.uncovered_bytes() > VIDEO_BYTES_MAX)
     }
 
     fn is_buffer(&self) -> bool {
@@ -123,7 +131,7 @@ impl Group {
     }
 
     /// Checkpoints once the log has grown by `checkpoint_bytes`, and purges what is covered. Under
-    /// pressure it keeps no covered entries.
+    /// pressure it keeps no covered entries, or a video stream fewer with each call.
     ///
     /// # Errors
     /// If the replica has stopped.
@@ -133,7 +141,8 @@ impl Group {
         pressure: Pressure,
     ) -> Result<(), ProposeError> {
         self.tick_senders();
-        let pressure = match (self.backpressure.take_purge_request(), pressure) {
+        let is_requested = self.backpressure.take_purge_request();
+        let pressure = match (is_requested, pressure) {
             (true, Pressure::None | Pressure::Disk) => Pressure::Some,
             _ => pressure,
         };
@@ -145,12 +154,24 @@ impl Group {
             return Ok(());
         }
         if pressure != Pressure::None {
-            self.purge_checkpointed(0, pressure == Pressure::Critical).await?;
+            // Cameras keep the WAL at its budget. If they purged everything, a follower that was
+            // restarting just then would need the whole retention again.
+            let keep_bytes = match (self.kind, pressure) {
+                (MachineKind::Video, Pressure::Some) if !is_requested => {
+                    self.log.bytes_before(LogIndex(self.replica.checkpointed())) / 4 * 3
+                }
+                _ => 0,
+            };
+            self.purge_checkpointed(keep_bytes, pressure == Pressure::Critical)
+                .await?;
             return self.checkpoint().await;
         }
         let mut keep_bytes = KEPT_BYTES_MAX.min(checkpoint_bytes);
         let mut checkpoint_bytes = checkpoint_bytes;
-        if matches!(self.kind, MachineKind::Shard | MachineKind::Series) {
+        if matches!(
+            self.kind,
+            MachineKind::Shard | MachineKind::Series | MachineKind::Video
+        ) {
             // A follower that misses the log needs all records of the retention. Early checkpoints
             // must not make the log shorter.
             keep_bytes = keep_bytes.max(checkpoint_bytes / 2);
@@ -158,6 +179,9 @@ impl Group {
         }
         if self.kind == MachineKind::Series {
             checkpoint_bytes = checkpoint_bytes.min(SERIES_BYTES_MAX);
+        }
+        if self.kind == MachineKind::Video {
+            checkpoint_bytes = checkpoint_bytes.min(VIDEO_BYTES_MAX);
         }
         if self.is_buffer() {
             checkpoint_bytes = checkpoint_bytes.min(BUFFER_BYTES_MAX);

@@ -17,6 +17,7 @@ const FRESH: Duration = Duration::from_secs(5);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Shortage {
     /// It is above a high watermark: these groups, of its largest resources, must not grow there.
+    /// Video streams are also listed when video has used its share of the disk.
     Largest(BTreeSet<GroupId>),
     /// It is full: no group may grow there.
     Full {
@@ -56,7 +57,7 @@ impl Shortages {
             _ if after == before.map(|(shortage, _)| is_full(&shortage)) => {}
             Some(true) => tracing::warn!(%node, "the node is full: none of its replicas may grow"),
             Some(false) => {
-                tracing::warn!(%node, "the node is nearly full: its largest resources may not grow");
+                tracing::warn!(%node, "the node is short of room: some of its resources may not grow");
             }
             None => tracing::info!(%node, "the node has room again"),
         }

@@ -31,6 +31,7 @@ mod rounds;
 mod series;
 mod threads;
 mod versions;
+mod video;
 
 const GROUPS: u64 = 5;
 
