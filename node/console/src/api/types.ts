@@ -81,6 +81,7 @@ export interface Resource {
   WaitingReceives?: number;
   RateIn?: number;
   /** For a queue, deletes. */
+  StoredBytes?: number;
   RateOut?: number;
   /** A few words, such as "4 shards" or "2 of 3 workers". */
   Detail?: string;

@@ -2,7 +2,7 @@
 
 import { now } from "../api/client";
 import type { Resource } from "../api/types";
-import { duration, rate } from "../format";
+import { bytes, duration, rate } from "../format";
 import { summary } from "../map/diagram";
 import { href } from "../route";
 import { useApp } from "../state";
@@ -162,7 +162,7 @@ export const VideoStreams = () => (
     noun="video stream"
     command="millrace video list"
     includes={(row) => row.Kind === "video-stream"}
-    columns={[status, detail]}
+    columns={[status, detail, numeric("Stored", (row) => row.StoredBytes, bytes)]}
   />
 );
 
