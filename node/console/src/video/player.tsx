@@ -10,6 +10,9 @@ const RETRY_MS = 3_000;
 const RECORDING_MS = 3_600_000;
 /** Live video gets a new session when one expires. */
 const SESSION_SECONDS = { live: 900, recording: 7_200 };
+/** A camera counts as stopped when its next fragment is this late. */
+const OVERDUE_MS = 10_000;
+const NO_CAMERA = "No camera is sending. Click the timeline to play a recording.";
 
 declare const HLS_HASH: string;
 declare global {
@@ -53,6 +56,15 @@ async function openSession(client: Client, StreamName: string, from?: number) {
   return pathname + search;
 }
 
+/** Reports whether the camera sends. A live session stays open when it stops. */
+function watchCamera(hls: Hls, report: (isSending: boolean) => void) {
+  let newest = { number: -1, seenAt: 0 };
+  hls.on(window.Hls!.Events.LEVEL_LOADED, (_, { details: { endSN, targetduration } }) => {
+    if (endSN !== newest.number) newest = { number: endSN, seenAt: performance.now() };
+    report(performance.now() - newest.seenAt < targetduration * 1_000 + OVERDUE_MS);
+  });
+}
+
 /** Plays from a server time, or live without one. */
 export function Player({
   name,
@@ -83,9 +95,11 @@ export function Player({
       hls = new Hls({ enableWorker: false, backBufferLength: 60 });
       hls.on(Hls.Events.ERROR, (_, { fatal, details }) => {
         if (!fatal) return;
+        hls?.stopLoad();
         if (/codec/i.test(details)) fail("This browser cannot play the stream's codec.", false);
         else fail(`Playback has stopped (${details}).`, !from);
       });
+      if (!from) watchCamera(hls, (isSending) => setNotice(isSending ? "" : NO_CAMERA));
       video.current!.ontimeupdate = () => onPosition(hls?.playingDate?.getTime());
       hls.loadSource(url);
       hls.attachMedia(video.current!);
@@ -94,7 +108,7 @@ export function Player({
     start().catch((error: ApiError) => {
       if (error.code !== "ResourceNotFoundException") fail(error.message, error.isTransient);
       else if (from) fail("Nothing was recorded at that time.", false);
-      else fail("No camera is sending. Click the timeline to play a recording.", true);
+      else fail(NO_CAMERA, true);
     });
     return () => {
       isOver = true;
