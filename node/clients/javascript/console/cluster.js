@@ -3,6 +3,7 @@
 
 process.env.AWS_SDK_JS_SUPPRESS_MAINTENANCE_MODE_MESSAGE = "1";
 const assert = require("node:assert/strict");
+const { execFileSync } = require("node:child_process");
 const http = require("node:http");
 const AWS = require("aws-sdk");
 
@@ -59,10 +60,33 @@ async function createQueue(QueueName, Attributes) {
   return { arn, call, receive, depth, peek };
 }
 
+/** Creates a video stream, and records three seconds of a test picture. */
+async function recordVideo(StreamName) {
+  await caller(AWS.KinesisVideo)("createStream", { StreamName, DataRetentionInHours: 24 });
+  const flags = `-v error -f lavfi -i testsrc2=size=160x120:rate=10 -t 3 -c:v libx264
+    -preset ultrafast -g 10 -f matroska -cluster_size_limit 20M -cluster_time_limit 10000 -`;
+  const body = execFileSync("ffmpeg", flags.split(/\s+/));
+  const url = `${endpoint}/putMedia`;
+  await until("a persisted fragment", async () => {
+    const request = new AWS.HttpRequest(url, region);
+    request.headers = {
+      Host: new URL(endpoint).host,
+      "X-Amz-Content-Sha256": "UNSIGNED-PAYLOAD",
+      "x-amzn-stream-name": StreamName,
+      "x-amzn-fragment-timecode-type": "RELATIVE",
+    };
+    new AWS.Signers.V4(request, "kinesisvideo").addAuthorization(credentials, new Date());
+    const response = await fetch(url, { method: "POST", headers: request.headers, body });
+    const reply = await response.text();
+    assert.notEqual(response.status, 403, reply);
+    return reply.includes("PERSISTED");
+  });
+}
+
 /** Repeats a step until it returns true. */
 async function until(what, step) {
   const deadline = Date.now() + 180_000;
   while (!(await step())) assert.ok(Date.now() < deadline, `timed out waiting for ${what}`);
 }
 
-module.exports = { endpoint, root, sns, kinesis, iam, s3, signed, createQueue, until };
+module.exports = { endpoint, root, sns, kinesis, iam, s3, signed, createQueue, recordVideo, until };

@@ -7,7 +7,8 @@
  */
 
 const assert = require("node:assert/strict");
-const { endpoint, root, sns, kinesis, iam, s3, signed, createQueue, until } = require("./cluster");
+const { endpoint, root, sns, kinesis, iam, s3, signed } = require("./cluster");
+const { createQueue, recordVideo, until } = require("./cluster");
 const { launch, Tab } = require("./tab");
 
 const CONSOLE = `${endpoint}/_millrace/console/`;
@@ -108,6 +109,20 @@ async function hostileMessagesRunNothing(tab) {
   await tab.click("button", "Close");
 }
 
+async function aRecordingPlays(tab) {
+  await recordVideo("door");
+  await tab.open("Video", "door");
+  // On a slow machine, the recording may have left the default five minutes.
+  await tab.click("link", "6h", tab.find("region", "Timeline"));
+  await tab.sees(/^[1-9]\d* fragments?,/);
+  await tab.click("slider", "Play from");
+  const video = tab.find("region", "Recording").locator("video");
+  const hasFrames = (element) => element.getVideoPlaybackQuality().totalVideoFrames > 0;
+  await until("decoded frames", () => video.evaluate(hasFrames));
+  // The click can revoke the live player's blob URL before Chromium has opened it.
+  tab.faults = tab.faults.filter((fault) => !fault.includes("ERR_FILE_NOT_FOUND"));
+}
+
 async function everyPageOpens(tab) {
   const { TopicArn } = await sns("createTopic", { Name: "events" });
   const Endpoint = (await createQueue("billing")).arn;
@@ -174,7 +189,7 @@ async function aUserWithoutRightsSeesNothing(tab) {
   await tab.signIn(AccessKey);
   await tab.sees("Access denied");
   const views = `queues queues/payments.fifo messages/orders dead-letters/orders-dlq topics/events
-    streams/clicks cluster dev map`;
+    streams/clicks video-streams video-streams/door cluster dev map`;
   for (const view of views.split(/\s+/)) {
     const previous = await tab.page.getByRole("main").elementHandle();
     await tab.page.goto(`${CONSOLE}#/us-east-1/${view}`);
@@ -183,7 +198,7 @@ async function aUserWithoutRightsSeesNothing(tab) {
     await tab.loading().first().waitFor({ state: "detached" });
     assert.equal(await tab.page.getByRole("row").count(), 0, view);
     const text = await tab.page.locator("body").innerText();
-    assert.doesNotMatch(text, /billing|customer-7|placed|declined|shard \d|Node \d/);
+    assert.doesNotMatch(text, /billing|customer-7|placed|declined|kept for|fragment|shard \d|Node \d/);
   }
 }
 
@@ -193,6 +208,7 @@ async function run(tab) {
     aHeldGroupIsNamedAndReleased,
     threeOf5000DeadLettersAreRedriven,
     hostileMessagesRunNothing,
+    aRecordingPlays,
     everyPageOpens,
     storedPagesRunNothing,
     otherOriginsGetNothing,
