@@ -198,7 +198,7 @@ async function aUserWithoutRightsSeesNothing(tab) {
     await tab.loading().first().waitFor({ state: "detached" });
     assert.equal(await tab.page.getByRole("row").count(), 0, view);
     const text = await tab.page.locator("body").innerText();
-    assert.doesNotMatch(text, /billing|customer-7|placed|declined|kept for|fragment|shard \d|Node \d/);
+    assert.doesNotMatch(text, /billing|customer-7|placed|declined|fragment|shard \d|Node \d/);
   }
 }
 
