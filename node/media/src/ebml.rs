@@ -11,39 +11,39 @@ pub use ids::*;
 mod ids {
     pub const EBML: u32 = 0x1A45_DFA3;
     pub const DOC_TYPE: u32 = 0x4282;
-    pub const VOID: u32 = 0xEC;
-    pub const CRC_32: u32 = 0xBF;
+    pub(crate) const VOID: u32 = 0xEC;
+    pub(crate) const CRC_32: u32 = 0xBF;
     pub const SEGMENT: u32 = 0x1853_8067;
-    pub const SEEK_HEAD: u32 = 0x114D_9B74;
-    pub const CUES: u32 = 0x1C53_BB6B;
-    pub const CHAPTERS: u32 = 0x1043_A770;
-    pub const ATTACHMENTS: u32 = 0x1941_A469;
+    pub(crate) const SEEK_HEAD: u32 = 0x114D_9B74;
+    pub(crate) const CUES: u32 = 0x1C53_BB6B;
+    pub(crate) const CHAPTERS: u32 = 0x1043_A770;
+    pub(crate) const ATTACHMENTS: u32 = 0x1941_A469;
 
-    pub const INFO: u32 = 0x1549_A966;
-    pub const TIMESTAMP_SCALE: u32 = 0x2A_D7B1;
+    pub(crate) const INFO: u32 = 0x1549_A966;
+    pub(crate) const TIMESTAMP_SCALE: u32 = 0x2A_D7B1;
 
-    pub const TRACKS: u32 = 0x1654_AE6B;
-    pub const TRACK_ENTRY: u32 = 0xAE;
-    pub const TRACK_NUMBER: u32 = 0xD7;
-    pub const TRACK_TYPE: u32 = 0x83;
-    pub const DEFAULT_DURATION: u32 = 0x23_E383;
-    pub const CODEC_ID: u32 = 0x86;
-    pub const CODEC_PRIVATE: u32 = 0x63A2;
+    pub(crate) const TRACKS: u32 = 0x1654_AE6B;
+    pub(crate) const TRACK_ENTRY: u32 = 0xAE;
+    pub(crate) const TRACK_NUMBER: u32 = 0xD7;
+    pub(crate) const TRACK_TYPE: u32 = 0x83;
+    pub(crate) const DEFAULT_DURATION: u32 = 0x23_E383;
+    pub(crate) const CODEC_ID: u32 = 0x86;
+    pub(crate) const CODEC_PRIVATE: u32 = 0x63A2;
     pub const VIDEO: u32 = 0xE0;
-    pub const PIXEL_WIDTH: u32 = 0xB0;
-    pub const PIXEL_HEIGHT: u32 = 0xBA;
+    pub(crate) const PIXEL_WIDTH: u32 = 0xB0;
+    pub(crate) const PIXEL_HEIGHT: u32 = 0xBA;
     pub const AUDIO: u32 = 0xE1;
-    pub const SAMPLING_FREQUENCY: u32 = 0xB5;
-    pub const CHANNELS: u32 = 0x9F;
+    pub(crate) const SAMPLING_FREQUENCY: u32 = 0xB5;
+    pub(crate) const CHANNELS: u32 = 0x9F;
 
     pub const CLUSTER: u32 = 0x1F43_B675;
     pub const TIMESTAMP: u32 = 0xE7;
-    pub const POSITION: u32 = 0xA7;
-    pub const PREV_SIZE: u32 = 0xAB;
+    pub(crate) const POSITION: u32 = 0xA7;
+    pub(crate) const PREV_SIZE: u32 = 0xAB;
     pub const SIMPLE_BLOCK: u32 = 0xA3;
-    pub const BLOCK_GROUP: u32 = 0xA0;
+    pub(crate) const BLOCK_GROUP: u32 = 0xA0;
     pub const BLOCK: u32 = 0xA1;
-    pub const REFERENCE_BLOCK: u32 = 0xFB;
+    pub(crate) const REFERENCE_BLOCK: u32 = 0xFB;
 
     pub const TAGS: u32 = 0x1254_C367;
     pub const TAG: u32 = 0x7373;
@@ -94,7 +94,7 @@ impl Head {
 }
 
 /// The variable-size integer at the start of `bytes`, and its length.
-pub fn vint(bytes: &[u8]) -> Option<(u64, usize)> {
+pub(crate) fn vint(bytes: &[u8]) -> Option<(u64, usize)> {
     let length = bytes.first()?.leading_zeros() as usize + 1;
     Some((uint(bytes.get(..length)?)? ^ 1 << (7 * length), length))
 }

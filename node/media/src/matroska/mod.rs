@@ -15,9 +15,9 @@ mod rules;
 use rules::{Block, Rules};
 
 /// The tag with which a producer ends a fragment. It then waits for the acknowledgement.
-pub const END_OF_FRAGMENT: &str = "AWS_KINESISVIDEO_END_OF_FRAGMENT";
+pub(crate) const END_OF_FRAGMENT: &str = "AWS_KINESISVIDEO_END_OF_FRAGMENT";
 /// The limit of everything before the first Cluster.
-pub const HEADER_BYTES_MAX: usize = 256 << 10;
+pub(crate) const HEADER_BYTES_MAX: usize = 256 << 10;
 /// AWS's limit of a fragment.
 const FRAGMENT_BYTES_MAX: u64 = 50_000_000;
 const TAGS_BYTES_MAX: u64 = 32 << 10;
