@@ -1,7 +1,7 @@
 //! Splits a producer's Matroska into a header and fragments, as the bytes arrive.
 //!
 //! A fragment is a Cluster with the elements that follow it. It ends at the next Cluster, at the
-//! tag [`END_OF_FRAGMENT`], or with the input. Frames pass through as slices of the input. Only the
+//! tag `END_OF_FRAGMENT`, or with the input. Frames pass through as slices of the input. Only the
 //! header and tags are buffered, and both are bounded. Codec data is not checked.
 
 use std::collections::VecDeque;
