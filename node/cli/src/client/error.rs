@@ -93,6 +93,10 @@ impl ServiceError {
     }
 
     pub(crate) fn advice(&self) -> Option<String> {
+        // A video stream without matching fragments has the same code as a missing one.
+        if self.message.starts_with("No fragments found") {
+            return Some("choose another time with --since; see also --producer-time".to_owned());
+        }
         let (_, command) = COMMANDS.iter().find(|(service, _)| *service == self.service)?;
         let region = &self.region;
         (self.exit() == Exit::NotFound).then(|| {
