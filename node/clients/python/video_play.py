@@ -248,6 +248,27 @@ def errors(cluster):
     rejected("InvalidMediaFrameException", stream.clip)
 
 
+def crafted(blocks, codec_bytes=2000):
+    """A file of one cluster, whose H.264 has large parameter sets."""
+    sets = b"\0\0\1" + b"\x67" * 1900 + b"\0\0\1\x68"
+    fields = {"d7": b"\1", "83": b"\1", "86": b"V_MPEG4/ISO/AVC", "63a2": sets.ljust(codec_bytes, b"\0")}
+    tracks = element("1654ae6b", element("ae", *map(element, fields, fields.values())))
+    return element("1a45dfa3") + element("18538067", tracks, element("1f43b675", element("e7", b"\0"), blocks))
+
+
+@check
+def small_fragments_cost_little(cluster):
+    """Tiny key frames after a break, empty frames, padding and large codec data."""
+    keys, empty = (element("a3", b"\x81\0\0\x84\xff", frame * 256) for frame in (b"\0\0\0\1\x65", b""))
+    stream = Stream(cluster.video, crafted(keys))
+    stream.put(crafted(keys * 19), at=60)
+    size = len(get(links(stream.playlist())[1]))
+    assert size < 200_000, size
+    for filler in empty * 20, b"\xec\x80" * 100_000:
+        rejected("InvalidMediaFrameException", Stream(cluster.video, crafted(keys + filler)).clip)
+    rejected("InvalidCodecPrivateDataException", Stream(cluster.video, crafted(keys, 9000)).clip)
+
+
 class Cluster:
     def __init__(self, endpoints):
         self.endpoints, self.video = endpoints, Video(root(endpoints))

@@ -8,6 +8,11 @@ use crate::tracks::{Track, Tracks, Unplayable};
 
 /// Of one track in one fragment: 20 seconds at 250 frames a second.
 const FRAMES_MAX: usize = 5_000;
+/// Of one cluster. It bounds the time spent on padding and on other tracks.
+const ELEMENTS_MAX: usize = 100_000;
+/// The most that repeated parameter sets add to a fragment. It is enough for 600 usual key frames.
+const REPEATED_BYTES_MAX: usize = 64 << 10;
+const TOO_MANY: Unplayable = Unplayable::Frame("a fragment has too many frames");
 const MALFORMED: Unplayable = Unplayable::Frame("a block is malformed");
 const KEY_FLAG: u8 = 0x80;
 const LACING_MASK: u8 = 0x06;
@@ -30,8 +35,9 @@ pub struct Frame {
 /// # Errors
 /// If a block or a picture is malformed, or there are too many frames.
 pub fn frames(tracks: &Tracks, track: &Track, fragment: &Bytes) -> Result<Vec<Frame>, Unplayable> {
-    let mut frames = Vec::new();
-    for child in ebml::children(find(fragment, ebml::CLUSTER).ok_or(MALFORMED)?) {
+    let (mut frames, mut count) = (Vec::new(), 0);
+    let mut children = ebml::children(find(fragment, ebml::CLUSTER).ok_or(MALFORMED)?);
+    for child in children.by_ref().take(ELEMENTS_MAX) {
         let (block, is_key) = match child.map_err(|_| MALFORMED)? {
             (ebml::SIMPLE_BLOCK, block) => (block, None),
             (ebml::BLOCK_GROUP, group) => (
@@ -47,6 +53,11 @@ pub fn frames(tracks: &Tracks, track: &Track, fragment: &Bytes) -> Result<Vec<Fr
         let (&[high, low, flags], body) = block[length..].split_first_chunk().ok_or(MALFORMED)?;
         let time_ns = i64::from(i16::from_be_bytes([high, low])) * i64::from(tracks.timecode_ns);
         let laced = unlace(flags & LACING_MASK, body).ok_or(MALFORMED)?;
+        // Empty frames count too: a block of 7 bytes can have 256.
+        count += laced.len();
+        if count > FRAMES_MAX {
+            return Err(TOO_MANY);
+        }
         for (index, data) in (0..).zip(laced).filter(|(_, data)| !data.is_empty()) {
             frames.push(Frame {
                 time_ns: time_ns + index * track.frame_ns,
@@ -58,16 +69,14 @@ pub fn frames(tracks: &Tracks, track: &Track, fragment: &Bytes) -> Result<Vec<Fr
                 },
             });
         }
-        if frames.len() > FRAMES_MAX {
-            return Err(Unplayable::Frame("a fragment has too many frames"));
-        }
     }
-    Ok(frames)
+    children.next().is_none().then_some(frames).ok_or(TOO_MANY)
 }
 
-/// Puts the track's parameter sets into each key frame, for a decoder that started with others.
+/// Puts the track's parameter sets into key frames, for a decoder that started with others.
 pub fn repeat_parameter_sets(track: &Track, frames: &mut [Frame]) {
-    for frame in frames.iter_mut().filter(|frame| frame.is_key && track.is_video()) {
+    let keys = frames.iter_mut().filter(|frame| frame.is_key && track.is_video());
+    for frame in keys.take(REPEATED_BYTES_MAX / track.parameter_sets.len().max(1)) {
         // An access unit delimiter must stay first.
         let (delimiter, rest) = frame.data.split_at(match frame.data[..] {
             [0, 0, 0, 2, 0x09, _, ..] => 6,

@@ -10,6 +10,8 @@ const VIDEO_TYPE: u64 = 1;
 const AUDIO_TYPE: u64 = 2;
 /// Parameter sets may be repeated before each key frame. Real ones have about 100 bytes.
 const PARAMETER_SETS_BYTES_MAX: usize = 2_048;
+/// Parsed, it can take 20 times as much. x265 writes about 2,500 bytes.
+const CODEC_DATA_BYTES_MAX: usize = 8 << 10;
 /// By their index in AAC's configuration (ISO 14496-3, 1.6.3.4).
 const SAMPLE_RATES: [u32; 13] = [
     96_000, 88_200, 64_000, 48_000, 44_100, 32_000, 24_000, 22_050, 16_000, 12_000, 11_025, 8_000,
@@ -151,6 +153,9 @@ impl Track {
             parameter_sets: Vec::new(),
         };
         let data = find(entry, ebml::CODEC_PRIVATE).filter(|data| !data.is_empty());
+        if data.is_some_and(|data| data.len() > CODEC_DATA_BYTES_MAX) {
+            return Err(Unplayable::CodecData);
+        }
         configure(track, data.ok_or(Unplayable::NoCodecData)?)
             .filter(|track| track.parameter_sets.len() <= PARAMETER_SETS_BYTES_MAX)
             .ok_or(Unplayable::CodecData)

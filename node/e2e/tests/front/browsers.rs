@@ -39,6 +39,14 @@ fn other_origins_are_served() {
     for header in ["access-control-allow-origin: *", EXPOSED] {
         assert!(failure.head.contains(header), "no {header} in {failure:?}");
     }
+    // Without `enforce`, a page must not reach ffmpeg.
+    let signature = "AWS4-HMAC-SHA256 Credential=a/20260101/us-east-1/kinesisvideo/aws4_request, \
+        SignedHeaders=host, Signature=0";
+    let input = br#"{"StreamName": "a", "ImageSelectorType": "SERVER_TIMESTAMP",
+        "StartTimestamp": 1, "EndTimestamp": 2, "Format": "PNG"}"#;
+    let headers = [PAGE, ("authorization", signature)];
+    let images = raw(node, "POST", "/getImages", &headers, input).unwrap();
+    assert!(images.body.contains("only with --auth enforce"), "{images:?}");
 }
 
 #[test]

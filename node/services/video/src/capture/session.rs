@@ -1,6 +1,7 @@
 //! One `PutMedia` request: stores its fragments in order, and acknowledges each.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use api_video::specs;
 use api_wire::timestamp::Timestamp;
@@ -16,6 +17,11 @@ use super::input::{Input, Step};
 use crate::metrics::VIDEO;
 use crate::store::{Closing, Store, Writer};
 use crate::{VideoStream, notifications, streams};
+
+/// Each fragment takes the header into the log. So a tiny one with a huge header is followed by a
+/// pause, or a few KB a second could fill the disk. Headers up to this size need none.
+const USUAL_HEADER_BYTES: u64 = 4 << 10;
+const HEADER_BYTES_PER_MS: u64 = 1 << 10;
 
 pub(super) struct Session {
     pub(super) backend: Backend,
@@ -43,13 +49,15 @@ impl Session {
     }
 
     async fn receive(&mut self, input: &mut Input) -> Result<(), Failure> {
-        let mut writer = loop {
+        let header = loop {
             match input.next().await? {
-                Step::Media(Event::Header(header)) => break self.store.writer(header),
+                Step::Media(Event::Header(header)) => break header,
                 Step::Idle => self.acks.send(Ack::Idle).await,
                 _ => return Ok(()),
             }
         };
+        let excess_bytes = (header.len() as u64).saturating_sub(USUAL_HEADER_BYTES);
+        let mut writer = self.store.writer(header);
         let (mut producer_ms, mut bytes) = (0, 0);
         loop {
             match input.next().await? {
@@ -71,6 +79,10 @@ impl Session {
                 }
                 Step::Media(Event::End(summary)) => {
                     self.close(&mut writer, producer_ms, bytes, summary).await?;
+                    let pause_ms = excess_bytes.saturating_sub(bytes) / HEADER_BYTES_PER_MS;
+                    if pause_ms > 0 {
+                        tokio::time::sleep(Duration::from_millis(pause_ms)).await;
+                    }
                 }
                 Step::Idle => self.acks.send(Ack::Idle).await,
                 Step::Finished if self.acks.flush().await => return Ok(writer.end().await?),
