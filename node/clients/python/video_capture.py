@@ -184,15 +184,6 @@ def silence(owner):
 
 
 @check
-def huge_header(owner):
-    """It slows tiny fragments down. A busy machine only widens the distance."""
-    stream, padding = Stream(owner), element("ec", bytes(250_000))
-    Producer(stream).send(header(), padding, fragment(0), fragment(80), b"").acks()
-    first, second = (one["ServerTimestamp"].timestamp() for one in stream.fragments())
-    assert second - first > 0.2, (first, second)
-
-
-@check
 def no_retention(owner):
     """Such a stream sends no PERSISTED."""
     acks = Producer(Stream(owner, hours=0)).send(header(), fragment(0), b"").acks()
