@@ -24,6 +24,6 @@ node_core::declare_metrics! {
         "Fragments that producers have sent to this node, and that are stored.";
     FRAGMENTS_RESENT: Counter One [] "millrace_video_fragments_resent_total"
         "Received fragments that were already stored by an earlier connection.";
-    BYTES_RECEIVED: Counter One [] "millrace_video_received_bytes_total"
+    BYTES_RECEIVED: Counter Bytes [] "millrace_video_received_bytes_total"
         "The size of received fragments.";
 }
