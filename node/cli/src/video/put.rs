@@ -61,7 +61,7 @@ enum Source {
 
 impl Put {
     pub(super) async fn run(&self, env: &Env, shared: &Shared) -> anyhow::Result<()> {
-        let (source, patience) = self.source()?;
+        let (source, wait_max) = self.source()?;
         let (targets, retention_hours) = self.connect(env, &shared.target).await?;
         if retention_hours == 0 {
             eprintln!("the stream has no retention: only live consumers get this video");
@@ -77,7 +77,7 @@ impl Put {
             } else {
                 "PERSISTED"
             },
-            patience: self.retry_seconds.map_or(patience, Duration::from_secs),
+            wait_max: self.retry_seconds.map_or(wait_max, Duration::from_secs),
             input,
             window: VecDeque::new(),
             fragments: 0,

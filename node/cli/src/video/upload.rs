@@ -36,7 +36,7 @@ pub(super) struct Upload<'a> {
     /// The acknowledgement after which a fragment is not sent again.
     pub(super) final_event: &'static str,
     /// How long failures are retried.
-    pub(super) patience: Duration,
+    pub(super) wait_max: Duration,
     pub(super) input: UnboundedReceiver<Buffered>,
     pub(super) window: VecDeque<Buffered>,
     /// What was persisted.
@@ -75,7 +75,7 @@ impl Upload<'_> {
             if self.window.is_empty() {
                 continue;
             }
-            if since.elapsed() >= self.patience {
+            if since.elapsed() >= self.wait_max {
                 return Err(error.context(Exit::Unreachable.because("gave up retrying")));
             }
             self.targets.rotate_left(1);

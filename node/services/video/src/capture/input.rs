@@ -75,12 +75,12 @@ impl Input {
                 return Err(Failure::OPEN_TOO_LONG);
             }
             let may_cut = self.splitter.may_cut();
-            let patience = if may_cut { TAGS_TIMEOUT } else { IDLE_INTERVAL };
+            let wait_max = if may_cut { TAGS_TIMEOUT } else { IDLE_INTERVAL };
             let read = tokio::select! {
                 // A busy producer must not delay the node's end.
                 biased;
                 () = &mut self.stopping => return Err(Failure::INTERNAL),
-                read = timeout(patience, body.next()) => read,
+                read = timeout(wait_max, body.next()) => read,
             };
             match read {
                 Ok(Some(Ok(piece))) => (self.piece, self.silence) = (piece, Duration::ZERO),

@@ -99,7 +99,7 @@ impl Store {
     async fn execute(&self, op: VideoOp, wait: Option<Duration>) -> Result<VideoReply> {
         let (command, begun, mut attempt) = (VideoCommand::encoded(op), Instant::now(), 0);
         loop {
-            let (error, patience) = match self.client.video(self.group, command.clone(), wait).await
+            let (error, wait_max) = match self.client.video(self.group, command.clone(), wait).await
             {
                 Ok(reply) => return Ok(reply),
                 Err(RouteError::NoSuchGroup(_)) => return Err(StoreError::Deleted),
@@ -109,7 +109,7 @@ impl Store {
                 }
                 Err(_) => return Err(StoreError::Unavailable),
             };
-            if begun.elapsed() >= patience {
+            if begun.elapsed() >= wait_max {
                 return Err(error);
             }
             tokio::time::sleep(RETRY.pause(attempt)).await;
