@@ -17,7 +17,7 @@ use crate::failover::{
 };
 
 /// The level of [`Release::Before`].
-const BEFORE: u32 = 15;
+const BEFORE: u32 = 16;
 /// How long levels may take to be everywhere.
 const LEVEL_LIMIT: Duration = Duration::from_secs(60);
 /// How long a node may take to find out that it is rejected.

@@ -41,8 +41,10 @@ impl Level {
     pub const FIFTEEN: Level = Level(15);
     /// Video streams store fragments.
     pub const SIXTEEN: Level = Level(16);
+    /// Blocks are repaired, tiered and backed up, and the catalog has a row for each shard.
+    pub const SEVENTEEN: Level = Level(17);
     /// The highest level that this binary reads, and writes once its cluster has agreed to it.
-    pub const LATEST: Level = Level::SIXTEEN;
+    pub const LATEST: Level = Level::SEVENTEEN;
     /// The lowest level that this binary reads.
     pub const OLDEST: Level = Level::EIGHT;
 

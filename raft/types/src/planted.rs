@@ -128,6 +128,12 @@ pub enum Bug {
     FragmentStoredTwice,
     /// A fragment is acknowledged as persisted before it is closed.
     PersistedEarly,
+    /// A damaged block is replaced by its neighbour.
+    RepairMisplaced,
+    /// Blocks leave the disks although their upload failed.
+    TieredUnwritten,
+    /// An object is deleted as an orphan although a group refers to it.
+    LiveObjectDeleted,
 }
 
 /// See [`Bug::PoisonPanics`].
@@ -198,6 +204,9 @@ pub const BUGS: &[Bug] = &[
     Bug::ProducerForgotten,
     Bug::FragmentStoredTwice,
     Bug::PersistedEarly,
+    Bug::RepairMisplaced,
+    Bug::TieredUnwritten,
+    Bug::LiveObjectDeleted,
 ];
 
 #[cfg(feature = "planted-bugs")]

@@ -56,7 +56,7 @@ impl Release {
         match (self, std::env::var(BEFORE)) {
             (Release::Current, _) => (target::millrace().display().to_string(), None),
             (Release::Before, Ok(binary)) => (binary, None),
-            (Release::Before, Err(_)) => Release::Level("15").program(),
+            (Release::Before, Err(_)) => Release::Level("16").program(),
             (Release::Level(level), _) => (
                 target::millrace().display().to_string(),
                 Some(("MILLRACE_LEVEL_MAX", level)),
