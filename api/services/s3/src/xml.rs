@@ -91,7 +91,8 @@ pub struct Listing {
 pub struct Listed {
     /// Its key.
     pub key: String,
-    size: u64,
+    /// In bytes.
+    pub size: u64,
     e_tag: String,
     last_modified: String,
 }

@@ -11,6 +11,7 @@ use raft::command::catalog::{QuotaExceeded, ResourceKey};
 mod bucket;
 mod config;
 mod events;
+mod folder;
 mod gateway;
 mod metrics;
 mod objects;
@@ -22,6 +23,7 @@ mod store;
 mod transfer;
 
 pub use config::{S3Config, StoreConfig};
+pub use folder::{Folder, FolderConfig};
 use gateway::Gateway;
 pub use metrics::METRICS;
 use metrics::TRANSFER_SLOTS;
