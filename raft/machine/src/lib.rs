@@ -45,6 +45,7 @@ pub use base::row;
 pub use base::row::{DeferredRows, Delta, LoadError, Row, RowValue};
 pub use base::run::Run;
 pub use base::skip::Skip;
+pub use base::tier;
 pub use base::window::WindowStats;
 pub use kind::MachineKind;
 pub use parked::ParkedMessages;
@@ -135,7 +136,10 @@ impl Machine {
     /// A summary of its messages, if the group may be parked at `now`. `None` if it still has work,
     /// such as messages for other groups.
     pub fn parked_messages(&self, now: Millis) -> Option<ParkedMessages> {
-        self.0.parked_messages(now)
+        let mut messages = self.0.parked_messages(now)?;
+        let oldest = self.candidates().and_then(|mut blocks| blocks.next());
+        messages.untiered_ms = oldest.map_or(0, |(block, _)| block.newest_ms);
+        Some(messages)
     }
 
     /// Applies a batch, and returns one reply per command, in order. An undecodable command changes
@@ -297,6 +301,11 @@ trait StateMachine: Any + Send + Sync {
 
     /// For kinds whose payloads go to files.
     fn release(&mut self, _stored: Vec<(u64, Stored)>, _front: u64) {}
+
+    /// For kinds whose blocks may go to a bucket.
+    fn tiered(&self) -> Option<&dyn tier::Tiered> {
+        None
+    }
 
     /// For kinds that drop much at a time.
     fn take_garbage(&mut self) -> Option<Garbage> {

@@ -31,6 +31,9 @@ pub struct ParkedMessages {
     /// all are visible.
     #[prost(uint64, tag = "8")]
     pub due_ms: u64,
+    /// The time of the oldest block that may go to a bucket. 0 if there is none.
+    #[prost(uint64, tag = "9")]
+    pub untiered_ms: u64,
 }
 
 impl ParkedMessages {

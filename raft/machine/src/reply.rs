@@ -6,6 +6,8 @@ use std::io;
 
 use bytes::Bytes;
 
+use crate::tier::RemoteRead;
+
 /// The reply to one command.
 #[derive(Debug)]
 pub enum Reply {
@@ -54,6 +56,11 @@ pub trait FromFiles: Send + 'static {
 
     /// Whether it lacks nothing, so that reading does not touch the disk.
     fn has_all(&self) -> bool;
+
+    /// Its part in a bucket, which the caller must supply before it reads.
+    fn remote(&mut self) -> Option<&mut RemoteRead> {
+        None
+    }
 
     /// Reads what is missing. Blocks on the disk.
     ///

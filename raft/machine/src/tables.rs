@@ -52,6 +52,8 @@ pub const BLOCKS: u8 = 0x40;
 pub(crate) const OPEN_RECORDS: u8 = 0x41;
 /// Shard: the last call of each idempotent producer, by the hash of its id.
 pub(crate) const PRODUCERS: u8 = 0x42;
+/// Shard, topic and video: the objects in a bucket (`base/tier`).
+pub const OBJECTS: u8 = 0x43;
 
 /// Series: the lane and the times of each sealed block, by number.
 pub const POINT_BLOCKS: u8 = 0x48;

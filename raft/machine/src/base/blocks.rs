@@ -18,6 +18,7 @@ use super::payload::{Payload, Stored};
 use super::ring::NUMBERS_END;
 use super::row::{Delta, LoadError, Row, RowValue, number_in_key, numbered_key};
 use super::run::Run;
+use super::tier::RemoteRead;
 use crate::scan::ScanCursor;
 use crate::tables;
 
@@ -46,12 +47,15 @@ enum Place {
 
 /// A block that can be read without its machine, even after it was dropped.
 #[derive(Clone)]
-pub(crate) struct Block(Payload);
+pub(crate) enum Block {
+    Local(Payload),
+    Remote(Box<RemoteRead>),
+}
 
 impl Block {
     /// Whether [`Block::read`] returns at once.
     pub(crate) fn is_in_memory(&self) -> bool {
-        matches!(self.0, Payload::InMemory(_))
+        matches!(self, Block::Local(Payload::InMemory(_)))
     }
 
     /// Returns its bytes. Blocks on the disk if they are in a file.
@@ -59,7 +63,10 @@ impl Block {
     /// # Errors
     /// If the file is unreadable or corrupt.
     pub(crate) fn read(&self) -> io::Result<Bytes> {
-        let [_, body, _] = self.0.fetch()?.shared();
+        let [_, body, _] = match self {
+            Block::Local(payload) => payload.fetch()?.shared(),
+            Block::Remote(remote) => remote.blocks()?[0].1.shared(),
+        };
         Ok(body)
     }
 }
@@ -74,14 +81,14 @@ impl Blocks {
     }
 
     /// The block with a number, if it is still there.
-    pub(crate) fn get(&self, number: u64) -> Option<Block> {
+    pub(crate) fn get(&self, number: u64) -> Option<Payload> {
         if !self.numbers.contains(&number) {
             return None;
         }
-        Some(Block(match self.places.range(number..).next()?.1 {
+        Some(match self.places.range(number..).next()?.1 {
             Place::One(payload) => payload.clone(),
             Place::Run(run) => Payload::OnDisk(run.block(number)),
-        }))
+        })
     }
 
     /// Drops all blocks with lower numbers. The next delta has a key for each.
@@ -150,7 +157,7 @@ impl Blocks {
     fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
         let numbers = numbers.start.max(self.numbers.start)..numbers.end.min(self.numbers.end);
         numbers.map(|number| {
-            let Block(payload) = self.get(number).expect("every block has a place");
+            let payload = self.get(number).expect("every block has a place");
             let key = numbered_key(tables::MESSAGES, number);
             let value = RowValue::Message(MessageRow::block_of_run(payload));
             (number, Row { key, value })

@@ -21,4 +21,5 @@ pub mod row;
 pub(crate) mod run;
 pub(crate) mod settings;
 pub(crate) mod skip;
+pub mod tier;
 pub(crate) mod window;

@@ -248,13 +248,7 @@ impl Stored {
 
     /// Verifies and decodes a record.
     fn unpack(&self, record: &[u8]) -> io::Result<Packed> {
-        let whole = record.split_first_chunk::<CHECKSUM>();
-        let packed = whole
-            .filter(|(checksum, packed)| u32::from_le_bytes(**checksum) == crc32c::crc32c(packed))
-            .map(|(_, packed)| Packed {
-                bytes: packed.into(),
-            });
-        packed.filter(Packed::is_sound).ok_or_else(|| {
+        Packed::from_record(record).ok_or_else(|| {
             let what = format!("no payload at {} of its file", self.at);
             io::Error::new(io::ErrorKind::InvalidData, what)
         })
@@ -262,6 +256,17 @@ impl Stored {
 }
 
 impl Packed {
+    /// Decodes a file record, unless it is damaged.
+    pub(crate) fn from_record(record: &[u8]) -> Option<Packed> {
+        let (checksum, bytes) = record.split_first_chunk::<CHECKSUM>()?;
+        let is_intact = u32::from_le_bytes(*checksum) == crc32c::crc32c(bytes);
+        is_intact
+            .then(|| Packed {
+                bytes: bytes.into(),
+            })
+            .filter(Packed::is_sound)
+    }
+
     /// Appends its file record to `to`.
     pub(crate) fn write_record(&self, to: &mut Vec<u8>) {
         to.extend_from_slice(&crc32c::crc32c(&self.bytes).to_le_bytes());

@@ -20,6 +20,7 @@ mod required_level;
 pub mod series;
 mod set_level;
 pub mod shard;
+pub(crate) mod tier;
 pub mod topic;
 pub mod video;
 

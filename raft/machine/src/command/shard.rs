@@ -14,7 +14,10 @@ pub struct ShardCommand {
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
     /// The operation.
-    #[prost(oneof = "ShardOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 40")]
+    #[prost(
+        oneof = "ShardOp",
+        tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 40, 41"
+    )]
     pub op: Option<ShardOp>,
 }
 
@@ -79,6 +82,9 @@ pub enum ShardOp {
     /// Raises the shard's level. Proposed by the group's leader whenever the cluster's is higher.
     #[prost(message, tag = "40")]
     SetLevel(SetLevel),
+    /// Replaces the oldest local data with an object in a bucket.
+    #[prost(message, tag = "41")]
+    Tier(super::tier::Tier),
 }
 
 /// See [`ShardOp::Recall`].

@@ -12,7 +12,7 @@ use super::shard::Configure;
 #[derive(Clone, PartialEq, prost::Message)]
 pub struct VideoCommand {
     /// The operation.
-    #[prost(oneof = "VideoOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 40")]
+    #[prost(oneof = "VideoOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 40, 41")]
     pub op: Option<VideoOp>,
 }
 
@@ -59,6 +59,9 @@ pub enum VideoOp {
     /// Raises the machine's level.
     #[prost(message, tag = "40")]
     SetLevel(SetLevel),
+    /// Replaces the oldest local data with an object in a bucket.
+    #[prost(message, tag = "41")]
+    Tier(super::tier::Tier),
 }
 
 /// A part of a fragment.

@@ -40,6 +40,7 @@ impl Queue {
             in_flight: counts.in_flight,
             delayed: counts.delayed,
             due_ms: due.0,
+            untiered_ms: 0,
         })
     }
 }

@@ -122,6 +122,7 @@ impl Shard {
     fn trim(&mut self) {
         let needed = self.buffer_mut().pending().map(|(_, cursor)| cursor.next).min();
         let needed = needed.unwrap_or(u64::MAX);
+        self.objects.drop_before(needed);
         while self.blocks.front().is_some_and(|block| block.end() <= needed) {
             self.blocks.pop();
         }

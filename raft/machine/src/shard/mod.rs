@@ -32,6 +32,7 @@ use crate::command::shard::{
 };
 use crate::command::{Batch, required_level};
 use crate::feature_level::Level;
+use crate::tier::{Objects, Tiered};
 use crate::{
     DeferredRows, Delta, ParkedMessages, Row, ScanCursor, Skip, StateMachine, Wake, WindowStats,
 };
@@ -48,6 +49,7 @@ mod rows;
 #[cfg(test)]
 mod tests;
 mod throughput;
+mod tier;
 mod view;
 
 pub use read::FoundRecords;
@@ -66,6 +68,7 @@ pub struct Shard {
     level: Level,
     settings: Configure,
     is_closed: bool,
+    objects: Objects,
     blocks: Blocks,
     open: OpenBlock,
     /// When the last record arrived, whether it is still there or not.
@@ -93,6 +96,7 @@ impl Shard {
             level: Level::ZERO,
             settings: Configure::default(),
             is_closed: false,
+            objects: Objects::default(),
             blocks: Blocks::new(),
             open: OpenBlock::new(0),
             last_arrived: Millis(0),
@@ -164,6 +168,10 @@ impl Shard {
             }
             ShardOp::SetLevel(set) => {
                 self.level = self.level.max(Level(set.to));
+                ShardAnswer::Done(Done {})
+            }
+            ShardOp::Tier(tier) => {
+                self.tier(tier);
                 ShardAnswer::Done(Done {})
             }
             ShardOp::Read(_) => return None,
@@ -275,6 +283,7 @@ impl StateMachine for Shard {
             | ShardOp::Expire(_)
             | ShardOp::Configure(_)
             | ShardOp::Read(_)
+            | ShardOp::Tier(_)
             | ShardOp::SetLevel(_) => false,
         })
     }
@@ -293,6 +302,7 @@ impl StateMachine for Shard {
     /// Sequence numbers, iterators and consumers' checkpoints contain record indexes. A block has
     /// consecutive indexes, so the open one is sealed first. A closed shard has missed no record.
     fn skip_numbers(&mut self, skip: Skip) {
+        self.objects.skip(skip, self.level);
         if self.is_closed {
             return;
         }
@@ -346,12 +356,19 @@ impl StateMachine for Shard {
         self.blocks.release(stored);
     }
 
+    fn tiered(&self) -> Option<&dyn Tiered> {
+        Some(self)
+    }
+
     fn message_bytes(&self) -> u64 {
         self.bytes()
     }
 
     fn memory_bytes(&self) -> u64 {
         let records = self.blocks.memory_bytes() + self.open.memory_bytes();
-        records + self.remembered().bytes + self.producers.memory_bytes()
+        records
+            + self.remembered().bytes
+            + self.producers.memory_bytes()
+            + self.objects.memory_bytes()
     }
 }

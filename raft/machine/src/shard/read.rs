@@ -9,6 +9,7 @@ use super::records::{Damaged, Reader, Summary};
 use crate::FromFiles;
 use crate::base::payload::{Packed, Payload, Stored};
 use crate::command::shard::{Records, Span};
+use crate::tier::RemoteRead;
 
 /// The record that reaches the wanted bytes must not take an answer beyond this, as in AWS.
 const ANSWER_BYTES_MAX: u64 = 10 << 20;
@@ -19,6 +20,8 @@ pub struct FoundRecords {
     span: Span,
     /// Blocks, or parts of one, with the index of the first record of each.
     runs: Vec<(u64, Source)>,
+    /// Replaces `runs` if the records are in a bucket.
+    remote: Option<Box<RemoteRead>>,
     /// The index at which to resume.
     next: u64,
     next_arrived: Millis,
@@ -82,6 +85,7 @@ impl FoundRecords {
             wanted,
             span,
             runs: Vec::new(),
+            remote: None,
             next: wanted.from,
             next_arrived: Millis(0),
         }
@@ -105,6 +109,25 @@ impl FoundRecords {
         self.next = self.next.max(self.span.end);
     }
 
+    /// Takes the records from an object, which `next` follows.
+    pub(super) fn fill_remote(&mut self, remote: Box<RemoteRead>, next: &Summary) {
+        (self.remote, self.next, self.next_arrived) = (Some(remote), next.first, next.oldest());
+    }
+
+    /// Turns the blocks that came from a bucket into runs.
+    fn take_remote(&mut self) -> io::Result<()> {
+        let Some(remote) = self.remote.take() else {
+            return Ok(());
+        };
+        for (first, block) in remote.blocks()? {
+            self.runs.push((*first, Source::InMemory(body(block))));
+        }
+        if let Some(rest) = remote.rest() {
+            (self.next, self.next_arrived) = (rest.first, Millis(rest.oldest_ms));
+        }
+        Ok(())
+    }
+
     /// Reads the blocks that are in files. Neighbours share one read.
     fn fetch(runs: Vec<(u64, Source)>) -> io::Result<Vec<(u64, Bytes)>> {
         let stored = runs.iter().filter_map(|(_, source)| match source {
@@ -126,10 +149,15 @@ impl FromFiles for FoundRecords {
 
     fn has_all(&self) -> bool {
         let mut runs = self.runs.iter();
-        runs.all(|(_, source)| matches!(source, Source::InMemory(_)))
+        self.remote.is_none() && runs.all(|(_, source)| matches!(source, Source::InMemory(_)))
     }
 
-    fn read(self) -> io::Result<Records> {
+    fn remote(&mut self) -> Option<&mut RemoteRead> {
+        self.remote.as_deref_mut()
+    }
+
+    fn read(mut self) -> io::Result<Records> {
+        self.take_remote()?;
         let wanted = self.wanted;
         let mut found = Records {
             records: Vec::new(),

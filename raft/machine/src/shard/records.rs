@@ -11,6 +11,7 @@ use raft_types::Millis;
 
 use crate::command::envelope;
 use crate::command::shard::{Load, Record, RecordEntry};
+use crate::command::tier::{Extent, Object};
 
 /// The size of a record's header.
 pub(super) const HEADER_BYTES: usize = 14;
@@ -168,6 +169,29 @@ impl Summary {
         Summary {
             first: next,
             ..Summary::default()
+        }
+    }
+
+    /// Describes the records of an object. Their bytes are an estimate.
+    pub(super) fn of_object(object: &Object) -> Summary {
+        let count = u32::try_from(object.extent.end - object.extent.first).unwrap_or(u32::MAX);
+        Summary {
+            first: object.extent.first,
+            count,
+            oldest_ms: object.extent.oldest_ms,
+            newest_ms: object.extent.newest_ms,
+            bytes: object
+                .bytes()
+                .saturating_sub(u64::from(count) * HEADER_BYTES as u64),
+        }
+    }
+
+    pub(super) fn extent(&self) -> Extent {
+        Extent {
+            first: self.first,
+            end: self.end(),
+            oldest_ms: self.oldest_ms,
+            newest_ms: self.newest_ms,
         }
     }
 

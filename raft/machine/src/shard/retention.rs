@@ -28,10 +28,14 @@ impl Shard {
     /// Hides what is too old at `now`, and drops blocks.
     pub(super) fn expire(&mut self, now: Millis) {
         self.kept_since = self.kept_since_at(now);
+        self.objects
+            .drop_while(|object| object.newest_ms < self.kept_since.0);
         for _ in 0..EXPIRED_MAX {
             if !self.has_expired(now) {
                 return;
             }
+            // A size limit must not leave a hole behind objects.
+            self.objects.drop_before(u64::MAX);
             match self.blocks.front() {
                 Some(_) => self.blocks.pop(),
                 None => drop(self.open.clear()),
@@ -55,9 +59,8 @@ impl Shard {
 
     /// Whether blocks are too old at `now`, or too many. The next command drops some of them.
     pub fn has_expired(&self, now: Millis) -> bool {
-        let open = Some(self.open.summary()).filter(|open| open.count > 0);
-        let oldest = self.blocks.front().or(open);
-        oldest.is_some_and(|oldest| oldest.newest() < self.kept_since_at(now))
+        self.oldest()
+            .is_some_and(|oldest| oldest.newest_ms < self.kept_since_at(now).0)
             || (1..self.blocks.bytes()).contains(&self.settings.bytes_max)
     }
 }

@@ -8,6 +8,7 @@ use super::read::{FoundRecords, Source, Wanted};
 use crate::ParkedMessages;
 use crate::base::skip::STEP;
 use crate::command::shard::{Load, ReadRecords, Span};
+use crate::tier::Limits;
 
 /// A shard with more blocks, about 8 GiB, stays open: to load them would keep the next call
 /// waiting.
@@ -24,13 +25,12 @@ impl Shard {
         Some(Millis(self.settings.retention_ms)).filter(|retention| retention.0 > 0)
     }
 
-    /// The shard's range at `now`. Once part of the oldest block has expired, `first` may be up to
-    /// 4,095 too low. A read from there skips the expired records.
+    /// The shard's range at `now`. Once part of the oldest block or object has expired, `first` is
+    /// still its start. A read from there skips the expired records.
     pub fn span(&self, now: Millis) -> Span {
         let since = self.kept_since_at(now);
-        let mut blocks = self.blocks.from(self.blocks.find(0, since));
-        let first = match blocks.next() {
-            Some(block) => block.summary.first,
+        let first = match self.sealed(0, since).next() {
+            Some(sealed) => sealed.first,
             None => self.open.first_since(since),
         };
         Span {
@@ -50,13 +50,12 @@ impl Shard {
 
     /// The load since a time. A block that began earlier is prorated.
     pub fn load_since(&self, since: Millis) -> Load {
-        let blocks = self.blocks.from(self.blocks.find(0, since));
-        let blocks = blocks.map(|block| &block.summary);
-        let all = blocks.chain(self.open.runs().map(|(run, _)| run));
+        let all = self.sealed(0, since).chain(self.open.runs().map(|(run, _)| *run));
         all.fold(Load::default(), |load, summary| summary.add_load(since, load))
     }
 
     /// Finds records. Those that are too old at `now` are not among them.
+    /// A read from an object ends with that object, and may stop short of the wanted bytes.
     pub fn read(&self, question: &ReadRecords, now: Millis) -> FoundRecords {
         let span = self.span(now);
         let is_sealed = question.from > span.first && question.from < self.open.summary().first;
@@ -69,6 +68,17 @@ impl Shard {
         };
         let mut found = FoundRecords::new(wanted, span);
         if question.records_max == 0 {
+            return found;
+        }
+        let limits = Limits {
+            from: wanted.from,
+            since_ms: wanted.since.0,
+            count: wanted.records_max,
+            bytes: wanted.bytes_max,
+        };
+        if let Some(remote) = self.objects.read(limits) {
+            let next = self.sealed(remote.object_end(), wanted.since).next();
+            found.fill_remote(remote, next.as_ref().unwrap_or(self.open.summary()));
             return found;
         }
         let blocks = self.blocks.from(self.blocks.find(wanted.from, wanted.since));
@@ -85,10 +95,11 @@ impl Shard {
     /// its block: before that is too old, nothing can be dropped.
     pub(super) fn kept_records(&self, now: Millis) -> Option<ParkedMessages> {
         let open = self.open.summary();
-        let Some(oldest) = self.blocks.front().or((open.count > 0).then_some(open)) else {
+        let Some(oldest) = self.oldest() else {
             return Some(ParkedMessages::default());
         };
-        let is_settled = self.settings.retention_ms > 0 && self.blocks.len() <= PARKED_MAX;
+        let sealed = self.blocks.len() + self.objects.len();
+        let is_settled = self.settings.retention_ms > 0 && sealed <= PARKED_MAX;
         if !is_settled || self.has_expired(now) {
             return None;
         }
@@ -96,7 +107,7 @@ impl Shard {
             // Recoveries skip whole steps, and a parked shard has fewer records than one step.
             count: (open.end() - oldest.first) % STEP,
             bytes: self.bytes(),
-            oldest_sent_ms: oldest.newest().0,
+            oldest_sent_ms: oldest.newest_ms,
             newest_sent_ms: self.last_arrived.0,
             retention_ms: self.settings.retention_ms,
             ..ParkedMessages::default()

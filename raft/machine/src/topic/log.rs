@@ -15,7 +15,7 @@ use crate::base::skip;
 use crate::tables;
 
 /// AWS retries deliveries to its own services for 23 days.
-const AGE_MAX: Millis = Millis(23 * 24 * 60 * 60 * 1000);
+pub(super) const AGE_MAX: Millis = Millis(23 * 24 * 60 * 60 * 1000);
 
 /// Messages that are dropped for their age with one batch.
 const EXPIRED_MAX: usize = 1_024;
@@ -144,11 +144,6 @@ impl Log {
         self.gaps.sequence(begin)
     }
 
-    /// When the oldest message was published.
-    pub(super) fn begin(&self) -> Option<Millis> {
-        self.messages.front().map(Payload::sent)
-    }
-
     /// Drops messages up to a sequence, but for those that are younger than `archive`.
     pub(super) fn remove_until(&mut self, sequence: u64, now: Millis, archive: Millis) {
         let is_archived = |oldest: &Payload| archive.0 > 0 && oldest.sent().after(archive) > now;
@@ -169,7 +164,7 @@ impl Log {
         }
     }
 
-    fn pop(&mut self) -> bool {
+    pub(super) fn pop(&mut self) -> bool {
         let Some((_, payload)) = self.messages.pop() else {
             return false;
         };

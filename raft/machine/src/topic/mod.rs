@@ -28,6 +28,7 @@ use crate::base::payload::Stored;
 use crate::command::topic::{Configure, Done, TopicAnswer, TopicCommand, TopicOp, TopicReply};
 use crate::command::{Batch, required_level};
 use crate::feature_level::Level;
+use crate::tier::{Objects, Tiered};
 use crate::{
     DeferredRows, Delta, ParkedMessages, Row, ScanCursor, Skip, StateMachine, WindowStats,
 };
@@ -42,6 +43,7 @@ mod subscribe;
 mod subscriptions;
 #[cfg(test)]
 mod tests;
+mod tier;
 mod view;
 
 pub use view::{LogMessage, Undelivered};
@@ -58,6 +60,8 @@ pub struct Topic {
     level: Level,
     settings: Configure,
     log: Log,
+    /// The archived messages before the log.
+    objects: Objects,
     subscriptions: Subscriptions,
     progress: Progress,
     deduplication: Deduplication,
@@ -84,6 +88,7 @@ impl Topic {
             level: Level::ZERO,
             settings: Configure::default(),
             log: Log::new(),
+            objects: Objects::default(),
             subscriptions: Subscriptions::default(),
             progress: Progress::default(),
             deduplication: Deduplication::empty(),
@@ -111,6 +116,7 @@ impl Topic {
         let (leading, others) = split_leading(kind, &batch.commands, configure);
         let mut replies = Vec::with_capacity(batch.commands.len());
         replies.extend(leading.iter().map(|command| self.reply(context, command)));
+        self.expire_objects(now);
         self.log.expire(now, Millis(self.settings.archive_ms));
         self.drop_unconfirmed(now);
         replies.extend(others.iter().map(|command| self.reply(context, command)));
@@ -167,6 +173,10 @@ impl Topic {
                 }
                 TopicAnswer::Done(Done {})
             }
+            TopicOp::Tier(tier) => {
+                self.tier(tier);
+                TopicAnswer::Done(Done {})
+            }
             TopicOp::SetLevel(set) => {
                 self.level = self.level.max(Level(set.to));
                 TopicAnswer::Done(Done {})
@@ -183,6 +193,7 @@ impl Topic {
             self.pass_gap();
         }
         let archive = Millis(self.settings.archive_ms);
+        self.expire_objects(now);
         self.log.remove_until(self.progress.least(), now, archive);
     }
 }
@@ -218,6 +229,7 @@ impl StateMachine for Topic {
             | TopicOp::List(_)
             | TopicOp::Configure(_)
             | TopicOp::CatchUp(_)
+            | TopicOp::Tier(_)
             | TopicOp::SetLevel(_) => false,
         })
     }
@@ -227,6 +239,7 @@ impl StateMachine for Topic {
     }
 
     fn skip_numbers(&mut self, skip: Skip) {
+        self.objects.skip(skip, self.level);
         self.recover(skip);
     }
 
@@ -272,12 +285,19 @@ impl StateMachine for Topic {
         self.log.release(stored, front);
     }
 
+    fn tiered(&self) -> Option<&dyn Tiered> {
+        Some(self)
+    }
+
     fn message_bytes(&self) -> u64 {
         self.log.bytes()
     }
 
     fn memory_bytes(&self) -> u64 {
         let windows = self.remembered().bytes + self.deduplication.stats().bytes;
-        self.log.memory_bytes() + self.subscriptions.memory_bytes + windows
+        self.log.memory_bytes()
+            + self.objects.memory_bytes()
+            + self.subscriptions.memory_bytes
+            + windows
     }
 }

@@ -28,11 +28,7 @@ impl Topic {
             after: self.log.last(),
             last_partition: grown.last_partition,
         });
-        let oldest = self
-            .log
-            .after(0)
-            .next()
-            .map_or(u64::MAX, |(sequence, _)| sequence);
+        let oldest = self.oldest().map_or(u64::MAX, |oldest| oldest.first);
         let begun = spreads.iter().filter(|spread| spread.after < oldest).count();
         spreads.drain(..begun.saturating_sub(1));
         if spreads.len() <= SPREADS_MAX {

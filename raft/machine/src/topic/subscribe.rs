@@ -74,6 +74,7 @@ impl Topic {
             ended: false,
             reminders: 0,
             spreads: Vec::new(),
+            from_ms: 0,
             ..wanted
         };
         match command.replay {
@@ -249,7 +250,9 @@ impl Topic {
         self.subscriptions.last += 1;
         self.subscriptions.replays += u64::from(subscription.number > 0);
         let number = self.subscriptions.last;
-        let after = self.log.since(Millis(replay.from_ms)) - 1;
+        let from = Millis(replay.from_ms);
+        let tiered = self.tiered_since(from);
+        let after = tiered.unwrap_or(self.log.since(from)) - 1;
         if after < self.log.last() {
             self.progress.begin_behind(number, after);
         }
@@ -257,6 +260,7 @@ impl Topic {
             number,
             after,
             replayed_until: self.log.last(),
+            from_ms: tiered.map_or(0, |_| from.0),
             until_ms: replay.until_ms,
             ..subscription
         })
@@ -269,8 +273,9 @@ impl Topic {
             subscription.is_replaying =
                 done.is_some_and(|done| *done < subscription.replayed_until);
         }
-        let begin = self.log.begin().filter(|_| self.settings.archive_ms > 0);
-        listed.archive_begin_ms = begin.unwrap_or_default().0;
+        let begin = self.oldest().filter(|_| self.settings.archive_ms > 0);
+        listed.archive_begin_ms =
+            begin.map_or(0, |begin| begin.oldest_ms.max(self.objects.kept_since_ms()));
         listed
     }
 }

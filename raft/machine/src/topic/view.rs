@@ -11,6 +11,7 @@ use super::Topic;
 use crate::base::idempotency;
 use crate::base::payload::{Packed, Payload, Stored};
 use crate::command::topic::Subscription;
+use crate::tier::{Limits, RemoteRead};
 use crate::{FromFiles, ParkedMessages};
 
 /// A topic whose archive has more messages stays open: to load them would keep the next call
@@ -36,13 +37,13 @@ pub struct LogMessage {
     pub deduplication_id: String,
 }
 
-/// Messages of the log, some of which may be in files.
-pub struct Undelivered(Vec<(u64, Payload)>);
+/// Messages of the log, some of which may be in files, or messages of one object.
+pub struct Undelivered(Vec<(u64, Payload)>, Option<Box<RemoteRead>>);
 
 impl Undelivered {
     /// Whether there are none.
     pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.0.is_empty() && self.1.is_none()
     }
 }
 
@@ -51,10 +52,20 @@ impl FromFiles for Undelivered {
 
     fn has_all(&self) -> bool {
         let mut all = self.0.iter();
-        all.all(|(_, payload)| matches!(payload, Payload::InMemory(_)))
+        self.1.is_none() && all.all(|(_, payload)| matches!(payload, Payload::InMemory(_)))
+    }
+
+    fn remote(&mut self) -> Option<&mut RemoteRead> {
+        self.1.as_deref_mut()
     }
 
     fn read(self) -> io::Result<Vec<LogMessage>> {
+        if let Some(remote) = &self.1 {
+            let blocks = remote.blocks()?.iter();
+            return Ok(blocks
+                .map(|(sequence, packed)| message(*sequence, packed))
+                .collect());
+        }
         let stored = self.0.iter().filter_map(|(_, payload)| match payload {
             Payload::OnDisk(stored) => Some(stored.clone()),
             Payload::InMemory(_) => None,
@@ -111,8 +122,9 @@ impl Topic {
     /// Whether messages are older than the archive keeps them. The next command drops them.
     pub fn has_expired(&self, now: Millis) -> bool {
         let archive = Millis(self.settings.archive_ms);
-        let begin = self.log.begin().filter(|_| !self.has_undelivered());
-        begin.is_some_and(|begin| begin.after(archive) <= self.clock.clamp(now))
+        let oldest = self.oldest().filter(|_| !self.has_undelivered());
+        oldest
+            .is_some_and(|oldest| Millis(oldest.newest_ms).after(archive) <= self.clock.clamp(now))
     }
 
     /// The messages that the archive keeps, if there is nothing else to do.
@@ -120,15 +132,17 @@ impl Topic {
         if self.has_undelivered() || self.has_expired(now) || self.log.len() > PARKED_MAX {
             return None;
         }
-        let mut ages = self.log.after(0).map(|(_, payload)| payload.sent());
-        let Some(oldest) = ages.next() else {
+        let ages = self.log.after(0).map(|(_, payload)| payload.sent().0);
+        let Some(oldest) = self.oldest() else {
             return Some(ParkedMessages::default());
         };
         Some(ParkedMessages {
-            count: self.log.len() as u64,
+            count: self.count_after(0),
             bytes: self.log.bytes(),
-            oldest_sent_ms: oldest.0,
-            newest_sent_ms: ages.last().unwrap_or(oldest).0,
+            oldest_sent_ms: oldest.newest_ms,
+            newest_sent_ms: ages
+                .last()
+                .unwrap_or(self.objects.back().unwrap_or(oldest).newest_ms),
             retention_ms: self.settings.archive_ms,
             ..ParkedMessages::default()
         })
@@ -154,22 +168,52 @@ impl Topic {
     /// The messages after a sequence: at most `max`, and no more after those that reach
     /// `bytes_max`.
     pub fn messages_after(&self, sequence: u64, max: usize, bytes_max: usize) -> Undelivered {
+        self.messages_since(sequence, Millis(0), max, bytes_max)
+    }
+
+    /// Like [`Topic::messages_after`], without those published before `since`. A read from an
+    /// object ends with that object.
+    pub fn messages_since(
+        &self,
+        sequence: u64,
+        since: Millis,
+        max: usize,
+        bytes_max: usize,
+    ) -> Undelivered {
+        let remote = self.objects.read(Limits {
+            from: sequence + 1,
+            since_ms: since.0,
+            count: max as u64,
+            bytes: bytes_max as u64,
+        });
+        if remote.is_some() {
+            return Undelivered(Vec::new(), remote);
+        }
         let mut bytes = 0;
         let messages = self
             .log
-            .after(sequence)
+            .after(sequence.max(self.log.since(since) - 1))
             .take(max)
             .map_while(|(sequence, payload)| {
                 let has_room = bytes < bytes_max as u64;
                 bytes += payload.approximate_bytes();
                 has_room.then(|| (sequence, payload.clone()))
             });
-        Undelivered(messages.collect())
+        Undelivered(messages.collect(), None)
     }
 
-    /// The sequences of the messages that were published at a time or later.
-    pub fn sequences_since(&self, time: Millis) -> std::ops::Range<u64> {
-        self.log.since(time)..self.log.next()
+    /// The time before which a subscription gets no messages, whatever its position is.
+    pub fn start_of(&self, subscription: u64) -> Millis {
+        Millis(
+            self.subscriptions
+                .get(subscription)
+                .map_or(0, |found| found.from_ms),
+        )
+    }
+
+    /// The last sequence that was used or skipped.
+    pub fn last_sequence(&self) -> u64 {
+        self.log.last()
     }
 
     /// The number of messages that still have to be filtered and delivered for a subscription.
@@ -179,7 +223,7 @@ impl Topic {
             .get(&subscription.number)
             .copied()
             .unwrap_or(self.done());
-        self.log.count_after(done.max(subscription.after))
+        self.count_after(done.max(subscription.after))
     }
 
     /// Rises whenever a subscription comes, goes or changes. It begins anew with each replica.

@@ -15,6 +15,7 @@ use crate::base::settings::split_leading;
 use crate::command::Batch;
 use crate::command::video::{VideoCommand, VideoOp};
 use crate::feature_level::Level;
+use crate::tier::{Objects, Tiered};
 use crate::{
     Chunk, DeferredRows, Delta, MachineKind, ParkedMessages, Reply, Row, ScanCursor, Skip,
     StateMachine, Stored, Wake, WindowStats, tables,
@@ -33,6 +34,9 @@ impl Video {
         let damaged = |what| LoadError::Damaged(format!("a video stream: {what}"));
         let (blocks, rows): (Vec<_>, Vec<_>) =
             rows.partition(|(key, _)| key.first() == Some(&tables::MESSAGES));
+        let (objects, rows): (Vec<_>, Vec<_>) = rows
+            .into_iter()
+            .partition(|(key, _)| key.first() == Some(&tables::OBJECTS));
         let meta = rows.iter().find(|(key, _)| key.first() == Some(&tables::META));
         let (_, meta) = meta.ok_or_else(|| damaged("the meta row is missing"))?;
         let mut meta =
@@ -49,6 +53,7 @@ impl Video {
         let mut video = Video {
             meta,
             blocks: Blocks::load(blocks, chunks, end)?,
+            objects: Objects::load(objects)?,
             notifications: Outbox::after(notifications),
             pages: Outbox::after(pages),
             open: Outbox::after(open),
@@ -64,7 +69,11 @@ impl Video {
                 table => return Err(LoadError::unknown_table(table, "a video stream")),
             };
         }
-        let blocks = video.blocks.numbers();
+        let border = video.blocks.numbers().start;
+        if video.objects.back().is_some_and(|last| last.end != border) {
+            return Err(damaged("its blocks do not follow its objects"));
+        }
+        let blocks = video.block_numbers();
         if video
             .all_pages()
             .filter_map(|page| page.block)
@@ -122,6 +131,7 @@ impl StateMachine for Video {
             | VideoOp::Expire(())
             | VideoOp::List(_)
             | VideoOp::Read(_)
+            | VideoOp::Tier(_)
             | VideoOp::SetLevel(_) => false,
         })
     }
@@ -129,6 +139,7 @@ impl StateMachine for Video {
     /// Open fragments may have lost parts, so their reservations become void. Positions stay
     /// gapless, because playlists count by them.
     fn skip_numbers(&mut self, skip: Skip) {
+        self.objects.skip(skip, self.level());
         self.meta.reserved = self.reserve() + skip.numbers();
         self.meta.void = self.meta.reserved;
         self.notifications.skip(skip.numbers());
@@ -139,6 +150,7 @@ impl StateMachine for Video {
         delta.puts.push(self.meta_row());
         self.blocks.take_delta(&mut delta);
         self.notifications.take_delta(&mut delta);
+        self.objects.take_delta(&mut delta);
         self.pages.take_delta(&mut delta);
         self.open.take_delta(&mut delta);
         self.receipts.take_delta(&mut delta);
@@ -149,6 +161,7 @@ impl StateMachine for Video {
         let mut rows = vec![self.meta_row()];
         self.blocks.rows(&mut rows);
         self.notifications.rows(&mut rows);
+        self.objects.rows(&mut rows);
         self.pages.rows(&mut rows);
         self.open.rows(&mut rows);
         self.receipts.rows(&mut rows);
@@ -162,6 +175,7 @@ impl StateMachine for Video {
             self.pages.saved_end(),
             self.open.saved_end(),
             self.receipts.saved_end(),
+            self.objects.saved_end(),
         ])
     }
 
@@ -176,7 +190,8 @@ impl StateMachine for Video {
                 2 => cursor.take_numbered(self.notifications.rows_in(range), rows, bytes, max),
                 3 => cursor.take_numbered(self.pages.rows_in(range), rows, bytes, max),
                 4 => cursor.take_numbered(self.open.rows_in(range), rows, bytes, max),
-                _ => cursor.take_numbered(self.receipts.rows_in(range), rows, bytes, max),
+                5 => cursor.take_numbered(self.receipts.rows_in(range), rows, bytes, max),
+                _ => cursor.take_numbered(self.objects.rows_in(range), rows, bytes, max),
             }
         }
         rows
@@ -212,6 +227,10 @@ impl StateMachine for Video {
         self.blocks.bytes()
     }
 
+    fn tiered(&self) -> Option<&dyn Tiered> {
+        Some(self)
+    }
+
     fn message_bytes(&self) -> u64 {
         self.blocks.bytes()
     }
@@ -219,7 +238,10 @@ impl StateMachine for Video {
     fn memory_bytes(&self) -> u64 {
         let entries = self.pages.iter().len() + self.open.iter().len() + self.receipts.iter().len();
         let tables = entries * ENTRY_BYTES + self.notifications.iter().len() * NOTIFICATION_BYTES;
-        self.blocks.memory_bytes() + self.meta.open_bytes + tables as u64
+        self.blocks.memory_bytes()
+            + self.objects.memory_bytes()
+            + self.meta.open_bytes
+            + tables as u64
     }
 
     fn remembered(&self) -> WindowStats {

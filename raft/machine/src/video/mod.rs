@@ -19,12 +19,14 @@ use crate::command::required_level;
 use crate::command::shard::Configure;
 use crate::command::video::{Close, Fragment, Notification, VideoCommand, VideoOp, VideoReply};
 use crate::feature_level::Level;
+use crate::tier::Objects;
 use crate::{MachineKind, Reply, tables};
 
 mod machine;
 mod pages;
 mod read;
 mod resends;
+mod tier;
 
 use pages::Page;
 use resends::Receipt;
@@ -42,6 +44,8 @@ pub struct Video {
     meta: Meta,
     /// Parts and sealed pages.
     blocks: Blocks,
+    /// The blocks before these.
+    objects: Objects,
     pages: Outbox<Page, { tables::PAGES }>,
     /// The rows of the open page.
     open: Outbox<Fragment, { tables::FRAGMENTS }>,
@@ -127,6 +131,7 @@ impl Video {
                 }
             }
             VideoOp::Configure(settings) => self.configure(settings),
+            VideoOp::Tier(tier) => self.tier(tier),
             VideoOp::Expire(()) => {}
             VideoOp::SetLevel(set) => self.meta.level = self.meta.level.max(set.to),
             VideoOp::List(_) | VideoOp::Read(_) => return Reply::Unintelligible,
@@ -155,7 +160,7 @@ impl Video {
             && row
                 .blocks
                 .iter()
-                .all(|block| self.blocks.numbers().contains(block));
+                .all(|block| self.block_numbers().contains(block));
         if !is_valid {
             return None;
         }

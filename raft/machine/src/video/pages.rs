@@ -121,7 +121,9 @@ impl Video {
             }
             let page = self.pages.pop().unwrap_or_default();
             self.meta.bytes = self.meta.bytes.saturating_sub(page.bytes);
-            self.blocks.drop_before(page.block.map_or(0, |block| block + 1));
+            let first = page.block.map_or(0, |block| block + 1);
+            self.objects.drop_before(first);
+            self.blocks.drop_before(first);
         }
     }
 

@@ -10,6 +10,7 @@ use super::pages::Sealed;
 use crate::FromFiles;
 use crate::base::blocks::Block;
 use crate::command::video::{Fragment, List, Select, VideoOp, VideoReply};
+use crate::tier::RemoteRead;
 
 /// An answer that may still need a block.
 enum Found {
@@ -37,8 +38,7 @@ impl Video {
             VideoOp::List(list) => self.list(*list, now),
             VideoOp::Read(part) => {
                 let reserved = part.reserved;
-                self.blocks
-                    .get(part.block)
+                self.block(part.block)
                     .map(|block| Found::Part { block, reserved })
             }
             _ => return None,
@@ -59,14 +59,14 @@ impl Video {
                 pages.next_back().map(|(_, next)| next.positions.max),
             ),
         };
-        let first_block = self.blocks.numbers().start;
+        let first_block = self.block_numbers().start;
         let listing = Listing {
             list,
             first_block,
             resume,
         };
         Some(match block {
-            Some(block) => Found::Page(self.blocks.get(block)?, listing),
+            Some(block) => Found::Page(self.block(block)?, listing),
             None => Found::Ready(listing.of(self.open.iter().map(|(_, row)| row))),
         })
     }
@@ -108,6 +108,17 @@ impl FromFiles for Found {
         match self {
             Found::Ready(_) => true,
             Found::Page(block, _) | Found::Part { block, .. } => block.is_in_memory(),
+        }
+    }
+
+    fn remote(&mut self) -> Option<&mut RemoteRead> {
+        match self {
+            Found::Page(Block::Remote(remote), _)
+            | Found::Part {
+                block: Block::Remote(remote),
+                ..
+            } => Some(remote),
+            _ => None,
         }
     }
 

@@ -102,14 +102,15 @@ impl Question for ReadArchive {
 
     async fn answer(self, admin: &Admin) -> Option<Self::Answer> {
         let group = admin.backend.groups.get(GroupId(self.group))?;
-        let (found, end) = group.replica().read(|machine| {
+        let (found, newest) = group.replica().read(|machine| {
             let topic = machine.as_topic()?;
-            let range = topic.sequences_since(Millis(self.since_ms));
-            let after = self.from.clamp(range.start, range.end).saturating_sub(1);
-            Some((topic.messages_after(after, MESSAGES_MAX, BYTES_MAX), range.end))
+            let since = Millis(self.since_ms);
+            let after = self.from.saturating_sub(1).min(topic.last_sequence());
+            let found = topic.messages_since(after, since, MESSAGES_MAX, BYTES_MAX);
+            Some((found, topic.last_sequence()))
         })?;
         let messages = group.read_payloads(found).await.ok()?;
-        let at_end = messages.last().is_none_or(|last| last.sequence + 1 >= end);
+        let at_end = messages.last().is_none_or(|last| last.sequence >= newest);
         Some((messages.into_iter().map(archived).collect(), at_end))
     }
 }

@@ -24,7 +24,7 @@ pub struct TopicCommand {
     #[prost(bytes = "bytes", tag = "1")]
     pub invocation: Bytes,
     /// The operation.
-    #[prost(oneof = "TopicOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 40")]
+    #[prost(oneof = "TopicOp", tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 40, 41")]
     pub op: Option<TopicOp>,
 }
 
@@ -83,6 +83,9 @@ pub enum TopicOp {
     /// Raises the topic's level. Proposed by the group's leader whenever the cluster's is higher.
     #[prost(message, tag = "40")]
     SetLevel(SetLevel),
+    /// Replaces the oldest local data with an object in a bucket.
+    #[prost(message, tag = "41")]
+    Tier(super::tier::Tier),
 }
 
 /// The settings that a topic's machine has to know. Replies [`Done`].

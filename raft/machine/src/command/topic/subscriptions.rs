@@ -65,6 +65,9 @@ pub struct Subscription {
     /// the first entry go to the first partition. From level 9 on.
     #[prost(message, repeated, tag = "31")]
     pub spreads: Vec<Spread>,
+    /// The start of its replay, if that lies in a tiered object. `after` is then too low.
+    #[prost(uint64, tag = "32")]
+    pub from_ms: u64,
 }
 
 /// The partitions of a standard queue that share a subscription's messages, until the next spread.

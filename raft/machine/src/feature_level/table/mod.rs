@@ -24,6 +24,7 @@ mod peers;
 mod records;
 mod series;
 mod shards;
+mod tier;
 mod topics;
 mod video;
 
@@ -317,6 +318,7 @@ pub fn all() -> impl Iterator<Item = &'static Tags> {
     .chain(SERIES)
     .chain(SHARDS)
     .chain(VIDEO)
+    .chain(tier::TIER)
     .chain(RECORDS)
     .chain(PEERS)
 }

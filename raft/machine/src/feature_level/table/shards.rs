@@ -14,6 +14,7 @@ pub(super) const SHARD_OPS: Tags = tags(
         (11, Level::ELEVEN),
         (12, Level::ELEVEN),
         (13, Level::FIFTEEN),
+        (41, Level::SEVENTEEN),
     ],
 );
 

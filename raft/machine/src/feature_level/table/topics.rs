@@ -7,7 +7,7 @@ use crate::feature_level::Level;
 pub(super) const TOPIC_OPS: Tags = tags(
     "command::topic::TopicOp",
     &[2..=10, SET_LEVEL..=SET_LEVEL],
-    &[(11, Level::ELEVEN)],
+    &[(11, Level::ELEVEN), (41, Level::SEVENTEEN)],
 );
 
 /// The messages of topics.
@@ -27,7 +27,12 @@ pub(super) const TOPICS: &[Tags] = &[
     tags(
         "command::topic::Subscription",
         &[1..=12, 20..=22],
-        &[(13, Level::NINE), (30, Level::NINE), (31, Level::NINE)],
+        &[
+            (13, Level::NINE),
+            (30, Level::NINE),
+            (31, Level::NINE),
+            (32, Level::SEVENTEEN),
+        ],
     ),
     tags("command::topic::Replay", &[1..=2], &[]),
     tags("command::topic::Subscribe", &[1..=3], &[(8, Level::NINE)]),

@@ -28,6 +28,7 @@ use crate::scan::ScanCursor;
 use crate::shard::blocks::{Block, Blocks};
 use crate::shard::records;
 use crate::tables;
+use crate::tier::Objects;
 
 /// The version of the rows' format. Rises when older code could no longer read them.
 const FORMAT: u32 = 1;
@@ -88,12 +89,18 @@ impl Shard {
         rows.extend(self.blocks.summary_rows(0..u64::MAX).map(|(_, row)| row));
         self.open.rows(&mut rows);
         self.producers.rows(&mut rows);
+        self.objects.rows(&mut rows);
         rows
     }
 
     pub(super) fn cursor(&self) -> ScanCursor {
         let blocks = self.blocks.saved_end();
-        ScanCursor::of(vec![self.invocations.saved_end(), blocks, blocks])
+        ScanCursor::of(vec![
+            self.invocations.saved_end(),
+            blocks,
+            blocks,
+            self.objects.saved_end(),
+        ])
     }
 
     pub(super) fn read_rows(&self, cursor: &mut ScanCursor, bytes_max: usize) -> Vec<Row> {
@@ -111,7 +118,8 @@ impl Shard {
             match cursor.table {
                 1 => cursor.take_numbered(self.invocations.rows_in(range), rows, bytes, bytes_max),
                 2 => cursor.take_numbered(self.blocks.payload_rows(range), rows, bytes, bytes_max),
-                _ => cursor.take_numbered(self.blocks.summary_rows(range), rows, bytes, bytes_max),
+                3 => cursor.take_numbered(self.blocks.summary_rows(range), rows, bytes, bytes_max),
+                _ => cursor.take_numbered(self.objects.rows_in(range), rows, bytes, bytes_max),
             }
         }
         rows
@@ -129,6 +137,7 @@ impl Shard {
         self.inbox.take_delta(&mut delta);
         self.open.take_delta(&mut delta);
         self.producers.take_delta(&mut delta);
+        self.objects.take_delta(&mut delta);
         delta
     }
 
@@ -141,7 +150,7 @@ impl Shard {
         let mut invocations = WindowLoader::new(limits);
         let (mut payloads, mut summaries) = (BTreeMap::new(), BTreeMap::new());
         let (mut pages, mut inbox) = (BTreeMap::new(), Inbox::default());
-        let mut producers = Producers::default();
+        let (mut producers, mut objects) = (Producers::default(), Vec::new());
         for (key, value) in rows {
             match key.first() {
                 Some(&tables::META) => meta = Some(decode_meta(value)?),
@@ -158,6 +167,7 @@ impl Shard {
                 }
                 Some(&tables::OPEN_RECORDS) => drop(pages.insert(number_in_key(&key)?, value)),
                 Some(&tables::PRODUCERS) => producers.load(&key, value)?,
+                Some(&tables::OBJECTS) => objects.push((key, value)),
                 table => return Err(LoadError::unknown_table(table, "a shard")),
             }
         }
@@ -168,12 +178,14 @@ impl Shard {
         let meta = meta.ok_or_else(|| damaged("the meta row is missing"))?;
         let blocks = join(payloads, summaries)?;
         let open = OpenBlock::load(meta.open_first, pages.into_iter().collect())?;
-        check_order(&blocks, open.summary(), &meta)?;
+        let objects = Objects::load(objects)?;
+        check_order(&objects, &blocks, open.summary(), &meta)?;
         Ok(Shard {
             clock: Clock::at(Millis(meta.now_ms)),
             level: Level(meta.level),
             settings: meta.settings.unwrap_or_default(),
             is_closed: meta.is_closed,
+            objects,
             blocks: Blocks::load(blocks, meta.blocks_end)?,
             open,
             last_arrived: Millis(meta.last_arrived_ms),
@@ -221,13 +233,15 @@ fn join(
 
 /// Rejects records that are not in order of index and time.
 fn check_order(
+    objects: &Objects,
     blocks: &[(u64, Block)],
     open: &Summary,
     meta: &MetaRecord,
 ) -> Result<(), LoadError> {
-    let blocks = blocks.iter().map(|(_, block)| &block.summary);
-    let mut before: Option<&Summary> = None;
-    for next in blocks.chain([open]) {
+    let blocks = blocks.iter().map(|(_, block)| block.summary);
+    let objects = objects.find(0, 0).map(Summary::of_object);
+    let mut before: Option<Summary> = None;
+    for next in objects.chain(blocks).chain([*open]) {
         let follows = before.is_none_or(|before| {
             skip::follows(before.end(), next.first)
                 && (next.count == 0 || before.newest() <= next.oldest())

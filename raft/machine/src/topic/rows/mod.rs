@@ -13,11 +13,12 @@ use crate::base::clock::Clock;
 use crate::base::message_row::MessageRow;
 use crate::base::row::{Delta, LoadError, Row, number_in_key, single_key};
 use crate::base::window::WindowLoader;
-use crate::base::{dedup, idempotency};
+use crate::base::{dedup, idempotency, skip};
 use crate::command::topic::Configure;
 use crate::feature_level::Level;
 use crate::scan::ScanCursor;
 use crate::tables;
+use crate::tier::Objects;
 
 /// The version of the rows' format. Rises when older code could no longer read them.
 const FORMAT: u32 = 1;
@@ -83,6 +84,7 @@ impl Topic {
         self.inbox.rows(&mut rows);
         self.subscriptions.rows(&mut rows);
         self.progress.rows(&mut rows);
+        self.objects.rows(&mut rows);
         rows
     }
 
@@ -91,6 +93,7 @@ impl Topic {
             self.invocations.saved_end(),
             self.deduplication.saved_end(),
             self.log.saved_end(),
+            self.objects.saved_end(),
         ])
     }
 
@@ -105,7 +108,8 @@ impl Topic {
                 2 => {
                     cursor.take_numbered(self.deduplication.rows_in(range), rows, bytes, bytes_max)
                 }
-                _ => cursor.take_numbered(self.log.rows_in(range), rows, bytes, bytes_max),
+                3 => cursor.take_numbered(self.log.rows_in(range), rows, bytes, bytes_max),
+                _ => cursor.take_numbered(self.objects.rows_in(range), rows, bytes, bytes_max),
             }
         }
         rows
@@ -123,6 +127,7 @@ impl Topic {
         self.progress.take_delta(&mut delta);
         self.invocations.take_delta(&mut delta);
         self.deduplication.take_delta(&mut delta);
+        self.objects.take_delta(&mut delta);
         self.log.take_some(usize::MAX, &mut delta);
         delta
     }
@@ -137,7 +142,7 @@ impl Topic {
         let mut invocations = WindowLoader::new(limits);
         let mut deduplication = WindowLoader::new(dedup::LIMITS);
         let (mut subscriptions, mut progress) = (Subscriptions::default(), Progress::default());
-        let mut messages = Vec::new();
+        let (mut messages, mut objects) = (Vec::new(), Vec::new());
         for (key, value) in rows {
             match key.first() {
                 Some(&tables::META) => meta = Some(decode_meta(value)?),
@@ -150,6 +155,7 @@ impl Topic {
                     let row = MessageRow::from_encoded(value)?;
                     messages.push((number_in_key(&key)?, row.into_payload()));
                 }
+                Some(&tables::OBJECTS) => objects.push((key, value)),
                 table => return Err(LoadError::unknown_table(table, "a topic")),
             }
         }
@@ -162,6 +168,12 @@ impl Topic {
         topic.level = Level(meta.level);
         topic.settings = meta.settings.unwrap_or_default();
         topic.log = Log::load(messages, meta.last_message)?;
+        topic.objects = Objects::load(objects)?;
+        if let Some((oldest, newest)) = topic.objects.front().zip(topic.objects.back())
+            && (oldest.first == 0 || !skip::follows(newest.end, topic.log.since(Millis(0))))
+        {
+            return Err(LoadError::Damaged("the log does not follow its objects".into()));
+        }
         subscriptions.load_counts(meta.last_subscription, meta.replays)?;
         progress.load_done(meta.rounds, meta.done, meta.last_message)?;
         let mut behind = progress.behind().keys();

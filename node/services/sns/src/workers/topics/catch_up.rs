@@ -118,7 +118,8 @@ impl Delivery {
             let topic = machine.as_topic()?;
             let found = self.audiences.find(group, topic);
             let (most, bytes_max) = (sender.messages_max(&found), sender.bytes_max());
-            let messages = topic.messages_after(done, most, bytes_max);
+            let messages =
+                topic.messages_since(done, topic.start_of(subscription), most, bytes_max);
             Some((found, messages, topic.done()))
         });
         let (found, messages, end) = found?;

@@ -1,0 +1,105 @@
+//! Tiered storage: the oldest blocks of a group are in the objects of a bucket.
+//!
+//! The leader writes consecutive blocks to an object ([`Upload`]), and proposes a command. Each
+//! replica then drops these blocks, and keeps 64 bytes for the object ([`Objects`]). A read names
+//! the ranges that it needs ([`RemoteRead`]). The node does the I/O and the encryption.
+//!
+//! An object has its blocks as a payload file has them, and then an index. Replicas keep the
+//! checksum of the index, which has the checksum of each block.
+
+use std::fmt;
+use std::str::FromStr;
+
+use raft_types::Millis;
+
+use super::payload::Payload;
+use crate::command::tier::Extent;
+
+mod objects;
+mod read;
+mod upload;
+
+pub use objects::Objects;
+pub(crate) use read::Limits;
+pub use read::RemoteRead;
+pub use upload::{EncodedBlocks, Upload, UploadBlocks};
+
+/// The most blocks in an object. It bounds the index, and the work of one command.
+const BLOCKS_MAX: usize = 8_192;
+
+/// Decides when blocks go to the bucket.
+#[derive(Clone, Copy, Debug)]
+pub struct Policy {
+    /// Younger blocks stay on the disks.
+    pub local: Millis,
+    /// Older blocks wait at most this much longer for enough others to fill an object.
+    pub wait: Millis,
+    /// An object is full at about this size, or at 1 GiB.
+    pub object_bytes: u64,
+}
+
+/// The name of an object within its group.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct ObjectId {
+    /// A group accepts at most one object for each sequence, in rising order.
+    pub sequence: u64,
+    /// Random, so that one upload never overwrites another.
+    pub nonce: u64,
+}
+
+/// What the node needs to read an object.
+#[derive(Clone, Copy)]
+pub struct ObjectRef {
+    /// Its name.
+    pub id: ObjectId,
+    /// Its size before encryption.
+    pub bytes: u64,
+    /// Its key, if it is encrypted.
+    pub key: Option<[u8; 32]>,
+}
+
+/// A machine whose blocks can go to a bucket.
+pub(crate) trait Tiered {
+    fn objects(&self) -> &Objects;
+
+    /// The local blocks that may go once they are old enough, oldest first.
+    fn candidates(&self) -> Box<dyn Iterator<Item = (Extent, Payload)> + '_>;
+}
+
+/// The end of an object. Its entries are in the order of the blocks.
+#[derive(Clone, PartialEq, prost::Message)]
+struct Index {
+    #[prost(message, repeated, tag = "1")]
+    entries: Vec<Entry>,
+}
+
+#[derive(Clone, Copy, PartialEq, prost::Message)]
+struct Entry {
+    #[prost(message, required, tag = "1")]
+    extent: Extent,
+    #[prost(uint32, tag = "2")]
+    bytes: u32,
+    /// The block's record begins with it.
+    #[prost(fixed32, tag = "3")]
+    checksum: u32,
+}
+
+/// Names sort as their ids do.
+impl fmt::Display for ObjectId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:016x}-{:016x}", self.sequence, self.nonce)
+    }
+}
+
+impl FromStr for ObjectId {
+    type Err = ();
+
+    fn from_str(name: &str) -> Result<ObjectId, ()> {
+        let (sequence, nonce) = name.split_once('-').ok_or(())?;
+        let id = ObjectId {
+            sequence: u64::from_str_radix(sequence, 16).map_err(drop)?,
+            nonce: u64::from_str_radix(nonce, 16).map_err(drop)?,
+        };
+        (id.to_string() == name).then_some(id).ok_or(())
+    }
+}

@@ -1,0 +1,301 @@
+//! The table of a group's objects.
+//!
+//! Row 0 has the counters and the key. Each other row has up to 64 objects, because loading takes
+//! about 300 bytes for a row of any size. A group that never used a sequence has no rows.
+
+use std::ops::Range;
+
+use bytes::Bytes;
+use prost::Message as _;
+
+use super::{BLOCKS_MAX, ObjectId, ObjectRef};
+use crate::Skip;
+use crate::base::outbox::Outbox;
+use crate::base::ring::NUMBERS_END;
+use crate::base::row::{Delta, LoadError, Row, numbered_key};
+use crate::command::tier::{Extent, Object, Tier};
+use crate::feature_level::Level;
+use crate::tables::OBJECTS;
+
+const PAGE_OBJECTS: usize = 64;
+
+/// The live objects of a group, oldest first. Its local blocks follow them.
+#[derive(Default)]
+pub struct Objects {
+    head: Head,
+    /// The head of the last cut.
+    saved: Head,
+    /// Consecutive, and none is empty.
+    pages: Outbox<Page, OBJECTS>,
+    len: usize,
+    bytes: u64,
+}
+
+#[derive(Clone, PartialEq, prost::Message)]
+struct Head {
+    #[prost(uint64, tag = "1")]
+    sequence: u64,
+    /// Empty until an encrypted object is accepted. Then it never changes.
+    #[prost(bytes = "vec", tag = "2")]
+    key: Vec<u8>,
+    #[prost(uint64, tag = "3")]
+    last_page: u64,
+    #[prost(uint64, tag = "4")]
+    kept_since_ms: u64,
+}
+
+#[derive(Clone, PartialEq, prost::Message)]
+struct Page {
+    #[prost(message, repeated, tag = "1")]
+    objects: Vec<Object>,
+}
+
+impl Objects {
+    /// The sequence of the next upload. Only a command with this sequence has an effect.
+    pub fn sequence(&self) -> u64 {
+        self.head.sequence
+    }
+
+    /// Whether an object has expired, or was never accepted and no longer can be. Sequences only
+    /// rise, so true is final even on a replica that lags.
+    pub fn is_garbage(&self, id: ObjectId) -> bool {
+        id.sequence < self.sequence() && self.from(id.sequence).next().is_none_or(|o| o.id != id)
+    }
+
+    /// A command that turns all unfinished uploads into garbage.
+    pub fn fence(&self) -> Bytes {
+        let mut tier = Tier::default();
+        tier.object.sequence = self.sequence();
+        tier.into_command()
+    }
+
+    /// The objects from a sequence on.
+    pub fn from(&self, sequence: u64) -> impl Iterator<Item = ObjectRef> {
+        let objects = self.after(move |object| object.sequence < sequence);
+        objects.map(|object| self.refer_to(object))
+    }
+
+    /// Their number.
+    pub fn len(&self) -> usize {
+        self.len
+    }
+
+    /// Whether there are none.
+    pub fn is_empty(&self) -> bool {
+        self.len == 0
+    }
+
+    /// Their size before encryption.
+    pub fn bytes(&self) -> u64 {
+        self.bytes
+    }
+
+    pub(crate) fn memory_bytes(&self) -> u64 {
+        (self.len * size_of::<Object>()) as u64
+    }
+
+    pub(super) fn key(&self) -> Option<[u8; 32]> {
+        self.head.key[..].try_into().ok()
+    }
+
+    pub(super) fn refer_to(&self, object: &Object) -> ObjectRef {
+        let Object {
+            sequence, nonce, ..
+        } = *object;
+        ObjectRef {
+            id: ObjectId { sequence, nonce },
+            bytes: object.bytes(),
+            key: self.key().filter(|_| object.is_encrypted),
+        }
+    }
+
+    /// The extent of the oldest object.
+    pub(crate) fn front(&self) -> Option<Extent> {
+        Some(self.pages.first()?.1.objects.first()?.extent)
+    }
+
+    /// The extent of the newest object.
+    pub(crate) fn back(&self) -> Option<Extent> {
+        Some(self.page(self.head.last_page).last()?.extent)
+    }
+
+    /// The objects for a reader that starts at this number and time.
+    pub(crate) fn find(&self, from: u64, since_ms: u64) -> impl Iterator<Item = &Object> {
+        self.after(move |object| object.extent.is_before(from, since_ms))
+    }
+
+    /// Skips the leading objects by binary search.
+    fn after(&self, is_before: impl Fn(&Object) -> bool) -> impl Iterator<Item = &Object> {
+        let mut end = self.head.last_page + 1;
+        let mut start = self.pages.first().map_or(end, |(number, _)| number);
+        while start < end {
+            let middle = start.midpoint(end);
+            match self.page(middle).last().is_some_and(&is_before) {
+                true => start = middle + 1,
+                false => end = middle,
+            }
+        }
+        let objects = (start..=self.head.last_page).flat_map(|number| self.page(number));
+        objects.skip_while(move |object| is_before(object))
+    }
+
+    fn page(&self, number: u64) -> &[Object] {
+        self.pages.get(number).map_or(&[], |page| &page.objects)
+    }
+
+    /// Applies a command, given the `local` blocks from the oldest on. Returns how many of them the
+    /// caller must drop. Blocks that were dropped during the upload do not come back.
+    pub(crate) fn commit(&mut self, tier: Tier, local: impl Iterator<Item = Extent>) -> usize {
+        let Tier { mut object, key } = tier;
+        if object.sequence != self.head.sequence {
+            return 0;
+        }
+        self.head.sequence += 1;
+        let written = object.extent;
+        let local = local.take_while(|block| block.end <= written.end);
+        let blocks: Vec<Extent> = local.take(BLOCKS_MAX).collect();
+        match blocks.iter().copied().reduce(Extent::with) {
+            Some(all) if written.first <= all.first && written.end == all.end => {
+                object.extent = all
+            }
+            _ => return 0,
+        }
+        if self.head.key.is_empty() {
+            self.head.key = key;
+        }
+        if !(1..PAGE_OBJECTS).contains(&self.page(self.head.last_page).len()) {
+            self.head.last_page = self.pages.push(Page::default());
+        }
+        self.pages
+            .change(self.head.last_page, |page| page.objects.push(object));
+        self.len += 1;
+        self.bytes += object.bytes();
+        blocks.len()
+    }
+
+    /// Drops the leading objects that are gone.
+    pub(crate) fn drop_while(&mut self, is_gone: impl Fn(Extent) -> bool) {
+        while self.front().is_some_and(&is_gone)
+            && let Some((number, page)) = self.pages.first()
+        {
+            let count = page.objects.iter().take_while(|o| is_gone(o.extent)).count();
+            self.len -= count;
+            self.bytes -= page.objects[..count].iter().map(Object::bytes).sum::<u64>();
+            match count == page.objects.len() {
+                true => self.pages.remove(number),
+                false => self
+                    .pages
+                    .change(number, |page| drop(page.objects.drain(..count))),
+            }
+        }
+    }
+
+    /// Drops or hides all numbers before `first`.
+    pub(crate) fn drop_before(&mut self, first: u64) {
+        self.drop_while(|object| object.end <= first);
+        if self.front().is_some_and(|object| object.first < first)
+            && let Some((number, _)) = self.pages.first()
+        {
+            self.pages
+                .change(number, |page| page.objects[0].extent.first = first);
+        }
+    }
+
+    /// Hides the blocks of the oldest object that are older than a time, except its last.
+    pub(crate) fn hide_before(&mut self, time_ms: u64) {
+        if let Some(oldest) = self.front().filter(|oldest| oldest.oldest_ms < time_ms) {
+            self.head.kept_since_ms = self.head.kept_since_ms.max(time_ms.min(oldest.newest_ms));
+        }
+    }
+
+    /// Older blocks are hidden.
+    pub(crate) fn kept_since_ms(&self) -> u64 {
+        self.head.kept_since_ms
+    }
+
+    /// Lost replicas may have used more sequences. They would take new objects for garbage.
+    pub(crate) fn skip(&mut self, skip: Skip, level: Level) {
+        if level >= Level::SEVENTEEN {
+            self.head.sequence += skip.numbers();
+        }
+    }
+
+    pub(crate) fn rows(&self, rows: &mut Vec<Row>) {
+        rows.extend(self.rows_in(0..u64::MAX).map(|(_, row)| row));
+    }
+
+    pub(crate) fn rows_in(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
+        let head = (numbers.contains(&0) && self.sequence() > 0).then(|| (0, self.head_row()));
+        head.into_iter().chain(self.pages.rows_in(numbers))
+    }
+
+    fn head_row(&self) -> Row {
+        Row::encoded(numbered_key(OBJECTS, 0), &self.head)
+    }
+
+    /// The number after the rows that the last cut held.
+    pub(crate) fn saved_end(&self) -> u64 {
+        self.pages.saved_end()
+    }
+
+    /// Adds what changed since the last call.
+    pub(crate) fn take_delta(&mut self, delta: &mut Delta) {
+        if self.saved != self.head {
+            delta.puts.push(self.head_row());
+            self.saved = self.head.clone();
+        }
+        self.pages.take_delta(delta);
+    }
+
+    /// Loads the rows of [`OBJECTS`], in any order.
+    pub(crate) fn load(mut rows: Vec<(Bytes, Bytes)>) -> Result<Objects, LoadError> {
+        rows.sort();
+        let (keys, values): (Vec<_>, Vec<_>) = rows.into_iter().unzip();
+        let objects = Objects::from_values(values)?;
+        let head = (objects.sequence() > 0).then_some(0);
+        let numbers = head
+            .into_iter()
+            .chain(objects.pages.iter().map(|(number, _)| number));
+        let is_complete = numbers.map(|number| numbered_key(OBJECTS, number)).eq(keys);
+        is_complete.then_some(objects).ok_or_else(damaged)
+    }
+
+    /// Loads all values of the table [`OBJECTS`], in the order of their keys.
+    ///
+    /// # Errors
+    /// If they are inconsistent.
+    pub fn from_values(values: Vec<Bytes>) -> Result<Objects, LoadError> {
+        let mut values = values.into_iter();
+        let head = Head::decode(values.next().unwrap_or_default()).map_err(|_| damaged())?;
+        let dropped = head.last_page.checked_sub(values.len() as u64);
+        let dropped = dropped.filter(|_| head.sequence.max(head.last_page) < NUMBERS_END);
+        let mut loaded = Objects {
+            pages: Outbox::after(head.last_page),
+            saved: head.clone(),
+            head,
+            ..Objects::default()
+        };
+        let (mut sequence, mut before) = (0, Extent::default());
+        for (number, value) in (dropped.ok_or_else(damaged)? + 1..).zip(values) {
+            loaded.pages.load(&numbered_key(OBJECTS, number), value)?;
+            let page = loaded.pages.get(number).filter(|page| !page.objects.is_empty());
+            for object in &page.ok_or_else(damaged)?.objects {
+                let next = object.extent;
+                let is_in_order = (sequence..loaded.head.sequence).contains(&object.sequence)
+                    && (before.end..next.end).contains(&next.first)
+                    && (before.newest_ms..=next.newest_ms).contains(&next.oldest_ms);
+                if !is_in_order {
+                    return Err(damaged());
+                }
+                (sequence, before) = (object.sequence + 1, next);
+                loaded.len += 1;
+                loaded.bytes += object.bytes();
+            }
+        }
+        Ok(loaded)
+    }
+}
+
+fn damaged() -> LoadError {
+    LoadError::Damaged("the table of tiered objects is inconsistent".into())
+}

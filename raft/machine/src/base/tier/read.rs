@@ -1,0 +1,138 @@
+//! Reads blocks from one object in two steps: its index, and then one range of blocks.
+
+use std::io;
+use std::ops::Range;
+
+use bytes::Bytes;
+use prost::Message as _;
+
+use super::{Entry, Index, ObjectRef, Objects};
+use crate::base::payload::Packed;
+use crate::command::tier::{Extent, Object};
+
+/// No read wants more than this.
+const READ_BYTES_MAX: u64 = 10 << 20;
+
+/// The part of a read that is in a bucket. It yields at least one block.
+#[derive(Clone)]
+pub struct RemoteRead {
+    object: Object,
+    name: ObjectRef,
+    limits: Limits,
+    step: Step,
+    /// The object's next block after those that are read.
+    rest: Option<Extent>,
+}
+
+/// Where a read starts. It ends with the block that reaches `count` numbers or `bytes`.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Limits {
+    pub(crate) from: u64,
+    pub(crate) since_ms: u64,
+    pub(crate) count: u64,
+    pub(crate) bytes: u64,
+}
+
+#[derive(Clone)]
+enum Step {
+    Index,
+    Blocks(Range<u64>, Vec<Entry>),
+    Done(Vec<(u64, Packed)>),
+}
+
+impl Objects {
+    /// Begins a read, unless all objects lie before its start.
+    pub(crate) fn read(&self, mut limits: Limits) -> Option<Box<RemoteRead>> {
+        limits.since_ms = limits.since_ms.max(self.kept_since_ms());
+        let object = *self.find(limits.from, limits.since_ms).next()?;
+        limits.from = limits.from.max(object.extent.first);
+        Some(Box::new(RemoteRead {
+            object,
+            name: self.refer_to(&object),
+            limits,
+            step: Step::Index,
+            rest: None,
+        }))
+    }
+}
+
+impl RemoteRead {
+    /// The bytes that it needs next, by their offsets before encryption.
+    pub fn needs(&self) -> Option<(ObjectRef, Range<u64>)> {
+        match &self.step {
+            Step::Index => Some((self.name, self.object.index_at.into()..self.name.bytes)),
+            Step::Blocks(range, _) => Some((self.name, range.clone())),
+            Step::Done(_) => None,
+        }
+    }
+
+    /// Takes the bytes that it needs.
+    ///
+    /// # Errors
+    /// If they are not the bytes that were uploaded. It then still needs them.
+    pub fn supply(&mut self, bytes: Bytes) -> io::Result<()> {
+        let next = match &self.step {
+            Step::Index => self.choose(&bytes),
+            Step::Blocks(_, entries) => unpack(entries, &bytes).map(Step::Done),
+            Step::Done(_) => return Ok(()),
+        };
+        self.step = next.ok_or_else(|| {
+            let what = format!("object {} is damaged", self.name.id);
+            io::Error::new(io::ErrorKind::InvalidData, what)
+        })?;
+        Ok(())
+    }
+
+    fn choose(&mut self, index: &[u8]) -> Option<Step> {
+        if crc32c::crc32c(index) != self.object.index_checksum {
+            return None;
+        }
+        let Limits { from, since_ms, .. } = self.limits;
+        let bytes_max = self.limits.bytes.min(READ_BYTES_MAX);
+        let (mut chosen, mut at, mut bytes, mut count) = (Vec::new(), 0, 0, 0);
+        for entry in Index::decode(index).ok()?.entries {
+            let block = entry.extent;
+            if block.is_before(from, since_ms) {
+                at += u64::from(entry.bytes);
+            } else if chosen.is_empty() || count < self.limits.count && bytes < bytes_max {
+                count += match block.oldest_ms < since_ms {
+                    true => 1,
+                    false => block.end.saturating_sub(block.first.max(from)),
+                };
+                bytes += u64::from(entry.bytes);
+                chosen.push(entry);
+            } else {
+                self.rest = Some(block);
+                break;
+            }
+        }
+        (!chosen.is_empty()).then_some(Step::Blocks(at..at + bytes, chosen))
+    }
+
+    /// The number after the object.
+    pub(crate) fn object_end(&self) -> u64 {
+        self.object.extent.end
+    }
+
+    /// The object's next block after those that were read.
+    pub(crate) fn rest(&self) -> Option<Extent> {
+        self.rest
+    }
+
+    /// The blocks, each with its first number.
+    pub(crate) fn blocks(&self) -> io::Result<&[(u64, Packed)]> {
+        match &self.step {
+            Step::Done(blocks) => Ok(blocks),
+            _ => Err(io::Error::other("the blocks are in a bucket")),
+        }
+    }
+}
+
+fn unpack(entries: &[Entry], mut bytes: &[u8]) -> Option<Vec<(u64, Packed)>> {
+    let blocks = entries.iter().map(|entry| {
+        let record = bytes.split_off(..entry.bytes as usize);
+        let record = record.filter(|record| record.starts_with(&entry.checksum.to_le_bytes()));
+        Some((entry.extent.first, Packed::from_record(record?)?))
+    });
+    blocks.collect()
+}

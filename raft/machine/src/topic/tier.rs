@@ -1,0 +1,69 @@
+//! A topic's side of tiering. Each message of its archive is a block.
+//!
+//! A message goes only after its round, so only replays and lagging subscribers need the bucket.
+
+use raft_types::Millis;
+
+use super::Topic;
+use super::log::AGE_MAX;
+use crate::base::payload::Payload;
+use crate::command::tier::{Extent, Tier};
+use crate::tier::{Objects, Tiered};
+
+impl Tiered for Topic {
+    fn objects(&self) -> &Objects {
+        &self.objects
+    }
+
+    fn candidates(&self) -> Box<dyn Iterator<Item = (Extent, Payload)> + '_> {
+        let messages = self.log.after(0).take_while(|_| self.settings.archive_ms > 0);
+        let done = messages.take_while(|(sequence, _)| *sequence <= self.progress.done());
+        Box::new(done.map(|message| (extent(message), message.1.clone())))
+    }
+}
+
+impl Topic {
+    pub(super) fn tier(&mut self, tier: Tier) {
+        for _ in 0..self.objects.commit(tier, self.log.after(0).map(extent)) {
+            self.log.pop();
+        }
+    }
+
+    /// Drops objects by the log's rules for messages, and hides the expired part of the next one.
+    pub(super) fn expire_objects(&mut self, now: Millis) {
+        if self.objects.is_empty() {
+            return;
+        }
+        let (archive_ms, least) = (self.settings.archive_ms, self.progress.least());
+        let kept_since_ms = |object: Extent| {
+            let is_needed = least < object.end - 1;
+            let age_ms = archive_ms.max(if is_needed { AGE_MAX.0 } else { 0 });
+            now.0.saturating_add(1).saturating_sub(age_ms)
+        };
+        self.objects
+            .drop_while(|object| object.newest_ms < kept_since_ms(object));
+        self.objects
+            .hide_before(self.objects.front().map_or(0, kept_since_ms));
+    }
+
+    /// The object or message that expires next.
+    pub(super) fn oldest(&self) -> Option<Extent> {
+        self.objects.front().or(self.log.after(0).next().map(extent))
+    }
+
+    /// The first sequence of the object in which a time falls. Only its index knows more.
+    pub(super) fn tiered_since(&self, time: Millis) -> Option<u64> {
+        Some(self.objects.find(0, time.0).next()?.extent.first)
+    }
+
+    /// The number of messages after a sequence, including the hidden ones of the oldest object.
+    pub(super) fn count_after(&self, sequence: u64) -> u64 {
+        let objects = self.objects.find(sequence + 1, 0).map(|object| object.extent);
+        let counts = objects.map(|object| object.end - object.first.max(sequence + 1));
+        counts.sum::<u64>() + self.log.count_after(sequence)
+    }
+}
+
+fn extent((sequence, payload): (u64, &Payload)) -> Extent {
+    Extent::of_one(sequence, payload.sent().0)
+}

@@ -1,0 +1,57 @@
+//! A video stream's side of tiering. Extents count blocks, both parts and sealed pages.
+//!
+//! A block is as old as its page. The pages' summaries stay in memory, and decide what expires.
+
+use std::ops::Range;
+
+use super::Video;
+use crate::base::blocks::Block;
+use crate::base::payload::Payload;
+use crate::command::tier::{Extent, Tier};
+use crate::tier::{Limits, Objects, Tiered};
+
+impl Tiered for Video {
+    fn objects(&self) -> &Objects {
+        &self.objects
+    }
+
+    /// A stream with a size limit is only a short buffer, and stays local.
+    fn candidates(&self) -> Box<dyn Iterator<Item = (Extent, Payload)> + '_> {
+        let numbers = self.blocks.numbers();
+        let pages = self
+            .all_pages()
+            .rev()
+            .take_while(|_| self.meta.settings.bytes_max == 0);
+        let pages = pages.take_while(|page| page.block.is_none_or(|last| last >= numbers.start));
+        let mut pages: Vec<_> = pages.collect();
+        Box::new(numbers.map_while(move |number| {
+            pages.pop_if(|page| page.block.is_some_and(|last| last < number));
+            let extent = Extent::of_one(number, pages.last()?.newest_ms);
+            Some((extent, self.blocks.get(number)?))
+        }))
+    }
+}
+
+impl Video {
+    pub(super) fn tier(&mut self, tier: Tier) {
+        let local = self.blocks.numbers().map(|number| Extent::of_one(number, 0));
+        let count = self.objects.commit(tier, local) as u64;
+        self.blocks.drop_before(self.blocks.numbers().start + count);
+    }
+
+    /// The numbers of all blocks, wherever they are.
+    pub(super) fn block_numbers(&self) -> Range<u64> {
+        let local = self.blocks.numbers();
+        self.objects.front().map_or(local.start, |object| object.first)..local.end
+    }
+
+    /// The block with a number, unless it has expired.
+    pub(super) fn block(&self, number: u64) -> Option<Block> {
+        let limits = Limits {
+            from: Some(number).filter(|number| self.block_numbers().contains(number))?,
+            ..Limits::default()
+        };
+        let local = self.blocks.get(number).map(Block::Local);
+        local.or_else(|| self.objects.read(limits).map(Block::Remote))
+    }
+}
