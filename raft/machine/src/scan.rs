@@ -116,6 +116,7 @@ pub(crate) enum RowName {
     DeletedName(ResourceKey),
     MoveTask(u64),
     Closing(u64),
+    Shard(ResourceKey, u32),
 }
 
 impl RowName {

@@ -23,6 +23,8 @@ pub(crate) const NODE_STANDINGS: u8 = 0x15;
 pub(crate) const CLOSINGS: u8 = 0x16;
 /// Catalog: resources that are no queues, by account, region, name and type.
 pub(crate) const RESOURCES: u8 = 0x17;
+/// Catalog: the shards of streams, by account, region, name and number.
+pub(crate) const SHARDS: u8 = 0x18;
 
 /// Queue and topic: deduplication ids of the last minutes, numbered in order of arrival.
 pub(crate) const DEDUPLICATION: u8 = 0x20;

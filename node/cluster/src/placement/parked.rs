@@ -33,8 +33,8 @@ fn is_closing(catalog: &Catalog, group: &GroupRecord) -> bool {
     let key = group.resource.as_ref();
     let key = key.filter(|key| key.resource_type() == ResourceType::Stream);
     let stream = key.and_then(|key| catalog.resource(key)?.stream.as_ref());
-    let mut shards = stream.into_iter().flat_map(|stream| &stream.shards);
-    shards.any(|shard| shard.group == group.group_id && shard.phase() == ShardPhase::Closing)
+    let shard = stream.and_then(|stream| stream.shard_of_group(group.group_id));
+    shard.is_some_and(|shard| shard.phase() == ShardPhase::Closing)
 }
 
 impl Placement {

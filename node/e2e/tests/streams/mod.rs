@@ -2,4 +2,5 @@
 
 mod large;
 mod on_demand;
+mod resharding;
 mod retention;

@@ -112,6 +112,7 @@ impl Service for Kinesis {
                 groups: backend.groups.clone(),
                 after: self.config.shard_scaling,
                 replicas: backend.partitions.replicas,
+                warned: Default::default(),
             });
         }
     }

@@ -5,7 +5,7 @@ use api_wire::arn::Arn;
 use node_core::routing::catalog::{Partition, Resource, View};
 use node_core::sealing::Encryption;
 use raft::command::catalog::{
-    ResourceKey, ResourceRecord, ResourceType, ShardPhase, ShardRecord, StreamRecord,
+    Lineage, ResourceKey, ResourceRecord, ResourceType, ShardPhase, ShardRecord, StreamRecord,
 };
 use raft::command::shard::Configure;
 use raft::types::{GroupId, Millis};
@@ -19,8 +19,10 @@ pub struct Stream {
     /// The shards that accept records, sorted by last hash key, each with its shard index and
     /// partition index.
     by_last_key: Vec<(HashKey, usize, usize)>,
-    /// When the last shard closed; 0 if none did.
-    pub last_closed_ms: u64,
+    /// The closed shards, sorted by closing time, each with its shard index.
+    by_closed_ms: Vec<(u64, usize)>,
+    /// Which shards are open for clients.
+    pub(crate) lineage: Lineage,
 }
 
 /// A stream's record, partitions and parsed attributes.
@@ -30,26 +32,28 @@ impl Resource for Stream {
     const TYPE: ResourceType = ResourceType::Stream;
 
     fn parse(record: &ResourceRecord) -> Stream {
-        let mut by_last_key = Vec::new();
+        let (mut by_last_key, mut by_closed_ms) = (Vec::new(), Vec::new());
         let shards = record.stream.iter().flat_map(|stream| &stream.shards);
         // Intermediate shards have no group.
         let mut partition = 0;
         for (place, shard) in shards.enumerate() {
             if takes_records(shard) {
                 by_last_key.push((range_of(shard).last, place, partition));
+            } else if shard.phase() == ShardPhase::Closed {
+                by_closed_ms.push((shard.closed_ms, place));
             }
             partition += usize::from(shard.group != 0);
         }
         by_last_key.sort_unstable();
-        let shards = record.stream.iter().flat_map(|stream| &stream.shards);
-        let last_closed_ms = shards.map(|shard| shard.closed_ms).max();
+        by_closed_ms.sort_unstable();
         let settings = StreamSettings::of(&record.attributes);
         let key_id = settings.key_id.as_ref().zip(record.key.as_ref());
         Stream {
             encryption: key_id.map(|(key_id, stream)| encryption(stream, key_id)),
             settings,
             by_last_key,
-            last_closed_ms: last_closed_ms.unwrap_or(0),
+            by_closed_ms,
+            lineage: record.stream.as_ref().map(Lineage::of).unwrap_or_default(),
         }
     }
 }
@@ -68,6 +72,9 @@ pub(crate) trait StreamViewExt {
 
     /// The shard that currently covers a hash key, and its partition.
     fn shard_of(&self, key: HashKey) -> Option<(&ShardRecord, &Partition)>;
+
+    /// The closed shards, the most recently closed first.
+    fn closed(&self) -> impl Iterator<Item = &ShardRecord>;
 
     /// How long records are kept.
     fn retention(&self) -> Millis;
@@ -101,14 +108,17 @@ impl StreamViewExt for StreamView {
             .then(|| (shard, &self.partitions[*partition]))
     }
 
+    fn closed(&self) -> impl Iterator<Item = &ShardRecord> {
+        let closed = self.by_closed_ms.iter().rev();
+        closed.map(|(_, index)| &self.content().shards[*index])
+    }
+
     fn retention(&self) -> Millis {
         Millis(self.settings.retention_ms())
     }
 
     fn shard(&self, number: u32) -> Option<(&ShardRecord, Option<&Partition>)> {
-        let shards = &self.content().shards;
-        let place = shards.binary_search_by_key(&number, |shard| shard.number).ok()?;
-        let shard = &shards[place];
+        let shard = self.content().shard(number)?;
         let group = (shard.group != 0).then_some(GroupId(shard.group));
         Some((shard, group.and_then(|group| self.of_group(group))))
     }

@@ -46,6 +46,7 @@ pub(super) fn kind(op: &CatalogOp) -> u32 {
         CatalogOp::OfType(_) => 30,
         CatalogOp::SetStream(_) => 31,
         CatalogOp::Transaction(_) => TRANSACTION,
+        CatalogOp::EndShard(_) => 33,
     }
 }
 

@@ -141,6 +141,7 @@ impl Catalog {
 
     fn perform(&mut self, now: Millis, op: CatalogOp) -> CatalogAnswer {
         let (cluster, resources) = (&mut self.cluster, &mut self.resources);
+        let level = cluster.level;
         let answer = match op {
             CatalogOp::RegisterNode(node) => cluster.register_node(node),
             CatalogOp::MoveGroup(placed) => cluster.move_group(placed),
@@ -159,6 +160,7 @@ impl Catalog {
             CatalogOp::UntagResource(untag) => resources.untag(cluster, untag),
             CatalogOp::AddPartitions(add) => resources.add_partitions(cluster, now, add),
             CatalogOp::SetStream(set) => resources.set_stream(cluster, now, set),
+            CatalogOp::EndShard(end) => resources.end_shard(cluster, now, end),
             CatalogOp::AddPermission(add) => resources.add_permission(cluster, now, add),
             CatalogOp::RemovePermission(remove) => {
                 resources.remove_permission(cluster, now, remove)
@@ -169,6 +171,9 @@ impl Catalog {
             CatalogOp::Transaction(command) => resources.transact(cluster, now, *command),
             CatalogOp::OfType(_) => unreachable!("`into_op` gives what is inside"),
         };
+        if level < Level::SEVENTEEN && cluster.level >= Level::SEVENTEEN {
+            resources.migrate_streams(cluster);
+        }
         answer.unwrap_or_else(CatalogAnswer::Rejected)
     }
 }

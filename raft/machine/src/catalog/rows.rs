@@ -9,6 +9,7 @@ use bytes::Bytes;
 use raft_types::Millis;
 
 use super::Catalog;
+use super::resources::without_shards;
 use crate::base::clock::Clock;
 use crate::base::idempotency;
 use crate::base::row::{Delta, LoadError, Row, named_key, numbered_key, single_key};
@@ -87,6 +88,12 @@ impl Catalog {
         let row = match name {
             RowName::Node(id) => encoded(&key, cluster.nodes.get(id)),
             RowName::NodeStanding(id) => encoded(&key, cluster.standings.get(id)),
+            RowName::Resource(stream) if cluster.has_shard_rows(stream) => {
+                encoded(&key, resources.records.get(stream).map(without_shards).as_ref())
+            }
+            RowName::Shard(stream, number) => {
+                encoded(&key, resources.shard_row(stream, *number).as_ref())
+            }
             RowName::Resource(resource) => encoded(&key, resources.records.get(resource)),
             RowName::Group(id) => encoded(&key, cluster.groups.get(id)),
             RowName::MoveTask(number) => encoded(&key, resources.queues.move_tasks.get(*number)),
@@ -121,13 +128,16 @@ impl Catalog {
         let mut catalog = Catalog::new();
         let mut meta: Option<MetaRecord> = None;
         let mut invocations = WindowLoader::new(idempotency::CATALOG);
+        let mut shards = Vec::new();
         for (key, value) in rows {
             match key.first() {
                 Some(&tables::META) => meta = Some(decode_meta(value)?),
                 Some(&tables::INVOCATIONS) => invocations.add(&key, value)?,
+                Some(&tables::SHARDS) => shards.push(decode(tables::SHARDS, value)?),
                 _ => catalog.load_row(&key, value)?,
             }
         }
+        catalog.resources.load_shards(shards)?;
         let meta = meta.ok_or_else(|| LoadError::Damaged("the meta row is missing".into()))?;
         catalog.clock = Clock::at(Millis(meta.now_ms));
         catalog.cluster.level = Level(meta.level);
@@ -225,7 +235,9 @@ impl Catalog {
     fn names_from(&self, first: &RowName) -> impl Iterator<Item = RowName> + use<'_> {
         let (cluster, resources) = (&self.cluster, &self.resources);
         let (number, key) = match first {
-            RowName::Resource(key) | RowName::DeletedName(key) => (0, key.clone()),
+            RowName::Resource(key) | RowName::DeletedName(key) | RowName::Shard(key, _) => {
+                (0, key.clone())
+            }
             RowName::Node(number)
             | RowName::NodeStanding(number)
             | RowName::Group(number)
@@ -261,6 +273,7 @@ impl Catalog {
             .chain(standings.map(|(id, _)| RowName::NodeStanding(*id)))
             .chain(closings.map(RowName::Closing))
             .chain(others.cloned().map(RowName::Resource))
+            .chain(resources.shard_names_from(cluster, first))
     }
 }
 
@@ -274,12 +287,17 @@ fn table(name: &RowName) -> u8 {
         RowName::DeletedName(_) => tables::DELETED_NAMES,
         RowName::MoveTask(_) => tables::MOVE_TASKS,
         RowName::Closing(_) => tables::CLOSINGS,
+        RowName::Shard(..) => tables::SHARDS,
     }
 }
 
 fn key(name: &RowName) -> Bytes {
     match name {
         RowName::Resource(key) | RowName::DeletedName(key) => named(table(name), key),
+        RowName::Shard(key, number) => named_key(
+            table(name),
+            &[&key.account, &key.region, &key.name, &number.to_string()],
+        ),
         RowName::Node(number)
         | RowName::NodeStanding(number)
         | RowName::Group(number)

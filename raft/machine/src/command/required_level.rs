@@ -56,11 +56,16 @@ pub fn required_level(kind: MachineKind, command: &[u8]) -> RequiredLevel {
         (MachineKind::Catalog, table::RAISE_LEVEL) => {
             return raise(RaiseLevel::decode(value).map(|raise| raise.to));
         }
-        (MachineKind::Catalog, table::OF_TYPE) => {
-            let of_type = OfType::decode(value).map(|of_type| of_type.resource_type);
-            let number = of_type.ok().and_then(|number| u32::try_from(number).ok());
-            number.and_then(|number| table::RESOURCE_TYPES.level_of(number))
-        }
+        (MachineKind::Catalog, table::OF_TYPE) => OfType::decode(value).ok().and_then(|of_type| {
+            let number = u32::try_from(of_type.resource_type).ok()?;
+            let inner = operation(&of_type.command);
+            let inner = inner.and_then(|(tag, _)| table::CATALOG_OPS.level_of(tag));
+            Some(
+                table::RESOURCE_TYPES
+                    .level_of(number)?
+                    .max(inner.unwrap_or(Level::ZERO)),
+            )
+        }),
         (MachineKind::Catalog, _) => table::CATALOG_OPS.level_of(tag),
         (_, table::SET_LEVEL) => return raise(SetLevel::decode(value).map(|set| set.to)),
         _ => table::ops(kind).level_of(tag),

@@ -17,6 +17,16 @@ pub fn too_many_shards(stream: &StreamRef, now: usize, more: usize, shards_max: 
     )
 }
 
+/// [`LIMIT_EXCEEDED`]: the catalog cannot keep more of the stream's closed shards.
+pub fn too_many_closed_shards(stream: &StreamRef, shards_max: usize) -> ApiError {
+    let message = format!(
+        "Stream {} would have more than {shards_max} shards, including closed ones. Wait for \
+         closed shards to expire, or decrease the retention period.",
+        stream.name.as_str()
+    );
+    ApiError::new(&LIMIT_EXCEEDED, message)
+}
+
 /// The shard limit error for an account and a region.
 pub fn shard_limit_exceeded(
     account: &str,

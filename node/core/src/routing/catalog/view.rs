@@ -159,9 +159,10 @@ impl<R> View<R> {
         new.filter_map(|place| self.partitions.get(usize::try_from(place).ok()?))
     }
 
-    /// The partition with this group, if any.
+    /// The partition with this group, if any. Later partitions have higher group ids.
     pub fn of_group(&self, group: GroupId) -> Option<&Partition> {
-        self.partitions.iter().find(|partition| partition.group == group)
+        self.partitions
+            .get(self.record.partitions.binary_search(&group.0).ok()?)
     }
 }
 

@@ -186,7 +186,7 @@ impl Question for SurveyStream {
         Some(Survey {
             loads: loads.collect(),
             readers: readers
-                .take(POSITIONS_MAX / content.shards.len().max(1))
+                .take(POSITIONS_MAX.div_ceil(content.shards.len().max(1)))
                 .collect(),
         })
     }

@@ -49,13 +49,11 @@ pub(super) async fn change_stream(
         if change.content.is_none() && changes.is_empty() {
             return Ok(view);
         }
+        let level = context.backend.catalog.read(|catalog| catalog.level());
         let set = SetStream {
-            key: Some(key.clone()),
-            version: view.record.version,
-            stream: change.content,
             changes,
             replicas: context.backend.partitions.replicas,
-            ..SetStream::default()
+            ..SetStream::new(&view.record, change.content, level)
         };
         match context.catalog_answer(CatalogOp::SetStream(set)).await? {
             CatalogAnswer::Resource(record) => {
@@ -65,6 +63,10 @@ pub(super) async fn change_stream(
             CatalogAnswer::Rejected(rejection) => match rejection.reason() {
                 RejectionReason::ResourceChanged => {}
                 RejectionReason::NoSuchResource => return Err(errors::stream_not_found(stream)),
+                RejectionReason::BadPlacement => {
+                    let limit = StreamRecord::shards_max(level);
+                    return Err(errors::too_many_closed_shards(stream, limit));
+                }
                 _ => return Err(unexpected_reply(&rejection)),
             },
             other => return Err(unexpected_reply(&other)),

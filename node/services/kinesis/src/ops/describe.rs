@@ -113,9 +113,8 @@ pub(super) fn state(view: &StreamView, stream: &StreamRef) -> StreamState {
 
 /// The open shards. Together they cover all hash keys.
 pub(super) fn open_shards(view: &StreamView) -> impl Iterator<Item = &ShardRecord> {
-    let content = view.content();
-    let shards = content.shards.iter();
-    shards.filter(|shard| streams::is_open(content, shard))
+    let shards = view.content().shards.iter();
+    shards.filter(|shard| view.lineage.is_open(shard))
 }
 
 /// The shards visible to clients: those that have opened and have not expired.
@@ -127,15 +126,15 @@ fn shards(
     let (content, retention) = (view.content(), view.retention());
     content.shards.iter().filter(move |shard| {
         after.is_none_or(|after| ShardId(shard.number) > after)
-            && streams::has_opened(content, shard)
-            && !streams::has_expired(content, shard, retention, now)
+            && view.lineage.has_opened(shard)
+            && !view.lineage.has_expired(shard, retention, now)
     })
 }
 
 fn shown(view: &StreamView, shard: &ShardRecord) -> Shard {
     let id = ShardId(shard.number);
     let mut parents = shard.parents.iter().copied().map(ShardId);
-    let ending = (!streams::is_open(view.content(), shard))
+    let ending = (!view.lineage.is_open(shard))
         .then(|| SequenceNumber::last(id, shard.born_seconds, shard.closed_ms / 1000));
     Shard {
         shard_id: id,

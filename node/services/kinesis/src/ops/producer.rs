@@ -7,11 +7,12 @@ use bytes::Bytes;
 use futures::future::join_all;
 use node_core::routing::catalog::Partition;
 use node_core::service::client::unexpected_reply;
-use raft::command::catalog::{ShardPhase, ShardRecord};
+use raft::command::catalog::ShardRecord;
 use raft::command::producer::{PRODUCERS_MAX, Produce, Produced};
 use raft::command::shard::{RecordEntry, ShardAnswer, ShardOp, ShardRejection};
 use raft::feature_level::Level;
 use raft::planted::{Bug, planted};
+use raft::types::Millis;
 use ring::digest::{self, SHA256};
 
 use super::{Context, Result, shard_answer};
@@ -19,6 +20,10 @@ use crate::view::{StreamView, StreamViewExt, range_of};
 
 /// Short ids such as `test` would collide by accident.
 const ID_BYTES: std::ops::RangeInclusive<usize> = 16..=128;
+/// A call asks all ancestors that closed within this time.
+const REMEMBERED: Millis = Millis(24 * 60 * 60 * 1000);
+/// It asks older ones up to this total. A year of scaling may leave thousands, all parked.
+const ANCESTORS_MAX: usize = 100;
 
 /// One call of a producer, as a command without records.
 pub(super) struct ProducerCall(Produce);
@@ -77,8 +82,8 @@ impl ProducerCall {
         mut command: Produce,
         earlier: &mut Earlier<'a>,
     ) -> Result<Option<ShardAnswer>> {
-        let ancestors = ancestors(view, shard);
-        if !ancestors.is_empty() && !planted(Bug::ProducerForgotten) {
+        let has_ancestors = shard.parents.iter().any(|parent| view.shard(*parent).is_some());
+        if has_ancestors && !planted(Bug::ProducerForgotten) {
             let unasked = Produce {
                 has_unasked_ancestors: true,
                 ..command.clone()
@@ -87,6 +92,7 @@ impl ProducerCall {
             if answer != Some(ShardAnswer::Rejected(ShardRejection::AncestorsUnasked.into())) {
                 return Ok(answer);
             }
+            let ancestors = ancestors(view, shard, context.backend.catalog.time());
             let ask = |closed| shard_answer(context, closed, ShardOp::Produce(self.0.clone()));
             let asked: Vec<_> = ancestors.iter().map(|(_, closed)| ask(*closed)).collect();
             for (answer, (ancestor, _)) in join_all(asked).await.into_iter().zip(ancestors) {
@@ -116,18 +122,24 @@ pub(super) fn rejection_error(rejection: i32) -> Option<ApiError> {
     }
 }
 
-/// The closed shards that share a hash key with an open one.
+/// The latest closed shards that share a hash key with an open one.
 fn ancestors<'a>(
     view: &'a StreamView,
     open: &ShardRecord,
+    now: Millis,
 ) -> Vec<(&'a ShardRecord, &'a Partition)> {
     let own = range_of(open);
-    let closed = view.content().shards.iter().filter(|shard| {
+    let closed = view.closed().filter(|shard| {
         let range = range_of(shard);
-        shard.phase() == ShardPhase::Closed && range.first <= own.last && own.first <= range.last
+        range.first <= own.last && own.first <= range.last
     });
     closed
         .filter_map(|shard| Some((shard, view.shard(shard.number)?.1?)))
+        .enumerate()
+        .take_while(|(count, (shard, _))| {
+            *count < ANCESTORS_MAX || Millis(shard.closed_ms).after(REMEMBERED) > now
+        })
+        .map(|(_, ancestor)| ancestor)
         .collect()
 }
 

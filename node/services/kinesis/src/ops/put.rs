@@ -355,7 +355,7 @@ impl<'a> Call<'a> {
     /// Whether this first attempt may have been delayed long enough for a retry to overtake it.
     /// That retry may have written to a shard that has closed since.
     fn may_be_late(&self, view: &StreamView) -> bool {
-        let closed = Millis(view.last_closed_ms);
+        let closed = Millis(view.closed().next().map_or(0, |shard| shard.closed_ms));
         if closed.after(REPEATED) <= self.context.backend.catalog.time() {
             return false;
         }
@@ -366,11 +366,11 @@ impl<'a> Call<'a> {
     /// Finds the records that another attempt put to shards that have closed since.
     async fn recall(&self, view: &StreamView) -> Result<Vec<(usize, Result<Place>)>> {
         let now = self.context.backend.catalog.time();
-        let closed = view.content().shards.iter().filter(|shard| {
-            shard.closed_ms != 0
-                && Millis(shard.closed_ms).after(REPEATED) > now
-                && self.records.iter().any(|(key, _)| range_of(shard).contains(*key))
-        });
+        let recent = view
+            .closed()
+            .take_while(|shard| Millis(shard.closed_ms).after(REPEATED) > now);
+        let closed = recent
+            .filter(|shard| self.records.iter().any(|(key, _)| range_of(shard).contains(*key)));
         let asked = closed.filter_map(|shard| {
             let partition = view.shard(shard.number)?.1?;
             let recall = ShardOp::Recall(Recall {});

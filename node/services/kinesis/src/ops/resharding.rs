@@ -121,12 +121,13 @@ fn replace(
     now: Millis,
 ) -> Result<Change> {
     let content = streams::without_expired(view.content(), view.retention(), now);
-    let had = content.shards.len();
-    if had + plan.len() > SHARDS_MAX {
-        return Err(errors::too_many_shards(stream, had, plan.len(), SHARDS_MAX));
+    let after = streams::reshard(&content, parents, plan, now);
+    let (had, has) = (streams::open_count(&content), streams::open_count(&after));
+    if has > SHARDS_MAX.max(had) {
+        return Err(errors::too_many_shards(stream, had, has - had, SHARDS_MAX));
     }
     Ok(Change {
-        content: Some(streams::reshard(&content, parents, plan, now)),
+        content: Some(after),
         settings: None,
     })
 }

@@ -1,11 +1,12 @@
 //! Resharding logic: pure functions from a stream's current catalog record to its next one. The
 //! caller writes the result with the version it was based on.
 
+use std::collections::BTreeSet;
+
 use api_kinesis::HashRange;
 use api_kinesis::scaling::{NewShard, Parent};
 use bytes::Bytes;
-use raft::command::catalog::{ShardPhase, ShardRecord, StreamRecord};
-use raft::command::shard::Span;
+use raft::command::catalog::{Lineage, ShardPhase, ShardRecord, StreamRecord};
 use raft::planted::{Bug, planted};
 use raft::types::Millis;
 
@@ -16,7 +17,7 @@ mod tests;
 
 pub(crate) use openings::openings;
 
-/// Maximum shards per stream, including closed ones.
+/// Maximum open shards per stream.
 pub(crate) const SHARDS_MAX: usize = 1_000;
 
 /// The shards of a new stream.
@@ -46,6 +47,7 @@ pub(crate) fn reshard(
 ) -> StreamRecord {
     let mut stream = before.clone();
     let first = stream.next_shard;
+    let mut replaced = BTreeSet::new();
     for new in plan {
         let number = |parent: &Parent| match parent {
             Parent::Old(place) => open[*place],
@@ -57,88 +59,23 @@ pub(crate) fn reshard(
             false => ShardPhase::Awaited,
         };
         let shard = new_shard(&stream, &new.range, parents, phase, now);
-        for parent in &mut stream.shards {
-            if shard.parents.contains(&parent.number) && parent.phase() == ShardPhase::Open {
-                parent.set_phase(ShardPhase::Closing);
-            }
-        }
+        replaced.extend(shard.parents.iter().copied());
         add(&mut stream, shard);
     }
-    stream
-}
-
-/// Records that a shard's group has closed with `span`. Opens the children whose ancestors are all
-/// closed.
-pub(crate) fn close(before: &StreamRecord, group: u64, span: &Span, now: Millis) -> StreamRecord {
-    let mut stream = before.clone();
-    let closing = stream.shards.iter_mut().find(|shard| shard.group == group);
-    if let Some(shard) = closing.filter(|shard| shard.phase() != ShardPhase::Closed) {
-        shard.set_phase(ShardPhase::Closed);
-        shard.records = span.end;
-        shard.last_arrived_ms = span.last_arrived_ms;
-        shard.closed_ms = now.0;
-    }
-    let is_ready = |shard: &ShardRecord| {
-        shard.phase() == ShardPhase::Awaited && ancestors_are_closed(&stream, shard)
-    };
-    let ready = stream.shards.iter().filter(|shard| is_ready(shard));
-    let ready: Vec<u32> = ready.map(|shard| shard.number).collect();
     for shard in &mut stream.shards {
-        if ready.contains(&shard.number) {
-            shard.set_phase(ShardPhase::Open);
+        if replaced.contains(&shard.number) && shard.phase() == ShardPhase::Open {
+            shard.set_phase(ShardPhase::Closing);
         }
     }
-    // A shard's retention counts from when its children take its place.
-    let ends_now =
-        |(was, is): (&ShardRecord, &ShardRecord)| has_ended(&stream, is) && !has_ended(before, was);
-    let ending: Vec<bool> = before.shards.iter().zip(&stream.shards).map(ends_now).collect();
-    for (shard, _) in stream.shards.iter_mut().zip(ending).filter(|(_, ends)| *ends) {
-        shard.closed_ms = now.0;
-    }
     stream
 }
 
-fn ancestors_are_closed(stream: &StreamRecord, shard: &ShardRecord) -> bool {
-    let shards = stream.shards.iter();
-    let mut parents = shards.filter(|other| shard.parents.contains(&other.number));
-    parents.all(|parent| {
-        parent.phase() == ShardPhase::Closed
-            && (parent.group != 0 || ancestors_are_closed(stream, parent))
-    })
-}
-
-/// Whether a shard is or was open, which makes it visible to clients. An intermediate shard counts
-/// once its ancestors have closed.
-pub(crate) fn has_opened(stream: &StreamRecord, shard: &ShardRecord) -> bool {
-    match shard.phase() {
-        ShardPhase::Awaited => false,
-        ShardPhase::Closed if shard.group == 0 => ancestors_are_closed(stream, shard),
-        _ => true,
-    }
-}
-
-/// Whether clients see a shard as open. A closed one counts as open until its children open, so
-/// each hash key always has exactly one open shard. The Kinesis Producer Library would assign keys
-/// in a gap to the next shard, where the Kinesis Client Library does not accept them.
-pub(crate) fn is_open(stream: &StreamRecord, shard: &ShardRecord) -> bool {
-    has_opened(stream, shard) && !has_ended(stream, shard)
-}
-
-/// Whether a shard is closed, and its children have taken its place.
-fn has_ended(stream: &StreamRecord, shard: &ShardRecord) -> bool {
-    let shards = stream.shards.iter();
-    let mut children = shards.filter(|child| child.parents.contains(&shard.number));
-    shard.phase() == ShardPhase::Closed && children.all(|child| has_opened(stream, child))
-}
-
-/// Whether a shard has ended and all its records are past retention.
-pub(crate) fn has_expired(
-    stream: &StreamRecord,
-    shard: &ShardRecord,
-    retention: Millis,
-    now: Millis,
-) -> bool {
-    Millis(shard.closed_ms).after(retention) <= now && has_ended(stream, shard)
+/// The number of open shards once all resharding has ended.
+pub(crate) fn open_count(stream: &StreamRecord) -> usize {
+    let phases = stream.shards.iter().map(ShardRecord::phase);
+    phases
+        .filter(|phase| matches!(phase, ShardPhase::Open | ShardPhase::Awaited))
+        .count()
 }
 
 /// Removes expired shards.
@@ -148,9 +85,10 @@ pub(crate) fn without_expired(
     now: Millis,
 ) -> StreamRecord {
     let mut stream = before.clone();
+    let lineage = Lineage::of(before);
     stream
         .shards
-        .retain(|shard| !has_expired(before, shard, retention, now));
+        .retain(|shard| !lineage.has_expired(shard, retention, now));
     stream
 }
 
@@ -162,10 +100,8 @@ fn new_shard(
     phase: ShardPhase,
     now: Millis,
 ) -> ShardRecord {
-    let parent_born = |number: &u32| {
-        let parent = stream.shards.iter().find(|shard| shard.number == *number);
-        parent.map_or(0, |parent| parent.born_seconds + 1)
-    };
+    let parent_born =
+        |number: &u32| stream.shard(*number).map_or(0, |parent| parent.born_seconds + 1);
     let after_parents = parents.iter().map(parent_born).max().unwrap_or(0);
     let born_seconds = match after_parents {
         1.. if planted(Bug::ChildAsOld) => after_parents - 1,

@@ -3,14 +3,13 @@
 use std::collections::BTreeMap;
 
 use api_kinesis::Opening;
-use raft::command::catalog::StreamRecord;
-
-use super::is_open;
+use raft::command::catalog::{Lineage, StreamRecord};
 
 /// The times of all shards, by number. A shard opens when the last of its parents has closed, and
 /// its parents count as open until then. So each hash key had exactly one shard at any time.
 pub(crate) fn openings(stream: &StreamRecord) -> BTreeMap<u32, Opening> {
     let mut openings: BTreeMap<u32, Opening> = BTreeMap::new();
+    let lineage = Lineage::of(stream);
     // Parents come before their children.
     for shard in &stream.shards {
         let closed = shard
@@ -24,7 +23,7 @@ pub(crate) fn openings(stream: &StreamRecord) -> BTreeMap<u32, Opening> {
                 parent.closed_ms = parent.closed_ms.map(|_| opened_ms);
             }
         }
-        let closed_ms = (!is_open(stream, shard)).then_some(shard.closed_ms.max(opened_ms));
+        let closed_ms = (!lineage.is_open(shard)).then_some(shard.closed_ms.max(opened_ms));
         openings.insert(
             shard.number,
             Opening {

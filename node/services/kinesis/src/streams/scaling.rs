@@ -8,11 +8,11 @@ use raft::command::catalog::{ShardPhase, ShardRecord, StreamRecord};
 use raft::command::shard::Load;
 use raft::types::Millis;
 
-use super::{SHARDS_MAX, reshard};
+use super::{open_count, reshard};
 use crate::view::{SHARD_BYTES_PER_SECOND, SHARD_RECORDS_PER_SECOND, range_of};
 
 /// A shard is split above this share of a provisioned shard's capacity.
-const SPLIT_ABOVE: f64 = 0.5;
+pub(crate) const SPLIT_ABOVE: f64 = 0.5;
 /// Adjacent shards are merged below this combined share. Their child stays well below the split
 /// threshold.
 const MERGE_BELOW: f64 = 0.25;
@@ -39,8 +39,7 @@ pub(crate) fn split(
     share: f64,
     now: Millis,
 ) -> Option<StreamRecord> {
-    let has_room = open(before).count() < OPEN_MAX && before.shards.len() + 2 <= SHARDS_MAX;
-    if share <= SPLIT_ABOVE || !has_room {
+    if share <= SPLIT_ABOVE || open_count(before) >= OPEN_MAX {
         return None;
     }
     let (low, high) = range_of(shard).halves()?;
@@ -75,7 +74,7 @@ pub(crate) fn merge(
     share: f64,
     now: Millis,
 ) -> Option<StreamRecord> {
-    if share >= MERGE_BELOW || before.shards.len() >= SHARDS_MAX {
+    if share >= MERGE_BELOW {
         return None;
     }
     let child = NewShard {

@@ -1,4 +1,5 @@
 use api_kinesis::scaling;
+use raft::command::catalog::EndShard;
 
 use super::*;
 
@@ -34,12 +35,19 @@ fn scaled(before: &StreamRecord, target: usize, now: Millis) -> StreamRecord {
     placed(reshard(before, &open, &scaling::plan(&ranges, target), now))
 }
 
-fn span(end: u64) -> Span {
-    Span {
-        end,
-        is_closed: true,
-        ..Span::default()
-    }
+fn is_open(stream: &StreamRecord, shard: &ShardRecord) -> bool {
+    Lineage::of(stream).is_open(shard)
+}
+
+fn close(before: &StreamRecord, group: u64, records: u64, now: Millis) -> StreamRecord {
+    let end = EndShard {
+        group,
+        records,
+        ..EndShard::default()
+    };
+    let mut stream = before.clone();
+    stream.end_shard(&end, now);
+    stream
 }
 
 #[test]
@@ -49,16 +57,16 @@ fn a_child_opens_once_all_its_parents_are_closed() {
     assert!(is_resharding(&merged));
     assert_eq!(numbers(&merged, ShardPhase::Closing), [0, 1]);
     assert_eq!(numbers(&merged, ShardPhase::Awaited), [2]);
-    let half = close(&merged, 100, &span(7), Millis(2_000));
+    let half = close(&merged, 100, 7, Millis(2_000));
     assert_eq!(numbers(&half, ShardPhase::Awaited), [2]);
     assert_eq!(open_for_clients(&half), [0, 1]);
-    let whole = close(&half, 101, &span(0), Millis(2_001));
+    let whole = close(&half, 101, 0, Millis(2_001));
     assert_eq!(numbers(&whole, ShardPhase::Open), [2]);
     assert_eq!(open_for_clients(&whole), [2]);
     assert!(!is_resharding(&whole));
     assert_eq!((whole.shards[0].records, whole.shards[0].closed_ms), (7, 2_001));
     // To say it again changes nothing.
-    assert_eq!(close(&whole, 100, &span(9), Millis(5_000)), whole);
+    assert_eq!(close(&whole, 100, 9, Millis(5_000)), whole);
 }
 
 #[test]
@@ -72,7 +80,7 @@ fn shards_that_stand_between_others_do_not_open_their_children() {
     let mut stream = scaled;
     for number in closing {
         assert!(numbers(&stream, ShardPhase::Open).len() < awaited.len());
-        stream = close(&stream, u64::from(number) + 100, &span(1), Millis(2_000));
+        stream = close(&stream, u64::from(number) + 100, 1, Millis(2_000));
     }
     assert_eq!(numbers(&stream, ShardPhase::Open), awaited);
 }
@@ -83,7 +91,7 @@ fn children_are_born_after_their_parents() {
     for target in [2, 4, 2, 1] {
         stream = scaled(&stream, target, Millis(9_000));
         for number in numbers(&stream, ShardPhase::Closing) {
-            stream = close(&stream, u64::from(number) + 100, &span(1), Millis(9_000));
+            stream = close(&stream, u64::from(number) + 100, 1, Millis(9_000));
         }
     }
     for shard in &stream.shards {
@@ -98,7 +106,7 @@ fn children_are_born_after_their_parents() {
 fn closed_shards_go_with_their_last_records() {
     let first = placed(first_shards(1, Millis(1_000)));
     let split = scaled(&first, 2, Millis(1_000));
-    let closed = close(&split, 100, &span(5), Millis(4_000));
+    let closed = close(&split, 100, 5, Millis(4_000));
     let left = |now| without_expired(&closed, DAY, now).shards.len();
     assert_eq!(left(Millis(3_999).after(DAY)), 3);
     assert_eq!(left(Millis(4_000).after(DAY)), 2);
@@ -119,7 +127,7 @@ fn each_hash_key_has_one_shard_at_any_time() {
         stream = scaled(&stream, target, Millis(now));
         for number in numbers(&stream, ShardPhase::Closing) {
             now += 2;
-            stream = close(&stream, u64::from(number) + 100, &span(1), Millis(now));
+            stream = close(&stream, u64::from(number) + 100, 1, Millis(now));
             assert_each_key_once(stream.shards.iter().filter(|shard| is_open(&stream, shard)), now);
         }
     }
@@ -139,7 +147,7 @@ fn each_hash_key_has_one_shard_at_any_time() {
 #[test]
 fn no_shard_expires_while_its_children_wait() {
     let scaled = scaled(&placed(first_shards(2, Millis(0))), 3, Millis(0));
-    let half = close(&scaled, 100, &span(1), Millis(1));
+    let half = close(&scaled, 100, 1, Millis(1));
     let left = without_expired(&half, DAY, Millis(2).after(DAY));
     let kept: Vec<u32> = left.shards.iter().map(|shard| shard.number).collect();
     assert_eq!(kept, [1, 2, 3, 4, 5, 6]);

@@ -6,24 +6,22 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use node_core::routing::catalog::Resource;
 use node_core::routing::internal_client::InternalClient;
 use node_core::workers::frame::{Need, Turn, Worker};
-use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, ResourceRecord, SetStream, ShardPhase, ShardRecord, StreamRecord,
-};
+use raft::command::catalog::{CatalogAnswer, CatalogOp, EndShard, SetStream, ShardPhase};
 use raft::command::shard::{CloseShard, ShardAnswer, ShardOp, Span};
+use raft::feature_level::Level;
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::{Machine, MachineKind, Wake};
 use raft::types::{GroupId, Millis};
 
 use crate::streams;
-use crate::view::Stream;
+use crate::view::{Stream, StreamView, StreamViewExt};
 
 /// Delay before retrying after a failure.
 const PAUSE: Duration = Duration::from_millis(500);
-/// Attempts without a pause. Half of a stream's shards may close at the same time.
+/// Attempts without a pause. Below level 17, closing shards compete for their stream's record.
 const TRIES: u32 = 64;
 
 /// The worker that closes and removes shards.
@@ -68,7 +66,7 @@ impl Worker for Resharding {
     async fn work(&self, turn: &Turn) -> Option<Duration> {
         let id = turn.group;
         for _ in 0..TRIES {
-            let (record, change) = self.change(id)?;
+            let (view, change) = self.change(id)?;
             let span = match change {
                 Change::Close => {
                     match self.internal.shard(id, ShardOp::Close(CloseShard {})).await {
@@ -82,7 +80,7 @@ impl Worker for Resharding {
                 }
                 Change::Leave => None,
             };
-            if self.tell(id, record, span).await.is_some() {
+            if self.tell(id, &view, span).await.is_some() {
                 return None;
             }
             // Another shard of the stream may have changed meanwhile.
@@ -94,20 +92,20 @@ impl Worker for Resharding {
 
 impl Resharding {
     /// The action that the stream's catalog record requires of a shard.
-    fn change(&self, id: GroupId) -> Option<(ResourceRecord, Change)> {
+    fn change(&self, id: GroupId) -> Option<(Arc<StreamView>, Change)> {
         let catalog = &self.internal.catalog;
-        let record = catalog.read(|c| c.resource(c.group(id)?.resource.as_ref()?).cloned())?;
-        let stream = record.stream.as_ref()?;
-        let (shard, now) = (shard_of(stream, id)?, catalog.time());
+        let key = catalog.read(|c| c.group(id)?.resource.clone())?;
+        let view = catalog.resource_here::<Stream>(&key)?;
+        let (shard, now) = (view.content().shard_of_group(id.0)?, catalog.time());
         let change = match shard.phase() {
             ShardPhase::Closing => Change::Close,
-            ShardPhase::Closed if streams::has_expired(stream, shard, retention(&record), now) => {
+            ShardPhase::Closed if view.lineage.has_expired(shard, view.retention(), now) => {
                 Change::Leave
             }
             ShardPhase::Closed if self.takes_records(id, now) => Change::CloseAgain,
             _ => return None,
         };
-        Some((record, change))
+        Some((view, change))
     }
 
     fn takes_records(&self, id: GroupId, now: Millis) -> bool {
@@ -119,30 +117,28 @@ impl Resharding {
     }
 
     /// Records the shard's new state in the catalog. Returns `None` if that must be retried.
-    async fn tell(&self, id: GroupId, record: ResourceRecord, span: Option<Span>) -> Option<()> {
-        let (now, retention) = (self.internal.catalog.time(), retention(&record));
-        let before = record.stream.unwrap_or_default();
-        let closed = match span {
-            Some(span) => streams::close(&before, id.0, &span, now),
-            None => before,
+    async fn tell(&self, id: GroupId, view: &StreamView, span: Option<Span>) -> Option<()> {
+        let catalog = &self.internal.catalog;
+        let (now, level) = (catalog.time(), catalog.read(|c| c.level()));
+        let end = span.map(|span| EndShard {
+            key: view.record.key.clone(),
+            group: id.0,
+            records: span.end,
+            last_arrived_ms: span.last_arrived_ms,
+        });
+        let op = match end {
+            Some(end) if level >= Level::SEVENTEEN => CatalogOp::EndShard(end),
+            end => {
+                let mut stream = streams::without_expired(view.content(), view.retention(), now);
+                if let Some(end) = end {
+                    stream.end_shard(&end, now);
+                }
+                CatalogOp::SetStream(SetStream::new(&view.record, Some(stream), level))
+            }
         };
-        let set = SetStream {
-            key: record.key,
-            version: record.version,
-            stream: Some(streams::without_expired(&closed, retention, now)),
-            ..SetStream::default()
-        };
-        match self.internal.catalog(CatalogOp::SetStream(set)).await {
-            Ok(CatalogAnswer::Resource(_)) => Some(()),
+        match self.internal.catalog(op).await {
+            Ok(CatalogAnswer::Resource(_) | CatalogAnswer::Done(_)) => Some(()),
             _ => None,
         }
     }
-}
-
-fn shard_of(stream: &StreamRecord, id: GroupId) -> Option<&ShardRecord> {
-    stream.shards.iter().find(|shard| shard.group == id.0)
-}
-
-fn retention(record: &ResourceRecord) -> Millis {
-    Millis(Stream::parse(record).settings.retention_ms())
 }

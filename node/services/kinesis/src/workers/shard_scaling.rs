@@ -3,6 +3,7 @@
 //! A shard's load is computed from its records alone, so any leader knows it. The leader requests a
 //! split, or a merge with the next shard. Parked shards cost nothing and are left alone.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -11,15 +12,16 @@ use futures::future::{BoxFuture, FutureExt};
 use futures::stream::{self, StreamExt};
 use node_core::routing::internal_client::InternalClient;
 use node_core::workers::frame::{Guard, Sweep};
+use parking_lot::Mutex;
 use raft::command::catalog::{
-    CatalogAnswer, CatalogOp, SetStream, ShardPhase, ShardRecord, StreamRecord,
+    CatalogAnswer, CatalogOp, ResourceKey, SetStream, ShardPhase, ShardRecord, StreamRecord,
 };
 use raft::command::shard::ReadRecords;
 use raft::group::Group;
 use raft::groups::Groups;
 use raft::machine::MachineKind;
 use raft::types::Millis;
-use tokio::time::MissedTickBehavior;
+use tokio::time::{Instant, MissedTickBehavior};
 
 use crate::config;
 use crate::streams::{scaling, without_expired};
@@ -31,6 +33,8 @@ const INTERVALS: [Duration; 2] = [Duration::from_millis(500), Duration::from_sec
 const LOOKS: u32 = 6;
 /// Number of shards checked concurrently.
 const AT_ONCE: usize = 16;
+/// The interval between warnings about one stream.
+const WARN_INTERVAL: Duration = Duration::from_secs(600);
 
 /// The worker that scales on-demand streams.
 pub(crate) struct ShardScaling {
@@ -42,6 +46,8 @@ pub(crate) struct ShardScaling {
     pub after: config::ShardScaling,
     /// The replica count of new shards.
     pub replicas: u32,
+    /// The streams that could not scale recently.
+    pub warned: Mutex<BTreeMap<ResourceKey, Instant>>,
 }
 
 impl Sweep for ShardScaling {
@@ -78,11 +84,8 @@ impl ShardScaling {
             return None;
         }
         let now = catalog.time();
-        // The next change removes parked expired shards, so they do not count toward the shard
-        // limit.
-        let stream = &without_expired(view.content(), view.retention(), now);
-        let mut shards = stream.shards.iter();
-        let shard = shards.find(|shard| shard.group == group.id().0)?;
+        let stream = view.content();
+        let shard = stream.shard_of_group(group.id().0)?;
         if shard.phase() != ShardPhase::Open {
             return None;
         }
@@ -95,8 +98,15 @@ impl ShardScaling {
             is_as_old(shard, span, now).then_some(share)
         };
         if let Some(share) = share(self.after.split_after)
-            && let Some(after) = scaling::split(stream, shard, share, now)
+            && share > scaling::SPLIT_ABOVE
         {
+            let Some(after) = scaling::split(stream, shard, share, now) else {
+                self.warn(
+                    &view,
+                    "it has the most open shards, or a busy shard has one hash key",
+                );
+                return None;
+            };
             self.set(&view, after).await?;
             tracing::info!(stream = key.name, shard = shard.number, "splitting a busy shard");
             return Some(());
@@ -130,15 +140,29 @@ impl ShardScaling {
     /// Writes the new stream record to the catalog. Returns `None` if the stream has changed
     /// meanwhile.
     async fn set(&self, view: &StreamView, stream: StreamRecord) -> Option<()> {
+        let catalog = &self.internal.catalog;
+        let stream = without_expired(&stream, view.retention(), catalog.time());
+        let level = catalog.read(|c| c.level());
+        if stream.shards.len() > StreamRecord::shards_max(level) {
+            self.warn(view, "it has too many closed shards within its retention");
+            return None;
+        }
         let set = SetStream {
-            key: view.record.key.clone(),
-            version: view.record.version,
-            stream: Some(stream),
             replicas: self.replicas,
-            ..SetStream::default()
+            ..SetStream::new(&view.record, Some(stream), level)
         };
         let answer = self.internal.catalog(CatalogOp::SetStream(set)).await;
         matches!(answer, Ok(CatalogAnswer::Resource(_))).then_some(())
+    }
+
+    fn warn(&self, view: &StreamView, reason: &str) {
+        let mut warned = self.warned.lock();
+        warned.retain(|_, at| at.elapsed() < WARN_INTERVAL);
+        let key = view.record.key.clone().unwrap_or_default();
+        warned.entry(key).or_insert_with_key(|stream| {
+            tracing::warn!(%stream, reason, "an on-demand stream cannot scale");
+            Instant::now()
+        });
     }
 }
 

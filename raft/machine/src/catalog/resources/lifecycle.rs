@@ -54,6 +54,7 @@ impl Resources {
         let mut stream = command.stream;
         if let Some(stream) = &mut stream {
             stream.shards.truncate(MAX_PARTITIONS as usize);
+            cluster.check_shards(&key, stream)?;
             for shard in &mut stream.shards {
                 shard.born_seconds = shard.born_seconds.max(earliest_birth);
             }
@@ -77,6 +78,7 @@ impl Resources {
             has_own_numbers: cluster.level >= Level::NINE,
         };
         cluster.changes.touch(RowName::Resource(key.clone()));
+        cluster.touch_shards(&record);
         rules.changed(&key, &Attributes::new(), &record.attributes);
         records.insert(key, record.clone());
         Ok(CatalogAnswer::Resource(record))
@@ -110,6 +112,7 @@ impl Resources {
             cluster.changes.touch(row);
         }
         let has_name_cooldown = rules.has_name_cooldown();
+        cluster.touch_shards(&resource);
         for group in resource.partitions {
             cluster.delete_group(group);
         }

@@ -15,11 +15,13 @@ mod functions;
 mod lifecycle;
 mod mappings;
 mod rules;
+mod shards;
 mod tombstones;
 mod transaction;
 mod update;
 
 pub(super) use rules::{Attributes, Records, Rules};
+pub(super) use shards::without_shards;
 pub use update::GROWTH_SPAN;
 
 /// All resources.

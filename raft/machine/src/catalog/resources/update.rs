@@ -6,12 +6,12 @@
 //! SetStream takes shards that its caller computed, and only creates and deletes their groups.
 //! Tagging is atomic and leaves `modified_ms` unchanged.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use raft_types::Millis;
 
 use super::lifecycle::MAX_PARTITIONS;
-use super::{Attributes, Resources};
+use super::{Attributes, Resources, without_shards};
 use crate::catalog::cluster::Cluster;
 use crate::catalog::{Answer, rejection};
 use crate::command::catalog::{
@@ -94,21 +94,22 @@ impl Resources {
         now: Millis,
         command: SetStream,
     ) -> Answer {
-        let key = command.key.unwrap_or_default();
+        let key = command.key.clone().unwrap_or_default();
         let resource = self.existing(&key)?;
         if resource.version != command.version {
             return Err(rejection(RejectionReason::ResourceChanged, &key.name));
         }
-        if let Some(mut stream) = command.stream {
-            if stream.shards.len() > MAX_PARTITIONS as usize {
-                return Err(rejection(RejectionReason::BadPlacement, &key.name));
-            }
+        if let Some(mut stream) = command.content(resource) {
+            cluster.check_shards(&key, &stream)?;
             let before = std::mem::take(&mut resource.partitions);
-            let shards = resource.stream.take().unwrap_or_default().shards;
+            let old = resource.stream.take().unwrap_or_default();
             let (replicas, candidates) = (command.replicas, &command.candidates);
             resource.partitions =
                 place_shards(cluster, &key, &mut stream, &before, replicas, candidates);
-            wake_leaders(cluster, &shards, &stream.shards);
+            wake_leaders(cluster, &old.shards, &stream.shards);
+            for shard in old.shards_unlike(&stream).chain(stream.shards_unlike(&old)) {
+                cluster.touch_shard(&key, shard.number);
+            }
             let kept: BTreeSet<u64> = resource.partitions.iter().copied().collect();
             resource.stream = Some(stream);
             for group in before.into_iter().filter(|group| !kept.contains(group)) {
@@ -117,7 +118,11 @@ impl Resources {
             self.changed(cluster, key.clone());
         }
         self.change_attributes(cluster, now, &key, command.changes);
-        Ok(CatalogAnswer::Resource(self.existing(&key)?.clone()))
+        let record = self.existing(&key)?;
+        Ok(CatalogAnswer::Resource(match command.is_partial {
+            true => without_shards(record),
+            false => record.clone(),
+        }))
     }
 
     pub(in crate::catalog) fn tag(
@@ -182,6 +187,7 @@ pub(super) fn place_shards(
     replicas: u32,
     candidates: &[u64],
 ) -> Vec<u64> {
+    let known: BTreeSet<u64> = known.iter().copied().collect();
     let shards = stream.shards.iter_mut().filter_map(|shard| {
         if !known.contains(&shard.group) {
             shard.group = match shard.phase() {
@@ -196,14 +202,12 @@ pub(super) fn place_shards(
 
 /// The leader of a shard that is to close has to hear of it.
 fn wake_leaders(cluster: &mut Cluster, before: &[ShardRecord], after: &[ShardRecord]) {
-    let phase = |group| {
-        before
-            .iter()
-            .find(|shard| shard.group == group)
-            .map(|shard| shard.phase)
-    };
+    let phases = BTreeMap::from_iter(before.iter().map(|shard| (shard.group, shard.phase)));
     for shard in after {
-        if phase(shard.group).is_some_and(|phase| phase != shard.phase) {
+        if phases
+            .get(&shard.group)
+            .is_some_and(|phase| *phase != shard.phase)
+        {
             cluster.group_changed(shard.group);
         }
     }

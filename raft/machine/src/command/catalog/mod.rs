@@ -9,6 +9,7 @@ use super::cluster::{
 use super::move_tasks::{CancelMoveTask, ReportMoveTask, StartMoveTask};
 use crate::command::move_tasks::MoveTask;
 
+mod lineage;
 mod of_type;
 mod quotas;
 mod records;
@@ -16,6 +17,7 @@ mod resources;
 mod streams;
 mod transaction;
 
+pub use lineage::Lineage;
 pub use of_type::OfType;
 pub use quotas::{Quota, QuotaExceeded, RECORD_BYTES_MAX};
 pub use records::{GroupRecord, Growth, NodeRecord, ResourceKey, ResourceRecord, ResourceType};
@@ -23,7 +25,7 @@ pub use resources::{
     AddPartitions, AddPermission, CreateResource, RemovePermission, SetAttributes, TagResource,
     UntagResource,
 };
-pub use streams::{ConsumerRecord, SetStream, ShardPhase, ShardRecord, StreamRecord};
+pub use streams::{ConsumerRecord, EndShard, SetStream, ShardPhase, ShardRecord, StreamRecord};
 pub use transaction::{RangeRead, RecordRead, Transaction};
 
 /// One command to the catalog.
@@ -36,7 +38,7 @@ pub struct CatalogCommand {
     #[prost(
         oneof = "CatalogOp",
         tags = "2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 23, 24, 30, \
-                31, 32"
+                31, 32, 33"
     )]
     pub op: Option<CatalogOp>,
 }
@@ -116,6 +118,9 @@ pub enum CatalogOp {
     /// Changes several IAM records at once.
     #[prost(message, boxed, tag = "32")]
     Transaction(Box<Transaction>),
+    /// Reports that a shard has closed.
+    #[prost(message, tag = "33")]
+    EndShard(EndShard),
 }
 
 /// The reply to a command.

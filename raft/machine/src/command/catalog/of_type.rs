@@ -74,6 +74,7 @@ impl CatalogOp {
             CatalogOp::StartMoveTask(start) => start.source.as_ref(),
             CatalogOp::CancelMoveTask(cancel) => cancel.source.as_ref(),
             CatalogOp::AddPartitions(add) => add.key.as_ref(),
+            CatalogOp::EndShard(end) => end.key.as_ref(),
             CatalogOp::SetStream(set) => set.key.as_ref(),
             _ => None,
         }
@@ -104,6 +105,7 @@ impl CatalogOp {
             | CatalogOp::CancelMoveTask(_)
             | CatalogOp::AddPartitions(_)
             | CatalogOp::SetStream(_)
+            | CatalogOp::EndShard(_)
             | CatalogOp::Transaction(_)
             | CatalogOp::OfType(_) => false,
         }

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 
-use super::records::ResourceKey;
+use super::records::{ResourceKey, ResourceRecord};
+use crate::feature_level::Level;
 
 /// The shards and consumers of a stream.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
@@ -25,6 +26,17 @@ pub struct StreamRecord {
     /// The number of the next shard.
     #[prost(uint32, tag = "5")]
     pub next_shard: u32,
+}
+
+impl StreamRecord {
+    /// The most shards that the catalog keeps for a stream, including closed ones. From level 17
+    /// on, this only protects the nodes' memory from a client that reshards in a loop.
+    pub fn shards_max(level: Level) -> usize {
+        match level >= Level::SEVENTEEN {
+            true => 100_000,
+            false => 1_024,
+        }
+    }
 }
 
 /// A shard as the catalog holds it.
@@ -124,4 +136,64 @@ pub struct SetStream {
     /// As in [`CreateResource`](super::CreateResource).
     #[prost(btree_map = "int32, uint64", tag = "7")]
     pub quotas: BTreeMap<i32, u64>,
+    /// Whether `stream` lists only new and changed shards. The reply then has no shards.
+    #[prost(bool, tag = "8")]
+    pub is_partial: bool,
+    /// The numbers of the shards that a partial command removes.
+    #[prost(uint32, repeated, tag = "9")]
+    pub removed: Vec<u32>,
+}
+
+impl SetStream {
+    /// The shortest command that gives `record` this content in a cluster of this level.
+    pub fn new(record: &ResourceRecord, mut stream: Option<StreamRecord>, level: Level) -> Self {
+        let is_partial = level >= Level::SEVENTEEN;
+        let mut removed = Vec::new();
+        if is_partial && let (Some(before), Some(after)) = (&record.stream, &mut stream) {
+            let numbers = before.shards.iter().map(|shard| shard.number);
+            removed.extend(numbers.filter(|number| after.shard(*number).is_none()));
+            after.shards = after.shards_unlike(before).cloned().collect();
+        }
+        SetStream {
+            key: record.key.clone(),
+            version: record.version,
+            stream,
+            is_partial,
+            removed,
+            ..SetStream::default()
+        }
+    }
+
+    /// The whole content that the command gives to `record`, if it changes that.
+    pub(crate) fn content(&self, record: &ResourceRecord) -> Option<StreamRecord> {
+        let mut stream = self.stream.clone()?;
+        if self.is_partial {
+            let before = record.stream.iter().flat_map(|stream| &stream.shards);
+            let mut shards = BTreeMap::new();
+            shards.extend(before.chain(&stream.shards).map(|shard| (shard.number, shard)));
+            for number in &self.removed {
+                shards.remove(number);
+            }
+            stream.shards = shards.into_values().cloned().collect();
+        }
+        Some(stream)
+    }
+}
+
+/// Reports that the group of a closing shard has closed. It names no version, so shards that close
+/// together do not compete. A repeat changes nothing. Replies `Done` or a rejection.
+#[derive(Clone, PartialEq, prost::Message)]
+pub struct EndShard {
+    /// The stream.
+    #[prost(message, optional, tag = "1")]
+    pub key: Option<ResourceKey>,
+    /// The shard's group.
+    #[prost(uint64, tag = "2")]
+    pub group: u64,
+    /// As in [`ShardRecord`].
+    #[prost(uint64, tag = "3")]
+    pub records: u64,
+    /// As in [`ShardRecord`].
+    #[prost(uint64, tag = "4")]
+    pub last_arrived_ms: u64,
 }

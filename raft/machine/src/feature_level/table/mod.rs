@@ -156,7 +156,7 @@ pub(crate) const RESOURCE_TYPES: Tags = tags(
 pub(crate) const CATALOG_OPS: Tags = tags(
     "command::catalog::CatalogOp",
     &[2..=20, 23..=24, OF_TYPE..=31],
-    &[(32, Level::TEN)],
+    &[(32, Level::TEN), (33, Level::SEVENTEEN)],
 );
 
 /// The tags of commands and replies.

@@ -22,7 +22,11 @@ pub(super) const RECORDS: &[Tags] = &[
             80..=82,
             127..=127,
         ],
-        &[(66, Level::FIFTEEN), (67, Level::SEVENTEEN)],
+        &[
+            (24, Level::SEVENTEEN),
+            (66, Level::FIFTEEN),
+            (67, Level::SEVENTEEN),
+        ],
     ),
     tags("group::entry::EntryRecord", &[1..=3, 7..=7], &[]),
     tags("group::entry::PayloadRecord", &[4..=6], &[]),

@@ -24,7 +24,14 @@ pub(super) const SHARDS: &[Tags] = &[
     tags("command::catalog::ShardRecord", &[1..=10], &[]),
     tags("command::catalog::ShardPhase", &[0..=3], &[]),
     tags("command::catalog::ConsumerRecord", &[1..=4], &[]),
-    tags("command::catalog::SetStream", &[1..=6], &[(7, Level::NINE)]),
+    tags(
+        "command::catalog::SetStream",
+        &[1..=6],
+        &[(7, Level::NINE), (8, Level::SEVENTEEN), (9, Level::SEVENTEEN)],
+    ),
+    // Only an operation and a table of level 17 contain these two.
+    tags("command::catalog::EndShard", &[1..=4], &[]),
+    tags("machine::catalog::resources::shards::ShardRow", &[1..=2], &[]),
     tags("command::shard::ShardCommand", &[1..=1], &[]),
     tags("command::shard::Configure", &[1..=5], &[(6, Level::THIRTEEN)]),
     tags("command::shard::PutRecords", &[1..=1], &[]),

@@ -121,7 +121,7 @@ fn grown(before: Option<&ResourceRecord>, op: &CatalogOp) -> Option<ResourceReco
         CatalogOp::SetStream(set) => {
             let mut after = before.filter(|record| record.version == set.version)?.clone();
             change(&mut after.attributes, set.changes.clone());
-            after.stream = set.stream.clone().or(after.stream);
+            after.stream = set.content(&after).or(after.stream);
             Some(after)
         }
         // It checks its own records.
@@ -130,6 +130,7 @@ fn grown(before: Option<&ResourceRecord>, op: &CatalogOp) -> Option<ResourceReco
         CatalogOp::AddPermission(_)
         | CatalogOp::AddPartitions(_)
         | CatalogOp::DeleteResource(_)
+        | CatalogOp::EndShard(_)
         | CatalogOp::UntagResource(_)
         | CatalogOp::RemovePermission(_)
         | CatalogOp::StartMoveTask(_)

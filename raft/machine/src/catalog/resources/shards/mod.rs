@@ -1,0 +1,161 @@
+//! The shards of streams: EndShard, and their rows.
+//!
+//! In memory, a stream's record has all its shards. From level 17 on, each shard is a row of its
+//! own, and the stream's row has neither shards nor partitions. So a checkpoint writes only the
+//! shards that changed.
+
+use std::collections::BTreeMap;
+
+use raft_types::Millis;
+
+use super::Resources;
+use crate::base::row::LoadError;
+use crate::catalog::cluster::Cluster;
+use crate::catalog::{Answer, rejection};
+use crate::command::catalog::{
+    CatalogAnswer, CatalogRejection, Done, EndShard, RejectionReason, ResourceKey, ResourceRecord,
+    ResourceType, ShardRecord, StreamRecord,
+};
+use crate::feature_level::Level;
+use crate::scan::RowName;
+
+/// The row of a shard.
+#[derive(Clone, PartialEq, prost::Message)]
+pub(in crate::catalog) struct ShardRow {
+    #[prost(message, optional, tag = "1")]
+    stream: Option<ResourceKey>,
+    #[prost(message, optional, tag = "2")]
+    shard: Option<ShardRecord>,
+}
+
+impl Cluster {
+    /// Whether the shards of a resource have their own rows.
+    pub(in crate::catalog) fn has_shard_rows(&self, key: &ResourceKey) -> bool {
+        self.level >= Level::SEVENTEEN && key.resource_type() == ResourceType::Stream
+    }
+
+    /// Notes that a shard was added, changed or removed.
+    pub(super) fn touch_shard(&mut self, key: &ResourceKey, number: u32) {
+        if self.has_shard_rows(key) {
+            self.changes.touch(RowName::Shard(key.clone(), number));
+        }
+    }
+
+    /// Notes that all shards of a record were added or removed.
+    pub(in crate::catalog) fn touch_shards(&mut self, record: &ResourceRecord) {
+        if let (Some(key), Some(stream)) = (&record.key, &record.stream) {
+            for shard in &stream.shards {
+                self.touch_shard(key, shard.number);
+            }
+        }
+    }
+
+    /// Rejects too many shards, and shards that their rows would not restore.
+    pub(super) fn check_shards(
+        &self,
+        key: &ResourceKey,
+        stream: &StreamRecord,
+    ) -> Result<(), CatalogRejection> {
+        let is_sorted = stream.shards.is_sorted_by(|a, b| a.number < b.number);
+        let fits = stream.shards.len() <= StreamRecord::shards_max(self.level);
+        match fits && (is_sorted || !self.has_shard_rows(key)) {
+            true => Ok(()),
+            false => Err(rejection(RejectionReason::BadPlacement, &key.name)),
+        }
+    }
+}
+
+impl Resources {
+    pub(in crate::catalog) fn end_shard(
+        &mut self,
+        cluster: &mut Cluster,
+        now: Millis,
+        mut command: EndShard,
+    ) -> Answer {
+        let key = command.key.take().unwrap_or_default();
+        if let Some(stream) = &mut self.existing(&key)?.stream {
+            let changed = stream.end_shard(&command, now);
+            for shard in changed.iter().filter_map(|number| stream.shard(*number)) {
+                cluster.touch_shard(&key, shard.number);
+                if shard.group != 0 {
+                    cluster.group_changed(shard.group);
+                }
+            }
+            if !changed.is_empty() {
+                self.changed(cluster, key);
+            }
+        }
+        Ok(CatalogAnswer::Done(Done {}))
+    }
+
+    /// Moves the shards of all streams to their own rows, when the cluster reaches level 17.
+    pub(in crate::catalog) fn migrate_streams(&self, cluster: &mut Cluster) {
+        for (key, record) in self.records.iter().filter(|(_, record)| record.stream.is_some()) {
+            cluster.changes.touch(RowName::Resource(key.clone()));
+            cluster.touch_shards(record);
+        }
+    }
+
+    pub(in crate::catalog) fn shard_row(&self, key: &ResourceKey, number: u32) -> Option<ShardRow> {
+        let shard = self.records.get(key)?.stream.as_ref()?.shard(number)?;
+        Some(ShardRow {
+            stream: Some(key.clone()),
+            shard: Some(shard.clone()),
+        })
+    }
+
+    /// The names of the shards' rows from `first` on. Their table is the last one.
+    pub(in crate::catalog) fn shard_names_from<'a>(
+        &'a self,
+        cluster: &'a Cluster,
+        first: &RowName,
+    ) -> impl Iterator<Item = RowName> + use<'a> {
+        let (first, number) = match first {
+            RowName::Shard(key, number) => (key.clone(), *number),
+            _ => (ResourceKey::default().with_type(ResourceType::Stream), 0),
+        };
+        let records = self.records.range(first.clone()..);
+        let streams = records.take_while(|(key, _)| cluster.has_shard_rows(key));
+        streams.flat_map(move |(key, record)| {
+            let from = if *key == first { number } else { 0 };
+            let shards = record.stream.iter().flat_map(|stream| &stream.shards);
+            let shards = shards.skip_while(move |shard| shard.number < from);
+            shards.map(|shard| RowName::Shard(key.clone(), shard.number))
+        })
+    }
+
+    /// Returns the shards of a checkpoint to their streams, which are already loaded.
+    pub(in crate::catalog) fn load_shards(&mut self, rows: Vec<ShardRow>) -> Result<(), LoadError> {
+        let mut by_stream: BTreeMap<ResourceKey, Vec<ShardRecord>> = BTreeMap::new();
+        for row in rows {
+            by_stream
+                .entry(row.stream.unwrap_or_default())
+                .or_default()
+                .extend(row.shard);
+        }
+        let keys: Vec<ResourceKey> = by_stream.keys().cloned().collect();
+        self.count(&keys, u64::saturating_sub);
+        for (key, mut shards) in by_stream {
+            let missing = || LoadError::Damaged(format!("the stream {key} of a shard is missing"));
+            let record = self.records.get_mut(&key).ok_or_else(missing)?;
+            shards.sort_by_key(|shard| shard.number);
+            let groups = shards.iter().map(|shard| shard.group);
+            record.partitions = groups.filter(|group| *group != 0).collect();
+            record.stream.as_mut().ok_or_else(missing)?.shards = shards;
+        }
+        self.count(&keys, u64::saturating_add);
+        Ok(())
+    }
+}
+
+/// A stream's record without its shards and their groups.
+pub(in crate::catalog) fn without_shards(record: &ResourceRecord) -> ResourceRecord {
+    let mut record = record.clone();
+    if let Some(stream) = &mut record.stream {
+        (stream.shards, record.partitions) = (Vec::new(), Vec::new());
+    }
+    record
+}
+
+#[cfg(test)]
+mod tests;
