@@ -46,11 +46,11 @@ pub trait PendingReply: Debug + Send + Sync {
     ///
     /// # Errors
     /// If a file cannot be read.
-    fn read(self: Box<Self>) -> io::Result<Reply>;
+    fn read(&self) -> io::Result<Reply>;
 }
 
-/// A read result that still needs data from files.
-pub trait FromFiles: Send + 'static {
+/// A read result that still needs data from files. A clone is read again after a repair.
+pub trait FromFiles: Clone + Send + 'static {
     /// The complete result.
     type Output: Send;
 

@@ -57,6 +57,7 @@ mod members;
 mod network;
 mod open;
 mod park;
+mod payloads;
 mod progress;
 mod proposer;
 mod quiescence;
@@ -214,14 +215,14 @@ impl Group {
     /// Reads payloads from this replica's files.
     ///
     /// # Errors
-    /// [`ProposeError::Stopped`] if it cannot be read: then the replica stops.
-    /// [`ProposeError::Busy`] if nothing can read now.
+    /// [`ProposeError::Stopped`] if intact bytes make no sense: then the replica stops.
+    /// [`ProposeError::Busy`] if damage cannot be repaired now, or nothing can read now.
     pub async fn read_payloads<F: FromFiles>(&self, found: F) -> Result<F::Output, ProposeError> {
         if found.has_all() {
             return found.read().map_err(|_| ProposeError::Stopped);
         }
         let io = &self.deps.env.io;
-        self.replica.read_files(io, move || found.read()).await
+        self.replica.read_files(io, move || found.clone().read()).await
     }
 
     /// The result of comparing this replica's state with its leader's.

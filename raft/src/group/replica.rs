@@ -21,6 +21,7 @@ use crate::env::{Backoff, Io};
 use crate::group::ProposeError;
 use crate::machine::{Machine, MachineKind};
 use crate::quarantine::{Broken, Cause, guarded};
+use crate::store::{StoreError, read_repaired};
 
 /// Pauses after checkpoints for which there was no space.
 const NO_SPACE: Backoff = Backoff::new(Duration::from_secs(10), Duration::from_secs(160));
@@ -205,17 +206,18 @@ impl Replica {
         self.note_update();
     }
 
-    /// Reads this replica's files. If that fails, the replica stops and is later rebuilt from a
-    /// snapshot.
+    /// Reads this replica's files, and waits for the repair of any damage. If intact bytes make no
+    /// sense, the replica stops and is later rebuilt from a snapshot.
     pub(in crate::group) async fn read_files<T: Send + 'static>(
         &self,
         io: &Io,
-        read: impl FnOnce() -> std::io::Result<T> + Send + 'static,
+        read: impl Fn() -> std::io::Result<T> + Send + 'static,
     ) -> Result<T, ProposeError> {
-        match io.run(read).await {
-            Ok(Ok(read)) => Ok(read),
-            Ok(Err(error)) => {
-                self.fail(&error);
+        match read_repaired(io, read).await {
+            Ok(read) => Ok(read),
+            Err(StoreError::Unrepaired(_) | StoreError::Reading(_)) => Err(ProposeError::Busy),
+            Err(StoreError::Unreadable(reason)) => {
+                self.fail(&std::io::Error::other(reason));
                 Err(ProposeError::Stopped)
             }
             // This says nothing about the files.

@@ -39,6 +39,13 @@ impl ReplicaService for Group {
         .boxed()
     }
 
+    fn read_payload(
+        self: Arc<Self>,
+        request: pb::PayloadRequest,
+    ) -> BoxFuture<'static, Result<pb::PayloadReply, Status>> {
+        async move { self.serve_payload(request).await }.boxed()
+    }
+
     fn take_offer(
         self: Arc<Self>,
         offer: pb::SnapshotOffer,

@@ -85,6 +85,13 @@ impl ReplicaService for ClosedReplica {
         .boxed()
     }
 
+    fn read_payload(
+        self: Arc<Self>,
+        request: pb::PayloadRequest,
+    ) -> BoxFuture<'static, Result<pb::PayloadReply, Status>> {
+        async move { self.open_for_state().await?.read_payload(request).await }.boxed()
+    }
+
     fn take_offer(
         self: Arc<Self>,
         offer: pb::SnapshotOffer,

@@ -41,6 +41,8 @@ mod maintain;
 mod parked;
 mod parking;
 mod quarantined;
+mod repair;
+mod scrub;
 mod updates;
 
 use evicted_log::EvictedLogs;
@@ -48,6 +50,9 @@ pub use listener::{Listener, WakeReason};
 use parked::Parked;
 pub use parked::ReplicaRequest;
 use quarantined::Quarantined;
+use repair::RepairCounters;
+pub use repair::RepairStats;
+pub use scrub::ScrubOptions;
 pub use updates::{UpdateBatch, Updates};
 
 /// Why the data directory cannot be used.
@@ -100,6 +105,7 @@ pub struct Groups {
     open: RwLock<BTreeMap<GroupId, Arc<Group>>>,
     parked: Parked,
     quarantined: Quarantined,
+    repairs: RepairCounters,
     /// Logs of quarantined replicas that are in files.
     evicted_logs: EvictedLogs,
     /// Whether the disk is nearly full.
@@ -164,6 +170,7 @@ impl Groups {
             open: RwLock::default(),
             parked: Parked::default(),
             quarantined: Quarantined::new(ledger, known),
+            repairs: RepairCounters::default(),
             evicted_logs,
             pressed: AtomicBool::new(false),
             looks: AtomicU32::new(0),

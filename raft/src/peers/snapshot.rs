@@ -69,6 +69,17 @@ impl Connection {
         answer.map(tonic::Response::into_inner)
     }
 
+    /// Requests one payload, without a timeout.
+    pub(crate) async fn read_payload(
+        &mut self,
+        request: pb::PayloadRequest,
+    ) -> Result<pb::PayloadReply, Status> {
+        self.0
+            .read_payload(request)
+            .await
+            .map(tonic::Response::into_inner)
+    }
+
     /// Offers a snapshot, without a timeout.
     ///
     /// # Errors

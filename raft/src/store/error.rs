@@ -46,6 +46,9 @@ pub enum StoreError {
     /// A row, payload or chunk list is corrupt. The checkpoint should be set aside.
     #[error("a checkpoint is damaged: {0}")]
     Unreadable(String),
+    /// A payload is damaged, and waits for its repair. Retry later, as after [`StoreError::Full`].
+    #[error("a damaged payload is not repaired yet: {0}")]
+    Unrepaired(String),
     /// Converting between a machine and its rows panicked, with this message.
     #[error("the checkpoint worker has panicked: {0}")]
     Panicked(String),

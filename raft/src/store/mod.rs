@@ -27,6 +27,8 @@ mod files;
 mod memory;
 
 pub(crate) use blobs::Budget;
+pub(crate) use blobs::damage::{DamageReports, Location, RepairState, read_repaired};
+pub(crate) use blobs::inspect::{Diagnosis, FileContents};
 pub use blobs::{BlobOptions, BlobStore, Loaded};
 pub use checkpointer::{CheckpointStats, Checkpointer};
 pub use error::StoreError;
@@ -135,13 +137,13 @@ impl DamagedCheckpoint {
 /// needs no worker of the store, and does not wait for the checkpoint that it writes.
 ///
 /// # Errors
-/// [`StoreError::Unreadable`] if one is damaged, [`StoreError::Failed`] if it cannot be read for
-/// another reason.
+/// See [`read_repaired`].
 pub(crate) async fn encode(io: &Io, rows: Vec<Row>) -> Result<Vec<(Bytes, Bytes)>, StoreError> {
     let encode = move || {
-        let encoded = rows.into_iter().map(|row| Ok((row.key, row.value.try_encode()?)));
+        let encoded = rows
+            .iter()
+            .map(|row| Ok((row.key.clone(), row.value.try_encode()?)));
         encoded.collect::<io::Result<_>>()
     };
-    let encoded = io.run(encode).await.map_err(blobs::files::failed)?;
-    encoded.map_err(blobs::files::unreadable)
+    read_repaired(io, encode).await
 }

@@ -4,6 +4,31 @@
 pub trait DiskFile: Send + Sync {
     /// Fills `buf` from `offset`, or fails.
     fn read_exact_at(&self, buf: &mut [u8], offset: u64) -> std::io::Result<()>;
+    /// Returns a repaired copy of what begins at an offset, after its read failed with `error`.
+    /// Only payload files have such copies. If none is valid, they report the damage.
+    fn recover(
+        &self,
+        _offset: u64,
+        _is_valid: &dyn Fn(&[u8]) -> bool,
+        error: std::io::Error,
+    ) -> std::io::Result<Vec<u8>> {
+        Err(error)
+    }
+    /// Reads `len` bytes that satisfy `is_valid`, or else their repaired copy.
+    fn read_valid(
+        &self,
+        offset: u64,
+        len: usize,
+        is_valid: &dyn Fn(&[u8]) -> bool,
+    ) -> std::io::Result<Vec<u8>> {
+        let mut bytes = vec![0; len];
+        let error = match self.read_exact_at(&mut bytes, offset) {
+            Ok(()) if is_valid(&bytes) => return Ok(bytes),
+            Ok(()) => std::io::Error::new(std::io::ErrorKind::InvalidData, "wrong checksum"),
+            Err(error) => error,
+        };
+        self.recover(offset, &|copy| copy.len() == len && is_valid(copy), error)
+    }
     /// Writes all of `buf` at `offset`.
     fn write_all_at(&self, buf: &[u8], offset: u64) -> std::io::Result<()>;
     /// Makes the data durable (fdatasync).

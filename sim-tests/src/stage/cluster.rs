@@ -13,6 +13,7 @@ use node_core::config::{
 use node_s3::{S3Config, Store, StoreConfig};
 use node_sns::config::{Signatures, SnsConfig};
 use raft::group::Timing;
+use raft::groups::ScrubOptions;
 use raft::peers::snapshot::SnapshotOptions;
 use raft::store::BlobOptions;
 use raft::types::NodeId;
@@ -61,6 +62,12 @@ const BLOBS: BlobOptions = BlobOptions {
     chunk_span: 8,
     file_bytes: 4_096,
     front: 2,
+};
+
+/// Clients find some damage first, and the scrubber the rest.
+const SCRUB: ScrubOptions = ScrubOptions {
+    bytes_per_second: 1 << 20,
+    pause: Duration::from_secs(10),
 };
 
 /// So small and slow that a state takes many chunks, which nodes and links fail between.
@@ -140,6 +147,7 @@ impl Cluster {
             },
             blobs: BLOBS,
             snapshots: SNAPSHOTS,
+            scrub: SCRUB,
             checkpoint_bytes: self.checkpoint_bytes,
             marks: Marks::default(),
             limits: Limits {

@@ -67,6 +67,7 @@ impl Core {
             self.groups.clone(),
             end.clone(),
         ));
+        self.repair(tasks);
         tasks.spawn(states::keep(
             self.clock.clone(),
             self.groups.clone(),
@@ -74,6 +75,18 @@ impl Core {
             end,
         ));
         admin
+    }
+
+    /// Starts finding and repairing damage in payload files.
+    fn repair(&self, tasks: &mut Tasks) {
+        let (groups, end) = (self.groups.clone(), tasks.end.clone());
+        let (data_dir, scrub) = (self.config.data_dir.clone(), self.config.scrub);
+        tasks.spawn(async move {
+            let both =
+                futures::future::join(groups.repair_payloads(), groups.scrub(&data_dir, scrub));
+            end.run_until_cancelled(both).await;
+            Ok(())
+        });
     }
 
     fn sources(&self) -> Sources {

@@ -94,6 +94,14 @@ node_core::declare_metrics! {
         "Checkpoint reads and writes that are queued or in progress.";
     CHECKPOINTS_PUT_ASIDE: Gauge One [] "millrace_checkpoints_put_aside"
         "Damaged checkpoints that are kept until their group has a new one on disk.";
+    PAYLOADS_REPAIRED: Counter One [] "millrace_payloads_repaired_total"
+        "Damaged blocks, messages, lists and headers in payload files that were repaired.";
+    PAYLOADS_UNREPAIRED: Gauge One [] "millrace_payloads_unrepaired"
+        "Damaged parts of payload files whose repair has failed so far, up to 256.";
+    SCRUBBED: Counter Bytes [] "millrace_scrubbed_bytes_total"
+        "Bytes of payloads that the scrubber has read. --scrub-bytes-per-second limits the rate.";
+    SCRUB_PASSES: Counter One [] "millrace_scrub_passes_total"
+        "Finished passes of the scrubber over all payload files.";
     REPLICAS_DIVERGED: Gauge One [] "millrace_replicas_diverged"
         "Replicas on this node whose state differs from their leader's.";
     SNAPSHOT_SENT: Counter Bytes [] "millrace_snapshot_sent_bytes_total"

@@ -9,6 +9,7 @@ use api_wire::endpoint::Endpoint;
 use raft::env::encryption::MasterKeys;
 use raft::env::tls::ServerTls;
 use raft::group::Timing;
+use raft::groups::ScrubOptions;
 use raft::peers::snapshot::SnapshotOptions;
 use raft::store::BlobOptions;
 use raft::types::{Millis, NodeId};
@@ -73,6 +74,8 @@ pub struct Config {
     pub checkpoint_bytes: u64,
     /// How snapshots are sent to other nodes.
     pub snapshots: SnapshotOptions,
+    /// How fast payload files are checked for damage.
+    pub scrub: ScrubOptions,
     /// Disk and memory watermarks.
     pub marks: Marks,
     /// Limits on the resources that clients may use.

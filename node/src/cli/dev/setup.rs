@@ -20,6 +20,7 @@ use raft::env::Env;
 use raft::env::encryption::MasterKeys;
 use raft::env::tls::ServerTls;
 use raft::group::Timing;
+use raft::groups::ScrubOptions;
 use raft::peers::snapshot::SnapshotOptions;
 use raft::store::BlobOptions;
 use raft::types::NodeId;
@@ -146,6 +147,7 @@ impl Setup {
             blobs: BlobOptions::default(),
             checkpoint_bytes: CHECKPOINT_BYTES,
             snapshots: SnapshotOptions::default(),
+            scrub: ScrubOptions::default(),
             marks: Marks::default(),
             limits: Limits {
                 service_metrics: self.dev.service_metrics.unwrap_or(true),

@@ -30,6 +30,7 @@ impl Server {
             park_after_seconds master_key_file video_disk_bytes
             partitions partitions_max grow_after_seconds grow_at_percent fifo_partitions
             heartbeat_ms election_min_ms election_max_ms checkpoint_bytes segment_bytes
+            scrub_bytes_per_second scrub_pause_seconds
             snapshot_bytes_per_second disk_high_percent disk_low_percent memory_limit_bytes
             max_connections max_requests level_max max_polls api_tls_dir api_tls_required
             public_url trust_forwarded cors_origins unsigned_queue_notifications

@@ -265,6 +265,15 @@ pub struct Server {
     #[arg(long, env = "MILLRACE_SEGMENT_BYTES")]
     #[arg(help_heading = "Raft and storage")]
     pub segment_bytes: Option<u64>,
+    /// Rate at which stored payloads are checked for damage, in bytes per second; 0 turns the
+    /// scrubber off [default: 8388608].
+    #[arg(long, env = "MILLRACE_SCRUB_BYTES_PER_SECOND")]
+    #[arg(help_heading = "Raft and storage")]
+    pub scrub_bytes_per_second: Option<u64>,
+    /// Pause between two passes of the scrubber, in seconds [default: 86400].
+    #[arg(long, env = "MILLRACE_SCRUB_PAUSE_SECONDS")]
+    #[arg(help_heading = "Raft and storage")]
+    pub scrub_pause_seconds: Option<u64>,
     /// Bandwidth limit for sending snapshots, in bytes per second; 0 means unlimited [default:
     /// 33554432].
     #[arg(long, env = "MILLRACE_SNAPSHOT_BYTES_PER_SECOND")]

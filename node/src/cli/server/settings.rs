@@ -16,6 +16,7 @@ use node_kinesis::config::{KinesisConfig, ShardScaling};
 use node_sns::config::{Signatures, SnsConfig};
 use node_sts::StsConfig;
 use raft::group::Timing;
+use raft::groups::ScrubOptions;
 use raft::peers::snapshot::SnapshotOptions;
 use raft::store::BlobOptions;
 use raft::types::NodeId;
@@ -86,6 +87,7 @@ impl Server {
             blobs: BlobOptions::default(),
             checkpoint_bytes: checkpoint_bytes(&self, wrong),
             snapshots: snapshots(&self),
+            scrub: scrub(&self, wrong),
             marks: Marks {
                 disk_high_percent,
                 disk_low_percent,
@@ -291,6 +293,15 @@ fn snapshots(given: &Server) -> SnapshotOptions {
     SnapshotOptions {
         bytes_per_second: given.snapshot_bytes_per_second.unwrap_or(usual.bytes_per_second),
         ..usual
+    }
+}
+
+fn scrub(given: &Server, wrong: &mut ConfigErrors) -> ScrubOptions {
+    let usual = ScrubOptions::default();
+    let pause = given.scrub_pause_seconds.unwrap_or(usual.pause.as_secs());
+    ScrubOptions {
+        bytes_per_second: given.scrub_bytes_per_second.unwrap_or(usual.bytes_per_second),
+        pause: Duration::from_secs(wrong.at_least("--scrub-pause-seconds", pause, 1)),
     }
 }
 

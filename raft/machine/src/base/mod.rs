@@ -16,6 +16,7 @@ pub(crate) mod message_row;
 pub(crate) mod mix;
 pub(crate) mod outbox;
 pub(crate) mod payload;
+mod repair;
 pub(crate) mod ring;
 pub mod row;
 pub(crate) mod run;

@@ -195,6 +195,14 @@ impl Stored {
 
     /// Reads several payloads that have no [`Run`], in order. Neighbours in a file share one read.
     pub(crate) fn read_all(payloads: &[Stored]) -> io::Result<Vec<Packed>> {
+        Stored::read_in_place(payloads).or_else(|_| {
+            // Each is tried, so that all damage is reported at once.
+            let each: Vec<_> = payloads.iter().map(Stored::read).collect();
+            each.into_iter().collect()
+        })
+    }
+
+    fn read_in_place(payloads: &[Stored]) -> io::Result<Vec<Packed>> {
         let mut packed = Vec::with_capacity(payloads.len());
         for run in payloads.chunk_by(Stored::is_followed_by) {
             let bytes = run.iter().map(|payload| payload.length as usize).sum();
@@ -242,12 +250,13 @@ impl Stored {
             return run.locate(self.at)?.read();
         }
         let mut record = vec![0; self.length as usize];
-        self.file.read_exact_at(&mut record, u64::from(self.at))?;
-        self.unpack(&record)
+        let read = self.file.read_exact_at(&mut record, u64::from(self.at));
+        read.and_then(|()| self.unpack(&record))
+            .or_else(|error| self.recover(error))
     }
 
     /// Verifies and decodes a record.
-    fn unpack(&self, record: &[u8]) -> io::Result<Packed> {
+    pub(super) fn unpack(&self, record: &[u8]) -> io::Result<Packed> {
         Packed::from_record(record).ok_or_else(|| {
             let what = format!("no payload at {} of its file", self.at);
             io::Error::new(io::ErrorKind::InvalidData, what)

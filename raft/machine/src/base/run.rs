@@ -75,11 +75,9 @@ impl Run {
     /// Reads the list, and returns the record of its entry at `index`.
     pub(super) fn locate(&self, index: u32) -> io::Result<Stored> {
         let invalid = || io::Error::new(io::ErrorKind::InvalidData, damaged().to_string());
-        let mut list = vec![0; (self.numbers.end - self.numbers.start) as usize * ENTRY_BYTES];
-        self.file.read_exact_at(&mut list, self.list_at)?;
-        if crc32c::crc32c(&list) != self.list_checksum {
-            return Err(invalid());
-        }
+        let bytes = (self.numbers.end - self.numbers.start) as usize * ENTRY_BYTES;
+        let is_valid = |list: &[u8]| crc32c::crc32c(list) == self.list_checksum;
+        let list = self.file.read_valid(self.list_at, bytes, &is_valid)?;
         let mut rest = Bytes::from(list).slice(index as usize * ENTRY_BYTES..);
         let (_, sent, at, length, _) = entry(&mut rest).map_err(|_| invalid())?;
         Ok(Stored {

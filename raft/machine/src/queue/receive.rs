@@ -160,6 +160,7 @@ impl Queue {
 }
 
 /// Deliveries, some of which lack their payloads.
+#[derive(Clone)]
 pub struct Unread {
     delivered: Vec<Delivered>,
     /// The positions of those deliveries, and their payloads' locations.
@@ -187,8 +188,8 @@ impl FromFiles for Unread {
 pub(super) struct UnreadReply(Unread);
 
 impl PendingReply for UnreadReply {
-    fn read(self: Box<Self>) -> io::Result<Reply> {
-        let messages = self.0.read()?;
+    fn read(&self) -> io::Result<Reply> {
+        let messages = self.0.clone().read()?;
         Ok(Reply::of(QueueReply {
             answer: Some(QueueAnswer::Received(Received { messages })),
         }))

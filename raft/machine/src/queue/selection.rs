@@ -155,9 +155,9 @@ impl Queue {
 struct Undescribed(Vec<(u64, Payload)>);
 
 impl PendingReply for Undescribed {
-    fn read(self: Box<Self>) -> io::Result<Reply> {
+    fn read(&self) -> io::Result<Reply> {
         let mut messages = Vec::new();
-        for (sequence, payload) in self.0 {
+        for (sequence, payload) in self.0.iter().cloned() {
             let [_, _, attributes] = payload.fetch()?.shared();
             let attributes = Attributes::decode(attributes).unwrap_or_default();
             let sizes = attributes.message.iter();

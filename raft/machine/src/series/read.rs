@@ -35,13 +35,14 @@ pub fn is_query(command: &Bytes) -> bool {
 }
 
 /// A reply whose points are still encoded, and may be in files.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Found {
     reply: SeriesReply,
     ranges: Vec<Source>,
 }
 
 /// The records of one range, oldest first.
+#[derive(Clone)]
 struct Source {
     periods: Periods,
     sealed: BTreeMap<u64, Payload>,
@@ -50,7 +51,7 @@ struct Source {
 }
 
 /// Merges records into the periods of a range.
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Periods {
     range: TimeRange,
     /// Earlier records are expired or not wanted.

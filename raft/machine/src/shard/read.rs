@@ -15,6 +15,7 @@ use crate::tier::RemoteRead;
 const ANSWER_BYTES_MAX: u64 = 10 << 20;
 
 /// Records that were found. They are picked out of their blocks when these are read.
+#[derive(Clone)]
 pub struct FoundRecords {
     wanted: Wanted,
     span: Span,
@@ -40,6 +41,7 @@ pub(super) struct Wanted {
 }
 
 /// The location of consecutive records.
+#[derive(Clone)]
 pub(super) enum Source {
     InMemory(Bytes),
     OnDisk(Stored),

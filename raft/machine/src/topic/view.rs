@@ -38,6 +38,7 @@ pub struct LogMessage {
 }
 
 /// Messages of the log, some of which may be in files, or messages of one object.
+#[derive(Clone)]
 pub struct Undelivered(Vec<(u64, Payload)>, Option<Box<RemoteRead>>);
 
 impl Undelivered {

@@ -13,6 +13,7 @@ use crate::command::video::{Fragment, List, Select, VideoOp, VideoReply};
 use crate::tier::RemoteRead;
 
 /// An answer that may still need a block.
+#[derive(Clone)]
 enum Found {
     Ready(VideoReply),
     Page(Block, Listing),
@@ -20,6 +21,7 @@ enum Found {
 }
 
 /// What to take from a page.
+#[derive(Clone)]
 struct Listing {
     list: List,
     /// A fragment with a part before this block has expired.

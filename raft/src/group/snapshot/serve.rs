@@ -1,6 +1,5 @@
 //! Serves this replica's snapshot to other nodes, chunk by chunk.
 
-use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -157,12 +156,9 @@ impl Group {
             }
         }
         let there = store::encode(&self.deps.env.io, there).await;
-        let there = there.map_err(|error| {
-            if matches!(error, StoreError::Unreadable(_)) {
-                self.replica
-                    .fail(&io::Error::new(io::ErrorKind::InvalidData, error.to_string()));
-            }
-            Status::data_loss(error.to_string())
+        let there = there.map_err(|error| match error {
+            StoreError::Reading(_) => begin_anew("a damaged payload was dropped meanwhile"),
+            error => Status::data_loss(error.to_string()),
         })?;
         let there = there.into_iter().map(|(key, value)| pb::SnapshotRow {
             key,

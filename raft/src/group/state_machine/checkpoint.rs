@@ -18,10 +18,11 @@ use crate::store::StoreError;
 /// Payloads that leave memory at a time.
 const RELEASED_MAX: usize = 1_024;
 
-/// The message of a disk-full error; `None` for other errors.
-fn no_space(error: &io::Error) -> Option<&str> {
+/// The log message and the reason of an error that a later checkpoint may not have.
+fn temporary(error: &io::Error) -> Option<(&str, &str)> {
     match error.get_ref()?.downcast_ref()? {
-        StoreError::Full(reason) => Some(reason),
+        StoreError::Full(reason) => Some(("no space for a checkpoint", reason)),
+        StoreError::Unrepaired(reason) => Some(("a checkpoint needs a damaged payload", reason)),
         _ => None,
     }
 }
@@ -139,10 +140,10 @@ impl RaftSnapshotBuilder<TypeConfig> for CheckpointBuilder {
         // an older one that is reported.
         let counts = *installed == self.installed_before;
         if counts && let Err(error) = self.write().await {
-            let Some(reason) = no_space(&error) else {
+            let Some((what, reason)) = temporary(&error) else {
                 return Err(error);
             };
-            tracing::warn!(group = %self.group, reason, "no space for a checkpoint; retrying later");
+            tracing::warn!(group = %self.group, reason, "{what}; retrying later");
             self.replica.pause_for_space();
             // Nothing has become durable. openraft takes no notice of a snapshot older than the one
             // it knows.

@@ -222,7 +222,6 @@ impl Cut {
         let encoded = match encode(&io, rows).await {
             Ok(encoded) => encoded,
             Err(error) => {
-                // The payload's next reader handles the error.
                 tracing::warn!(%group, %error, "a slice of the state cannot be compared");
                 return;
             }

@@ -31,6 +31,11 @@ pub trait ReplicaService: Send + Sync {
     /// Answers a message of the group. Messages take effect in the order in which their futures are
     /// first polled.
     fn answer(self: Arc<Self>, message: Body) -> BoxFuture<'static, Body>;
+    /// One payload, for a replica whose own copy is damaged.
+    fn read_payload(
+        self: Arc<Self>,
+        request: pb::PayloadRequest,
+    ) -> BoxFuture<'static, Result<pb::PayloadReply, Status>>;
     /// Fetches the snapshot that a leader offers, unless the replica has applied as much.
     fn take_offer(
         self: Arc<Self>,
@@ -165,6 +170,19 @@ impl pb::peers_server::Peers for Service {
         let caller = node_of(&request)?;
         let answered = self.inbound.hello(request.into_inner(), &caller).await;
         answered.map(Response::new)
+    }
+
+    async fn read_payload(
+        &self,
+        request: Request<pb::PayloadRequest>,
+    ) -> Result<Response<pb::PayloadReply>, Status> {
+        let caller = node_of(&request)?;
+        let request = request.into_inner();
+        check_number(&self.peers, &caller, NodeId(request.from))?;
+        self.check_cluster(&request.cluster)?;
+        self.check_recipient(request.to)?;
+        let group = self.inbound.group(GroupId(request.group));
+        group.read_payload(request).await.map(Response::new)
     }
 
     async fn offer_snapshot(

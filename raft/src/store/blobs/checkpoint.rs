@@ -61,6 +61,7 @@ impl BlobStore {
         write_rows: impl FnOnce(Delta) -> Result<(), StoreError>,
     ) -> Result<Begun, StoreError> {
         let known = self.indexes.lock().remove(&group);
+        let has_base = known.is_some();
         let mut index = match known {
             Some(index) => index,
             // Without an index nothing was loaded or written here yet, so that there is nothing to
@@ -77,7 +78,12 @@ impl BlobStore {
             write_rows(rows)?;
             Ok(stored)
         });
-        if let Err(StoreError::Full(_)) = &written {
+        let written = written.map_err(|error| match error {
+            // Only a checkpoint can name the damaged payload.
+            StoreError::Unrepaired(reason) if !has_base => StoreError::Unreadable(reason),
+            error => error,
+        });
+        if let Err(StoreError::Full(_) | StoreError::Unrepaired(_)) = &written {
             index.remove_from(first_new)?;
             self.take_back(group)?;
             last.map_or(Ok(()), ActiveFile::truncate)?;
@@ -96,7 +102,7 @@ impl BlobStore {
         Ok(begun.stored)
     }
 
-    /// Rolls back a write that ran out of space, and frees its payloads.
+    /// Rolls back a write that ran out of space or met damage, and frees its payloads.
     fn take_back(&self, group: GroupId) -> Result<(), StoreError> {
         if self.has_aside(group) {
             return Ok(());

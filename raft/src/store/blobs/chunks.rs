@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use prost::Message as _;
 
+use crate::env::DiskFile;
 use crate::machine::row::numbered_key;
 use crate::machine::{Bits, Row, tables};
 
@@ -17,6 +18,8 @@ pub(super) struct Entry {
     pub(super) list_at: u64,
     pub(super) list_bytes: u32,
     pub(super) list_checksum: u32,
+    /// The offset of the list's second copy. Versions before level 17 write none, and ignore it.
+    pub(super) copy_at: Option<u64>,
     /// How many payloads it was written with.
     pub(super) payloads: u64,
     /// The live messages, counted from the chunk's first sequence.
@@ -39,6 +42,8 @@ struct ChunkRecord {
     list_bytes: u32,
     #[prost(fixed32, tag = "4")]
     list_checksum: u32,
+    #[prost(uint64, optional, tag = "15")]
+    copy_at: Option<u64>,
     #[prost(uint64, tag = "5")]
     payloads: u64,
     #[prost(bytes = "bytes", tag = "6")]
@@ -115,6 +120,17 @@ fn key(first: u64) -> Bytes {
 }
 
 impl Entry {
+    /// The offsets of its list's copies.
+    pub(super) fn lists(&self) -> impl Iterator<Item = u64> {
+        [self.list_at].into_iter().chain(self.copy_at)
+    }
+
+    /// Reads one of them.
+    pub(super) fn read_list_at(&self, file: &dyn DiskFile, at: u64) -> std::io::Result<Vec<u8>> {
+        let is_valid = |list: &[u8]| crc32c::crc32c(list) == self.list_checksum;
+        file.read_valid(at, self.list_bytes as usize, &is_valid)
+    }
+
     /// A chunk whose row is not written yet. The caller says which payloads are live.
     pub(super) fn new(file: u64, list_at: u64, list: &[u8], payloads: u64) -> Entry {
         Entry {
@@ -134,6 +150,7 @@ impl Entry {
             list_at: self.list_at,
             list_bytes: self.list_bytes,
             list_checksum: self.list_checksum,
+            copy_at: self.copy_at,
             payloads: self.payloads,
             live: Bytes::copy_from_slice(self.live.as_bytes()),
             with_row: Bytes::copy_from_slice(self.with_row.as_bytes()),
@@ -150,6 +167,7 @@ impl Entry {
             list_at: record.list_at,
             list_bytes: record.list_bytes,
             list_checksum: record.list_checksum,
+            copy_at: record.copy_at,
             payloads: record.payloads,
             live: Bits::from_bytes(&record.live),
             with_row: Bits::from_bytes(&record.with_row),

@@ -53,7 +53,7 @@ impl BlobIndex {
             for (sequence, message) in new {
                 // Read here, where an error can be reported. Encoding a row does not expect a
                 // missing payload.
-                let value = message.try_encode().map_err(files::unreadable)?;
+                let value = message.try_encode().map_err(files::uncopied)?;
                 let key = numbered_key(tables::MESSAGES, sequence);
                 rows.puts.push(Row::from((key, value)));
             }

@@ -9,7 +9,9 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use super::damage::Damage;
 use super::open_files::{InUse, OpenFiles};
+use super::patches;
 use crate::env::encryption::Cipher;
 use crate::env::{Disk, DiskFile};
 use crate::store::StoreError;
@@ -52,26 +54,34 @@ pub(super) fn create(
         if let Some(parent) = directory.parent() {
             disk.sync_dir(parent)?;
         }
-        Ok(Some(file))
+        Ok(Some(patches::wrap(file, files, cipher, directory, number)))
     };
     made().map_err(failed)
 }
 
 /// The group and the number of a file, to which its encrypted blocks are bound.
-fn id(directory: &Path, file: u64) -> [u64; 2] {
+pub(super) fn id(directory: &Path, file: u64) -> [u64; 2] {
     [
         number(directory).expect("a group's directory is named after it"),
         file,
     ]
 }
 
-fn head() -> [u8; START as usize] {
+pub(super) fn head() -> [u8; START as usize] {
     let mut head = [0; START as usize];
     head[..8].copy_from_slice(&MAGIC);
     head[8..12].copy_from_slice(&VERSION.to_le_bytes());
     let checksum = crc32c::crc32c(&head[..12]);
     head[12..].copy_from_slice(&checksum.to_le_bytes());
     head
+}
+
+/// Verifies a file's header, and returns its version.
+pub(super) fn read_head(file: &dyn DiskFile) -> std::io::Result<u32> {
+    let is_valid =
+        |head: &[u8]| head[..8] == MAGIC && head[12..] == crc32c::crc32c(&head[..12]).to_le_bytes();
+    let head = file.read_valid(0, START as usize, &is_valid)?;
+    Ok(u32::from_le_bytes(head[8..12].try_into().expect("four bytes")))
 }
 
 /// Opens a file that a row names.
@@ -84,16 +94,13 @@ pub(super) fn open(
     let path = path(directory, number);
     let file = files.open(&path, false).map_err(unreadable)?;
     let file = cipher.payload_file(file, id(directory, number));
-    let mut head = [0; START as usize];
-    file.read_exact_at(&mut head, 0).map_err(unreadable)?;
-    let version = u32::from_le_bytes(head[8..12].try_into().expect("four bytes"));
-    let checksum = u32::from_le_bytes(head[12..].try_into().expect("four bytes"));
-    if head[..8] != MAGIC || checksum != crc32c::crc32c(&head[..12]) {
-        return Err(StoreError::Unreadable(format!(
-            "{} is not a payload file",
-            path.display()
-        )));
-    }
+    let file = patches::wrap(file, files, cipher, directory, number);
+    let version = match read_head(&*file) {
+        Ok(version) => version,
+        Err(error) if error.kind() == ErrorKind::UnexpectedEof => return Err(unreadable(error)),
+        // Lists and records have their own checksums.
+        Err(_) => VERSION,
+    };
     if version != VERSION {
         let wrong = match version > VERSION {
             true => StoreError::TooNew,
@@ -114,7 +121,7 @@ pub(super) fn numbers(disk: &dyn Disk, directory: &Path) -> Result<Vec<u64>, Sto
     Ok(numbers.collect())
 }
 
-fn list(disk: &dyn Disk, directory: &Path) -> Result<Vec<PathBuf>, StoreError> {
+pub(super) fn list(disk: &dyn Disk, directory: &Path) -> Result<Vec<PathBuf>, StoreError> {
     match disk.list(directory) {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(Vec::new()),
         listed => listed.map_err(failed),
@@ -128,6 +135,7 @@ pub(super) fn remove(
     number: u64,
     in_use: InUse,
 ) -> Result<(), StoreError> {
+    patches::remove(&*files.disk, directory, number)?;
     match files.remove(&path(directory, number), in_use) {
         Err(error) if error.kind() != ErrorKind::NotFound => Err(failed(error)),
         _ => Ok(()),
@@ -173,6 +181,14 @@ pub(in crate::store) fn unreadable(error: std::io::Error) -> StoreError {
             StoreError::Unreadable(error.to_string())
         }
         _ => StoreError::Reading(error.to_string()),
+    }
+}
+
+/// Classifies the read error of a payload that a checkpoint copies.
+pub(super) fn uncopied(error: std::io::Error) -> StoreError {
+    match Damage::of(&error) {
+        Some(damage) => StoreError::Unrepaired(damage.to_string()),
+        None => unreadable(error),
     }
 }
 

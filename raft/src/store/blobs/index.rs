@@ -165,11 +165,7 @@ impl BlobIndex {
 }
 
 pub(super) fn read_list(file: &dyn DiskFile, entry: &Entry) -> Result<Bytes, StoreError> {
-    let mut list = vec![0; entry.list_bytes as usize];
-    file.read_exact_at(&mut list, entry.list_at)
-        .map_err(files::unreadable)?;
-    if crc32c::crc32c(&list) != entry.list_checksum {
-        return Err(StoreError::Unreadable("a chunk's list".into()));
-    }
-    Ok(list.into())
+    let list = entry.read_list_at(file, entry.list_at);
+    let list = list.or_else(|error| entry.read_list_at(file, entry.copy_at.ok_or(error)?));
+    list.map(Bytes::from).map_err(files::unreadable)
 }

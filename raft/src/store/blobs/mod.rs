@@ -26,10 +26,13 @@ use crate::types::GroupId;
 mod budget;
 mod checkpoint;
 mod chunks;
+pub(super) mod damage;
 mod delta;
 pub(super) mod files;
 mod index;
+pub(super) mod inspect;
 mod open_files;
+mod patches;
 mod runs;
 mod stage;
 mod write;
@@ -124,7 +127,7 @@ impl BlobStore {
         BlobStore { cipher, ..self }
     }
 
-    /// See [`Store::load`]. A checkpoint whose payloads are damaged is set aside, too.
+    /// See [`Store::load`]. A checkpoint that has lost a file or a list is set aside, too.
     ///
     /// # Errors
     /// Any error of the store.

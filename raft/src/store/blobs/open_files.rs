@@ -12,11 +12,13 @@ use std::sync::{Arc, Weak};
 
 use parking_lot::Mutex;
 
+use super::damage::DamageReports;
 use crate::env::{Disk, DiskFile};
 
 /// The payload files of a node.
 pub(super) struct OpenFiles {
     pub(super) disk: Arc<dyn Disk>,
+    pub(super) damage: DamageReports,
     /// Descriptors in the cache. Removed files that are still in use may hold as many again.
     max: usize,
     handles: Mutex<BTreeMap<PathBuf, Weak<Handle>>>,
@@ -57,6 +59,7 @@ impl OpenFiles {
     pub(super) fn new(disk: Arc<dyn Disk>, max: usize) -> Arc<OpenFiles> {
         Arc::new(OpenFiles {
             disk,
+            damage: DamageReports::default(),
             max,
             handles: Mutex::default(),
             cached: Mutex::default(),

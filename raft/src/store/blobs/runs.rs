@@ -38,10 +38,12 @@ impl BlobIndex {
             let has_room = entry.file == last.number && entry.payloads < span;
             entry.is_run && has_room && first + entry.payloads == next
         });
-        let (first, mut live, old_list) = match newest {
-            Some((first, entry)) => (first, entry.live.clone(), read_list(&*last.file, entry)?),
-            None => (next, Default::default(), Default::default()),
-        };
+        // A run whose list is lost is not continued.
+        let newest = newest.and_then(|(first, entry)| {
+            Some((first, entry.live.clone(), read_list(&*last.file, entry).ok()?))
+        });
+        let (first, mut live, old_list) =
+            newest.unwrap_or((next, Default::default(), Default::default()));
 
         let start = u32::try_from(last.end).expect("a file is far smaller than 4 GiB");
         let (mut end, mut bytes) = (next, 0);
@@ -55,18 +57,16 @@ impl BlobIndex {
         let mut chunk = ChunkWriter::with_capacity(bytes as usize);
         for (number, block) in &blocks[..(end - next) as usize] {
             let added = chunk.add(*number, block, &last.file, start);
-            added.map_err(files::unreadable)?;
+            added.map_err(files::uncopied)?;
             live.put(number - first, true);
         }
         let (records, new_list, _) = chunk.finish();
         last.append(&records)?;
         let (list_at, list) = (last.end, [&old_list[..], &new_list].concat());
-        last.append(&list)?;
-
         let entry = Entry {
             live,
             is_run: true,
-            ..Entry::new(last.number, list_at, &list, end - first)
+            ..last.append_list(&list, end - first)?
         };
         self.chunks.insert(first, entry);
         let run = Run::new(last.file.clone(), first, list_at, list.into());

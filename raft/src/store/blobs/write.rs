@@ -8,7 +8,7 @@ use super::files::{self, failed};
 use super::index::{BlobIndex, Placed, read_list};
 use crate::env::DiskFile;
 use crate::machine::row::numbered_key;
-use crate::machine::{Bits, Chunk, ChunkWriter, Delta, MessageRow, Row, tables};
+use crate::machine::{Bits, Chunk, ChunkWriter, Delta, MessageRow, Row, Stored, tables};
 use crate::store::StoreError;
 
 /// A chunk is complete with the payload that reaches this: it is put together in memory.
@@ -64,7 +64,7 @@ impl BlobIndex {
         let mut live = Bits::default();
         for (sequence, message) in messages {
             let added = chunk.add(*sequence, message, &last.file, start);
-            added.map_err(files::unreadable)?;
+            added.map_err(files::uncopied)?;
             live.put(sequence - first, true);
         }
         let (records, list, placed) = chunk.finish();
@@ -72,9 +72,8 @@ impl BlobIndex {
         let entry = Entry {
             live,
             with_row,
-            ..Entry::new(last.number, last.end, &list, messages.len() as u64)
+            ..last.append_list(&list, messages.len() as u64)?
         };
-        last.append(&list)?;
         self.chunks.insert(first, entry);
         self.last = Some(last);
         Ok(placed)
@@ -105,8 +104,12 @@ impl BlobIndex {
         let mut placed = Placed::new();
         for (first, entry) in remains.into_iter().filter(|(_, entry)| entry.live.count() > 0) {
             let file = self.open[&entry.file].clone();
+            // A damaged chunk stays until it is repaired.
+            let Ok(list) = read_list(&*file, &entry) else {
+                continue;
+            };
             let chunk = Chunk {
-                list: read_list(&*file, &entry)?,
+                list,
                 run: None,
                 file,
                 first,
@@ -115,6 +118,12 @@ impl BlobIndex {
             };
             let messages: Result<Vec<_>, _> = chunk.rows().collect();
             let messages = messages.map_err(|error| StoreError::Unreadable(error.to_string()))?;
+            let stored = messages
+                .iter()
+                .filter_map(|(_, message)| message.stored().cloned());
+            if Stored::check(&stored.collect::<Vec<_>>()).is_err() {
+                continue;
+            }
             // Its first message may be gone: the chunk keeps its place in the order, and its row
             // its key.
             self.chunks.remove(first);
@@ -179,6 +188,15 @@ impl ActiveFile {
             self.sync()?;
         }
         Ok(())
+    }
+
+    /// Appends a chunk's list twice, because no other replica has it.
+    pub(super) fn append_list(&mut self, list: &[u8], payloads: u64) -> Result<Entry, StoreError> {
+        let mut entry = Entry::new(self.number, self.end, list, payloads);
+        self.append(list)?;
+        entry.copy_at = Some(self.end);
+        self.append(list)?;
+        Ok(entry)
     }
 
     /// Frees what a failed write has appended after `end`. Those bytes were the last free ones of

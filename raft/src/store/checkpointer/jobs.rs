@@ -13,7 +13,7 @@ use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 
 use crate::machine::{Delta, Machine, MachineKind, Stored};
-use crate::store::StoreError;
+use crate::store::{BlobStore, StoreError};
 use crate::types::GroupId;
 
 /// Jobs that may be handed in at a time, and as many loads beside them. Further callers wait. This
@@ -34,6 +34,7 @@ pub(super) enum Task {
     Forget(Answer<()>),
     DamagedCheckpoint(String, Answer<()>),
     Groups(Answer<Vec<GroupId>>),
+    Run(Box<dyn FnOnce(&BlobStore) + Send>),
 }
 
 pub(super) struct Job {

@@ -10,7 +10,7 @@ use bytes::Bytes;
 use tokio::sync::{OwnedSemaphorePermit, oneshot};
 use tokio::time::Instant;
 
-use super::{BlobStore, Budget, DamagedCheckpoint, StoreError};
+use super::{BlobStore, Budget, DamageReports, DamagedCheckpoint, StoreError};
 use crate::env::{Env, Waker};
 use crate::histogram::{Histogram, HistogramSnapshot};
 use crate::machine::{Delta, Machine, MachineKind, Stored};
@@ -157,6 +157,21 @@ impl Checkpointer {
         self.ask(GroupId::CATALOG, Task::Groups).await
     }
 
+    /// The damage in payload files that waits for repair.
+    pub(crate) fn damage(&self) -> &DamageReports {
+        self.store.damage()
+    }
+
+    /// Runs a short job while no write is under way.
+    pub(crate) async fn run<T: Send + 'static>(
+        &self,
+        group: GroupId,
+        job: impl FnOnce(&BlobStore) -> Result<T, StoreError> + Send + 'static,
+    ) -> Result<T, StoreError> {
+        let task = |answer| Task::Run(Box::new(move |store| reply(answer, || job(store))));
+        self.ask(group, task).await
+    }
+
     async fn ask<T>(
         &self,
         group: GroupId,
@@ -236,6 +251,7 @@ impl Worker {
                 reply(answer, || store.put_aside(group, &reason))
             }
             Task::Groups(answer) => reply(answer, || store.groups()),
+            Task::Run(job) => job(store),
         }
     }
 

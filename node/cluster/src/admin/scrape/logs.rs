@@ -10,8 +10,9 @@ use raft::wal::{LogSpace, WalBatches, WalStats};
 use crate::metrics::{
     BATCHES, BATCHES_IN_FLIGHT, CALLS_FORGOTTEN, CALLS_REMEMBERED, CHECKPOINT, CHECKPOINTS_FAILED,
     CHECKPOINTS_PUT_ASIDE, CHECKPOINTS_WAITING, COMMANDS, COMMANDS_REJECTED, FOLLOWERS_REVERTED,
-    REPLICAS_DIVERGED, SNAPSHOT_SENT, SNAPSHOTS_INSTALLED, WAL_BATCH_BYTES, WAL_BATCH_RECORDS,
-    WAL_BUDGET, WAL_NEEDED, WAL_QUEUED, WAL_SEGMENTS, WAL_SPACE, WAL_SYNC,
+    PAYLOADS_REPAIRED, PAYLOADS_UNREPAIRED, REPLICAS_DIVERGED, SCRUB_PASSES, SCRUBBED,
+    SNAPSHOT_SENT, SNAPSHOTS_INSTALLED, WAL_BATCH_BYTES, WAL_BATCH_RECORDS, WAL_BUDGET, WAL_NEEDED,
+    WAL_QUEUED, WAL_SEGMENTS, WAL_SPACE, WAL_SYNC,
 };
 
 pub(super) fn collect(groups: &Groups, page: &mut Page) {
@@ -26,6 +27,11 @@ pub(super) fn collect(groups: &Groups, page: &mut Page) {
     };
     page.gauge(&WAL_SPACE, [], without_space);
     checkpoints(&groups.checkpoints(), page);
+    let repairs = groups.repair_stats();
+    page.counter(&PAYLOADS_REPAIRED, [], repairs.repaired);
+    page.gauge(&PAYLOADS_UNREPAIRED, [], repairs.unrepaired);
+    page.counter(&SCRUBBED, [], repairs.scrubbed_bytes);
+    page.counter(&SCRUB_PASSES, [], repairs.scrub_passes);
     page.gauge(&REPLICAS_DIVERGED, [], diverged(groups));
     page.counter(&SNAPSHOT_SENT, [], groups.snapshot_bytes_sent());
     proposals(&groups.proposals(), page);

@@ -1,0 +1,59 @@
+//! Verifies payloads, and the copies that replace damaged ones.
+
+use std::io;
+use std::ops::Range;
+
+use raft_types::planted::{Bug, planted};
+
+use super::message_row::MessageRow;
+use super::payload::{Packed, Payload, Stored};
+
+impl Stored {
+    /// Where its record is in its file. It must have no run.
+    pub fn range(&self) -> Range<u64> {
+        u64::from(self.at)..u64::from(self.at) + u64::from(self.length)
+    }
+
+    /// Reads and verifies payloads that have no run.
+    ///
+    /// # Errors
+    /// If one is damaged.
+    pub fn check(payloads: &[Stored]) -> io::Result<()> {
+        Stored::read_all(payloads).map(drop)
+    }
+
+    /// Whether `record` has a valid checksum, and all that the list says of this payload.
+    pub fn matches(&self, record: &[u8]) -> bool {
+        self.unpack(record).is_ok_and(|packed| {
+            let (copy, own) = (Payload::InMemory(packed), Payload::OnDisk(self.clone()));
+            let is_same = (copy.sent(), copy.group()) == (own.sent(), own.group());
+            is_same && record.len() == self.length as usize || planted(Bug::RepairMisplaced)
+        })
+    }
+
+    /// Reads the repaired copy of a record whose read failed with `error`.
+    pub(super) fn recover(&self, error: io::Error) -> io::Result<Packed> {
+        let matches = |record: &[u8]| self.matches(record);
+        self.unpack(&self.file.recover(u64::from(self.at), &matches, error)?)
+    }
+}
+
+impl MessageRow {
+    /// Where its payload is, unless it is in memory.
+    pub fn stored(&self) -> Option<&Stored> {
+        match self.payload() {
+            Payload::OnDisk(stored) => Some(stored),
+            Payload::InMemory(_) => None,
+        }
+    }
+
+    /// Its payload with a checksum, as files have it. It is the same on all replicas.
+    ///
+    /// # Errors
+    /// If the payload's file cannot be read.
+    pub fn record(&self) -> io::Result<Vec<u8>> {
+        let mut record = Vec::new();
+        self.payload().fetch()?.write_record(&mut record);
+        Ok(record)
+    }
+}

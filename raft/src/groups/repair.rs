@@ -1,0 +1,156 @@
+//! Repairs the damage that reads report in payload files, one location at a time.
+//!
+//! A payload comes from another replica. A list comes from its second copy: it is local to this
+//! replica, and names messages that the others may have dropped.
+
+use std::error::Error;
+use std::io;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures::StreamExt;
+use tokio::time::Instant;
+
+use super::Groups;
+use crate::group::Group;
+use crate::machine::Stored;
+use crate::planted::{Bug, planted};
+use crate::store::{Diagnosis, Location, RepairState};
+
+/// The pause before failed repairs are retried.
+const RETRY_PAUSE: Duration = Duration::from_secs(5);
+const NOT_OPEN: &str = "the replica cannot be opened";
+
+type Attempt<T> = Result<T, Box<dyn Error + Send + Sync>>;
+
+/// Metrics of repairs and of the scrubber.
+#[derive(Clone, Copy, Debug)]
+pub struct RepairStats {
+    /// Payloads, lists and file headers that were written again.
+    pub repaired: u64,
+    /// Those whose repair has failed so far.
+    pub unrepaired: usize,
+    /// The bytes of payloads that the scrubber has read.
+    pub scrubbed_bytes: u64,
+    /// The passes that it has finished.
+    pub scrub_passes: u64,
+}
+
+#[derive(Default)]
+pub(super) struct RepairCounters {
+    repaired: AtomicU64,
+    pub(super) scrubbed_bytes: AtomicU64,
+    pub(super) scrub_passes: AtomicU64,
+}
+
+impl Groups {
+    /// Metrics of repairs and of the scrubber.
+    pub fn repair_stats(&self) -> RepairStats {
+        RepairStats {
+            repaired: self.repairs.repaired.load(Ordering::Relaxed),
+            unrepaired: self.deps.checkpointer.damage().list(RepairState::Failed).len(),
+            scrubbed_bytes: self.repairs.scrubbed_bytes.load(Ordering::Relaxed),
+            scrub_passes: self.repairs.scrub_passes.load(Ordering::Relaxed),
+        }
+    }
+
+    /// Repairs damaged payload files until it is cancelled.
+    pub async fn repair_payloads(&self) {
+        let damage = self.deps.checkpointer.damage();
+        let (mut retries, mut retry_at) = (Vec::new(), None);
+        loop {
+            // New damage goes first, because readers wait for it.
+            let new = damage.list(RepairState::New).first().copied();
+            if let Some(location) = new.or_else(|| retries.pop()) {
+                let outcome = self.repair(location).await.unwrap_or_else(|error| {
+                    if new.is_some() {
+                        let Location { group, file, at } = location;
+                        tracing::error!(%group, file, at, %error,
+                            "cannot repair a damaged payload file; retrying");
+                    }
+                    retry_at.get_or_insert(Instant::now() + RETRY_PAUSE);
+                    RepairState::Failed
+                });
+                damage.finish(location, outcome);
+            } else if let Some(due) = retry_at {
+                if tokio::time::timeout_at(due, damage.reported.notified())
+                    .await
+                    .is_err()
+                {
+                    (retries, retry_at) = (damage.list(RepairState::Failed), None);
+                }
+            } else {
+                damage.reported.notified().await;
+            }
+        }
+    }
+
+    async fn repair(&self, location: Location) -> Attempt<RepairState> {
+        let (
+            Location {
+                group: id,
+                file,
+                at,
+            },
+            store,
+        ) = (location, &self.deps.checkpointer);
+        let Some(contents) = store.run(id, move |store| store.contents(id, file)).await? else {
+            return Ok(RepairState::Obsolete);
+        };
+        let (bytes, number) = match self.deps.env.io.run(move || contents.diagnose(at)).await? {
+            Diagnosis::Readable => return Ok(RepairState::Readable),
+            Diagnosis::Obsolete => return Ok(RepairState::Obsolete),
+            Diagnosis::Metadata(bytes) => (bytes.into(), None),
+            Diagnosis::Payload(number, stored) => {
+                let group = self.wake(id).await.ok_or(NOT_OPEN)?;
+                if group.payload(number)?.is_none() {
+                    return Ok(RepairState::Obsolete);
+                }
+                (good_copy(&group, number, &stored).await?, Some(number))
+            }
+            Diagnosis::ListLost(numbers) => {
+                let group = self.wake(id).await.ok_or(NOT_OPEN)?;
+                return replace(&group, &numbers, "all copies of a list are damaged").await;
+            }
+        };
+        if !store.run(id, move |store| store.patch(location, &bytes)).await? {
+            let group = self.wake(id).await.ok_or(NOT_OPEN)?;
+            let reason = "the replica has too many patches";
+            return replace(&group, &[number.ok_or(reason)?], reason).await;
+        }
+        tracing::warn!(group = %id, file, at, number, "repaired a damaged payload file");
+        self.repairs.repaired.fetch_add(1, Ordering::Relaxed);
+        Ok(RepairState::Readable)
+    }
+}
+
+/// The first copy of a payload that matches the damaged one.
+async fn good_copy(group: &Group, number: u64, damaged: &Stored) -> Attempt<Bytes> {
+    let mut copies = group.copies(number + u64::from(planted(Bug::RepairMisplaced)));
+    let mut reasons = Vec::new();
+    while let Some((node, copy)) = copies.next().await {
+        match copy {
+            Ok(record) if damaged.matches(&record) => return Ok(record),
+            Ok(_) => reasons.push(format!("node {node}: its copy differs")),
+            Err(status) => reasons.push(format!("node {node}: {}", status.message())),
+        }
+    }
+    Err(format!("no good copy of payload {number} ({})", reasons.join("; ")).into())
+}
+
+/// Has a snapshot replace a replica that patches cannot repair. That takes it out of service, so
+/// all other members must first show that they can read the last of the affected payloads.
+async fn replace(group: &Group, numbers: &[u64], reason: &str) -> Attempt<RepairState> {
+    let is_needed = |number: &&u64| !matches!(group.payload(**number), Ok(None));
+    let Some(&number) = numbers.iter().rfind(is_needed) else {
+        return Ok(RepairState::Obsolete);
+    };
+    let mut copies: Vec<_> = group.copies(number).collect().await;
+    copies.retain(|(node, _)| *node != group.me());
+    if copies.is_empty() || copies.iter().any(|(_, copy)| copy.is_err()) {
+        return Err(format!("{reason}, and the group cannot spare this replica").into());
+    }
+    group.replica().fail(&io::Error::other(reason));
+    Ok(RepairState::Obsolete)
+}

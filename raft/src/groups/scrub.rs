@@ -1,0 +1,198 @@
+//! The scrubber reads all live payloads, so that damage is repaired while good copies remain.
+//!
+//! It reads by checkpoints, not by machines, so parked groups stay closed. It repairs nothing
+//! itself: its failed reads report damage as all reads do (`repair.rs`).
+
+use std::io;
+use std::path::Path;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+use super::Groups;
+use crate::env::Disk;
+use crate::machine::Stored;
+use crate::peers::Throttle;
+use crate::store::{FileContents, StoreError, read_repaired};
+use crate::types::GroupId;
+
+/// The approximate size of one read.
+const READ_BYTES: u64 = 1 << 20;
+/// Looking up a group or a chunk counts as this much, which bounds the calls to the disk.
+const LOOKUP_BYTES: usize = 32 << 10;
+/// The position is saved between files, at most this often.
+const SAVE_INTERVAL: Duration = Duration::from_secs(10);
+/// The pause while the node does not know the time.
+const CLOCK_PAUSE: Duration = Duration::from_secs(1);
+
+/// The pace of the scrubber.
+#[derive(Clone, Copy, Debug)]
+pub struct ScrubOptions {
+    /// The limit on its reads; 0 turns it off.
+    pub bytes_per_second: u64,
+    /// The pause between two passes.
+    pub pause: Duration,
+}
+
+impl Default for ScrubOptions {
+    fn default() -> ScrubOptions {
+        ScrubOptions {
+            // A terabyte in 33 hours.
+            bytes_per_second: 8 << 20,
+            pause: Duration::from_secs(24 * 3_600),
+        }
+    }
+}
+
+/// Where a restarted node continues. Its file is not synced: losing it only repeats work.
+#[derive(Clone, Copy, Default)]
+struct Position {
+    group: u64,
+    file: u64,
+    /// When the last pass ended; 0 during a pass.
+    ended_ms: u64,
+}
+
+impl Groups {
+    /// Scrubs the node's payload files until it is cancelled. Returns at once if it is turned off.
+    pub async fn scrub(&self, data_dir: &Path, options: ScrubOptions) {
+        if options.bytes_per_second == 0 {
+            return;
+        }
+        let (env, path) = (&self.deps.env, data_dir.join("scrub"));
+        let (disk, file) = (env.disk.clone(), path.clone());
+        let saved = env.io.run(move || Position::load(&*disk, &file)).await;
+        let mut position = saved.ok().flatten().unwrap_or_default();
+        let throttle = Throttle::new(options.bytes_per_second);
+        while env.clock.stamp().is_none() {
+            tokio::time::sleep(CLOCK_PAUSE).await;
+        }
+        let paused = Duration::from_millis(env.clock.now().0.saturating_sub(position.ended_ms));
+        tokio::time::sleep(options.pause.saturating_sub(paused)).await;
+        loop {
+            match self.scrub_from(position, &path, &throttle).await {
+                Ok(()) => drop(self.repairs.scrub_passes.fetch_add(1, Ordering::Relaxed)),
+                Err(error) => tracing::warn!(%error, "the scrubber cannot list the payload files"),
+            }
+            position = Position {
+                ended_ms: env.clock.now().0,
+                ..Position::default()
+            };
+            self.save(position, &path).await;
+            tokio::time::sleep(options.pause).await;
+        }
+    }
+
+    async fn scrub_from(
+        &self,
+        from: Position,
+        path: &Path,
+        throttle: &Throttle,
+    ) -> Result<(), StoreError> {
+        let (store, mut saved) = (&self.deps.checkpointer, Instant::now());
+        let mut groups = store.groups().await?;
+        groups.retain(|id| id.0 >= from.group);
+        for id in groups {
+            throttle.pass(LOOKUP_BYTES).await;
+            // Later files wait for the next pass: a group may grow faster than it is scrubbed.
+            let mut files = store.run(id, move |store| store.file_numbers(id)).await?;
+            files.retain(|file| (id.0, *file) >= (from.group, from.file));
+            for file in files {
+                if saved.elapsed() >= SAVE_INTERVAL {
+                    self.save(
+                        Position {
+                            group: id.0,
+                            file,
+                            ended_ms: 0,
+                        },
+                        path,
+                    )
+                    .await;
+                    saved = Instant::now();
+                }
+                if let Err(error) = self.scrub_file(id, file, throttle).await {
+                    tracing::warn!(group = %id, file, %error, "cannot scrub a payload file");
+                    // Loading the replica replaces a checkpoint whose file cannot be opened.
+                    self.open_soon(id);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    async fn scrub_file(&self, id: GroupId, file: u64, throttle: &Throttle) -> io::Result<()> {
+        let contents = self
+            .deps
+            .checkpointer
+            .run(id, move |store| store.contents(id, file));
+        let Some(contents) = contents.await.map_err(io::Error::other)?.map(Arc::new) else {
+            return Ok(());
+        };
+        let (io, shared) = (&self.deps.env.io, contents.clone());
+        io.run(move || shared.uncache()).await?;
+        for chunk in 0..contents.chunk_count() {
+            throttle.pass(LOOKUP_BYTES).await;
+            self.scrub_chunk(contents.clone(), chunk, throttle).await?;
+        }
+        io.run(move || contents.uncache()).await
+    }
+
+    /// Waits for each repair, but ignores its outcome: failed ones are logged and retried.
+    async fn scrub_chunk(
+        &self,
+        contents: Arc<FileContents>,
+        chunk: usize,
+        throttle: &Throttle,
+    ) -> io::Result<()> {
+        let (io, shared) = (&self.deps.env.io, contents.clone());
+        let _ = read_repaired(io, move || shared.check_metadata(chunk)).await;
+        let payloads = io.run(move || contents.payloads(chunk)).await?;
+        let mut payloads = payloads.unwrap_or_default().into_iter();
+        while payloads.len() > 0 {
+            let (mut some, mut bytes) = (Vec::new(), 0);
+            while bytes < READ_BYTES
+                && let Some((_, stored)) = payloads.next()
+            {
+                bytes += stored.range().end - stored.range().start;
+                some.push(stored);
+            }
+            throttle.pass(bytes as usize).await;
+            let _ = read_repaired(io, move || Stored::check(&some)).await;
+            self.repairs.scrubbed_bytes.fetch_add(bytes, Ordering::Relaxed);
+        }
+        Ok(())
+    }
+
+    async fn save(&self, position: Position, path: &Path) {
+        let (disk, path) = (self.deps.env.disk.clone(), path.to_owned());
+        let write = move || disk.open(&path, true)?.write_all_at(&position.encode(), 0);
+        if let Ok(Err(error)) = self.deps.env.io.run(write).await {
+            tracing::warn!(%error, "cannot save the scrubber's position");
+        }
+    }
+}
+
+impl Position {
+    /// Its three numbers and their CRC-32C, little-endian.
+    fn encode(self) -> Vec<u8> {
+        let mut bytes = [self.group, self.file, self.ended_ms]
+            .map(u64::to_le_bytes)
+            .concat();
+        bytes.extend(crc32c::crc32c(&bytes).to_le_bytes());
+        bytes
+    }
+
+    fn load(disk: &dyn Disk, path: &Path) -> Option<Position> {
+        let mut bytes = Position::default().encode();
+        disk.open(path, false).ok()?.read_exact_at(&mut bytes, 0).ok()?;
+        let [group, file, ended_ms] = bytes.as_chunks().0.first_chunk()?.map(u64::from_le_bytes);
+        Some(Position {
+            group,
+            file,
+            ended_ms,
+        })
+        .filter(|position| position.encode() == bytes)
+    }
+}

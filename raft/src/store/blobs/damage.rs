@@ -1,0 +1,144 @@
+//! The damage that reads have found in a node's payload files, until it is repaired.
+//!
+//! Any failed read reports its location here, whoever the reader is. One task repairs them in turn
+//! (`groups/repair.rs`). The read's error lets its caller wait for the outcome.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::time::Duration;
+
+use parking_lot::Mutex;
+use tokio::sync::{Notify, watch};
+
+use super::files;
+use crate::env::Io;
+use crate::store::StoreError;
+use crate::types::GroupId;
+
+/// Locations that are remembered. Others are reported again by their next read.
+const REPORTS_MAX: usize = 256;
+/// How long a read waits for one repair, and for how many.
+const WAIT_MAX: Duration = Duration::from_secs(3);
+const WAITS_MAX: usize = 64;
+
+/// Where a record, a list or a file's header begins.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Location {
+    pub(crate) group: GroupId,
+    pub(crate) file: u64,
+    pub(crate) at: u64,
+}
+
+/// The state of a repair.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum RepairState {
+    /// It was not tried yet.
+    New,
+    /// It has failed, and will be retried.
+    Failed,
+    /// The location can be read again.
+    Readable,
+    /// The replica no longer needs the location.
+    Obsolete,
+}
+
+/// The damage that waits for repair.
+#[derive(Default)]
+pub(crate) struct DamageReports {
+    states: Mutex<BTreeMap<Location, watch::Sender<RepairState>>>,
+    pub(crate) reported: Notify,
+}
+
+/// The error of a read whose damage was reported.
+#[derive(Debug, thiserror::Error)]
+#[error("byte {} of payload file {}: {cause}", location.at, location.file)]
+pub(super) struct Damage {
+    location: Location,
+    cause: io::Error,
+    state: watch::Receiver<RepairState>,
+}
+
+impl Damage {
+    pub(super) fn of(error: &io::Error) -> Option<&Damage> {
+        error.get_ref()?.downcast_ref()
+    }
+}
+
+impl DamageReports {
+    /// Notes a failed read, and returns its error.
+    pub(super) fn report(&self, location: Location, cause: io::Error) -> io::Error {
+        let mut states = self.states.lock();
+        if states.len() >= REPORTS_MAX && !states.contains_key(&location) {
+            // Damage without a good copy must not keep other damage from being repaired.
+            let failed = states
+                .iter()
+                .find(|(_, state)| *state.borrow() == RepairState::Failed);
+            match failed.map(|(location, _)| *location) {
+                Some(failed) => drop(states.remove(&failed)),
+                None => drop(states.pop_last()),
+            }
+        }
+        let state = states.entry(location).or_insert_with(|| {
+            self.reported.notify_one();
+            watch::Sender::new(RepairState::New)
+        });
+        let (kind, state) = (cause.kind(), state.subscribe());
+        io::Error::new(
+            kind,
+            Damage {
+                location,
+                cause,
+                state,
+            },
+        )
+    }
+
+    /// The locations in a state.
+    pub(crate) fn list(&self, wanted: RepairState) -> Vec<Location> {
+        let states = self.states.lock();
+        let found = states.iter().filter(|(_, state)| *state.borrow() == wanted);
+        found.map(|(location, _)| *location).collect()
+    }
+
+    /// Tells the waiting readers how an attempt has ended.
+    pub(crate) fn finish(&self, location: Location, outcome: RepairState) {
+        let mut states = self.states.lock();
+        if let Some(state) = states.get(&location) {
+            state.send_replace(outcome);
+        }
+        if outcome != RepairState::Failed {
+            states.remove(&location);
+        }
+    }
+}
+
+/// Runs a read of payload files. If it meets damage, it runs again after the repair.
+///
+/// # Errors
+/// [`StoreError::Unrepaired`] if a retry may succeed, and [`StoreError::Reading`] if the caller
+/// must first look the payloads up again. [`StoreError::Unreadable`] if intact bytes make no sense.
+/// [`StoreError::Failed`] if nothing can run the read.
+pub(crate) async fn read_repaired<T: Send + 'static>(
+    io: &Io,
+    mut read: impl Fn() -> io::Result<T> + Send + 'static,
+) -> Result<T, StoreError> {
+    let mut waits = 0;
+    loop {
+        let outcome;
+        (outcome, read) = io.run(move || (read(), read)).await.map_err(files::failed)?;
+        let error = match outcome {
+            Ok(value) => return Ok(value),
+            Err(error) => error,
+        };
+        let Some(mut state) = Damage::of(&error).map(|damage| damage.state.clone()) else {
+            return Err(StoreError::Unreadable(error.to_string()));
+        };
+        let tried = state.wait_for(|state| *state != RepairState::New);
+        drop(tokio::time::timeout(WAIT_MAX, tried).await);
+        match *state.borrow() {
+            RepairState::Readable if waits < WAITS_MAX => waits += 1,
+            RepairState::Obsolete => return Err(StoreError::Reading(error.to_string())),
+            _ => return Err(StoreError::Unrepaired(error.to_string())),
+        }
+    }
+}

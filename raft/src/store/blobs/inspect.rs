@@ -1,0 +1,159 @@
+//! Reads what a checkpoint has in one payload file, without its machine.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::sync::Arc;
+
+use super::chunks::Entry;
+use super::damage::DamageReports;
+use super::index::{Placed, read_list};
+use super::{BlobStore, files};
+use crate::env::DiskFile;
+use crate::machine::row::number_in_key;
+use crate::machine::{Chunk, Stored, tables};
+use crate::store::StoreError;
+use crate::types::GroupId;
+
+/// A payload file and its chunks. Calls block.
+pub(crate) struct FileContents {
+    file: Arc<dyn DiskFile>,
+    chunks: Vec<(u64, Entry)>,
+}
+
+/// What is wrong at an offset of a file.
+pub(crate) enum Diagnosis {
+    /// It can be read after all.
+    Readable,
+    /// The checkpoint does not need it.
+    Obsolete,
+    /// The header or a list is damaged, and should have these bytes.
+    Metadata(Vec<u8>),
+    /// The payload with this number is damaged.
+    Payload(u64, Stored),
+    /// All copies of a list are damaged. It had these payloads.
+    ListLost(Vec<u64>),
+}
+
+impl BlobStore {
+    pub(in crate::store) fn damage(&self) -> &DamageReports {
+        &self.files.damage
+    }
+
+    /// The numbers of a group's payload files, in order.
+    pub(crate) fn file_numbers(&self, group: GroupId) -> Result<Vec<u64>, StoreError> {
+        let mut numbers =
+            files::numbers(&*self.files.disk, &files::directory(&self.directory, group))?;
+        numbers.sort_unstable();
+        Ok(numbers)
+    }
+
+    /// The contents of a file, if the group's checkpoint uses it. The group need not be loaded.
+    pub(crate) fn contents(
+        &self,
+        group: GroupId,
+        number: u64,
+    ) -> Result<Option<FileContents>, StoreError> {
+        if let Some(index) = self.indexes.lock().get(&group) {
+            let chunks = index.chunks.iter().filter(|(_, entry)| entry.file == number);
+            let chunks = chunks.map(|(first, entry)| (first, entry.clone())).collect();
+            let file = index.open.get(&number).cloned();
+            return Ok(file.map(|file| FileContents { file, chunks }));
+        }
+        let rows = self
+            .rows
+            .peek(group)
+            .into_iter()
+            .flat_map(|checkpoint| checkpoint.rows);
+        let chunks: Vec<_> = rows
+            .filter(|(key, _)| key.first() == Some(&tables::CHUNKS))
+            .filter_map(|(key, value)| {
+                Some((number_in_key(&key).ok()?, Entry::decode(value).ok()?))
+            })
+            .filter(|(_, entry)| entry.file == number)
+            .collect();
+        if chunks.is_empty() {
+            return Ok(None);
+        }
+        let directory = files::directory(&self.directory, group);
+        let file = files::open(&self.files, &self.cipher, &directory, number)?;
+        Ok(Some(FileContents { file, chunks }))
+    }
+}
+
+impl FileContents {
+    pub(crate) fn chunk_count(&self) -> usize {
+        self.chunks.len()
+    }
+
+    /// Drops the file from the page cache, so that reads reach the disk.
+    pub(crate) fn uncache(&self) {
+        self.file.uncache(0..u64::from(u32::MAX));
+    }
+
+    /// Verifies the header and each copy of a chunk's list.
+    pub(crate) fn check_metadata(&self, chunk: usize) -> io::Result<()> {
+        let (_, entry) = &self.chunks[chunk];
+        let head = files::read_head(&*self.file).map(drop);
+        let lists = entry
+            .lists()
+            .map(|at| entry.read_list_at(&*self.file, at).map(drop));
+        lists.fold(head, Result::and)
+    }
+
+    /// The live payloads of a chunk; `None` if its list is lost.
+    pub(crate) fn payloads(&self, chunk: usize) -> Option<Placed> {
+        let (first, entry) = &self.chunks[chunk];
+        let chunk = Chunk {
+            file: self.file.clone(),
+            list: read_list(&*self.file, entry).ok()?,
+            run: None,
+            first: *first,
+            live: entry.live.clone(),
+            histories: BTreeMap::new(),
+        };
+        let rows = chunk.rows().map(Result::ok);
+        rows.map(|row| row.and_then(|(number, row)| Some((number, row.stored()?.clone()))))
+            .collect()
+    }
+
+    /// Finds out what begins at an offset, and whether it is damaged.
+    pub(crate) fn diagnose(mut self, at: u64) -> Diagnosis {
+        let file = &*self.file;
+        if at == 0 {
+            return match files::read_head(file) {
+                Ok(_) => Diagnosis::Readable,
+                Err(_) => Diagnosis::Metadata(files::head().into()),
+            };
+        }
+        let lost = |(first, entry): &(u64, Entry)| {
+            Diagnosis::ListLost(entry.live.iter().map(|number| first + number).collect())
+        };
+        let has_list_there = |(_, entry): &&(u64, Entry)| entry.lists().any(|list| list == at);
+        if let Some(chunk @ (_, entry)) = self.chunks.iter().find(has_list_there) {
+            return match (entry.read_list_at(file, at), read_list(file, entry)) {
+                (Ok(_), _) => Diagnosis::Readable,
+                (_, Ok(list)) => Diagnosis::Metadata(list.into()),
+                _ => lost(chunk),
+            };
+        }
+        // A record is usually in the first list behind it.
+        self.chunks
+            .sort_by_key(|(_, entry)| entry.list_at.wrapping_sub(at));
+        let mut unlisted = None;
+        for (index, chunk) in self.chunks.iter().enumerate() {
+            let Some(payloads) = self.payloads(index) else {
+                unlisted.get_or_insert(chunk);
+                continue;
+            };
+            if let Some((number, stored)) =
+                payloads.into_iter().find(|(_, s)| s.range().start == at)
+            {
+                return match Stored::check(std::slice::from_ref(&stored)) {
+                    Ok(()) => Diagnosis::Readable,
+                    Err(_) => Diagnosis::Payload(number, stored),
+                };
+            }
+        }
+        unlisted.map_or(Diagnosis::Obsolete, lost)
+    }
+}
