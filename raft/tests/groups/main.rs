@@ -25,6 +25,7 @@ mod proxy;
 mod quarantine;
 mod quiet;
 mod reads;
+mod repair;
 mod simulated;
 mod space;
 mod store;

@@ -88,15 +88,15 @@ fn a_reply_is_completed_from_files() {
     let Reply::Pending(pending) = receive(&mut machine) else {
         panic!("the payloads are in memory")
     };
-    assert_eq!(bodies(pending), expected(0..10));
+    assert_eq!(bodies(&*pending), expected(0..10));
     // The next ones are read from where they are, too.
     let Reply::Pending(pending) = receive(&mut machine) else {
         panic!("the payloads are in memory")
     };
-    assert_eq!(bodies(pending), expected(10..20));
+    assert_eq!(bodies(&*pending), expected(10..20));
 }
 
-fn bodies(pending: Box<dyn PendingReply>) -> Vec<Bytes> {
+fn bodies(pending: &dyn PendingReply) -> Vec<Bytes> {
     let reply: QueueReply = pending.read().unwrap().into_message().unwrap();
     let Some(QueueAnswer::Received(received)) = reply.answer else {
         panic!("no messages")
@@ -126,11 +126,38 @@ fn a_damaged_payload_is_no_payload() {
 }
 
 #[test]
+fn no_flipped_bit_keeps_a_checkpoint_from_loading() {
+    let dir = tempfile::tempdir().unwrap();
+    let (_, store) = backlog(dir.path(), &Arc::default());
+    let file = &files(dir.path())[1];
+    for at in 0..std::fs::read(file).unwrap().len() {
+        flip(file, at);
+        let loaded = store.load_machine(GROUP, MachineKind::Queue).unwrap();
+        assert!(loaded.is_some(), "byte {at}");
+        flip(file, at);
+    }
+}
+
+#[test]
+fn a_whole_checkpoint_that_meets_damage_leaves_the_old_one() {
+    let dir = tempfile::tempdir().unwrap();
+    let (machine, store) = backlog(dir.path(), &Arc::default());
+    let before = files(dir.path());
+    let write = || store.write(GROUP, Bytes::new(), Delta::whole(machine.rows()));
+    flip(&before[1], 16);
+    for _attempt in 0..2 {
+        assert!(matches!(write(), Err(StoreError::Unrepaired(_))));
+        assert_eq!(files(dir.path()), before);
+    }
+    flip(&before[1], 16);
+    write().unwrap();
+}
+
+#[test]
 fn a_checkpoint_whose_payloads_cannot_be_found_is_put_aside_with_them() {
-    let damages: [fn(&Path); 4] = [
-        // The end of a file is the list of its last chunk.
-        |file| flip(file, std::fs::metadata(file).unwrap().len() as usize - 1),
-        |file| flip(file, 0),
+    let damages: [fn(&Path); 3] = [
+        // Both copies of each list.
+        |file| (16..std::fs::read(file).unwrap().len()).for_each(|at| flip(file, at)),
         |file| std::fs::remove_file(file).unwrap(),
         |file| std::fs::write(file, b"MRLETTER").unwrap(),
     ];
@@ -324,7 +351,7 @@ fn many_files_take_few_descriptors() {
         let Reply::Pending(pending) = receive(&mut machine) else {
             panic!("the payloads are in memory")
         };
-        assert_eq!(bodies(pending), expected(first..first + 10));
+        assert_eq!(bodies(&*pending), expected(first..first + 10));
     }
     let descriptors = std::fs::read_dir("/proc/self/fd").unwrap();
     let paths = descriptors.filter_map(|entry| std::fs::read_link(entry.ok()?.path()).ok());

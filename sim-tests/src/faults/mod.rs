@@ -9,6 +9,7 @@ use std::time::Duration;
 use crate::rng::Rng;
 use crate::stage::Stage;
 
+pub(crate) mod bit_rot;
 mod catalog_away;
 mod clock;
 mod clock_years;
@@ -100,4 +101,5 @@ pub const FAULTS: &[&Fault] = &[
     &page_cache::PAGE_CACHE,
     &upgrade::UPGRADE,
     &catalog_away::CATALOG_AWAY,
+    &bit_rot::BIT_ROT,
 ];

@@ -5,6 +5,7 @@ use std::ops::Range;
 use std::time::Duration;
 
 use super::{Client, Occurrence, Scenario};
+use crate::faults::bit_rot::BIT_ROT;
 use crate::faults::ruin::RUIN;
 use crate::faults::wipe::WIPE;
 use crate::faults::{FAULTS, Fault};
@@ -122,10 +123,10 @@ fn schedule(root: &Rng, load_end: Duration) -> Vec<Occurrence> {
         }
     }
     // A ruin leaves one disk. If that were wiped as well, all nodes would be empty, and right to
-    // found a new cluster.
+    // found a new cluster. If it rotted, no good copy would be left.
     let is = |occurrence: &Occurrence, fault: &Fault| FAULTS[occurrence.fault].name == fault.name;
     if all.iter().any(|occurrence| is(occurrence, &RUIN)) {
-        all.retain(|occurrence| !is(occurrence, &WIPE));
+        all.retain(|occurrence| !is(occurrence, &WIPE) && !is(occurrence, &BIT_ROT));
     }
     all.sort_by_key(|occurrence| (occurrence.at, occurrence.fault));
     for (number, occurrence) in all.iter_mut().enumerate() {

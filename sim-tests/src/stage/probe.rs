@@ -7,6 +7,7 @@ use raft::types::{GroupId, LogIndex, NodeId};
 
 use super::Watch;
 use crate::rules::Step;
+use crate::world::without_bit_rot;
 
 /// After which entries the state is compared, at the least. It is done more seldom the longer the
 /// log is: a digest takes as long as the state is large, and states that differ go on to differ.
@@ -58,14 +59,14 @@ impl Probe for NodeWatch {
     }
 
     fn applied(&self, group: GroupId, entry: EntryMark, digest: &dyn Fn() -> u64) {
-        let digest = is_compared(entry.index).then(digest);
+        let digest = is_compared(entry.index).then(|| without_bit_rot(digest));
         self.watch.see(self.node, group, &Step::Applied { entry, digest });
     }
 
     fn installed(&self, group: GroupId, applied: u64, digest: &dyn Fn() -> u64) {
         let step = Step::Installed {
             applied,
-            digest: digest(),
+            digest: without_bit_rot(digest),
         };
         self.watch.see(self.node, group, &step);
     }

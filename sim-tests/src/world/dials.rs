@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 
+use super::bit_rot::BitRot;
 use super::pages::Pages;
 
 /// Where a process ends within a step of its log.
@@ -42,6 +43,7 @@ pub struct Dials {
     /// The disk has rejected something in this life, in a way that ends a process.
     has_failed: AtomicBool,
     pub(super) pages: Mutex<Pages>,
+    pub(crate) bit_rot: Mutex<BitRot>,
 }
 
 impl Dials {

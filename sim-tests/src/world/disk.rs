@@ -165,7 +165,9 @@ impl Named {
 
 impl DiskFile for SimFile {
     fn read_exact_at(&self, buf: &mut [u8], offset: u64) -> io::Result<()> {
-        self.named.lock().file.read_exact_at(buf, offset)
+        let named = self.named.lock();
+        named.file.read_exact_at(buf, offset)?;
+        self.dials.bit_rot.lock().read(&named.path, buf, offset)
     }
 
     fn write_all_at(&self, buf: &[u8], offset: u64) -> io::Result<()> {
@@ -182,6 +184,8 @@ impl DiskFile for SimFile {
                 pages.write(&named.path, offset, named.read_up_to(buf.len(), offset)?);
             }
         }
+        let range = offset..offset + buf.len() as u64;
+        self.dials.bit_rot.lock().written(&named.path, range);
         named.file.write_all_at(buf, offset)
     }
 

@@ -11,6 +11,7 @@ use raft::probe::Probe;
 use raft::types::Millis;
 use tokio::time::Instant;
 
+mod bit_rot;
 mod checkpoints;
 mod dials;
 mod disk;
@@ -23,6 +24,7 @@ mod signatures;
 mod store;
 mod workers;
 
+pub(crate) use bit_rot::without_bit_rot;
 pub(crate) use checkpoints::{lose_checkpoint, spoil_checkpoint};
 pub(crate) use dials::{Dials, Ending};
 pub(crate) use disk::{damage, wipe};

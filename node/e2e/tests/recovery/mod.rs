@@ -20,6 +20,7 @@
 
 pub(crate) mod addresses;
 mod behind;
+mod bit_rot;
 mod blackout;
 mod calls;
 mod disk;

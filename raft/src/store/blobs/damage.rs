@@ -135,7 +135,8 @@ pub(crate) async fn read_repaired<T: Send + 'static>(
         };
         let tried = state.wait_for(|state| *state != RepairState::New);
         drop(tokio::time::timeout(WAIT_MAX, tried).await);
-        match *state.borrow() {
+        let state = *state.borrow();
+        match state {
             RepairState::Readable if waits < WAITS_MAX => waits += 1,
             RepairState::Obsolete => return Err(StoreError::Reading(error.to_string())),
             _ => return Err(StoreError::Unrepaired(error.to_string())),
