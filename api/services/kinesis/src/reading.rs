@@ -4,8 +4,7 @@ use api_wire::arn::Arn;
 use api_wire::error::ApiError;
 use api_wire::sigv4::Caller;
 use api_wire::validation::FromRequest;
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
+use base64_simd::STANDARD;
 use bytes::Bytes;
 use serde::ser::{Error, Serialize, Serializer};
 use serde_json::value::RawValue;
@@ -177,9 +176,12 @@ impl Serialize for RecordData {
         if !serializer.is_human_readable() {
             return serializer.serialize_bytes(&self.0);
         }
+        if self.0.is_empty() {
+            return serializer.serialize_str("");
+        }
         let mut json = String::with_capacity(self.0.len().div_ceil(3) * 4 + 2);
         json.push('"');
-        STANDARD.encode_string(&self.0, &mut json);
+        STANDARD.encode_append(&self.0, &mut json);
         json.push('"');
         let json = RawValue::from_string(json).map_err(S::Error::custom)?;
         json.serialize(serializer)

@@ -45,10 +45,17 @@ impl BodyBudget {
     /// Counts a reply until the last slice of the returned bytes is dropped, which is when it has
     /// been written. `None` if the reply is large and there is no room for it.
     pub fn hold(self: &Arc<BodyBudget>, reply: Bytes) -> Option<Bytes> {
-        let fits = self.take(reply.len(), reply.len()) || reply.len() <= ACKNOWLEDGEMENT_BYTES;
+        let _counted = self.count_reply(reply.len())?;
+        Some(Bytes::from_owner(HeldReply { reply, _counted }))
+    }
+
+    /// Like [`BodyBudget::hold`], until the result is dropped.
+    pub(crate) fn count_reply(self: &Arc<BodyBudget>, bytes: usize) -> Option<Counted> {
+        let fits = self.take(bytes, bytes) || bytes <= ACKNOWLEDGEMENT_BYTES;
         let room = self.clone();
-        let held = HeldReply { room, reply };
-        fits.then(|| Bytes::from_owner(held))
+        // It exists even if it does not fit, because dropping it returns the bytes.
+        let counted = Counted { room, bytes };
+        fits.then_some(counted)
     }
 
     /// Adds bytes for a body that then has `own` bytes. Returns whether they fit.
@@ -96,8 +103,18 @@ impl Drop for Share<'_> {
 
 /// A reply that counts against the budget until it is dropped.
 struct HeldReply {
-    room: Arc<BodyBudget>,
     reply: Bytes,
+    _counted: Counted,
+}
+
+/// Marks a streamed response that holds this many bytes in memory until it is written.
+#[derive(Clone, Copy)]
+pub(crate) struct Resident(pub(crate) usize);
+
+/// A reply's part of the budget.
+pub(crate) struct Counted {
+    room: Arc<BodyBudget>,
+    bytes: usize,
 }
 
 impl AsRef<[u8]> for HeldReply {
@@ -106,9 +123,9 @@ impl AsRef<[u8]> for HeldReply {
     }
 }
 
-impl Drop for HeldReply {
+impl Drop for Counted {
     fn drop(&mut self) {
-        self.room.bytes.fetch_sub(self.reply.len(), Ordering::Relaxed);
+        self.room.bytes.fetch_sub(self.bytes, Ordering::Relaxed);
     }
 }
 

@@ -4,12 +4,14 @@ use std::ops::Deref;
 
 use api_wire::error::ApiError;
 use api_wire::protocol::{Body, ByteStream, Operation};
-use http::header::CONTENT_TYPE;
+use bytes::Bytes;
+use http::header::{CONTENT_LENGTH, CONTENT_TYPE};
 use http::{HeaderValue, Response};
 use serde::Serialize;
 
 use super::client::unexpected_reply;
 use super::{Request, Responding};
+use crate::admission::bodies::Resident;
 
 /// The operations of a service. [`handlers!`](crate::handlers) implements it.
 pub trait Dispatch {
@@ -119,6 +121,18 @@ impl Streamed {
         if let Ok(id) = HeaderValue::from_str(request.request_id) {
             headers.insert("x-amzn-requestid", id);
         }
+        Streamed(response)
+    }
+
+    /// Gives a response a body of `bytes` that is encoded from memory while it is sent.
+    pub fn pieces(
+        mut response: Response<Body>,
+        bytes: usize,
+        pieces: impl Iterator<Item = Bytes> + Send + 'static,
+    ) -> Streamed {
+        *response.body_mut() = Body::Stream(Box::pin(futures::stream::iter(pieces.map(Ok))));
+        response.headers_mut().insert(CONTENT_LENGTH, bytes.into());
+        response.extensions_mut().insert(Resident(bytes));
         Streamed(response)
     }
 }

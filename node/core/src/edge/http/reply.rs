@@ -7,7 +7,7 @@ use api_wire::protocol::Body;
 use futures::StreamExt;
 use http::Response;
 
-use crate::admission::bodies::BodyBudget;
+use crate::admission::bodies::{BodyBudget, Resident};
 
 /// The response with its body counted. `None` if the body is large and there is no room for it.
 ///
@@ -21,8 +21,14 @@ pub(super) fn hold(response: Response<Body>, room: &Arc<BodyBudget>) -> Option<R
             let held = events.scan(room.clone(), |room, event| ready(room.hold(event)));
             Body::Events(Box::pin(held))
         }
-        // Its service bounds the number of transfers.
-        Body::Stream(pieces) => Body::Stream(pieces),
+        Body::Stream(pieces) => match head.extensions.get() {
+            Some(&Resident(bytes)) => {
+                let counted = room.count_reply(bytes)?;
+                Body::Stream(pieces.scan(counted, |_, piece| ready(Some(piece))).boxed())
+            }
+            // Its service bounds the number of transfers.
+            None => Body::Stream(pieces),
+        },
     };
     Some(Response::from_parts(head, body))
 }

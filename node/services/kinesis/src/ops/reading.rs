@@ -5,12 +5,14 @@ use std::time::Duration;
 
 use api_kinesis::{
     ChildShard, EncryptionType, GetRecords, GetRecordsOutput, GetShardIterator,
-    GetShardIteratorOutput, Record, RecordData, SequenceNumber, ShardId, ShardIterator,
-    StartingPosition, StreamRef, errors,
+    GetShardIteratorOutput, Operation, Record, RecordData, RecordsJson, SequenceNumber, ShardId,
+    ShardIterator, StartingPosition, StreamRef, errors,
 };
 use api_wire::error::ApiError;
+use api_wire::protocol::Codec;
 use api_wire::timestamp::Timestamp;
 use node_core::routing::catalog::Partition;
+use node_core::service::Streamed;
 use node_core::service::client::unexpected_reply;
 use raft::command::catalog::{ResourceKey, ShardRecord};
 use raft::command::shard::{ReadRecords, Records, ShardAnswer, ShardOp, ShardRejection, Span};
@@ -54,10 +56,17 @@ pub(super) async fn get_shard_iterator(
     Ok(GetShardIteratorOutput { shard_iterator })
 }
 
-pub(super) async fn get_records(
-    context: &Context<'_>,
-    input: GetRecords,
-) -> Result<GetRecordsOutput> {
+pub(super) async fn get_records(context: &Context<'_>, input: GetRecords) -> Result<Streamed> {
+    let output = next_records(context, input).await?;
+    if context.call.framing.codec != Codec::AwsJson11 || !RecordsJson::suits(&output) {
+        return Ok(Streamed(context.respond::<Operation, _>(Ok(output))));
+    }
+    let head = context.respond::<Operation, _>(Ok(GetRecordsOutput::default()));
+    let json = RecordsJson::new(output);
+    Ok(Streamed::pieces(head, json.bytes(), json))
+}
+
+async fn next_records(context: &Context<'_>, input: GetRecords) -> Result<GetRecordsOutput> {
     let (iterator, now_ms) = (input.iterator, context.backend.catalog.time().0);
     let (stream, id) = (&iterator.stream, ShardId(iterator.shard));
     let mut view = stream_with_shard(context, stream, id).await?;
