@@ -107,6 +107,10 @@ pub trait Disk: Send + Sync {
     fn list(&self, path: &Path) -> std::io::Result<Vec<PathBuf>>;
     /// Renames a file over another one, atomically.
     fn rename(&self, from: &Path, to: &Path) -> std::io::Result<()>;
+    /// Gives a file a second name: a hard link, which [`DiskFile::links`] counts.
+    fn link(&self, _from: &Path, _to: &Path) -> std::io::Result<()> {
+        Err(std::io::ErrorKind::Unsupported.into())
+    }
     /// Removes a file.
     fn remove_file(&self, path: &Path) -> std::io::Result<()>;
     /// Removes a directory with all that is in it.

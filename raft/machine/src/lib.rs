@@ -40,6 +40,7 @@ mod wake;
 pub use base::chunk::{Bits, Chunk, ChunkWriter};
 pub use base::garbage::Garbage;
 pub use base::message_row::MessageRow;
+pub use base::origin::{LogEntry, Origin, Piece};
 pub use base::payload::Stored;
 pub use base::row;
 pub use base::row::{DeferredRows, Delta, LoadError, Row, RowValue};
@@ -146,6 +147,11 @@ impl Machine {
     /// nothing and gets [`Reply::Unintelligible`].
     pub fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
         self.0.apply(batch)
+    }
+
+    /// Names the entry that the next batch was decoded from. Blocks then know their [`Origin`].
+    pub fn trace(&mut self, entry: LogEntry) {
+        self.0.trace(entry);
     }
 
     /// Raises every counter whose numbers other groups or clients remember, after a recovery.
@@ -288,6 +294,9 @@ trait StateMachine: Any + Send + Sync {
 
     /// This has no default: a kind that reused a number after a recovery would lose data silently.
     fn skip_numbers(&mut self, skip: Skip);
+
+    /// For kinds whose blocks may stay in the log.
+    fn trace(&mut self, _entry: LogEntry) {}
 
     /// For kinds that leave something to do that no command does.
     fn take_wakes(&mut self) -> BTreeSet<Wake> {

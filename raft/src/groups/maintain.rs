@@ -214,8 +214,12 @@ impl IdempotencyMonitor {
     }
 }
 
-/// Removes abandoned snapshot downloads. It may wait behind a long checkpoint.
+/// Removes abandoned snapshot downloads, and frees space in linked segments. It may wait behind a
+/// long checkpoint.
 async fn sweep(deps: GroupDeps) {
+    if let Err(error) = deps.checkpointer.trim_segments(&deps.env).await {
+        tracing::warn!(%error, "cannot free the space of a linked log segment");
+    }
     if let Err(error) = deps.fetches.sweep(&deps.checkpointer).await {
         tracing::warn!(%error, "a received snapshot cannot be removed");
     }

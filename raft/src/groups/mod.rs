@@ -142,6 +142,7 @@ impl Groups {
         let evicted_logs = EvictedLogs::open(&env, &quarantine).map_err(StartError::Quarantine)?;
         let (disk, directory) = (env.disk.clone(), data_dir.join("letters"));
         let store = BlobStore::open(open_store()?, disk, &directory, blobs)?;
+        let store = store.with_log(wal.clone(), &data_dir.join("segments"))?;
         let checkpointer = Checkpointer::start(&env, store.with_cipher(env.cipher.clone()));
         let liveness = NodeLiveness::new(&env, Duration::from_millis(timing.election_max_ms));
         let deps = GroupDeps {

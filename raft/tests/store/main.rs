@@ -28,6 +28,7 @@ mod encrypted;
 mod full;
 mod memory;
 mod rounds;
+mod segments;
 mod series;
 mod threads;
 mod versions;

@@ -46,6 +46,18 @@ pub trait DiskFile: Send + Sync {
     }
     /// Lets the page cache drop a durable range that will not be read soon.
     fn uncache(&self, _range: std::ops::Range<u64>) {}
+    /// Frees the space of a range, which then reads as zeros. The length stays.
+    fn punch(&self, _range: std::ops::Range<u64>) -> std::io::Result<()> {
+        Err(std::io::ErrorKind::Unsupported.into())
+    }
+    /// The bytes that it occupies on the disk.
+    fn allocated_bytes(&self) -> std::io::Result<u64> {
+        self.len()
+    }
+    /// The number of its names. A disk that makes hard links must implement this.
+    fn links(&self) -> std::io::Result<u64> {
+        Ok(1)
+    }
     /// Length in bytes.
     fn len(&self) -> std::io::Result<u64>;
     /// Whether the file has no bytes.

@@ -17,7 +17,7 @@ use super::error::WalError;
 use super::manifest::Manifest;
 use super::segment::Segment;
 use super::spares::{NEW_SUFFIX, RESERVE_FILES, SPARE_SUFFIX, SpareAllocator, Spares};
-use crate::format::{HeaderError, IDENTITY_BYTES, decode_identity, encode_identity};
+use crate::format::{HeaderError, IDENTITY_BYTES, SEGMENT_MAGIC, decode_identity, encode_identity};
 
 const LOCK_NAME: &str = "LOCK";
 const SEGMENT_SUFFIX: &str = "wal";
@@ -210,8 +210,9 @@ impl Directory {
     fn take_made(&mut self) -> Result<Option<FreeFile>, WalError> {
         while let Some(free) = self.free.pop_front() {
             self.spares.set_recycled(self.free.len());
-            // It has another size: from another configuration, or truncated.
-            if free.bytes == self.segment_bytes {
+            // It has another size: from another configuration, or truncated. Or it is linked, and
+            // only looked free because its header is damaged.
+            if free.bytes == self.segment_bytes && !is_linked(&*free.file, &free.path)? {
                 return Ok(Some(free));
             }
             self.remove(&free.path)?;
@@ -280,6 +281,14 @@ impl Directory {
 
     /// Recycles a segment that no group needs. Must be called oldest first.
     pub(crate) fn recycle(&mut self, segment: &Segment) -> Result<(), WalError> {
+        if is_linked(&*segment.file, &segment.path)? {
+            // Older files would be followed by a gap. They may be the reserve, so they only lose
+            // their headers, oldest first.
+            for free in &self.free {
+                write_durably(&*free.file, &free.path, &[0; SEGMENT_MAGIC.len()], 0)?;
+            }
+            return self.remove(&segment.path);
+        }
         self.free.push_back(FreeFile {
             path: segment.path.clone(),
             file: segment.file.clone(),
@@ -348,6 +357,12 @@ fn find_spares(disk: &dyn Disk, names: &[PathBuf], segment_bytes: u64) -> Result
         remove_file(disk, path)?;
     }
     Ok(spares)
+}
+
+/// Whether the store keeps the file (`links.rs`).
+fn is_linked(file: &dyn DiskFile, path: &Path) -> Result<bool, WalError> {
+    let links = file.links().map_err(|error| WalError::io("measure", path, error))?;
+    Ok(links > 1)
 }
 
 fn remove_file(disk: &dyn Disk, path: &Path) -> Result<(), WalError> {

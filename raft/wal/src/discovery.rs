@@ -10,6 +10,7 @@ use super::error::WalError;
 use super::format::{
     BATCH_HEADER_BYTES, BatchHeader, HeaderError, SEGMENT_HEADER_BYTES, SegmentHeader, salt,
 };
+use super::links::Usage;
 use super::scan::Scanner;
 use super::segment::Segment;
 
@@ -47,6 +48,7 @@ impl FreeFile {
             path: self.path,
             file: self.file,
             is_recycled: self.is_recycled,
+            usage: Usage::default(),
         };
         let header = SegmentHeader {
             log,
@@ -113,6 +115,7 @@ impl Found {
                 path,
                 file,
                 is_recycled: false,
+                usage: Usage::default(),
             }),
             Some(_) => return Err(WalError::damaged(&path, 0, "it belongs to another log")),
             None => self.free.push_back(FreeFile::new(path, file, bytes)),
@@ -167,6 +170,7 @@ impl Found {
                 path: free.path.clone(),
                 file: free.file.clone(),
                 is_recycled: false,
+                usage: Usage::default(),
             };
             if let Some(batch) = Scanner::new(&segment)?.later_batch(SEGMENT_HEADER_BYTES)? {
                 let reason = format!(

@@ -39,7 +39,7 @@ pub(super) const BATCH_ALIGNMENT: usize = 8;
 const NUMBER_MAX: u64 = u64::MAX >> 1;
 
 const IDENTITY_MAGIC: &[u8; 8] = b"MILLRLOG";
-const SEGMENT_MAGIC: &[u8; 8] = b"MILLRSEG";
+pub(super) const SEGMENT_MAGIC: &[u8; 8] = b"MILLRSEG";
 const MANIFEST_MAGIC: &[u8; 8] = b"MILLRMAN";
 const SEGMENT_HEADER_USED: usize = 40;
 const BATCH_TAG: u32 = u32::from_le_bytes(*b"MRba");

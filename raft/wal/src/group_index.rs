@@ -8,6 +8,7 @@ use raft_types::{GroupId, LogIndex};
 
 use super::commit_hint::Hints;
 use super::entries::Entries;
+use super::links::Retention;
 
 /// A group's log in memory. It is ahead of the disk by the queued operations.
 pub(super) struct GroupIndex {
@@ -23,6 +24,7 @@ pub(super) struct GroupIndexState {
     pub(super) purged: Option<(LogIndex, Bytes)>,
     pub(super) committed: Option<Bytes>,
     pub(super) hints: Hints,
+    pub(super) retention: Retention,
     pub(super) is_forgotten: bool,
 }
 

@@ -8,6 +8,7 @@
 //!   reads.
 //! - [`Wal::pressure`] names the groups that should purge to free the oldest segments.
 //! - [`Wal::space`] reports a full disk. Writes then wait and do not fail.
+//! - [`Wal::link`] lets the store keep a segment.
 //! - [`Wal::tick`] seals an idle log.
 //! - [`Wal::until_failed`] reports a failed write or sync, which ends the log.
 //!
@@ -34,6 +35,7 @@ mod error;
 mod format;
 mod group_index;
 mod group_log;
+mod links;
 mod live_segments;
 mod manifest;
 mod options;
@@ -52,6 +54,7 @@ use format::SEGMENT_HEADER_BYTES;
 use group_index::{GroupIndex, GroupIndexState};
 pub use group_log::GroupLog;
 pub use group_log::Run;
+pub use links::{Extent, Retention};
 pub use options::WalOptions;
 pub use shared::Done;
 use shared::{Action, Op, Shared};

@@ -9,6 +9,7 @@ use raft_types::planted::{Bug, planted};
 
 use super::error::WalError;
 use super::format::{BATCH_HEADER_BYTES, SegmentHeader};
+use super::links::Usage;
 
 /// A segment in use.
 pub(super) struct Segment {
@@ -19,6 +20,7 @@ pub(super) struct Segment {
     pub(super) file: Arc<dyn DiskFile>,
     /// Whether its file is known to have been another segment before.
     pub(super) is_recycled: bool,
+    pub(super) usage: Usage,
 }
 
 impl Segment {

@@ -91,6 +91,8 @@ pub(super) struct Shared {
     pub(super) groups: RwLock<BTreeMap<GroupId, Arc<GroupIndex>>>,
     /// By sequence number; readers find entries through it.
     pub(super) segments: RwLock<FxHashMap<u64, Arc<Segment>>>,
+    /// See [`Wal::first_segment`](super::Wal::first_segment).
+    pub(super) first_segment: AtomicU64,
     pub(super) counters: Counters,
     pub(super) seals: Seals,
     pub(super) spares: Arc<Spares>,
@@ -117,6 +119,7 @@ impl Shared {
             options,
             cipher,
             groups: RwLock::new(groups),
+            first_segment: AtomicU64::new(segments.keys().copied().min().unwrap_or(0)),
             segments: RwLock::new(segments),
             counters: Counters::default(),
             seals: Seals::default(),

@@ -83,6 +83,15 @@ impl Disk for SimDisk {
         self.follow(from, to)
     }
 
+    /// turmoil's links do not share later writes. So this makes a copy, which gets them too.
+    fn link(&self, from: &Path, to: &Path) -> io::Result<()> {
+        let bytes = fs::read(from)?;
+        self.dials.change(false)?;
+        self.open(to, true)?;
+        self.dials.pages.lock().links.insert(from.to_owned(), to.to_owned());
+        Named::open(to, false)?.write_durably(&bytes, 0)
+    }
+
     fn remove_file(&self, path: &Path) -> io::Result<()> {
         self.dials.change(false)?;
         fs::remove_file(path)?;
@@ -154,6 +163,11 @@ impl Named {
         self.file.metadata().map(|metadata| metadata.len())
     }
 
+    fn write_durably(&self, bytes: &[u8], offset: u64) -> io::Result<()> {
+        self.file.write_all_at(bytes, offset)?;
+        self.file.sync_data()
+    }
+
     /// What stands in the file, with zeros beyond its end.
     fn read_up_to(&self, bytes: usize, offset: u64) -> io::Result<Vec<u8>> {
         let there = self.len()?.saturating_sub(offset).min(bytes as u64) as usize;
@@ -186,7 +200,21 @@ impl DiskFile for SimFile {
         }
         let range = offset..offset + buf.len() as u64;
         self.dials.bit_rot.lock().written(&named.path, range);
+        if let Some(other) = self.other_name(&named.path) {
+            other.write_durably(buf, offset)?;
+        }
         named.file.write_all_at(buf, offset)
+    }
+
+    fn punch(&self, range: std::ops::Range<u64>) -> io::Result<()> {
+        match range.end.min(self.len()?).saturating_sub(range.start) {
+            0 => Ok(()),
+            bytes => self.write_all_at(&vec![0; bytes as usize], range.start),
+        }
+    }
+
+    fn links(&self) -> io::Result<u64> {
+        Ok(1 + u64::from(self.other_name(&self.named.lock().path).is_some()))
     }
 
     fn sync_data(&self) -> io::Result<()> {
@@ -221,6 +249,13 @@ impl DiskFile for SimFile {
 }
 
 impl SimFile {
+    /// The other end of a hard link, unless a power loss has taken it.
+    fn other_name(&self, path: &Path) -> Option<Named> {
+        let pages = self.dials.pages.lock();
+        let (from, to) = pages.links.iter().find(|(from, to)| *from == path || *to == path)?;
+        Named::open(if from == path { to } else { from }, false).ok()
+    }
+
     fn grow(&self) -> io::Result<()> {
         if self.dials.disk_is_full() {
             return Err(io::Error::from(io::ErrorKind::StorageFull));

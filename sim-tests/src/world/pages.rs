@@ -4,7 +4,7 @@
 //! the pages clean after a failed sync. So this module saves the old contents, and restores them on
 //! power loss unless the pages were rewritten.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
@@ -49,6 +49,8 @@ pub(super) struct Pages {
     lost: Vec<Page>,
     /// Files that were removed, perhaps not durably yet.
     removed: BTreeSet<PathBuf>,
+    /// The second name of each file that has a hard link.
+    pub(super) links: BTreeMap<PathBuf, PathBuf>,
 }
 
 impl Pages {
@@ -93,6 +95,7 @@ impl Pages {
     pub(super) fn remove(&mut self, path: &Path) {
         self.unsynced.retain(|page| page.path != path);
         self.lost.retain(|page| page.path != path);
+        self.links.retain(|from, to| from != path && to != path);
         self.removed.insert(path.to_owned());
     }
 

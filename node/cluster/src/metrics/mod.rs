@@ -111,7 +111,7 @@ node_core::declare_metrics! {
 
     // The disk.
     DISK_USED: Gauge Bytes ["part"] "millrace_disk_used_bytes"
-        "Disk space used by this node, by part: wal, checkpoints or letters (message bodies). Refreshed every few seconds.";
+        "Disk space used by this node, by part: wal, checkpoints, letters (message bodies) or segments (records of streams). Refreshed every few seconds.";
     DISK_FREE: Gauge Bytes [] "millrace_disk_free_bytes"
         "Space available on the data directory's file system.";
     DISK_SIZE: Gauge Bytes [] "millrace_disk_size_bytes"

@@ -4,3 +4,4 @@ mod large;
 mod on_demand;
 mod resharding;
 mod retention;
+mod written_once;

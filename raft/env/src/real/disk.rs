@@ -47,6 +47,16 @@ impl Disk for StdDisk {
         std::fs::rename(from, to)
     }
 
+    fn link(&self, from: &Path, to: &Path) -> io::Result<()> {
+        std::fs::hard_link(from, to)?;
+        // The log relies on the count, which some file systems do not keep.
+        if std::fs::metadata(from)?.nlink() < 2 {
+            std::fs::remove_file(to)?;
+            return Err(io::ErrorKind::Unsupported.into());
+        }
+        Ok(())
+    }
+
     fn remove_file(&self, path: &Path) -> io::Result<()> {
         std::fs::remove_file(path)
     }
@@ -146,6 +156,19 @@ impl DiskFile for StdFile {
         };
         // It is only advice.
         let _ = rustix::fs::fadvise(&self.0, range.start, Some(length), Advice::DontNeed);
+    }
+
+    fn punch(&self, range: Range<u64>) -> io::Result<()> {
+        let flags = FallocateFlags::PUNCH_HOLE | FallocateFlags::KEEP_SIZE;
+        Ok(rustix::fs::fallocate(&self.0, flags, range.start, range.end - range.start)?)
+    }
+
+    fn allocated_bytes(&self) -> io::Result<u64> {
+        Ok(self.0.metadata()?.blocks() * 512)
+    }
+
+    fn links(&self) -> io::Result<u64> {
+        Ok(self.0.metadata()?.nlink())
     }
 
     fn len(&self) -> io::Result<u64> {

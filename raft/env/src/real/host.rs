@@ -66,7 +66,8 @@ impl Host for LinuxHost {
         for entry in fs::read_dir(directory).ok()?.flatten() {
             bytes += match entry.metadata() {
                 Ok(file) if file.is_dir() => self.occupied(&entry.path()).unwrap_or(0),
-                Ok(file) => file.blocks() * BLOCK_BYTES,
+                // The names of a linked file share its space.
+                Ok(file) => file.blocks() * BLOCK_BYTES / file.nlink().max(1),
                 Err(_) => 0,
             };
         }

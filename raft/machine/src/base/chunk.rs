@@ -51,9 +51,40 @@ impl ChunkWriter {
         let packed = message.payload().fetch()?;
         let before = self.records.len();
         packed.write_record(&mut self.records);
-        let position =
-            |offset: usize| u32::try_from(offset).expect("a chunk is far smaller than 4 GiB");
         let (at, length) = (start + position(before), position(self.records.len() - before));
+        self.list(sequence, message, file, at, length);
+        Ok(())
+    }
+
+    /// Like [`ChunkWriter::add`], but `write` appends a recipe in place of the record. It gets the
+    /// record's checksum and the rest of it.
+    ///
+    /// # Errors
+    /// If the payload was in another file and cannot be read.
+    pub fn add_recipe(
+        &mut self,
+        sequence: u64,
+        message: &MessageRow,
+        file: &Arc<dyn DiskFile>,
+        start: u32,
+        write: impl FnOnce(&[u8], &[u8], &mut Vec<u8>),
+    ) -> std::io::Result<()> {
+        let packed = message.payload().fetch()?;
+        let (checksum, payload) = packed.record();
+        let at = Stored::RECIPE + start + position(self.records.len());
+        write(&checksum, payload, &mut self.records);
+        self.list(sequence, message, file, at, position(checksum.len() + payload.len()));
+        Ok(())
+    }
+
+    fn list(
+        &mut self,
+        sequence: u64,
+        message: &MessageRow,
+        file: &Arc<dyn DiskFile>,
+        at: u32,
+        length: u32,
+    ) {
         let (sent, group) = (message.payload().sent(), message.payload().group());
         self.list.extend_from_slice(&sequence.to_le_bytes());
         self.list.extend_from_slice(&sent.0.to_le_bytes());
@@ -70,13 +101,16 @@ impl ChunkWriter {
             label: Label::of_group(group),
         };
         self.placed.push((sequence, stored));
-        Ok(())
     }
 
     /// The records, the list, and where each payload will be once both are written.
     pub fn finish(self) -> (Vec<u8>, Vec<u8>, Vec<(u64, Stored)>) {
         (self.records, self.list, self.placed)
     }
+}
+
+fn position(offset: usize) -> u32 {
+    u32::try_from(offset).expect("a chunk is far smaller than 4 GiB")
 }
 
 /// A chunk as it is loaded.

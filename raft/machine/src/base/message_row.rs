@@ -1,11 +1,14 @@
 //! Encodes a message as the value of a row.
 
+use std::sync::Arc;
+
 use bytes::Bytes;
 use prost::Message as _;
 use raft_types::Millis;
 use raft_types::planted::{Bug, planted};
 
 use super::message::Turn;
+use super::origin::{Origin, Origins};
 use super::row::LoadError;
 use crate::base::message::{History, Message, MessageState};
 use crate::base::message_id::MessageId;
@@ -19,6 +22,7 @@ pub struct MessageRow {
     history: History,
     is_block: bool,
     joins_run: bool,
+    origins: Option<Arc<Origins>>,
 }
 
 /// A message as a row holds it.
@@ -112,6 +116,7 @@ impl MessageRow {
             history: message.history(),
             is_block: false,
             joins_run: false,
+            origins: None,
         }
     }
 
@@ -129,6 +134,17 @@ impl MessageRow {
             joins_run: true,
             ..MessageRow::block(payload)
         }
+    }
+
+    /// Adds the origins of a block.
+    pub(crate) fn with_origins(self, origins: Option<Origins>) -> MessageRow {
+        let origins = origins.map(Arc::new);
+        MessageRow { origins, ..self }
+    }
+
+    /// The log entries that have parts of it. Only a new block in a delta knows them.
+    pub fn origins(&self) -> &[Origin] {
+        self.origins.as_ref().map_or(&[], |origins| &origins.0)
     }
 
     /// Whether it is a block that is stored in a [`Run`](crate::Run).

@@ -14,6 +14,7 @@ pub(crate) mod message;
 pub(crate) mod message_id;
 pub(crate) mod message_row;
 pub(crate) mod mix;
+pub(crate) mod origin;
 pub(crate) mod outbox;
 pub(crate) mod payload;
 mod repair;

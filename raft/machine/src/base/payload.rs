@@ -86,6 +86,8 @@ const LENGTHS: [Range<usize>; 3] = [24..28, 28..32, 32..36];
 const HEADER: usize = 36;
 /// Before each packed payload in a file: its CRC-32C.
 const CHECKSUM: usize = 4;
+/// Where the body of [`Payload::of_parts`] begins in its file record.
+pub(super) const BLOCK_BODY_AT: usize = CHECKSUM + HEADER;
 
 impl Payload {
     pub(crate) fn new(fields: &PayloadFields) -> Payload {
@@ -180,6 +182,10 @@ impl Payload {
 }
 
 impl Stored {
+    /// Added to the offset of a record that is stored as a recipe. The file's handle assembles such
+    /// a record, which must be read alone and from its start.
+    pub const RECIPE: u32 = 1 << 31;
+
     /// Whether `length` is a valid record length.
     pub(crate) fn may_have(length: u32) -> bool {
         length as usize >= CHECKSUM + HEADER
@@ -223,7 +229,7 @@ impl Stored {
         payloads: impl Iterator<Item = &'a Stored>,
     ) -> Vec<(Arc<dyn DiskFile>, Range<u64>)> {
         let mut spans: Vec<(Arc<dyn DiskFile>, Range<u64>)> = Vec::new();
-        for payload in payloads {
+        for payload in payloads.filter(|payload| payload.at < Stored::RECIPE) {
             let at = u64::from(payload.at);
             let (start, end) = match payload.run() {
                 // The next checkpoint reads the list again.
@@ -242,7 +248,9 @@ impl Stored {
     }
 
     fn is_followed_by(&self, next: &Stored) -> bool {
-        Arc::ptr_eq(&self.file, &next.file) && self.at.checked_add(self.length) == Some(next.at)
+        Arc::ptr_eq(&self.file, &next.file)
+            && next.at < Stored::RECIPE
+            && self.at.checked_add(self.length) == Some(next.at)
     }
 
     fn read(&self) -> io::Result<Packed> {
@@ -280,6 +288,11 @@ impl Packed {
     pub(crate) fn write_record(&self, to: &mut Vec<u8>) {
         to.extend_from_slice(&crc32c::crc32c(&self.bytes).to_le_bytes());
         to.extend_from_slice(&self.bytes);
+    }
+
+    /// The two parts of its file record.
+    pub(super) fn record(&self) -> ([u8; CHECKSUM], &[u8]) {
+        (crc32c::crc32c(&self.bytes).to_le_bytes(), &self.bytes)
     }
 
     /// Its parts.

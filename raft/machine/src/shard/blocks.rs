@@ -9,6 +9,7 @@ use raft_types::Millis;
 
 use super::records::Summary;
 use crate::base::message_row::MessageRow;
+use crate::base::origin::Origins;
 use crate::base::payload::{Payload, Stored};
 use crate::base::ring::Ring;
 use crate::base::row::{Delta, LoadError, Row, RowValue, numbered_key};
@@ -33,6 +34,8 @@ pub(super) struct Blocks {
     tail_bytes: u64,
     /// Where payloads of these are, if they are in files, too.
     stored: BTreeMap<u64, Stored>,
+    /// The origins of the blocks since the last cut.
+    origins: BTreeMap<u64, Origins>,
     bytes: u64,
     memory_bytes: u64,
 }
@@ -48,6 +51,7 @@ impl Blocks {
             ring,
             tail_bytes: 0,
             stored: BTreeMap::new(),
+            origins: BTreeMap::new(),
             bytes: 0,
             memory_bytes: 0,
         }
@@ -67,7 +71,8 @@ impl Blocks {
     }
 
     /// Adds a block. Others may leave memory for it.
-    pub(super) fn push(&mut self, summary: Summary, payload: Payload) {
+    pub(super) fn push(&mut self, summary: Summary, payload: Payload, origins: Origins) {
+        self.origins.insert(self.ring.end(), origins);
         self.bytes += payload.approximate_bytes();
         self.memory_bytes += payload.memory_bytes();
         self.tail_bytes += payload.approximate_bytes();
@@ -187,7 +192,7 @@ impl Blocks {
     /// Rows of the payloads of blocks with numbers in a range.
     pub(super) fn payload_rows(&self, numbers: Range<u64>) -> impl Iterator<Item = (u64, Row)> {
         let blocks = self.within(numbers);
-        blocks.map(|(number, block)| (number, payload_row(number, block)))
+        blocks.map(|(number, block)| (number, payload_row(number, block, None)))
     }
 
     /// Rows of the summaries of blocks with numbers in a range.
@@ -199,8 +204,9 @@ impl Blocks {
     /// Adds what changed since the last call.
     pub(super) fn take_delta(&mut self, delta: &mut Delta) {
         let changes = self.ring.take_some(usize::MAX);
+        let mut origins = std::mem::take(&mut self.origins);
         for (number, block) in self.within(changes.new) {
-            delta.puts.push(payload_row(number, block));
+            delta.puts.push(payload_row(number, block, origins.remove(&number)));
             delta.puts.push(summary_row(number, block));
         }
         for number in changes.gone {
@@ -210,10 +216,10 @@ impl Blocks {
     }
 }
 
-fn payload_row(number: u64, block: &Block) -> Row {
+fn payload_row(number: u64, block: &Block, origins: Option<Origins>) -> Row {
     Row {
         key: numbered_key(tables::MESSAGES, number),
-        value: RowValue::Message(MessageRow::block(block.payload.clone())),
+        value: RowValue::Message(MessageRow::block(block.payload.clone()).with_origins(origins)),
     }
 }
 

@@ -24,6 +24,7 @@ use super::base::inbox::Inbox;
 use super::base::settings::split_leading;
 use super::base::window::Window;
 use super::{MachineKind, Reply};
+use crate::base::origin::LogEntry;
 use crate::base::payload::Stored;
 use crate::command::buffer::Buffer;
 use crate::command::shard::{
@@ -71,6 +72,8 @@ pub struct Shard {
     objects: Objects,
     blocks: Blocks,
     open: OpenBlock,
+    /// The entry that is being applied, if it is traced.
+    source: Option<LogEntry>,
     /// When the last record arrived, whether it is still there or not.
     last_arrived: Millis,
     /// Records that arrived earlier are gone, or hidden until their block goes. Only rises.
@@ -99,6 +102,7 @@ impl Shard {
             objects: Objects::default(),
             blocks: Blocks::new(),
             open: OpenBlock::new(0),
+            source: None,
             last_arrived: Millis(0),
             kept_since: Millis(0),
             throughput: Throughput::default(),
@@ -125,6 +129,7 @@ impl Shard {
         replies.extend(leading.iter().map(|command| self.reply(now, command)));
         self.expire(now);
         replies.extend(others.iter().map(|command| self.reply(now, command)));
+        self.source = None;
         replies
     }
 
@@ -233,10 +238,10 @@ impl Shard {
         }
         let mut rest = &taken[..];
         while !rest.is_empty() {
-            rest = &rest[self.open.take(now, rest, data)..];
+            rest = &rest[self.open.take(now, rest, data, self.source.as_ref())..];
             if self.open.is_full() {
-                let (summary, payload) = self.open.seal();
-                self.blocks.push(summary, payload);
+                let (summary, payload, origins) = self.open.seal();
+                self.blocks.push(summary, payload, origins);
             }
         }
         Placed {
@@ -262,6 +267,10 @@ impl StateMachine for Shard {
 
     fn apply(&mut self, batch: &Batch) -> Vec<Reply> {
         self.apply_batch(batch)
+    }
+
+    fn trace(&mut self, entry: LogEntry) {
+        self.source = Some(entry);
     }
 
     fn adds_bytes(&self, command: &Bytes) -> bool {
@@ -307,8 +316,8 @@ impl StateMachine for Shard {
             return;
         }
         if self.open.summary().count > 0 {
-            let (summary, payload) = self.open.seal();
-            self.blocks.push(summary, payload);
+            let (summary, payload, origins) = self.open.seal();
+            self.blocks.push(summary, payload, origins);
         }
         self.open.skip(skip.numbers());
     }

@@ -7,6 +7,7 @@ use bytes::{Bytes, BytesMut};
 use raft_types::Millis;
 
 use super::records::{self, Damaged, Reader, Summary};
+use crate::base::origin::{LogEntry, Origins};
 use crate::base::payload::Payload;
 use crate::base::row::{Delta, LoadError, Row, numbered_key};
 use crate::command::shard::RecordEntry;
@@ -43,6 +44,7 @@ pub(super) struct OpenBlock {
     saved: usize,
     /// Where the next runs are written. Short ones share an allocation.
     room: BytesMut,
+    origins: Origins,
 }
 
 impl OpenBlock {
@@ -54,6 +56,7 @@ impl OpenBlock {
             clean: 0,
             saved: 0,
             room: BytesMut::new(),
+            origins: Origins::default(),
         }
     }
 
@@ -84,6 +87,7 @@ impl OpenBlock {
         arrived: Millis,
         entries: &[&RecordEntry],
         data: records::Data,
+        source: Option<&LogEntry>,
     ) -> usize {
         let mut summary = Summary::before(self.summary.end());
         let mut taken = 0;
@@ -92,6 +96,11 @@ impl OpenBlock {
                 break;
             }
             summary.add(arrived, records::size(entry));
+            if let Some(source) = source {
+                // A record ends with its data.
+                let end = (self.bytes() + records::encoded_bytes(&summary)) as usize;
+                self.origins.note(source, &entry.data, end - entry.data.len());
+            }
             taken += 1;
         }
         if taken > 0 {
@@ -124,16 +133,18 @@ impl OpenBlock {
     }
 
     /// Takes out all records, as a block.
-    pub(super) fn seal(&mut self) -> (Summary, Payload) {
+    pub(super) fn seal(&mut self) -> (Summary, Payload, Origins) {
         let runs: Vec<&[u8]> = self.runs().map(|(_, bytes)| &bytes[..]).collect();
         let payload = Payload::of_parts(self.summary.newest(), &runs);
-        (self.clear(), payload)
+        let origins = std::mem::take(&mut self.origins);
+        (self.clear(), payload, origins)
     }
 
     /// Drops all records.
     pub(super) fn clear(&mut self) -> Summary {
         self.pages = Vec::new();
         self.room = BytesMut::new();
+        self.origins = Origins::default();
         self.clean = 0;
         let next = Summary::before(self.summary.end());
         std::mem::replace(&mut self.summary, next)

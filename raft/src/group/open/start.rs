@@ -22,7 +22,7 @@ use crate::group::state_machine::{Installed, StateMachine};
 use crate::group::types::Vote;
 use crate::group::{Group, Prelude, RaftHandle};
 use crate::planted::{Bug, planted};
-use crate::types::GroupId;
+use crate::types::{GroupId, MachineKind};
 
 impl Opening<'_> {
     /// Starts the replica. `vote` is its last vote, and `opened_in` the epoch of that vote.
@@ -127,6 +127,7 @@ impl Opening<'_> {
             checkpointer: deps.checkpointer.clone(),
             io: deps.env.io.clone(),
             installed: Installed::default(),
+            shard_log: (self.kind == MachineKind::Shard).then(|| log.wal().clone()),
             front: deps.front,
             kind: self.kind,
             level: deps.env.level,

@@ -17,7 +17,7 @@ use super::epoch;
 use super::log::{BadEntry, mark};
 use super::replica::{Checkpointing, Replica, State};
 use super::snapshot::Hold;
-use super::types::{LogId, Payload, Replies, SnapshotMeta, StoredMembership, TypeConfig};
+use super::types::{Entry, LogId, Payload, Replies, SnapshotMeta, StoredMembership, TypeConfig};
 use super::verify::Mark;
 use super::wakes::Wakes;
 use super::wire;
@@ -25,11 +25,12 @@ use crate::command::Batch;
 use crate::command::without_newer;
 use crate::env::Io;
 use crate::feature_level::{Level, LevelError};
-use crate::machine::{DeferredRows, Delta, Machine, MachineKind, Wake};
+use crate::machine::{DeferredRows, Delta, LogEntry, Machine, MachineKind, Wake};
 use crate::probe::Probe;
 use crate::quarantine::Cause;
 use crate::store::{Checkpointer, StoreError};
-use crate::types::GroupId;
+use crate::types::{GroupId, LogIndex};
+use crate::wal::{GroupLog, Retention};
 
 mod checkpoint;
 
@@ -40,6 +41,8 @@ pub(super) struct StateMachine {
     pub(super) checkpointer: Checkpointer,
     pub(super) io: Io,
     pub(super) installed: Installed,
+    /// Set for a shard, whose records may stay in the log.
+    pub(super) shard_log: Option<GroupLog>,
     pub(super) front: u64,
     pub(super) kind: MachineKind,
     /// The highest level that this node knows.
@@ -86,6 +89,19 @@ impl StateMachine {
         Ok(without_newer(self.kind, batch, self.level))
     }
 
+    /// The entry as the log has it, if its records may stay there (`store/blobs/segments`).
+    fn source(&self, entry: &Entry, leads: bool) -> Option<LogEntry> {
+        let EntryPayload::Normal(payload) = &entry.payload else {
+            return None;
+        };
+        let log = self.shard_log.as_ref().filter(|_| payload.level >= Level::SEVENTEEN)?;
+        log.set_retention(if leads { Retention::Read } else { Retention::Kept });
+        Some(LogEntry {
+            index: LogIndex(entry.log_id.index),
+            bytes: payload.entry(&entry.log_id)?,
+        })
+    }
+
     /// Handles an unreadable entry. If the entry is at fault and not the disk, this replica stops
     /// before it.
     fn reject(&self, error: &io::Error) {
@@ -123,12 +139,16 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
                 }
                 EntryPayload::Blank | EntryPayload::Membership(_) => (None, None),
             };
+            let source = self.source(&entry, responder.is_some());
             let (replies, cut, garbage, wakes) = self.replica.update(Some(log_id.index), |s| {
                 if let EntryPayload::Membership(membership) = entry.payload {
                     s.membership = StoredMembership::new(Some(log_id), membership);
                 }
                 let before = s.applied.replace(log_id);
                 epoch::skip_numbers(&mut s.machine, before, log_id, level);
+                if let Some(source) = source {
+                    s.machine.trace(source);
+                }
                 let replies = batch.map_or_else(Vec::new, |batch| s.machine.apply(&batch));
                 let cut = marked.and_then(|mark| self.replica.marked(self.group, &mark, s));
                 let mut wakes = s.machine.take_wakes();

@@ -196,6 +196,6 @@ pub(in crate::store) fn failed(error: std::io::Error) -> StoreError {
     StoreError::of_write("a payload file", &error)
 }
 
-fn number(path: &Path) -> Option<u64> {
+pub(super) fn number(path: &Path) -> Option<u64> {
     path.file_name()?.to_str()?.parse().ok()
 }

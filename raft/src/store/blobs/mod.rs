@@ -22,6 +22,7 @@ use crate::env::Disk;
 use crate::env::encryption::Cipher;
 use crate::machine::Chunk;
 use crate::types::GroupId;
+use crate::wal::Wal;
 
 mod budget;
 mod checkpoint;
@@ -34,6 +35,7 @@ pub(super) mod inspect;
 mod open_files;
 mod patches;
 mod runs;
+mod segments;
 mod stage;
 mod write;
 
@@ -86,6 +88,8 @@ pub struct BlobStore {
     cipher: Cipher,
     directory: PathBuf,
     options: BlobOptions,
+    /// The log in whose segments blocks may stay.
+    wal: Option<Arc<Wal>>,
     pub(super) budget: Budget,
     indexes: Mutex<BTreeMap<GroupId, BlobIndex>>,
     /// The indexes of staged snapshots.
@@ -115,6 +119,7 @@ impl BlobStore {
             cipher: Cipher::default(),
             directory: directory.to_owned(),
             options,
+            wal: None,
             budget: Budget::default(),
             indexes: Mutex::default(),
             staged: Mutex::default(),

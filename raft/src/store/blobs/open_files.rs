@@ -8,17 +8,21 @@ use std::collections::{BTreeMap, VecDeque};
 use std::io;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Weak};
+use std::sync::{Arc, OnceLock, Weak};
 
 use parking_lot::Mutex;
 
 use super::damage::DamageReports;
+use super::segments::Segments;
 use crate::env::{Disk, DiskFile};
+use crate::machine::Stored;
 
 /// The payload files of a node.
 pub(super) struct OpenFiles {
     pub(super) disk: Arc<dyn Disk>,
     pub(super) damage: DamageReports,
+    /// The log segments that recipes refer to.
+    pub(super) segments: OnceLock<Segments>,
     /// Descriptors in the cache. Removed files that are still in use may hold as many again.
     max: usize,
     handles: Mutex<BTreeMap<PathBuf, Weak<Handle>>>,
@@ -60,6 +64,7 @@ impl OpenFiles {
         Arc::new(OpenFiles {
             disk,
             damage: DamageReports::default(),
+            segments: OnceLock::new(),
             max,
             handles: Mutex::default(),
             cached: Mutex::default(),
@@ -93,7 +98,8 @@ impl OpenFiles {
 
     /// As [`Disk::remove_file`]. Replies and snapshots that are under way can still read the file.
     pub(super) fn remove(&self, path: &Path, in_use: InUse) -> io::Result<()> {
-        if let Some(handle) = self.handle(path) {
+        let handle = self.handle(path);
+        if let Some(handle) = &handle {
             let mut slot = handle.slot.lock();
             if Arc::strong_count(&self.removed) <= self.max {
                 let file = slot.cached.take().or_else(|| self.disk.open(path, false).ok());
@@ -104,7 +110,11 @@ impl OpenFiles {
             (slot.cached, slot.is_removed) = (None, true);
             self.handles.lock().remove(path);
         }
-        self.disk.remove_file(path)
+        self.disk.remove_file(path)?;
+        if let Some(segments) = self.segments.get() {
+            segments.release(path, handle.map(|handle| handle.this.clone() as _));
+        }
+        Ok(())
     }
 
     fn handle(&self, path: &Path) -> Option<Arc<Handle>> {
@@ -150,7 +160,11 @@ impl Handle {
 
 impl DiskFile for Handle {
     fn read_exact_at(&self, buf: &mut [u8], offset: u64) -> io::Result<()> {
-        self.file()?.read_exact_at(buf, offset)
+        let recipe = offset.checked_sub(Stored::RECIPE.into());
+        match recipe.zip(self.files.segments.get()) {
+            Some((at, segments)) => segments.read(&*self.file()?, at, buf),
+            None => self.file()?.read_exact_at(buf, offset),
+        }
     }
 
     fn write_all_at(&self, buf: &[u8], offset: u64) -> io::Result<()> {
@@ -168,6 +182,11 @@ impl DiskFile for Handle {
     }
 
     fn uncache(&self, range: Range<u64>) {
+        if let Some(segments) = self.files.segments.get()
+            && range.end > Stored::RECIPE.into()
+        {
+            segments.uncache(&self.path);
+        }
         if let Ok(file) = self.file() {
             file.uncache(range);
         }

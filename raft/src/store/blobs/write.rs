@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::chunks::Entry;
 use super::files::{self, failed};
 use super::index::{BlobIndex, Placed, read_list};
+use super::segments::Claimed;
 use crate::env::DiskFile;
 use crate::machine::row::numbered_key;
 use crate::machine::{Bits, Chunk, ChunkWriter, Delta, MessageRow, Row, Stored, tables};
@@ -30,6 +31,9 @@ impl BlobIndex {
         rows: &mut Delta,
     ) -> Result<Placed, StoreError> {
         let mut placed = Placed::new();
+        let traced = messages.iter().filter(|(_, message)| !message.origins().is_empty());
+        let traced: Vec<_> = traced.cloned().collect();
+        let claimed = self.claim(&traced)?;
         let mut messages = messages.into_iter().peekable();
         while let Some((first, _)) = messages.peek() {
             let (first, span) = (*first, self.options.chunk_span);
@@ -47,7 +51,10 @@ impl BlobIndex {
                 }
                 chunk.push((sequence, message));
             }
-            placed.extend(self.add_chunk(first, &chunk, with_row)?);
+            placed.extend(self.add_chunk(first, &chunk, with_row, &claimed)?);
+        }
+        if let Some(last) = &mut self.last {
+            last.claimed_bytes += claimed.bytes();
         }
         Ok(placed)
     }
@@ -57,13 +64,16 @@ impl BlobIndex {
         first: u64,
         messages: &[(u64, MessageRow)],
         with_row: Bits,
+        claimed: &Claimed,
     ) -> Result<Placed, StoreError> {
-        let mut last = self.take_last(self.options.file_bytes)?;
+        // Only the file that has the claim can use it, so that one may grow further.
+        let factor = if claimed.is_empty() { 1 } else { 2 };
+        let mut last = self.take_last(self.options.file_bytes * factor)?;
         let start = u32::try_from(last.end).expect("a file is far smaller than 4 GiB");
         let mut chunk = ChunkWriter::default();
         let mut live = Bits::default();
-        for (sequence, message) in messages {
-            let added = chunk.add(*sequence, message, &last.file, start);
+        for message @ (sequence, _) in messages {
+            let added = claimed.add(&mut chunk, message, &last, start);
             added.map_err(files::uncopied)?;
             live.put(sequence - first, true);
         }
@@ -127,14 +137,14 @@ impl BlobIndex {
             // Its first message may be gone: the chunk keeps its place in the order, and its row
             // its key.
             self.chunks.remove(first);
-            placed.extend(self.add_chunk(first, &messages, entry.with_row)?);
+            placed.extend(self.add_chunk(first, &messages, entry.with_row, &Claimed::default())?);
         }
         Ok(placed)
     }
 
     /// The file that the next chunk goes to. A new one is started at `file_bytes`.
     pub(super) fn take_last(&mut self, file_bytes: u64) -> Result<ActiveFile, StoreError> {
-        if self.last.as_ref().is_some_and(|last| last.end >= file_bytes) {
+        if self.last.as_ref().is_some_and(|last| last.end + last.claimed_bytes >= file_bytes) {
             self.sync()?;
             self.last = None;
         }
@@ -154,6 +164,7 @@ impl BlobIndex {
             number,
             file,
             end: files::START.next_multiple_of(alignment),
+            claimed_bytes: 0,
             alignment,
             unsynced: 0,
         })
@@ -173,6 +184,8 @@ pub(super) struct ActiveFile {
     pub(super) number: u64,
     pub(super) file: Arc<dyn DiskFile>,
     pub(super) end: u64,
+    /// The bytes that its recipes keep in log segments. They count towards its size.
+    claimed_bytes: u64,
     /// Writes start at multiples of this.
     alignment: u64,
     pub(super) unsynced: u64,

@@ -78,6 +78,15 @@ impl Checkpointer {
         &self.store.budget
     }
 
+    /// See [`BlobStore::trim_segments`]. It runs beside the worker.
+    pub(crate) async fn trim_segments(&self, env: &Env) -> std::io::Result<()> {
+        let store = self.store.clone();
+        match store.should_trim_segments() {
+            true => env.io.run(move || store.trim_segments()).await?,
+            false => Ok(()),
+        }
+    }
+
     /// The metrics so far.
     pub fn stats(&self) -> CheckpointStats {
         CheckpointStats {

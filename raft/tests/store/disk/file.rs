@@ -60,6 +60,22 @@ impl DiskFile for Handle {
         Ok(())
     }
 
+    /// A hole is durable at once, which is the worst case.
+    fn punch(&self, range: std::ops::Range<u64>) -> io::Result<()> {
+        let mut world = self.0.lock();
+        world.operate()?;
+        let file = &mut world.files[self.1];
+        for bytes in [&mut file.bytes, &mut file.durable] {
+            let [start, end] = [range.start, range.end].map(|at| bytes.len().min(at as usize));
+            bytes[start..end].fill(0);
+        }
+        Ok(())
+    }
+
+    fn links(&self) -> io::Result<u64> {
+        Ok(self.0.lock().names.values().filter(|file| **file == self.1).count() as u64)
+    }
+
     fn len(&self) -> io::Result<u64> {
         Ok(self.0.lock().files[self.1].bytes.len() as u64)
     }

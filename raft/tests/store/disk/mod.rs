@@ -231,6 +231,15 @@ impl Disk for CrashDisk {
         Ok(())
     }
 
+    fn link(&self, from: &Path, to: &Path) -> io::Result<()> {
+        let mut world = self.world.lock();
+        world.add()?;
+        let file = *world.names.get(from).ok_or(io::ErrorKind::NotFound)?;
+        assert!(world.names.insert(to.to_owned(), file).is_none());
+        world.renamed();
+        Ok(())
+    }
+
     fn remove_file(&self, path: &Path) -> io::Result<()> {
         let mut world = self.world.lock();
         world.operate()?;

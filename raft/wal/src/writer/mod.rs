@@ -18,6 +18,7 @@ use super::directory::Directory;
 use super::entries::Location;
 use super::error::WalError;
 use super::format::{BATCH_HEADER_BYTES, record_overhead};
+use super::links::Retention;
 use super::live_segments::Live;
 use super::segment::Segment;
 use super::shared::{Op, Shared};
@@ -190,9 +191,14 @@ impl Writer {
         };
         let group = op.group.id;
         let result = match &op.action {
-            Action::Append { first, bodies } => (*first..)
-                .zip(bodies)
-                .try_for_each(|(index, body)| self.place(RecordKind::Entry, group, index, body)),
+            Action::Append { first, bodies } => {
+                let retention = op.group.state.lock().retention;
+                (*first..).zip(bodies).try_for_each(|(index, body)| {
+                    self.place(RecordKind::Entry, group, index, body)?;
+                    self.count_entry(retention, body.len());
+                    Ok(())
+                })
+            }
             Action::Mark {
                 kind, index, body, ..
             } => self.place(*kind, group, *index, body),
@@ -205,6 +211,18 @@ impl Writer {
         };
         self.in_flight.push(op);
         result
+    }
+
+    /// Accounts for the entry that was placed last.
+    fn count_entry(&mut self, retention: Retention, bytes: usize) {
+        let is_long = bytes as u64 >= self.shared.extent_bytes_min();
+        let retention = if is_long { retention } else { Retention::Purged };
+        let segment = self.live.active();
+        segment.usage.count(retention, bytes);
+        if retention == Retention::Read {
+            let end = self.tail.position + self.buffer.len() as u64;
+            self.uncached.spare(segment, end - bytes as u64..end);
+        }
     }
 
     /// Adds a record to the batch, rotating the segment if needed.

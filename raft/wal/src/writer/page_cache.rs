@@ -3,6 +3,11 @@
 //! Recent entries are in the log's own cache. Only a restart or a lagging follower reads older
 //! ones. Otherwise the kernel would cache the whole log, and each write would take fresh pages,
 //! which are expensive in a virtual machine.
+//!
+//! Entries that clients will read from their segment stay (`links.rs`).
+
+use std::collections::VecDeque;
+use std::ops::Range;
 
 use crate::segment::Segment;
 
@@ -20,16 +25,39 @@ pub(super) fn padded_end(segment: &Segment, batch_end: u64) -> u64 {
     }
 }
 
-/// How far the active segment has left the cache: its sequence number, and an offset in it.
+/// How far the active segment has left the cache.
 #[derive(Default)]
-pub(super) struct Uncached(u64, u64);
+pub(super) struct Uncached {
+    sequence: u64,
+    offset: u64,
+    /// Ranges after `offset` that stay, in order.
+    spared: VecDeque<Range<u64>>,
+}
 
 impl Uncached {
+    /// Leaves a range of the active segment in the cache.
+    pub(super) fn spare(&mut self, segment: &Segment, range: Range<u64>) {
+        self.enter(segment);
+        self.spared.push_back(range);
+    }
+
     /// Drops the whole stretches before `durable`. The last stretch of a segment may stay.
     pub(super) fn advance(&mut self, segment: &Segment, durable: u64) {
-        let start = if self.0 == segment.sequence { self.1 } else { 0 };
+        self.enter(segment);
         let end = durable - durable % STRETCH_BYTES;
-        *self = Uncached(segment.sequence, end);
-        segment.file.uncache(start..end);
+        while self.offset < end {
+            let spared = self.spared.pop_front().unwrap_or(end..end);
+            if spared.start - self.offset >= BLOCK_BYTES {
+                segment.file.uncache(self.offset..spared.start);
+            }
+            self.offset = spared.end;
+        }
+    }
+
+    fn enter(&mut self, segment: &Segment) {
+        if self.sequence != segment.sequence {
+            (self.sequence, self.offset) = (segment.sequence, 0);
+            self.spared.clear();
+        }
     }
 }

@@ -16,7 +16,7 @@ use crate::metrics::{DISK_FREE, DISK_SIZE, DISK_USED};
 /// Interval between measurements.
 const INTERVAL: Duration = Duration::from_secs(10);
 /// The large subdirectories of the data directory.
-const PARTS: [&str; 3] = ["wal", "checkpoints", "letters"];
+const PARTS: [&str; 4] = ["wal", "checkpoints", "letters", "segments"];
 
 /// The latest disk usage measurement.
 #[derive(Clone, Default)]
@@ -128,6 +128,7 @@ mod tests {
             "{part=\"wal\"} 30",
             "{part=\"checkpoints\"} 7",
             "{part=\"letters\"} 0",
+            "{part=\"segments\"} 0",
         ];
         assert_eq!(page(&Made).lines(&DISK_USED), expected);
         assert_eq!(page(&Made).lines(&DISK_FREE), ["60"]);

@@ -314,7 +314,7 @@ fn malformed(directory: &Path, reason: String) -> IdentityError {
 
 /// Removes a node's data. The identity file stays, so an interrupted removal resumes.
 fn empty(env: &Env, directory: &Path) -> io::Result<()> {
-    for part in ["wal", "checkpoints", "letters"] {
+    for part in ["wal", "checkpoints", "letters", "segments"] {
         match env.disk.remove_dir_all(&directory.join(part)) {
             Err(e) if e.kind() != io::ErrorKind::NotFound => return Err(e),
             _ => {}

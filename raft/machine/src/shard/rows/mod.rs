@@ -188,6 +188,7 @@ impl Shard {
             objects,
             blocks: Blocks::load(blocks, meta.blocks_end)?,
             open,
+            source: None,
             last_arrived: Millis(meta.last_arrived_ms),
             kept_since: Millis(meta.kept_since_ms),
             throughput: meta.throughput.unwrap_or_default(),

@@ -1,0 +1,278 @@
+//! Leaves the records of streams in the log's segments, so that they are written once.
+//!
+//! A checkpoint makes these durable, in this order:
+//! 1. A hard link `segments/<number>` to each segment, and a claim on its extents (`claim.rs`).
+//! 2. A recipe for each block, in the usual payload file (`recipe.rs`).
+//! 3. The rows.
+//!
+//! A claim lasts as long as its payload file. When the log has freed a segment, its unclaimed parts
+//! go back to the file system (`trim.rs`). If any step of linking fails, the blocks are copied.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Weak};
+
+use parking_lot::Mutex;
+
+use super::index::BlobIndex;
+use super::{BlobStore, files};
+use crate::env::{Disk, DiskFile, is_no_space};
+use crate::machine::{ChunkWriter, MessageRow, Origin};
+use crate::store::StoreError;
+use crate::types::GroupId;
+use crate::wal::{Extent, Wal};
+
+mod claim;
+mod recipe;
+mod trim;
+
+use claim::Claim;
+
+/// An extent is kept only if the block needs this percentage of it.
+const USED_PERCENT_MIN: u64 = 75;
+
+/// The linked segments of a node, and the claims on them.
+pub(super) struct Segments {
+    disk: Arc<dyn Disk>,
+    directory: PathBuf,
+    /// The store owns it. Payload handles must not keep the log open.
+    wal: Weak<Wal>,
+    /// Locked from the look into the log until the claim is listed. So a segment that the log has
+    /// freed gets no further claim.
+    state: Mutex<State>,
+}
+
+#[derive(Default)]
+struct State {
+    /// All links, and whether this process made them. An older one gets no new claims: it may not
+    /// be durable, or a copy of the data directory may have made it a separate file.
+    links: BTreeMap<u64, bool>,
+    claims: BTreeSet<Claim>,
+    /// The claims of removed payload files. Each lasts while its file still has a handle.
+    ended: BTreeMap<Claim, Option<Weak<dyn DiskFile>>>,
+    /// Segments that may have space to free.
+    untrimmed: BTreeSet<u64>,
+    next_claim: u64,
+    /// Set if the file system has rejected a link or a hole.
+    is_disabled: bool,
+}
+
+/// The extents that recipes in one payload file may refer to.
+#[derive(Default)]
+pub(super) struct Claimed<'a> {
+    file: u64,
+    by_block: BTreeMap<u64, Vec<(&'a Origin, Extent)>>,
+}
+
+impl BlobStore {
+    /// Lets blocks stay in the segments of `wal`, which are linked into `directory`. Call it right
+    /// after [`BlobStore::open`].
+    ///
+    /// # Errors
+    /// If a directory cannot be read.
+    pub fn with_log(mut self, wal: Wal, directory: &Path) -> Result<BlobStore, StoreError> {
+        let (disk, mut state) = (self.files.disk.clone(), State::default());
+        let mut owners = BTreeMap::new();
+        for path in files::list(&*disk, directory)? {
+            let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
+            if let Ok(segment) = name.parse() {
+                state.links.insert(segment, false);
+                state.untrimmed.insert(segment);
+            } else if let Some(claim) = Claim::parse(name) {
+                state.next_claim = state.next_claim.max(claim.number.saturating_add(1));
+                state.claims.insert(claim);
+                owners.entry(claim.owner[0]).or_insert_with(Vec::new).push(claim);
+            }
+        }
+        for (group, claims) in owners {
+            let files = files::numbers(&*disk, &files::directory(&self.directory, GroupId(group)))?;
+            let files = BTreeSet::from_iter(files);
+            let orphans = claims.into_iter().filter(|claim| !files.contains(&claim.owner[1]));
+            state.ended.extend(orphans.map(|claim| (claim, None)));
+        }
+        let wal = Arc::downgrade(self.wal.insert(Arc::new(wal)));
+        self.files.segments.get_or_init(|| Segments {
+            disk,
+            directory: directory.to_owned(),
+            wal,
+            state: Mutex::new(state),
+        });
+        Ok(self)
+    }
+}
+
+impl BlobIndex {
+    /// Claims the parts of `blocks` that can stay in the log, for the active file.
+    pub(super) fn claim<'a>(
+        &mut self,
+        blocks: &'a [(u64, MessageRow)],
+    ) -> Result<Claimed<'a>, StoreError> {
+        let files = self.files.clone();
+        let Some(segments) = files.segments.get().filter(|_| !blocks.is_empty()) else {
+            return Ok(Claimed::default());
+        };
+        let last = self.take_last(self.options.file_bytes)?;
+        let owner = files::id(&self.directory, self.last.insert(last).number);
+        let mut state = segments.state.lock();
+        let claimed = segments.claim(&mut state, owner, blocks, self.options.bytes_min);
+        Ok(claimed.unwrap_or_else(|error| {
+            if !is_no_space(&error) && error.kind() != ErrorKind::NotFound {
+                tracing::warn!(%error, "cannot link log segments; records are written twice");
+                state.is_disabled = true;
+            }
+            Claimed::default()
+        }))
+    }
+}
+
+impl Claimed<'_> {
+    /// As [`ChunkWriter::add`], but writes a recipe if `file` has claimed parts of the block.
+    pub(super) fn add(
+        &self,
+        chunk: &mut ChunkWriter,
+        (number, block): &(u64, MessageRow),
+        file: &super::write::ActiveFile,
+        start: u32,
+    ) -> io::Result<()> {
+        match self.by_block.get(number).filter(|_| self.file == file.number) {
+            Some(kept) => chunk.add_recipe(*number, block, &file.file, start, |sum, payload, to| {
+                recipe::write(sum, payload, kept, to);
+            }),
+            None => chunk.add(*number, block, &file.file, start),
+        }
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.by_block.is_empty()
+    }
+
+    fn extents(&self) -> impl Iterator<Item = Extent> {
+        self.by_block.values().flatten().map(|(_, extent)| *extent)
+    }
+
+    /// The bytes of all extents.
+    pub(super) fn bytes(&self) -> u64 {
+        self.extents().map(|extent| u64::from(extent.bytes)).sum()
+    }
+}
+
+impl Segments {
+    /// Durably claims the extents of `blocks`, if they have at least `bytes_min`.
+    fn claim<'a>(
+        &self,
+        state: &mut State,
+        owner: [u64; 2],
+        blocks: &'a [(u64, MessageRow)],
+        bytes_min: u64,
+    ) -> io::Result<Claimed<'a>> {
+        let Some(wal) = self.wal.upgrade().filter(|_| !state.is_disabled) else {
+            return Ok(Claimed::default());
+        };
+        let ([group, file], mut by_block) = (owner, BTreeMap::<_, Vec<_>>::new());
+        for (number, block) in blocks {
+            for origin in block.origins() {
+                if let Some(extent) = locate(&wal, GroupId(group), origin)
+                    && state.links.get(&extent.segment) != Some(&false)
+                {
+                    by_block.entry(*number).or_default().push((origin, extent));
+                }
+            }
+        }
+        let claimed = Claimed { file, by_block };
+        let extents: Vec<Extent> = claimed.extents().collect();
+        let segments: BTreeSet<u64> = extents.iter().map(|extent| extent.segment).collect();
+        let range = segments.first().zip(segments.last());
+        let Some((&first, &last)) = range.filter(|_| claimed.bytes() >= bytes_min) else {
+            return Ok(Claimed::default());
+        };
+
+        if !state.links.values().rev().any(|is_new| *is_new) {
+            self.disk.create_dir_all(&self.directory)?;
+            self.disk.sync_dir(self.directory.parent().unwrap_or(&self.directory))?;
+        }
+        for segment in segments {
+            if state.links.get(&segment) != Some(&true) {
+                wal.link(&*self.disk, segment, &self.path(segment))?;
+            }
+            state.links.insert(segment, true);
+            state.untrimmed.insert(segment);
+        }
+        let claim = Claim {
+            owner,
+            number: state.next_claim,
+            first,
+            last,
+        };
+        state.next_claim += 1;
+        state.claims.insert(claim);
+        if let Err(error) = self.write(claim, &extents) {
+            state.ended.insert(claim, None);
+            return Err(error);
+        }
+        tracing::debug!(group, bytes = claimed.bytes(), "blocks stay in the log's segments");
+        Ok(claimed)
+    }
+
+    fn write(&self, claim: Claim, extents: &[Extent]) -> io::Result<()> {
+        let file = self.disk.open(&claim.path(&self.directory), true)?;
+        // This only tests the file system. Without holes, one block could pin a whole segment.
+        file.punch(0..trim::BLOCK_BYTES)?;
+        file.write_all_at(&claim::encode(extents), 0)?;
+        file.sync_data()?;
+        self.disk.sync_dir(&self.directory)
+    }
+
+    /// Fills `record` from the recipe at offset `at` of `file`. It holds one descriptor meanwhile.
+    pub(super) fn read(&self, file: &dyn DiskFile, at: u64, record: &mut [u8]) -> io::Result<()> {
+        let mut open = None;
+        recipe::read(file, at, record, |segment, offset, extent| {
+            let file = match open.take().filter(|(number, _)| *number == segment) {
+                Some((_, file)) => file,
+                None => self.open(segment)?,
+            };
+            open.insert((segment, file)).1.read_exact_at(extent, offset)
+        })
+    }
+
+    /// Drops the extents of a payload file from the page cache.
+    pub(super) fn uncache(&self, file: &Path) {
+        let claims = Vec::from_iter(self.state.lock().claims.range(Claim::all_of(file)).copied());
+        let lists = claims.iter().filter_map(|claim| claim.read(&*self.disk, &self.directory));
+        for extent in lists.flatten() {
+            if let Ok(segment) = self.open(extent.segment) {
+                segment.uncache(extent.range());
+            }
+        }
+    }
+
+    /// Opens a segment. A missing one is damage.
+    fn open(&self, segment: u64) -> io::Result<Arc<dyn DiskFile>> {
+        let missing = || format!("linked segment {segment} is missing");
+        self.disk.open(&self.path(segment), false).map_err(|error| match error.kind() {
+            ErrorKind::NotFound => io::Error::new(ErrorKind::InvalidData, missing()),
+            _ => error,
+        })
+    }
+
+    fn path(&self, segment: u64) -> PathBuf {
+        files::path(&self.directory, segment)
+    }
+}
+
+/// The extent that has the pieces of an origin, if it is worth keeping.
+fn locate(wal: &Wal, group: GroupId, origin: &Origin) -> Option<Extent> {
+    let span = origin.span();
+    let bytes = span.end - span.start;
+    let used: u64 = origin.pieces.iter().map(|piece| u64::from(piece.bytes)).sum();
+    if used < wal.extent_bytes_min() || used * 100 < u64::from(bytes) * USED_PERCENT_MIN {
+        return None;
+    }
+    // An applied entry is committed, so no other entry has taken its index.
+    let entry = wal.extent(group, origin.index)?;
+    (entry.bytes as usize == origin.entry_bytes).then_some(Extent {
+        offset: entry.offset + span.start,
+        bytes,
+        ..entry
+    })
+}

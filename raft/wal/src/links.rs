@@ -1,0 +1,130 @@
+//! Lets the store keep a segment under a second name, a hard link.
+//!
+//! The records of a stream then stay where the log wrote them. The log frees such a segment in the
+//! usual order, but removes its own name instead of reusing the file (`directory.rs`).
+
+use std::io;
+use std::ops::Range;
+use std::path::Path;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use raft_env::Disk;
+use raft_types::{GroupId, LogIndex};
+
+use super::format::RECORD_HEADER_BYTES;
+use super::shared::Shared;
+use super::{GroupLog, LogSpace, Wal};
+
+/// Shorter extents are not kept: each costs a read, and partly used disk blocks at its ends.
+const EXTENT_BYTES_MIN: u64 = 16 << 10;
+/// That limit is lower for small segments, which may hold this many extents.
+const EXTENTS_PER_SEGMENT: u64 = 1_024;
+
+/// What happens to a group's long entries after they are applied.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Retention {
+    /// They are only purged.
+    #[default]
+    Purged,
+    /// The store may keep them.
+    Kept,
+    /// The store may keep them, and clients read them here. They stay in the page cache.
+    Read,
+}
+
+/// The bytes of the entries that this process has written to a segment.
+#[derive(Default)]
+pub(super) struct Usage {
+    purged: AtomicU64,
+    kept: AtomicU64,
+}
+
+impl Usage {
+    pub(super) fn count(&self, retention: Retention, bytes: usize) {
+        let sum = match retention {
+            Retention::Purged => &self.purged,
+            Retention::Kept | Retention::Read => &self.kept,
+        };
+        sum.fetch_add(bytes as u64, Ordering::Relaxed);
+    }
+
+    /// Other segments are better reused, because a new file makes small batches slower.
+    fn is_mostly_kept(&self) -> bool {
+        self.kept.load(Ordering::Relaxed) > self.purged.load(Ordering::Relaxed)
+    }
+}
+
+/// Where an entry's bytes are.
+#[derive(Clone, Copy, Debug)]
+pub struct Extent {
+    /// The segment's sequence number, from 1.
+    pub segment: u64,
+    /// The offset in its file.
+    pub offset: u32,
+    /// The length.
+    pub bytes: u32,
+}
+
+impl Extent {
+    /// Its range in the segment's file.
+    pub fn range(&self) -> Range<u64> {
+        u64::from(self.offset)..u64::from(self.offset) + u64::from(self.bytes)
+    }
+}
+
+impl GroupLog {
+    /// Sets the retention of the entries that are written from now on. An encrypted log keeps none,
+    /// because its entries can only be decrypted whole.
+    pub fn set_retention(&self, retention: Retention) {
+        if self.shared.cipher.overhead_bytes() == 0 {
+            self.group.state.lock().retention = retention;
+        }
+    }
+}
+
+impl Wal {
+    /// The length of the shortest extent that is worth keeping.
+    pub fn extent_bytes_min(&self) -> u64 {
+        self.shared.extent_bytes_min()
+    }
+
+    /// Locates a committed entry, if it is durable here and its segment may be linked. On a full
+    /// disk none may, because the log has to reuse its reserve.
+    pub fn extent(&self, group: GroupId, index: LogIndex) -> Option<Extent> {
+        let group = self.shared.groups.read().get(&group).cloned()?;
+        let at = group.state.lock().entries.location(index.0)?;
+        // An entry that is not durable has no segment yet.
+        let is_kept = self.shared.segments.read().get(&at.segment)?.usage.is_mostly_kept();
+        (is_kept && self.space() == LogSpace::Ample).then_some(Extent {
+            segment: at.segment,
+            offset: at.offset + RECORD_HEADER_BYTES as u32,
+            bytes: at.body_bytes,
+        })
+    }
+
+    /// Links a segment to `path`. Its durable entries stay unchanged while that name exists.
+    ///
+    /// # Errors
+    /// Any error of the disk; `NotFound` if the log has freed the segment.
+    pub fn link(&self, disk: &dyn Disk, segment: u64, path: &Path) -> io::Result<()> {
+        let find = || self.shared.segments.read().get(&segment).cloned();
+        disk.link(&find().ok_or(io::ErrorKind::NotFound)?.path, path)?;
+        // The writer takes a segment from this list before it counts the links.
+        if find().is_none() {
+            disk.remove_file(path)?;
+            return Err(io::ErrorKind::NotFound.into());
+        }
+        Ok(())
+    }
+
+    /// The oldest segment that the log has not freed. Older linked ones have durably left it.
+    pub fn first_segment(&self) -> u64 {
+        self.shared.first_segment.load(Ordering::Acquire)
+    }
+}
+
+impl Shared {
+    pub(super) fn extent_bytes_min(&self) -> u64 {
+        EXTENT_BYTES_MIN.min(self.options.segment_bytes / EXTENTS_PER_SEGMENT)
+    }
+}
