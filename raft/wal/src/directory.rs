@@ -361,7 +361,9 @@ fn find_spares(disk: &dyn Disk, names: &[PathBuf], segment_bytes: u64) -> Result
 
 /// Whether the store keeps the file (`links.rs`).
 fn is_linked(file: &dyn DiskFile, path: &Path) -> Result<bool, WalError> {
-    let links = file.links().map_err(|error| WalError::io("measure", path, error))?;
+    let links = file
+        .links()
+        .map_err(|error| WalError::io("measure", path, error))?;
     Ok(links > 1)
 }
 

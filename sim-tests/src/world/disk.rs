@@ -88,7 +88,11 @@ impl Disk for SimDisk {
         let bytes = fs::read(from)?;
         self.dials.change(false)?;
         self.open(to, true)?;
-        self.dials.pages.lock().links.insert(from.to_owned(), to.to_owned());
+        self.dials
+            .pages
+            .lock()
+            .links
+            .insert(from.to_owned(), to.to_owned());
         Named::open(to, false)?.write_durably(&bytes, 0)
     }
 
@@ -252,7 +256,10 @@ impl SimFile {
     /// The other end of a hard link, unless a power loss has taken it.
     fn other_name(&self, path: &Path) -> Option<Named> {
         let pages = self.dials.pages.lock();
-        let (from, to) = pages.links.iter().find(|(from, to)| *from == path || *to == path)?;
+        let (from, to) = pages
+            .links
+            .iter()
+            .find(|(from, to)| *from == path || *to == path)?;
         Named::open(if from == path { to } else { from }, false).ok()
     }
 

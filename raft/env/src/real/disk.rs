@@ -160,7 +160,12 @@ impl DiskFile for StdFile {
 
     fn punch(&self, range: Range<u64>) -> io::Result<()> {
         let flags = FallocateFlags::PUNCH_HOLE | FallocateFlags::KEEP_SIZE;
-        Ok(rustix::fs::fallocate(&self.0, flags, range.start, range.end - range.start)?)
+        Ok(rustix::fs::fallocate(
+            &self.0,
+            flags,
+            range.start,
+            range.end - range.start,
+        )?)
     }
 
     fn allocated_bytes(&self) -> io::Result<u64> {

@@ -73,7 +73,13 @@ impl ChunkWriter {
         let (checksum, payload) = packed.record();
         let at = Stored::RECIPE + start + position(self.records.len());
         write(&checksum, payload, &mut self.records);
-        self.list(sequence, message, file, at, position(checksum.len() + payload.len()));
+        self.list(
+            sequence,
+            message,
+            file,
+            at,
+            position(checksum.len() + payload.len()),
+        );
         Ok(())
     }
 

@@ -206,7 +206,9 @@ impl Blocks {
         let changes = self.ring.take_some(usize::MAX);
         let mut origins = std::mem::take(&mut self.origins);
         for (number, block) in self.within(changes.new) {
-            delta.puts.push(payload_row(number, block, origins.remove(&number)));
+            delta
+                .puts
+                .push(payload_row(number, block, origins.remove(&number)));
             delta.puts.push(summary_row(number, block));
         }
         for number in changes.gone {

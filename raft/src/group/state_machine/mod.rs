@@ -94,7 +94,10 @@ impl StateMachine {
         let EntryPayload::Normal(payload) = &entry.payload else {
             return None;
         };
-        let log = self.shard_log.as_ref().filter(|_| payload.level >= Level::SEVENTEEN)?;
+        let log = self
+            .shard_log
+            .as_ref()
+            .filter(|_| payload.level >= Level::SEVENTEEN)?;
         log.set_retention(if leads { Retention::Read } else { Retention::Kept });
         Some(LogEntry {
             index: LogIndex(entry.log_id.index),

@@ -31,7 +31,9 @@ impl BlobIndex {
         rows: &mut Delta,
     ) -> Result<Placed, StoreError> {
         let mut placed = Placed::new();
-        let traced = messages.iter().filter(|(_, message)| !message.origins().is_empty());
+        let traced = messages
+            .iter()
+            .filter(|(_, message)| !message.origins().is_empty());
         let traced: Vec<_> = traced.cloned().collect();
         let claimed = self.claim(&traced)?;
         let mut messages = messages.into_iter().peekable();
@@ -144,7 +146,11 @@ impl BlobIndex {
 
     /// The file that the next chunk goes to. A new one is started at `file_bytes`.
     pub(super) fn take_last(&mut self, file_bytes: u64) -> Result<ActiveFile, StoreError> {
-        if self.last.as_ref().is_some_and(|last| last.end + last.claimed_bytes >= file_bytes) {
+        if self
+            .last
+            .as_ref()
+            .is_some_and(|last| last.end + last.claimed_bytes >= file_bytes)
+        {
             self.sync()?;
             self.last = None;
         }

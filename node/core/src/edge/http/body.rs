@@ -20,6 +20,8 @@ use crate::admission::bodies::Share;
 /// How long a client may take to send a body, and how long it may pause.
 const BODY_TIMEOUT: Duration = Duration::from_secs(60);
 const PAUSE_TIMEOUT: Duration = Duration::from_secs(20);
+/// A buffer has room for at most this many times the bytes received, on top of them.
+const RESERVED_FACTOR: usize = 7;
 
 /// Why a body could not be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,6 +65,11 @@ pub(super) async fn read(
         if first.is_empty() && whole.is_empty() {
             first = data;
         } else {
+            // Growing copies everything again. The declared rest is trusted only in proportion.
+            let (new, rest) = (first.len() + data.len(), body.size_hint().lower() as usize);
+            if whole.capacity() - whole.len() < new {
+                whole.reserve(new + rest.min(RESERVED_FACTOR * (whole.len() + new)));
+            }
             whole.extend_from_slice(&std::mem::take(&mut first));
             whole.extend_from_slice(&data);
         }

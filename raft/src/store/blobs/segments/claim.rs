@@ -60,7 +60,10 @@ impl Claim {
 
     pub(super) fn path(&self, directory: &Path) -> PathBuf {
         let ([group, file], number) = (self.owner, self.number);
-        directory.join(format!("{group}-{file}-{number}-{}-{}.claim", self.first, self.last))
+        directory.join(format!(
+            "{group}-{file}-{number}-{}-{}.claim",
+            self.first, self.last
+        ))
     }
 
     /// Its extents; `None` if it is unreadable or damaged.
