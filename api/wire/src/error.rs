@@ -264,6 +264,15 @@ pub fn quarantined() -> ApiError {
     )
 }
 
+/// [`SERVICE_UNAVAILABLE`] for data that has left the disks.
+pub fn tier_unavailable() -> ApiError {
+    ApiError::new(
+        &SERVICE_UNAVAILABLE,
+        "The data is in tiered storage, which cannot be read now. If this persists, check the \
+         object store and each node's --tier-url.",
+    )
+}
+
 /// [`REQUEST_TOO_LARGE`] with the greatest length that the server takes.
 pub fn request_too_large(bytes_max: usize) -> ApiError {
     ApiError::new(

@@ -79,6 +79,18 @@ s3:
   # A secret with the store's accessKeyId and secretAccessKey.
   secret: ""
 
+# Tiered storage moves old data of streams to a bucket. Without a URL it is off.
+tier:
+  # http(s)://HOST[:PORT]/BUCKET[/PREFIX]
+  url: ""
+  region: ""
+  # A secret with the bucket's accessKeyId and secretAccessKey.
+  secret: ""
+  localRetentionSeconds: 86400
+  deleteAfterSeconds: 86400
+  objectBytes: 67108864
+  cacheBytes: 67108864
+
 # The launch templates of Auto Scaling groups.
 scaling:
   # Workloads by template name, such as `workers: {name: encoder, kind: Deployment, namespace: video}`.

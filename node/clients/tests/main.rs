@@ -45,6 +45,7 @@ mod s3;
 mod scaling_backends;
 mod sealing;
 mod service_metrics;
+mod tiering;
 mod tools;
 mod video_capture;
 mod video_commands;

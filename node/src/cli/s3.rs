@@ -74,6 +74,10 @@ impl S3Flags {
             });
         }
         let store = store.map_err(|message| wrong.add(message)).unwrap_or_default();
-        S3Config { store, domains }
+        S3Config {
+            store,
+            domains,
+            tier: None,
+        }
     }
 }

@@ -113,6 +113,7 @@ impl Group {
     pub(crate) fn is_within_limits(&self, checkpoint_bytes: u64) -> bool {
         self.log.bytes_since_purge() <= KEPT_BYTES_MAX.min(checkpoint_bytes)
             && self.replica.senders().is_empty()
+            && !self.keeps_uploaded_blocks()
             && !(self.is_buffer() && self.uncovered_bytes() > BUFFER_BYTES_MAX)
             && !(self.kind == MachineKind::Video && self.uncovered_bytes() > VIDEO_BYTES_MAX)
     }
@@ -141,6 +142,9 @@ impl Group {
         pressure: Pressure,
     ) -> Result<(), ProposeError> {
         self.tick_senders();
+        if self.keeps_uploaded_blocks() {
+            self.checkpoint().await?;
+        }
         let is_requested = self.backpressure.take_purge_request();
         let pressure = match (is_requested, pressure) {
             (true, Pressure::None | Pressure::Disk) => Pressure::Some,

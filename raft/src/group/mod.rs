@@ -68,6 +68,7 @@ pub mod runtime;
 mod shortages;
 mod snapshot;
 mod state_machine;
+mod tiering;
 pub mod types;
 mod updated;
 mod verify;
@@ -97,6 +98,7 @@ pub use replica::Replica;
 pub use shortages::{Shortage, Shortages};
 pub(crate) use snapshot::Fetches;
 use state_machine::StateMachine;
+pub use tiering::Bucket;
 use types::TypeConfig;
 pub(crate) use updated::{Unseen, Updated};
 pub use verify::{Pass, Verification};
@@ -150,6 +152,7 @@ pub struct Group {
     used_ms: AtomicU64,
     /// When it last began a leadership transfer.
     handed_over: Mutex<Option<Instant>>,
+    last_upload: Mutex<tiering::LastUpload>,
     dirty_flag: Arc<DirtyFlag>,
     raft: RaftHandle,
     /// Cached, because getting a receiver costs more than reading it.
@@ -217,7 +220,14 @@ impl Group {
     /// # Errors
     /// [`ProposeError::Stopped`] if intact bytes make no sense: then the replica stops.
     /// [`ProposeError::Busy`] if damage cannot be repaired now, or nothing can read now.
-    pub async fn read_payloads<F: FromFiles>(&self, found: F) -> Result<F::Output, ProposeError> {
+    /// [`ProposeError::Bucket`] if they are tiered, and the bucket fails.
+    pub async fn read_payloads<F: FromFiles>(
+        &self,
+        mut found: F,
+    ) -> Result<F::Output, ProposeError> {
+        if let Some(read) = found.remote() {
+            self.read_remote(read).await?;
+        }
         if found.has_all() {
             return found.read().map_err(|_| ProposeError::Stopped);
         }
@@ -326,6 +336,9 @@ pub enum ProposeError {
     /// The command exceeds [`COMMAND_BYTES_MAX`]. It was not taken.
     #[error("the command is too large for the log")]
     TooLarge,
+    /// A read needs the bucket of tiered storage, which has failed. A retry may succeed.
+    #[error("the bucket of tiered storage cannot be read")]
+    Bucket,
 }
 
 /// The reply to a peer's forwarded command.
@@ -336,6 +349,7 @@ pub fn propose_error_to(error: &ProposeError) -> pb::ProposeError {
         ProposeError::Busy => (Reason::Busy, 0),
         ProposeError::Stopped => (Reason::Stopped, 0),
         ProposeError::Quarantined => (Reason::Quarantined, 0),
+        ProposeError::Bucket => (Reason::Bucket, 0),
         // Only older nodes forward such a command. This reason keeps them from retrying.
         ProposeError::TooLarge => (Reason::Unintelligible, 0),
     };

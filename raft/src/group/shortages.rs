@@ -74,6 +74,11 @@ impl Shortages {
         self.free_bytes_if_full(node).is_some()
     }
 
+    /// Whether a group must not grow on a node, unless memory is known to be the only cause.
+    pub fn lacks_room_for(&self, node: NodeId, group: GroupId) -> bool {
+        self.are_any() && self.stops(node, group) && !self.lacks_only_memory(node)
+    }
+
     pub(super) fn are_any(&self) -> bool {
         self.0.any.load(Ordering::Relaxed)
     }

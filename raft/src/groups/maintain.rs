@@ -79,6 +79,11 @@ impl Groups {
         self.pressed.store(pressed, Ordering::Relaxed);
     }
 
+    /// Whether the disk is nearly full. That begins before anything is throttled.
+    pub fn is_pressed(&self) -> bool {
+        self.pressed.load(Ordering::Relaxed)
+    }
+
     /// Checks all groups once: checkpoints grown logs, and purges what is covered.
     pub async fn limit_log(&self) {
         self.limit_log_of(&self.list(), &self.pressed_groups()).await;

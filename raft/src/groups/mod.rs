@@ -159,6 +159,7 @@ impl Groups {
             wakes: Wakes::default(),
             fetches: Fetches::default(),
             shortages: Shortages::default(),
+            bucket: Arc::default(),
             liveness,
             dirty_groups: DirtyGroups::default(),
             updated: Updated::default(),
@@ -184,6 +185,11 @@ impl Groups {
     /// Whether the replicas were shut down.
     fn has_ended(&self) -> bool {
         self.ended.load(Ordering::Acquire)
+    }
+
+    /// Lets the replicas read tiered blocks. Only the first call counts.
+    pub fn set_bucket(&self, bucket: Box<dyn crate::group::Bucket>) {
+        self.deps.bucket.get_or_init(|| bucket);
     }
 
     /// This node.

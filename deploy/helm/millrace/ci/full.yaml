@@ -53,6 +53,9 @@ http:
   trustForwarded: false
   privateEndpoints: true
   corsOrigins: [https://app.example.com]
+tier:
+  url: http://store.storage:8333/tier/millrace
+  secret: store-credentials
 s3:
   endpoint: http://store.storage:8333
   region: eu-west-1

@@ -423,6 +423,20 @@ tests:
         eval_time: 25m
         exp_samples: []
 
+  - name: uploads that keep failing, beside a read that failed once
+    interval: 1m
+    input_series:
+      - series: millrace_tier_failures_total{instance="one", operation="upload"}
+        values: 0+3x20
+      - series: millrace_tier_failures_total{instance="one", operation="read"}
+        values: 0x2 1x18
+    promql_expr_test:
+      - expr: ALERTS{alertname="MillraceTieredStorageFails"}
+        eval_time: 15m
+        exp_samples:
+          - labels: ALERTS{alertname="MillraceTieredStorageFails", alertstate="firing", severity="warning", instance="one", operation="upload"}
+            value: 1
+
   - name: a damaged checkpoint that is kept until there is another state
     interval: 1m
     input_series:

@@ -124,6 +124,16 @@ groups:
           description: A panic is a bug in Millrace. The node keeps running. Only this worker pauses, for one group and for up to a minute, which may delay that group's deliveries or dead letters. A notification to an endpoint is abandoned after three panics.
           runbook: Search the node's log for `a worker panicked`, which gives the group and the reason. `millrace cluster status` shows the group's resource. Keep the log for a bug report, and upgrade to a fixed version. The worker resumes automatically. Abandoned notifications go to the subscription's dead-letter queue, if it has one.
 
+      - alert: MillraceTieredStorageFails
+        expr: increase(millrace_tier_failures_total{operation!="cleanup"}[5m]) > 0 or increase(millrace_tier_failures_total{operation="cleanup"}[3h]) >= 2
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "tiered storage keeps failing on {{ $labels.instance }}: {{ $labels.operation }}"
+          description: Without uploads, the disks fill up and writes are throttled. Without reads, consumers of old data get errors and retry. Without cleanup, dead objects stay in the bucket.
+          runbook: Search the node's log for `tiered storage has failed`, which gives the reason. Check the object store, the credentials, and that all nodes have the same `--tier-url`. The nodes resume automatically.
+
       - alert: MillraceElectionStorm
         expr: max(increase(millrace_raft_terms_total[15m])) > 3 * max(millrace_raft_groups)
         for: 15m

@@ -96,6 +96,19 @@
       key: {{ $key }}
 {{- end }}
 {{- end }}
+{{- if (.Values.tier).url }}
+{{- range $key, $value := omit .Values.tier "secret" }}
+- name: MILLRACE_TIER_{{ snakecase $key | upper }}
+  value: {{ kindIs "string" $value | ternary $value (int64 $value) | quote }}
+{{- end }}
+{{- range $name, $key := dict "ACCESS_KEY_ID" "accessKeyId" "SECRET_ACCESS_KEY" "secretAccessKey" }}
+- name: MILLRACE_TIER_{{ $name }}
+  valueFrom:
+    secretKeyRef:
+      name: {{ required "tier.url needs tier.secret" $.Values.tier.secret | quote }}
+      key: {{ $key }}
+{{- end }}
+{{- end }}
 - name: MILLRACE_TRUST_FORWARDED
   value: {{ .Values.http.trustForwarded | quote }}
 - name: MILLRACE_PRIVATE_ENDPOINTS

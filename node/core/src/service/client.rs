@@ -170,6 +170,7 @@ impl Request<'_> {
             RouteError::Busy(_) => self.call.framing.throttled(),
             RouteError::Unavailable(_) | RouteError::NoSuchGroup(_) => error::service_unavailable(),
             RouteError::Quarantined(_) => error::quarantined(),
+            RouteError::Bucket(_) => error::tier_unavailable(),
             RouteError::TooLarge(_) => self.call.framing.too_large("request", COMMAND_BYTES_MAX),
         }
     }

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 use std::sync::Arc;
+use std::time::Duration;
 
 use raft::env::Env;
 
@@ -14,6 +15,34 @@ pub struct S3Config {
     pub store: StoreConfig,
     /// The domains below which a host name is a bucket, besides `localhost`. In lower case.
     pub domains: Vec<String>,
+    /// Tiered storage, which has its own store.
+    pub tier: Option<TierConfig>,
+}
+
+/// A node's settings for tiered storage.
+#[derive(Clone, Debug)]
+pub struct TierConfig {
+    /// Where the objects are. It must be the same on all nodes.
+    pub folder: FolderConfig,
+    /// How long blocks stay on disks that have room.
+    pub local_retention: Duration,
+    /// The size of a full object.
+    pub object_bytes: u64,
+    /// The memory for pages that were read.
+    pub cache_bytes: u64,
+    /// How long a dead object is kept for reads and backups that are running.
+    pub delete_after: Duration,
+}
+
+/// Where a folder is.
+#[derive(Clone, Debug)]
+pub struct FolderConfig {
+    /// The store.
+    pub store: StoreConfig,
+    /// The bucket, which must exist.
+    pub bucket: String,
+    /// The start of all keys. It may be empty.
+    pub prefix: String,
 }
 
 /// Where the objects are.

@@ -14,24 +14,13 @@ use api_wire::protocol::Body;
 use bytes::Bytes;
 use raft::env::{Env, Io};
 
-use crate::config::StoreConfig;
+use crate::config::{FolderConfig, StoreConfig};
 use crate::store::{self, RemoteConfig, Store, StoreRequest};
 
 /// The timeout of a call, without the time for its data.
 const TIMEOUT: Duration = Duration::from_secs(30);
 /// A slower transfer times out.
 const BYTES_PER_SECOND_MIN: usize = 256 << 10;
-
-/// Where a folder is.
-#[derive(Clone, Debug)]
-pub struct FolderConfig {
-    /// The store.
-    pub store: StoreConfig,
-    /// The bucket, which must exist.
-    pub bucket: String,
-    /// The start of all keys. It may be empty.
-    pub prefix: String,
-}
 
 impl FolderConfig {
     /// Parses `http(s)://HOST[:PORT]/BUCKET[/PREFIX]`. See [`RemoteConfig::from_flags`].

@@ -20,10 +20,11 @@ mod outline;
 mod permissions;
 mod slots;
 mod store;
+mod tier;
 mod transfer;
 
-pub use config::{S3Config, StoreConfig};
-pub use folder::{Folder, FolderConfig};
+pub use config::{FolderConfig, S3Config, StoreConfig, TierConfig};
+pub use folder::Folder;
 use gateway::Gateway;
 pub use metrics::METRICS;
 use metrics::TRANSFER_SLOTS;
@@ -34,6 +35,7 @@ pub use store::{Directory, ObjectInfo, RemoteConfig, Store, StoreRequest, ask};
 /// The service.
 pub struct S3 {
     gateway: Gateway,
+    tiering: tier::Tiering,
 }
 
 impl S3 {
@@ -44,7 +46,8 @@ impl S3 {
             domains: config.domains.clone(),
             slots: slots::Slots::new(),
         };
-        S3 { gateway }
+        let tiering = tier::Tiering::start(backend, config.tier.as_ref());
+        S3 { gateway, tiering }
     }
 }
 
@@ -79,14 +82,16 @@ impl Service for S3 {
         ApiError::new(&api_s3::errors::TOO_MANY_BUCKETS, message)
     }
 
-    fn add_workers(&self, _: &Backend, workers: &mut Workers) {
+    fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
         self.gateway.objects.events.add_workers(workers);
+        self.tiering.add_workers(backend, workers);
     }
 
     fn collect<'a>(&'a self, _: &'a Backend, page: &'a mut Page) -> BoxFuture<'a, ()> {
         page.gauge(&TRANSFER_SLOTS, [], self.gateway.slots.used());
         let events = &self.gateway.objects.events;
         events.totals.collect(events.backlog(), page);
+        self.tiering.collect(page);
         Box::pin(async {})
     }
 }

@@ -35,7 +35,7 @@ impl Server {
             max_connections max_requests level_max max_polls api_tls_dir api_tls_required
             public_url trust_forwarded cors_origins unsigned_queue_notifications
             private_endpoints unlimited_shards split_after_seconds merge_after_seconds gateways
-            quotas access cloudwatch firehose lambda oidc s3 scaling ffmpeg
+            quotas access cloudwatch firehose lambda oidc s3 tier scaling ffmpeg
         }
     }
 }

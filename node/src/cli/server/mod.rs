@@ -19,6 +19,7 @@ mod addresses;
 mod file;
 mod security;
 mod settings;
+mod tier;
 
 pub use security::secure;
 
@@ -316,6 +317,10 @@ pub struct Server {
     #[command(flatten)]
     #[serde(default)]
     pub s3: S3Flags,
+    /// Tiered storage.
+    #[command(flatten)]
+    #[serde(default)]
+    pub tier: tier::TierFlags,
     /// External gateways: email, SMS, push and Lambda.
     #[command(flatten)]
     #[serde(default)]

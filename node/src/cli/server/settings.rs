@@ -129,7 +129,10 @@ fn services(given: &Server, wrong: &mut ConfigErrors) -> ServicesConfig {
         sqs: node_sqs::SqsConfig::default(),
         kinesis: kinesis(given, wrong),
         sts: sts(given, wrong),
-        s3: given.s3.checked(wrong),
+        s3: node_s3::S3Config {
+            tier: given.tier.checked(wrong),
+            ..given.s3.checked(wrong)
+        },
     }
 }
 

@@ -65,6 +65,8 @@ pub enum Purpose {
     Quarantine = 6,
     /// The journal of events.
     Journal = 7,
+    /// An object of tiered storage.
+    Object = 9,
 }
 
 /// A record failed authentication.
@@ -88,6 +90,16 @@ impl Cipher {
             writing: Mutex::new((first.clone(), 0)),
             last_read: Mutex::new(first),
         })))
+    }
+
+    /// A cipher for data that nodes share. `random` provides the salts, which are not secret.
+    pub fn of_key(key: Option<[u8; KEY_BYTES]>, random: Arc<dyn Random>) -> Cipher {
+        key.map(|key| Cipher::new(&key, random)).unwrap_or_default()
+    }
+
+    /// Generates a key for [`Cipher::of_key`], if this cipher encrypts.
+    pub fn new_key(&self) -> Option<[u8; KEY_BYTES]> {
+        self.0.as_ref().map(|keys| draw(&*keys.random))
     }
 
     /// Whether it has a key.

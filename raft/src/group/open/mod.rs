@@ -110,6 +110,8 @@ pub(crate) struct GroupDeps {
     pub(crate) updated: Updated,
     /// The nodes that are short of disk or memory.
     pub(crate) shortages: Shortages,
+    /// Reads tiered blocks, once the node's services have started.
+    pub(crate) bucket: Arc<std::sync::OnceLock<Box<dyn super::Bucket>>>,
     /// The leases between nodes.
     pub(crate) liveness: Arc<NodeLiveness>,
     /// The settings for snapshot transfers.

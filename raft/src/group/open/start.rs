@@ -84,6 +84,7 @@ impl Opening<'_> {
             unsent_commit: UnsentCommit::default(),
             used_ms: AtomicU64::new(now.as_millis() as u64),
             handed_over: Mutex::default(),
+            last_upload: Mutex::default(),
             dirty_flag,
             metrics: raft.metrics(),
             raft,

@@ -58,6 +58,9 @@ pub enum RouteError {
     /// The command exceeds [`raft::group::COMMAND_BYTES_MAX`]. It was not accepted.
     #[error("the command is too large for the log of {0}")]
     TooLarge(GroupId),
+    /// The leader cannot read the bucket of tiered storage now.
+    #[error("the tiered data of {0} cannot be read")]
+    Bucket(GroupId),
 }
 
 /// A command to route.
@@ -270,6 +273,7 @@ impl Router {
                     Ok(done) => Attempt::Done(done),
                     Err(ProposeError::NotLeader(leader)) => Attempt::Again(leader),
                     Err(ProposeError::Busy) => Attempt::Failed(RouteError::Busy(command.group)),
+                    Err(ProposeError::Bucket) => Attempt::Failed(RouteError::Bucket(command.group)),
                     Err(ProposeError::Stopped) => Attempt::Again(None),
                     Err(ProposeError::Quarantined) => Attempt::Quarantined,
                     Err(ProposeError::TooLarge) => {
@@ -332,6 +336,7 @@ impl Router {
                         Attempt::Again((error.leader != 0).then_some(NodeId(error.leader)))
                     }
                     Reason::Busy => Attempt::Failed(RouteError::Busy(group)),
+                    Reason::Bucket => Attempt::Failed(RouteError::Bucket(group)),
                     Reason::Unintelligible => done(Reply::Unintelligible),
                     Reason::Quarantined => Attempt::Quarantined,
                     // A replica that is not open there may be opening, or be gone for good: the

@@ -167,6 +167,7 @@ fn api_error(error: RouteError) -> ApiError {
         RouteError::Busy(_) => error::throttling(),
         RouteError::Unavailable(_) | RouteError::NoSuchGroup(_) => error::service_unavailable(),
         RouteError::Quarantined(_) => error::quarantined(),
+        RouteError::Bucket(_) => error::tier_unavailable(),
         RouteError::TooLarge(_) => error::internal_failure(),
     }
 }

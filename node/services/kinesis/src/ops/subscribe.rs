@@ -213,6 +213,7 @@ impl Subscription {
                     return Err(errors::stream_not_found(&self.consumer.stream));
                 }
                 Err(RouteError::Quarantined(_)) => return Err(error::quarantined()),
+                Err(RouteError::Bucket(_)) => return Err(error::tier_unavailable()),
                 Err(RouteError::TooLarge(_)) => return Err(error::internal_failure()),
             }
         }

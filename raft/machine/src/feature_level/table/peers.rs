@@ -27,7 +27,11 @@ pub(super) const PEERS: &[Tags] = &[
     tags("peer.proto::Command", &[1..=3], &[]),
     tags("peer.proto::CommandReply", &[1..=5], &[]),
     tags("peer.proto::ProposeError", &[1..=2], &[]),
-    tags("peer.proto::ProposeError.Reason", &[0..=6], &[]),
+    tags(
+        "peer.proto::ProposeError.Reason",
+        &[0..=6],
+        &[(7, Level::SEVENTEEN)],
+    ),
     tags("peer.proto::ReadIndexReply", &[1..=3], &[]),
     tags(
         "peer.proto::CountsReply",

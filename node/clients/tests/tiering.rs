@@ -1,0 +1,46 @@
+//! Tiered storage on small disks, with SeaweedFS. `MILLRACE_TEST_FULL=1` makes it the full run.
+
+use std::io::{BufRead, BufReader, Write};
+use std::process::Stdio;
+
+use harness::{Cluster, Load};
+
+use crate::tools::seaweed::Seaweed;
+use crate::tools::venv;
+
+/// The script decides when servers start and die.
+#[test]
+fn more_than_the_disks_hold_is_replayed_in_order() {
+    Load::Busy.reserve();
+    let mut script = venv::script("tiering.py");
+    let (mut store, mut cluster) = (Seaweed::start(), Cluster::describe_only(3));
+    cluster.set_environment(&[("MILLRACE_UNLIMITED_SHARDS", "true")]);
+    script.envs(store.variables()).arg(cluster.directory());
+    for node in 0..3 {
+        script.args([cluster.endpoint(node), cluster.admin(node).to_string()]);
+    }
+    let mut child = script
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .spawn()
+        .unwrap();
+    let mut answers = child.stdin.take().unwrap();
+    for line in BufReader::new(child.stdout.take().unwrap()).lines() {
+        match &Vec::from_iter(line.unwrap().split('\t'))[..] {
+            ["kill", "store"] => store.kill(),
+            ["start", "store"] => store.restart(),
+            ["kill", node] => cluster.kill(node.parse().unwrap()),
+            ["start", node, flags @ ..] => {
+                let node = node.parse().unwrap();
+                for pair in flags.chunks(2) {
+                    cluster.set_flag(node, pair[0], Some(pair[1]));
+                }
+                cluster.launch(node);
+            }
+            other => panic!("unknown request: {other:?}"),
+        }
+        writeln!(answers).unwrap();
+    }
+    assert!(child.wait().unwrap().success());
+    assert!((0..3).any(|node| cluster.log(node).contains("this node has no --tier-url")));
+}

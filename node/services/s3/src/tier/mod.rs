@@ -1,0 +1,106 @@
+//! Tiered storage on a node: uploads old blocks, reads them back, and deletes dead objects.
+//!
+//! [`raft::machine::tier`] decides what an object contains, and whether it is live. Its key is
+//! `CLUSTER/GROUP/OBJECT`. It is encrypted, fetched and cached in pages.
+
+#![warn(clippy::arithmetic_side_effects)]
+
+use std::sync::Arc;
+
+use node_core::metrics::Page;
+use node_core::service::Backend;
+use node_core::workers::Workers;
+use raft::env::encryption::{Context, Purpose};
+use raft::machine::tier::ObjectId;
+use raft::types::GroupId;
+
+use crate::config::TierConfig;
+use crate::folder::Folder;
+use crate::metrics::TierTotals;
+
+mod cleaner;
+mod reader;
+mod uploader;
+
+/// The plaintext of a page. It is part of the format of encrypted objects.
+const PAGE_BYTES: u64 = 1 << 20;
+
+/// A node's tiered storage, which may be off.
+pub(crate) struct Tiering {
+    tier: Option<Arc<Tier>>,
+    totals: Arc<TierTotals>,
+}
+
+/// What the uploader, the reader and the cleaner share.
+struct Tier {
+    config: TierConfig,
+    /// This cluster's part of the configured folder.
+    folder: Folder,
+    totals: Arc<TierTotals>,
+}
+
+impl Tiering {
+    /// Lets the node's replicas read from the bucket.
+    pub(crate) fn start(backend: &Backend, config: Option<&TierConfig>) -> Tiering {
+        let (totals, cluster) = (Arc::<TierTotals>::default(), backend.catalog.peers().cluster());
+        let tier = config.map(|config| {
+            assert!(!cluster.is_empty(), "services start after the node has joined");
+            Arc::new(Tier {
+                config: config.clone(),
+                folder: config.folder.open(&backend.env).child(&cluster),
+                totals: totals.clone(),
+            })
+        });
+        backend.groups.set_bucket(match &tier {
+            Some(tier) => Box::new(reader::Reader::new(tier.clone(), backend.env.random.clone())),
+            None => Box::new(reader::NoBucket(totals.clone())),
+        });
+        Tiering { tier, totals }
+    }
+
+    pub(crate) fn add_workers(&self, backend: &Backend, workers: &mut Workers) {
+        if let Some(tier) = &self.tier {
+            let uploader = uploader::Uploader::new(tier.clone(), backend.clone());
+            workers.add(uploader.clone());
+            workers.add_sweep(uploader);
+            workers.add_sweep(cleaner::Cleaner {
+                tier: tier.clone(),
+                backend: backend.clone(),
+            });
+        }
+    }
+
+    pub(crate) fn collect(&self, page: &mut Page) {
+        self.totals.collect(page);
+    }
+}
+
+/// The start of a group's keys. Padding makes groups list in order.
+fn prefix(group: GroupId) -> String {
+    format!("{:020}/", group.0)
+}
+
+fn key(group: GroupId, object: ObjectId) -> String {
+    format!("{}{object}", prefix(group))
+}
+
+fn parse_key(text: &str) -> Option<(GroupId, ObjectId)> {
+    let (group, object) = text.split_once('/')?;
+    let (group, object) = (GroupId(group.parse().ok()?), object.parse().ok()?);
+    (key(group, object) == text).then_some((group, object))
+}
+
+/// Binds a page to its place. The key stands for the group, so a restore can copy objects verbatim.
+fn context(object: ObjectId, page: u64) -> Context {
+    Context(Purpose::Object, [object.sequence, object.nonce, page, 0])
+}
+
+/// Whether this node is the first of a reachable majority of the group's members.
+fn is_first_member(backend: &Backend, group: GroupId) -> bool {
+    let peers = backend.catalog.peers();
+    let rank = backend.catalog.read(|catalog| {
+        let is_there = |node| peers.is_connected(node);
+        node_core::routing::catalog::rank(catalog.group(group)?, peers.me(), is_there)
+    });
+    rank == Some(0)
+}
