@@ -309,7 +309,7 @@ impl Replica {
         self.follows.store(follows, Ordering::Relaxed);
     }
 
-    /// Whether the payloads of a checkpoint are worth the page cache. Clients read the leader's.
+    /// Whether the payloads of a checkpoint are worth keeping in memory. Clients read the leader's.
     pub(in crate::group) fn reads_payloads(&self) -> bool {
         !self.follows.load(Ordering::Relaxed)
     }

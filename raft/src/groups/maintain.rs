@@ -24,7 +24,7 @@ const DISK_LOOKS: u32 = 6;
 
 /// Growing backlogs get checkpoints once their unwritten payloads have this many bytes together,
 /// however much memory the node has.
-const UNWRITTEN_BYTES_MAX: u64 = 24 << 20;
+const UNWRITTEN_BYTES_MAX: u64 = 16 << 20;
 /// A smaller backlog does not count. Its payloads would stay in memory after a checkpoint.
 const BACKLOG_BYTES_MIN: u64 = 6 << 20;
 

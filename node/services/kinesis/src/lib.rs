@@ -24,6 +24,7 @@ mod metrics;
 mod ops;
 mod permissions;
 mod progress;
+mod read_ahead;
 mod streams;
 mod view;
 mod workers;
@@ -42,13 +43,18 @@ use workers::shard_scaling::ShardScaling;
 pub struct Kinesis {
     config: KinesisConfig,
     streams: Arc<Streams>,
+    read_ahead: read_ahead::ReadAhead,
 }
 
 impl Kinesis {
     /// Creates the service for one node.
     pub fn new(config: KinesisConfig) -> Kinesis {
-        let streams = Arc::default();
-        Kinesis { config, streams }
+        let (streams, read_ahead) = Default::default();
+        Kinesis {
+            config,
+            streams,
+            read_ahead,
+        }
     }
 
     /// A stream's fan-out consumers, with what this node has pushed to them.

@@ -247,6 +247,23 @@ impl Stored {
         spans
     }
 
+    /// Reads the body of a block, without copying it.
+    pub(crate) fn read_body(&self) -> io::Result<Bytes> {
+        let mut record = vec![0; self.length as usize];
+        let at = u64::from(self.at);
+        if self.run().is_none() && self.file.read_exact_at(&mut record, at).is_ok() {
+            let (checksum, packed) = record.split_at(CHECKSUM);
+            let body_bytes = (packed.len() - HEADER) as u32;
+            if checksum == crc32c::crc32c(packed).to_le_bytes()
+                && packed[LENGTHS[2].clone()] == body_bytes.to_le_bytes()
+            {
+                return Ok(Bytes::from(record).slice(CHECKSUM + HEADER..));
+            }
+        }
+        let [_, body, _] = self.read()?.shared();
+        Ok(body)
+    }
+
     fn is_followed_by(&self, next: &Stored) -> bool {
         Arc::ptr_eq(&self.file, &next.file)
             && next.at < Stored::RECIPE

@@ -130,19 +130,15 @@ impl FoundRecords {
         Ok(())
     }
 
-    /// Reads the blocks that are in files. Neighbours share one read.
+    /// Reads the blocks that are in files.
     fn fetch(runs: Vec<(u64, Source)>) -> io::Result<Vec<(u64, Bytes)>> {
-        let stored = runs.iter().filter_map(|(_, source)| match source {
-            Source::OnDisk(stored) => Some(stored.clone()),
-            Source::InMemory(_) => None,
-        });
-        let stored: Vec<Stored> = stored.collect();
-        let mut read = Stored::read_all(&stored)?.into_iter();
-        let runs = runs.into_iter().filter_map(|(first, source)| match source {
-            Source::InMemory(bytes) => Some((first, bytes)),
-            Source::OnDisk(_) => read.next().map(|packed| (first, body(&packed))),
-        });
-        Ok(runs.collect())
+        let read = |(first, source)| match source {
+            Source::InMemory(bytes) => Ok((first, bytes)),
+            Source::OnDisk(stored) => Ok((first, stored.read_body()?)),
+        };
+        // Each is tried, so that all damage is reported at once.
+        let runs: Vec<_> = runs.into_iter().map(read).collect();
+        runs.into_iter().collect()
     }
 }
 

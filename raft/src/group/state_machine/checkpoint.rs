@@ -95,7 +95,8 @@ impl CheckpointBuilder {
             return Ok(());
         }
         let bytes = self.replica.read(Machine::memory_bytes);
-        let front = match self.checkpointer.budget().reserve(bytes) {
+        let keeps = self.replica.reads_payloads() && self.checkpointer.budget().reserve(bytes);
+        let front = match keeps {
             true => self.front,
             false => 0,
         };
